@@ -46,13 +46,15 @@ extension Presentation {
     var presentation = Presentation()
     presentation.legend = [
       (.message, "request"), (.entries, "edits, colored by epoch"), (.reply, "reply (hollow)"), (.refusal, "refusal"),
-      (.uncommitted, "not finalized"), (.committed, "finalized"), (.lostMessage, "lost message"),
+      (.uncommitted, "stored"), (.replicated, "on a majority"), (.committed, "finalized"),
+      (.lostMessage, "lost message"), (.cutLink, "cut link"),
     ]
     presentation.captions = [
       (.logs, "Each edit shows the epoch in which its node stored or accepted it."),
       (.invitation, "Have C1 take over and write. Then have C2 take over, and let C1 write again."),
       (.server, "promised epoch {term}"),
-      (.uncommitted, "not finalized"), (.committed, "finalized"), (.commitIndex, "final"),
+      (.uncommitted, "not finalized"), (.replicated, "on a majority, not finalized here"), (.committed, "finalized"),
+      (.commitIndex, "final"),
     ]
     (presentation.hasPeerLinks, presentation.hasTimers, presentation.persistsCommitIndex) = (false, false, true)
     presentation.subjects = []
@@ -63,8 +65,11 @@ extension Presentation {
       MessageFormat("Start", "#{request} Start segment {segment}, epoch {epoch}", label: "Start"),
       MessageFormat(
         "Append", "#{request} Append {edits} at {index} to segment {segment}, epoch {epoch}", label: "Append {edits}"),
-      MessageFormat("Finalize", "#{request} Finalize segment {segment} before {end}, epoch {epoch}", label: "Finalize"),
+      MessageFormat(
+        "Finalize", "#{request} Finalize segment {segment} before {first index after it}, epoch {epoch}",
+        label: "Finalize"),
       MessageFormat("Prepare", "#{request} Prepare segment {segment}, epoch {epoch}", label: "Prepare"),
+      MessageFormat("Prepare reply", "#{request} prepared, segment {segment} {edits}, {state}( in epoch {epoch})"),
       MessageFormat("Accept", "#{request} Accept {edits} as segment {segment}, epoch {epoch}", label: "Accept {edits}"),
     ]
     presentation.clientRole = { outcome in

@@ -49,7 +49,7 @@ extension Ability where Server: Reconfigurable {
       let spare = running.first { !configuration.voters.contains($0) }
       return spare.map { .replace(with: configuration.voters.subtracting([id]).union([$0])) }
     }
-    .presented(as: "the leader is asked to replace {target} with a running spare", button: "Replace", for: .voter)
+    .presented(as: "the leader is asked to replace {target} with a running spare", button: "Replace", for: .replaceable)
   }
 
   /// Asks the leader to add a server as a learner.

@@ -20,6 +20,7 @@ extension CheckedCluster {
     case .isolate(let id), .connect(let id): servers.contains(id)
     case .partition(let side, _): servers.isSuperset(of: side)
     case .split(let side): servers.isSuperset(of: side) && side != servers
+    case .clientLink(let client, let id, _): client.number <= simulation.world.clients && servers.contains(id)
     case .link(let one, let other, _): one != other && servers.isSuperset(of: [one, other])
     }
   }
@@ -47,6 +48,8 @@ extension CheckedCluster {
     case .partition(let side, let clients): partition(side, with: clients)
     case .split(let side): simulation.world.split(off: side)
     case .link(let one, let other, let isCut): simulation.world.setLink(between: one, and: other, isCut: isCut)
+    case .clientLink(let client, let id, isCut: true): simulation.world.cutOff(client, from: [id])
+    case .clientLink(let client, let id, isCut: false): simulation.world.reconnect(client, to: [id])
     case .set(let name, let value): self = abilities.applying(name, value, to: self) ?? self
     case .heal: simulation.world.heal()
     case .request(let verb, let id, let value):

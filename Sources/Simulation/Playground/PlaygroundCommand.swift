@@ -32,6 +32,8 @@ package enum PlaygroundCommand: Hashable, Sendable {
   case split(ServerSet)
   /// Cut or restore the link between two servers.
   case link(ServerID, ServerID, isCut: Bool)
+  /// Cut or restore the link between a client and a server.
+  case clientLink(ClientID, ServerID, isCut: Bool)
   /// Repair all links, clocks and disks.
   case heal
   /// A lesson-specific command (see `Ability`).
@@ -65,9 +67,12 @@ package enum PlaygroundCommand: Hashable, Sendable {
       guard !side.isEmpty, side.count == objects.count else { return nil }
       self = verb == "split" ? .split(ServerSet(side)) : .partition(ServerSet(side), with: [])
     case "cut", "restore":
-      guard objects.count == 2, let one = ServerID(named: words[1]), let other = ServerID(named: words[2]) else {
-        return nil
+      guard objects.count == 2, let other = ServerID(named: words[2]) else { return nil }
+      if let client = ClientID(named: words[1]) {
+        self = .clientLink(client, other, isCut: verb == "cut")
+        return
       }
+      guard let one = ServerID(named: words[1]) else { return nil }
       self = .link(one, other, isCut: verb == "cut")
     case "set" where objects.count == 2: self = .set(words[1], value: words[2])
     case "run":

@@ -2,6 +2,9 @@
 //
 // An entry is committed once a quorum has acknowledged it in the entry's own term, and so are all entries before it
 // (§5.3, §5.4.2). The leader finds out only when the acknowledgments arrive, and the followers later still.
+//
+// Servers that are not Raft's have no leader. If their lesson asks for it, an entry counts once a majority stores it in
+// the same term, and its copies keep counting if a recovery gives them a new term.
 
 import { isMajority, parseConfiguration } from "./configuration.js";
 
@@ -16,7 +19,7 @@ export class Commitment {
   /** @param {Run} run */
   constructor(run) {
     this.run = run;
-    /** @type {Map<string, number>} The event in which each entry became committed, by group, term and index. */
+    /** @type {Map<string, number>} The event in which each entry became committed, by `entryKey`. */
     this.events = new Map();
     /** @type {Map<string, Leadership>} By group and term. */
     this.leaderships = new Map();
@@ -30,7 +33,7 @@ export class Commitment {
    * @returns {boolean}
    */
   includes(server, index, event) {
-    return (this.events.get(this.key(server, server.termAt(index), index)) ?? Infinity) <= event;
+    return (this.events.get(this.entryKey(server, index)) ?? Infinity) <= event;
   }
 
   /**
@@ -41,7 +44,9 @@ export class Commitment {
   note({ is, by = "", text = "", commit }, event) {
     /** @type {Server | undefined} */
     const server = this.run.latest?.servers.get(by);
-    if (!server || this.run.presentation.serverName) return;
+    if (!server) return;
+    const { serverName, captions } = this.run.presentation;
+    if (serverName) return is === "state" && captions.replicated ? this.countCopies(server, event) : undefined;
     if (is === "state" && server.role === "leader") {
       const key = this.key(server, server.term);
       const acknowledged = this.leaderships.get(key)?.acknowledged ?? new Map();
@@ -72,6 +77,19 @@ export class Commitment {
   }
 
   /**
+   * @param {Server} server
+   * @param {number} event
+   */
+  countCopies(server, event) {
+    for (let index = server.lastIndex; index > server.commit; index -= 1) {
+      const hasCopy = (/** @type {string} */ name) =>
+        String(this.run.latest?.servers.get(name)?.entry(index)) === String(server.entry(index));
+      const key = this.entryKey(server, index);
+      if (!this.events.has(key) && isMajority(this.run.servers, hasCopy)) this.events.set(key, event);
+    }
+  }
+
+  /**
    * Marks a server's entries up to an index as committed.
    * @param {Server} server
    * @param {number} last
@@ -79,16 +97,25 @@ export class Commitment {
    */
   add(server, last, event) {
     for (let index = Math.min(last, server.lastIndex); index > server.base[0]; index -= 1) {
-      const key = this.key(server, server.termAt(index), index);
+      const key = this.entryKey(server, index);
       if (this.events.has(key)) return;
       this.events.set(key, event);
     }
   }
 
   /**
-   * @param {Server} server Identifies the Raft group.
-   * @param {...(number | undefined)} numbers
+   * @param {Server} server
+   * @param {number} index
    * @returns {string}
    */
-  key({ name }, ...numbers) { return [this.run.presentation.peers(name, this.run.servers)[0], ...numbers].join(); }
+  entryKey(server, index) {
+    return this.key(server, index, server.entry(index)?.[this.run.presentation.serverName ? 1 : 0]);
+  }
+
+  /**
+   * @param {Server} server Identifies the Raft group.
+   * @param {...(number | string | undefined)} parts
+   * @returns {string}
+   */
+  key({ name }, ...parts) { return [this.run.presentation.peers(name, this.run.servers)[0], ...parts].join(); }
 }

@@ -15,6 +15,7 @@ class Presentation {
       invitation: "Click the leader and crash it, or click a message and drop it.",
       uncommitted: "appended, not known to be committed",
       committed: "known here to be committed",
+      replicated: "committed, but not known here",
       commitIndex: "commit",
       server: "",
     };
@@ -40,7 +41,7 @@ class Presentation {
   rename({ server, term }) {
     [this.serverName, this.termName] = [server, term];
     Object.assign(this.captions,
-      { logs: `Each entry shows its ${term}.`, uncommitted: "not committed", committed: "committed" });
+      { logs: `Each entry shows its ${term}.`, uncommitted: "not committed", replicated: "", committed: "committed" });
     this.legend = [
       ["message", "message"], ["reply", "reply (hollow)"], ["refusal", "refusal"], ["uncommitted", "not committed"],
       ["committed", "committed"], ["lostMessage", "lost message"],

@@ -10,19 +10,22 @@ class Question {
 
   /** A few questions that the events of a run lead to, with as many different answers as there are. */
   static some(run) {
+    // The answers are what the servers did, so faulty servers would teach wrong ones.
+    if (run.violation) return [];
     const telling = /^(RequestVote,|AppendEntries[, ]|vote granted)/;
     const events = run.events.filter(event => telling.test(Question.message(event, run)?.text));
     const stride = Math.ceil(events.length / eventsOfQuiz);
     const questions = events.filter((_, place) => place % stride === 0)
       .map(event => Question.about(event, run)).filter(Boolean);
     const asked = new Map();
-    for (const question of questions) {
+    // Of each kind, the latest questions come first, because a run's beginning is the same in most scenarios.
+    for (const question of [...questions].reverse()) {
       const about = Number.isNaN(Number(question.right)) ? question.answers[0] : "an index";
-      const kind = question.isAboutOlderTerm ? "older term" : `${about} ${question.answers.indexOf(question.right)}`;
+      const kind = question.leaderOfOlderEntry ?? `${about} ${question.answers.indexOf(question.right)}`;
       question.rank = asked.get(kind) ?? 0;
       asked.set(kind, question.rank + 1);
       // Few runs have this case, and it is the hardest one, so it is never left out.
-      if (question.isAboutOlderTerm && question.rank === 0) question.rank = -1;
+      if (question.leaderOfOlderEntry && question.rank === 0) question.rank = -1;
     }
     return questions.sort((one, other) => one.rank - other.rank).slice(0, questionsOfQuiz)
       .sort((one, other) => one.event.number - other.event.number);
@@ -45,7 +48,8 @@ class Question {
       return Question.election(event, message, before, after, run.servers.length);
     if (message.text.startsWith("AppendEntries,") && /matched|conflict/.test(reply))
       return Question.consistency(event, message, reply, before);
-    const isOpen = before.role === "leader" && before.commit < before.lastIndex;
+    const breaksRule = after.commit > before.commit && after.termAt(after.commit) !== after.term;
+    const isOpen = before.role === "leader" && before.commit < before.lastIndex && !breaksRule;
     if (message.text.startsWith("AppendEntries matched") && isOpen)
       return Question.commitment(event, message, before, after, run.servers);
     return null;
@@ -106,9 +110,10 @@ class Question {
       `${before.name}’s log ends at index ${before.lastIndex}, and its matchIndex values are ${copies}. `
       + (older ? `A majority stores index ${older}, but that entry is from term ${after.termAt(older)}, `
         + "so a later leader could still overwrite it. " : "")
+      + (before.configuration?.includes(" and ") ? `It needs majorities of both ${before.configuration} (§6). ` : "")
       + "A leader commits an entry from its own term once a majority stores it, which also commits all earlier "
       + "entries (§5.3, §5.4.2).");
-    return Object.assign(question, { isAboutOlderTerm: older !== undefined });
+    return Object.assign(question, { leaderOfOlderEntry: older && `${after.name} ${after.term}` });
   }
 }
 
@@ -138,7 +143,7 @@ class Quiz {
     if (!question) {
       const [title, words] = questions.length
         ? [`${right} of ${questions.length} correct`, "There are no more questions about this run."]
-        : this.run.presentation.serverName ? ["No quiz for this run", "The quiz asks only about Raft servers."]
+        : this.run.violation ? ["No quiz for this run", "These servers break a rule, so they are no model to predict."]
         : ["Nothing to predict yet", "Go on until a leader has been elected, then try again."];
       const end = Quiz.button("end", "Back to the run");
       return `<section class="story"><h2>${title}</h2><p>${words}</p>${end}</section>`;
@@ -148,7 +153,8 @@ class Quiz {
       return Quiz.button(text, text + mark, answer !== null);
     });
     const explanation = answer === null ? "" : `<p>${escaped(question.why)}</p>${Quiz.button("next", "Continue")}`;
-    return `<section class="story"><h2>What happens next? <span>${place + 1} of ${questions.length}</span></h2>`
+    return `<section class="story"><h2>Earlier in this run: what happens next? `
+      + `<span>${place + 1} of ${questions.length}</span></h2>`
       + `<p>${escaped(question.text)}</p>${answers.join(" ")}${explanation}</section>`;
   }
 

@@ -22,6 +22,8 @@ export const [proposer, administrator] = ["client", "admin"];
  * @property {string} [number] The request number of a scripted client, such as `#3`.
  */
 
+const maxRecentCalls = 50;
+
 const unquoted = (/** @type {string} */ text) => text.replace(/^"(.*)"$/, "$1");
 
 export class Requests {
@@ -41,14 +43,17 @@ export class Requests {
   }
 
   /**
-   * Returns the last calls up to an event, each with its status then.
+   * Returns the calls whose status changed last up to an event, each with its status then, in the order of the calls.
    * @param {number} event
    * @param {number} count
    * @returns {(Call & { status: Status })[]}
    */
   latest(event, count) {
-    return this.calls.filter(call => call.statuses[0].event <= event).slice(-count)
+    // Only the end of a long run is searched.
+    const calls = this.calls.filter(call => call.statuses[0].event <= event).slice(-maxRecentCalls)
       .map(call => ({ ...call, status: call.statuses.filter(status => status.event <= event).slice(-1)[0] }));
+    const recent = [...calls].sort((one, other) => one.status.event - other.status.event).slice(-count);
+    return calls.filter(call => recent.includes(call));
   }
 
   /**
@@ -62,6 +67,7 @@ export class Requests {
     else if (is === "call") this.begin({ by, text: unquoted(text.replace(/^\S+ user submits /, "")) }, event);
     else if (is === "return") this.report(line, event);
     else if (is === "effect" || is === "note") this.answer(text, event);
+    else if (is === "state") this.checkEntries(by, event);
     else if (is === "apply") this.apply(by, line.index ?? 0, event);
     else if (is === "crash") this.crash(by, event);
     else if (is === "send" || is === "receive") this.transmit(line, event, lines.length === 1);
@@ -114,7 +120,8 @@ export class Requests {
     if (!text) return;
     const call = verb === "replies" ? last : [...this.open].find(({ by, to }) => by === administrator && to === from);
     if (text.startsWith("accepted")) this.update(call, { event, text: "in progress", stage: "waiting" });
-    else this.update(call, { event, text, stage: /^(done|the leader has)/.test(text) ? "answered" : "failed" });
+    else if (/^(done|the leader has)/.test(text)) this.update(call, { event, text, stage: "answered" });
+    else this.update(call, { event, text: text.replace(/^postponed,/, "refused for now:"), stage: "failed" });
   }
 
   /**
@@ -129,6 +136,26 @@ export class Requests {
   }
 
   /**
+   * Notes the proposals whose entries a server has lost. Another leader may still commit such an entry.
+   * @param {string} name
+   * @param {number} event
+   */
+  checkEntries(name, event) {
+    /** @type {Server | undefined} */
+    const server = this.run.latest?.servers.get(name);
+    for (const call of this.open) {
+      if (!server || call.to !== name || !call.position) continue;
+      const [term, index] = call.position;
+      const text = `${name} no longer has it; no answer yet`;
+      if (index <= server.base[0]) {
+        this.update(call, { event, text: `outcome unknown: ${name} installed a snapshot`, stage: "failed" });
+      } else if (server.termAt(index) !== term && call.statuses.at(-1)?.text !== text) {
+        this.update(call, { event, text, stage: "waiting" });
+      }
+    }
+  }
+
+  /**
    * @param {string} name
    * @param {number} applied
    * @param {number} event
@@ -139,12 +166,11 @@ export class Requests {
     for (const call of this.open) {
       const [term, index = Infinity] = call.position ?? [];
       if (call.to !== name || index > applied) continue;
-      if (index === applied && server?.termAt(index) === term) {
+      if (server?.termAt(index) === term) {
         this.update(call, { event, text: `done: ${name} applied it and answered`, stage: "answered" });
         this.answers.push({ event, from: name });
       } else {
-        const text = index === applied ? "not done: another entry replaced it" : "outcome unknown";
-        this.update(call, { event, text, stage: "failed" });
+        this.update(call, { event, text: "not done: another entry replaced it", stage: "failed" });
       }
     }
   }

@@ -70,8 +70,9 @@ class Run {
     if (line.is === "presentation") return this.presentation.add(line);
     if (line.at !== undefined) this.now = line.at;
     if (!impersonal.has(line.is)) this.actor = line.by ??= this.actor;
-    if (line.by?.startsWith("C") && !this.clients.includes(line.by)) {
-      this.clients.push(line.by);
+    const client = line.clientsCut?.find(([name]) => !this.clients.includes(name))?.[0] ?? line.by;
+    if (client?.startsWith("C") && !this.clients.includes(client)) {
+      this.clients.push(client);
       this.clients.sort((one, other) => one.slice(1) - other.slice(1));
     }
     const event = this.belongsToLast(line) ? this.events.at(-1) : this.begin(line);

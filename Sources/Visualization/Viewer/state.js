@@ -17,7 +17,7 @@ class ServerState {
   crash() {
     this.commitAtCrash = this.commit ?? 0;
     Object.assign(this, { isUp: false, role: "down", leader: null, votes: [], commit: 0, followers: [] });
-    Object.assign(this, { timers: {}, unsynced: 0, applied: 0, preVote: null, incoming: null });
+    Object.assign(this, { timers: {}, unsynced: 0, applied: 0, preVote: null, incoming: null, willCrash: false });
     this.marks = this.marks?.filter(([kind]) => kind === "span") ?? [];
   }
 
@@ -111,17 +111,27 @@ class World {
   constructor(names) {
     this.servers = new Map(names.map(name => [name, new ServerState(name)]));
     this.cut = [];
+    this.clientsCut = [];
   }
 
   copy() {
     const copy = Object.create(World.prototype);
     copy.servers = new Map([...this.servers].map(([name, server]) => [name, server.copy()]));
-    copy.cut = this.cut;
+    [copy.cut, copy.clientsCut] = [this.cut, this.clientsCut];
     return copy;
   }
 
   change(line) {
-    if (line.is === "links") this.cut = line.cut;
+    if (line.is === "links") [this.cut, this.clientsCut] = [line.cut, line.clientsCut ?? []];
+    else if (line.is === "note") this.note(line.text);
     else this.servers.get(line.by)?.change(line);
+  }
+
+  /** Follows the faults that have been scheduled and have not happened yet. */
+  note(text) {
+    for (const server of this.servers.values()) {
+      if (text.startsWith(`${server.name} will crash`)) server.willCrash = true;
+      else if (text === "all faults are healed") server.willCrash = false;
+    }
   }
 }

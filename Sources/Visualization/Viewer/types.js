@@ -94,12 +94,18 @@
  * @property {Disk} disk
  * @property {{ firstMessage: number, supporters: string[] } | null} preVote The round of PreVotes in progress.
  * @property {[index: number, bytes: number] | null} incoming The snapshot that it is receiving.
+ * @property {boolean} willCrash
  * @property {Mark[]} marks
  * @property {[label: string, text: string][]} [details] The state that the lesson supplies.
  * @property {Record<string, number>} timers The simulated time at which each armed timer expires.
  */
 
-/** @typedef {{ servers: Map<string, Server>, cut: [from: string, to: string][] }} ClusterState */
+/**
+ * @typedef {object} ClusterState
+ * @property {Map<string, Server>} servers
+ * @property {[from: string, to: string][]} cut
+ * @property {[client: string, server: string][]} clientsCut
+ */
 
 /**
  * A run and its servers after one event.

@@ -138,9 +138,16 @@ struct PlaygroundTests {
       played.execute(command)
       #expect(played.text.hasSuffix(#""cut":[\#(cut)]}"# + "\n"), "\(command)")
     }
-    for command in ["cut S1", "cut S1 S1", "cut S1 S4", "split", "split S1 S2 S3", "set voters 2"] {
+    for command in ["cut S1", "cut S1 S1", "cut S1 S4", "cut C1 S1", "split", "split S1 S2 S3", "set voters 2"] {
       #expect(played.execute(command) == 0, "\(command)")
     }
+  }
+
+  @Test("a writer takes over only through the nodes whose links are not cut")
+  func clientLinks() {
+    var played = Playground<Lesson9Server>.ofLesson(servers: 3, seed: 1, trace: Trace(servers: 3))
+    for command in ["start all", "cut C1 S1", "cut C1 S2", "restore C1 S2", "takeover C1", "run 100"] { played.execute(command) }
+    #expect(played.cluster.servers.map { played.cluster.status($0)?.term } == [0, 1, 1])
   }
 
   @Test("spares can be set aside only before the first event, and a change needs a leader and a spare")

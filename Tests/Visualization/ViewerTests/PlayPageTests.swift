@@ -230,7 +230,8 @@ struct PlayPageTests {
       expect(count(`[data-message="${one}"]`), 0, "the message after its arrival");
       await act(other, "Drop");
       const terms = [...document.querySelectorAll(".server .term")].map(term => term.textContent.at(-1)).join("");
-      expect(text(".caption").endsWith("to S3 (RequestVote, log ends at 0.0, term 1) is dropped") && terms, "11000", "the terms");
+      expect(text(".caption"), "S1’s message to S3 (RequestVote, log ends at 0.0, term 1) is dropped", "the caption");
+      expect(terms, "11000", "the terms");
       """
     try play(steps)
   }

@@ -72,20 +72,20 @@ struct RunPageTests {
   @Test(
     "a server's menu and the commands' descriptions come from the lesson",
     arguments: [
-      (5, "Send a command,(Take a snapshot),(Add as voter),Remove,Replace", "add S4", "to add S4"),
-      (8, "Read here,Stale read here", "append S1 x", "C1 appends “x”"),
+      (5, "Send a command,(Add as voter),Remove,(Replace),(Take a snapshot),S2,S3", "add S4", "to add S4"),
+      (8, "Read here,Stale read here,S2,S3,C1", "append S1 x", "C1 appends “x”"),
     ])
   func actions(lesson: Int, labels: String, command: String, sentence: String) throws {
     let lines = Mutex<[UInt8]>([])
     let trace = Trace(Recording(servers: 3) { line in lines.withLock { $0 += line } }, servers: 3)
     var playground = try LessonServers(lesson: lesson).playground(servers: 3, trace: trace)
-    playground.execute("start all")
+    for command in ["start all", "run 500"] { playground.execute(command) }
     let steps = """
       const recorded = new Run(text("#run"));
-      const actions = serverActions("S1", recorded.latest, recorded);
+      const actions = serverActions("S1", recorded.latest, recorded).filter(({ label }) => !/^Fire/.test(label));
       // Parentheses mark what is disabled or hidden.
       const labels = actions.map(({ label, isPossible, isExpert }) => isPossible && !isExpert ? label : `(${label})`);
-      expect(labels.slice(5).join(), "\(labels),Cut link to S2,Cut link to S3", "the menu");
+      expect(labels.slice(5).join().replaceAll("Cut link to ", ""), "\(labels)", "the menu");
       expect(actions.some(action => action.command.includes("{")), false, "a placeholder");
       expect(Words.command("\(command)", recorded.presentation).endsWith("\(sentence)"), true, "the description");
       """
@@ -122,9 +122,9 @@ struct RunPageTests {
       click(".inspector .close");
       await finished();
       expect(`${count(".server.leader")} ${count(".server.down")}`, "1 1", "leaders and crashed servers at the end");
-      expect(document.querySelector("[name=quiz]").checkVisibility(), false, "an expert's control");
+      expect(document.querySelector("[name=why]").checkVisibility(), false, "an expert's control");
       click("[name=expert]");
-      expect(document.querySelector("[name=quiz]").checkVisibility(), true, "the control after the toggle");
+      expect(document.querySelector("[name=why]").checkVisibility(), true, "the control after the toggle");
       click("[name=sequence]");
       expect(text(".event.path:last-child .words"), text(".caption"), "the event in the diagram");
       """
@@ -141,7 +141,7 @@ struct RunPageTests {
       expect([...document.querySelectorAll(".servers .role")].filter(cell => cell.textContent === "leader").length, 1,
         "leaders at the end");
       expect(text(".servers .role.down"), "down", "the server that crashed");
-      expect(logs().slice(0, 5), "1* 1*", "the first log");
+      expect(logs().slice(0, 5), "1+ 1+", "the crashed server’s log");
       expect(document.querySelectorAll(".followers tr:last-child td").length, 2, "followers of the leader");
       """
     try play(steps, Self.recording())
@@ -190,6 +190,12 @@ struct RunPageTests {
       expect(place(), events, "the selected event and the length of the run");
       """
     try play(steps, Self.recording())
+  }
+
+  @Test("there is no quiz about servers that break a rule")
+  func quizOfFailure() throws {
+    let steps = #"click("[name=quiz]"); expect(text(".story h2"), "No quiz for this run", "the quiz");"#
+    try play(steps, Self.recording(violation: true))
   }
 
   @Test("the quiz counts only votes from servers in the configuration")

@@ -57,9 +57,9 @@ struct ScenarioPageTests {
   func quorumJournal() throws {
     let steps = """
       for (let step = 0; step < 3; step += 1) await next();
-      expect(logs(), "1 / 1 1 / 1 1 1", "the copies after the fenced write");
+      expect(logs(), "1+ / 1+ 1+ / 1+ 1+ 1", "the copies after the fenced write");
       const labels = [...document.querySelectorAll("[data-server]")].map(node => node.getAttribute("aria-label"));
-      expect(labels.join(), [2, 2, 1].map((epoch, n) => `S${n + 1} epoch ${epoch} promised epoch ${epoch}`).join(), "nodes");
+      expect(labels.slice(1).join(), "S2 epoch 2 promised epoch 2,S3 epoch 1 promised epoch 1", "the nodes");
       for (let step = 0; step < 2; step += 1) await next();
       expect(logs(), "2* 2* / 2* 2* / 2* 2*", "the copies after the recovery");
       expect(/follower|term|vote request/.test(text(".legend") + text(".logs caption")), false, "Raft's words");
@@ -71,7 +71,7 @@ struct ScenarioPageTests {
   func crashedJournalNode() throws {
     let steps = """
       for (let step = 0; step < 3; step += 1) await next();
-      expect(text("[data-server=S1] .label") + " " + logs(), "crashed 2* / 2 / 1 1", "the copies");
+      expect(text("[data-server=S1] .label") + " " + logs(), "crashed 2* / 2+ / 1+ 1", "the copies");
       """
     try play(steps, .story, stories("9-two-recoveries"))
   }
@@ -139,7 +139,7 @@ struct ScenarioPageTests {
         explanations += text(".panel .story");
         click("[data-answer=next]");
       }
-      expect(explanations.includes("stores index 2, but that entry is from term 2"), true, "the older entry");
+      expect(explanations.includes("stores index 3, but that entry is from term 2"), true, "the older entry");
       click("[data-answer=end]");
       expect(isVisible(".text") && text(".text p").slice(0, 3), "(d)", "the narration afterward");
       """

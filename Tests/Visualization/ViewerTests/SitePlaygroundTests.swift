@@ -62,7 +62,7 @@ struct SitePlaygroundTests {
       await act("S3", "replace S3");
       await until(".requests .answered", "the change ends");
       expect(text(".requests .answered"), "done, the voters are {S1, S2, S4}", "the outcome");
-      await act("S1", "cut S1 S2");
+      await act("S1", "cut S2 S1");
       for (const name of ["S2", "S5"]) document.querySelector(`.partition [value=${name}]`).click();
       document.querySelector(".partition button").click();
       await until(".group", "a partition");

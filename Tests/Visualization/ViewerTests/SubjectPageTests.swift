@@ -9,12 +9,11 @@ struct SubjectPageTests {
   private static let helpers = """
     const at = async (name, step) => {
       location.hash = `#scenario=${name}&step=${step}`;
-      await ready(() => text(".count").startsWith(`Step ${step} `) && text("[name=scene] :checked") &&
-        document.querySelector("[name=scene]").value.endsWith(name));
+      await ready(() => text(".count").startsWith(`Step ${step} `)
+        && document.querySelector("[name=scene]").value.endsWith(name));
     };
     const shown = query => [...document.querySelectorAll(query)].filter(node => node.checkVisibility())
       .map(node => (node.innerText ?? node.textContent).replace(/\\s+/g, " ").trim()).join(" | ");
-    const titles = query => [...document.querySelectorAll(query)].map(node => node.title).join();
 
     """
 
@@ -124,13 +123,16 @@ struct SubjectPageTests {
       """)
   }
 
-  @Test("on a phone, a step's text and the logs fit on one screen")
+  @Test("on a phone, a step's text, the logs and the picture fit on one screen")
   func phone() throws {
     try play(
       """
       await at("2-figure-8", 5);
-      const [steps, table] = [".steps", ".logs"].map(query => document.querySelector(query).getBoundingClientRect());
-      expect(innerWidth < 760 && table.bottom - steps.top < 500, true, `the height at ${innerWidth} px`);
+      const box = query => document.querySelector(query).getBoundingClientRect();
+      expect(innerWidth < 760 && box(".logs").bottom < 664, true, `the logs at ${innerWidth} px`);
+      click("[name=again]");
+      await wait(1);
+      expect(scrollY > 0 && box(".stage").top < 500, true, `the picture at ${box(".stage").top} after a click`);
       """, options: ["--window-size=390,664"])
   }
 }

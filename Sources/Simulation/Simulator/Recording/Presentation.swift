@@ -7,6 +7,7 @@ public struct Presentation: Sendable {
   /// A symbol that the viewer draws.
   public enum Symbol: String, Sendable {
     case timer, vote, heartbeat, entries, message, reply, refusal, uncommitted, committed, lostMessage, cutLink
+    case replicated
   }
 
   /// A place where the display has a text.
@@ -17,6 +18,9 @@ public struct Presentation: Sendable {
     case invitation
     /// The words for an entry above a server's commit index, and for one at or below it.
     case uncommitted, committed
+    /// For servers that are not Raft's, the words for an entry that a majority has stored in the same term. Without
+    /// them, such an entry is not marked.
+    case replicated
     /// The heading of the commit index's column, of at most six letters.
     case commitIndex
     /// The label below a running server, instead of its role. `{term}` stands for its term.
@@ -82,7 +86,12 @@ public struct Presentation: Sendable {
   public struct Action: Hashable, Sendable {
     /// The servers for which a button is enabled.
     public enum Target: String, Sendable {
-      case running, voter, nonvoter
+      /// The server is running.
+      case running
+      /// There is a leader to ask, and the server is or is not one of its voters. It may be down.
+      case voter, nonvoter
+      /// Like `voter`, and a server that is not a voter is running.
+      case replaceable
     }
 
     /// The button's text.
@@ -91,7 +100,7 @@ public struct Presentation: Sendable {
     public let command: String
     /// Whether the button appears only in the expert view.
     public var isExpert: Bool
-    /// The servers for which the button is enabled. A voter or a nonvoter may be down.
+    /// The servers for which the button is enabled.
     public var target = Target.running
 
     /// Creates an action.

@@ -17,12 +17,7 @@ public struct Recording: Sendable {
   private var lastWords = ""
   private var states: [RecordedState?]
   private var marks: [[Presentation.Mark]?]
-  private var cutLinks: [Connection] = []
-
-  private struct Connection: Hashable {
-    let sender: ServerID
-    let receiver: ServerID
-  }
+  private var cutLinks: [[String]] = []
 
   /// Starts a recording of a cluster of `count` servers. `write` receives each line, including its trailing newline.
   public init(servers count: Int, write: @escaping @Sendable ([UInt8]) -> Void) {
@@ -87,22 +82,18 @@ public struct Recording: Sendable {
     add(JSONLine("marks", by: id).with("marks") { for mark in current { $0.add(mark) } })
   }
 
-  /// Records the set of cut links between servers, if it has changed.
+  /// Records the cut links between servers, and from clients to servers, if they have changed.
   mutating func add(_ network: Network, of servers: ServerSet) {
-    let cut = servers.flatMap { sender in
-      servers.filter { $0 != sender && network[sender, $0].isCut }.map { Connection(sender: sender, receiver: $0) }
+    let ofServers = servers.flatMap { sender in
+      servers.filter { $0 != sender && network[sender, $0].isCut }.map { ["\(sender)", "\($0)"] }
     }
-    guard cut != cutLinks else { return }
-    cutLinks = cut
-    add(
-      JSONLine("links").with("cut") { line in
-        for link in cut {
-          line.list {
-            $0.name(.server(link.sender))
-            $0.name(.server(link.receiver))
-          }
-        }
-      })
+    let ofClients = (0..<network.places.clients).map { ClientID($0 + 1) }.flatMap { client in
+      servers.filter { network[requestsOf: client, to: $0].isCut }.map { ["\(client)", "\($0)"] }
+    }
+    guard ofServers + ofClients != cutLinks else { return }
+    cutLinks = ofServers + ofClients
+    let line = JSONLine("links").with("cut", ofServers)
+    add(ofClients.isEmpty ? line : line.with("clientsCut", ofClients))
   }
 
   private mutating func add(_ line: consuming JSONLine, at time: Instant) {

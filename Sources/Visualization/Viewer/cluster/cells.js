@@ -5,8 +5,6 @@ import { commandIn } from "./symbols.js";
 
 /** @import { Entry, Moment, Server } from "../types.js" */
 
-export const committedElsewhere = "committed, but not known here";
-
 /**
  * Returns the cells for a beginner, which are those of the clients' commands.
  * @param {Server} server
@@ -82,5 +80,6 @@ function stageOf(server, index, { run, event }) {
   if (index <= (!server.isUp && persistsCommitIndex ? server.commitAtCrash : server.commit)) {
     return index <= server.applied ? ["committed applied", "committed and applied"] : ["committed", captions.committed];
   }
-  return run.commitment.includes(server, index, event) ? ["elsewhere", committedElsewhere] : ["", captions.uncommitted];
+  const isReplicated = run.commitment.includes(server, index, event);
+  return isReplicated ? ["elsewhere", captions.replicated] : ["", captions.uncommitted];
 }

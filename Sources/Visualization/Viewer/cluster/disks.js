@@ -21,7 +21,8 @@ export function diskRow(server, indexes) {
     const isLost = index > server.lastIndex;
     const entry = isLost ? lost[index - server.lastIndex - 1] : server.entry(index);
     if (!entry || (!isLost && index > written)) return html("td");
-    return cell(isLost ? "lost" : index <= synced ? "synced" : "unsynced", commandIn(entry) ?? String(entry[0]));
+    const content = commandIn(entry) ?? (entry[1] === "no-op" ? "no-op" : "");
+    return cell(isLost ? "lost" : index <= synced ? "synced" : "unsynced", indexes.length <= 8 ? content : "");
   });
   return html("tr", { class: "disk" }, html("th", { scope: "row", "aria-label": `${server.name}’s disk` }, "disk"),
     ...cells, ballot ? cell(ballot === syncedBallot ? "synced" : "unsynced", ballot) : html("td"));

@@ -36,8 +36,8 @@ const requestFormats = [
 ];
 const responseFormats = [["Response", "#{request} {answer}"]];
 
-/** A description leaves these out when they are zero. */
-const zeroByDefault = ["prevLogTerm", "prevLogIndex", "leaderCommit"];
+/** @type {Record<string, string | undefined>} The values of the fields that a description may leave out. */
+const defaultFields = { prevLogTerm: "0", prevLogIndex: "0", leaderCommit: "0", done: "false" };
 const maxLabelLength = 14;
 
 /** @type {Map<string, RegExp>} */
@@ -55,8 +55,8 @@ export function parseMessage({ text, by, to }, presentation) {
     const values = text.match(compiled(pattern))?.slice(1);
     if (!values) continue;
     const labels = [...pattern.matchAll(/\{(.+?)\}/g)].map(match => match[1]);
-    const fields = Object.fromEntries(labels.flatMap((label, place) =>
-      values[place] !== undefined || zeroByDefault.includes(label) ? [[label, values[place] ?? "0"]] : []));
+    const fields = Object.fromEntries(labels.map((label, place) => [label, values[place] ?? defaultFields[label]])
+      .filter(([, value]) => value !== undefined));
     const label = Presentation.filled(template, fields);
     return { name, fields, label: label.length <= maxLabelLength ? label : `${label.slice(0, maxLabelLength - 1)}…` };
   }

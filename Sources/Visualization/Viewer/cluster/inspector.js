@@ -137,7 +137,8 @@ export class Inspector {
     const isBelow = above < 0 || box.top + box.bottom < area.top + area.bottom;
     const left = (box.left + box.right - width) / 2 - area.left;
     style.left = `${Math.max(0, Math.min(left, area.width - width))}px`;
-    style.top = `${isBelow ? box.bottom - area.top + 10 : above}px`;
+    const lowest = Math.max(0, Math.min(innerHeight, document.body.offsetHeight - scrollY) - area.top - height);
+    style.top = `${Math.min(isBelow ? box.bottom - area.top + 10 : above, lowest)}px`;
   }
 
   /** Closes the menu, and leaves playback paused. */
@@ -173,7 +174,7 @@ function serverFields({ term, vote, lastIndex, commit, applied, isUp, details = 
  * @param {Run} run
  * @returns {Field[]}
  */
-export function messageFields(message, run) {
+function messageFields(message, run) {
   const { fields } = parseMessage(message, run.presentation);
   if (fields.entries && fields.prevLogIndex) {
     // A recording has only the number of entries. They are in the sender's log.
@@ -185,5 +186,7 @@ export function messageFields(message, run) {
     const texts = entries.map(entry => entry ? `${commandIn(entry) ?? entry[1]} (term ${entry[0]})` : "?");
     fields.entries = texts.join(", ") + (count > texts.length ? `, and ${count - texts.length} more` : "");
   }
-  return Object.entries(message.term ? { term: message.term, ...fields } : fields);
+  // A PreVote carries only the term that it proposes, and a client's message none.
+  const hasTerm = message.term !== undefined && !("proposed term" in fields);
+  return Object.entries(hasTerm ? { term: String(message.term), ...fields } : fields);
 }

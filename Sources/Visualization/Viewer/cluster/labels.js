@@ -1,6 +1,6 @@
 // The words next to each server and client in the picture.
 
-import { isMajority, latestConfiguration } from "../configuration.js";
+import { isMajority, latestConfiguration, parseConfiguration } from "../configuration.js";
 import { administrator } from "../requests.js";
 
 /** @import { Moment, Server } from "../types.js" */
@@ -21,6 +21,7 @@ export function serverLabel(server, moment) {
   if (presentation.captions.server && term > 0) {
     return label(Presentation.filled(presentation.captions.server, { term: String(term) }));
   }
+  if (server.willCrash) return label(`${role}, will crash`);
   if (presentation.serverName) return label(presentation.serverName);
   if (role === "candidate") return label(`candidate, ${votes.length} ${votes.length === 1 ? "vote" : "votes"}`);
   if (role === "leader") return label(transferAt(moment)?.from === name ? "leader, transferring" : role);
@@ -31,7 +32,10 @@ export function serverLabel(server, moment) {
   if (learners.includes(name)) return label("learner", "learner");
   const [verb, ...words] = waitingChange(moment)?.text.split(/\W/) ?? [];
   const isJoining = ["add", "replace"].includes(verb) && words.includes(name);
-  return isJoining ? label("catching up", "learner") : label("not a member", "outsider");
+  if (isJoining) return label("catching up", "learner");
+  // A server learns of its removal only from its own log.
+  const isUnaware = parseConfiguration(server.configuration, []).voters.includes(name);
+  return label(isUnaware ? "no longer counted" : "not a member", "outsider");
 }
 
 /**
@@ -62,5 +66,6 @@ export function transferAt(moment) {
 
 /** @param {Moment} moment */
 function waitingChange({ run, event }) {
-  return run.requests.latest(event, 16).find(call => call.by === administrator && call.status.stage === "waiting");
+  return run.requests.latest(event, Infinity)
+    .find(call => call.by === administrator && call.status.stage === "waiting");
 }

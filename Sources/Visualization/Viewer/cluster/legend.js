@@ -1,7 +1,6 @@
 // The legend that explains the picture and the logs.
 
 import { html, svg } from "../dom.js";
-import { committedElsewhere } from "./cells.js";
 import { crossShape, lookOf, messageSymbol } from "./symbols.js";
 
 /** @import { Message } from "../types.js" */
@@ -21,7 +20,7 @@ const legendSymbols = new Map([
   ["voteReply", () => messageSymbol({ kind: "vote", isReply: true })],
   ["voteRefusal", () => messageSymbol({ kind: "vote", isReply: true, isRefusal: true })],
   ["uncommitted", () => sample("")],
-  ["elsewhere", () => sample("elsewhere")],
+  ["replicated", () => sample("elsewhere")],
   ["committed", () => sample("committed")],
   ["applied", () => svg("g", {}, sample("committed"), svg("path", { class: "check", d: "M-4 0l3 3l5 -6" }))],
   ["countdown", () => svg("path", { class: "timer countdown", d: "M0 -8A8 8 0 1 1 -8 0" })],
@@ -57,7 +56,7 @@ function raftLegend(run, isSimple) {
   const logItems = [
     ["entries", "entry, colored by term", has("entries")],
     ["uncommitted", isSimple ? "appended" : presentation.captions.uncommitted, has("entries")],
-    ["elsewhere", committedElsewhere, has("entries")],
+    ["replicated", presentation.captions.replicated, has("entries")],
     ["committed", presentation.captions.committed, has("entries")],
     ["applied", "applied", has("entries")],
     ["", "no-op: the empty entry with which a leader begins", false],

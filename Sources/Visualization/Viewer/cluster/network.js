@@ -12,16 +12,22 @@ import { svg } from "../dom.js";
  * @param {Presentation} presentation
  * @returns {SVGElement[]}
  */
-export function networkShapes({ servers, cut }, ring, presentation) {
-  if (!presentation.hasPeerLinks) return [];
+export function networkShapes({ servers, cut, clientsCut }, ring, presentation) {
   const names = [...servers.keys()];
   const cutLinks = new Set(cut.flatMap(([from, to]) => [`${from} ${to}`, `${to} ${from}`]));
   const isCut = (/** @type {string} */ one, /** @type {string} */ other) => cutLinks.has(`${one} ${other}`);
   const path = (/** @type {string[]} */ nodes) =>
     `M${nodes.map(name => `${ring.point(name).x} ${ring.point(name).y}`).join("L")}`;
-  const groups = connectedGroups(names, isCut);
-  const outlines = groups.length < 2 ? [] : groups.map(group =>
-    svg("path", { class: "group", d: `${path(group)}z`, "stroke-width": 96 * ring.scale }));
+  // A client's links are drawn only while they are cut.
+  const clientLinks = clientsCut.filter(([client]) => ring.points.has(client))
+    .map(link => svg("path", { class: "broken link", d: path(link) }));
+  if (!presentation.hasPeerLinks) return clientLinks;
+  const groups = connectedGroups(names, isCut).sort((one, other) => other.length - one.length);
+  // Sides may overlap, so each has its own color and a margin.
+  const outlines = groups.length < 2 ? [] : groups.flatMap((group, place) => [
+    svg("path", { class: "margin", d: `${path(group)}z`, "stroke-width": 108 * ring.scale }),
+    svg("path", { class: `group side${place % 3}`, d: `${path(group)}z`, "stroke-width": 96 * ring.scale }),
+  ]);
   const links = names.flatMap((one, place) =>
     presentation.peers(one, names).filter(other => names.indexOf(other) > place).map(other =>
       svg("path", { class: isCut(one, other) ? "broken link" : "link", d: path([one, other]) })));
@@ -31,7 +37,7 @@ export function networkShapes({ servers, cut }, ring, presentation) {
     svg("path", { class: "raft-group", d: path([...members, ...members.slice(-1)]), "stroke-width": width }));
   const titles = presentation.groups.map(group =>
     svg("text", { class: "raft-group-name", ...ring.inside(group.servers) }, group.name));
-  return [...outlines, ...bands, ...links, ...titles];
+  return [...outlines, ...bands, ...links, ...clientLinks, ...titles];
 }
 
 /**

@@ -37,11 +37,11 @@ export class ClusterPicture {
     this.nodes = new Map(run.servers.map((/** @type {string} */ name) => [name, this.makeServer(name)]));
     this.clients = new Map(clients.map(name => [name, this.makeClient(name)]));
     /** @type {ClusterState} */
-    this.state = { servers: new Map(), cut: [] };
+    this.state = { servers: new Map(), cut: [], clientsCut: [] };
     this.event = 0;
     element.setAttribute("role", isSimple ? "img" : "group");
-    element.replaceChildren(this.network, flights, ...[...this.clients.values()].map(node => node.element),
-      ...[...this.nodes.values()].map(node => node.element));
+    element.replaceChildren(this.network,
+      ...[...this.clients.values(), ...this.nodes.values()].map(node => node.element), flights);
   }
 
   /**

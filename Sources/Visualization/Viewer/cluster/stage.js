@@ -85,6 +85,8 @@ export class Stage {
       this.picture = new ClusterPicture(find(this.element, ".cluster > svg"), timeline, this.isSimple);
       if (focused) this.picture.nodes.get(focused.dataset.server ?? "S1")?.element.focus({ preventScroll: true });
       find(this.element, ".legend").replaceChildren(...legendItems(run, this.isSimple));
+      // The quiz asks only about Raft servers.
+      find(this.element, "[name=quiz]").hidden = run.presentation.serverName !== null;
       this.displayed = "";
     }
     const displayed = `${event} ${run.events.length}`;

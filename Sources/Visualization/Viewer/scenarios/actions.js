@@ -1,9 +1,9 @@
 // What the user can do to a live server or message, as playground commands.
 
-import { latestConfiguration } from "../configuration.js";
+import { latestConfiguration, latestIn } from "../configuration.js";
 
 /** @import { Action } from "../cluster/inspector.js" */
-/** @import { ClusterState, Message } from "../types.js" */
+/** @import { ClusterState, Message, Server } from "../types.js" */
 
 /**
  * @param {string} name
@@ -11,14 +11,14 @@ import { latestConfiguration } from "../configuration.js";
  * @param {Run} run
  * @returns {Action[]}
  */
-export function serverActions(name, { servers, cut }, run) {
+export function serverActions(name, { servers, cut, clientsCut }, run) {
   const { isUp = false, timers = {} } = servers.get(name) ?? {};
   const cutLinks = cut.filter(link => link.includes(name)).length;
   const { actions, hasPeerLinks, hasTimers } = run.presentation;
   const peers = run.presentation.peers(name, run.servers);
-  const isVoter = latestConfiguration(peers.flatMap(peer => servers.get(peer) ?? [])).voters.includes(name);
-  /** @type {Record<string, boolean>} */
-  const targets = { running: isUp, voter: isVoter, nonvoter: !isVoter };
+  const targets = targetsOf(name, peers.flatMap(peer => servers.get(peer) ?? []));
+  // The lesson's buttons name its clients, which may not have appeared yet.
+  const clients = [...new Set(actions.flatMap(({ label }) => label.match(/^C\d+/) ?? []))];
   const links = [
     { label: "Isolate", command: `isolate ${name}`, isPossible: cutLinks < 2 * (servers.size - 1) },
     { label: "Reconnect", command: `connect ${name}`, isPossible: cutLinks > 0 },
@@ -34,12 +34,27 @@ export function serverActions(name, { servers, cut }, run) {
       ({ label, isExpert, command: filledCommand(command, run, name), isPossible: targets[target] })),
     ...otherTimers.map(timer =>
       ({ label: `Fire ${timer}`, command: `fire ${name} ${timer}`, isPossible: true, isExpert: true })),
-    ...peers.filter(peer => hasPeerLinks && peer !== name).map(peer => {
-      const [verb, label] = cut.some(link => link.includes(name) && link.includes(peer))
+    ...[...peers.filter(peer => hasPeerLinks && peer !== name), ...clients].map(peer => {
+      const [verb, label] = [...cut, ...clientsCut].some(link => link.includes(name) && link.includes(peer))
         ? ["restore", "Restore"] : ["cut", "Cut"];
-      return { label: `${label} link to ${peer}`, command: `${verb} ${name} ${peer}`, isPossible: true, isSmall: true };
+      return { label: `${label} link to ${peer}`, command: `${verb} ${peer} ${name}`, isPossible: true, isSmall: true };
     }),
   ];
+}
+
+/**
+ * @param {string} name
+ * @param {Server[]} group The servers of its Raft group.
+ * @returns {Record<string, boolean>} Whether a server is each kind of `Presentation.Action.Target`.
+ */
+function targetsOf(name, group) {
+  const { voters } = latestConfiguration(group);
+  const running = group.filter(server => server.isUp).map(server => server.name);
+  const [hasLeader, isVoter] = [latestIn("leader", group) !== undefined, voters.includes(name)];
+  return {
+    running: running.includes(name), voter: hasLeader && isVoter, nonvoter: hasLeader && !isVoter,
+    replaceable: hasLeader && isVoter && running.some(other => !voters.includes(other)),
+  };
 }
 
 /**

@@ -14,7 +14,13 @@ export class Narration {
     /** @type {Step[]} */
     this.steps = [];
     for (const [name, offset] of Object.entries({ back: -1, again: 0, goOn: 1 })) {
-      find(element, `[name=${name}]`).addEventListener("click", () => move(offset));
+      find(element, `[name=${name}]`).addEventListener("click", () => {
+        move(offset);
+        // On a phone, the page's heading has to make room for the step's text, logs and picture.
+        const steps = find(element, ".steps");
+        const isSticky = getComputedStyle(steps).position === "sticky";
+        if (isSticky && steps.getBoundingClientRect().top > 0) steps.scrollIntoView();
+      });
     }
     this.place = 0;
     /** @type {HTMLInputElement} */

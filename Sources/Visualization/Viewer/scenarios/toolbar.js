@@ -28,19 +28,20 @@ export class Toolbar {
       button.classList.toggle("expert", isExpert);
       return button;
     });
-    this.element.replaceChildren(...calls, ...(hasPeerLinks && servers.length > 1 ? [this.partitioner(servers)] : []));
+    this.element.replaceChildren(...calls, ...(hasPeerLinks && servers.length > 1 ? [this.partitioner(servers)] : []),
+      this.button("Heal", () => "heal"));
   }
 
   /**
    * @param {string[]} servers
-   * @returns {HTMLElement} A checkbox for each server, and the buttons that cut the checked ones off and heal.
+   * @returns {HTMLElement} A checkbox for each server, and a button that cuts the checked ones off.
    */
   partitioner(servers) {
     const boxes = servers.map(name => html("input", { type: "checkbox", value: name }));
     const side = () => boxes.filter(box => box.checked).map(box => box.value);
     const split = this.button("Cut off", () => `split ${side().join(" ")}`);
     const group = html("div", { class: "partition", role: "group", "aria-label": "Partition" }, "Partition:",
-      ...boxes.map(box => html("label", {}, box, box.value)), split, this.button("Heal", () => "heal"));
+      ...boxes.map(box => html("label", {}, box, box.value)), split);
     split.disabled = true;
     group.addEventListener("change", () => { split.disabled = [0, servers.length].includes(side().length); });
     return group;
