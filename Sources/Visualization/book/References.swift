@@ -44,7 +44,8 @@ struct References {
     let address = source.address(of: passage, in: file)
     for declaration in passage.code.compactMap({ Declaration($0) }) {
       if source.isOfTests, let lesson = source.lesson, declaration.kind == "func" {
-        tests[lesson, default: [:]]["\(file.name.prefix { $0 != "." })/\(declaration.name)"] = address
+        let suite = file.name.prefix { $0 != "." && $0 != "+" }
+        tests[lesson, default: [:]]["\(suite)/\(declaration.name)"] = address
       } else if source.isOfTests, declaration.kind == "typealias" {
         // Each lesson's tests define their own aliases, such as `Cluster`.
         continue
