@@ -13,6 +13,7 @@ hunts.forEach(hunt => {
   const [first, last] = [Number(hunt.dataset.first), Number(hunt.dataset.last)];
   const lines = [...hunt.querySelectorAll(".lines li")];
   const [verdict, answer] = [hunt.querySelector(".verdict"), hunt.querySelector(".answer")];
+  const faulty = lines.slice(first - 1, last);
   let left = tries;
   const tell = (line, words) => {
     verdict.textContent = words;
@@ -23,7 +24,13 @@ hunts.forEach(hunt => {
     tell(line, words);
     line.append(answer);
     answer.hidden = false;
-    lines.slice(first - 1, last).forEach(line => line.classList.add("right"));
+    faulty.forEach(line => line.classList.add("right"));
+  };
+  // The bug can be several screens away from the last guess.
+  const reveal = () => {
+    end(faulty.at(-1), "No tries left. The bug is in the highlighted code.");
+    faulty[0].focus({ preventScroll: true });
+    faulty[0].scrollIntoView();
   };
   const guess = (line, number) => {
     if (left === 0 || line.classList.contains("wrong")) return;
@@ -36,8 +43,8 @@ hunts.forEach(hunt => {
       return end(line, "Correct.");
     }
     line.classList.add("wrong");
+    if (left === 0) return reveal();
     const side = number + 1 < first ? "below" : "above";
-    if (left === 0) return end(line, `No tries left. The bug is in the highlighted code ${side}.`);
     tell(line, `The bug is ${side} that line. You have ${left} ${left === 1 ? "try" : "tries"} left.`);
   };
   lines.forEach((line, number) => {
