@@ -45,12 +45,20 @@ struct ArticleLayout {
     let headings = article.headings
     guard headings.count >= Self.minHeadings else { return "" }
     let items = headings.map { heading -> Markup in
-      "<li class=\"level-\(heading.level)\"><a href=\"#\(heading.id)\">\(heading.text)</a></li>"
+      "<li class=\"level-\(heading.level)\"><a href=\"#\(heading.id)\">\(Self.label(heading.text))</a></li>"
     }
     return """
       <nav class="contents" aria-label="On this page"><details><summary>On this page</summary>
       <ul>\(items)</ul></details></nav>
       """
+  }
+
+  /// The text of a heading. A long file name wraps before a capital letter instead of in the middle of a word.
+  private static func label(_ text: String) -> Markup {
+    guard text.hasSuffix(".swift") else { return "\(text)" }
+    return text.enumerated().map { place, letter -> Markup in
+      place > 0 && letter.isUppercase ? "<wbr>\(String(letter))" : "\(String(letter))"
+    }.joined()
   }
 
   private func neighbors(of article: Article) -> Markup {
