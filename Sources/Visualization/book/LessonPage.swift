@@ -61,13 +61,14 @@ struct LessonPage {
 
   /// Only the first scenario is unfolded, because each frame fills a screen.
   private var scenarios: Markup {
+    let quiz = "Each scenario has a Quiz button, which asks you to predict what happens next. "
     let fallback: Markup = """
        This copy of the site lacks those servers, but <code>swift run lab play \(lesson.number)</code> runs your own.
       """
     return """
       <h2 id="watch">Scenarios</h2>
       \(stories.enumerated().map { markup(of: $1, isOpen: $0 == 0) })
-      <p>Each scenario has a Quiz button, which asks you to predict what happens next. To inject your own faults, open
+      <p>\(lesson.tools.contains(.quiz) ? quiz : "")To inject your own faults, open
       <a href="\(SiteBar.playground.address)#lesson=\(lesson.number)">free play with this lesson’s servers</a>.\
       \(isLive ? "" : fallback)</p>
       """
