@@ -23,6 +23,15 @@ struct FrontPage {
     }
     let hasFoundations = groups.flatMap(\.articles).contains { $0.name == Self.foundations }
     let foundations: Markup = hasFoundations ? "\(link(to: Self.foundations, "the foundations")) and " : ""
+    let course: Markup = """
+      <h2>The course</h2>
+      <p>You build Raft in Swift, one layer at a time. Each lesson explains an idea, shows it in scenarios that you can
+      step through, and has a lab in which you write the code until the tests pass.</p>
+      <p>Start with <a href="tour.html">the tour</a>, then read \(foundations)\
+      <a href="\(Lesson.all[0].page)">lesson 1</a>. Each lesson names what to read with it, usually a few sections of
+      <a href="https://raft.github.io/raft.pdf">the Raft paper</a>, such as §5.2.</p>
+      <ol>\(chapters)</ol>
+      """
     let content: Markup = """
       <section class="hero">
       <h1>Learn Raft by watching it, then building it</h1>
@@ -31,17 +40,7 @@ struct FrontPage {
       <a class="button" href="playground.html">Break a cluster yourself</a></p>
       <iframe src="overview.html" title="Five servers elect a leader and survive its crash"></iframe>
       </section>
-      <div class="opening">
-      <div><h2>The course</h2>
-      <p>You build Raft in Swift, one layer at a time. Each lesson explains an idea, shows it in scenarios that you can
-      step through, and has a lab in which you write the code until the tests pass.</p>
-      <p>Start with <a href="tour.html">the tour</a>, then read \(foundations)\
-      <a href="\(Lesson.all[0].page)">lesson 1</a>. Each lesson names what to read with it, usually a few sections of
-      <a href="https://raft.github.io/raft.pdf">the Raft paper</a>, such as §5.2.</p>
-      <ol>\(chapters)</ol>
-      </div>
-      \(Layers(lessons: lessons).markup)
-      </div>
+      \(Layers(lessons: lessons).markup(beside: course))
       <h2 id="start">Get started</h2>
       \(LabSetup.first(of: lessons, in: checkout).markup)
       <h2>Notes</h2>

@@ -15,7 +15,8 @@ struct Layers {
     }
   }
 
-  var markup: Markup {
+  /// Sets the diagram next to some text, or below it on a narrow screen.
+  func markup(beside text: Markup) -> Markup {
     let rows = self.rows.reversed().flatMap { row in
       row.map { lesson -> Markup in
         let kinds =
@@ -24,10 +25,13 @@ struct Layers {
       }
     }
     return """
+      <div class="with-layers">
+      <div>\(text)</div>
       <nav class="layers" aria-label="Lessons as layers">
       \(rows)
       <a class="broad" href="code-Vocabulary.html">Core types</a>
       </nav>
+      </div>
       """
   }
 }

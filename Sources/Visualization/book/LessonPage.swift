@@ -25,13 +25,14 @@ struct LessonPage {
     let others = (note?.parts ?? []).filter {
       ![Self.ideaTitle, Self.mistakesTitle, Note.codeTitle].contains($0.title)
     }
+    let setup = LabSetup(lesson: lesson, lessons: lessons, checkout: checkout)
     let content: Markup = """
       \(opening(title))
       \(markdown.markup(of: note?.introduction ?? ""))
       \(section(Self.ideaTitle, of: note ?? handout))
       \(scenarios)
       <h2 id="lab">Start the lab</h2>
-      \(LabSetup(lesson: lesson, lessons: lessons, checkout: checkout).markup)
+      \(Layers(lessons: lessons, lit: lesson).markup(beside: setup.markup))
       \(note.map { section(Self.mistakesTitle, of: $0) } ?? "")
       \(others.map { markdown.markup(of: $0.whole(level: 2)) })
       \(solution)
@@ -47,13 +48,10 @@ struct LessonPage {
   private func opening(_ title: String) -> Markup {
     let hunt: Markup = hasKnownBugs ? "<a href=\"\(lesson.huntPage)\">Find the bug</a>" : ""
     return """
-      <div class="opening">
-      <div><h1>\(title)</h1>
+      <h1>\(title)</h1>
       <p class="lead">\(markdown.words(lesson.teaches)).</p>
-      <p class="ways"><a href="#lab">Start the lab</a> <a href="\(lesson.handoutPage)">The handout</a>
-      <a href="\(lesson.testPage)">The tests</a> \(hunt)</p></div>
-      \(Layers(lessons: lessons, lit: lesson).markup)
-      </div>
+      <p class="ways"><a href="#lab">Start the lab</a> <a href="\(lesson.handoutPage)">Handout</a>
+      <a href="\(lesson.testPage)">Tests</a> \(hunt)</p>
       """
   }
 
