@@ -21,21 +21,25 @@ struct LabSetup {
         <a href="\(first.page)#lab">lab \(first.number)</a>.</p>
         """
     }
-    let repository =
-      checkout.assigns(lesson)
-      ? "Clone the repository that your instructor gave you"
-      : "Clone or download the RaftLabs repository, or your instructor’s if you are in a class"
     return """
       \(prerequisites)
-      <p>You need <a href="https://www.swift.org/install">Swift</a> \(Toolchain.minimumVersion) or later.
-      \(repository), and run these commands in its root folder:</p>
-      <pre>swift run lab start \(lesson.number)  <i># set up \(lesson.labFolder)</i>
+      <p>You need <a href="https://www.swift.org/install">Swift</a> \(Toolchain.minimumVersion) or later, and a copy of
+      the course’s repository. \(whichCopy)</p>
+      <pre>\(Repository.current?.commands ?? "")\
+      swift run lab start \(lesson.number)  <i># set up \(lesson.labFolder)</i>
       swift run lab test \(lesson.number)   <i># test your code, and see what to fix next</i></pre>
       <p>Then follow <a href="\(lesson.handoutPage)">the handout</a>, and fill in the <em>holes</em>, the missing
       function bodies, until the tests pass. To design the server yourself instead, add <code>--open</code> to
       <code>lab start</code>. <a href="note-students.html">Working on the labs</a> covers hints, editors and
       debugging.</p>
       """
+  }
+
+  /// A student may have a private repository, so an instructor's takes precedence over the one that hosts the site.
+  private var whichCopy: String {
+    if Repository.current != nil { return "If your instructor gave you one, clone that instead of the one below." }
+    let own = checkout.assigns(lesson) ? "" : ", or the one from which you generated this site"
+    return "Use the one that your instructor gave you\(own), and run these commands in its root folder:"
   }
 
   private var prerequisites: Markup {

@@ -33,7 +33,8 @@ Program(name: "lab", help: help).run { words, terminal in
     terminal.note("\(story.path) has no up-to-date recording. Notes/reference/pages.md explains how to add one.")
   }
   let servers = arguments.has("--recorded") ? nil : try LiveServers(in: context.checkout, terminal: terminal)
-  let pages = try book.pages(with: servers)
+  let repository = Repository(in: ProcessInfo.processInfo.environment)
+  let pages = try Repository.$current.withValue(repository) { try book.pages(with: servers) }
   let broken = SiteLinks(of: pages).broken
   guard broken.isEmpty else { throw CommandError.failed(broken.joined(separator: "\n")) }
   let site = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true))

@@ -1,0 +1,19 @@
+/// The GitHub repository from which a workflow publishes the site.
+///
+/// The course has no fixed address, and Git's remotes are never read, because their URLs can contain credentials.
+struct Repository {
+  /// The repository that the lab setup tells readers to clone. Only the program sets it, so the pages that tests
+  /// generate do not depend on the environment.
+  @TaskLocal static var current: Repository?
+
+  /// The shell commands that clone the repository and enter it, each ending in a newline.
+  let commands: String
+
+  /// Returns nil outside GitHub Actions, or if the address has credentials or characters that a shell would interpret.
+  init?(in environment: [String: String]) {
+    guard let server = environment["GITHUB_SERVER_URL"]?.wholeMatch(of: /https?:\/\/[A-Za-z0-9.-]+(?::[0-9]+)?/),
+      let path = environment["GITHUB_REPOSITORY"]?.wholeMatch(of: /[\w.-]+\/([\w.-]+)/)
+    else { return nil }
+    commands = "git clone \(server.0)/\(path.0).git\ncd \(path.1)\n"
+  }
+}

@@ -1,0 +1,54 @@
+import Console
+import Course
+import Testing
+
+@testable import book
+
+@Suite("A lesson's page")
+struct LessonPageTests {
+  private static let github = ["GITHUB_SERVER_URL": "https://github.com", "GITHUB_REPOSITORY": "a-school/raft.labs"]
+
+  /// The lesson's page, without its note, code and scenarios.
+  private func html(of lesson: Lesson) throws -> String {
+    let source = try SourcePage(name: lesson.page, title: "", folder: "Missing", lesson: lesson, in: .own)
+    let code = SourcePageMarkup(source: source, markdown: Markdown(references: References()), level: 3)
+    let page = LessonPage(
+      lesson: lesson, lessons: Lesson.all, note: nil, handout: Note(path: lesson.handout, text: ""), code: code,
+      stories: [], isLive: false, checkout: .own)
+    return page.article.content.text
+  }
+
+  @Test("the setup has a clone command only if the repository is known")
+  func cloneCommand() throws {
+    let page = try Repository.$current.withValue(Repository(in: Self.github)) { try html(of: Lesson.all[0]) }
+    #expect(page.contains("git clone https://github.com/a-school/raft.labs.git\ncd raft.labs\nswift run lab start 1"))
+    #expect(try !html(of: Lesson.all[0]).contains("git clone"))
+  }
+
+  @Test(
+    "an address is not shown if it is incomplete, or has credentials or shell syntax",
+    arguments: [
+      ("GITHUB_REPOSITORY", ""), ("GITHUB_REPOSITORY", "a/b; ls"), ("GITHUB_SERVER_URL", "https://me:word@github.com"),
+    ])
+  func malformedAddress(variable: String, value: String) {
+    var environment = Self.github
+    environment[variable] = value
+    #expect(Repository(in: environment) == nil)
+  }
+
+  @Test("the quiz is mentioned only if the lesson has one")
+  func quiz() throws {
+    var lesson = Lesson.all[0]
+    #expect(try html(of: lesson).contains("Quiz button"))
+    lesson.tools.remove(.quiz)
+    #expect(try !html(of: lesson).contains("Quiz button"))
+  }
+
+  @Test("the table of contents lets a file name wrap between its words")
+  func fileNames() {
+    let content: Markup = "<h2 id=\"a\">PreVote</h2><h2 id=\"b\">Log+Term.swift</h2><h2 id=\"c\">Questions</h2>"
+    let article = Article(name: "a.html", title: "", content: content)
+    let page = ArticleLayout(bar: SiteBar(lessons: []), order: []).page(of: article).html
+    #expect(page.contains(">PreVote</a>") && page.contains(">Log+<wbr>Term.swift</a>"))
+  }
+}
