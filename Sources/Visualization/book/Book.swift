@@ -95,9 +95,12 @@ struct Book {
     let rest = opening + chapters + guides + others.map(article)
     let order = [SiteBar.home, SiteBar.tour] + rest.map { SiteLink(address: $0.name, title: $0.title) }
     let layout = ArticleLayout(bar: SiteBar(lessons: lessons), order: order)
+    let narration = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
+      .filter { !$0.path.hasSuffix("/overview.md") }.map { markdown.markup(of: $0.text) }
+    let tour = Article(name: SiteBar.tour.address, title: SiteBar.tour.title, content: "\(narration)")
     let index = SearchIndex(
       pages: order + [SiteBar.playground], glossary: notes.first { $0.page == SiteBar.glossary.address },
-      articles: rest, sources: solutions + others + tests)
+      articles: rest + [tour], sources: solutions + others + tests)
     return try ([front] + rest).map(layout.page) + runs.pages + figures + SitePage.assets(in: checkout)
       + [index.script()]
   }

@@ -5,7 +5,7 @@ struct Prose {
   struct Paragraph {
     /// What follows the section's ID in the paragraph's ID.
     let suffix: String
-    /// The bold text with which the paragraph begins, if any.
+    /// The bold text with which the paragraph begins, or the question that it answers.
     var opening = ""
     /// The rest of the paragraph.
     var text = ""
@@ -16,6 +16,8 @@ struct Prose {
     let id: String
     var title = ""
     var paragraphs: [Paragraph] = []
+    /// Whether the section contains the page's spoiler warning, or follows it.
+    var isSpoiler = false
   }
 
   /// The article's HTML, in which every paragraph now has an ID, so that a search result can link to it.
@@ -27,19 +29,30 @@ struct Prose {
 
   /// The beginnings of the tags whose elements are not running text.
   private static let omitted = [
-    "pre", "script", "svg", "nav", "th>", "section class=\"passage", "details class=\"solution", "details class=\"hunt",
+    "pre", "script", "svg", "nav", "section class=\"passage", "details class=\"solution", "details class=\"hunt",
   ]
   /// The tags that can occur within a paragraph. Any other tag ends it.
-  private static let inline: Set = ["a", "b", "code", "em", "i", "img", "kbd", "span", "strong", "td"]
+  private static let inline: Set = ["a", "b", "code", "em", "i", "img", "kbd", "span", "strong", "td", "th"]
 
   /// The tag that began the text that is being read.
   private var block: Tag?
   private var paragraph = Paragraph(suffix: "")
-  /// Whether text goes to the paragraph's `opening`, which in a definition is the first cell.
+  /// Whether text goes to the paragraph's `opening`.
   private var isInOpening = false
   /// Whether the paragraph has a word outside its links. A mere list of links explains nothing.
   private var hasOwnWords = false
   private var paragraphCounts: [String: Int] = [:]
+  /// The current table's column headings, which are the cells of its first row.
+  private var columns: [String] = []
+  /// The current row's cells before the one that is being read.
+  private var cells: [String] = []
+  /// The questions that precede a fold of answers, and have not been answered yet.
+  private var questions: ArraySlice<Paragraph> = []
+
+  private var section: Section {
+    get { sections[sections.count - 1] }
+    set { sections[sections.count - 1] = newValue }
+  }
 
   init(of source: String) {
     var tags = Tag.all(in: source)[...]
@@ -61,24 +74,26 @@ struct Prose {
   /// Ends the current block and begins the next. Returns the ID to give to the tag, if it needs one.
   private mutating func beginBlock(at tag: Tag) -> String? {
     endBlock()
+    if tag.name == "table" { columns = [] }
+    if tag.content == "p class=\"warning\">" { section.isSpoiler = true }
+    if tag.name == "summary", tag.following == "Answers" {
+      (questions, section.paragraphs) = (section.paragraphs[...], [])
+    }
     guard !tag.isClosing, tag.isHeading || ["p", "li", "tr"].contains(tag.name) else { return nil }
-    (block, paragraph, hasOwnWords) = (tag, Paragraph(suffix: ""), false)
+    (block, paragraph, hasOwnWords, cells) = (tag, Paragraph(suffix: ""), false, [])
     guard !tag.isHeading, tag.id == nil else { return nil }
-    let section = sections[sections.count - 1].id
-    paragraphCounts[section, default: 0] += 1
-    paragraph = Paragraph(suffix: "\(section.isEmpty ? "" : "-")p\(paragraphCounts[section, default: 0])")
-    return section + paragraph.suffix
+    paragraphCounts[section.id, default: 0] += 1
+    paragraph = Paragraph(suffix: "\(section.id.isEmpty ? "" : "-")p\(paragraphCounts[section.id, default: 0])")
+    return section.id + paragraph.suffix
   }
 
   private mutating func readText(after tag: Tag) {
     switch (tag.name, tag.isClosing) {
-    case ("strong", false): isInOpening = paragraph.opening.isEmpty && paragraph.text.isEmpty
-    case ("td", false) where block?.id != nil: isInOpening = paragraph.opening.isEmpty
-    case ("td", false) where !paragraph.text.isEmpty: paragraph.text += " · "
+    case ("strong", false): isInOpening = block?.name != "tr" && paragraph.opening.isEmpty && paragraph.text.isEmpty
     case ("strong", true): isInOpening = false
-    case ("td", true), ("tr", false):
-      isInOpening = false
-      return
+    case ("td", true), ("th", true):
+      cells.append(paragraph.text.trimmed)
+      paragraph.text = ""
     default: break
     }
     if isInOpening { paragraph.opening += tag.following.unescaped } else { paragraph.text += tag.following.unescaped }
@@ -89,12 +104,27 @@ struct Prose {
     guard let tag = block else { return }
     block = nil
     if let id = tag.id, tag.isHeading {
-      sections.append(Section(id: id, title: paragraph.text))
-    } else if let id = tag.id {
-      let meaning = Paragraph(suffix: "", text: paragraph.text.trimmed)
-      definitions.append(Section(id: id, title: paragraph.opening, paragraphs: [meaning]))
+      sections.append(Section(id: id, title: paragraph.text, isSpoiler: section.isSpoiler))
+    } else if tag.name == "tr" {
+      endRow(id: tag.id)
     } else if !tag.isHeading, hasOwnWords {
-      sections[sections.count - 1].paragraphs.append(paragraph)
+      if let question = questions.popFirst() {
+        (paragraph.opening, paragraph.text) = (question.opening + question.text, paragraph.opening + paragraph.text)
+      }
+      section.paragraphs.append(paragraph)
+    }
+  }
+
+  /// A row is quoted without its table, so each cell is labeled with its column's heading.
+  private mutating func endRow(id: String?) {
+    if columns.isEmpty {
+      columns = cells
+    } else if let id, let term = cells.first {
+      let meaning = Paragraph(suffix: "", text: cells.dropFirst().joined(separator: " · "))
+      definitions.append(Section(id: id, title: term, paragraphs: [meaning], isSpoiler: section.isSpoiler))
+    } else if hasOwnWords {
+      let labeled = zip(columns, cells).filter { !$1.isEmpty }.map { $0.isEmpty ? $1 : "\($0): \($1)" }
+      section.paragraphs.append(Paragraph(suffix: paragraph.suffix, text: labeled.joined(separator: " · ")))
     }
   }
 }

@@ -18,6 +18,8 @@ struct SearchIndex {
   struct Section: Codable {
     let id: String
     let title: String
+    /// Whether the section is part of a reference solution.
+    let isSpoiler: Bool
     /// Each paragraph or declaration, as an array of what follows `id` in its anchor, its text, its own title if it has
     /// one, and a declaration's keyword. Keys would only add to the download.
     let items: [[String]]
@@ -43,12 +45,14 @@ struct SearchIndex {
       let source = sources.first { $0.name == link.address }
       let text = (prose.sections + prose.definitions).map { section in
         // A paragraph that several pages repeat is listed once.
-        let paragraphs = section.paragraphs.filter { $0.suffix.isEmpty || seen.insert($0.opening + $0.text).inserted }
-        return Section(id: section.id, title: section.title, items: paragraphs.map(Self.item))
+        let items = section.paragraphs.filter { !$0.isSettings }
+          .filter { $0.suffix.isEmpty || seen.insert($0.opening + $0.text).inserted }.map(Self.item)
+        return Section(id: section.id, title: section.title, isSpoiler: section.isSpoiler, items: items)
       }
       let code = source.map(Self.declarations) ?? []
       // A file's heading needs no section of its own, unless there is text below it.
-      let sections = text.filter { section in !section.items.isEmpty || !code.contains { $0.id == section.id } }
+      var sections = text.filter { section in !section.items.isEmpty || !code.contains { $0.id == section.id } }
+      if link.address == SiteBar.tour.address { sections = [sections[0]] + Self.steps(of: sections) }
       let weight = link.address == glossary?.page ? Self.topWeight : Self.weight(of: link.address, showing: source)
       return Page(address: link.address, title: link.title, weight: weight, sections: sections + code)
     }
@@ -57,17 +61,27 @@ struct SearchIndex {
   private static func weight(of page: String, showing source: SourcePage?) -> Double {
     if introductions.contains(page) { return topWeight }
     if source?.isOfTests == true { return 0.4 }
-    // The rules are terse, and best read after a lesson.
-    if page == Rule.page { return 0.85 }
+    // The rules are terse, and the tour's narration depends on its picture.
+    if page == Rule.page || page == SiteBar.tour.address { return 0.85 }
     let isForLearners = source.map { $0.lesson != nil } ?? (!page.hasPrefix("note-") || learnersNotes.contains(page))
     return isForLearners ? 1 : 0.7
   }
 
-  /// A paragraph that begins with a bold sentence has that sentence as its title.
+  /// A paragraph's opening is its title if it is a whole sentence, or a name that the sentence goes on to explain.
   private static func item(of paragraph: Prose.Paragraph) -> [String] {
     let (text, opening) = (paragraph.text, paragraph.opening)
-    guard opening.hasSuffix(".") || opening.hasSuffix("?") else { return [paragraph.suffix, (opening + text).trimmed] }
-    return [paragraph.suffix, text.trimmed, opening.trimmingCharacters(in: ["."])]
+    let title = opening.trimmingCharacters(in: [".", ":"])
+    if opening.hasSuffix(".") || opening.hasSuffix("?") { return [paragraph.suffix, text.trimmed, title] }
+    let isName = (1...3).contains(title.split(separator: " ").count)
+    return [paragraph.suffix, (opening + text).trimmed] + (isName ? [title] : [])
+  }
+
+  /// The tour shows one paragraph per step.
+  private static func steps(of tour: [Section]) -> [Section] {
+    let steps = tour.flatMap { section in section.items.map { (title: section.title, text: $0[1]) } }
+    return zip(1..., steps).map { number, step in
+      Section(id: "scenario=tour&step=\(number)", title: step.title, isSpoiler: false, items: [["", step.text]])
+    }
   }
 
   /// The script that passes the index to `Assets/site-bar.js`.
@@ -77,6 +91,11 @@ struct SearchIndex {
     let json = String(decoding: try encoder.encode(pages), as: UTF8.self)
     return SitePage(name: Self.file, html: "dispatchEvent(new CustomEvent(\"search-index\", { detail: \(json) }));\n")
   }
+}
+
+extension Prose.Paragraph {
+  /// Whether this is a scenario's line of settings, such as "Lesson 1, 3 servers, seed 1."
+  fileprivate var isSettings: Bool { text.hasPrefix("Lesson ") && text.containsBytes(", seed ") }
 }
 
 // MARK: Declarations
@@ -95,7 +114,8 @@ extension SearchIndex {
           return [suffix, text, declaration.name, declaration.kind]
         }
       }
-      return Section(id: file.anchor, title: file.name, items: items)
+      return Section(
+        id: file.anchor, title: file.name, isSpoiler: source.lesson != nil && !source.isOfTests, items: items)
     }
   }
 }

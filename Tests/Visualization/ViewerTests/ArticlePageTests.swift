@@ -14,6 +14,7 @@ struct ArticlePageTests {
       <div class="panel"><h2 id="rules">Vote rules</h2></div><h2 id="tags">Vote &lt;b&gt;</h2><h2 id="vote">Vote</h2>
       <h2 id="faults">Faults</h2><p>A server crashed while PreCandidacy had &lt;i&gt;.</p><p>The match index grows.</p>
       <h2 id="many">Many</h2>\((1...30).map { number -> Markup in "<p>Heartbeat \(number)</p>" })
+      <h2 id="reads">Reads</h2><p>A lease expires.</p><h2 id="code">Code</h2><p class="warning">A lease.</p>
       <iframe></iframe><iframe srcdoc="<script>parent.postMessage({ viewerHeight: 345 }, '*')</script>"></iframe>
       """)
 
@@ -35,7 +36,7 @@ struct ArticlePageTests {
     };
     const all = selector => [...document.querySelectorAll(selector)].map(element => element.textContent).join();
     await type("zebra");
-    expect(text("[role=status]"), "Nothing matches “zebra”.", "without a match");
+    expect(text("[role=status]"), "No results", "without a match");
     for (const [query, marked] of [
       ["what happens when nodes crash?", "server,crashed"], ["pre-candidacy", "PreCandidacy"],
       ["pre candidacy", "PreCandidacy"], ["matchIndex[]", "match index"], ["precand", "PreCandidacy"],
@@ -47,6 +48,10 @@ struct ArticlePageTests {
     expect(text("[role=status]"), "1 result with some of the words", "with a partial match");
     expect(text("[role=option] span"), "A server crashed while PreCandidacy had <i>.", "the excerpt");
     expect(text(document.querySelector("[role=option]").hash), text("[role=option] span"), "the link's target");
+
+    await type("lease");
+    expect(all("[role=option] b"), "Reads,Code", "an explanation and a spoiler");
+    expect(all("[role=option] strong"), "Spoiler: reference solution", "the labels");
 
     await type("heartbeats");
     for (let step = 0; step < 40; step += 1) hit("ArrowDown");

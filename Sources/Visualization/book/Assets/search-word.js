@@ -13,7 +13,8 @@ class SearchWord {
   static #equivalents = [
     ["server", "node", "peer", "member"], ["majority", "quorum"], ["crash", "die", "fail"], ["reply", "response"],
     ["previous", "earlier", "older"], ["delay", "late"], ["lose", "lost", "loss"], ["write", "wrote", "written"],
-    ["send", "sent"], ["choose", "chosen"], ["index", "indices"],
+    ["send", "sent"], ["choose", "chosen"], ["index", "indices"], ["message", "rpc", "request"], ["read", "query"],
+    ["persist", "save", "durable"], ["reorder", "outoforder"],
   ];
 
   /** The endings of a word's forms. A word can have several derivations, and then one inflection. */
@@ -63,8 +64,11 @@ class SearchWord {
     return matches;
   }
 
-  /** The total weight of the word's matches in a text. @param {string} text */
-  count(text) { return this.find(text).reduce((sum, { weight }) => sum + weight, 0); }
+  /** The total weight of the word's matches in a text. Those in parentheses count for less. @param {string} text */
+  count(text) {
+    const isAside = (/** @type {number} */ start) => text.lastIndexOf("(", start) > text.lastIndexOf(")", start);
+    return this.find(text).reduce((sum, { start, weight }) => sum + weight * (isAside(start) ? 0.4 : 1), 0);
+  }
 
   /** What the forms of a word share: "commit" for "committed", and "entr" for "entries". @param {string} word */
   static #stem(word) {
@@ -75,7 +79,7 @@ class SearchWord {
   /** The pattern for all forms of a word. @param {string} word */
   static #forms(word) {
     const stem = SearchWord.#stem(word);
-    if (/\d$/.test(word) || word.length < 3) return SearchWord.#spell(word, /\d/.test(word) ? "" : "-?");
+    if (/\d$/.test(word) || word.length < 3) return SearchWord.#spell(word, /^\d/.test(word) ? "" : "[- ]?");
     // "Not" is no form of "note".
     const inflection = `(?:${SearchWord.#inflection})${word === `${stem}e` && stem.length < 5 ? "" : "?"}`;
     const forms = `${SearchWord.#spell(stem, "[-_ ]?")}${stem.at(-1)}?(?:${SearchWord.#derivation})*${inflection}`;

@@ -52,15 +52,17 @@
 
   const listMore = () => {
     const batch = results.slice(list.children.length, list.children.length + batchSize);
-    for (const { address, titleAddress, title, context, text } of batch) {
+    for (const entry of batch) {
+      const { address, titleAddress, title, context, isSpoiler } = entry;
       const place = list.children.length;
       const isAboutTitle = words.some(word => word.count(title) > 0);
       const link = Object.assign(document.createElement("a"), {
         href: isAboutTitle ? titleAddress : address, id: `site-result-${place}`, role: "option", tabIndex: -1,
         ariaPosInSet: place + 1, ariaSetSize: results.length,
       });
-      const excerpt = highlighted("span", SiteSearch.excerpt(text, words));
-      link.append(highlighted("b", title), " ", highlighted("small", context), " ", excerpt);
+      const source = highlighted("small", context);
+      if (isSpoiler) source.prepend(highlighted("strong", "Spoiler: reference solution"), " ");
+      link.append(highlighted("b", title), " ", source, " ", highlighted("span", SiteSearch.excerpt(entry, words)));
       list.append(link);
     }
   };
@@ -97,7 +99,7 @@
     if (engine === null) return present([], "The search index could not be loaded.");
     const found = engine.find(query);
     const count = found.entries.length;
-    if (count === 0) return present([], `Nothing matches “${query.trim()}”.`);
+    if (count === 0) return present([], "No results");
     words = found.words;
     const limit = found.isComplete ? "" : " with some of the words";
     present(found.entries, `${count} ${count === 1 ? "result" : "results"}${limit}`);

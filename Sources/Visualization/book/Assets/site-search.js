@@ -2,8 +2,8 @@
 // each new word, so there is no inverted index to download or to build.
 
 /**
- * @typedef {{id: string, title: string, items: [suffix: string, text: string, title?: string, kind?: string][]}}
- *   SearchSection
+ * @typedef {[suffix: string, text: string, title?: string, kind?: string]} SearchItem
+ * @typedef {{id: string, title: string, isSpoiler: boolean, items: SearchItem[]}} SearchSection
  * @typedef {{address: string, title: string, weight: number, sections: SearchSection[]}} SearchPage
  *
  * @typedef {object} SearchEntry A paragraph or a declaration.
@@ -12,10 +12,12 @@
  * @property {string} title
  * @property {string} context where the entry is
  * @property {string} text
+ * @property {string} topic the page's title and summary, if the entry opens the page's section “The idea”
  * @property {number} weight
  * @property {SearchSection} section
  * @property {boolean} ownsTitle whether the title is the entry's own, rather than that of an earlier paragraph
  * @property {boolean} isDeclaration
+ * @property {boolean} isSpoiler
  *
  * @typedef {{word: SearchWord, rarity: number, strengths: Map<SearchEntry, number>}} SearchMatches
  */
@@ -24,7 +26,7 @@
 class SiteSearch {
   static #maxWords = 12;
   /** The length of an excerpt, and of a typical paragraph, in characters. */
-  static #length = 200;
+  static #length = 240;
 
   /** @type {SearchEntry[]} */
   #entries;
@@ -41,17 +43,21 @@ class SiteSearch {
     const address = (/** @type {string} */ id) => id ? `${page.address}#${id}` : page.address;
     // A heading without text can still be found.
     const items = section.items.length > 0 ? section.items : [["", ""]];
+    const idea = page.sections.find(({ id }) => id === "the-idea");
     return items.map(([suffix, text, title, kind], place) => {
       const path = [page.title, section.title, title].filter(part => part);
-      const isPageTop = section.id === "" && place === 0;
-      // A declaration or an exercise's question explains less than other text.
-      const weight = page.weight * (kind ? 0.5 : text.endsWith("?") ? 0.7 : isPageTop ? 1.2 : 1);
+      // A table row, an exercise's question and the preface to a lesson's idea explain less than other text.
+      const isMinor = text.includes(" · ") || text.endsWith("?") || idea !== undefined && section.id === "";
+      const isOpening = place === 0 && section === (idea ?? page.sections[0]);
+      const weight = page.weight * (kind || section.isSpoiler ? 0.5 : isMinor ? 0.7 : isOpening ? 1.2 : 1);
       return {
         address: address(section.id + suffix),
         titleAddress: address(place === 0 && !title ? section.id : section.id + suffix),
         title: path.pop() ?? "",
         context: kind ? `${kind} in ${section.title}, ${page.title}` : path.join(" › "),
-        text, section, weight, ownsTitle: place === 0 || title !== undefined, isDeclaration: kind !== undefined,
+        topic: isOpening && idea ? `${page.title} ${page.sections[0].items[0]?.[1] ?? ""}` : "",
+        text, section, weight, ownsTitle: place === 0 || title !== undefined,
+        isDeclaration: kind !== undefined, isSpoiler: section.isSpoiler,
       };
     });
   }
@@ -64,6 +70,7 @@ class SiteSearch {
     const { words, compounds } = this.#parse(query);
     const total = words.reduce((sum, { rarity }) => sum + rarity, 0);
     const candidates = new Set([...words, ...compounds].flatMap(({ strengths }) => [...strengths.keys()]));
+    const pageName = `${query.trim().toLowerCase()}:`;
     const rated = [...candidates].map(entry => {
       let [score, found] = [0, 0];
       for (const word of words) {
@@ -73,6 +80,8 @@ class SiteSearch {
         score += word.rarity * strength;
         if (strength > 0) found += word.rarity;
       }
+      // A query such as "lesson 3" names a page.
+      if (!entry.context && entry.ownsTitle && `${entry.title}:`.toLowerCase().startsWith(pageName)) score *= 2;
       return { entry, coverage: found / total, score: score * (found / total) * entry.weight };
     });
     const coverage = Math.max(0, ...rated.map(result => result.coverage));
@@ -122,12 +131,14 @@ class SiteSearch {
       if (entry.context !== context) [context, inContext] = [entry.context, word.count(entry.context)];
       const inText = word.count(entry.text) / (0.6 + 0.4 * entry.text.length / SiteSearch.#length);
       const inTitle = word.find(entry.title);
-      const frequency = inText + (inTitle.length > 0 ? 0.5 : 0) + inContext * 0.3;
+      const inTopic = Math.min(1, word.count(entry.topic));
+      const frequency = inText + (inTitle.length > 0 ? 0.5 : 0) + inContext * 0.3 + inTopic;
       if (frequency === 0) continue;
-      // The more of a title the word covers, the more likely it is the topic.
+      // The more of a title the word covers, the more likely it is the topic. A long title has many topics.
       const [first] = entry.ownsTitle ? inTitle : [];
-      const bonus = first ? first.weight * (0.4 + 0.6 * (first.end - first.start) / entry.title.length) : 0;
-      strengths.set(entry, frequency / (frequency + 1.2) + bonus);
+      const { length } = entry.title;
+      const bonus = first ? first.weight * (Math.min(0.4, 24 / length) + 0.6 * (first.end - first.start) / length) : 0;
+      strengths.set(entry, frequency / (frequency + 1.2) + Math.max(bonus, inTopic * 0.4));
     }
     const matches = { word, strengths, rarity: Math.log(1 + this.#entries.length / (strengths.size + 10)) };
     this.#cache.set(word.pattern.source, matches);
@@ -139,17 +150,20 @@ class SiteSearch {
    * @param {{entry: SearchEntry, score: number}[]} results
    */
   static #order(results) {
-    const sections = new Set();
+    const [sections, headings] = [new Set(), new Set()];
     for (const result of results.sort((one, other) => other.score - one.score)) {
-      if (sections.has(result.entry.section)) result.score *= 0.7;
-      sections.add(result.entry.section);
+      const { section, context, title } = result.entry;
+      result.score *= headings.has(context + title) ? 0.5 : sections.has(section) ? 0.8 : 1;
+      sections.add(section);
+      headings.add(context + title);
     }
     return results.sort((one, other) => other.score - one.score).map(({ entry }) => entry);
   }
 
   /**
    * Moves up the declaration that a query such as `Log`, `Log.receive` or `Restarts/vote` names. The best explanation
-   * with that title stays above it, and so do several if the name is an ordinary word, which is more likely a topic.
+   * with that title stays above it. Several do if it is a spoiler, or if the name is an ordinary word, which is more
+   * likely a topic.
    * @param {string} query
    * @param {SearchEntry[]} entries
    */
@@ -165,20 +179,20 @@ class SiteSearch {
     const others = entries.filter(entry => entry !== declaration);
     const isOrdinary = !/[A-Z]/.test(query) && !/.[A-Z]/.test(declaration.title);
     const isExplained = !file && others.length > 0 && !others[0].isDeclaration && isNamed(others[0]);
-    const place = isOrdinary ? 4 : Number(isExplained);
+    const place = isOrdinary || isExplained && declaration.isSpoiler ? 4 : Number(isExplained);
     if (entries.slice(0, place).includes(declaration)) return entries;
     return [...others.slice(0, place), declaration, ...others.slice(place)];
   }
 
   /**
-   * Returns the part of a text that has the most of the words, starting at a sentence if possible.
-   * @param {string} text
+   * Returns the part of an entry's text that adds the most words to its title, starting at a sentence if possible.
+   * @param {SearchEntry} entry
    * @param {SearchWord[]} words
    */
-  static excerpt(text, words) {
+  static excerpt({ title, text }, words) {
     const length = SiteSearch.#length;
     if (text.length <= length) return text;
-    const matches = words.map(word => word.find(text));
+    const matches = words.filter(word => word.count(title) === 0).map(word => word.find(text));
     const count = (/** @type {number} */ start) =>
       matches.filter(found => found.some(match => match.start >= start && match.end <= start + length)).length;
     const sentences = [...text.matchAll(/(?<=[.?:] )/g)].map(match => match.index);
