@@ -17,6 +17,8 @@ struct Book {
   private let handouts: [Note]
   private let figures: [SitePage]
   private let markdown: Markdown
+  /// The repository that readers are told to clone, if its address is known.
+  var repository: Repository?
 
   /// The modules other than the lessons that get a page, with the pages' titles.
   private static let surroundings = [
@@ -89,14 +91,14 @@ struct Book {
     }
     let rules = RulePage(rules: Rule.all, markdown: markdown, places: Array(zip(solutions, breakages))).article
     let groups = guides(including: rules)
-    let front = FrontPage(lessons: lessons, groups: groups, sources: others, checkout: checkout).article
+    let front = FrontPage(lessons: lessons, groups: groups, sources: others, checkout: checkout, repository: repository)
+      .article
     var guides = groups.flatMap(\.articles)
     let opening = guides.firstIndex { $0.name == FrontPage.foundations }.map { [guides.remove(at: $0)] } ?? []
     let rest = opening + chapters + guides + others.map(article)
     let order = [SiteBar.home, SiteBar.tour] + rest.map { SiteLink(address: $0.name, title: $0.title) }
     let layout = ArticleLayout(bar: SiteBar(lessons: lessons), order: order)
-    let narration = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
-      .filter { !$0.path.hasSuffix("/overview.md") }.map { markdown.markup(of: $0.text) }
+    let narration = runs.tour.map { markdown.markup(of: $0.text) }
     let tour = Article(name: SiteBar.tour.address, title: SiteBar.tour.title, content: "\(narration)")
     let index = SearchIndex(
       pages: order + [SiteBar.playground], glossary: notes.first { $0.page == SiteBar.glossary.address },
@@ -112,7 +114,7 @@ struct Book {
       source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, breakages: breakages)
     let page = LessonPage(
       lesson: lesson, lessons: lessons, note: notes.first { $0.path == lesson.note }, handout: handout, code: code,
-      stories: runs.stories(of: lesson), isLive: isLive, checkout: checkout)
+      stories: runs.stories(of: lesson), isLive: isLive, checkout: checkout, repository: repository)
     return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index])]
   }
 

@@ -16,6 +16,7 @@ struct FrontPage {
   let groups: [Group]
   let sources: [SourcePage]
   let checkout: Checkout
+  let repository: Repository?
 
   var article: Article {
     let chapters = lessons.map { lesson -> Markup in
@@ -42,7 +43,7 @@ struct FrontPage {
       </section>
       \(Layers(lessons: lessons).markup(beside: course))
       <h2 id="start">Get started</h2>
-      \(LabSetup.first(of: lessons, in: checkout).markup)
+      \(LabSetup.first(of: lessons, in: checkout, from: repository).markup)
       <h2>Notes</h2>
       <div class="groups">\(groups.map(markup))</div>
       <h2>Supporting code</h2>

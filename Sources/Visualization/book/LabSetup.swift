@@ -7,10 +7,13 @@ struct LabSetup {
   /// All lessons of the site.
   let lessons: [Lesson]
   let checkout: Checkout
+  /// The repository to clone, if its address is known.
+  var repository: Repository?
 
   /// The setup for the first lab that a reader of the checkout's site works on.
-  static func first(of lessons: [Lesson], in checkout: Checkout) -> LabSetup {
-    LabSetup(lesson: lessons.first(where: checkout.assigns) ?? Lesson.all[0], lessons: lessons, checkout: checkout)
+  static func first(of lessons: [Lesson], in checkout: Checkout, from repository: Repository? = nil) -> LabSetup {
+    let lesson = lessons.first(where: checkout.assigns) ?? Lesson.all[0]
+    return LabSetup(lesson: lesson, lessons: lessons, checkout: checkout, repository: repository)
   }
 
   var markup: Markup {
@@ -25,7 +28,7 @@ struct LabSetup {
       \(prerequisites)
       <p>You need <a href="https://www.swift.org/install">Swift</a> \(Toolchain.minimumVersion) or later, and a copy of
       the course’s repository. \(whichCopy)</p>
-      <pre>\(Repository.current?.commands ?? "")\
+      <pre>\(repository?.commands ?? "")\
       swift run lab start \(lesson.number)  <i># set up \(lesson.labFolder)</i>
       swift run lab test \(lesson.number)   <i># test your code, and see what to fix next</i></pre>
       <p>Then follow <a href="\(lesson.handoutPage)">the handout</a>, and fill in the <em>holes</em>, the missing
@@ -37,7 +40,7 @@ struct LabSetup {
 
   /// A student may have a private repository, so an instructor's takes precedence over the one that hosts the site.
   private var whichCopy: String {
-    if Repository.current != nil { return "If your instructor gave you one, clone that instead of the one below." }
+    if repository != nil { return "If your instructor gave you one, clone that instead of the one below." }
     let own = checkout.assigns(lesson) ? "" : ", or the one from which you generated this site"
     return "Use the one that your instructor gave you\(own), and run these commands in its root folder:"
   }

@@ -14,6 +14,7 @@ struct LessonPage {
   /// Whether the playground has the lesson's servers.
   let isLive: Bool
   let checkout: Checkout
+  let repository: Repository?
 
   private static let (ideaTitle, mistakesTitle) = ("The idea", "Common mistakes")
 
@@ -25,7 +26,7 @@ struct LessonPage {
     let others = (note?.parts ?? []).filter {
       ![Self.ideaTitle, Self.mistakesTitle, Note.codeTitle].contains($0.title)
     }
-    let setup = LabSetup(lesson: lesson, lessons: lessons, checkout: checkout)
+    let setup = LabSetup(lesson: lesson, lessons: lessons, checkout: checkout, repository: repository)
     let content: Markup = """
       \(opening(title))
       \(markdown.markup(of: note?.introduction ?? ""))

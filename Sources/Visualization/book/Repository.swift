@@ -2,10 +2,6 @@
 ///
 /// The course has no fixed address, and Git's remotes are never read, because their URLs can contain credentials.
 struct Repository {
-  /// The repository that the lab setup tells readers to clone. Only the program sets it, so the pages that tests
-  /// generate do not depend on the environment.
-  @TaskLocal static var current: Repository?
-
   /// The shell commands that clone the repository and enter it, each ending in a newline.
   let commands: String
 

@@ -14,6 +14,8 @@ struct RunPages {
     let page: SitePage
   }
 
+  /// The stories that make up the tour.
+  let tour: [StoryFile]
   private let stories: [StoryPage]
   private let others: [SitePage]
 
@@ -37,17 +39,17 @@ struct RunPages {
         try lesson.page(of: bug).map { try page($0, "Known bug \(bug.id): a failing run", .run(recording)) }
       }
     }
-    let tour = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
+    let introductions = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
     let isOverview = { (story: StoryFile) in story.path.hasSuffix("/overview.md") }
+    tour = introductions.filter { !isOverview($0) }
     var playground = Playgrounds(.playground, stories: files.map(\.story), lessons: lessons)
     // With the tour's seed, the first election has a single candidate.
     playground.seed = "10"
     if let servers { playground.add(servers.module, for: servers.lessons) }
     others =
       try [
-        page("overview.html", "A Raft cluster", Playgrounds(.loop, stories: tour.filter(isOverview)).content),
-        page(
-          "tour.html", "Raft in three minutes", Playgrounds(.tour, stories: tour.filter { !isOverview($0) }).content),
+        page("overview.html", "A Raft cluster", Playgrounds(.loop, stories: introductions.filter(isOverview)).content),
+        page("tour.html", "Raft in three minutes", Playgrounds(.tour, stories: tour).content),
         page("playground.html", "Playground", playground.content),
       ] + broken + ViewerPage.files(in: checkout).map { SitePage(name: $0.name, html: $0.text) }
   }

@@ -9,18 +9,18 @@ struct LessonPageTests {
   private static let github = ["GITHUB_SERVER_URL": "https://github.com", "GITHUB_REPOSITORY": "a-school/raft.labs"]
 
   /// The lesson's page, without its note, code and scenarios.
-  private func html(of lesson: Lesson) throws -> String {
+  private func html(of lesson: Lesson, in repository: Repository? = nil) throws -> String {
     let source = try SourcePage(name: lesson.page, title: "", folder: "Missing", lesson: lesson, in: .own)
     let code = SourcePageMarkup(source: source, markdown: Markdown(references: References()), level: 3)
     let page = LessonPage(
       lesson: lesson, lessons: Lesson.all, note: nil, handout: Note(path: lesson.handout, text: ""), code: code,
-      stories: [], isLive: false, checkout: .own)
+      stories: [], isLive: false, checkout: .own, repository: repository)
     return page.article.content.text
   }
 
   @Test("the setup has a clone command only if the repository is known")
   func cloneCommand() throws {
-    let page = try Repository.$current.withValue(Repository(in: Self.github)) { try html(of: Lesson.all[0]) }
+    let page = try html(of: Lesson.all[0], in: Repository(in: Self.github))
     #expect(page.contains("git clone https://github.com/a-school/raft.labs.git\ncd raft.labs\nswift run lab start 1"))
     #expect(try !html(of: Lesson.all[0]).contains("git clone"))
   }
