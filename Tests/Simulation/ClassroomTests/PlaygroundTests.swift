@@ -146,7 +146,9 @@ struct PlaygroundTests {
   @Test("a writer takes over only through the nodes whose links are not cut")
   func clientLinks() {
     var played = Playground<Lesson9Server>.ofLesson(servers: 3, seed: 1, trace: Trace(servers: 3))
-    for command in ["start all", "cut C1 S1", "cut C1 S2", "restore C1 S2", "takeover C1", "run 100"] { played.execute(command) }
+    for command in ["start all", "cut C1 S1", "cut C1 S2", "restore C1 S2", "takeover C1", "run 100"] {
+      played.execute(command)
+    }
     #expect(played.cluster.servers.map { played.cluster.status($0)?.term } == [0, 1, 1])
   }
 

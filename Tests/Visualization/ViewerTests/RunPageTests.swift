@@ -192,6 +192,18 @@ struct RunPageTests {
     try play(steps, Self.recording())
   }
 
+  @Test("an older recording's accepted proposal is shown as appended, and is answered after its commit")
+  func acceptedProposal() throws {
+    let recording = try Self.recording().replacing("appends the command at", with: "replies to the client: accepted at")
+    let steps = """
+      for (press("Home"); !count(".requests"); ) press("ArrowRight");
+      expect(/appends the command at/.test(text(".caption")) && count(".requests .waiting"), 1, "the proposal");
+      press("End");
+      expect(count(".requests .answered"), 1, "the answer");
+      """
+    try play(steps, recording)
+  }
+
   @Test("there is no quiz about servers that break a rule")
   func quizOfFailure() throws {
     let steps = #"click("[name=quiz]"); expect(text(".story h2"), "No quiz for this run", "the quiz");"#

@@ -33,6 +33,7 @@ const raftFormats = [
 const requestFormats = [
   ["Open a session", "#{request} open a session", "open"],
   ["Request", "#{request}( of session {session}), {command}(, {consistency})", "{command}"],
+  ["Request", "#{request} {content}"],
 ];
 const responseFormats = [["Response", "#{request} {answer}"]];
 
