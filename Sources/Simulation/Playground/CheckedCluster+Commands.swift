@@ -29,6 +29,8 @@ extension CheckedCluster {
   mutating func apply(_ command: PlaygroundCommand, _ abilities: [Ability<Server>]) throws(Violation) -> String? {
     var answer: String?
     switch command {
+    // A client may retry forever, so with all servers down, waiting for a server's event would never end.
+    case .step where running.isEmpty: _ = simulation.turn(until: .distantFuture)
     case .step: try step(until: .distantFuture)
     case .run(let duration): try run(for: duration)
     case .deliver(.all): try deliverAll()

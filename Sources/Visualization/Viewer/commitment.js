@@ -41,7 +41,7 @@ export class Commitment {
    * @param {Line} line
    * @param {number} event
    */
-  note({ is, by = "", text = "", commit }, event) {
+  note({ is, by = "", text = "", index: applied }, event) {
     /** @type {Server | undefined} */
     const server = this.run.latest?.servers.get(by);
     if (!server) return;
@@ -52,8 +52,9 @@ export class Commitment {
       const acknowledged = this.leaderships.get(key)?.acknowledged ?? new Map();
       this.leaderships.set(key, { leader: by, configuration: server.configuration, acknowledged });
     }
-    // A faulty server's commit index counts too, so that the picture shows when such an entry is lost.
-    if (commit) this.add(server, commit, event);
+    // An entry that a faulty server applies counts too, so that the picture shows when it is lost. A commit index does
+    // not count, because a sole voter advances it before it syncs the entry.
+    if (is === "apply") this.add(server, applied ?? 0, event);
     const index = is === "send" && text.match(/^AppendEntries matched through (\d+)/)?.[1];
     if (index) this.acknowledge(server, Number(index), event);
   }

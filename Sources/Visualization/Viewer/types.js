@@ -12,7 +12,6 @@
  * @property {number} [until]
  * @property {number} [index]
  * @property {number} [term]
- * @property {number} [commit]
  * @property {string} [to]
  * @property {[name: string, term: number]} [clientRole]
  */

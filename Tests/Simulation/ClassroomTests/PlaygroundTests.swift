@@ -82,6 +82,15 @@ struct PlaygroundTests {
     #expect(playground.cluster.leader != nil)
   }
 
+  @Test("a step ends while all servers are down and a client retries, and the call finishes after a restart")
+  func retriesWithoutServers() {
+    var played = Playground<KeyValueServer>.ofLesson(servers: 1, seed: 1, trace: Trace(servers: 1))
+    for command in ["start all", "crash S1", "put S1 x"] { played.execute(command) }
+    #expect(played.execute("step", times: 5) == 5)
+    for command in ["start S1", "run 5000"] { played.execute(command) }
+    #expect(played.cluster.simulation.clients.ended == 1)
+  }
+
   @Test("the user also controls the delivery of client messages")
   func clientMessages() {
     final class Lines: Sendable { let bytes = Mutex<[UInt8]>([]) }

@@ -204,6 +204,21 @@ struct RunPageTests {
     try play(steps, recording)
   }
 
+  @Test("an entry that a sole voter loses before its sync is never shown as committed")
+  func tornEntry() throws {
+    let lines = Mutex<[UInt8]>([])
+    let trace = Trace(Recording(servers: 1) { line in lines.withLock { $0 += line } }, servers: 1)
+    var playground = try LessonServers(lesson: 3).playground(trace: trace)
+    for command in ["start all", "tear S1", "propose S1 x"] { playground.execute(command) }
+    let steps = """
+      const recorded = new Run(text("#run"));
+      const server = recorded.latest.servers.get("S1");
+      const committed = server.entries.map((_, place) => recorded.commitment.includes(server, place + 1, 1000));
+      expect(committed.join(), "true,false", "which entries are committed");
+      """
+    try play(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
+  }
+
   @Test("there is no quiz about servers that break a rule")
   func quizOfFailure() throws {
     let steps = #"click("[name=quiz]"); expect(text(".story h2"), "No quiz for this run", "the quiz");"#
