@@ -89,6 +89,9 @@ public struct Ability<Server: RaftServer>: Sendable {
     return ability
   }
 
+  /// Whether this is a setting, whose name follows the verb `set`.
+  var isSetting: Bool { if case .setting = action { true } else { false } }
+
   /// Whether the command is addressed to a server.
   var isForServer: Bool { if case .request = action { true } else { false } }
 }

@@ -74,7 +74,7 @@ public struct Playground<Server: RaftServer>: Sendable {
   /// `Notes/reference/pages.md` lists the commands.
   @discardableResult
   public mutating func execute(_ text: String, times: Int = 1) -> Int {
-    guard let command = PlaygroundCommand(text) else { return 0 }
+    guard let command = PlaygroundCommand(text, verbs: verbs) else { return 0 }
     return execute(command, times: times)
   }
 
@@ -103,7 +103,7 @@ public struct Playground<Server: RaftServer>: Sendable {
   }
 
   /// The names of the additional commands that these servers support.
-  public var verbs: [String] { abilities.map { $0.verb } }
+  public var verbs: [String] { abilities.filter { !$0.isSetting }.map { $0.verb } }
 
   /// Runs the next event and returns its step. Returns nil after a rule violation.
   public mutating func next() -> Step? {

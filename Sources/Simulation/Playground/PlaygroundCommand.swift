@@ -54,19 +54,24 @@ package enum PlaygroundCommand: Hashable, Sendable {
   }
 
   /// Parses a command. Returns nil if the text is not a valid command.
-  package init?(_ text: String) {
+  ///
+  /// - Parameter verbs: those of the playground's abilities. They take precedence over `split`, `cut`, `restore` and
+  ///   `set`, which a service may well use for its own commands.
+  package init?(_ text: String, verbs: [String] = []) {
     let words = text.split(separator: " ").map { String($0) }
     guard let verb = words.first else { return nil }
     let objects = words.dropFirst()
+    let isFree = !verbs.contains(verb)
     switch verb {
     case "step" where objects.isEmpty: self = .step
     case "start" where objects.first == "all": self = .startAll
     case "heal" where objects.isEmpty: self = .heal
-    case "partition", "split":
+    case "partition",
+      "split" where isFree:
       let side = objects.compactMap { ServerID(named: $0) }
       guard !side.isEmpty, side.count == objects.count else { return nil }
       self = verb == "split" ? .split(ServerSet(side)) : .partition(ServerSet(side), with: [])
-    case "cut", "restore":
+    case "cut" where isFree, "restore" where isFree:
       guard objects.count == 2, let other = ServerID(named: words[2]) else { return nil }
       if let client = ClientID(named: words[1]) {
         self = .clientLink(client, other, isCut: verb == "cut")
@@ -74,7 +79,7 @@ package enum PlaygroundCommand: Hashable, Sendable {
       }
       guard let one = ServerID(named: words[1]) else { return nil }
       self = .link(one, other, isCut: verb == "cut")
-    case "set" where objects.count == 2: self = .set(words[1], value: words[2])
+    case "set" where isFree && objects.count == 2: self = .set(words[1], value: words[2])
     case "run":
       guard let time = objects.first.flatMap({ Int($0) }), (1...3_600_000).contains(time) else { return nil }
       self = .run(.milliseconds(time))

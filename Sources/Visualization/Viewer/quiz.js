@@ -143,7 +143,7 @@ class Quiz {
     if (!question) {
       const [title, words] = questions.length
         ? [`${right} of ${questions.length} correct`, "There are no more questions about this run."]
-        : this.run.violation ? ["No quiz for this run", "These servers break a rule, so they are no model to predict."]
+        : this.run.violation ? ["No quiz for this run", "These servers violate a rule, so their behavior may not be the right answer."]
         : ["Nothing to predict yet", "Go on until a leader has been elected, then try again."];
       const end = Quiz.button("end", "Back to the run");
       return `<section class="story"><h2>${title}</h2><p>${words}</p>${end}</section>`;

@@ -1,4 +1,5 @@
 import Availability
+import Checkers
 import KeyValue
 import LessonPlaygrounds
 import LogReplication
@@ -150,6 +151,14 @@ struct PlaygroundTests {
     for command in ["cut S1", "cut S1 S1", "cut S1 S4", "cut C1 S1", "split", "split S1 S2 S3", "set voters 2"] {
       #expect(played.execute(command) == 0, "\(command)")
     }
+  }
+
+  @Test("a service's own verb takes precedence over a built-in one", arguments: ["set", "split", "cut", "restore"])
+  func ownVerb(verb: String) {
+    let ability = Ability<ReplicatingServer>(verb) { cluster, id, _ throws(Violation) in try cluster.start(id) }
+    var played = Playground(servers: 3, seed: 1, trace: Trace(servers: 3), abilities: [ability])
+    #expect(played.execute("\(verb) S2 S3") == 1)
+    #expect(played.cluster.running == [2])
   }
 
   @Test("a writer takes over only through the nodes whose links are not cut")

@@ -73,7 +73,7 @@ function entryCell(server, index, [term, content, label], moment, ...children) {
  * @param {Server} server
  * @param {number} index
  * @param {Moment} moment
- * @returns {[look: string, text: string]} How far an entry has come, as classes for its cell and in words.
+ * @returns {[look: string, text: string]} The state of an entry, as classes for its cell and in words.
  */
 function stageOf(server, index, { run, event }) {
   const { captions, persistsCommitIndex } = run.presentation;
