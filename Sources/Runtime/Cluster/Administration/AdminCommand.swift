@@ -1,7 +1,7 @@
 import Vocabulary
 
 /// A subcommand of `RAFT`, which administrators send to a server's Redis port. It corresponds to braft's `CliService`.
-enum AdminCommand: Hashable, Sendable {
+package enum AdminCommand: Hashable, Sendable {
   /// Changes the membership. The reply is sent when the change has completed.
   case change(MembershipChange)
   /// Transfers leadership to the given voter or, if nil, to a voter that the leader chooses.
@@ -65,7 +65,7 @@ enum AdminCommand: Hashable, Sendable {
   }
 
   /// The command as arguments of `RAFT`.
-  var words: [String] {
+  package var words: [String] {
     switch self {
     case .status: ["STATUS"]
     case .settings: ["SETTINGS"]

@@ -66,9 +66,11 @@ extension Node {
     if let reason = newcomers.compactMap({ registry.refusals[$0] }).first { return report(.failed(reason), to: client) }
     let unknown = change.servers.filter { !network.knows($0) }
     guard unknown.isEmpty else {
+      // A program may add a server as soon as it has started it, so `RaftClient` retries.
+      let reason = "\(ServerSet(unknown)) has not connected to this server: start it with"
       return report(
-        .failed("\(ServerSet(unknown)) has not connected to this server: start it with --join first, or check its log"),
-        to: client)
+        plan.acceptsClientAdministration
+          ? .tooEarly("\(reason) isJoining set") : .failed("\(reason) --join first, or check its log"), to: client)
     }
     let (answer, effects) = servers[group].server.change(change)
     servers[group].effects.add(effects)
@@ -107,10 +109,15 @@ extension Node {
   func report(_ outcome: AdminResult, to client: ClientID) {
     let home = ClientNames.server(of: client)
     if home == plan.id {
-      clients.end(outcome, for: client)
+      deliver(outcome, to: client)
     } else {
       network.send(.outcome(outcome, to: client), to: home)
     }
+  }
+
+  /// Passes a result to an administrator who is connected to either port of this process.
+  func deliver(_ outcome: AdminResult, to client: ClientID) {
+    if !network.reply(.outcome(outcome, to: client), to: client) { clients.end(outcome, for: client) }
   }
 }
 

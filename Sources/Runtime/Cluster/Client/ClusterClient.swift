@@ -1,4 +1,3 @@
-import Bytes
 import Vocabulary
 
 /// A blocking client for a cluster that runs any state machine. Commands and results are bytes.
@@ -13,15 +12,11 @@ public final class ClusterClient {
 
   private var caller: StoreCaller
   private let settings: ServiceSettings
-  private var servers: [ServerID: Peer] = [:]
-  private let cluster: String
-  private let password: Password?
-  /// The latest connection error for each server. It is cleared when the server accepts the client.
-  private var refusals: [ServerID: String] = [:]
-  /// Whether a request of the current call has been sent.
-  private var hasSent = false
+  private let servers: ServerConnections
+  /// Whether a request of the current call has been sent, and how many copies of its command.
+  private var (hasSent, copies) = (false, 0)
   /// The latest request, held until its server is connected.
-  private var unsent: (PeerFrame, to: ServerID)?
+  private var unsent: StoreRequest?
 
   /// Creates a client for the servers at the given addresses. It connects on the first call.
   ///
@@ -31,14 +26,9 @@ public final class ClusterClient {
     settings: ServiceSettings = NodeConfiguration.settings.service
   ) throws(ClusterFailure) {
     guard !addresses.isEmpty else { throw ClusterFailure("a client needs the address of at least one server") }
-    (self.cluster, self.password, self.settings) = (cluster, password, settings)
-    caller = StoreCaller(1, of: group, at: ServerSet(addresses.keys.sorted()), settings)
-    for (id, address) in addresses { connect(to: id, at: address) }
-  }
-
-  private func connect(to id: ServerID, at address: Address) {
-    let greeting = PeerFrame.clientGreeting(ClientGreeting(cluster: cluster))
-    servers[id] = Peer(id, at: address, password: password, from: .now) { greeting }
+    self.settings = settings
+    servers = ServerConnections(to: addresses, in: cluster, password: password)
+    caller = StoreCaller(1, of: group, at: servers.ids, settings)
   }
 
   // MARK: Calls
@@ -55,79 +45,48 @@ public final class ClusterClient {
 
   func execute(_ command: [UInt8], isBatched: Bool) throws(StoreFailure) -> [UInt8] {
     if caller.isSpent { beginAnew() }
-    hasSent = false
+    (hasSent, copies, unsent) = (false, 0, nil)
     caller.call(command, isBatched: isBatched)
     while true {
       switch turn() {
       case .done(let result)?: return result
-      case .refused(let reason)?: throw .refused(hasSent ? reason : firstRefusal ?? reason)
+      case .refused(let reason)?: throw .refused(hasSent ? reason : servers.refusal ?? reason)
+      case .unknown? where caller.wasRejectedAsExpired(afterSending: copies):
+        copies = 0
+        caller.call(command, isBatched: isBatched)
       case .unknown?: throw .unknown
       case nil:
-        guard !hasSent, refusals.count == servers.count, let reason = firstRefusal else { continue }
+        guard !hasSent, servers.isRefusedByAll, let reason = servers.refusal else { continue }
         beginAnew()
         throw .refused(reason)
       }
     }
   }
 
-  private var firstRefusal: String? { refusals.min { $0.key < $1.key }?.value }
-
   /// Starts a new session on new connections, so that a late response cannot be mistaken for one in the new session.
   private func beginAnew() {
-    caller = StoreCaller(caller.name, of: caller.group, at: ServerSet(servers.keys.sorted()), settings)
-    for (id, server) in servers { connect(to: id, at: server.address) }
-    (refusals, unsent) = ([:], nil)
+    caller = StoreCaller(caller.name, of: caller.group, at: servers.ids, settings)
+    servers.reset()
   }
 
   // MARK: Events
 
-  /// Sends pending requests, then waits for and handles one round of events. Returns the call's outcome if it has
+  /// Sends the pending request, then waits for and handles one round of events. Returns the call's outcome if it has
   /// ended.
   private func turn() -> CallOutcome? {
-    while let (request, group, id, client) = caller.takeRequest() {
-      unsent = (.request(request, in: group, from: client), to: id)
-    }
-    for server in servers.values { server.connect(at: .now) }
-    if let (frame, id) = unsent, servers[id]?.hasAnswered ?? true {
-      servers[id]?.send(frame)
+    while let request = caller.takeRequest() { unsent = request }
+    if let (request, group, id, client) = unsent, servers.isConnected(to: id) {
+      servers.send(.request(request, in: group, from: client), to: id)
       (unsent, hasSent) = (nil, true)
+      if request.call != .open { copies += 1 }
     }
     var sockets = WatchedSockets()
-    for server in servers.values { server.flush(at: .now) }
-    for case let (connection, wantsToWrite)? in servers.values.map({ $0.watched }) {
-      sockets.add(connection.socket, toWrite: wantsToWrite)
-    }
-    let deadline = (servers.values.map { $0.deadline } + [caller.retry]).compactMap { $0 }.min()
-    sockets.wait(until: deadline ?? .now + .seconds(1))
-    for id in servers.keys.sorted() {
-      for response in responses(of: id, sockets) {
-        if let outcome = caller.receive(response, from: id) { return outcome }
-      }
+    servers.watch(&sockets)
+    sockets.wait(until: earlier(servers.deadline, caller.retry) ?? .now + .seconds(1))
+    for case (.response(let response, _), let id) in servers.receive(sockets) {
+      if let outcome = caller.receive(response, from: id) { return outcome }
     }
     guard let retry = caller.retry, retry <= .now else { return nil }
     return caller.retryTimerFired()
-  }
-
-  /// Returns the responses received from a server, and connects to any new servers that it announces.
-  private func responses(of id: ServerID, _ sockets: WatchedSockets) -> [Response] {
-    guard let server = servers[id] else { return [] }
-    var responses: [Response] = []
-    func handle(_ frame: PeerFrame) {
-      refusals[id] = nil
-      switch frame {
-      case .response(let response, _): responses.append(response)
-      case .addresses(let addresses):
-        for other in addresses where servers[other.id] == nil {
-          if let address = try? Address(other.address) { connect(to: other.id, at: address) }
-        }
-      default: break
-      }
-    }
-    do throws(Undecodable) {
-      try server.receive(sockets, at: .now, deliver: handle)
-    } catch {
-      refusals[id] = "the connection to \(server.address) failed: \(error)"
-    }
-    return responses
   }
 }

@@ -37,7 +37,7 @@ package struct MonotonicInstant: Comparable, Sendable {
 }
 
 /// The earlier of two deadlines, where nil means no deadline.
-func earlier(_ one: MonotonicInstant?, _ other: MonotonicInstant?) -> MonotonicInstant? {
+package func earlier(_ one: MonotonicInstant?, _ other: MonotonicInstant?) -> MonotonicInstant? {
   if let one, let other { min(one, other) } else { one ?? other }
 }
 

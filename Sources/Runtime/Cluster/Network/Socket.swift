@@ -47,6 +47,14 @@ package final class Socket {
     return result == 0 || errno == EINPROGRESS ? socket : nil
   }
 
+  /// Returns two local sockets that are connected to each other, or nil if there are no free descriptors.
+  package static func pair() -> (Socket, Socket)? {
+    var numbers: [Int32] = [0, 0]
+    guard socketpair(AF_UNIX, stream, 0, &numbers) == 0 else { return nil }
+    let (one, other) = (Socket(numbers[0]), Socket(numbers[1]))
+    return one.prepared() == nil || other.prepared() == nil ? nil : (one, other)
+  }
+
   /// Accepts a pending connection, or returns nil if there is none.
   package func accepted() -> Socket? {
     let number = accept(descriptor, nil, nil)

@@ -230,7 +230,7 @@ public final class Node<Server: ProcessServer> {
     case .order(let words, let group, let client):
       if has(group), let order = AdminCommand(words) { execute(order, in: group, from: client) }
     case .outcome(let outcome, let client):
-      if !receiveReport(outcome, from: sender, to: client) { clients.end(outcome, for: client) }
+      if !receiveReport(outcome, from: sender, to: client) { deliver(outcome, to: client) }
     case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity: break
     }
   }
@@ -370,7 +370,7 @@ public final class Node<Server: ProcessServer> {
     let home = ClientNames.server(of: client)
     if home != plan.id {
       network.send(.response(response, to: client), to: home)
-    } else if !network.respond(response, to: client) {
+    } else if !network.reply(.response(response, to: client), to: client) {
       clients.receive(response, from: plan.id, to: client)
     }
   }

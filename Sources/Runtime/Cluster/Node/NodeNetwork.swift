@@ -133,10 +133,10 @@ final class NodeNetwork {
     for peer in peers.values { peer.send(.identity(registry.record.identity)) }
   }
 
-  /// Sends a response to a `ClusterClient`. Returns false if that client is not connected to this process.
-  func respond(_ response: Response, to client: ClientID) -> Bool {
+  /// Sends a reply to a client of the server port. Returns false if that client is not connected to this process.
+  func reply(_ frame: PeerFrame, to client: ClientID) -> Bool {
     guard let connection = clients[client] else { return false }
-    if connection.backlog < Self.maxBacklog { PeerFrame.response(response, to: client).send(on: connection) }
+    if connection.backlog < Self.maxBacklog { frame.send(on: connection) }
     return true
   }
 
@@ -236,7 +236,7 @@ final class NodeNetwork {
     log(line)
   }
 
-  /// Connects to a newly discovered server and announces its address to the other peers.
+  /// Connects to a newly discovered server and announces its address to the other peers and to the clients.
   private func meet(_ server: ServerAddress) {
     let addresses = registry.record.addresses
     guard let address = try? Address(server.address), addresses[server.id] != address else { return }
@@ -253,6 +253,7 @@ final class NodeNetwork {
     unknownHosts.remove(server.id)
     addPeer(server.id, at: address)
     for id in peers.keys { send(introduction, to: id) }
+    for client in clients.keys { _ = reply(introduction, to: client) }
   }
 
   private func readFrames(
@@ -282,6 +283,9 @@ final class NodeNetwork {
       // A client makes one call at a time, so only its latest request matters.
       case (.request(let latest, let group, _), .client(let name)) where !takesBatches || latest.hasOneCommand:
         request = .request(latest, in: group, from: name)
+      case (.order(let words, let group, _), .client(let name))
+      where plan.acceptsClientAdministration && AdminCommand(words)?.isForLeader == true:
+        request = .order(words, in: group, from: name)
       case (_, .client): throw Undecodable("a client may send only single-command requests")
       }
     }

@@ -109,12 +109,12 @@ private struct Results {
 }
 
 /// A sequence of length-prefixed commands or results.
-struct Batch {
-  let items: [[UInt8]]
+package struct Batch {
+  package let items: [[UInt8]]
 
-  init(_ items: some Sequence<[UInt8]>) { self.items = Array(items) }
+  package init(_ items: some Sequence<[UInt8]>) { self.items = Array(items) }
 
-  init(decoding bytes: [UInt8]) throws(Undecodable) {
+  package init(decoding bytes: [UInt8]) throws(Undecodable) {
     var reader = ByteReader(bytes[...])
     var items: [[UInt8]] = []
     while !reader.isAtEnd { items.append(try Self.item(from: &reader)) }
@@ -125,7 +125,7 @@ struct Batch {
     try reader.bytes(Int(try reader.number() as UInt32))
   }
 
-  var bytes: [UInt8] {
+  package var bytes: [UInt8] {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(items.reduce(0) { $0 + $1.count + 4 })
     for item in items { Self.append(item, to: &bytes) }

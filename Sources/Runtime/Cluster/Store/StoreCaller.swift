@@ -2,26 +2,26 @@ import KeyValue
 import Vocabulary
 
 /// A request addressed to a group's server.
-typealias StoreRequest = (request: Request, in: GroupID, to: ServerID, from: ClientID)
+package typealias StoreRequest = (request: Request, in: GroupID, to: ServerID, from: ClientID)
 
 /// Runs lesson 6's `Client` with a real retry timer.
 ///
 /// It makes one call at a time in its own session, so the service executes each command at most once. Reads also go to
 /// the leader, which serves them without a log entry (lesson 8). A follower could have to wait up to a heartbeat
 /// interval to learn the commit index.
-final class StoreCaller {
+package final class StoreCaller {
   /// The group that the calls go to.
   let group: GroupID
   /// The client ID to which servers respond.
   let name: ClientID
   /// When the retry timer expires, or nil if it is not armed.
-  private(set) var retry: MonotonicInstant?
+  package private(set) var retry: MonotonicInstant?
   /// When the latest call started.
   private var lastUse = MonotonicInstant.now
   private var chance = FastRandom()
   private var client: Client
   /// Whether no call is in progress.
-  private(set) var isFree = true
+  package private(set) var isFree = true
   private var requests: [StoreRequest] = []
   /// The maximum idle time: half the session lifetime.
   private let maxRest: Duration
@@ -33,7 +33,7 @@ final class StoreCaller {
   /// Whether the current call is a batch.
   private var isBatched = true
 
-  init(_ name: ClientID, of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
+  package init(_ name: ClientID, of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
     self.group = group
     self.name = name
     // Without a leader, the client tries every server before it waits, so the number of attempts depends on the cluster
@@ -49,8 +49,17 @@ final class StoreCaller {
   /// so long that its session may have expired.
   var isSpent: Bool { isFree && (hasGivenUp || .now - lastUse > maxRest) }
 
+  /// The voters, as far as the client knows.
+  package var members: ServerSet { client.members }
+
+  /// Whether the latest call ended because its session had expired, and is certain not to have been executed.
+  ///
+  /// The lesson's client reports an unknown outcome, because its network can duplicate a request. TCP cannot, so if
+  /// only one copy of the command was sent, the server rejected that very copy. It is then safe to call again.
+  package func wasRejectedAsExpired(afterSending copies: Int) -> Bool { isFree && client.session == nil && copies == 1 }
+
   /// Starts a call. If `isBatched`, the command is sent as a batch of one, and the result is unwrapped.
-  func call(_ command: [UInt8], isBatched: Bool = true) {
+  package func call(_ command: [UInt8], isBatched: Bool = true) {
     (isFree, lastUse, timeouts) = (false, .now, 0)
     self.isBatched = isBatched
     var batch: [UInt8] = []
@@ -60,10 +69,10 @@ final class StoreCaller {
   }
 
   /// Removes and returns the next request to send.
-  func takeRequest() -> StoreRequest? { requests.isEmpty ? nil : requests.removeFirst() }
+  package func takeRequest() -> StoreRequest? { requests.isEmpty ? nil : requests.removeFirst() }
 
   /// Handles a server's response. Returns the outcome of the call, if the call has ended.
-  func receive(_ response: Response, from server: ServerID) -> CallOutcome? {
+  package func receive(_ response: Response, from server: ServerID) -> CallOutcome? {
     // A late response must not resume a call that was already reported as refused.
     guard !hasGivenUp else { return nil }
     let effects = client.receive(response, from: server)
@@ -71,7 +80,7 @@ final class StoreCaller {
   }
 
   /// Handles an expired retry timer. If no session was opened, the command was never sent.
-  func retryTimerFired() -> CallOutcome? {
+  package func retryTimerFired() -> CallOutcome? {
     retry = nil
     timeouts += 1
     if let patience, timeouts >= patience {
