@@ -229,7 +229,11 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
         try auditors[place].check(step, reply, logs: raft[group].rules.logs, in: simulation.world)
       }
       if let failure = step.failure {
-        throw Violation(.safety(.stateMachineSafety), "\(step.server) stopped: \(failure)")
+        var violation = Violation(
+          .safety(.stateMachineSafety), "\(step.server) stopped: \(failure)",
+          advice: "Can it decode every command in the log, and every snapshot that it writes?")
+        violation.origin = "the replicated state of \(step.server)"
+        throw violation
       }
       if case .proposal(let command) = step.event, case .proposal(let answer) = reply {
         try checkAnswer(answer, to: command, in: step)

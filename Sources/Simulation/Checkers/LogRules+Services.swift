@@ -27,11 +27,28 @@ extension LogRules {
       states[applied] = (data, step.server)
       return
     }
+    guard !expected[...].hasSameBytes(as: data[...]) else { return }
     // The same bytes in another order suggest equal states, serialized in the order of a hash table.
-    try conventions.require(
-      expected[...].hasSameBytes(as: data[...]),
-      expected.sorted() == data.sorted() ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety),
-      "The serialized state machines of \(owner) and \(step.server) differ after index \(applied).")
+    let check: Check =
+      expected.sorted() == data.sorted() ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety)
+    guard conventions.enforces(check) else { return }
+    let start = max(0, zip(expected, data).prefix { $0 == $1 }.count - 20)
+    var violation = Violation(
+      check, "The serialized state machines of \(owner) and \(step.server) differ after index \(applied).",
+      advice: "Does it depend on a clock, a random number or hash order? Does a snapshot restore all of its state?",
+      drawing: "\(owner): \(expected.excerpt(from: start))\n\(step.server): \(data.excerpt(from: start))")
+    violation.origin = "the replicated state and its encoding, since both servers applied the same entries"
+    throw violation
+  }
+}
+
+extension [UInt8] {
+  /// Up to 60 bytes as text. Those that are not printable are shown in hexadecimal.
+  fileprivate func excerpt(from start: Int) -> String {
+    let text = dropFirst(start).prefix(60).map { byte in
+      (0x20..<0x7F).contains(byte) ? String(Unicode.Scalar(byte)) : "<\(String(byte, radix: 16))>"
+    }
+    return (start > 0 ? "…" : "") + text.joined() + (count > start + 60 ? "…" : "")
   }
 }
 

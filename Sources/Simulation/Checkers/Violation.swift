@@ -17,6 +17,8 @@ public struct Violation: Error, Hashable {
   public let moment: Instant?
   /// The earlier event that the offending one conflicts with, if the rule is about two events.
   var precedent: Precedent?
+  /// Where to look for the bug, if the offending event only revealed it.
+  var origin: String?
 
   /// Creates a violation whose category is inferred from the property.
   public init(
@@ -46,9 +48,17 @@ public struct Violation: Error, Hashable {
 
   /// Returns a copy of the violation that is attributed to the given step.
   func caused(by step: Step) -> Violation {
-    var copy = Violation(check, explanation, advice: "\(step.deed). \(advice)", drawing: drawing, at: step.time)
+    var copy = Violation(
+      check, explanation, advice: "\(origin ?? step.deed). \(advice)", drawing: drawing, at: step.time)
     copy.precedent = precedent
     return copy
+  }
+}
+
+extension Violation: CustomStringConvertible {
+  /// The rule, the explanation, any diagram and the advice, on separate lines.
+  public var description: String {
+    "\(title)\n\(explanation)\n\(drawing.map { $0 + "\n" } ?? "")Where to look: \(advice)"
   }
 }
 
