@@ -144,6 +144,10 @@ let folders: [String: [Target]] = [
     library(
       "Cluster",
       ["Persistence", "KeyValue", "Availability", "Reads", "FileDisk", "Wire", "Digest", "Vocabulary", "Bytes"]),
+    library("RaftCluster", ["Cluster", "Persistence", "Availability", "Reads", "Vocabulary", "Bytes"]),
+    library(
+      "RaftTesting",
+      simulation + ["RaftCluster", "Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Bytes"]),
     program("raft", raftLessons + ["Cluster", "FileDisk", "Linearizability", "Vocabulary", "Console"]),
     program("visits", ["Cluster"], embed: []),
   ],
@@ -214,6 +218,10 @@ let folders: [String: [Target]] = [
         "Cluster", "raft", "HostConformance", "SimulatedSystem", "FileDisk", "Bytes", "Linearizability", "Digest",
       ],
       exclude: ["full-disk", "redis", "redis_compatibility.py", "Fixtures"]),
+    tests(
+      "RaftClusterTests", raftLessons + simulation + ["RaftCluster", "RaftTesting", "Cluster", "Bytes"],
+      exclude: ["Fixtures"]
+    ),
   ],
   "Tests/CourseTools": [
     tests("CourseTests", toolTests + ["lab"], exclude: ["Fixtures"]),
@@ -290,7 +298,8 @@ let libraries: [Product] = [
   ("RaftLessons", ["Vocabulary", "Bytes", "JournalProtocol"] + lessons.map(\.name)),
   ("RaftSimulation", ["Vocabulary", "Simulator", "Checkers", "JournalRules"]),
   ("Linearizability", ["Linearizability"]),
-  ("RaftCluster", ["Vocabulary", "Cluster", "FileDisk"]),
+  ("RaftCluster", ["Vocabulary", "Cluster", "FileDisk", "RaftCluster"]),
+  ("RaftTesting", ["RaftTesting"]),
 ].compactMap { name, modules in built.isSuperset(of: modules) ? .library(name: name, targets: modules) : nil }
 
 let package = Package(name: "RaftLabs", platforms: [.macOS(.v15)], products: programs + libraries, targets: all)

@@ -19,7 +19,7 @@ package enum Layout {
     "Analysis": ["bench", "fuzz", "history"],
     "CourseTools": ["lab", "author", "Course", "KnownBugs", "EmptyServers"],
     "Grading": ["grader", "submissions", "ServerHost", "RemoteServer"],
-    "Runtime": ["Cluster", "FileDisk", "raft", "visits"],
+    "Runtime": ["Cluster", "FileDisk", "RaftCluster", "RaftTesting", "raft", "visits"],
     "Simulation": [
       "Simulator", "Checkers", "Linearizability", "Schedules", "ScheduleSearch", "StoreHistory", "Playground",
       "LessonPlaygrounds", "AuditRules",

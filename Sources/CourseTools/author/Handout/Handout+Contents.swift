@@ -10,13 +10,13 @@ extension Handout {
     /// The grader, the authors' tools, and the modules that need or reveal the solutions.
     private static let programs: Set = [
       "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "author",
-      "bench", "fuzz", "visits", "Classroom",
+      "bench", "fuzz", "visits", "Classroom", "RaftCluster", "RaftTesting",
     ]
     /// The documents about those programs, and the picture in the course's README.
     private static let notes: Set = [
       "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "cluster.svg",
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
-      "website.md", "state-machine.md", "cluster-internals.md", "grader.md", "README.md",
+      "website.md", "state-machine.md", "byte-api.md", "cluster-internals.md", "grader.md", "README.md",
     ]
     /// The folders in `Tests/` that all lessons share.
     private static let harness: Set = ["LabSuite", "CoverageHook", "Search"]

@@ -1,0 +1,84 @@
+import Bytes
+import Cluster
+import Vocabulary
+
+/// A client of a cluster of `RaftNode`s.
+///
+/// Create one per process, and share it between tasks. It finds the leader, retries each call until its deadline, and
+/// combines concurrent calls into batches. The cluster executes each command at most once. The client has one thread,
+/// which ends with the connections when the client is deallocated.
+public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
+  let loop: ClientLoop
+
+  /// Creates a client. It connects on the first call, and learns the addresses of any other servers from these.
+  ///
+  /// - Parameter maxPendingCalls: further concurrent calls fail at once with `RaftError.Cause.queueFull`.
+  /// - Throws: `ClusterFailure` if `servers` is empty, `maxPendingCalls` is not positive, or no socket is available.
+  public init(
+    of servers: [ServerID: Address], in cluster: String, password: Password? = nil, maxPendingCalls: Int = 4096
+  ) throws(ClusterFailure) {
+    guard !servers.isEmpty else { throw ClusterFailure("a client needs the address of at least one server") }
+    guard maxPendingCalls > 0 else { throw ClusterFailure("maxPendingCalls must be positive, not \(maxPendingCalls)") }
+    loop = try ClientLoop(servers: servers, cluster: cluster, password: password, maxCalls: maxPendingCalls)
+  }
+
+  deinit { loop.stop() }
+
+  // MARK: Commands and queries
+
+  /// Replicates a command, and returns its result once the leader has applied it.
+  ///
+  /// - Throws: `RaftError`, which says whether the command may have been executed, also if the task is cancelled.
+  @discardableResult
+  public func submit(
+    _ command: Machine.Command, timeout: Duration = .seconds(10)
+  ) async throws(RaftError) -> Machine.Output {
+    try await call(.command, command, timeout: timeout)
+  }
+
+  /// Answers a query without a log entry. The answer reflects every command that completed before the call began.
+  ///
+  /// - Throws: `RaftError.notExecuted`.
+  public func query(_ query: Machine.Query, timeout: Duration = .seconds(10)) async throws(RaftError) -> Machine.Answer
+  {
+    try await call(.query, query, timeout: timeout)
+  }
+
+  private func call<Value: Decodable>(
+    _ kind: PendingCall.Kind, _ request: some Encodable & Sendable, timeout: Duration
+  ) async throws(RaftError) -> Value {
+    let json: [UInt8]
+    do { json = try CanonicalJSON.encode(request) } catch {
+      throw .notExecuted(.other("cannot encode it: \(CanonicalJSON.explanation(of: error))"))
+    }
+    guard json.count <= CallBatch.maxCallSize else {
+      throw .notExecuted(.other("its encoding has \(json.count) bytes, but the limit is \(CallBatch.maxCallSize)"))
+    }
+    let result = try await loop.call(kind, json, timeout: timeout)
+    do throws(Undecodable) { return try CanonicalJSON.decode(result) } catch {
+      throw kind == .query ? .notExecuted(.other(error.description)) : .outcomeUnknown(.other(error.description))
+    }
+  }
+
+  // MARK: Administration
+
+  /// Changes the voters or the learners, and returns once the change is committed. A new server must be running with
+  /// `NodeConfiguration.isJoining`; it catches up before it votes.
+  ///
+  /// - Throws: `RaftError`. After `outcomeUnknown`, check a node's `status`.
+  public func changeMembership(_ change: MembershipChange, timeout: Duration = .seconds(60)) async throws(RaftError) {
+    guard change != .replace(with: []) else { throw .notExecuted(.other("a cluster needs at least one voter")) }
+    try await administer(.change(change), timeout: timeout)
+  }
+
+  /// Transfers leadership to a voter or, if nil, to the most up-to-date one. Returns once the leader has stepped down.
+  ///
+  /// - Throws: `RaftError`.
+  public func transferLeadership(to target: ServerID? = nil, timeout: Duration = .seconds(10)) async throws(RaftError) {
+    try await administer(.transfer(to: target), timeout: timeout)
+  }
+
+  private func administer(_ command: AdminCommand, timeout: Duration) async throws(RaftError) {
+    _ = try await loop.call(.administration, Array(command.words.joined(separator: " ").utf8), timeout: timeout)
+  }
+}

@@ -1,0 +1,49 @@
+import Foundation
+
+/// Why a call has no result, and whether it may have taken effect.
+public enum RaftError: Error, Hashable {
+  /// The call has had no effect and never will, so it is safe to repeat. Every failed query throws this case.
+  case notExecuted(Cause)
+  /// The call may have taken effect, or may still do so, but at most once. Repeating it can execute it twice.
+  case outcomeUnknown(Cause)
+
+  /// What ended the call.
+  public enum Cause: Hashable, Sendable {
+    /// The deadline passed. The string describes what the call was waiting for.
+    case timedOut(String)
+    /// The calling task was cancelled.
+    case cancelled
+    /// The client already has its maximum number of pending calls.
+    case queueFull
+    /// The node has stopped.
+    case stopped
+    /// Any other cause, such as an invalid request, a wrong password or a lost result.
+    case other(String)
+  }
+}
+
+extension RaftError: CustomStringConvertible, LocalizedError {
+  /// The outcome and its cause.
+  public var description: String {
+    switch self {
+    case .notExecuted(let cause): "the call was not executed: \(cause)"
+    case .outcomeUnknown(let cause): "the call may or may not have been executed: \(cause)"
+    }
+  }
+
+  /// The same text as `description`.
+  public var errorDescription: String? { description }
+}
+
+extension RaftError.Cause: CustomStringConvertible {
+  /// The cause in a phrase.
+  public var description: String {
+    switch self {
+    case .timedOut(let reason): "it timed out (\(reason))"
+    case .cancelled: "its task was cancelled"
+    case .queueFull: "too many calls are pending"
+    case .stopped: "the node has stopped"
+    case .other(let reason): reason
+    }
+  }
+}

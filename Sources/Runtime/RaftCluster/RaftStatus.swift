@@ -1,0 +1,43 @@
+import Vocabulary
+
+/// A server's view of its cluster.
+public struct RaftStatus: Hashable, Sendable {
+  /// The server's own ID.
+  public let id: ServerID
+  /// The term and its leader.
+  public let leadership: Leadership
+  /// The voters in the server's latest configuration. During a change, these are both the old and the new voters.
+  public let voters: ServerSet
+  /// The members that receive the log but do not vote.
+  public let learners: ServerSet
+  /// The index of the last log entry.
+  public let lastIndex: Int
+  /// The index of the last entry that the server has applied.
+  public let commitIndex: Int
+  /// The index of the last entry in the server's snapshot, or 0 if it has none.
+  public let snapshotIndex: Int
+
+  init(of server: some Reconfigurable, _ id: ServerID) {
+    let (status, configuration) = (server.status, server.configuration)
+    self.id = id
+    leadership = Leadership(
+      term: Int(clamping: status.term.number), leader: status.isLeader ? id : status.role.followed,
+      isLeader: status.isLeader)
+    (voters, learners) = (configuration.voters, configuration.learners)
+    (lastIndex, commitIndex) = (status.last.index.intValue, status.commitIndex.intValue)
+    snapshotIndex = server.base.index.intValue
+  }
+}
+
+/// Who leads the cluster, as far as one server knows.
+public struct Leadership: Hashable, Sendable, CustomStringConvertible {
+  /// The server's current term. A term has at most one leader.
+  public let term: Int
+  /// The leader of that term, or nil if the server knows none.
+  public let leader: ServerID?
+  /// Whether the leader is this server. It may already have been replaced without knowing it.
+  public let isLeader: Bool
+
+  /// A phrase such as `S2 leads term 3`.
+  public var description: String { leader.map { "\($0) leads term \(term)" } ?? "no leader is known in term \(term)" }
+}

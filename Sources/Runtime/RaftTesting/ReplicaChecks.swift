@@ -1,0 +1,128 @@
+import Bytes
+import Reads
+
+/// Checks a state machine's contract by executing the same calls on several replicas, without a cluster.
+struct ReplicaChecks<Machine: ReadableMachine> {
+  private let subject: Subject<Machine>
+
+  /// Each instance of a `Set` has its own order, so every further replica makes a dependence on it likelier to show.
+  private static var otherReplicas: Int { 2 }
+
+  init(_ subject: Subject<Machine>) { self.subject = subject }
+
+  /// Checks determinism first, because the other checks would blame its absence on a snapshot or a query.
+  func check(_ calls: [[UInt8]]) throws(Mistake) {
+    var (machine, others) = (Machine(), (0..<Self.otherReplicas).map { _ in Machine() })
+    for other in others { try requireSameState(machine, other, after: "`init()`") }
+    for (index, call) in calls.enumerated() {
+      let name = name(of: call, at: index)
+      let result = try execute(call, named: name, on: &machine)
+      for place in others.indices {
+        try requireSame(result, try execute(call, named: name, on: &others[place]), of: call, named: name)
+        if machine.read(call) == nil { try requireSameState(machine, others[place], after: name) }
+      }
+    }
+    machine = Machine()
+    for (index, call) in calls.enumerated() {
+      try checkRead(call, named: name(of: call, at: index), in: machine)
+      try checkSnapshot(of: &machine, executing: call, named: name(of: call, at: index))
+    }
+  }
+
+  private func name(of call: [UInt8], at index: Int) -> String {
+    "call \(index + 1), \(excerpt(of: subject.call(call)))"
+  }
+
+  /// Executes a call as a server would.
+  private func execute(_ call: [UInt8], named name: String, on machine: inout Machine) throws(Mistake) -> [UInt8] {
+    if let answer = machine.read(call) { return answer }
+    let results = machine.apply([call])
+    if let cause = machine.fatalErrorMessage {
+      throw Mistake(.workload, "The state machine failed at \(name): \(cause).")
+    }
+    guard results.count == 1 else { throw Mistake(.workload, "`apply` returned \(results.count) results for \(name).") }
+    return results[0]
+  }
+
+  // MARK: Determinism
+
+  private static var determinismAdvice: String {
+    """
+    Look for a clock, a random number, a UUID, a global variable, or the order of a Set or Dictionary.
+    Put times and random values in the command, and sort before you iterate.
+    """
+  }
+
+  private static var encodingAdvice: String {
+    "Encode sets and dictionaries in sorted order. `JSONEncoder` needs `.sortedKeys`, and never sorts a Set."
+  }
+
+  private func requireSame(_ one: [UInt8], _ other: [UInt8], of call: [UInt8], named name: String) throws(Mistake) {
+    guard one != other else { return }
+    throw Mistake(
+      .nondeterminism, "The state machine is not deterministic: two replicas disagree on the result of \(name).",
+      subject.differences(one, other, of: call, labels: ("replica 1", "replica 2")), advice: Self.determinismAdvice)
+  }
+
+  private func requireSameState(_ one: Machine, _ other: Machine, after name: String) throws(Mistake) {
+    guard one.serialized != other.serialized else { return }
+    let evidence = subject.differences(one, other, labels: ("replica 1", "replica 2"))
+    guard subject.areAlike(one, other) else {
+      throw Mistake(
+        .nondeterminism, "The state machine is not deterministic: two replicas differ after \(name).", evidence,
+        advice: Self.determinismAdvice)
+    }
+    throw Mistake(
+      .snapshot, "Snapshots are not deterministic: two equal states have different snapshots after \(name).", evidence,
+      advice: Self.encodingAdvice)
+  }
+
+  // MARK: Reads
+
+  private func checkRead(_ call: [UInt8], named name: String, in machine: Machine) throws(Mistake) {
+    guard let answer = machine.read(call) else { return }
+    var copy = machine
+    let result = copy.apply([call]).first ?? []
+    guard answer != result || copy.serialized != machine.serialized else { return }
+    throw Mistake(
+      .query, "`read` disagrees with `apply` on \(name).",
+      answer != result
+        ? subject.differences(result, answer, of: call, labels: ("apply", "read"))
+        : subject.differences(copy, machine, labels: ("apply", "read")),
+      advice: "`read` must return what `apply` would, and nil for a command that can change the state.")
+  }
+
+  // MARK: Snapshots
+
+  /// Executes a call, and checks that a replica restored just before it behaves like the original.
+  ///
+  /// Comparing behavior finds a property that the snapshot omits, but accepts a cache that is rebuilt on demand.
+  private func checkSnapshot(of machine: inout Machine, executing call: [UInt8], named name: String) throws(Mistake) {
+    let (original, snapshot) = (machine, machine.serialized)
+    let restored: Machine
+    do { restored = try Machine(serialized: snapshot) } catch {
+      throw Mistake(.snapshot, "A snapshot cannot be restored before \(name).", [("error", "\(error)")])
+    }
+    let labels = ("original", "restored")
+    var copy = restored
+    let isSame = restored.serialized == snapshot
+    let expected = try execute(call, named: name, on: &machine)
+    guard original.serialized == snapshot else {
+      throw Mistake(
+        .snapshot, "An earlier copy of the state changed during \(name).",
+        advice: "Snapshots are taken from a copy. Keep the state in structs and enums, not in classes or globals.")
+    }
+    let actual = try execute(call, named: name, on: &copy)
+    guard !isSame || actual != expected || copy.serialized != machine.serialized else { return }
+    // Restoring also reorders sets, which is not the snapshot's fault.
+    if subject.areAlike(original, restored) {
+      try requireSame(expected, actual, of: call, named: name)
+      try requireSameState(machine, copy, after: name)
+    }
+    throw Mistake(
+      .snapshot, "A snapshot does not restore the state before \(name).",
+      subject.differences(original, restored, labels: labels)
+        + (actual == expected ? [] : subject.differences(expected, actual, of: call, labels: labels)),
+      advice: "Check that every property is both encoded and decoded, and that `CodingKeys` omits none.")
+  }
+}

@@ -1,0 +1,157 @@
+import Foundation
+import RaftCluster
+import Testing
+
+@Suite("RaftNode")
+struct NodeTests {
+  private let timeout = TestService.timeout
+
+  @Test("every node accepts commands and queries")
+  func anyNode() async throws {
+    try await TestService.with(3) { service in
+      let nodes = try await service.startAll()
+      for (index, node) in nodes.enumerated() {
+        #expect(try await node.submit(.append("\(index)"), timeout: timeout) == "\(index + 1)")
+        #expect(try await nodes[(index + 1) % 3].query(.all, timeout: timeout) == (0...index).map(String.init))
+      }
+    }
+  }
+
+  @Test("cancellation releases the port and the folder, and positions continue after a snapshot and a restart")
+  func restart() async throws {
+    try await TestService.with(1, options: { $0.settings.snapshots.interval = 200 }) { service in
+      let first = try await service.start(1)
+      for _ in 1...20 { try await first.submit(.append("a"), timeout: timeout) }
+      try await until { first.status.snapshotIndex > 0 }
+      try await service.stop(1)
+      await #expect(throws: RaftError.notExecuted(.stopped)) { try await first.submit(.append("late")) }
+      #expect(await first.leadership.reduce(0) { count, _ in count + 1 } == 1)
+      #expect(try await service.start(1).submit(.append("b"), timeout: timeout) == "21")
+    }
+  }
+
+  @Test("run returns the body's result or error")
+  func scope() async throws {
+    struct Oops: Error {}
+    try await TestService.with(1) { service in
+      let configuration = try service.configuration(1)
+      await #expect(throws: Oops.self) {
+        try await RaftNode<Journal>.run(configuration, log: { _ in }) { _ in throw Oops() }
+      }
+      let result = try await RaftNode<Journal>.run(configuration, log: { _ in }) { node in
+        try await node.submit(.append("a"), timeout: timeout)
+      }
+      #expect(result == "1")
+    }
+  }
+
+  @Test("a node that cannot start says why")
+  func startFailures() async throws {
+    final class Shared: ReplicatedStateMachine, Codable {
+      func apply(_ command: Int, at position: Int) -> Int { 0 }
+      init() {}
+    }
+    func reason<Machine>(_ node: RaftNode<Machine>.Type, _ configuration: NodeConfiguration) async -> String {
+      do { try await node.run(configuration, log: { _ in }) { _ in } } catch { return error.localizedDescription }
+      return ""
+    }
+    try await TestService.with(1) { service in
+      var configuration = try service.configuration(1)
+      #expect(await reason(RaftNode<Shared>.self, configuration).contains("not a class"))
+      try await service.start(1)
+      #expect(await reason(RaftNode<Journal>.self, configuration).contains(configuration.folder))
+      configuration.groups = 2
+      #expect(await reason(RaftNode<Journal>.self, configuration).contains("one group"))
+    }
+  }
+
+  @Test("a newer version reads old data, and an older one stops at a command that it does not know")
+  func versions() async throws {
+    try await TestService.with(1) { service in
+      try await service.start(1).submit(.append("old"), timeout: timeout)
+      try await service.stop(1)
+      let newer = try await service.start(1, as: NewerJournal.self)
+      #expect(try await newer.query(.all, timeout: timeout) == ["old"])
+      #expect(try await newer.submit(.clear, timeout: timeout) == "2")
+      try await service.stop(1)
+      let failure = await #expect(throws: ClusterFailure.self) { try await service.start(1) }
+      #expect(failure?.description.contains("cannot decode Command") == true)
+    }
+  }
+
+  @Test("a failure while running cancels the body, and run throws it")
+  func failure() async throws {
+    try await TestService.with(3) { service in
+      let newer = [
+        try await service.start(1, as: NewerJournal.self), try await service.start(2, as: NewerJournal.self),
+      ]
+      try await newer[0].submit(.clear, timeout: timeout)
+      let configuration = try service.configuration(3)
+      let failure = await #expect(throws: ClusterFailure.self) {
+        try await RaftNode<Journal>.run(configuration, log: { _ in }) { _ in try await Task.sleep(for: timeout) }
+      }
+      #expect(failure?.description.hasPrefix("S3 must stop: the state machine failed") == true)
+    }
+  }
+
+  @Test("a transfer appears in every node's leadership sequence")
+  func transfer() async throws {
+    try await TestService.with(3) { service in
+      let nodes = try await service.startAll()
+      let before = try await leader(of: nodes).status.leadership
+      let target = try #require(nodes.first { $0.status.id != before.leader })
+      let sequences = nodes.map(\.leadership)
+      // A busy machine can make a transfer time out, or elect another server.
+      try await until {
+        try? await target.transferLeadership(to: target.status.id, timeout: timeout)
+        return try await leader(of: nodes).status.id == target.status.id
+      }
+      for (node, sequence) in zip(nodes, sequences) {
+        let change = try #require(await sequence.first { $0.leader == target.status.id })
+        #expect(change.term > before.term)
+        #expect(change.isLeader == (node.status.id == target.status.id))
+      }
+    }
+  }
+
+  @Test("a client follows the cluster to a server that was added after it connected")
+  func membership() async throws {
+    try await TestService.with(1, spares: 1) { service in
+      let (first, client) = (try await service.start(1), try service.client())
+      try await client.append("a")
+      #expect(try await client.texts == ["a"])
+      // The change waits for the server to start.
+      async let addition: Void = client.changeMembership(.setLearners([2]), timeout: timeout)
+      let second = try await service.start(2)
+      try await addition
+      #expect(first.status.learners == [2])
+      try await second.changeMembership(.add(2), timeout: timeout)
+      try await until {
+        (try? await client.changeMembership(.remove(1), timeout: timeout)) != nil || second.status.voters == [2]
+      }
+      try await until { second.status.leadership.isLeader }
+      try await service.stop(1)
+      #expect(try await client.append("b") == 2)
+      #expect(try await client.texts == ["a", "b"])
+      #expect((second.status.voters, second.status.learners) == ([2], []))
+    }
+  }
+
+  @Test("an impossible change is not executed")
+  func refusedChanges() async throws {
+    try await TestService.with(1) { service in
+      let node = try await service.start(1)
+      for change in [MembershipChange.add(1), .remove(5), .replace(with: [])] {
+        let error = await #expect(throws: RaftError.self) { try await node.changeMembership(change, timeout: timeout) }
+        guard case .notExecuted(.other)? = error else { throw error ?? CancellationError() }
+      }
+      try await until {
+        let error = await #expect(throws: RaftError.self) {
+          try await node.changeMembership(.add(7), timeout: .milliseconds(250))
+        }
+        guard case .notExecuted(.timedOut(let reason))? = error else { return false }
+        return reason.contains("{S7} has not connected")
+      }
+    }
+  }
+}

@@ -1,0 +1,160 @@
+import Foundation
+import RaftTesting
+import Synchronization
+import Testing
+
+/// The mistake that a test plants in a lock service.
+enum Bug: Sendable {
+  case randomToken, clock, globalCounter, hashOrder, randomInitialState, randomAnswer
+  case forgottenOnRestore, omittedFromSnapshot, unsortedSnapshot, unreadableSnapshot, unwritableSnapshot, sharedState
+  case constantAnswer, wrongHolder
+  // Only the byte-level API can have these.
+  case batchSize, localEvents, writingRead, fatalError
+
+  @TaskLocal static var planted: Bug?
+}
+
+private let globalCounter = Atomic(0)
+
+private final class Box: Sendable {
+  let count = Atomic(0)
+}
+
+private struct Locks: ReplicatedStateMachine {
+  enum Command: Codable { case acquire(String, by: String), release(String) }
+
+  private struct Saved: Codable {
+    var holders: [String: String]
+    var waiters: Set<String>
+    var grants: Int
+  }
+
+  var holders: [String: String] = [:]
+  var waiters: Set<String> = []
+  var grants = Bug.planted == .randomInitialState ? Int.random(in: 1...1_000_000) : 0
+  /// A cache that snapshots rightly omit.
+  private var cachedCount: Int?
+  private let box = Box()
+
+  init() {}
+
+  mutating func apply(_ command: Command, at position: Int) -> Int? {
+    switch command {
+    case .acquire(let lock, let owner):
+      guard holders[lock] == nil else {
+        waiters.insert(owner)
+        return cachedCount ?? holders.count
+      }
+      (holders[lock], grants) = (Bug.planted == .wrongHolder ? "nobody" : owner, grants + 1)
+      cachedCount = holders.count
+      if Bug.planted == .sharedState { box.count.add(1, ordering: .relaxed) }
+      return token
+    case .release(let lock):
+      holders[lock] = (Bug.planted == .hashOrder ? waiters.first : waiters.min()).flatMap { waiters.remove($0) }
+      cachedCount = nil
+      return nil
+    }
+  }
+
+  private var token: Int {
+    switch Bug.planted {
+    case .randomToken: .random(in: 0...999)
+    case .clock: Int(Date().timeIntervalSinceReferenceDate * 1e9)
+    case .globalCounter: globalCounter.add(1, ordering: .relaxed).newValue
+    default: grants
+    }
+  }
+
+  func answer(_ lock: String) -> String? {
+    switch Bug.planted {
+    case .constantAnswer: nil
+    case .randomAnswer: UUID().uuidString
+    default: holders[lock]
+    }
+  }
+
+  func snapshot() throws -> [UInt8] {
+    if Bug.planted == .unwritableSnapshot, grants > 2 { throw CancellationError() }
+    let grants = Bug.planted == .omittedFromSnapshot ? 0 : grants + box.count.load(ordering: .relaxed)
+    let saved = Saved(holders: holders, waiters: waiters, grants: grants)
+    return try Bug.planted == .unsortedSnapshot ? Array(JSONEncoder().encode(saved)) : CanonicalJSON.encode(saved)
+  }
+
+  init(snapshot: [UInt8]) throws {
+    let saved: Saved = try CanonicalJSON.decode(Bug.planted == .unreadableSnapshot ? Array("{}".utf8) : snapshot)
+    (holders, waiters, grants) = (Bug.planted == .forgottenOnRestore ? [:] : saved.holders, saved.waiters, saved.grants)
+  }
+
+  @discardableResult
+  static func test(seeds: ClosedRange<UInt64> = 1...3) throws(SimulationFailure) -> SimulationReport {
+    try simulate(seeds: seeds) { _, random in
+      let lock = "lock\(random.next() % 3)"
+      return random.next() % 3 == 0 ? .release(lock) : .acquire(lock, by: "C\(random.next() % 5)")
+    } queries: { _, random in
+      "lock\(random.next() % 3)"
+    } postcondition: { _, _, locks in
+      !locks.holders.values.contains("nobody")
+    }
+  }
+}
+
+@Suite("Simulating a typed state machine")
+struct SimulateTests {
+  @Test("a correct state machine passes under faults, and the seed determines the run")
+  func correct() throws {
+    let report = try Locks.test()
+    #expect(report.calls == 600)
+    #expect(report.crashes > 3 && report.leaders > 6 && report.installedSnapshots > 3)
+    #expect(try Locks.test(seeds: 2...2) == Locks.test(seeds: 2...2))
+  }
+
+  @Test(
+    "a failure names the mistake, shows the difference, and gives the seed",
+    arguments: [
+      (Bug.randomToken, SimulationFailure.Kind.nondeterminism, "result, replica 2: "),
+      (.clock, .nondeterminism, "disagree on the result of call"),
+      (.globalCounter, .nondeterminism, ".acquire(\"lock"),
+      (.hashOrder, .nondeterminism, "holders, replica 2: [\"lock"),
+      (.randomInitialState, .nondeterminism, "differ after `init()`"),
+      (.randomAnswer, .nondeterminism, "disagree on the result"),
+      (.forgottenOnRestore, .snapshot, "holders, restored:"),
+      (.omittedFromSnapshot, .snapshot, "grants, restored:"),
+      (.unsortedSnapshot, .snapshot, "equal states have different snapshots"),
+      (.unreadableSnapshot, .snapshot, "the property \"holders\" is missing"),
+      (.unwritableSnapshot, .snapshot, "cannot be encoded"),
+      (.sharedState, .snapshot, "An earlier copy of the state changed"),
+      (.constantAnswer, .query, "No command affected any query"),
+      (.wrongHolder, .postcondition, "\"nobody\""),
+    ])
+  func planted(bug: Bug, kind: SimulationFailure.Kind, phrase: String) throws {
+    let failure = try #require(throws: SimulationFailure.self) { try Bug.$planted.withValue(bug) { try Locks.test() } }
+    if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] != nil { print("\(bug): \(failure)\n") }
+    #expect(failure.kind == kind)
+    #expect(failure.description.contains(phrase))
+    #expect(failure.description.hasSuffix("pass `seeds: 1...1`."))
+    #expect(!failure.description.contains("AppendEntries"))
+  }
+
+  @Test("a growing state, missing queries, constant answers and NaN are not mistakes")
+  func unusualButCorrect() throws {
+    struct Samples: ReplicatedStateMachine, Codable {
+      var values: [Double] = []
+
+      mutating func apply(_ value: Double, at position: Int) -> Bool {
+        values.append(value)
+        return true
+      }
+    }
+    try Samples.simulate(seeds: 1...1) { _, random in Bool.random(using: &random) ? .nan : Double(random.next()) }
+    try Bug.$planted.withValue(.constantAnswer) {
+      _ = try Locks.simulate(
+        seeds: 1...1, commands: { _, _ in .release("a") }, queries: { _, _ in "a" }, queriesAreConstant: true)
+    }
+  }
+
+  @Test("a run without calls does not pass")
+  func empty() {
+    let failure = #expect(throws: SimulationFailure.self) { try Locks.simulate(calls: 0) { _, _ in .release("a") } }
+    #expect(failure?.kind == .workload)
+  }
+}
