@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the example counter as three processes, as Notes/guides/state-machine.md does. The `install` stage calls this
+# Runs the example counter as three processes, as Notes/guides/byte-api.md does. The `install` stage calls this
 # script in a copy of Tests/Support/Dependent, which it modifies.
 # shellcheck source=.ci/common.sh
 source "$(dirname "$0")/common.sh"

@@ -27,8 +27,11 @@ lab init from-archive --from RaftLabs.zip
 diff -r -x .git from-git from-archive
 (cd from-archive && lab start 1 >/dev/null && expect 1 "Fill hole 1.1 first" lab test 1)
 
+(cd "$checkout" && bash .ci/locks.sh)
+
 step "Another package depends on each library"
 cd dependent
 SOURCE=$url swift_test
+SOURCE=$url expect 0 '^\| Queries \| 64 \| [0-9]+' swift run throughput 1
 SOURCE=$url bash "$checkout/.ci/counter.sh"
 SOURCE=$CI_WORK/from-archive expect 0 "is linearizable" swift run --scratch-path .build-archive Checker

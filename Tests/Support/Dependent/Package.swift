@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 
-// A replicated counter that depends on RaftLabs; see Notes/guides/state-machine.md in that repository. `Checker` is a
-// separate example, which uses only the linearizability checker.
+// A replicated counter that depends on RaftLabs; see Notes/guides/byte-api.md in that repository. `Checker` is a
+// separate example, which uses only the linearizability checker, and `throughput` compares the two cluster APIs.
 
 import PackageDescription
 
@@ -20,6 +20,8 @@ let package = Package(
   targets: [
     .target(name: "CounterService", dependencies: [raftLabs("RaftLessons")]),
     .executableTarget(name: "counter", dependencies: ["CounterService", raftLabs("RaftCluster")]),
-    .testTarget(name: "CounterTests", dependencies: ["CounterService", raftLabs("RaftSimulation")]),
+    .testTarget(
+      name: "CounterTests", dependencies: ["CounterService", raftLabs("RaftSimulation"), raftLabs("RaftTesting")]),
+    .executableTarget(name: "throughput", dependencies: [raftLabs("RaftCluster"), raftLabs("RaftLessons")]),
     .executableTarget(name: "Checker", dependencies: [raftLabs("Linearizability")]),
   ])

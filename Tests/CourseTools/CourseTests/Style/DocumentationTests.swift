@@ -125,14 +125,14 @@ struct DocumentationTests {
     }
   }
 
-  @Test("the Swift code in the state machine guide is quoted from the example package")
+  @Test("the Swift code in the guide to the byte-level API is quoted from the example package")
   func quotedCode() throws {
     func unindented(_ text: some StringProtocol) -> String {
       "\n" + String(text).lines.map { $0.trimmed + "\n" }.joined()
     }
     let files = ["Sources", "Tests"].flatMap { checkout.files(below: "Tests/Support/Dependent/\($0)") }
     let sources = try files.map { unindented(try checkout.text(of: $0)) }
-    let blocks = try checkout.text(of: "Notes/guides/state-machine.md").split(separator: "```swift\n").dropFirst()
+    let blocks = try checkout.text(of: "Notes/guides/byte-api.md").split(separator: "```swift\n").dropFirst()
     #expect(!blocks.isEmpty)
     for block in blocks {
       let code = unindented(block.split(separator: "\n```")[0])

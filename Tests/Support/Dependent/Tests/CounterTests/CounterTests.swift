@@ -1,5 +1,6 @@
 import Checkers
 import CounterService
+import RaftTesting
 import Reads
 import Simulator
 import Testing
@@ -8,6 +9,11 @@ import Vocabulary
 private typealias Cluster = CheckedCluster<CounterServer>
 
 private let settings = Settings(snapshots: SnapshotSettings(interval: 500))
+
+@Test("the counter is deterministic, and its snapshots and reads are correct")
+func contract() throws {
+  try Counter.simulate { _, random in (Bool.random(using: &random) ? CounterCommand.increment : .get).bytes }
+}
 
 @Test("every increment is executed and billed exactly once, despite faults", arguments: 1...10 as ClosedRange<UInt64>)
 func faults(seed: UInt64) throws {
