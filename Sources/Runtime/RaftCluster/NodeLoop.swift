@@ -3,7 +3,6 @@ import Cluster
 import Foundation
 import Persistence
 import Reads
-import Synchronization
 import Vocabulary
 
 /// Runs a `Node` on a thread of its own, and publishes its status.
@@ -17,12 +16,12 @@ final class NodeLoop: Sendable {
     var endHandlers: [@Sendable (Result<Void, ClusterFailure>) -> Void] = []
   }
 
-  private let state: Mutex<State>
+  private let state: Locked<State>
 
   /// How long the thread can take to notice `stop`.
   private static let stopInterval = Duration.milliseconds(50)
 
-  private init(_ status: RaftStatus) { state = Mutex(State(status: status)) }
+  private init(_ status: RaftStatus) { state = Locked(State(status: status)) }
 
   var status: RaftStatus { state.withLock { $0.status } }
 

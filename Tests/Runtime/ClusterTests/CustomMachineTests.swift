@@ -77,6 +77,40 @@ final class CustomMachineTests {
     #expect(node.server().server.service.machine.serialized.count == 3 + longest.count)
   }
 
+  @Test("a client whose session was evicted executes its next command, once")
+  func eviction() throws {
+    var plan = plan
+    plan.settings.service.sessions = SessionLimits(count: 1)
+    let (node, outcome) = (try Node<Server<Echo>>(plan) { _ in }, Outcome())
+    Thread.detachNewThread { [addresses = plan.addresses] in
+      let settings = ServiceSettings(attempts: nil)
+      let clients = (1...2).compactMap { _ in try? ClusterClient(of: addresses, in: "echo", settings: settings) }
+      let results = [0, 1, 0].map { index in Result { () throws(StoreFailure) in try clients[index].execute([7]) } }
+      outcome.value.withLock { $0 = results.last }
+    }
+    let end = ContinuousClock.now + .seconds(120)
+    while outcome.value.withLock({ $0 == nil }), .now < end { try node.turn(waitingAtMost: .milliseconds(1)) }
+    #expect(outcome.value.withLock { $0 } == .success([7]))
+    #expect(node.server().server.service.machine.serialized == [7, 7, 7])
+  }
+
+  @Test("only a RaftNode accepts admin commands on the server port")
+  func administration() throws {
+    var lines: [String] = []
+    let node = try Node<Server<Echo>>(plan) { lines.append($0) }
+    let connection = Connection(try #require(Socket.connecting(to: try #require(plan.addresses[1]).resolved())))
+    for frame in [PeerFrame.clientGreeting(ClientGreeting(cluster: "echo")), .order(["TRANSFER"], from: 1)] {
+      connection.send(frame.bytes)
+    }
+    let end = ContinuousClock.now + .seconds(120)
+    while connection.isOpen, .now < end {
+      connection.flush()
+      try node.turn(waitingAtMost: .milliseconds(1))
+      connection.receive(limit: 1 << 16)
+    }
+    #expect(lines.contains { $0.contains("closed a connection from a client") })
+  }
+
   @Test("a batching state machine still accepts only one command at a time from a client")
   func batches() throws {
     var lines: [String] = []

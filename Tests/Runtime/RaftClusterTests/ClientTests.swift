@@ -98,6 +98,7 @@ struct ClientTests {
       let tasks = [.append("a"), .clear, .append("b")].map { (command: NewerJournal.Command) in
         Task { try await client.submit(command, timeout: timeout) }
       }
+      try await until { client.loop.pendingCalls == 3 }
       try await service.start(1)
       #expect(Set([try await tasks[0].value, try await tasks[2].value]) == ["1", "2"])
       let error = await #expect(throws: RaftError.self) { try await tasks[1].value }

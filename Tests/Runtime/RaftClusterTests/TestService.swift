@@ -1,8 +1,8 @@
 import Cluster
 import Foundation
-import RaftCluster
-import Synchronization
 import Testing
+
+@testable import RaftCluster
 
 /// Records each appended text with its position.
 struct Journal: ReplicatedStateMachine, Codable {
@@ -47,13 +47,13 @@ final class TestService: Sendable {
   /// Long enough for the slowest machine. Tests never wait this long unless they fail.
   static let timeout = Duration.seconds(120)
   /// The other test targets use ports from 20,000 on.
-  private static let nextPort = Mutex(UInt16.random(in: 10_000...18_000))
+  private static let nextPort = Locked(UInt16.random(in: 10_000...18_000))
 
   let addresses: [ServerID: Address]
   let folder = FileManager.default.temporaryDirectory.appending(path: "service-\(UUID())")
   private let founders: Int
   private let options: @Sendable (inout NodeConfiguration) -> Void
-  private let tasks = Mutex<[ServerID: Task<Void, any Error>]>([:])
+  private let tasks = Locked<[ServerID: Task<Void, any Error>]>([:])
 
   private init(founders: Int, spares: Int, options: @escaping @Sendable (inout NodeConfiguration) -> Void) throws {
     let ports = try Self.nextPort.withLock { next in

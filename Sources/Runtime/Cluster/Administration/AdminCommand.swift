@@ -102,7 +102,7 @@ public struct AdminResult: Hashable, Sendable {
 
   package static func done(_ text: String = "OK") -> AdminResult { AdminResult(kind: .done, text: text) }
   package static func failed(_ text: String) -> AdminResult { AdminResult(kind: .failed, text: text) }
-  static func tooEarly(_ text: String) -> AdminResult { AdminResult(kind: .tooEarly, text: text) }
+  package static func tooEarly(_ text: String) -> AdminResult { AdminResult(kind: .tooEarly, text: text) }
   static func unknown(_ text: String) -> AdminResult { AdminResult(kind: .unknown, text: text) }
 }
 

@@ -13,8 +13,8 @@ public final class ClusterClient {
   private var caller: StoreCaller
   private let settings: ServiceSettings
   private let servers: ServerConnections
-  /// Whether a request of the current call has been sent, and how many copies of its command.
-  private var (hasSent, copies) = (false, 0)
+  /// Whether a request of the current call has been sent.
+  private var hasSent = false
   /// The latest request, held until its server is connected.
   private var unsent: StoreRequest?
 
@@ -45,14 +45,15 @@ public final class ClusterClient {
 
   func execute(_ command: [UInt8], isBatched: Bool) throws(StoreFailure) -> [UInt8] {
     if caller.isSpent { beginAnew() }
-    (hasSent, copies, unsent) = (false, 0, nil)
+    (hasSent, unsent) = (false, nil)
     caller.call(command, isBatched: isBatched)
     while true {
       switch turn() {
       case .done(let result)?: return result
       case .refused(let reason)?: throw .refused(hasSent ? reason : servers.refusal ?? reason)
-      case .unknown? where caller.wasRejectedAsExpired(afterSending: copies):
-        copies = 0
+      // The session had expired before the command arrived, so it is safe to repeat it in a new one.
+      case .unknown? where !caller.hasSession && servers.isRejectionConclusive:
+        unsent = nil
         caller.call(command, isBatched: isBatched)
       case .unknown?: throw .unknown
       case nil:
@@ -78,7 +79,6 @@ public final class ClusterClient {
     if let (request, group, id, client) = unsent, servers.isConnected(to: id) {
       servers.send(.request(request, in: group, from: client), to: id)
       (unsent, hasSent) = (nil, true)
-      if request.call != .open { copies += 1 }
     }
     var sockets = WatchedSockets()
     servers.watch(&sockets)

@@ -9,6 +9,14 @@ package final class ServerConnections {
   /// The latest connection error for each server. It is cleared when the server accepts the client.
   private var refusals: [ServerID: String] = [:]
 
+  /// The latest request, and the server on whose current connection it was first sent.
+  private var latest: (request: Request, server: ServerID?)?
+  /// Whether a rejection of the latest request proves that no copy of it was executed.
+  ///
+  /// That holds if identical copies were all sent on one connection, and no redirect or `busy` came before the
+  /// rejection. A connection preserves order, so the server rejected the first copy, and therefore the others too.
+  package private(set) var isRejectionConclusive = false
+
   /// Prepares the connections. `watch` opens them.
   package init(to addresses: [ServerID: Address], in cluster: String, password: Password?) {
     (self.cluster, self.password) = (cluster, password)
@@ -23,7 +31,7 @@ package final class ServerConnections {
   /// Replaces all connections, so that no response to an earlier request can arrive.
   package func reset() {
     for (id, server) in servers { add(id, at: server.address) }
-    refusals = [:]
+    (refusals, latest) = ([:], nil)
   }
 
   /// The servers whose addresses are known.
@@ -46,6 +54,10 @@ package final class ServerConnections {
 
   /// Sends a frame to a connected server, without blocking.
   package func send(_ frame: PeerFrame, to id: ServerID) {
+    if case .request(let request, _, _) = frame {
+      if request.number != latest?.request.number { (latest, isRejectionConclusive) = ((request, id), true) }
+      if request != latest?.request || id != latest?.server { isRejectionConclusive = false }
+    }
     servers[id]?.send(frame)
     servers[id]?.flush(at: .now)
   }
@@ -53,8 +65,8 @@ package final class ServerConnections {
   /// Opens the connections that are due, and adds all open ones to `sockets`.
   package func watch(_ sockets: inout WatchedSockets) {
     let now = MonotonicInstant.now
-    for server in servers.values {
-      server.connect(at: now)
+    for (id, server) in servers {
+      if server.connect(at: now) == .begun, id == latest?.server { latest?.server = nil }
       server.flush(at: now)
       if let (connection, wantsToWrite) = server.watched { sockets.add(connection.socket, toWrite: wantsToWrite) }
     }
@@ -74,11 +86,20 @@ package final class ServerConnections {
         refusals[id] = "the connection to \(server.address) failed: \(error)"
       }
     }
-    for case (.addresses(let addresses), _) in frames {
+    for (frame, _) in frames { observe(frame) }
+    return frames
+  }
+
+  private func observe(_ frame: PeerFrame) {
+    switch frame {
+    case .addresses(let addresses):
       for other in addresses where servers[other.id] == nil {
         if let address = try? Address(other.address) { add(other.id, at: address) }
       }
+    case .response(let response, _) where response.number == latest?.request.number:
+      if case .redirected = response.answer { isRejectionConclusive = false }
+      if response.answer == .busy { isRejectionConclusive = false }
+    default: break
     }
-    return frames
   }
 }

@@ -7,7 +7,7 @@
 #endif
 
 /// A set of sockets to wait for with `poll`.
-package struct WatchedSockets {
+package struct WatchedSockets: Sendable {
   private var list: [pollfd] = []
   /// The position of each descriptor in the list, indexed by descriptor.
   private var places: [Int] = []

@@ -52,11 +52,8 @@ package final class StoreCaller {
   /// The voters, as far as the client knows.
   package var members: ServerSet { client.members }
 
-  /// Whether the latest call ended because its session had expired, and is certain not to have been executed.
-  ///
-  /// The lesson's client reports an unknown outcome, because its network can duplicate a request. TCP cannot, so if
-  /// only one copy of the command was sent, the server rejected that very copy. It is then safe to call again.
-  package func wasRejectedAsExpired(afterSending copies: Int) -> Bool { isFree && client.session == nil && copies == 1 }
+  /// Whether the client has a session. It has none after a call that ended because the session had expired.
+  package var hasSession: Bool { client.session != nil }
 
   /// Starts a call. If `isBatched`, the command is sent as a batch of one, and the result is unwrapped.
   package func call(_ command: [UInt8], isBatched: Bool = true) {

@@ -13,15 +13,15 @@ final class BatchChannel: Channel {
   private let caller: StoreCaller
   /// The latest request, held until its server is connected.
   private var unsent: StoreRequest?
-  /// The calls in the current request, and how many copies of it have been sent.
-  private var (batch, copies) = ([PendingCall](), 0)
+  /// The calls in the current request, or nil until it is first sent.
+  private var batch: [PendingCall]?
   /// When a leader last confirmed the session.
   private var lastConfirmation = MonotonicInstant.now
 
   private static let maxBatchCount = 256
   /// After this idle time, an empty batch precedes the next commands. It finds the leader and tests the session, so a
   /// lost quorum or an expired session cannot leave their outcome unknown.
-  private static let maxIdleTime = Duration.seconds(1)
+  static let maxIdleTime = Duration.seconds(1)
 
   init(_ kind: CallBatch.Kind, _ servers: ServerConnections) {
     (self.kind, self.servers) = (kind, servers)
@@ -58,8 +58,8 @@ final class BatchChannel: Channel {
   /// Replaces a request's placeholder with the batch.
   private func filled(_ request: Request) -> Request {
     guard case .command(_, let session) = request.call else { return request }
-    if copies == 0, kind == .queries || .now - lastConfirmation < Self.maxIdleTime { batch = takeBatch() }
-    copies += 1
+    let batch = batch ?? (kind == .queries || .now - lastConfirmation < Self.maxIdleTime ? takeBatch() : [])
+    self.batch = batch
     // A retry leaves out the calls that have given up. The session executes only one copy, and all have the same layout.
     let calls = CallBatch(kind, batch.map { $0.hasEnded ? [] : $0.request })
     return Request(number: request.number, .command(calls.bytes, in: session))
@@ -83,18 +83,19 @@ final class BatchChannel: Channel {
     guard case .response(let response, _) = frame else { return }
     if case .opened = response.answer { lastConfirmation = .now }
     guard let outcome = caller.receive(response, from: server) else { return }
+    let batch = batch ?? []
+    (self.batch, unsent) = (nil, nil)
     switch outcome {
-    case .done(let bytes): deliver(bytes)
-    case .refused(let reason): handleRefusal(reason)
-    case .unknown where caller.wasRejectedAsExpired(afterSending: copies): requeue(batch)
+    case .done(let bytes): deliver(bytes, to: batch)
+    case .refused(let reason): handleRefusal(of: batch, reason)
+    case .unknown where !caller.hasSession && servers.isRejectionConclusive: requeue(batch)
     case .unknown:
       let reason = response.answer == .expired ? "the session expired" : "the result was lost, and too large to keep"
       for call in batch { call.fail(.other(reason)) }
     }
-    (batch, copies, unsent) = ([], 0, nil)
   }
 
-  private func deliver(_ response: [UInt8]) {
+  private func deliver(_ response: [UInt8], to batch: [PendingCall]) {
     lastConfirmation = .now
     let results = (try? CallResult.all(in: response)) ?? []
     for (call, result) in zip(batch, results) {
@@ -109,10 +110,10 @@ final class BatchChannel: Channel {
   }
 
   /// Handles a leader that cannot decode a request.
-  private func handleRefusal(_ reason: String) {
+  private func handleRefusal(of batch: [PendingCall], _ reason: String) {
     // An earlier copy may have reached a leader with a newer version of the service, which accepted it.
-    if copies == 1 { for call in batch { call.isSent = false } }
-    guard copies == 1, batch.count > 1 else {
+    if servers.isRejectionConclusive { for call in batch { call.isSent = false } }
+    guard servers.isRejectionConclusive, batch.count > 1 else {
       // If even an empty batch is refused, the cluster runs a different kind of service.
       for call in batch.isEmpty ? waiting : batch { call.fail(.other("the leader refused it: \(reason)")) }
       return

@@ -7,7 +7,7 @@ final class CallQueue {
   private let maxCalls: Int
   /// A channel is created for the first call of its kind.
   private var channels: [PendingCall.Kind: any Channel] = [:]
-  private var calls: [Int: PendingCall] = [:]
+  private(set) var calls: [Int: PendingCall] = [:]
   /// The calls whose tasks have yet to be resumed.
   private var ended: [PendingCall] = []
   /// No call's deadline is earlier than this.

@@ -22,7 +22,7 @@ final class ClientLoop: Sendable {
     }
   }
 
-  private let state: Mutex<State>
+  private let state: Locked<State>
   private let lastID = Atomic(0)
 
   /// After a call ends, the thread sleeps no longer than this. The next request's retry is then never due earlier.
@@ -31,7 +31,7 @@ final class ClientLoop: Sendable {
   init(servers: [ServerID: Address], cluster: String, password: Password?, maxCalls: Int) throws(ClusterFailure) {
     guard let (alarm, bell) = Socket.pair() else { throw ClusterFailure("cannot create a client: too many open files") }
     let queue = CallQueue(maxCalls: maxCalls) { ServerConnections(to: servers, in: cluster, password: password) }
-    state = Mutex(State(queue: queue, alarm: Connection(alarm), bell: Connection(bell)))
+    state = Locked(State(queue: queue, alarm: Connection(alarm), bell: Connection(bell)))
     Thread.detachNewThread { self.run() }
   }
 
@@ -51,6 +51,9 @@ final class ClientLoop: Sendable {
       }
     }.get()
   }
+
+  /// The number of calls that have not ended.
+  var pendingCalls: Int { state.withLock { $0.queue.calls.count } }
 
   /// Fails all calls, and ends the thread.
   func stop() {

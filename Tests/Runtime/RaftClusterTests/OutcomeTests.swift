@@ -1,0 +1,164 @@
+import Cluster
+import Testing
+import Vocabulary
+
+@testable import RaftCluster
+
+/// A server whose responses the test chooses. It opens sessions by itself.
+private final class ScriptedServer {
+  private let listener: Socket
+  private var connection: Connection?
+  private var sessions: UInt64 = 0
+  let client: RaftClient<Journal>
+
+  init() throws {
+    listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
+    client = try RaftClient(of: [1: Address(host: "127.0.0.1", port: listener.port)], in: "test")
+  }
+
+  func append(_ text: String, timeout: Duration = TestService.timeout) -> Task<String, any Error> {
+    Task { [client] in try await client.submit(.append(text), timeout: timeout) }
+  }
+
+  func send(_ frame: PeerFrame) {
+    connection?.send(frame.bytes)
+    connection?.flush()
+  }
+
+  func respond(_ answer: Response.Answer, to number: UInt64) {
+    send(.response(Response(to: number, answer, members: [1], asOf: .zero), to: 1))
+  }
+
+  func disconnect() { connection = nil }
+
+  /// Waits for a frame that `select` accepts, and discards those before it.
+  func next<Value>(_ select: (PeerFrame) throws -> Value?) async throws -> Value {
+    var value: Value?
+    try await until {
+      if let socket = listener.accepted() { connection = Connection(socket) }
+      connection?.receive(limit: 1 << 22)
+      while value == nil, let (frame, count) = try PeerFrame.first(in: connection?.input ?? []) {
+        connection?.remove(count)
+        if case .clientGreeting = frame { send(.addresses([])) }
+        if case .request(let request, _, _) = frame, request.call == .open {
+          sessions += 1
+          respond(.opened(Index(sessions)), to: request.number)
+        }
+        value = try select(frame)
+      }
+      return value != nil
+    }
+    return try #require(value)
+  }
+
+  /// Waits for a batch of commands with a number above `earlier`.
+  func nextBatch(after earlier: UInt64 = 0) async throws -> (number: UInt64, calls: [[UInt8]]) {
+    try await next { frame in
+      guard case .request(let request, _, _) = frame, case .command(let bytes, _) = request.call else { return nil }
+      return request.number > earlier ? (request.number, try CallBatch(decoding: bytes).calls) : nil
+    }
+  }
+}
+
+@Suite("Whether a failed call was executed")
+struct OutcomeTests {
+  @Test("a cancelled command is unknown once it is sent, and retries omit it")
+  func cancellation() async throws {
+    let server = try ScriptedServer()
+    let sent = server.append("sent")
+    #expect(try await server.nextBatch().calls.map(\.isEmpty) == [false])
+    let queued = server.append("queued")
+    try await until { server.client.loop.pendingCalls == 2 }
+    for task in [queued, sent] { task.cancel() }
+    await #expect(throws: RaftError.outcomeUnknown(.cancelled)) { try await sent.value }
+    await #expect(throws: RaftError.notExecuted(.cancelled)) { try await queued.value }
+    try await until { try await server.nextBatch().calls == [[]] }
+  }
+
+  @Test("a command that times out after it was sent is unknown, and one behind it is not executed")
+  func deadline() async throws {
+    let server = try ScriptedServer()
+    let sent = server.append("sent", timeout: .seconds(8))
+    _ = try await server.nextBatch()
+    let cause = RaftError.Cause.timedOut("no leader replied")
+    await #expect(throws: RaftError.notExecuted(cause)) { try await server.append("", timeout: .seconds(1)).value }
+    await #expect(throws: RaftError.outcomeUnknown(cause)) { try await sent.value }
+  }
+
+  /// What comes between a command's first copy and the rejection of another.
+  enum Interruption: CaseIterable { case redirect, busy, reconnection }
+
+  @Test(
+    "a rejection proves nothing if an earlier copy may have been accepted",
+    arguments: [(Response.Answer.expired, "the session expired"), (.refused("no"), "the leader refused it: no")],
+    Interruption.allCases)
+  func secondCopy(rejection: (answer: Response.Answer, reason: String), interruption: Interruption) async throws {
+    let server = try ScriptedServer()
+    let call = server.append("a")
+    let number = try await server.nextBatch().number
+    switch interruption {
+    case .redirect: server.respond(.redirected(to: nil), to: number)
+    case .busy: server.respond(.busy, to: number)
+    case .reconnection: server.disconnect()
+    }
+    _ = try await server.nextBatch()
+    server.respond(rejection.answer, to: number)
+    await #expect(throws: RaftError.outcomeUnknown(.other(rejection.reason))) { try await call.value }
+  }
+
+  @Test("a slow server's refusal is conclusive, although the command was sent again")
+  func slowRefusal() async throws {
+    let server = try ScriptedServer()
+    let call = server.append("a")
+    _ = try await server.nextBatch()
+    server.respond(.refused("no"), to: try await server.nextBatch().number)
+    await #expect(throws: RaftError.notExecuted(.other("the leader refused it: no"))) { try await call.value }
+  }
+
+  @Test("a refusal is not conclusive if a retry has omitted a command, which may have been the invalid one")
+  func changedRetry() async throws {
+    let server = try ScriptedServer()
+    let first = server.append("first")
+    let earlier = try await server.nextBatch().number
+    let (kept, cancelled) = (server.append("kept"), server.append("cancelled"))
+    try await until { server.client.loop.pendingCalls == 3 }
+    server.respond(.done(Batch([Array(#""ok""#.utf8)]).bytes), to: earlier)
+    _ = try await first.value
+    let number = try await server.nextBatch(after: earlier).number
+    cancelled.cancel()
+    try await until { try await server.nextBatch().calls.contains([]) }
+    server.respond(.refused("no"), to: number)
+    await #expect(throws: RaftError.outcomeUnknown(.other("the leader refused it: no"))) { try await kept.value }
+  }
+
+  @Test("an idle client tests its session first, so it recovers even if that takes retries")
+  func idle() async throws {
+    let server = try ScriptedServer()
+    func complete(_ call: Task<String, any Error>, after earlier: UInt64) async throws -> UInt64 {
+      let (number, calls) = try await server.nextBatch(after: earlier)
+      try #require(calls.count == 1)
+      server.respond(.done(Batch([Array(#""ok""#.utf8)]).bytes), to: number)
+      #expect(try await call.value == "ok")
+      return number
+    }
+    let first = try await complete(server.append("a"), after: 0)
+    try await Task.sleep(for: BatchChannel.maxIdleTime)
+    let call = server.append("b")
+    #expect(try await server.nextBatch(after: first).calls == [])
+    let probe = try await server.nextBatch(after: first).number
+    server.respond(.expired, to: probe)
+    _ = try await complete(call, after: probe)
+  }
+
+  @Test("a membership change is retried if it did not start, and is unknown if its connection breaks")
+  func administration() async throws {
+    let server = try ScriptedServer()
+    let change = Task { [client = server.client] in try await client.changeMembership(.add(2)) }
+    func words(_ frame: PeerFrame) -> [String]? { if case .order(let words, _, _) = frame { words } else { nil } }
+    #expect(try await server.next(words) == ["ADD", "2"])
+    server.send(.outcome(.tooEarly("no leader"), to: 1))
+    #expect(try await server.next(words) == ["ADD", "2"])
+    server.disconnect()
+    await #expect(throws: RaftError.outcomeUnknown(.other("the connection to S1 was lost"))) { try await change.value }
+  }
+}
