@@ -49,14 +49,14 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
   ) async throws(RaftError) -> Value {
     let json: [UInt8]
     do { json = try CanonicalJSON.encode(request) } catch {
-      throw .notExecuted(.other("cannot encode it: \(CanonicalJSON.explanation(of: error))"))
+      throw .notExecuted(.refused("cannot encode it: \(CanonicalJSON.explanation(of: error))"))
     }
     guard json.count <= CallBatch.maxCallSize else {
-      throw .notExecuted(.other("its encoding has \(json.count) bytes, but the limit is \(CallBatch.maxCallSize)"))
+      throw .notExecuted(.refused("its encoding has \(json.count) bytes, but the limit is \(CallBatch.maxCallSize)"))
     }
     let result = try await loop.call(kind, json, timeout: timeout)
     do throws(Undecodable) { return try CanonicalJSON.decode(result) } catch {
-      throw kind == .query ? .notExecuted(.other(error.description)) : .outcomeUnknown(.other(error.description))
+      throw kind.hasEffect ? .outcomeUnknown(.other(error.description)) : .notExecuted(.other(error.description))
     }
   }
 
@@ -65,9 +65,9 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
   /// Changes the voters or the learners, and returns once the change is committed. A new server must be running with
   /// `NodeConfiguration.isJoining`; it catches up before it votes.
   ///
-  /// - Throws: `RaftError`. After `outcomeUnknown`, check a node's `status`.
+  /// - Throws: `RaftError`. After `outcomeUnknown`, check `status(of:)`.
   public func changeMembership(_ change: MembershipChange, timeout: Duration = .seconds(60)) async throws(RaftError) {
-    guard change != .replace(with: []) else { throw .notExecuted(.other("a cluster needs at least one voter")) }
+    guard change != .replace(with: []) else { throw .notExecuted(.refused("a cluster needs at least one voter")) }
     try await administer(.change(change), timeout: timeout)
   }
 
@@ -78,7 +78,22 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
     try await administer(.transfer(to: target), timeout: timeout)
   }
 
-  private func administer(_ command: AdminCommand, timeout: Duration) async throws(RaftError) {
-    _ = try await loop.call(.administration, Array(command.words.joined(separator: " ").utf8), timeout: timeout)
+  /// Returns one server's view of the cluster.
+  ///
+  /// - Throws: `RaftError.notExecuted`.
+  public func status(of server: ServerID, timeout: Duration = .seconds(10)) async throws(RaftError) -> RaftStatus {
+    let text = try await administer(.status, as: .status(of: server), timeout: timeout)
+    guard let status = RaftStatus(text, of: server) else {
+      throw .notExecuted(.other("\(server)'s status is malformed"))
+    }
+    return status
+  }
+
+  @discardableResult
+  private func administer(
+    _ command: AdminCommand, as kind: PendingCall.Kind = .change, timeout: Duration
+  ) async throws(RaftError) -> String {
+    let reply = try await loop.call(kind, Array(command.words.joined(separator: " ").utf8), timeout: timeout)
+    return String(decoding: reply, as: UTF8.self)
   }
 }

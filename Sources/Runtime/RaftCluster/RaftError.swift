@@ -17,7 +17,9 @@ public enum RaftError: Error, Hashable {
     case queueFull
     /// The node has stopped.
     case stopped
-    /// Any other cause, such as an invalid request, a wrong password or a lost result.
+    /// The request is invalid or not allowed, for example because of a wrong password. Repeating it is unlikely to help.
+    case refused(String)
+    /// Any other cause, such as a lost connection or result.
     case other(String)
   }
 }
@@ -43,7 +45,7 @@ extension RaftError.Cause: CustomStringConvertible {
     case .cancelled: "its task was cancelled"
     case .queueFull: "too many calls are pending"
     case .stopped: "the node has stopped"
-    case .other(let reason): reason
+    case .refused(let reason), .other(let reason): reason
     }
   }
 }

@@ -24,18 +24,20 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
   /// - Parameter log: receives the server's log lines. By default, they go to standard error.
   /// - Throws: `ClusterFailure` if the server cannot start or must stop, and any error from `body`.
   public static func run<Value: Sendable>(
-    _ configuration: NodeConfiguration,
-    log: @escaping @Sendable (String) -> Void = {
-      try? FileHandle.standardError.write(contentsOf: Data("\($0)\n".utf8))
-    },
-    body: @escaping @Sendable (RaftNode) async throws -> Value
+    _ configuration: NodeConfiguration, log: (@Sendable (String) -> Void)? = nil,
+    isolation: isolated (any Actor)? = #isolation, body: @escaping (RaftNode) async throws -> Value
   ) async throws -> Value {
+    let log = log ?? { try? FileHandle.standardError.write(contentsOf: Data("\($0)\n".utf8)) }
     var servers = configuration.addresses
     servers[configuration.id] = configuration.listen ?? servers[configuration.id]
     let client = try RaftClient<Machine>(of: servers, in: configuration.cluster, password: configuration.password)
     defer { client.loop.stop() }
     let loop = try await NodeLoop.start(Machine.self, configuration, log: log)
-    let task = Task { try await body(RaftNode(loop: loop, client: client)) }
+    // A task of its own lets a failure cancel `body` but not the caller. Capturing `isolation` keeps the caller's actor.
+    let task = Task {
+      _ = isolation
+      return try await body(RaftNode(loop: loop, client: client))
+    }
     loop.onEnd { _ in task.cancel() }
     let result = await withTaskCancellationHandler {
       await task.result
@@ -49,8 +51,9 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
   /// Runs a server until the task is cancelled.
   ///
   /// - Throws: `ClusterFailure` if the server cannot start or must stop.
-  public static func run(_ configuration: NodeConfiguration) async throws {
-    try await run(configuration) { node in for await _ in node.leadership {} }
+  @_disfavoredOverload
+  public static func run(_ configuration: NodeConfiguration, log: (@Sendable (String) -> Void)? = nil) async throws {
+    try await run(configuration, log: log) { node in for await _ in node.leadership {} }
   }
 
   /// This server's view of the cluster. It can lag behind, so do not base a command's correctness on it.

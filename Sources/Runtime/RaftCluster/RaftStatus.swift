@@ -12,7 +12,7 @@ public struct RaftStatus: Hashable, Sendable {
   public let learners: ServerSet
   /// The index of the last log entry.
   public let lastIndex: Int
-  /// The index of the last entry that the server has applied.
+  /// The index of the last entry that the server knows to be committed, and has applied.
   public let commitIndex: Int
   /// The index of the last entry in the server's snapshot, or 0 if it has none.
   public let snapshotIndex: Int
@@ -26,6 +26,24 @@ public struct RaftStatus: Hashable, Sendable {
     (voters, learners) = (configuration.voters, configuration.learners)
     (lastIndex, commitIndex) = (status.last.index.intValue, status.commitIndex.intValue)
     snapshotIndex = server.base.index.intValue
+  }
+
+  /// Parses the `name:value` lines of a server's status.
+  init?(_ text: String, of id: ServerID) {
+    func field(_ name: String) -> Substring {
+      text.split(whereSeparator: \.isNewline).first { $0.hasPrefix(name + ":") }?.dropFirst(name.count + 1) ?? ""
+    }
+    func servers(in text: Substring) -> [ServerID] {
+      text.split { !$0.isNumber }.compactMap { Int($0).flatMap(ServerID.init(exactly:)) }
+    }
+    guard let term = Int(field("term")), let last = Int(field("last_index")), let commit = Int(field("commit_index")),
+      let snapshot = Int(field("snapshot_index"))
+    else { return nil }
+    let leader = servers(in: field("leader")).first
+    (self.id, leadership) = (id, Leadership(term: term, leader: leader, isLeader: leader == id))
+    voters = ServerSet(servers(in: field("configuration").split(separator: "learners").first ?? ""))
+    learners = ServerSet(servers(in: field("learners")))
+    (lastIndex, commitIndex, snapshotIndex) = (last, commit, snapshot)
   }
 }
 

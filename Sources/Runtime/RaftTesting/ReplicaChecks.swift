@@ -54,7 +54,7 @@ struct ReplicaChecks<Machine: ReadableMachine> {
   }
 
   private static var encodingAdvice: String {
-    "Encode sets and dictionaries in sorted order. `JSONEncoder` needs `.sortedKeys`, and never sorts a Set."
+    "Encode sets and dictionaries in sorted order. If you use `JSONEncoder`, `.sortedKeys` sorts only objects."
   }
 
   private func requireSame(_ one: [UInt8], _ other: [UInt8], of call: [UInt8], named name: String) throws(Mistake) {
@@ -65,16 +65,16 @@ struct ReplicaChecks<Machine: ReadableMachine> {
   }
 
   private func requireSameState(_ one: Machine, _ other: Machine, after name: String) throws(Mistake) {
-    guard one.serialized != other.serialized else { return }
-    let evidence = subject.differences(one, other, labels: ("replica 1", "replica 2"))
+    let (snapshots, labels) = ((one.serialized, other.serialized), ("replica 1", "replica 2"))
+    guard snapshots.0 != snapshots.1 else { return }
     guard subject.areAlike(one, other) else {
       throw Mistake(
-        .nondeterminism, "The state machine is not deterministic: two replicas differ after \(name).", evidence,
-        advice: Self.determinismAdvice)
+        .nondeterminism, "The state machine is not deterministic: two replicas differ after \(name).",
+        subject.differences(one, other, labels: labels), advice: Self.determinismAdvice)
     }
     throw Mistake(
-      .snapshot, "Snapshots are not deterministic: two equal states have different snapshots after \(name).", evidence,
-      advice: Self.encodingAdvice)
+      .snapshot, "Snapshots are not deterministic: two equal states have different snapshots after \(name).",
+      subject.differences(snapshots: snapshots.0, snapshots.1, labels: labels), advice: Self.encodingAdvice)
   }
 
   // MARK: Reads
@@ -110,7 +110,10 @@ struct ReplicaChecks<Machine: ReadableMachine> {
     guard original.serialized == snapshot else {
       throw Mistake(
         .snapshot, "An earlier copy of the state changed during \(name).",
-        advice: "Snapshots are taken from a copy. Keep the state in structs and enums, not in classes or globals.")
+        subject.differences(snapshots: snapshot, original.serialized, labels: ("before", "after")),
+        advice:
+          "Snapshots are taken from a copy. Keep the state in value types, or copy a class instance before you change it."
+      )
     }
     let actual = try execute(call, named: name, on: &copy)
     guard !isSame || actual != expected || copy.serialized != machine.serialized else { return }
@@ -123,6 +126,9 @@ struct ReplicaChecks<Machine: ReadableMachine> {
       .snapshot, "A snapshot does not restore the state before \(name).",
       subject.differences(original, restored, labels: labels)
         + (actual == expected ? [] : subject.differences(expected, actual, of: call, labels: labels)),
-      advice: "Check that every property is both encoded and decoded, and that `CodingKeys` omits none.")
+      advice: """
+        Check that everything that can affect a result is both encoded and decoded.
+        If the snapshot omits a cache on purpose, check that the cache can never be stale.
+        """)
   }
 }

@@ -11,7 +11,7 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
   var subject: Subject<TypedMachine<Machine>> {
     Subject(
       call: { [names] in names[$0] ?? "an unknown call" }, result: Self.describe, state: { $0.machine },
-      snapshot: { (try? $0.machine.snapshot()) ?? [] })
+      headerSize: TypedMachine<Machine>.headerSize)
   }
 
   /// Returns encoded calls, about a third of which are queries. Each is generated for the state after the earlier ones.
@@ -49,7 +49,7 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
 
   private mutating func encode(_ call: some Codable, as kind: CallBatch.Kind) throws(Mistake) -> [UInt8] {
     let bytes = CallBatch(kind, [try json(of: call)]).bytes
-    names[bytes] = name(of: call)
+    names[bytes] = (kind == .queries ? "the query " : "") + name(of: call)
     return bytes
   }
 

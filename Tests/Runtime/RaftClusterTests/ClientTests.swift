@@ -85,7 +85,7 @@ struct ClientTests {
       for (name, password, cause) in [("other", password, "cluster"), ("test", nil, "password")] {
         let client = try RaftClient<Journal>(of: service.addresses, in: name, password: password)
         let error = await #expect(throws: RaftError.self) { try await client.append("b") }
-        guard case .notExecuted(.other(let reason))? = error else { throw error ?? CancellationError() }
+        guard case .notExecuted(.refused(let reason))? = error else { throw error ?? CancellationError() }
         #expect(reason.contains(cause))
       }
     }
@@ -102,7 +102,7 @@ struct ClientTests {
       try await service.start(1)
       #expect(Set([try await tasks[0].value, try await tasks[2].value]) == ["1", "2"])
       let error = await #expect(throws: RaftError.self) { try await tasks[1].value }
-      #expect(error?.description.contains("the leader refused it: cannot decode Command") == true)
+      #expect(error?.description.contains(#"refused it: cannot decode Command from {"clear":{}}"#) == true)
     }
   }
 

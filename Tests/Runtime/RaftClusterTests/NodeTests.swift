@@ -30,7 +30,8 @@ struct NodeTests {
     }
   }
 
-  @Test("run returns the body's result or error")
+  @Test("the body runs on the caller's actor, and run returns its result or error")
+  @MainActor
   func scope() async throws {
     struct Oops: Error {}
     try await TestService.with(1) { service in
@@ -38,10 +39,13 @@ struct NodeTests {
       await #expect(throws: Oops.self) {
         try await RaftNode<Journal>.run(configuration, log: { _ in }) { _ in throw Oops() }
       }
+      var calls = 0
       let result = try await RaftNode<Journal>.run(configuration, log: { _ in }) { node in
-        try await node.submit(.append("a"), timeout: timeout)
+        MainActor.assertIsolated()
+        calls += 1
+        return try await node.submit(.append("a"), timeout: timeout)
       }
-      #expect(result == "1")
+      #expect((result, calls) == ("1", 1))
     }
   }
 
@@ -117,14 +121,17 @@ struct NodeTests {
   @Test("a client follows the cluster to a server that was added after it connected")
   func membership() async throws {
     try await TestService.with(1, spares: 1) { service in
-      let (first, client) = (try await service.start(1), try service.client())
+      let (first, client, reader) = (try await service.start(1), try service.client(), try service.client())
       try await client.append("a")
-      #expect(try await client.texts == ["a"])
+      #expect(try await reader.texts == ["a"])
       // The change waits for the server to start.
       async let addition: Void = client.changeMembership(.setLearners([2]), timeout: timeout)
       let second = try await service.start(2)
       try await addition
-      #expect(first.status.learners == [2])
+      let status = try await client.status(of: 1, timeout: timeout)
+      #expect((status.voters, status.learners, status.leadership.leader) == ([1], [2], 1))
+      try await until { try await client.status(of: 2, timeout: timeout) == second.status }
+      try await until { try await client.status(of: 1, timeout: timeout) == first.status }
       try await second.changeMembership(.add(2), timeout: timeout)
       try await until {
         (try? await client.changeMembership(.remove(1), timeout: timeout)) != nil || second.status.voters == [2]
@@ -132,7 +139,8 @@ struct NodeTests {
       try await until { second.status.leadership.isLeader }
       try await service.stop(1)
       #expect(try await client.append("b") == 2)
-      #expect(try await client.texts == ["a", "b"])
+      #expect(try await reader.append("c") == 3)
+      #expect(try await reader.texts == ["a", "b", "c"])
       #expect((second.status.voters, second.status.learners) == ([2], []))
     }
   }
@@ -143,7 +151,7 @@ struct NodeTests {
       let node = try await service.start(1)
       for change in [MembershipChange.add(1), .remove(5), .replace(with: [])] {
         let error = await #expect(throws: RaftError.self) { try await node.changeMembership(change, timeout: timeout) }
-        guard case .notExecuted(.other)? = error else { throw error ?? CancellationError() }
+        guard case .notExecuted(.refused)? = error else { throw error ?? CancellationError() }
       }
       try await until {
         let error = await #expect(throws: RaftError.self) {

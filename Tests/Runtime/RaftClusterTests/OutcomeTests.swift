@@ -90,9 +90,13 @@ struct OutcomeTests {
 
   @Test(
     "a rejection proves nothing if an earlier copy may have been accepted",
-    arguments: [(Response.Answer.expired, "the session expired"), (.refused("no"), "the leader refused it: no")],
+    arguments: [
+      (Response.Answer.expired, RaftError.Cause.other("the session expired")),
+      (.refused("no"), .refused("the leader refused it: no")),
+    ],
     Interruption.allCases)
-  func secondCopy(rejection: (answer: Response.Answer, reason: String), interruption: Interruption) async throws {
+  func secondCopy(rejection: (answer: Response.Answer, cause: RaftError.Cause), interruption: Interruption) async throws
+  {
     let server = try ScriptedServer()
     let call = server.append("a")
     let number = try await server.nextBatch().number
@@ -103,7 +107,7 @@ struct OutcomeTests {
     }
     _ = try await server.nextBatch()
     server.respond(rejection.answer, to: number)
-    await #expect(throws: RaftError.outcomeUnknown(.other(rejection.reason))) { try await call.value }
+    await #expect(throws: RaftError.outcomeUnknown(rejection.cause)) { try await call.value }
   }
 
   @Test("a slow server's refusal is conclusive, although the command was sent again")
@@ -112,7 +116,7 @@ struct OutcomeTests {
     let call = server.append("a")
     _ = try await server.nextBatch()
     server.respond(.refused("no"), to: try await server.nextBatch().number)
-    await #expect(throws: RaftError.notExecuted(.other("the leader refused it: no"))) { try await call.value }
+    await #expect(throws: RaftError.notExecuted(.refused("the leader refused it: no"))) { try await call.value }
   }
 
   @Test("a refusal is not conclusive if a retry has omitted a command, which may have been the invalid one")
@@ -128,7 +132,7 @@ struct OutcomeTests {
     cancelled.cancel()
     try await until { try await server.nextBatch().calls.contains([]) }
     server.respond(.refused("no"), to: number)
-    await #expect(throws: RaftError.outcomeUnknown(.other("the leader refused it: no"))) { try await kept.value }
+    await #expect(throws: RaftError.outcomeUnknown(.refused("the leader refused it: no"))) { try await kept.value }
   }
 
   @Test("an idle client tests its session first, so it recovers even if that takes retries")

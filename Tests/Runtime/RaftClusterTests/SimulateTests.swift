@@ -119,7 +119,7 @@ struct SimulateTests {
       (.randomAnswer, .nondeterminism, "disagree on the result"),
       (.forgottenOnRestore, .snapshot, "holders, restored:"),
       (.omittedFromSnapshot, .snapshot, "grants, restored:"),
-      (.unsortedSnapshot, .snapshot, "equal states have different snapshots"),
+      (.unsortedSnapshot, .snapshot, "snapshot, replica 2: {"),
       (.unreadableSnapshot, .snapshot, "the property \"holders\" is missing"),
       (.unwritableSnapshot, .snapshot, "cannot be encoded"),
       (.sharedState, .snapshot, "An earlier copy of the state changed"),
@@ -150,6 +150,22 @@ struct SimulateTests {
       _ = try Locks.simulate(
         seeds: 1...1, commands: { _, _ in .release("a") }, queries: { _, _ in "a" }, queriesAreConstant: true)
     }
+  }
+
+  @Test("a long state is shown by the path to its difference, and Foundation's values are readable")
+  func evidence() {
+    struct Ledger: ReplicatedStateMachine, Codable {
+      struct Entry: Codable { var (amount, tag) = (Decimal(string: "12.34"), Data([1, 2])) }
+      var entries = Dictionary(uniqueKeysWithValues: (1...20).map { ("account \($0)", Entry()) })
+
+      mutating func apply(_ name: String, at position: Int) -> Bool {
+        entries[name]?.tag += withUnsafeBytes(of: UUID().uuid, Array.init)
+        return true
+      }
+    }
+    let failure = #expect(throws: SimulationFailure.self) { try Ledger.simulate { _, _ in "account 7" } }
+    let expected = #"entries["account 7"], replica 2: Entry(amount: 12.34, tag: Data([1, 2, "#
+    #expect(failure?.description.contains(expected) == true)
   }
 
   @Test("a run without calls does not pass")

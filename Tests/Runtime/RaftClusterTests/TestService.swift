@@ -70,7 +70,7 @@ final class TestService: Sendable {
   /// Runs a test, and then stops its nodes and removes their folders.
   static func with(
     _ founders: Int, spares: Int = 0, options: @escaping @Sendable (inout NodeConfiguration) -> Void = { _ in },
-    _ test: (TestService) async throws -> Void
+    isolation: isolated (any Actor)? = #isolation, _ test: (TestService) async throws -> Void
   ) async throws {
     let service = try TestService(founders: founders, spares: spares, options: options)
     do { try await test(service) } catch { Issue.record(error) }

@@ -34,6 +34,9 @@ package final class ServerConnections {
     (refusals, latest) = ([:], nil)
   }
 
+  /// The addresses that were given or announced.
+  package var addresses: [ServerID: Address] { servers.mapValues(\.address) }
+
   /// The servers whose addresses are known.
   package var ids: ServerSet { ServerSet(servers.keys) }
 

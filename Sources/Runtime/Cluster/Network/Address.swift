@@ -45,7 +45,7 @@ public struct Address: Hashable, Sendable {
       let parts = item.split(separator: "=", maxSplits: 1)
       guard parts.count == 2, let id = Int(parts[0]).flatMap({ ServerID(exactly: $0) }), addresses[id] == nil else {
         throw ClusterFailure(
-          "\"\(item)\" is not a valid server: expected a unique ID and an address, as in 1=host:7101")
+          "\"\(item)\" is not a valid server: expected a unique ID from 1 to 64 and an address, as in 1=host:7101")
       }
       addresses[id] = try Address(String(parts[1]))
     }

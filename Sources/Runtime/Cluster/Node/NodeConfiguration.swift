@@ -32,7 +32,7 @@ public struct NodeConfiguration: Sendable {
   /// Whether to accept a data folder that is a copy, has lost its `owner` file, or has a truncated journal. If another
   /// server has newer data, this can lose acknowledged writes.
   public var trustsFolder = false
-  /// Whether clients may request membership changes and leadership transfers on the server port, as `RaftClient` does.
+  /// Whether clients of the server port may request the status, membership changes and transfers, as `RaftClient` does.
   package var acceptsClientAdministration = false
   /// The system calls for disk access. Tests replace them to inject failures.
   package var calls = SystemCalls.posix

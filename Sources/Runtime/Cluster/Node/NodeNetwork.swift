@@ -284,7 +284,7 @@ final class NodeNetwork {
       case (.request(let latest, let group, _), .client(let name)) where !takesBatches || latest.hasOneCommand:
         request = .request(latest, in: group, from: name)
       case (.order(let words, let group, _), .client(let name))
-      where plan.acceptsClientAdministration && AdminCommand(words)?.isForLeader == true:
+      where plan.acceptsClientAdministration && AdminCommand(words).map { $0.isForLeader || $0 == .status } == true:
         request = .order(words, in: group, from: name)
       case (_, .client): throw Undecodable("a client may send only single-command requests")
       }

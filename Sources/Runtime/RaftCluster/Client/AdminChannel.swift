@@ -1,7 +1,7 @@
 import Cluster
 import Vocabulary
 
-/// Sends membership changes and leadership transfers to any server, which forwards them to the leader.
+/// Sends admin commands to one server, or to any server, which then forwards them to the leader.
 ///
 /// They have no session, so one is sent again only after a server has replied that it did not start.
 final class AdminChannel: Channel {
@@ -11,11 +11,12 @@ final class AdminChannel: Channel {
   private(set) var obstacle: String?
   /// The call that is waiting for a server's reply.
   private var current: (call: PendingCall, server: ServerID)?
+  private let target: ServerID?
   private var attempts = 0
 
   private static let retryInterval = Duration.milliseconds(100)
 
-  init(_ servers: ServerConnections) { self.servers = servers }
+  init(_ servers: ServerConnections, target: ServerID?) { (self.servers, self.target) = (servers, target) }
 
   func advance() {
     if let (call, server) = current {
@@ -28,7 +29,7 @@ final class AdminChannel: Channel {
     if let retry, .now < retry { return }
     retry = nil
     waiting.removeAll { $0.hasEnded }
-    let connected = servers.ids.filter(servers.isConnected)
+    let connected = servers.ids.filter { servers.isConnected(to: $0) && $0 == target ?? $0 }
     guard !waiting.isEmpty, !connected.isEmpty else { return }
     let (call, server) = (waiting.removeFirst(), connected[attempts % connected.count])
     let words = call.request.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
@@ -40,8 +41,9 @@ final class AdminChannel: Channel {
     guard case .outcome(let result, _) = frame, let (call, asked) = current, server == asked else { return }
     (call.isSent, current, obstacle) = (result.kind == .unknown, nil, nil)
     switch result.kind {
-    case .done: call.succeed(with: [])
-    case .failed, .unknown: call.fail(.other(result.text))
+    case .done: call.succeed(with: Array(result.text.utf8))
+    case .failed: call.fail(.refused(result.text))
+    case .unknown: call.fail(.other(result.text))
     case .tooEarly:
       (attempts, retry, obstacle) = (attempts + 1, .now + Self.retryInterval, result.text)
       waiting.insert(call, at: 0)

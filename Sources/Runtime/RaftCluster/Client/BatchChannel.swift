@@ -30,7 +30,7 @@ final class BatchChannel: Channel {
   }
 
   var retry: MonotonicInstant? { caller.retry }
-  var obstacle: String? { nil }
+  var obstacle: String? { "no leader replied" }
 
   // MARK: Requests
 
@@ -115,7 +115,7 @@ final class BatchChannel: Channel {
     if servers.isRejectionConclusive { for call in batch { call.isSent = false } }
     guard servers.isRejectionConclusive, batch.count > 1 else {
       // If even an empty batch is refused, the cluster runs a different kind of service.
-      for call in batch.isEmpty ? waiting : batch { call.fail(.other("the leader refused it: \(reason)")) }
+      for call in batch.isEmpty ? waiting : batch { call.fail(.refused("the leader refused it: \(reason)")) }
       return
     }
     for call in batch { call.isSuspect = true }

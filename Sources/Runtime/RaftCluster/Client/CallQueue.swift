@@ -3,7 +3,8 @@ import Vocabulary
 
 /// A client's pending calls and its channels. It is not thread-safe; `ClientLoop` guards it with a lock.
 final class CallQueue {
-  private let connect: () -> ServerConnections
+  /// Creates connections to the initial servers, and to others that have been discovered.
+  private let connect: ([ServerID: Address]) -> ServerConnections
   private let maxCalls: Int
   /// A channel is created for the first call of its kind.
   private var channels: [PendingCall.Kind: any Channel] = [:]
@@ -14,7 +15,7 @@ final class CallQueue {
   private var nextExpiry: MonotonicInstant?
   private(set) var isStopped = false
 
-  init(maxCalls: Int, connect: @escaping () -> ServerConnections) {
+  init(maxCalls: Int, connect: @escaping ([ServerID: Address]) -> ServerConnections) {
     (self.maxCalls, self.connect) = (maxCalls, connect)
   }
 
@@ -44,9 +45,15 @@ final class CallQueue {
 
   private func channel(for kind: PendingCall.Kind) -> any Channel {
     if let channel = channels[kind] { return channel }
+    // The initial servers may all have been replaced since another channel connected.
+    let servers = connect(channels.values.reduce(into: [:]) { $0.merge($1.servers.addresses) { first, _ in first } })
     let channel: any Channel =
-      kind == .administration
-      ? AdminChannel(connect()) : BatchChannel(kind == .command ? .commands : .queries, connect())
+      switch kind {
+      case .command: BatchChannel(.commands, servers)
+      case .query: BatchChannel(.queries, servers)
+      case .change: AdminChannel(servers, target: nil)
+      case .status(let id): AdminChannel(servers, target: id)
+      }
     channels[kind] = channel
     return channel
   }
@@ -85,7 +92,7 @@ final class CallQueue {
     for channel in channels.values {
       for (frame, server) in channel.servers.receive(sockets) { channel.receive(frame, from: server) }
       guard channel.servers.isRefusedByAll, let reason = channel.servers.refusal else { continue }
-      for call in channel.waiting { call.fail(.other(reason)) }
+      for call in channel.waiting { call.fail(.refused(reason)) }
     }
     expireCalls(at: .now)
     for channel in channels.values { channel.advance() }

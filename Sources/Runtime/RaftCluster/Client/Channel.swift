@@ -10,7 +10,7 @@ protocol Channel: AnyObject {
   var waiting: [PendingCall] { get set }
   /// When `advance` must be called even without input.
   var retry: MonotonicInstant? { get }
-  /// Why the latest request was not completed, if a server has said so.
+  /// What the latest request is waiting for, if that is known.
   var obstacle: String? { get }
 
   /// Handles a frame from a server.
@@ -25,6 +25,6 @@ extension Channel {
   var reasonForDelay: String {
     let unreachable = ServerSet(servers.ids.filter { !servers.isConnected(to: $0) })
     let connections = unreachable.isEmpty ? nil : servers.refusal ?? "cannot connect to \(unreachable)"
-    return [obstacle ?? "no leader replied", connections].compactMap(\.self).joined(separator: "; ")
+    return [obstacle ?? "no server replied", connections].compactMap(\.self).joined(separator: "; ")
   }
 }

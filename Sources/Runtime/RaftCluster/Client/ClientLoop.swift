@@ -30,7 +30,9 @@ final class ClientLoop: Sendable {
 
   init(servers: [ServerID: Address], cluster: String, password: Password?, maxCalls: Int) throws(ClusterFailure) {
     guard let (alarm, bell) = Socket.pair() else { throw ClusterFailure("cannot create a client: too many open files") }
-    let queue = CallQueue(maxCalls: maxCalls) { ServerConnections(to: servers, in: cluster, password: password) }
+    let queue = CallQueue(maxCalls: maxCalls) { discovered in
+      ServerConnections(to: servers.merging(discovered) { given, _ in given }, in: cluster, password: password)
+    }
     state = Locked(State(queue: queue, alarm: Connection(alarm), bell: Connection(bell)))
     Thread.detachNewThread { self.run() }
   }

@@ -2,7 +2,14 @@ import Cluster
 
 /// A call for which a task is waiting.
 final class PendingCall {
-  enum Kind: CaseIterable { case command, query, administration }
+  enum Kind: Hashable {
+    case command, query
+    /// A membership change or a leadership transfer.
+    case change
+    case status(of: ServerID)
+
+    var hasEffect: Bool { self == .command || self == .change }
+  }
 
   typealias Outcome = Result<[UInt8], RaftError>
 
@@ -33,7 +40,7 @@ final class PendingCall {
 
   /// Ends the call with the most definite error that is certain to be true.
   func fail(_ cause: RaftError.Cause) {
-    end(.failure(isSent && kind != .query ? .outcomeUnknown(cause) : .notExecuted(cause)))
+    end(.failure(isSent && kind.hasEffect ? .outcomeUnknown(cause) : .notExecuted(cause)))
   }
 
   private func end(_ outcome: Outcome) {

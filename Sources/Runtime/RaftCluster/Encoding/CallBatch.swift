@@ -36,10 +36,12 @@ package enum CallResult {
   case unavailable(String)
 
   /// Encodes a value, or explains why it cannot be sent.
-  init(encoding value: some Encodable, maxSize: Int) {
+  init(encoding value: some Encodable) {
     do {
       let json = try CanonicalJSON.encode(value)
-      self = json.count <= maxSize ? .json(json) : .unavailable("the result is too large (\(json.count) bytes)")
+      self =
+        json.count <= CallBatch.maxResultSize
+        ? .json(json) : .unavailable("the result is too large (\(json.count) bytes)")
     } catch {
       self = .unavailable("cannot encode the result: \(CanonicalJSON.explanation(of: error))")
     }

@@ -30,7 +30,10 @@ package enum CanonicalJSON {
     do {
       return try decoder.decode(Value.self, from: Data(bytes))
     } catch {
-      throw Undecodable("cannot decode \(Value.self): \(explanation(of: error))")
+      // The error for an unknown enum case does not name it, but the JSON starts with that name.
+      let start =
+        String(decoding: bytes.prefix(40).map { max($0, 0x20) }, as: UTF8.self) + (bytes.count > 40 ? "…" : "")
+      throw Undecodable("cannot decode \(Value.self) from \(start): \(explanation(of: error))")
     }
   }
 

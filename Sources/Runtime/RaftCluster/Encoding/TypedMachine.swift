@@ -49,8 +49,10 @@ package struct TypedMachine<Machine: ReplicatedStateMachine>: ReadableMachine {
     let results = commands.map { command -> [UInt8] in
       guard let command else { return [] }
       position += 1
-      let output = machine.apply(command, at: position)
-      let result = CallResult(encoding: output, maxSize: min(max(space, 1024), CallBatch.maxResultSize)).bytes
+      var result = CallResult(encoding: machine.apply(command, at: position)).bytes
+      if result.count > max(space, 1024) {
+        result = CallResult.unavailable("the results of the commands in its batch exceed 32 MiB").bytes
+      }
       space -= result.count
       return result
     }
@@ -73,7 +75,7 @@ package struct TypedMachine<Machine: ReplicatedStateMachine>: ReadableMachine {
 
   private func answer(_ json: [UInt8]) -> CallResult {
     do throws(Undecodable) {
-      return CallResult(encoding: machine.answer(try CanonicalJSON.decode(json)), maxSize: CallBatch.maxResultSize)
+      return CallResult(encoding: machine.answer(try CanonicalJSON.decode(json)))
     } catch {
       return .unavailable(error.description)
     }
@@ -81,6 +83,8 @@ package struct TypedMachine<Machine: ReplicatedStateMachine>: ReadableMachine {
 
   // MARK: Snapshots
 
+  /// The number of bytes before the state machine's own snapshot.
+  package static var headerSize: Int { signature.count + 8 }
   private static var signature: [UInt8] { Array("RaftApp1".utf8) }
 
   package var serialized: [UInt8] {
