@@ -92,7 +92,10 @@ struct NodeTests {
       try await newer[0].submit(.clear, timeout: timeout)
       let configuration = try service.configuration(3)
       let failure = await #expect(throws: ClusterFailure.self) {
-        try await RaftNode<Journal>.run(configuration, log: { _ in }) { _ in try await Task.sleep(for: timeout) }
+        try await RaftNode<Journal>.run(configuration, log: { _ in }) { _ in
+          try? await Task.sleep(for: timeout)
+          #expect(Task.isCancelled)
+        }
       }
       #expect(failure?.description.hasPrefix("S3 must stop: the state machine failed") == true)
     }
