@@ -98,7 +98,8 @@ final class CustomMachineTests {
   func administration() throws {
     var lines: [String] = []
     let node = try Node<Server<Echo>>(plan) { lines.append($0) }
-    let connection = Connection(try #require(Socket.connecting(to: try #require(plan.addresses[1]).resolved())))
+    let address = try #require(plan.addresses[1]).resolved()
+    let connection = Connection(try #require(Socket.connecting(to: address)))
     for frame in [PeerFrame.clientGreeting(ClientGreeting(cluster: "echo")), .order(["TRANSFER"], from: 1)] {
       connection.send(frame.bytes)
     }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import RaftCluster
 
-@Suite("RaftClient")
+@Suite("RaftClient", .timeLimit(.minutes(30)))
 struct ClientTests {
   private let timeout = TestService.timeout
 

@@ -2,7 +2,7 @@ import Foundation
 import RaftCluster
 import Testing
 
-@Suite("RaftNode")
+@Suite("RaftNode", .timeLimit(.minutes(30)))
 struct NodeTests {
   private let timeout = TestService.timeout
 

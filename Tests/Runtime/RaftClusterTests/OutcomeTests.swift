@@ -60,7 +60,7 @@ private final class ScriptedServer {
   }
 }
 
-@Suite("Whether a failed call was executed")
+@Suite("Whether a failed call was executed", .timeLimit(.minutes(30)))
 struct OutcomeTests {
   @Test("a cancelled command is unknown once it is sent, and retries omit it")
   func cancellation() async throws {
@@ -77,12 +77,18 @@ struct OutcomeTests {
 
   @Test("a command that times out after it was sent is unknown, and one behind it is not executed")
   func deadline() async throws {
-    let server = try ScriptedServer()
-    let sent = server.append("sent", timeout: .seconds(8))
-    _ = try await server.nextBatch()
-    let cause = RaftError.Cause.timedOut("no leader replied")
-    await #expect(throws: RaftError.notExecuted(cause)) { try await server.append("", timeout: .seconds(1)).value }
-    await #expect(throws: RaftError.outcomeUnknown(cause)) { try await sent.value }
+    let expected = RaftError.Cause.timedOut("no leader replied")
+    var (server, timeout) = (try ScriptedServer(), Duration.seconds(1))
+    var sent = server.append("sent", timeout: timeout)
+    // On a busy machine, the command can time out before it is sent.
+    while try await server.nextBatch().calls.isEmpty {
+      (server, timeout) = (try ScriptedServer(), timeout * 4)
+      sent = server.append("sent", timeout: timeout)
+    }
+    let queued = server.append("queued", timeout: .seconds(1))
+    await #expect(throws: RaftError.notExecuted(expected)) { try await queued.value }
+    await #expect(throws: RaftError.outcomeUnknown(expected)) { try await sent.value }
+    server.disconnect()
   }
 
   /// What comes between a command's first copy and the rejection of another.

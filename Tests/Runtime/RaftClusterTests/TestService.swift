@@ -44,8 +44,8 @@ struct NewerJournal: ReplicatedStateMachine, Codable {
 
 /// The addresses and folders of a test's nodes, which run in tasks of their own.
 final class TestService: Sendable {
-  /// Long enough for the slowest machine. Tests never wait this long unless they fail.
-  static let timeout = Duration.seconds(120)
+  /// In a full run, other suites can keep a suspended test from resuming for many minutes.
+  static let timeout = Duration.seconds(20 * 60)
   /// The other test targets use ports from 20,000 on.
   private static let nextPort = Locked(UInt16.random(in: 10_000...18_000))
 
@@ -133,11 +133,12 @@ extension RaftClient<Journal> {
   var texts: [String] { get async throws { try await query(.all, timeout: TestService.timeout) } }
 }
 
-/// Waits for a state.
+/// Waits for a state. It counts attempts instead of time, because other suites can delay each of them.
 func until(_ condition: () async throws -> Bool, sourceLocation: SourceLocation = #_sourceLocation) async throws {
-  let end = ContinuousClock.now + TestService.timeout
+  var attempts = 0
   while try await !condition() {
-    try #require(.now < end, "the awaited state did not occur", sourceLocation: sourceLocation)
+    attempts += 1
+    try #require(attempts < 6000, "the awaited state did not occur", sourceLocation: sourceLocation)
     try await Task.sleep(for: .milliseconds(10))
   }
 }
