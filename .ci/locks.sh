@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds, tests and runs the text of Notes/guides/state-machine.md. The `install` stage calls this script in the checkout.
+# Builds, tests and runs the text of Notes/guides/state-machine.md. The `install` stage calls this script.
 # shellcheck source=.ci/common.sh
 source "$(dirname "$0")/common.sh"
 

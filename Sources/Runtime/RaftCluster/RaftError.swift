@@ -17,7 +17,7 @@ public enum RaftError: Error, Hashable {
     case queueFull
     /// The node has stopped.
     case stopped
-    /// The request is invalid or not allowed, for example because of a wrong password. Repeating it is unlikely to help.
+    /// The request is invalid or not allowed, as with a wrong password. Repeating it is unlikely to help.
     case refused(String)
     /// Any other cause, such as a lost connection or result.
     case other(String)

@@ -1,5 +1,5 @@
-// The RaftCluster module replicates a typed state machine on real servers, with an async API. It is the only import that
-// a service needs; see Notes/guides/state-machine.md.
+// The RaftCluster module replicates a typed state machine on real servers, with an async API. A service needs no other
+// import; see Notes/guides/state-machine.md.
 //
 // A service conforms to `ReplicatedStateMachine`. `TypedMachine` adapts it to the bytes of lessons 6 and 8, and
 // `RaftNode` runs that on the `Cluster` module's event loop. `RaftClient` sends calls over TCP, through one `Channel`
@@ -18,8 +18,8 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
 
   /// Runs a server for the duration of `body`, on a thread of its own.
   ///
-  /// When `body` ends, for example because the task is cancelled, the node fails its pending calls, closes its ports and
-  /// unlocks its folder before this method returns. If the server fails, `body` is cancelled.
+  /// When `body` ends, for example because the task is cancelled, the node fails its pending calls, closes its ports
+  /// and unlocks its folder before this method returns. If the server fails, `body` is cancelled.
   ///
   /// - Parameter log: receives the server's log lines. By default, they go to standard error.
   /// - Throws: `ClusterFailure` if the server cannot start or must stop, and any error from `body`.
@@ -33,7 +33,7 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
     let client = try RaftClient<Machine>(of: servers, in: configuration.cluster, password: configuration.password)
     defer { client.loop.stop() }
     let loop = try await NodeLoop.start(Machine.self, configuration, log: log)
-    // A task of its own lets a failure cancel `body` but not the caller. Capturing `isolation` keeps the caller's actor.
+    // A separate task lets a failure cancel `body` but not the caller. Capturing `isolation` keeps the caller's actor.
     let task = Task {
       _ = isolation
       return try await body(RaftNode(loop: loop, client: client))

@@ -112,7 +112,7 @@ struct ReplicaChecks<Machine: ReadableMachine> {
         .snapshot, "An earlier copy of the state changed during \(name).",
         subject.differences(snapshots: snapshot, original.serialized, labels: ("before", "after")),
         advice:
-          "Snapshots are taken from a copy. Keep the state in value types, or copy a class instance before you change it."
+          "Snapshots are taken from a copy. Use value types, or copy a class instance before you change it."
       )
     }
     let actual = try execute(call, named: name, on: &copy)

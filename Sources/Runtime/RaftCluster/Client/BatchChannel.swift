@@ -60,7 +60,7 @@ final class BatchChannel: Channel {
     guard case .command(_, let session) = request.call else { return request }
     let batch = batch ?? (kind == .queries || .now - lastConfirmation < Self.maxIdleTime ? takeBatch() : [])
     self.batch = batch
-    // A retry leaves out the calls that have given up. The session executes only one copy, and all have the same layout.
+    // A retry omits the calls that have given up. The session executes only one copy, and all have the same layout.
     let calls = CallBatch(kind, batch.map { $0.hasEnded ? [] : $0.request })
     return Request(number: request.number, .command(calls.bytes, in: session))
   }

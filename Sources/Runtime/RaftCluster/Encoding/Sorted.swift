@@ -57,7 +57,7 @@ extension Sequence {
 
 // MARK: Forwarding
 
-// A generic `encode` satisfies the containers' requirements for all scalars, except those with a default implementation.
+// A generic `encode` satisfies a container's requirement for all scalars, except those with a default implementation.
 
 private struct SortingEncoder: Encoder {
   let base: any Encoder
