@@ -47,13 +47,14 @@ public final class ClusterClient {
     if caller.isSpent { beginAnew() }
     (hasSent, unsent) = (false, nil)
     caller.call(command, isBatched: isBatched)
+    var mayRepeat = true
     while true {
       switch turn() {
       case .done(let result)?: return result
       case .refused(let reason)?: throw .refused(hasSent ? reason : servers.refusal ?? reason)
       // The session had expired before the command arrived, so it is safe to repeat it in a new one.
-      case .unknown? where !caller.hasSession && servers.isRejectionConclusive:
-        unsent = nil
+      case .unknown? where mayRepeat && !caller.hasSession && servers.isRejectionConclusive:
+        (mayRepeat, unsent) = (false, nil)
         caller.call(command, isBatched: isBatched)
       case .unknown?: throw .unknown
       case nil:
