@@ -21,7 +21,7 @@ extension ReplicatedStateMachine {
   ///   - calls: the number of commands and queries per seed.
   ///   - commands: generates a command for a state. Concurrent clients reorder the commands, so `apply` must handle any
   ///     command in any state.
-  ///   - queries: generates a query for a state.
+  ///   - queries: generates a query for a state. `answer` must likewise handle any query in any state.
   ///   - queriesAreConstant: set it if no command should change any answer. Otherwise that counts as a wrong `answer`.
   ///   - postcondition: returns whether the result of a command and the state after it are correct.
   /// - Throws: `SimulationFailure` for the first mistake.

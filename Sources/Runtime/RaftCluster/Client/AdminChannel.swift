@@ -8,7 +8,7 @@ final class AdminChannel: Channel {
   let servers: ServerConnections
   var waiting: [PendingCall] = []
   private(set) var retry: MonotonicInstant?
-  private(set) var obstacle: String?
+  private(set) var timeoutReason: String?
   /// The call that is waiting for a server's reply.
   private var current: (call: PendingCall, server: ServerID)?
   private let target: ServerID?
@@ -24,7 +24,7 @@ final class AdminChannel: Channel {
       guard call.hasEnded else { return }
       // A late reply must not be mistaken for the next call's.
       servers.reset()
-      (current, obstacle) = (nil, nil)
+      (current, timeoutReason) = (nil, nil)
     }
     if let retry, .now < retry { return }
     retry = nil
@@ -33,19 +33,19 @@ final class AdminChannel: Channel {
     guard !waiting.isEmpty, !connected.isEmpty else { return }
     let (call, server) = (waiting.removeFirst(), connected[attempts % connected.count])
     let words = call.request.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
-    (call.isSent, current, obstacle) = (true, (call, server), "it was still in progress")
+    (call.isSent, current, timeoutReason) = (true, (call, server), "it was still in progress")
     servers.send(.order(words, from: 1), to: server)
   }
 
   func receive(_ frame: PeerFrame, from server: ServerID) {
     guard case .outcome(let result, _) = frame, let (call, asked) = current, server == asked else { return }
-    (call.isSent, current, obstacle) = (result.kind == .unknown, nil, nil)
+    (call.isSent, current, timeoutReason) = (result.kind == .unknown, nil, nil)
     switch result.kind {
     case .done: call.succeed(with: Array(result.text.utf8))
     case .failed: call.fail(.refused(result.text))
     case .unknown: call.fail(.other(result.text))
     case .tooEarly:
-      (attempts, retry, obstacle) = (attempts + 1, .now + Self.retryInterval, result.text)
+      (attempts, retry, timeoutReason) = (attempts + 1, .now + Self.retryInterval, result.text)
       waiting.insert(call, at: 0)
     }
   }

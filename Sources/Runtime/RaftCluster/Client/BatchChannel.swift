@@ -30,7 +30,7 @@ final class BatchChannel: Channel {
   }
 
   var retry: MonotonicInstant? { caller.retry }
-  var obstacle: String? { "no leader replied" }
+  var timeoutReason: String? { "no leader replied" }
 
   // MARK: Requests
 
@@ -60,7 +60,7 @@ final class BatchChannel: Channel {
     guard case .command(_, let session) = request.call else { return request }
     let batch = batch ?? (kind == .queries || .now - lastConfirmation < Self.maxIdleTime ? takeBatch() : [])
     self.batch = batch
-    // A retry omits the calls that have given up. The session executes only one copy, and all have the same layout.
+    // A retry omits the calls that have ended. The session executes only one copy, and all have the same layout.
     let calls = CallBatch(kind, batch.map { $0.hasEnded ? [] : $0.request })
     return Request(number: request.number, .command(calls.bytes, in: session))
   }
@@ -68,7 +68,7 @@ final class BatchChannel: Channel {
   private func takeBatch() -> [PendingCall] {
     waiting.removeAll { $0.hasEnded }
     var (count, size) = (0, 0)
-    for call in waiting.prefix(waiting.first?.isSuspect == true ? 1 : Self.maxBatchCount) {
+    for call in waiting.prefix(waiting.first?.needsOwnBatch == true ? 1 : Self.maxBatchCount) {
       guard size < CallBatch.fullSize else { break }
       call.isSent = true
       (count, size) = (count + 1, size + call.request.count)
@@ -118,7 +118,7 @@ final class BatchChannel: Channel {
       for call in batch.isEmpty ? waiting : batch { call.fail(.refused("the leader refused it: \(reason)")) }
       return
     }
-    for call in batch { call.isSuspect = true }
+    for call in batch { call.needsOwnBatch = true }
     requeue(batch)
   }
 

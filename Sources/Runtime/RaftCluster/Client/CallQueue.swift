@@ -37,7 +37,7 @@ final class CallQueue {
     guard calls.count < maxCalls else { return call.fail(.queueFull) }
     (calls[id], nextExpiry) = (call, earlier(nextExpiry, deadline))
     let channel = channel(for: kind)
-    // Without a leader, nothing else removes the calls that have given up.
+    // Without a leader, nothing else removes the calls that have timed out or been cancelled.
     if channel.waiting.count / 2 > calls.count { channel.waiting.removeAll { $0.hasEnded } }
     channel.waiting.append(call)
     channel.advance()
@@ -100,7 +100,9 @@ final class CallQueue {
 
   private func expireCalls(at now: MonotonicInstant) {
     guard let expiry = nextExpiry, expiry <= now else { return }
-    for call in calls.values where call.deadline <= now { call.fail(.timedOut(channel(for: call.kind).reasonForDelay)) }
+    for call in calls.values where call.deadline <= now {
+      call.fail(.timedOut(channel(for: call.kind).timeoutDescription))
+    }
     nextExpiry = calls.values.lazy.map(\.deadline).min()
   }
 }

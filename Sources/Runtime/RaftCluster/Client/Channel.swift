@@ -11,7 +11,7 @@ protocol Channel: AnyObject {
   /// When `advance` must be called even without input.
   var retry: MonotonicInstant? { get }
   /// What the latest request is waiting for, if that is known.
-  var obstacle: String? { get }
+  var timeoutReason: String? { get }
 
   /// Handles a frame from a server.
   func receive(_ frame: PeerFrame, from server: ServerID)
@@ -22,9 +22,9 @@ protocol Channel: AnyObject {
 
 extension Channel {
   /// What a call that times out now was waiting for.
-  var reasonForDelay: String {
+  var timeoutDescription: String {
     let unreachable = ServerSet(servers.ids.filter { !servers.isConnected(to: $0) })
     let connections = unreachable.isEmpty ? nil : servers.refusal ?? "cannot connect to \(unreachable)"
-    return [obstacle ?? "no server replied", connections].compactMap(\.self).joined(separator: "; ")
+    return [timeoutReason ?? "no server replied", connections].compactMap(\.self).joined(separator: "; ")
   }
 }

@@ -10,15 +10,15 @@ import Vocabulary
 final class ClientLoop: Sendable {
   private struct State {
     let queue: CallQueue
-    /// A connected pair of sockets. Writing to `alarm` ends the thread's wait on `bell`.
-    let alarm: Connection, bell: Connection
+    /// A connected pair of sockets. Writing to `wakeWriter` ends the thread's wait on `wakeReader`.
+    let wakeWriter: Connection, wakeReader: Connection
     /// When the thread's current wait ends at the latest.
     var wakeTime = MonotonicInstant.now
 
     mutating func wake() {
       wakeTime = .now
-      alarm.send([0])
-      alarm.flush()
+      wakeWriter.send([0])
+      wakeWriter.flush()
     }
   }
 
@@ -26,14 +26,16 @@ final class ClientLoop: Sendable {
   private let lastID = Atomic(0)
 
   /// After a call ends, the thread sleeps no longer than this. The next request's retry is then never due earlier.
-  private static let busyWait = ServiceSettings().retry.lowerBound
+  private static let maxWaitAfterCall = ServiceSettings().retry.lowerBound
 
   init(servers: [ServerID: Address], cluster: String, password: Password?, maxCalls: Int) throws(ClusterFailure) {
-    guard let (alarm, bell) = Socket.pair() else { throw ClusterFailure("cannot create a client: too many open files") }
+    guard let (wakeWriter, wakeReader) = Socket.pair() else {
+      throw ClusterFailure("cannot create a client: too many open files")
+    }
     let queue = CallQueue(maxCalls: maxCalls) { discovered in
       ServerConnections(to: servers.merging(discovered) { given, _ in given }, in: cluster, password: password)
     }
-    state = Locked(State(queue: queue, alarm: Connection(alarm), bell: Connection(bell)))
+    state = Locked(State(queue: queue, wakeWriter: Connection(wakeWriter), wakeReader: Connection(wakeReader)))
     Thread.detachNewThread { self.run() }
   }
 
@@ -79,13 +81,15 @@ final class ClientLoop: Sendable {
   }
 
   private func run() {
-    var isBusy = false
-    while case (var sockets, let wakeTime)? = prepareToWait(atMost: isBusy ? Self.busyWait : .seconds(3600)) {
+    var hasEndedCall = false
+    while case (var sockets, let wakeTime)? = prepareToWait(
+      atMost: hasEndedCall ? Self.maxWaitAfterCall : .seconds(3600))
+    {
       sockets.wait(until: wakeTime)
-      isBusy = update { state in
-        if sockets.isReadable(state.bell.socket) {
-          state.bell.receive(limit: .max)
-          state.bell.remove(state.bell.input.count)
+      hasEndedCall = update { state in
+        if sockets.isReadable(state.wakeReader.socket) {
+          state.wakeReader.receive(limit: .max)
+          state.wakeReader.remove(state.wakeReader.input.count)
         }
         // The thread is about to recompute its wait, so no task needs to wake it.
         state.wakeTime = .now
@@ -99,7 +103,7 @@ final class ClientLoop: Sendable {
     state.withLock { state in
       guard !state.queue.isStopped else { return nil }
       var sockets = WatchedSockets()
-      sockets.add(state.bell.socket)
+      sockets.add(state.wakeReader.socket)
       state.queue.watch(&sockets)
       state.wakeTime = min(state.queue.deadline ?? .now + limit, .now + limit)
       return (sockets, state.wakeTime)

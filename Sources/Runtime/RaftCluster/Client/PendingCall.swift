@@ -21,7 +21,7 @@ final class PendingCall {
   /// Whether a server may have received the request. Until then, the call can be withdrawn without a trace.
   var isSent = false
   /// Whether the call needs a batch of its own, because a batch that contained it was refused.
-  var isSuspect = false
+  var needsOwnBatch = false
   /// Set once, when the call ends.
   private(set) var outcome: Outcome?
   private let onEnd: (PendingCall) -> Void
