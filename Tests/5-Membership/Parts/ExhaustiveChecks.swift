@@ -97,15 +97,17 @@ enum ExhaustiveChecks {
     let situations: [(text: String, isInherited: Bool, committed: Index)] = [
       ("is committed, but no entry of its term is", true, 1), ("is uncommitted", false, 1), ("is committed", false, 2),
     ]
-    let starts = Configuration.samples.flatMap { configuration in
-      situations.flatMap { situation in
-        [MembershipSettings.Method.jointConsensus, .singleServer].map { method in
-          (
-            "S1 leads with the method \(method) and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with "
-              + "\(configuration), "
-              + "which \(situation.text)",
-            Leader(in: configuration, method, isInherited: situation.isInherited, committed: situation.committed)
-          )
+    var starts: [(text: String, state: Leader)] = []
+    for configuration in Configuration.samples {
+      for situation in situations {
+        for method in [MembershipSettings.Method.jointConsensus, .singleServer] {
+          let text = """
+            S1 leads with the method \(method) and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with \
+            \(configuration), which \(situation.text)
+            """
+          let leader = Leader(
+            in: configuration, method, isInherited: situation.isInherited, committed: situation.committed)
+          starts.append((text, leader))
         }
       }
     }
@@ -117,9 +119,9 @@ enum ExhaustiveChecks {
       var heartbeats = Effects()
       leader.leadership.sendHeartbeats(leader.history, leader.log, into: &heartbeats)
     }
-    let changes: [MembershipChange] =
-      [.add(2), .add(3), .add(5), .remove(1), .remove(3), .setLearners([4])]
-      + [[], [1, 2], [1, 3], [1, 4, 5], [1, 2, 4, 5]].map { .replace(with: $0) }
+    let replacements: [ServerSet] = [[], [1, 2], [1, 3], [1, 4, 5], [1, 2, 4, 5]]
+    var changes: [MembershipChange] = [.add(2), .add(3), .add(5), .remove(1), .remove(3), .setLearners([4])]
+    for voters in replacements { changes.append(.replace(with: voters)) }
     for change in changes {
       let refusal = { (leader: Leader) in leader.leadership.refusal(of: change, leader.history, leader.log) }
       check.query("refusal(of: \(change))", refusal)

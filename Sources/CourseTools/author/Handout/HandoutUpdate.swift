@@ -42,16 +42,16 @@ struct HandoutUpdate: Encodable {
   }
 
   var text: String {
-    let counts = [
+    let totals: [(verb: String, count: Int)] = [
       ("added", added.count), ("replaced", replaced.count), ("removed", removed.count), ("moved", moved.count),
     ]
-    .filter { $0.1 > 0 }.map { "\($1) \($0)" }
-    let news = lessons.map { "lesson \($0)" } + solutions.map { "the solution of lesson \($0)" }
+    let counts: [String] = totals.filter { $0.count > 0 }.map { "\($0.count) \($0.verb)" }
+    let news: [String] = lessons.map { "lesson \($0)" } + solutions.map { "the solution of lesson \($0)" }
     let summary = """
       Updated \(folder)\(news.isEmpty ? "" : ", with \(listed(news))").
       Files: \(counts.joined(separator: ", ")). No student's work was changed.
       """
-    let sections = [
+    let lists: [(title: String, paths: [String])] = [
       ("An interrupted update was undone first. Files edited since then were saved as:", rescued),
       ("Added:", added), ("Replaced:", replaced), ("Removed:", removed), ("Moved:", movedFolders),
       ("Kept local edits or deletions:", kept.filter { !outdated.contains($0) }),
@@ -61,7 +61,10 @@ struct HandoutUpdate: Encodable {
         "Not updated, to protect the student's work (`lab reset` installs the new versions):", withheld
       ),
       ("The rules have changed; tell your students:", changedRules),
-    ].filter { !$1.isEmpty }.map { title, paths in ([title] + paths.map { "  \($0)" }).joined(separator: "\n") }
+    ]
+    let sections: [String] = lists.filter { !$0.paths.isEmpty }.map {
+      ([$0.title] + $0.paths).joined(separator: "\n  ")
+    }
     let end =
       counts.isEmpty
       ? [withheld.isEmpty ? "\(folder) is up to date." : "No file was changed."]

@@ -37,9 +37,8 @@ struct BugSurvey {
 
   private func survey(_ lesson: Lesson) throws -> [Observation] {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
-    let bugs = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }.filter { bug in
-      bug.equivalence == nil && bug.inside == nil && (subject == .shrink || bug.category == .safety)
-    }
+    let chosen: [Bug] = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
+    let bugs = chosen.filter(isSurveyed)
     terminal.note("Building the package for lesson \(lesson.number) …")
     let base = try ZooBase(zoo, isInstrumented: true, isSearch: subject == .search, on: terminal)
     let runners = try base.runners(request.jobs, terminal)
@@ -55,6 +54,11 @@ struct BugSurvey {
         return subject == .search ? Self.finding(in: results) : try Self.shrink(results, with: runner.suiteRunner())
       }
     }
+  }
+
+  private func isSurveyed(_ bug: Bug) -> Bool {
+    guard bug.equivalence == nil, bug.inside == nil else { return false }
+    return subject == .shrink || bug.category == .safety
   }
 
   private static func finding(in results: [TestResult]) -> Observation {

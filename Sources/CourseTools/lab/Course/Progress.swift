@@ -133,8 +133,12 @@ extension Checkout {
 
   private func checksum(of folder: String, _ suffixes: [String]) throws -> UInt32 {
     let names: [String] = suffixes.flatMap { files(in: folder, endingIn: $0) }
-    let contents: [UInt8] = try names.flatMap {
-      Array($0.utf8) + [0] + (try bytes(of: "\(folder)/\($0)")) + [0]
+    var contents: [UInt8] = []
+    for name in names {
+      contents += name.utf8
+      contents.append(0)
+      contents += try bytes(of: "\(folder)/\(name)")
+      contents.append(0)
     }
     return CRC32.of(contents)
   }

@@ -15,24 +15,30 @@ struct GradeTable {
   private var hasRubric: Bool { book.rows.contains { $0.grade?.hasRubric == true } }
 
   private var heading: [String] {
-    ["student"] + columns.flatMap { ["\($0.name): points", "\($0.name): of"] }
-      + ["points", "of", "result", "state", "submission", "remarks"]
-      + (hasRubric ? ["unforgeable points", "unforgeable of"] : [])
+    var cells = ["student"]
+    for column in columns { cells += ["\(column.name): points", "\(column.name): of"] }
+    cells += ["points", "of", "result", "state", "submission", "remarks"]
+    if hasRubric { cells += ["unforgeable points", "unforgeable of"] }
+    return cells
   }
 
   private func row(_ row: Gradebook.Row) -> [String] {
-    guard let grade = row.grade else {
-      return [row.student] + columns.flatMap { _ in ["", ""] } + ["", "", ""]
-        + [row.absence, "", row.remarks.joined(separator: "; ")] + (hasRubric ? ["", ""] : [])
+    var cells = [row.student]
+    for column in columns {
+      let lab = row.grade.flatMap(column.lab(of:))
+      cells += lab.map { [$0.isWithheld ? "" : "\($0.points)", "\($0.of)"] } ?? ["", ""]
     }
-    let labs = columns.flatMap { column in
-      column.lab(of: grade).map { [$0.isWithheld ? "" : "\($0.points)", "\($0.of)"] } ?? ["", ""]
+    guard let grade = row.grade else {
+      cells += ["", "", "", row.absence, "", row.remarks.joined(separator: "; ")]
+      return hasRubric ? cells + ["", ""] : cells
     }
     let judged = LabGrade.Subtotal(grade.labs.filter(\.counts).flatMap(\.tests).filter { !$0.isReported })
     let points = grade.isWithheld ? "" : "\(grade.points)"
-    return [row.student] + labs + [points, "\(grade.of)", row.result?.twoDecimals ?? ""]
-      + [grade.outcome, grade.submission, (row.remarks + grade.doubts + grade.allRemarks).joined(separator: "; ")]
-      + (hasRubric ? ["\(judged.points)", "\(judged.of)"] : [])
+    let remarks: [String] = row.remarks + grade.doubts + grade.allRemarks
+    cells += [points, "\(grade.of)", row.result?.twoDecimals ?? ""]
+    cells += [grade.outcome, grade.submission, remarks.joined(separator: "; ")]
+    if hasRubric { cells += ["\(judged.points)", "\(judged.of)"] }
+    return cells
   }
 }
 

@@ -31,12 +31,15 @@ enum Lateness: Equatable {
   init(_ cell: String, heading: String) {
     if cell.isBlank {
       self = .blank
-    } else if cell.key == "ontime" || cell.words.last == "early" || cell.number.map({ $0 <= 0 }) == true {
+    } else if cell.key == "ontime" || cell.words.last == "early" {
+      self = .days(0)
+    } else if let number = cell.number, number <= 0 {
       self = .days(0)
     } else if let number = cell.number {
       self.init(number, writtenAs: cell, heading: heading)
     } else if let time = cell.trimmed.wholeMatch(of: /(-)?(\d+):(\d\d):(\d\d)/) {
-      let seconds: Double = [time.2, time.3, time.4].reduce(0) { $0 * 60 + (Double($1) ?? 0) }
+      let fields: [Double] = [time.2, time.3, time.4].map { Double($0) ?? 0 }
+      let seconds: Double = fields.reduce(0) { $0 * 60 + $1 }
       self.init(seconds: time.1 == nil ? seconds : 0, precision: 1)
     } else {
       self.init(duration: cell[...])
