@@ -426,13 +426,20 @@ extension Leases {
     }
   }
 
-  @Test("Lease reads can be stale when clock drift exceeds the configured bound", .graded("Thesis §6.4.1"))
-  func wrongClocks() {
-    let careless = Settings(reads: ReadSettings(mode: .lease, clockDrift: 0))
-    lab.examine(servers: 3, seeds: 20, settings: careless, covering: .staleRead) { cluster in
+  @Test(
+    "Lease reads can be stale when clock drift exceeds the configured bound", .graded("Thesis §6.4.1"),
+    arguments: [0, 80])
+  func wrongClocks(bound: Int) {
+    // The leader's clock runs at a quarter of the speed, which is a drift of 75 %. A bound above that must be safe.
+    let isSafe = bound > 75
+    // Only the reference solution has to show a stale read. A more cautious design may avoid it.
+    let expected: Coverage.Counter = !isSafe && lab.conventions == .all ? .staleRead : .partition
+    let settings = Settings(reads: ReadSettings(mode: .lease, clockDrift: bound))
+    lab.examine(servers: 3, seeds: isSafe ? 10 : 20, settings: settings, covering: expected) { cluster in
       try play(&cluster, rate: 4)
-      // Only the reference solution has to show a stale read. A more cautious design may avoid it.
-      if cluster.conventions != .all || (try? cluster.expectLinearizable()) == nil {
+      if isSafe {
+        try cluster.expectLinearizable()
+      } else if expected == .staleRead, (try? cluster.expectLinearizable()) == nil {
         cluster.world { $0.coverage[.staleRead] += 1 }
       }
     }

@@ -1,10 +1,12 @@
+import Checkers
 import Foundation
 
 /// The reference solution's results in an `ExhaustiveCheck`. `RAFTLABS_TELL=1 swift test` records them.
 ///
-/// The text lists the distinct results, each after an `=`, and then has one row per state. A row has one cell per query
-/// and call. A cell is `-` if the call is not allowed. Otherwise it has the number of the result and, if the state
-/// changes, a colon and the distance to the next state's row. Numbers are in base 36.
+/// The text begins with the check's depth, start states and columns, each after a `?`. It then lists the distinct
+/// results, each after an `=`, and has one row per state. A row has one cell per query and call. A cell is `-` if the
+/// call is not allowed. Otherwise it has the number of the result and, if the state changes, a colon and the distance
+/// to the next state's row. Numbers are in base 36.
 package struct ResultTable: Sendable {
   struct Cell: Hashable {
     let result: Int
@@ -19,7 +21,10 @@ package struct ResultTable: Sendable {
   /// Parses the table, after recording it if that was requested.
   func contents<State>(for check: ExhaustiveCheck<State>) throws -> (results: [String], rows: [[Cell?]]) {
     let isRecording = ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" && CodeOrigin.isReference
+    // The header can contain descriptions from the code under test, which a student may word differently.
+    if CodeOrigin.isReference, !isRecording { try requireRecorded(for: check) }
     let lines = try (isRecording ? record(check) : text).utf8.split(separator: 10, omittingEmptySubsequences: false)
+      .drop { $0.first == UInt8(ascii: "?") }
     let results = lines.prefix { $0.first == UInt8(ascii: "=") }
     precondition(!results.isEmpty, "the table in \(file) is empty; record it with RAFTLABS_TELL=1")
     let rows = lines.dropFirst(results.count).map { line in
@@ -29,6 +34,22 @@ package struct ResultTable: Sendable {
       }
     }
     return (results.map { String(Substring($0.dropFirst())) }, rows)
+  }
+
+  /// Throws if the check was edited after the table was recorded. A call without a column would never run.
+  func requireRecorded<State>(for check: ExhaustiveCheck<State>) throws {
+    try require(
+      text.hasPrefix(Self.header(of: check) + "="), .progress(.coverage),
+      "Expected the table in \(file) to have this check's depth, start states and calls, but it has others.",
+      advice: "Record it again with `RAFTLABS_TELL=1 swift test`.")
+  }
+
+  private static func header<State>(of check: ExhaustiveCheck<State>) -> String {
+    var lines = ["depth \(check.depth)"]
+    lines += check.starts.map { "start \($0.text)" }
+    lines += check.queries.map { "query \($0.text)" }
+    lines += check.calls.map { "call \($0.text)" }
+    return lines.map { "?\($0)\n" }.joined()
   }
 
   /// Writes the table into the raw string literal of its source file, and returns it.
@@ -41,7 +62,7 @@ package struct ResultTable: Sendable {
   }
 
   /// Explores the states breadth first. Those at the depth limit share a row if their queries agree.
-  private static func text<State>(of check: ExhaustiveCheck<State>) -> String {
+  static func text<State>(of check: ExhaustiveCheck<State>) -> String {
     var results: [String] = []
     func cell(_ call: ExhaustiveCheck<State>.Call, _ state: inout State) -> Cell? {
       guard call.isAllowed(state) else { return nil }
@@ -73,7 +94,7 @@ package struct ResultTable: Sendable {
       }
       rows.append(cells.map { $0?.text ?? "-" }.joined(separator: " "))
     }
-    return (results.map { "=\($0)" } + rows).joined(separator: "\n")
+    return header(of: check) + (results.map { "=\($0)" } + rows).joined(separator: "\n")
   }
 }
 

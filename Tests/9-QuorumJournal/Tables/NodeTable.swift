@@ -4,6 +4,51 @@ import LabSuite
 
 extension ResultTable {
   static let node = ResultTable(#"""
+?depth 4
+?start a new node
+?query lastPromise
+?query 1
+?query 3
+?query restart
+?call NewEpoch 1
+?call NewEpoch 2
+?call NewEpoch 3
+?call Start segment 1, epoch 1
+?call Prepare segment 1, epoch 1
+?call Accept [a] as segment 1, epoch 1
+?call Accept [a b] as segment 1, epoch 1
+?call Finalize segment 1 before 2, epoch 1
+?call Finalize segment 1 before 3, epoch 1
+?call Append [a] at 1 to segment 1, epoch 1
+?call Append [a b] at 1 to segment 1, epoch 1
+?call Append [b] at 2 to segment 1, epoch 1
+?call Start segment 1, epoch 2
+?call Prepare segment 1, epoch 2
+?call Accept [x] as segment 1, epoch 2
+?call Accept [a b] as segment 1, epoch 2
+?call Finalize segment 1 before 2, epoch 2
+?call Finalize segment 1 before 3, epoch 2
+?call Append [x] at 1 to segment 1, epoch 2
+?call Append [x y] at 1 to segment 1, epoch 2
+?call Append [y] at 2 to segment 1, epoch 2
+?call Start segment 3, epoch 1
+?call Prepare segment 3, epoch 1
+?call Accept [a] as segment 3, epoch 1
+?call Accept [a b] as segment 3, epoch 1
+?call Finalize segment 3 before 4, epoch 1
+?call Finalize segment 3 before 5, epoch 1
+?call Append [a] at 3 to segment 3, epoch 1
+?call Append [a b] at 3 to segment 3, epoch 1
+?call Append [b] at 4 to segment 3, epoch 1
+?call Start segment 3, epoch 2
+?call Prepare segment 3, epoch 2
+?call Accept [x] as segment 3, epoch 2
+?call Accept [a b] as segment 3, epoch 2
+?call Finalize segment 3 before 4, epoch 2
+?call Finalize segment 3 before 5, epoch 2
+?call Append [x] at 3 to segment 3, epoch 2
+?call Append [x y] at 3 to segment 3, epoch 2
+?call Append [y] at 4 to segment 3, epoch 2
 =[0, 0, 0, 0, 0, 0, 0, 0, 0]
 =[5, 0, 0, 0, 0]
 =true

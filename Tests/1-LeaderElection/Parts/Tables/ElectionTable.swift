@@ -4,6 +4,45 @@ import LabSuite
 
 extension ResultTable {
   static let election = ResultTable(#"""
+?depth 4
+?start S1 starts in term 1, in the configuration {S1}
+?start S1 starts in term 1, in the configuration {S1, S2, S3}
+?start S1 starts in term 1, in the configuration {S1, S2}, learners {S3}
+?start S1 starts in term 1, in the configuration {S1, S2} and {S1, S3}
+?start S1 starts in term 1, in the configuration {S1, S2, S3} and {S1, S2}, learners {S3}
+?start S1 starts in term 1, in the configuration {S1, S2, S3, S4}
+?query term
+?query vote
+?query isLeader
+?query role.followed
+?call start
+?call observe(1)
+?call follow(S2, in: 1)
+?call receiveRequestVote(term 1, log ends at 1.1, from: S2, last: 1.2)
+?call receiveRequestVote(term 1, log ends at 1.2, from: S2, last: 1.2)
+?call receiveRequestVote(term 1, log ends at 1.2, from: S3, last: 1.2)
+?call receiveRequestVote(term 1, log ends at 1.3, from: S3, last: 1.2)
+?call receiveRequestVoteReply(term 1, granted: true, from: S2)
+?call receiveRequestVoteReply(term 1, granted: true, from: S3)
+?call receiveRequestVoteReply(term 1, granted: false, from: S3)
+?call observe(2)
+?call follow(S2, in: 2)
+?call receiveRequestVote(term 2, log ends at 1.1, from: S2, last: 1.2)
+?call receiveRequestVote(term 2, log ends at 1.2, from: S2, last: 1.2)
+?call receiveRequestVote(term 2, log ends at 1.2, from: S3, last: 1.2)
+?call receiveRequestVote(term 2, log ends at 1.3, from: S3, last: 1.2)
+?call receiveRequestVoteReply(term 2, granted: true, from: S2)
+?call receiveRequestVoteReply(term 2, granted: true, from: S3)
+?call receiveRequestVoteReply(term 2, granted: false, from: S3)
+?call observe(3)
+?call follow(S2, in: 3)
+?call receiveRequestVote(term 3, log ends at 1.1, from: S2, last: 1.2)
+?call receiveRequestVote(term 3, log ends at 1.2, from: S2, last: 1.2)
+?call receiveRequestVote(term 3, log ends at 1.2, from: S3, last: 1.2)
+?call receiveRequestVote(term 3, log ends at 1.3, from: S3, last: 1.2)
+?call receiveRequestVoteReply(term 3, granted: true, from: S2)
+?call receiveRequestVoteReply(term 3, granted: true, from: S3)
+?call receiveRequestVoteReply(term 3, granted: false, from: S3)
 =1
 =nil
 =false

@@ -4,6 +4,38 @@ import LabSuite
 
 extension ResultTable {
   static let elector = ResultTable(#"""
+?depth 4
+?start S1 is in term 1, in the configuration {S1}
+?start S1 is in term 1, in the configuration {S1, S2, S3}
+?start S1 is in term 1, in the configuration {S1, S2}, learners {S3}
+?start S1 is in term 1, in the configuration {S2, S3}
+?start S1 is in term 1, in the configuration {S1, S2} and {S1, S3}
+?start S1 is in term 1, in the configuration {S1, S2, S3} and {S1, S2}, learners {S3}
+?start S1 is in term 1, in the configuration {S2}
+?start S1 is in term 1, in the configuration no voters
+?query isLeader
+?query the running timers
+?call start
+?call startElection
+?call stepDown
+?call observe(1)
+?call follow(S2, in: 1)
+?call receiveRequestVote(term 1, from: S2), with equal logs
+?call receiveRequestVoteReply(term 1, granted, from: S2)
+?call receiveRequestVote(term 1, from: S3), with equal logs
+?call receiveRequestVoteReply(term 1, granted, from: S3)
+?call observe(2)
+?call follow(S2, in: 2)
+?call receiveRequestVote(term 2, from: S2), with equal logs
+?call receiveRequestVoteReply(term 2, granted, from: S2)
+?call receiveRequestVote(term 2, from: S3), with equal logs
+?call receiveRequestVoteReply(term 2, granted, from: S3)
+?call observe(3)
+?call follow(S2, in: 3)
+?call receiveRequestVote(term 3, from: S2), with equal logs
+?call receiveRequestVoteReply(term 3, granted, from: S2)
+?call receiveRequestVote(term 3, from: S3), with equal logs
+?call receiveRequestVoteReply(term 3, granted, from: S3)
 =false
 =[]
 =arm(heartbeat, 0.05 seconds...0.05 seconds)

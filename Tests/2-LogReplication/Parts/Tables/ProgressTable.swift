@@ -4,6 +4,29 @@ import LabSuite
 
 extension ResultTable {
   static let progress = ResultTable(#"""
+?depth 4
+?start The leader's log has the terms [1, 1, 3, 3]. The window and the batch size are 1, and nextIndex is 3
+?query matchIndex
+?query nextIndex
+?call nextRequest
+?call receive(matched through 1, in reply to the latest request)
+?call receive(matched through 1, in reply to the first request)
+?call receive(matched through 2, in reply to the latest request)
+?call receive(matched through 2, in reply to the first request)
+?call receive(matched through 3, in reply to the latest request)
+?call receive(matched through 3, in reply to the first request)
+?call receive(matched through 4, in reply to the latest request)
+?call receive(matched through 4, in reply to the first request)
+?call receive(conflict at 1.1, hint 0.0, in reply to the latest request)
+?call receive(conflict at 1.1, hint 0.0, in reply to the first request)
+?call receive(conflict at 1.2, hint 1.1, in reply to the latest request)
+?call receive(conflict at 1.2, hint 1.1, in reply to the first request)
+?call receive(conflict at 3.3, hint 2.3, in reply to the latest request)
+?call receive(conflict at 3.3, hint 2.3, in reply to the first request)
+?call receive(conflict at 3.3, hint 0.0, in reply to the latest request)
+?call receive(conflict at 3.3, hint 0.0, in reply to the first request)
+?call receive(conflict at 3.4, hint 3.3, in reply to the latest request)
+?call receive(conflict at 3.4, hint 3.3, in reply to the first request)
 =0
 =3
 =(term: 3, number: 2, previous: 1.2, entries: [(term: 3, content: no-op)], commitIndex: 0)

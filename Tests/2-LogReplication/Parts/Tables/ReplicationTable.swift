@@ -4,6 +4,30 @@ import LabSuite
 
 extension ResultTable {
   static let replication = ResultTable(#"""
+?depth 2
+?start S1 leads term 3 in {S1}. Its log has the terms [1, 3, 3], and nextIndex is 2
+?start S1 leads term 3 in {S1, S2, S3}. Its log has the terms [1, 3, 3], and nextIndex is 2
+?start S1 leads term 3 in {S1, S2}, learners {S3}. Its log has the terms [1, 3, 3], and nextIndex is 2
+?start S1 leads term 3 in {S2, S3}. Its log has the terms [1, 3, 3], and nextIndex is 2
+?start S1 leads term 3 in {S1, S2} and {S1, S3}. Its log has the terms [1, 3, 3], and nextIndex is 2
+?start S1 leads term 3 in {S1, S2, S3} and {S1, S2}, learners {S3}. Its log has the terms [1, 3, 3], and nextIndex is 2
+?query commitIndex(of: log)
+?call receive(matched through 1, in term 3, from: S2)
+?call receive(matched through 2, in term 3, from: S2)
+?call receive(matched through 3, in term 3, from: S2)
+?call receive(conflict at 1.1, hint 0.0, in term 3, from: S2)
+?call receive(matched through 1, in term 3, from: S3)
+?call receive(matched through 2, in term 3, from: S3)
+?call receive(matched through 3, in term 3, from: S3)
+?call receive(conflict at 1.1, hint 0.0, in term 3, from: S3)
+?call receive(matched through 1, in term 2, from: S3)
+?call receive(matched through 2, in term 2, from: S3)
+?call receive(matched through 3, in term 2, from: S3)
+?call receive(conflict at 1.1, hint 0.0, in term 2, from: S3)
+?call receive(matched through 1, in term 3, from: S4)
+?call receive(matched through 2, in term 3, from: S4)
+?call receive(matched through 3, in term 3, from: S4)
+?call receive(conflict at 1.1, hint 0.0, in term 3, from: S4)
 =3
 =apply((term: 1, content: no-op), at: 1) and apply((term: 3, content: no-op), at: 2) and apply((term: 3, content: no-op), at: 3) and send(appendEntries(term: 3, number: 2, previous: 1.1, entries: [(term: 3, content: no-op), (term: 3, content: no-op)], commitIndex: 3), to: S2)
 =apply((term: 1, content: no-op), at: 1) and apply((term: 3, content: no-op), at: 2) and apply((term: 3, content: no-op), at: 3) and send(appendEntries(term: 3, number: 2, previous: 3.2, entries: [(term: 3, content: no-op)], commitIndex: 3), to: S2)

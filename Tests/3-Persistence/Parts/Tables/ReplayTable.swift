@@ -4,6 +4,38 @@ import LabSuite
 
 extension ResultTable {
   static let replay = ResultTable(#"""
+?depth 3
+?start The state is empty, in term 2
+?query term
+?query vote
+?query snapshot?.last
+?query the terms of the entries
+?call replay(term 1 with no vote)
+?call replay(term 2 with no vote)
+?call replay(term 2 with a vote for S1)
+?call replay(term 2 with a vote for S2)
+?call replay(term 3 with no vote)
+?call replay(a truncation after index 0)
+?call replay(a snapshot through 1.0)
+?call replay(entries with terms [] after index 0)
+?call replay(entries with terms [1] after index 0)
+?call replay(entries with terms [2] after index 0)
+?call replay(entries with terms [1, 3] after index 0)
+?call replay(entries with terms [1, 2, 1, 2] after index 0)
+?call replay(a truncation after index 1)
+?call replay(a snapshot through 2.1)
+?call replay(entries with terms [] after index 1)
+?call replay(entries with terms [1] after index 1)
+?call replay(entries with terms [2] after index 1)
+?call replay(entries with terms [1, 3] after index 1)
+?call replay(entries with terms [1, 2, 1, 2] after index 1)
+?call replay(a truncation after index 2)
+?call replay(a snapshot through 3.2)
+?call replay(entries with terms [] after index 2)
+?call replay(entries with terms [1] after index 2)
+?call replay(entries with terms [2] after index 2)
+?call replay(entries with terms [1, 3] after index 2)
+?call replay(entries with terms [1, 2, 1, 2] after index 2)
 =2
 =nil
 =[]

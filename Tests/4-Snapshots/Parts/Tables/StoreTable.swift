@@ -4,6 +4,25 @@ import LabSuite
 
 extension ResultTable {
   static let store = ResultTable(#"""
+?depth 3
+?start The log ends at 1.1, and nothing is committed
+?start The log ends at 1.4, and nothing is committed
+?query latest
+?query [log.base, log.last]
+?query log.commitIndex
+?call log.commit(through: 2)
+?call compact(through: 1)
+?call compact(through: 2)
+?call dropObsoleteChunks(in: 3)
+?call receive(byte 0 of the 2-byte snapshot through 1.2, from term 3)
+?call receive(byte 1 of the 2-byte snapshot through 1.2, from term 3)
+?call receive(byte 0 of the 2-byte snapshot through 2.3, from term 3)
+?call receive(byte 1 of the 2-byte snapshot through 2.3, from term 3)
+?call dropObsoleteChunks(in: 4)
+?call receive(byte 0 of the 2-byte snapshot through 1.2, from term 4)
+?call receive(byte 1 of the 2-byte snapshot through 1.2, from term 4)
+?call receive(byte 0 of the 2-byte snapshot through 2.3, from term 4)
+?call receive(byte 1 of the 2-byte snapshot through 2.3, from term 4)
 =nil
 =[0.0, 1.1]
 =0

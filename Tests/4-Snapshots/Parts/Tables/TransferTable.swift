@@ -4,6 +4,22 @@ import LabSuite
 
 extension ResultTable {
   static let transfer = ResultTable(#"""
+?depth 7
+?start The snapshot has 3 bytes. A chunk is sent at the start, and after every true result
+?query the bytes of chunk(size: 0)
+?query the bytes of chunk(size: 2)
+?query chunk(size: 2).isLast
+?call heartbeatPassed()
+?call acknowledged(-1, by: the latest request)
+?call acknowledged(-1, by: the first request)
+?call acknowledged(0, by: the latest request)
+?call acknowledged(0, by: the first request)
+?call acknowledged(1, by: the latest request)
+?call acknowledged(1, by: the first request)
+?call acknowledged(2, by: the latest request)
+?call acknowledged(2, by: the first request)
+?call acknowledged(4, by: the latest request)
+?call acknowledged(4, by: the first request)
 =[1]
 =[1, 2]
 =false

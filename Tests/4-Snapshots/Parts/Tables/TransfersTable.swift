@@ -4,6 +4,33 @@ import LabSuite
 
 extension ResultTable {
   static let transfers = ResultTable(#"""
+?depth 4
+?start S1 leads term 3. S2 and S3 need its 3-byte snapshot through 1.5, in chunks of 1 byte
+?query snapshotReceivers
+?query the followers' match indices
+?query delaysCompaction
+?call sendSnapshots
+?call sendHeartbeats
+?call receive(1.5 received up to byte 1, from: S2, in term 3, for its latest chunk)
+?call receive(1.4 received up to byte 1, from: S2, in term 3, for its latest chunk)
+?call receive(installed through 4, from: S2, in term 3, for its latest chunk)
+?call receive(installed through 5, from: S2, in term 3, for its latest chunk)
+?call receive(refused, from: S2, in term 3, for its latest chunk)
+?call receive(1.5 received up to byte 1, from: S3, in term 3, for its latest chunk)
+?call receive(1.4 received up to byte 1, from: S3, in term 3, for its latest chunk)
+?call receive(installed through 4, from: S3, in term 3, for its latest chunk)
+?call receive(installed through 5, from: S3, in term 3, for its latest chunk)
+?call receive(refused, from: S3, in term 3, for its latest chunk)
+?call receive(1.5 received up to byte 1, from: S3, in term 3, for a request from before the transfer)
+?call receive(1.4 received up to byte 1, from: S3, in term 3, for a request from before the transfer)
+?call receive(installed through 4, from: S3, in term 3, for a request from before the transfer)
+?call receive(installed through 5, from: S3, in term 3, for a request from before the transfer)
+?call receive(refused, from: S3, in term 3, for a request from before the transfer)
+?call receive(1.5 received up to byte 1, from: S3, in term 2, for its latest chunk)
+?call receive(1.4 received up to byte 1, from: S3, in term 2, for its latest chunk)
+?call receive(installed through 4, from: S3, in term 2, for its latest chunk)
+?call receive(installed through 5, from: S3, in term 2, for its latest chunk)
+?call receive(refused, from: S3, in term 2, for its latest chunk)
 ={}
 =[0, 0]
 =false

@@ -4,6 +4,12 @@ import LabSuite
 
 extension ResultTable {
   static let trigger = ResultTable(#"""
+?depth 6
+?start The interval is 18 bytes, and each entry has 9
+?call the log commits another entry
+?call the log is compacted through its commit index
+?call becomesDue(latestSize: 9)
+?call becomesDue(latestSize: 27)
 =no effects
 =false
 =true

@@ -4,6 +4,16 @@ import LabSuite
 
 extension ResultTable {
   static let adding = ResultTable(#"""
+?depth 5
+?start S1 leads {S1, S2} with a compacted log and a timeout of 2 heartbeats. It is adding S3, and has sent one
+?query catchUp?.verdict
+?call sendHeartbeats
+?call receive(AppendEntries conflict at 2.2, hint 0.0, from: S2)
+?call receive(AppendEntries matched through 2, from: S2)
+?call receive(InstallSnapshot received up to byte 1, from: S2)
+?call receive(AppendEntries conflict at 2.2, hint 0.0, from: S3)
+?call receive(AppendEntries matched through 2, from: S3)
+?call receive(InstallSnapshot received up to byte 1, from: S3)
 =undecided
 =no effects
 =failed({S3})

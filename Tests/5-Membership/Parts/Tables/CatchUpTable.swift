@@ -4,6 +4,16 @@ import LabSuite
 
 extension ResultTable {
   static let catchUp = ResultTable(#"""
+?depth 7
+?start {S4} must reach index 1. An election timeout is 2 heartbeats, `timeoutHeartbeats` is 3, `rounds` 2
+?start {S4, S5} must reach index 1. An election timeout is 2 heartbeats, `timeoutHeartbeats` is 3, `rounds` 2
+?query verdict
+?call heartbeatPassed()
+?call receivedReply(from: S4, matchIndex: 0, snapshotBytes: 1, last: 2)
+?call receivedReply(from: S4, matchIndex: 1, snapshotBytes: 0, last: 2)
+?call receivedReply(from: S4, matchIndex: 2, snapshotBytes: 0, last: 2)
+?call receivedReply(from: S5, matchIndex: 0, snapshotBytes: 0, last: 2)
+?call receivedReply(from: S5, matchIndex: 2, snapshotBytes: 0, last: 2)
 =undecided
 =no effects
 =ready

@@ -4,6 +4,35 @@ import LabSuite
 
 extension ResultTable {
   static let history = ResultTable(#"""
+?depth 3
+?start The log is empty, and the configuration is {S1}
+?query current
+?query index
+?query removed
+?query configuration(at: the base + 0)
+?query the servers for which mayStartElection(committed: the base + 0) is true
+?query configuration(at: the base + 1)
+?query the servers for which mayStartElection(committed: the base + 1) is true
+?query configuration(at: the base + 2)
+?query the servers for which mayStartElection(committed: the base + 2) is true
+?query configuration(at: the base + 3)
+?query the servers for which mayStartElection(committed: the base + 3) is true
+?call update(after: the base + 0), where the only later entry is now no-op
+?call update(after: the base + 0), where the only later entry is now configuration {S1, S2}, learners {S3}
+?call update(after: the base + 0), where the only later entry is now configuration {S2, S3}
+?call update(after: the base + 0), where the only later entry is now configuration {S1, S2} and {S1, S3}
+?call update(after: the base + 1), where the only later entry is now no-op
+?call update(after: the base + 1), where the only later entry is now configuration {S1, S2}, learners {S3}
+?call update(after: the base + 1), where the only later entry is now configuration {S2, S3}
+?call update(after: the base + 1), where the only later entry is now configuration {S1, S2} and {S1, S3}
+?call update(after: the base + 2), where the only later entry is now no-op
+?call update(after: the base + 2), where the only later entry is now configuration {S1, S2}, learners {S3}
+?call update(after: the base + 2), where the only later entry is now configuration {S2, S3}
+?call update(after: the base + 2), where the only later entry is now configuration {S1, S2} and {S1, S3}
+?call begin(after: a snapshot of the log's first entry)
+?call begin(after: a snapshot through the base + 1 with {S1, S2}, learners {S3}), which empties the log
+?call begin(after: a snapshot through the base + 1 with {S2, S3}), which empties the log
+?call begin(after: a snapshot through the base + 1 with {S1, S2} and {S1, S3}), which empties the log
 ={S1}
 =0
 ={}

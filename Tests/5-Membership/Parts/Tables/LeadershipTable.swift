@@ -4,6 +4,69 @@ import LabSuite
 
 extension ResultTable {
   static let leadership = ResultTable(#"""
+?depth 2
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1}, which is committed, but no entry of its term is
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1}, which is committed, but no entry of its term is
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1}, which is uncommitted
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1}, which is uncommitted
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1}, which is committed
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1}, which is committed
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3}, which is committed, but no entry of its term is
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3}, which is committed, but no entry of its term is
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3}, which is uncommitted
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3}, which is uncommitted
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3}, which is committed
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3}, which is committed
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2}, learners {S3}, which is committed, but no entry of its term is
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2}, learners {S3}, which is committed, but no entry of its term is
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2}, learners {S3}, which is uncommitted
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2}, learners {S3}, which is uncommitted
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2}, learners {S3}, which is committed
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2}, learners {S3}, which is committed
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S2, S3}, which is committed, but no entry of its term is
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S2, S3}, which is committed, but no entry of its term is
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S2, S3}, which is uncommitted
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S2, S3}, which is uncommitted
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S2, S3}, which is committed
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S2, S3}, which is committed
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2} and {S1, S3}, which is committed, but no entry of its term is
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2} and {S1, S3}, which is committed, but no entry of its term is
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2} and {S1, S3}, which is uncommitted
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2} and {S1, S3}, which is uncommitted
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2} and {S1, S3}, which is committed
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2} and {S1, S3}, which is committed
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3} and {S1, S2}, learners {S3}, which is committed, but no entry of its term is
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3} and {S1, S2}, learners {S3}, which is committed, but no entry of its term is
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3} and {S1, S2}, learners {S3}, which is uncommitted
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3} and {S1, S2}, learners {S3}, which is uncommitted
+?start S1 leads with the method jointConsensus and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3} and {S1, S2}, learners {S3}, which is committed
+?start S1 leads with the method singleServer and a timeout of 1 heartbeat. It replaced {S1, S2, S5} with {S1, S2, S3} and {S1, S2}, learners {S3}, which is committed
+?query recipients
+?query catchUp?.learners
+?query nextStep
+?query refusal(of: add S2)
+?query refusal(of: add S3)
+?query refusal(of: add S5)
+?query refusal(of: remove S1)
+?query refusal(of: remove S3)
+?query refusal(of: make {S4} the learners)
+?query refusal(of: replace the voters with {})
+?query refusal(of: replace the voters with {S1, S2})
+?query refusal(of: replace the voters with {S1, S3})
+?query refusal(of: replace the voters with {S1, S4, S5})
+?query refusal(of: replace the voters with {S1, S2, S4, S5})
+?call sendHeartbeats
+?call begin(add S2)
+?call begin(add S3)
+?call begin(add S5)
+?call begin(remove S1)
+?call begin(remove S3)
+?call begin(make {S4} the learners)
+?call begin(replace the voters with {})
+?call begin(replace the voters with {S1, S2})
+?call begin(replace the voters with {S1, S3})
+?call begin(replace the voters with {S1, S4, S5})
+?call begin(replace the voters with {S1, S2, S4, S5})
 ={S2, S5}
 =nil
 =the leader has not committed an entry in its term yet

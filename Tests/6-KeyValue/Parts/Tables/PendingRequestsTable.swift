@@ -4,6 +4,22 @@ import LabSuite
 
 extension ResultTable {
   static let pendingRequests = ResultTable(#"""
+?depth 3
+?start No request is pending
+?query count
+?query contains(C1, number: 1)
+?query contains(C1, number: 2)
+?query contains(C2, number: 1)
+?call add(C1, number: 1, at: 2.1)
+?call add(C1, number: 1, at: 2.2)
+?call add(C1, number: 2, at: 2.1)
+?call add(C1, number: 2, at: 2.2)
+?call add(C2, number: 1, at: 2.1)
+?call add(C2, number: 1, at: 2.2)
+?call remove(at: 1, term: 1)
+?call remove(at: 1, term: 2)
+?call remove(at: 1, term: 3)
+?call remove(at: 2, term: 2)
 =0
 =false
 =no effects

@@ -4,6 +4,26 @@ import LabSuite
 
 extension ResultTable {
   static let routes = ResultTable(#"""
+?depth 4
+?start The members are {S1, S2}
+?query members
+?query leader
+?call nextServer(after: nil)
+?call nextServer(after: S1)
+?call nextServer(after: S2)
+?call update(members: {S2, S3}, asOf: 1)
+?call update(members: {S1}, asOf: 1)
+?call update(members: {S3}, asOf: 2)
+?call update(members: {}, asOf: 3)
+?call redirected(by: S1, to: nil)
+?call redirected(by: S1, to: S1)
+?call redirected(by: S1, to: S2)
+?call redirected(by: S2, to: S1)
+?call redirected(by: S2, to: S3)
+?call redirected(by: S3, to: nil)
+?call timedOut(S1)
+?call timedOut(S2)
+?call foundLeader(S2)
 ={S1, S2}
 =nil
 =S1

@@ -4,6 +4,23 @@ import LabSuite
 
 extension ResultTable {
   static let sessions = ResultTable(#"""
+?depth 5
+?start There are no sessions, and the log time is 0
+?query time
+?query check(1, in: 1)
+?query check(2, in: 1)
+?query check(1, in: 2)
+?query check(2, in: 2)
+?query check(1, in: 3)
+?query check(2, in: 3)
+?call advance(to: 1 s)
+?call advance(to: 2 s)
+?call advance(to: 3 s)
+?call open(at: the next index, lifetime: 2 s, count: 1, resultSize: 1)
+?call open(at: the next index, lifetime: 1 s, count: 2, resultSize: 2)
+?call keep([7], of: 1, in: 1)
+?call keep([7, 7], of: 2, in: 1)
+?call keep([7, 7], of: 2, in: 2)
 =0.0 seconds
 =no effects
 =1

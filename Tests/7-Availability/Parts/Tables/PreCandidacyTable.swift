@@ -4,6 +4,28 @@ import LabSuite
 
 extension ResultTable {
   static let preCandidacy = ResultTable(#"""
+?depth 4
+?start S1 is in term 3, and its log ends at 2.2
+?query supporters
+?query hasSucceeded(in: {S1, S2, S3})
+?query isContested
+?call election.observe(4)
+?call election.follow(S2)
+?call ask(in: {S1, S2}, learners {S3})
+?call ask(in: {S2, S3})
+?call ask(in: {S1, S2} and {S1, S3})
+?call receive(a reply to round 1, granted: true, from: S2)
+?call receive(a reply to round 1, granted: false, from: S2)
+?call receive(a reply to round 2, granted: true, from: S2)
+?call receive(a reply to round 2, granted: true, from: S3)
+?call observe(a RequestVote for term 3 from a log that ends at 1.3)
+?call observe(a RequestVote for term 3 from a log that ends at 2.1)
+?call observe(a RequestVote for term 3 from a log that ends at 2.2)
+?call observe(a RequestVote for term 3 from a log that ends at 3.1)
+?call observe(a RequestVote for term 4 from a log that ends at 1.3)
+?call observe(a RequestVote for term 4 from a log that ends at 2.1)
+?call observe(a RequestVote for term 4 from a log that ends at 2.2)
+?call observe(a RequestVote for term 4 from a log that ends at 3.1)
 ={}
 =false
 =no effects

@@ -4,6 +4,18 @@ import LabSuite
 
 extension ResultTable {
   static let quorumCheck = ResultTable(#"""
+?depth 6
+?start The first period begins
+?query active
+?query recentlyActive
+?call receivedReply(from: S2)
+?call receivedReply(from: S3)
+?call endPeriod(of: S1, in: {S1})
+?call endPeriod(of: S1, in: {S1, S2, S3})
+?call endPeriod(of: S1, in: {S1, S2}, learners {S3})
+?call endPeriod(of: S1, in: {S2, S3})
+?call endPeriod(of: S1, in: {S1, S2} and {S1, S3})
+?call endPeriod(of: S1, in: {S1, S2, S3} and {S1, S2}, learners {S3})
 ={}
 =no effects
 =true

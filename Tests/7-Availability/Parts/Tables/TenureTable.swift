@@ -4,6 +4,51 @@ import LabSuite
 
 extension ResultTable {
   static let tenure = ResultTable(#"""
+?depth 2
+?start S1 leads term 2. Its log has a no-op and {S1}, and is committed through index 0
+?start S1 leads term 2. Its log has a no-op and {S1}, and is committed through index 1
+?start S1 leads term 2. Its log has a no-op and {S1}, and is committed through index 2
+?start S1 leads term 2. Its log has a no-op and {S1, S2, S3}, and is committed through index 0
+?start S1 leads term 2. Its log has a no-op and {S1, S2, S3}, and is committed through index 1
+?start S1 leads term 2. Its log has a no-op and {S1, S2, S3}, and is committed through index 2
+?start S1 leads term 2. Its log has a no-op and {S1, S2}, learners {S3}, and is committed through index 0
+?start S1 leads term 2. Its log has a no-op and {S1, S2}, learners {S3}, and is committed through index 1
+?start S1 leads term 2. Its log has a no-op and {S1, S2}, learners {S3}, and is committed through index 2
+?start S1 leads term 2. Its log has a no-op and {S2, S3}, and is committed through index 0
+?start S1 leads term 2. Its log has a no-op and {S2, S3}, and is committed through index 1
+?start S1 leads term 2. Its log has a no-op and {S2, S3}, and is committed through index 2
+?start S1 leads term 2. Its log has a no-op and {S1, S2} and {S1, S3}, and is committed through index 0
+?start S1 leads term 2. Its log has a no-op and {S1, S2} and {S1, S3}, and is committed through index 1
+?start S1 leads term 2. Its log has a no-op and {S1, S2} and {S1, S3}, and is committed through index 2
+?start S1 leads term 2. Its log has a no-op and {S1, S2, S3} and {S1, S2}, learners {S3}, and is committed through index 0
+?start S1 leads term 2. Its log has a no-op and {S1, S2, S3} and {S1, S2}, learners {S3}, and is committed through index 1
+?start S1 leads term 2. Its log has a no-op and {S1, S2, S3} and {S1, S2}, learners {S3}, and is committed through index 2
+?query quorumCheck.active
+?query postponement(of: a no-op), with a limit of 50 bytes
+?query refusal(ofTransferTo: S1)
+?query refusal(ofTransferTo: S2)
+?query refusal(ofTransferTo: S3)
+?query refusal(of: add S3)
+?query refusal(of: remove S3)
+?query refusal(of: replace the voters with {S1, S2})
+?query refusal(of: .setLearners({}))
+?query history.current.changingLearners(to: {})
+?query refusal(of: .setLearners({S1}))
+?query history.current.changingLearners(to: {S1})
+?query refusal(of: .setLearners({S3}))
+?query history.current.changingLearners(to: {S3})
+?query refusal(of: .setLearners({S3, S4}))
+?query history.current.changingLearners(to: {S3, S4})
+?query refusal(of: .setLearners({S1, S2}))
+?query history.current.changingLearners(to: {S1, S2})
+?query refusal(of: .setLearners({S1, S2, S3, S4}))
+?query history.current.changingLearners(to: {S1, S2, S3, S4})
+?call a transfer to S2 begins
+?call leadership.begin(.add(S4))
+?call receivedReply(of: 1, from: S2)
+?call receivedReply(of: 2, from: S2)
+?call receivedReply(of: 3, from: S2)
+?call receivedReply(of: 2, from: S3)
 ={}
 =too many bytes are uncommitted
 =a membership change is in progress

@@ -4,6 +4,15 @@ import LabSuite
 
 extension ResultTable {
   static let uncommittedSize = ResultTable(#"""
+?depth 5
+?start The log has one uncommitted entry, of 18 bytes
+?query bytes
+?query admits(9, limit: 8)
+?query admits(9, limit: 26)
+?query admits(9, limit: 27)
+?call the log gets an entry of 9 bytes
+?call the log commits another entry, if it has one
+?call update(from: log)
 =18
 =false
 =true

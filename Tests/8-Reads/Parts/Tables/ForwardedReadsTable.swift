@@ -4,6 +4,20 @@ import LabSuite
 
 extension ResultTable {
   static let forwardedReads = ResultTable(#"""
+?depth 6
+?start No read is waiting
+?query the reads that removeAll() returns
+?call add(C1's #1)
+?call receive(read index 1 for C1's #1)
+?call receive(read index 2 for C1's #1)
+?call add(C1's #2)
+?call receive(read index 1 for C1's #2)
+?call receive(read index 2 for C1's #2)
+?call add(C2's #1)
+?call receive(read index 1 for C2's #1)
+?call receive(read index 2 for C2's #1)
+?call takeReady(applied: 1)
+?call takeReady(applied: 2)
 =[]
 =no effects
 =[C1's #1]

@@ -4,6 +4,25 @@ import LabSuite
 
 extension ResultTable {
   static let lease = ResultTable(#"""
+?depth 6
+?start S1 is a new leader, with the default settings
+?query isValid(for: S1, in: {S1})
+?query isValid(for: S1, in: {S1, S2, S3})
+?query isValid(for: S1, in: {S1, S2}, learners {S3})
+?query isValid(for: S1, in: {S1, S2} and {S1, S3})
+?query isValid(for: S1, in: {S1, S2, S3} and {S1, S2}, learners {S3})
+?call begin(with: 1)
+?call receivedReply(to: 1, from: S2)
+?call receivedReply(to: 1, from: S3)
+?call begin(with: 2)
+?call receivedReply(to: 2, from: S2)
+?call receivedReply(to: 2, from: S3)
+?call begin(with: 3)
+?call receivedReply(to: 3, from: S2)
+?call receivedReply(to: 3, from: S3)
+?call timerFired(first lease)
+?call timerFired(second lease)
+?call revoke()
 =false
 =arm(first lease, 0.135 seconds...0.135 seconds)
 =no effects

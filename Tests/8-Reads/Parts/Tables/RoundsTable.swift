@@ -4,6 +4,29 @@ import LabSuite
 
 extension ResultTable {
   static let rounds = ResultTable(#"""
+?depth 7
+?start S1 leads term 2
+?query reads
+?call add(C1's #1)
+?call add(C1's #2)
+?call begin()
+?call receive(a reply for term 2 and round 1, from: S2)
+?call receive(a reply for term 2 and round 1, from: S3)
+?call receive(a reply for term 2 and round 2, from: S2)
+?call receive(a reply for term 1 and round 1, from: S3)
+?call receive(a reply for term 3 and round 1, from: S3)
+?call ask({S1})
+?call end(in: {S1})
+?call ask({S1, S2, S3})
+?call end(in: {S1, S2, S3})
+?call ask({S1, S2}, learners {S3})
+?call end(in: {S1, S2}, learners {S3})
+?call ask({S2, S3})
+?call end(in: {S2, S3})
+?call ask({S1, S2} and {S1, S3})
+?call end(in: {S1, S2} and {S1, S3})
+?call ask({S1, S2, S3} and {S1, S2}, learners {S3})
+?call end(in: {S1, S2, S3} and {S1, S2}, learners {S3})
 =[]
 =no effects
 =false
