@@ -203,14 +203,14 @@ let folders: [String: [Target]] = [
     library("CourseTestSupport", tooling),
     library("TestTraits", []),
     library("HostConformance", ["Vocabulary"]),
-    tests("WireTests", ["Wire", "Simulator", "Vocabulary", "Bytes"]),
+    tests("WireTests", ["Wire", "Simulator", "Vocabulary", "Bytes", "TestTraits"]),
   ],
   "Tests/Simulation": [
     tests(
       "ClassroomTests",
       course.flatMap(\.checkedModules) + simulation + [
         "LabSuite", "HostConformance", "Topologies", "LessonPlaygrounds", "Playground", "Holes", "AuditRules",
-        "Schedules", "ScheduleSearch", "SuiteProtocol", "Classroom", "ServerTable",
+        "Schedules", "ScheduleSearch", "SuiteProtocol", "Classroom", "ServerTable", "TestTraits",
       ]),
     tests("LinearizabilityTests", ["Linearizability", "Checkers", "Simulator", "TestTraits"]),
   ],
@@ -224,7 +224,7 @@ let folders: [String: [Target]] = [
       ],
       exclude: ["full-disk", "redis", "redis_compatibility.py", "Fixtures"]),
     tests(
-      "RaftClusterTests", raftLessons + simulation + ["RaftCluster", "RaftTesting", "Cluster", "Bytes"],
+      "RaftClusterTests", raftLessons + simulation + ["RaftCluster", "RaftTesting", "Cluster", "Bytes", "TestTraits"],
       exclude: ["Fixtures"]
     ),
   ],
@@ -240,7 +240,7 @@ let folders: [String: [Target]] = [
       "RemoteServerTests",
       simulation + [
         "CourseTestSupport", "RemoteServer", "ServerHost", "submission-1", "strange-submission", "LeaderElection",
-        "LogReplication", "Persistence",
+        "LogReplication", "Persistence", "TestTraits",
       ]),
     tests("GraderTests", toolTests + ["grader", "Digest"], exclude: ["Fixtures", "teach-one-term.sh"]),
   ],

@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import history
 
-@Suite("History formats")
+@Suite("History formats", .deadline)
 struct FormatTests {
   /// A write times out and takes effect later, during a partition. A swap then replaces its value with 3.
   private func register(reading value: Int) -> [String] {

@@ -1,4 +1,5 @@
 import Linearizability
+import TestTraits
 import Testing
 
 @testable import history
@@ -20,7 +21,7 @@ private struct Line<Model: SequentialModel>: Equatable {
   }
 }
 
-@Suite("Key-value histories")
+@Suite("Key-value histories", .deadline)
 struct KeyValueTests {
   private func history(_ lines: String...) throws -> History<KeyValueModel> {
     let text = lines.map { "{\($0)}\n" }.joined()

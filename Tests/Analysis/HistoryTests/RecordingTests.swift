@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import history
 
-@Suite("Recorded histories")
+@Suite("Recorded histories", .deadline(minutes: 60))
 struct RecordingTests {
   @Test(
     "concurrent appends may take effect in either order, but none may be lost",

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import history
 
-@Suite("Invalid history files")
+@Suite("Invalid history files", .deadline)
 struct RefusalTests {
   private static let map = ":process 0 :type :invoke :f :put :key \"x\""
 

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import history
 
-@Suite("Register semantics")
+@Suite("Register semantics", .deadline)
 struct RegisterTests {
   @Test("a failed :cas is ignored, unless --strict-cas treats it as an observation", arguments: Format.allCases)
   func failedCAS(format: Format) throws {

@@ -55,10 +55,11 @@ public struct ReplicationCost: Sendable {
 }
 
 extension Simulation where Server: ReplicatedLog {
-  /// Has a command committed.
+  /// Proposes a command, and waits up to ten simulated seconds for it to commit.
   fileprivate mutating func commit(_ command: [UInt8], by leader: ServerID) {
     guard case .accepted(let position)? = propose(command, to: leader)?.answer else { return }
-    while let view = status(leader), view.commitIndex < position.index { _ = step(until: .distantFuture) }
+    let end = world.now + .seconds(10)
+    while let view = status(leader), view.commitIndex < position.index, step(until: end) != nil {}
   }
 
   fileprivate func bytesSent(by id: ServerID) -> Int {

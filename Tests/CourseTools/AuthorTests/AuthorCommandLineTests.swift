@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("Parsing the authors' commands")
+@Suite("Parsing the authors' commands", .deadline)
 struct AuthorCommandLineTests {
   private static let first = Lesson.all[0]
 

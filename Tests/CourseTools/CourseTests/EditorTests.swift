@@ -1,13 +1,14 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
 /// What an editor reads: it must be JSON, and what it runs must be commands.
-@Suite("Editors")
+@Suite("Editors", .deadline)
 struct EditorTests {
   private struct Tasks: Decodable {
     struct Task: Decodable {

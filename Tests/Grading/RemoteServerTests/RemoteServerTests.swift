@@ -6,13 +6,14 @@ import LogReplication
 import Persistence
 import ServerHost
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import RemoteServer
 
 /// Servers in another process, played as the grader plays them.
-@Suite("Servers in another process", .serialized)
+@Suite("Servers in another process", .deadline, .serialized)
 struct RemoteServerTests {
   /// A program beside the one that runs these tests.
   private static func program(_ name: String) -> String { builtProgram(name).path }

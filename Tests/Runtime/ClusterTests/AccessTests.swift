@@ -7,7 +7,7 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("Passwords and the status server", .serialized, .blocking)
+@Suite("Passwords and the status server", .deadline, .serialized, .blocking)
 struct AccessTests {
   private func makeCluster(of count: Int, password: Password?) throws -> TestCluster {
     try TestCluster(of: count, clock: TestClock(), tick: .milliseconds(5)) { $0.password = password }

@@ -8,7 +8,7 @@ import Vocabulary
 @testable import Cluster
 @testable import raft
 
-@Suite("Admin commands on the command line", .serialized, .blocking)
+@Suite("Admin commands on the command line", .deadline, .serialized, .blocking)
 struct AdministratorTests {
   @Test("an admin command reaches the leader even if the first server is down and an election is pending")
   func route() throws {

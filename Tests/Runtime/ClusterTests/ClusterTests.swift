@@ -7,7 +7,7 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("A cluster with real disks and sockets", .serialized, .blocking)
+@Suite("A cluster with real disks and sockets", .deadline, .serialized, .blocking)
 struct ClusterTests {
   @Test("a value written through one server can be read through every server")
   func everywhere() throws {

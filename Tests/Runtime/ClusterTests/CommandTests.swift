@@ -1,12 +1,13 @@
 import Console
 import Foundation
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import raft
 
 /// What `lab cluster` prints, and how it judges what it measures.
-@Suite("Cluster commands")
+@Suite("Cluster commands", .deadline)
 struct CommandTests {
   private static let status = "# Raft\r\nrole:leader\r\nterm:5\r\ncommit_index:1234\r\n"
 

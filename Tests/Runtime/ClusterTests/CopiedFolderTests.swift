@@ -6,7 +6,7 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("Copied folders and stray servers", .serialized, .blocking)
+@Suite("Copied folders and stray servers", .deadline, .serialized, .blocking)
 struct CopiedFolderTests {
   /// Three servers that have stored a key, and a backup of S3.
   private func makeCluster(groups: Int = 1) throws -> TestCluster {

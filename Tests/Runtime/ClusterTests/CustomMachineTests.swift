@@ -28,7 +28,7 @@ private struct Echo: ReadableMachine {
   }
 }
 
-@Suite("A node with a custom state machine", .blocking)
+@Suite("A node with a custom state machine", .deadline, .blocking)
 final class CustomMachineTests {
   private typealias Server<Machine: ReadableMachine> = Durable<ReadingServer<Machine, AvailableServer>>
 

@@ -6,7 +6,7 @@ import Vocabulary
 @testable import Cluster
 
 /// What a server checks by itself before it starts.
-@Suite("Data folders and startup options", .serialized, .blocking)
+@Suite("Data folders and startup options", .deadline, .serialized, .blocking)
 struct DataFolderTests {
   /// One stopped server with three groups, which has stored a key and recorded that it has.
   private func usedCluster(storing value: String = "precious") throws -> TestCluster {

@@ -6,7 +6,7 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("Cluster storage", .serialized, .blocking)
+@Suite("Cluster storage", .deadline, .serialized, .blocking)
 struct DiskTests {
   @Test("a command is acknowledged only after a majority has synced it", arguments: [1, 3])
   func durability(count: Int) throws {

@@ -10,7 +10,7 @@ import Vocabulary
 @testable import Cluster
 
 /// A server in its process, and what another thread does for it meanwhile.
-@Suite("Hosted servers", .blocking)
+@Suite("Hosted servers", .deadline, .blocking)
 struct HostedServerTests {
   private typealias Hosted = HostedServer<TestCluster.Server>
   private let queue = DispatchQueue(label: "test")

@@ -5,7 +5,7 @@ import Testing
 @testable import Cluster
 
 /// The store's side of Redis commands. `redis_compatibility.py` compares their replies with those of Redis.
-@Suite("Redis commands in the store", .blocking)
+@Suite("Redis commands in the store", .deadline, .blocking)
 struct KeyCommandTests {
   private var store = RedisStore()
 
@@ -89,7 +89,9 @@ struct KeyCommandTests {
     let keys = (1...300).map { "k\($0)" }
     _ = try run("MSET other 1 " + keys.map { "\($0) 1" }.joined(separator: " "))
     var (cursor, found) = ("0", [String]())
+    var limit = LoopLimit(10_000)
     repeat {
+      try limit.check()
       let words = try run("SCAN \(cursor) MATCH k[0-9]*").split(separator: " ").map(String.init)
       cursor = words[2]
       found += words.filter { $0.hasPrefix("k") }

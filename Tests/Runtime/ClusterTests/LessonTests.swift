@@ -13,7 +13,7 @@ import Vocabulary
 @testable import Cluster
 
 /// The servers of earlier lessons, as `lab cluster --lesson` runs them.
-@Suite("Real clusters with servers from earlier lessons", .serialized, .blocking)
+@Suite("Real clusters with servers from earlier lessons", .deadline, .serialized, .blocking)
 struct LessonTests {
   typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<RedisStore>, Server>>
 

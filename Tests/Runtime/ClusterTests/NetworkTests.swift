@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
-@Suite("Connections between servers")
+@Suite("Connections between servers", .deadline)
 struct NetworkTests {
   private let clock = TestClock()
 

@@ -74,7 +74,7 @@ private enum Waits: ProbeScript {
   }
 }
 
-@Suite("Host conformance of a real server", .serialized, .blocking)
+@Suite("Host conformance of a real server", .deadline, .serialized, .blocking)
 struct NodeConformanceTests {
   @Test("a timer that expires during a wait is handled before a message that arrives in the same wait")
   func timersFirst() throws {

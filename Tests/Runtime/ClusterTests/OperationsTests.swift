@@ -7,7 +7,7 @@ import Vocabulary
 @testable import raft
 
 /// The procedures of `Notes/guides/operations.md`, and the mistakes that only another server can notice.
-@Suite("Growing, backing up and restoring a cluster", .serialized, .blocking)
+@Suite("Growing, backing up and restoring a cluster", .deadline, .serialized, .blocking)
 struct OperationsTests {
   @Test("new servers that are started without --join join the existing cluster instead of founding one")
   func growth() throws {

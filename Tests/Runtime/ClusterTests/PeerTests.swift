@@ -1,10 +1,11 @@
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
 /// The connection to another server, when that server is not there, or does not read.
-@Suite("Unresponsive peers")
+@Suite("Unresponsive peers", .deadline)
 struct PeerTests {
   private let greeting = PeerFrame.greeting(
     Greeting(cluster: "test", sender: 1, receiver: 2, address: "x:1", incarnation: 1))
@@ -22,7 +23,9 @@ struct PeerTests {
     let connection = Connection(try #require(listener.accepted()))
     connection.send(greeting.bytes)
     connection.flush()
+    let end = MonotonicInstant.now + .seconds(60)
     while !peer.hasAnswered {
+      try #require(MonotonicInstant.now < end, "Expected the peer to accept the greeting.")
       sockets = WatchedSockets()
       sockets.add(try #require(peer.watched).connection.socket, toWrite: true)
       sockets.wait(until: .now + .seconds(60))
@@ -39,7 +42,9 @@ struct PeerTests {
     var pauses: [Duration] = []
     while pauses.count < 8 {
       peer.connect(at: now)
+      var limit = LoopLimit(10)
       while let (connection, _) = peer.watched {
+        try limit.check()
         var sockets = WatchedSockets()
         sockets.add(connection.socket, toWrite: true)
         sockets.wait(until: .now + .seconds(10))

@@ -11,7 +11,7 @@ import Vocabulary
 
 /// The power fails at every single call that a server makes to the system. What the server has told others must be on
 /// the disk by then.
-@Suite("Power loss", .serialized, .blocking)
+@Suite("Power loss", .deadline, .serialized, .blocking)
 struct PowerLossTests {
   @Test("acknowledged writes survive a power loss", arguments: SimulatedSystem.Loss.allCases)
   func clients(losing loss: SimulatedSystem.Loss) throws {

@@ -1,12 +1,13 @@
 import Bytes
 import Persistence
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
-@Suite("Network protocols")
+@Suite("Network protocols", .deadline)
 struct ProtocolTests {
   private static let frames: [PeerFrame] = [
     .greeting(Greeting(cluster: "ü", sender: 1, receiver: 64, address: "[::1]:7101", incarnation: 7)),

@@ -6,7 +6,7 @@ import Vocabulary
 @testable import Cluster
 @testable import raft
 
-@Suite("Resetting a cluster that has lost its majority", .serialized, .blocking)
+@Suite("Resetting a cluster that has lost its majority", .deadline, .serialized, .blocking)
 struct ResetTests {
   /// Five servers, of which S1 and S2 survive. Only S2 has the last write.
   private func unequalSurvivors(snapshot: Bool = false, restart: Bool = false, groups: Int = 1) throws -> TestCluster {

@@ -1,11 +1,12 @@
 import Foundation
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
 /// What a Redis client gets from its server alone. `ClusterTests` has the commands for which the store is needed.
-@Suite("Redis client sessions")
+@Suite("Redis client sessions", .deadline)
 struct SessionTests {
   @Test("every command in a failed pipeline receives its own error reply")
   func failures() throws {
@@ -150,7 +151,11 @@ private final class SessionPair {
       Self.wait(for: session.connection)
       session.isReadable = true
     }
-    repeat { if let next = session.takeTurn() { work.append(next) } } while session.wantsTurn
+    var limit = LoopLimit(1_000_000)
+    repeat {
+      try limit.check()
+      if let next = session.takeTurn() { work.append(next) }
+    } while session.wantsTurn
     client.receive(limit: 1 << 20)
     defer { client.remove(client.input.count) }
     return Array(client.input)

@@ -1,12 +1,13 @@
 import FileDisk
 import Persistence
 import SimulatedSystem
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Cluster
 
-@Suite("The shared journal")
+@Suite("The shared journal", .deadline)
 struct SharedJournalTests {
   private var disk: FileDisk
   private var shared = SharedJournal()

@@ -9,7 +9,7 @@ import Vocabulary
 @testable import Cluster
 
 /// The server and the store that `raft serve` runs, in the simulator, with the order of effects that it uses.
-@Suite("The production server in the simulator", .blocking)
+@Suite("The production server in the simulator", .deadline, .blocking)
 struct SimulatedHostTests {
   typealias Schedule = @Sendable (GroupCommit, Status?) -> [Effect]
 

@@ -8,7 +8,7 @@ import Vocabulary
 @testable import Cluster
 
 /// The rules of `Reset` and `CommittedLog`, applied to the logs that simulated faults leave behind.
-@Suite("Resets in the simulator")
+@Suite("Resets in the simulator", .deadline)
 struct SimulatedResetTests {
   private typealias Run = CheckedCluster<AvailableServer>
 

@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Cluster
 
-@Suite("Sockets")
+@Suite("Sockets", .deadline)
 struct SocketTests {
   @Test("closing a listener frees its port even if a duplicate of its descriptor is still open")
   func copies() throws {

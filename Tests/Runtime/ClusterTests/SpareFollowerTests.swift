@@ -5,7 +5,7 @@ import Vocabulary
 @testable import Cluster
 
 /// Three servers whose clock stands still, unless the test advances it. So what waits for a moment waits for good.
-@Suite("Spare followers", .blocking)
+@Suite("Spare followers", .deadline, .blocking)
 struct SpareFollowerTests {
   private let clock = TestClock()
   private let disks = (1...3).map { _ in WatchedDisk() }
@@ -111,7 +111,7 @@ struct SpareFollowerTests {
   }
 }
 
-@Suite("Choosing spare followers", .blocking)
+@Suite("Choosing spare followers", .deadline, .blocking)
 struct SpareChoiceTests {
   /// The spare followers of S1 after it has committed more, if S2, S3 and so on hold so many entries.
   private func choose(_ spares: inout SpareFollowers, _ matches: [UInt64], in configuration: Configuration) -> ServerSet

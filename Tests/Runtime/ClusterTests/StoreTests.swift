@@ -5,7 +5,7 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("The cluster's store and request batching", .blocking)
+@Suite("The cluster's store and request batching", .deadline, .blocking)
 struct StoreTests {
   @Test("a key hashes to the same partition in every process, so snapshots are portable")
   func parts() throws {
@@ -17,14 +17,17 @@ struct StoreTests {
   }
 
   @Test("a client retries long enough for an election to finish, regardless of the cluster size")
-  func patience() {
+  func patience() throws {
     for count in [1, 3, 5, 9] {
       let servers = ServerSet((1...count).map { ServerID($0) })
       let caller = StoreCaller(1, of: 0, at: servers, NodeConfiguration.settings.service)
       caller.call(StoreCommand.get("a").bytes)
       var (outcomes, waits): ([CallOutcome], [Duration]) = ([], [])
+      var limit = LoopLimit(100_000)
       while outcomes.isEmpty {
+        try limit.check()
         while let sent = caller.takeRequest() {
+          try limit.check()
           let response = Response(to: sent.request.number, .redirected(to: nil), members: servers, asOf: .zero)
           if let outcome = caller.receive(response, from: sent.to) { outcomes.append(outcome) }
         }
@@ -51,7 +54,9 @@ struct StoreTests {
       var caller: ClientID?
       var requests: [StoreRequest] = []
       calls.takeRequests(into: &requests, naming: &names)
+      var limit = LoopLimit(100)
       while let request = requests.popLast() {
+        try limit.check()
         caller = request.from
         let isOpening = request.request.call == .open
         let result = Batch([StoreResult.value(nil).bytes]).bytes

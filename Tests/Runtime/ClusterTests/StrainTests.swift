@@ -9,7 +9,7 @@ import Vocabulary
 @testable import Cluster
 @testable import raft
 
-@Suite("A cluster under load", .serialized, .blocking)
+@Suite("A cluster under load", .deadline, .serialized, .blocking)
 struct StrainTests {
   @Test("a snapshot transfer respects its rate limit, resumes after a disconnect and causes no election")
   func snapshots() throws {

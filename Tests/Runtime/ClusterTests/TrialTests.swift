@@ -1,10 +1,11 @@
 import Linearizability
+import TestTraits
 import Testing
 
 @testable import Cluster
 @testable import raft
 
-@Suite("Trial clients and links")
+@Suite("Trial clients and links", .deadline)
 struct TrialTests {
   @Test(
     "an unanswered call is recorded in the history only if a server may have received it", arguments: [false, true])

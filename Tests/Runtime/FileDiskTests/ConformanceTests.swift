@@ -1,10 +1,11 @@
 import FileDisk
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 /// What every disk does, be it in memory or in a folder.
-@Suite("Disk conformance")
+@Suite("Disk conformance", .deadline)
 struct ConformanceTests {
   enum Kind: CaseIterable, Sendable {
     case memory, folder

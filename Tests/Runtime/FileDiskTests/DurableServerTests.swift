@@ -1,11 +1,12 @@
 import FileDisk
 import LogReplication
 import Persistence
+import TestTraits
 import Testing
 import Vocabulary
 
 /// A durable server on a real disk, with a host that does nothing but perform effects.
-@Suite("A durable server on a real disk")
+@Suite("A durable server on a real disk", .deadline)
 struct DurableServerTests {
   private struct Host {
     var disk: FileDisk

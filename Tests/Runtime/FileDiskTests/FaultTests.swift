@@ -8,7 +8,7 @@ import Testing
 import Vocabulary
 
 /// A disk on a system of which each single call fails in each way in which it may.
-@Suite("System call failures")
+@Suite("System call failures", .deadline)
 struct FaultTests {
   private enum Step { case change(DiskWrite), sync, read }
 
@@ -198,7 +198,7 @@ struct FaultTests {
 }
 
 /// A system whose `fsync` leaves the bytes in the device's own memory, as on macOS.
-@Suite("Platforms with a separate device sync")
+@Suite("Platforms with a separate device sync", .deadline)
 struct DeviceSyncTests {
   /// How a sync ends when that call fails with this error, and whether the other call was made then.
   private func sync(failingWith code: Int32) throws -> (failure: DiskFailure?, isSynced: Bool) {

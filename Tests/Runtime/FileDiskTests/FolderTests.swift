@@ -1,9 +1,10 @@
 import FileDisk
 import Foundation
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("File-backed disks")
+@Suite("File-backed disks", .deadline)
 struct FolderTests {
   private func refusal(_ action: () throws -> Void) -> String? {
     do {

@@ -74,7 +74,10 @@ enum JournalFixtures {
   }
 
   private static func bytes(_ hex: String) -> [UInt8] {
-    let digits = hex.compactMap(\.hexDigitValue)
-    return stride(from: 0, to: digits.count, by: 2).map { UInt8(digits[$0] << 4 | digits[$0 + 1]) }
+    let digits: [UInt8] = hex.compactMap(\.hexDigitValue).map { UInt8($0) }
+    return stride(from: 0, to: digits.count, by: 2).map { (index: Int) in
+      let (high, low) = (digits[index], digits[index + 1])
+      return high << 4 | low
+    }
   }
 }

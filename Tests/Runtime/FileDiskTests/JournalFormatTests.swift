@@ -2,10 +2,11 @@ import FileDisk
 import Membership
 import Persistence
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Journal formats")
+@Suite("Journal formats", .deadline)
 struct JournalFormatTests {
   private typealias Server = Durable<ReconfigurableServer>
 

@@ -2,11 +2,12 @@ import FileDisk
 import Foundation
 import Simulator
 import Synchronization
+import TestTraits
 import Testing
 import Vocabulary
 
 /// A process that writes is killed at any moment, and everything that it has acknowledged is found.
-@Suite("Killing a process while it writes")
+@Suite("Killing a process while it writes", .deadline)
 struct KillTests {
   /// The bytes of the record of this number: their length first, and all of them different from other records'.
   static func record(_ number: Int) -> [UInt8] {

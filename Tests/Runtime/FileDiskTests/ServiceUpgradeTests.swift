@@ -3,10 +3,11 @@ import KeyValue
 import Persistence
 import Reads
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Upgrading a key-value service from journal format 1")
+@Suite("Upgrading a key-value service from journal format 1", .deadline)
 struct ServiceUpgradeTests {
   /// The only server of a cluster, and its disk.
   private struct Host<Server: Service> {

@@ -1,10 +1,11 @@
 import Cluster
 import Foundation
+import TestTraits
 import Testing
 
 @testable import RaftCluster
 
-@Suite("RaftClient", .timeLimit(.minutes(30)))
+@Suite("RaftClient", .deadline)
 struct ClientTests {
   private let timeout = TestService.timeout
 

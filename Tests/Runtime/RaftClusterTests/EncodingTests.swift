@@ -1,8 +1,9 @@
 import Foundation
 import RaftCluster
+import TestTraits
 import Testing
 
-@Suite("The typed API's encodings")
+@Suite("The typed API's encodings", .deadline)
 struct EncodingTests {
   private enum Color: String, Codable, CaseIterable { case red, green, blue, black, white }
   private enum Shape: Codable, Hashable { case dots(Set<Int>) }

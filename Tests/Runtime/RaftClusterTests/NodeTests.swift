@@ -1,8 +1,9 @@
 import Foundation
 import RaftCluster
+import TestTraits
 import Testing
 
-@Suite("RaftNode", .timeLimit(.minutes(30)))
+@Suite("RaftNode", .deadline)
 struct NodeTests {
   private let timeout = TestService.timeout
 

@@ -1,4 +1,5 @@
 import Cluster
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -60,7 +61,7 @@ private final class ScriptedServer {
   }
 }
 
-@Suite("Whether a failed call was executed", .timeLimit(.minutes(30)))
+@Suite("Whether a failed call was executed", .deadline)
 struct OutcomeTests {
   @Test("a cancelled command is unknown once it is sent, and retries omit it")
   func cancellation() async throws {
@@ -81,7 +82,9 @@ struct OutcomeTests {
     var (server, timeout) = (try ScriptedServer(), Duration.seconds(1))
     var sent = server.append("sent", timeout: timeout)
     // On a busy machine, the command can time out before it is sent.
+    var limit = LoopLimit(6)
     while try await server.nextBatch().calls.isEmpty {
+      try limit.check()
       (server, timeout) = (try ScriptedServer(), timeout * 4)
       sent = server.append("sent", timeout: timeout)
     }

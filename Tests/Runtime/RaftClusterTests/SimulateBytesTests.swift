@@ -6,6 +6,7 @@ import KeyValue
 import Persistence
 import RaftTesting
 import Reads
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -47,7 +48,7 @@ private struct Sum: ReadableMachine {
   }
 }
 
-@Suite("Simulating a byte-level state machine")
+@Suite("Simulating a byte-level state machine", .deadline)
 struct SimulateBytesTests {
   @Test("a correct state machine passes")
   func correct() {

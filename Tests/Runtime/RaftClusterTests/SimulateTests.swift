@@ -1,6 +1,7 @@
 import Foundation
 import RaftTesting
 import Synchronization
+import TestTraits
 import Testing
 
 /// The mistake that a test plants in a lock service.
@@ -98,7 +99,7 @@ private struct Locks: ReplicatedStateMachine {
   }
 }
 
-@Suite("Simulating a typed state machine")
+@Suite("Simulating a typed state machine", .deadline)
 struct SimulateTests {
   @Test("a correct state machine passes under faults, and the seed determines the run")
   func correct() throws {

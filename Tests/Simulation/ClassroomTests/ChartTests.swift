@@ -2,11 +2,12 @@ import Checkers
 import LeaderElection
 import Membership
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 /// The end of a run as a report shows it.
-@Suite("Charts")
+@Suite("Charts", .deadline)
 struct ChartTests {
   private func cluster(_ servers: Int) -> CheckedCluster<ElectingServer> {
     CheckedCluster(

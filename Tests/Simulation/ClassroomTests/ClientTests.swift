@@ -1,4 +1,5 @@
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -36,7 +37,7 @@ private struct Caller: ServiceClient {
   }
 }
 
-@Suite("Simulated clients")
+@Suite("Simulated clients", .deadline)
 struct ClientTests {
   private typealias Cluster = Simulation<Puppet<Echo>>
 

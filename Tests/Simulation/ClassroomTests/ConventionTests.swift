@@ -3,11 +3,12 @@ import Classroom
 import LabSuite
 import Playground
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 /// The classroom server is correct, but breaks conventions: it has no request numbers, no no-op and no pipelining.
-@Suite("Conventions")
+@Suite("Conventions", .deadline)
 struct ConventionTests {
   private func cluster(_ conventions: Conventions?, servers: Int = 3, seed: UInt64 = 1) throws -> CheckedCluster<
     ClassroomServer

@@ -1,12 +1,13 @@
 import Checkers
 import LeaderElection
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 /// Whole conversations, to be read as prose. After a change that is meant to change them, look at what the failing test
 /// prints, and write it down here.
-@Suite("Charts of complete runs")
+@Suite("Charts of complete runs", .deadline)
 struct ConversationTests {
   @Test("the chart shows an election from the first timeout to the first heartbeat")
   func election() throws {

@@ -2,6 +2,7 @@ import Checkers
 import Foundation
 import LeaderElection
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -9,7 +10,7 @@ import Vocabulary
 ///
 /// The digests below are golden values. After a deliberate change to runs or to the text of a trace,
 /// `RAFTLABS_TELL=1 swift test --filter DeterminismTests` writes the new ones into this file.
-@Suite("Determinism")
+@Suite("Determinism", .deadline)
 struct DeterminismTests {
   private static let recorded: [UInt64: String] = [
     1: "99d7def4cbf5d0b6", 2: "5a641bcd5a0181e5", 3: "bf45d0eddef7a646",

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Simulator
 
-@Suite("Simulated disks")
+@Suite("Simulated disks", .deadline)
 struct DiskTests {
   /// What may be found after a crash, with many seeds. One write is synced, two or three come after it.
   private func leftovers(_ change: (inout MemoryDisk.Faults) -> Void = { _ in }) throws -> Set<[UInt8]> {

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import Simulator
 
-@Suite("The event queue")
+@Suite("The event queue", .deadline)
 struct EventQueueTests {
   private func envelope(_ number: Int) -> Envelope {
     Envelope(number: number, sender: 1, receiver: 2, message: .beat())

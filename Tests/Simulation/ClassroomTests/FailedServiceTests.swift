@@ -1,10 +1,11 @@
 import Availability
 import KeyValue
 import Reads
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Failed services")
+@Suite("Failed services", .deadline)
 struct FailedServiceTests {
   @Test("a server whose state machine cannot read a snapshot ignores a leadership transfer")
   func takesNothingOver() throws {

@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import LabSuite
 
-@Suite("Files saved by failing tests")
+@Suite("Files saved by failing tests", .deadline)
 struct FailureFileTests {
   @Test("a later scenario does not overwrite the trace or page of a failed scenario")
   func laterScenarios() throws {

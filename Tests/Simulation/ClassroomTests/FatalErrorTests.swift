@@ -4,6 +4,7 @@ import KeyValue
 import Persistence
 import Reads
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -32,7 +33,7 @@ private struct Fragile: ReadableMachine {
   }
 }
 
-@Suite("Fatal errors of a state machine")
+@Suite("Fatal errors of a state machine", .deadline)
 struct FatalErrorTests {
   private typealias Service = ServiceServer<Fragile, AvailableServer>
   private typealias Reading = ReadingServer<Fragile, AvailableServer>

@@ -2,10 +2,11 @@ import Availability
 import Checkers
 import KeyValue
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Former names of public API")
+@Suite("Former names of public API", .deadline)
 struct FormerNameTests {
   /// CI treats warnings as errors, so this also checks that these names cause none.
   @Test("the names in students' solutions set and return the same values")

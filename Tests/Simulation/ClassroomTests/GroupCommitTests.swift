@@ -1,10 +1,11 @@
 import KeyValue
 import Persistence
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Group commit")
+@Suite("Group commit", .deadline)
 struct GroupCommitTests {
   /// Thirty clients call a service without a break. A sync takes 10 ms.
   private func simulation(groupCommit: Bool, seed: UInt64) throws -> Simulation<KeyValueServer> {

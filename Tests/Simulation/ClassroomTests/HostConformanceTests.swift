@@ -1,5 +1,6 @@
 import HostConformance
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -25,7 +26,7 @@ private struct Simulations: HostUnderTest {
   }
 }
 
-@Suite("Host conformance of the simulator")
+@Suite("Host conformance of the simulator", .deadline)
 struct HostConformanceTests {
   @Test("the simulator satisfies the host contract", arguments: HostConformance.rules(for: Simulations()))
   func conforms(to rule: HostConformance) throws {

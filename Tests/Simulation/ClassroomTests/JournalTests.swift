@@ -1,4 +1,5 @@
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -6,7 +7,7 @@ import Vocabulary
 
 /// The journal's bytes, as `Notes/reference/journal-format.md` shows them: a format that drifts cannot be read any
 /// more.
-@Suite("Journal encoding")
+@Suite("Journal encoding", .deadline)
 struct JournalTests {
   @Test("checksums match CRC-32C for inputs of any length")
   func checksums() {

@@ -1,3 +1,4 @@
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -5,7 +6,7 @@ import Vocabulary
 @testable import Simulator
 
 /// Each rule about logs complains about the step that breaks it, and about the right thing.
-@Suite("Log rules")
+@Suite("Log rules", .deadline)
 struct LogRuleTests {
   private typealias Story = (inout Play) throws -> Void
 

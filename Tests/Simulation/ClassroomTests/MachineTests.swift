@@ -1,3 +1,4 @@
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -34,7 +35,7 @@ private enum Namer: Behaviour {
   }
 }
 
-@Suite("Simulated machines")
+@Suite("Simulated machines", .deadline)
 struct MachineTests {
   private typealias Cluster = Simulation<Puppet<Writer>>
 

@@ -1,3 +1,4 @@
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -5,7 +6,7 @@ import Vocabulary
 @testable import Simulator
 
 /// Rules 8 and 10 of elections, where the configuration can change.
-@Suite("Membership rules")
+@Suite("Membership rules", .deadline)
 struct MembershipRuleTests {
   /// What a server shows that is in term 3.
   private func view(

@@ -1,4 +1,5 @@
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -15,7 +16,7 @@ private enum Drummer: Behaviour {
   }
 }
 
-@Suite("The simulated network")
+@Suite("The simulated network", .deadline)
 struct NetworkTests {
   /// Says when the hundred messages arrive.
   private func arrivals(

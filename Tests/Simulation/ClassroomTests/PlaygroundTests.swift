@@ -7,11 +7,12 @@ import Persistence
 import Playground
 import Simulator
 import Synchronization
+import TestTraits
 import Testing
 import Vocabulary
 
 /// What a person can do in a playground, told by its recording.
-@Suite("Playgrounds")
+@Suite("Playgrounds", .deadline)
 struct PlaygroundTests {
   /// A playground with three servers, and the lines that it has recorded.
   private struct Played {

@@ -7,11 +7,12 @@ import Persistence
 import Playground
 import QuorumJournal
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 /// Tests the given code and the tooling of lesson 9. Its known bugs test the rules.
-@Suite("The quorum journal's support")
+@Suite("The quorum journal's support", .deadline)
 struct QuorumJournalTests {
   private static let copy = Segment(first: 3, epoch: 2, state: .accepted, edits: [[], [0, 255]])
 

@@ -6,10 +6,11 @@ import Playground
 import ServerTable
 import Simulator
 import StoreHistory
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Several Raft groups in one cluster")
+@Suite("Several Raft groups in one cluster", .deadline)
 struct RaftGroupTests {
   private let left: ServerSet = [1, 2, 3]
   private let right: ServerSet = [4, 5, 6]

@@ -1,4 +1,5 @@
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -8,7 +9,7 @@ import Vocabulary
 ///
 /// Unless a test says otherwise, there are three servers, a message takes 1 ms, and a sync takes 2 ms, or 20 ms on a
 /// slow server.
-@Suite("Replication models")
+@Suite("Replication models", .deadline)
 struct ReplicationModelTests {
   private typealias Basic = ModelCluster<BasicChain>
   private typealias Pipelined = ModelCluster<PipelinedChain>

@@ -1,12 +1,13 @@
 import Checkers
 import Foundation
 import SuiteProtocol
+import TestTraits
 import Testing
 
 @testable import LabSuite
 
 /// `RAFTLABS_TELL=1` regenerates the tables in `Notes/reference/rules.md`.
-@Suite("The rule reference")
+@Suite("The rule reference", .deadline)
 struct RuleReferenceTests {
   private static let page = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     .appending(path: "../../../Notes/reference/rules.md").standardizedFileURL

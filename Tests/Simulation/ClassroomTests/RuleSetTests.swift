@@ -1,10 +1,11 @@
 import Checkers
 import LogReplication
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Rule sets")
+@Suite("Rule sets", .deadline)
 struct RuleSetTests {
   private static let groups: [ServerSet] = [[1, 2, 3], [4, 5, 6]]
 

@@ -2,6 +2,7 @@ import Checkers
 import LeaderElection
 import LogReplication
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -170,7 +171,7 @@ private enum CalmsDown: Misfit {
 }
 
 /// Each rule complains about the server that breaks it, and about the right thing.
-@Suite("Election rules")
+@Suite("Election rules", .deadline)
 struct RuleTests {
   /// What a story with S1 alone finds it guilty of.
   private func guilt<Acts: Behaviour>(

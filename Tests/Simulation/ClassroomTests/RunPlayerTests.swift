@@ -4,13 +4,14 @@ import Playground
 import Simulator
 import SuiteProtocol
 import TerminalPlayer
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import LabSuite
 
 /// A person plays with the run of a test, line by line.
-@Suite("Interactive playback of a test run")
+@Suite("Interactive playback of a test run", .deadline)
 struct RunPlayerTests {
   /// The player of a run that fails after a leader has committed a command.
   private func player() -> RunPlayer<ReplicatingServer> {

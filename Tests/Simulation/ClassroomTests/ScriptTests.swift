@@ -1,10 +1,11 @@
 import Checkers
 import LeaderElection
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Scripts")
+@Suite("Scripts", .deadline)
 struct ScriptTests {
   private func startedCluster() throws -> CheckedCluster<ElectingServer> {
     var cluster = CheckedCluster<ElectingServer>(of: 3, seed: 1)

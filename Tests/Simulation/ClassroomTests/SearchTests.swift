@@ -2,12 +2,13 @@ import Checkers
 import LogReplication
 import Schedules
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import ScheduleSearch
 
-@Suite("Schedule search")
+@Suite("Schedule search", .deadline)
 struct SearchTests {
   private func search<Server: ReplicatedLog>(
     _ server: Server.Type, _ bounds: SearchBounds

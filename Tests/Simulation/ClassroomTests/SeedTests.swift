@@ -1,8 +1,9 @@
 import LabSuite
 import LeaderElection
+import TestTraits
 import Testing
 
-@Suite("Test seeds")
+@Suite("Test seeds", .deadline)
 struct SeedTests {
   @Test("a test runs additional seeds until the required event has occurred")
   func goesOn() {

@@ -4,11 +4,12 @@ import ShardProtocol
 import ShardRules
 import Shards
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
 /// Measures what sharding gains and what a move costs. The suite is serialized because both tests rewrite the note.
-@Suite("Shard costs", .serialized)
+@Suite("Shard costs", .deadline, .serialized)
 struct ShardCostTests {
   private typealias Cluster = CheckedCluster<ShardServer>
   private let note = MeasuredNote("Notes/10-shards.md")

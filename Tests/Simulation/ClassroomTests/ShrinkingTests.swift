@@ -10,12 +10,13 @@ import Simulator
 import Snapshots
 import StoreHistory
 import SuiteProtocol
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import LabSuite
 
-@Suite("Schedules and shrinking")
+@Suite("Schedules and shrinking", .deadline)
 struct ShrinkingTests {
   private typealias StoreServer = Durable<ReadingServer<Store, AvailableServer>>
 

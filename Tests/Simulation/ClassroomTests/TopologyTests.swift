@@ -1,3 +1,4 @@
+import TestTraits
 import Testing
 import Vocabulary
 
@@ -6,7 +7,7 @@ import Vocabulary
 /// The comparisons in `Notes/reference/benchmarks.md` come from the simulator. `RAFTLABS_TELL=1` regenerates them.
 ///
 /// The suite is serialized because two tests rewrite that file.
-@Suite("Topologies", .serialized)
+@Suite("Topologies", .deadline, .serialized)
 struct TopologyTests {
   private let note = MeasuredNote("Notes/reference/benchmarks.md")
   private static let costs = ReplicationCost.all

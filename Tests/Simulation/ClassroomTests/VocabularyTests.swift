@@ -1,9 +1,10 @@
 import Holes
 import LogReplication
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Vocabulary")
+@Suite("Vocabulary", .deadline)
 struct VocabularyTests {
   @Test("ServerSet operations match those of Set", arguments: 1...50)
   func setAlgebra(round: UInt64) {

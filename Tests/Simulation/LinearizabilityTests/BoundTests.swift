@@ -2,7 +2,7 @@ import Linearizability
 import TestTraits
 import Testing
 
-@Suite("Linearizability: bounds")
+@Suite("Linearizability: bounds", .deadline)
 struct BoundTests {
   /// Concurrent appends to x, followed by a get.
   private func appends(_ count: Int, reading value: String) -> History<KeyValueModel> {
@@ -86,7 +86,7 @@ struct BoundTests {
   }
 }
 
-@Suite("Linearizability: a violation in one partition")
+@Suite("Linearizability: a violation in one partition", .deadline)
 struct RefutationTests {
   private let stale: [Event<KeyValueModel>] = [.call(0, .get("bad")), .end(0, .value("1"))]
 

@@ -1,8 +1,9 @@
 import Linearizability
 import Simulator
+import TestTraits
 import Testing
 
-@Suite("Linearizability: counterexamples")
+@Suite("Linearizability: counterexamples", .deadline)
 struct CounterexampleTests {
   private func counterexample(_ events: [Event<RegisterModel>]) throws -> Counterexample<RegisterModel> {
     try #require(LinearizabilityChecker(RegisterModel()).counterexample(in: History(events)))

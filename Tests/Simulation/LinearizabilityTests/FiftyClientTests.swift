@@ -6,7 +6,7 @@ import Testing
 
 /// Histories of fifty clients and ten keys, five operations on each key at any moment. About half of the operations are
 /// appends, whose order only later gets show. All bounds are in steps: the same on every machine.
-@Suite("Linearizability: fifty clients")
+@Suite("Linearizability: fifty clients", .deadline)
 struct FiftyClientTests {
   private static let seeds: ClosedRange<UInt64> = 1...TestSize.choose(quick: 1, full: 10)
 

@@ -1,10 +1,11 @@
 import Linearizability
 import Simulator
+import TestTraits
 import Testing
 
 /// A model that answers `canReach` with `false` makes a promise about every sequence of operations. By induction it is
 /// enough that the promise holds for one operation.
-@Suite("Linearizability: look-ahead")
+@Suite("Linearizability: look-ahead", .deadline)
 struct LookaheadTests {
   /// Checks the promise for one state, one answer and one operation. True if `canReach` is false.
   private func check<Model: SequentialModel>(

@@ -5,7 +5,7 @@ import Testing
 @testable import Linearizability
 
 /// The checker and the oracle agree on thousands of tiny histories.
-@Suite("Linearizability: comparison with a brute-force oracle")
+@Suite("Linearizability: comparison with a brute-force oracle", .deadline)
 struct OracleTests {
   private func registerScripts(seed: UInt64) -> ScriptMaker<RegisterModel> {
     let model = RegisterModel()

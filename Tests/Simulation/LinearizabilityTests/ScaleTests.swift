@@ -4,7 +4,7 @@ import Simulator
 import TestTraits
 import Testing
 
-@Suite("Linearizability: large histories")
+@Suite("Linearizability: large histories", .deadline)
 struct ScaleTests {
   private let model = KeyValueModel()
 

@@ -1,7 +1,8 @@
 import Linearizability
+import TestTraits
 import Testing
 
-@Suite("Linearizability: small histories")
+@Suite("Linearizability: small histories", .deadline)
 struct SmallHistoryTests {
   typealias Register = Event<RegisterModel>
 

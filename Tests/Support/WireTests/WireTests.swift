@@ -1,10 +1,11 @@
 import Bytes
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 import Wire
 
-@Suite("Wire encoding")
+@Suite("Wire encoding", .deadline)
 struct WireTests {
   private func expectRoundTrip<Value: WireValue & Equatable>(_ values: [Value]) throws {
     for value in values { #expect(try Value(decoding: value.encoded) == value) }

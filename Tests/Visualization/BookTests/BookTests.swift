@@ -10,7 +10,7 @@ import Testing
 @testable import book
 
 /// The tests are serialized, because concurrent ones would block their threads until the pages are generated.
-@Suite("The book", .serialized)
+@Suite("The book", .deadline, .serialized)
 struct BookTests {
   private static let pages = Result { try Book(of: .own).pages() }
 
@@ -197,7 +197,7 @@ struct BookTests {
   }
 }
 
-@Suite("Annotated files")
+@Suite("Annotated files", .deadline)
 struct AnnotatedFileTests {
   private let file = AnnotatedFile(
     path: "Sources/Votes/Vote.swift",

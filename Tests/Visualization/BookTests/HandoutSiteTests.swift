@@ -1,12 +1,13 @@
 import Console
 import Course
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import author
 @testable import book
 
-@Suite("The site of a student repository")
+@Suite("The site of a student repository", .deadline)
 struct HandoutSiteTests {
   @Test("it shows the included solution, and no withheld solution, student's code, known bug or later lesson")
   func revealsNothing() throws {
@@ -27,22 +28,26 @@ struct HandoutSiteTests {
     #expect(SiteLinks(of: pages).broken == [])
     let names = pages.map(\.name)
     let expected = ["tour.html", "playground.html", "run-2-figure-8.html", "handout-2.html", "tests-2.html"]
-    #expect(expected.filter { !names.contains($0) } == [])
-    #expect(names.filter { $0.contains(/^(hunt|bug)-|-3\b/) } == [])
-    #expect(Set(names.compactMap { $0.prefixMatch(of: /figure-(\d+)-/)?.1 }) == ["0", "1", "2"])
-    #expect(pages.contains { $0.name == "handout-2.html" && $0.html.containsBytes("<img src=\"figure-2-") })
-    #expect(pages.contains { $0.name == "lesson-1.html" && $0.html.containsBytes("Solution to hole 1.1") })
+    let missing: [String] = expected.filter { !names.contains($0) }
+    let unwanted: [String] = names.filter { $0.contains(/^(hunt|bug)-|-3\b/) }
+    #expect(missing == [])
+    #expect(unwanted == [])
+    func pageNames(containing text: String) -> [String] { pages.filter { $0.html.containsBytes(text) }.map(\.name) }
+    let illustrated: [Substring] = names.compactMap { $0.prefixMatch(of: /figure-(\d+)-/)?.1 }
+    #expect(Set(illustrated) == ["0", "1", "2"])
+    #expect(pageNames(containing: "<img src=\"figure-2-").contains("handout-2.html"))
+    #expect(pageNames(containing: "Solution to hole 1.1").contains("lesson-1.html"))
     let starts = pages.filter { $0.html.containsBytes("<pre>swift run lab start") }
     #expect(starts.map(\.name) == ["index.html", "lesson-2.html"])
     #expect(starts.allSatisfy { $0.html.containsBytes("lab start 2") })
-    #expect(
-      pages.filter { $0.html.containsBytes("StudentsOwn") || $0.html.containsBytes("HiddenExam") }.map(\.name) == [])
+    for secret in ["StudentsOwn", "HiddenExam"] { #expect(pageNames(containing: secret).isEmpty) }
     #expect(!handout.files.contains { $0.path.hasPrefix("\(StoryFile.recordingFolder)/3-") })
 
     // Supporting code is large, and `HandoutTests` checks the files that its pages show.
     let check = LeakCheck(of: solution.map(\.text), given: handout.labs)
     let texts = pages.filter { $0.name.hasPrefix("lesson-") }
       .map { Handout.File(path: $0.name, text: $0.html[...].plainText) }
-    #expect(texts.flatMap(check.leaks).map(\.message) == [])
+    let leaks: [String] = texts.flatMap(check.leaks).map(\.message)
+    #expect(leaks == [])
   }
 }

@@ -1,10 +1,11 @@
 import Console
 import Course
+import TestTraits
 import Testing
 
 @testable import book
 
-@Suite("A lesson's page")
+@Suite("A lesson's page", .deadline)
 struct LessonPageTests {
   private static let github = ["GITHUB_SERVER_URL": "https://github.com", "GITHUB_REPOSITORY": "a-school/raft.labs"]
 

@@ -1,9 +1,10 @@
 import Course
+import TestTraits
 import Testing
 
 @testable import book
 
-@Suite("Relative links in the book")
+@Suite("Relative links in the book", .deadline)
 struct LinkTests {
   private static let documents: [String: References.Document] = [
     "Notes/reference/host.md": References.Document(page: "note-host.html", anchors: ["a-hosts-job": "a-host-s-job"]),

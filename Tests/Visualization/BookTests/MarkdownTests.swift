@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import book
 
-@Suite("Markdown")
+@Suite("Markdown", .deadline)
 struct MarkdownTests {
   private let markdown = Markdown(
     references: References(of: [], documents: ["Notes/reference/host.md": References.Document(page: "host.html")]))

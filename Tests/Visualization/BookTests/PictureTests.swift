@@ -1,10 +1,11 @@
 import Course
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import book
 
-@Suite("The README's picture")
+@Suite("The README's picture", .deadline)
 struct PictureTests {
   @Test("the committed picture is the generated one")
   func isCurrent() throws {

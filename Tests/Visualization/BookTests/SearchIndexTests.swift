@@ -1,11 +1,12 @@
 import Console
 import Course
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import book
 
-@Suite("The search index")
+@Suite("The search index", .deadline)
 struct SearchIndexTests {
   private func sections(
     of content: Markup, in page: String = "a.html", source: SourcePage? = nil

@@ -1,10 +1,11 @@
 import Console
 import Course
+import TestTraits
 import Testing
 
 @testable import book
 
-@Suite("What a page gives away")
+@Suite("What a page gives away", .deadline)
 struct SpoilerTests {
   @Test("each hole has a fold with exactly its solution")
   func foldedSolutions() throws {

@@ -5,12 +5,13 @@ import CourseTestSupport
 import Foundation
 import LessonPlaygrounds
 import Playground
+import TestTraits
 import Testing
 
 /// Checks that the output and the recording of each story in `Notes/stories` match what the servers do.
 ///
 /// RAFTLABS_TELL=1 regenerates both.
-@Suite("Stories")
+@Suite("Stories", .deadline)
 struct StoryTests {
   private static let paths = Checkout.own.files(below: StoryFile.folder).filter { $0.hasSuffix(".md") }
   /// The story that runs on servers with a deliberate bug.

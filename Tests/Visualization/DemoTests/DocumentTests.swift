@@ -1,10 +1,11 @@
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import demo
 
-@Suite("The demo's JSON output")
+@Suite("The demo's JSON output", .deadline)
 struct DocumentTests {
   @Test("every line is a JSON document, and the last one is the verdict")
   func writesDocuments() throws {

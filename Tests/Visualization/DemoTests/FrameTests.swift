@@ -9,7 +9,7 @@ import Vocabulary
 @testable import TerminalPlayer
 @testable import demo
 
-@Suite("The demo's display")
+@Suite("The demo's display", .deadline)
 struct FrameTests {
   @Test(
     "every scene fits a small terminal, and shows each server's role, term and commit index",
@@ -17,7 +17,9 @@ struct FrameTests {
   func fits(servers: Int) throws {
     var demo = try Demo(.all, servers: servers, seed: 4)
     var scenes: Set<Int> = []
+    var limit = LoopLimit(10_000)
     while !demo.isOver {
+      try limit.check()
       scenes.insert(demo.place)
       let frame = Frame(of: demo, at: Pace(isPaused: demo.place % 2 == 0))
       let lines = frame.lines

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import TerminalPlayer
 @testable import demo
 
-@Suite("Keys")
+@Suite("Keys", .deadline)
 struct KeyTests {
   private static let typed: [([[UInt8]], [Key])] = [
     ([Array(" n+=-sq".utf8)], [.pause, .step, .faster, .faster, .slower, .nextScene, .end]),

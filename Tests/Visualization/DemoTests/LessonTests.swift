@@ -11,7 +11,7 @@ import Vocabulary
 @testable import TerminalPlayer
 @testable import demo
 
-@Suite("The demo of a lesson")
+@Suite("The demo of a lesson", .deadline)
 struct LessonTests {
   private static let lessons = Lesson.all(with: .demo).map(\.number)
 
@@ -24,7 +24,9 @@ struct LessonTests {
   )
   func tours(lesson: Int, servers: Int) throws {
     var demo = try tour(of: lesson, servers: servers, seed: 5)
+    var limit = LoopLimit(demo.scenes.count)
     while !demo.isOver {
+      try limit.check()
       #expect(demo.caption.wrapped(to: 78).lines.count <= 3, "\(demo.scene.title)")
       try demo.skip()
     }
@@ -39,7 +41,7 @@ struct LessonTests {
   @Test("a rejoining server deposes the leader unless it uses PreVote", arguments: lessons)
   func comeback(lesson: Int) throws {
     var demo = try tour(of: lesson)
-    while demo.scene.title != "The follower rejoins" { try demo.skip() }
+    try demo.skip { $0.scene.title == "The follower rejoins" }
     let leader = try #require(demo.stage.cluster.leader)
     let term = try #require(demo.stage.cluster.status(leader)).term
     try demo.skip()
@@ -50,7 +52,7 @@ struct LessonTests {
   @Test("lesson 7's tour transfers leadership to the chosen server")
   func transfer() throws {
     var demo = try tour(of: 7)
-    while demo.scene.title != "Leadership is transferred" { try demo.skip() }
+    try demo.skip { $0.scene.title == "Leadership is transferred" }
     let target = demo.stage.cluster.servers.intersection(demo.stage.members).subtracting([demo.stage.cluster.leader!])
     try demo.skip()
     #expect(demo.stage.cluster.leader == target.max())
@@ -59,11 +61,11 @@ struct LessonTests {
   @Test("clients that reach only the old leader read nothing until the network heals")
   func staleRead() throws {
     var demo = try tour(of: 8)
-    while !demo.scene.title.contains("readers") { try demo.skip() }
+    try demo.skip { $0.scene.title.contains("readers") }
     let cut = demo.stage.cluster.now
     try demo.skip()
     let healed = demo.stage.cluster.now
-    while !demo.isOver { try demo.skip() }
+    try demo.skip(until: \.isOver)
     let late = demo.stage.cluster.calls.filter { $0.client.number <= 2 && $0.start > cut && $0.start < healed }
     #expect(!late.isEmpty)
     #expect(late.allSatisfy { $0.end.map { $0 > healed } ?? true })
@@ -83,7 +85,7 @@ struct LessonTests {
     try demo.skip()
     #expect(demo.scene.title == "Clients write and read" && !demo.stage.cluster.isPartitioned)
     #expect(demo.stage.cluster.running.contains(leader))
-    while !demo.isOver { try demo.skip() }
+    try demo.skip(until: \.isOver)
     #expect(Verdict(on: demo.stage.cluster).isGood)
   }
 
@@ -99,7 +101,7 @@ struct LessonTests {
   @Test("the next scene still works after the user crashes the leader")
   func scenesAfterCrashes() throws {
     var demo = try Demo(.crash, servers: 5, seed: 3)
-    while demo.place < 2 { try demo.skip() }
+    try demo.skip { $0.place == 2 }
     for (title, words) in [
       ("The leader crashes", "the leader, is down"), ("The server restarts", "nothing to restart"),
     ] {
@@ -108,7 +110,11 @@ struct LessonTests {
       try demo.skip()
       #expect(demo.scene.title == title)
       #expect(demo.caption.contains(words), "\(demo.caption)")
-      while demo.stage.cluster.leader == nil { try demo.step() }
+      var limit = LoopLimit(100_000)
+      while demo.stage.cluster.leader == nil {
+        try limit.check()
+        try demo.step()
+      }
     }
   }
 

@@ -1,10 +1,11 @@
 import Console
 import Course
+import TestTraits
 import Testing
 
 @testable import demo
 
-@Suite("Demo options")
+@Suite("Demo options", .deadline)
 struct OptionTests {
   private func parse(_ line: String) throws -> Options {
     try Options(parsing: line.split(separator: " ").map(String.init))

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import TerminalPlayer
 @testable import demo
 
-@Suite("Playback speed")
+@Suite("Playback speed", .deadline)
 struct PaceTests {
   @Test("simulated time advances by real time multiplied by the speed")
   func advances() {

@@ -4,13 +4,14 @@ import KeyValue
 import Linearizability
 import Simulator
 import StoreHistory
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import TerminalPlayer
 @testable import demo
 
-@Suite("Running the demo")
+@Suite("Running the demo", .deadline)
 struct PlayTests {
   private func lines(of options: Options) throws -> (text: String, isGood: Bool) {
     let printed = Printed()
@@ -34,7 +35,7 @@ struct PlayTests {
   @Test("each scenario injects its faults and passes", arguments: zip(DemoScript.allCases, [5, 3, 4, 6, 7]))
   func stories(story: DemoScript, servers: Int) throws {
     var demo = try Demo(story, servers: servers, seed: 11)
-    while !demo.isOver { try demo.step() }
+    try demo.skip(until: \.isOver)
     let coverage = demo.stage.cluster.coverage
     let all = story == .all
     #expect(Verdict(on: demo.stage.cluster).isGood)
@@ -52,9 +53,13 @@ struct PlayTests {
   @Test("the run does not depend on the frame rate")
   func slices() throws {
     var (whole, sliced) = (try Demo(.crash, servers: 3, seed: 5), try Demo(.crash, servers: 3, seed: 5))
-    while !whole.isOver { try whole.step() }
+    try whole.skip(until: \.isOver)
     var random = Random(seed: 1)
-    while !sliced.isOver { try sliced.play(for: .microseconds(random.number(in: 1...9000))) }
+    var limit = LoopLimit(100_000)
+    while !sliced.isOver {
+      try limit.check()
+      try sliced.play(for: .microseconds(random.number(in: 1...9000)))
+    }
     #expect(whole.stage.notes == sliced.stage.notes)
     #expect(whole.stage.cluster.coverage == sliced.stage.cluster.coverage)
   }
@@ -95,7 +100,7 @@ struct PlayTests {
   @Test("events are printed in chronological order", arguments: 1...6)
   func order(seed: UInt64) throws {
     var demo = try Demo(.storm, servers: 5, seed: seed)
-    while !demo.isOver { try demo.step() }
+    try demo.skip(until: \.isOver)
     let times = demo.stage.notes.map(\.time)
     #expect(zip(times, times.dropFirst()).allSatisfy { $0 <= $1 })
   }

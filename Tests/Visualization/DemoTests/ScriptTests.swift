@@ -2,11 +2,12 @@ import Console
 import Course
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import demo
 
-@Suite("lab demo --script")
+@Suite("lab demo --script", .deadline)
 struct ScriptTests {
   private let header = "Lesson 1, 3 servers, seed 1.\n\n"
 

@@ -2,10 +2,11 @@ import Checkers
 import LessonPlaygrounds
 import Playground
 import Simulator
+import TestTraits
 import Testing
 import Vocabulary
 
-@Suite("Lesson 10's playground")
+@Suite("Lesson 10's playground", .deadline)
 struct ShardPlaygroundTests {
   private func makePlayground(servers count: Int) -> Playground<Lesson10Server> {
     .ofLesson(servers: count, seed: 1, trace: Trace(servers: count))

@@ -4,13 +4,14 @@ import Playground
 import Simulator
 import SuiteProtocol
 import TerminalPlayer
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import LabSuite
 @testable import demo
 
-@Suite("Keys in the demo and in a replay")
+@Suite("Keys in the demo and in a replay", .deadline)
 struct SharedKeyTests {
   /// What keys did to a cluster of five. The two runs may elect different leaders, so it names no server.
   struct Effect: Equatable {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import quiz
 
-@Suite("The quiz")
+@Suite("The quiz", .deadline)
 struct QuizTests {
   @Test("each round asks eight different questions, and some are about the lesson", arguments: Lesson.all(with: .quiz))
   func questions(lesson: Lesson) throws {

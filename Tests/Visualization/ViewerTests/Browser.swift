@@ -7,6 +7,9 @@ import Foundation
 struct Browser {
   private let program: URL
 
+  /// The limit in real time. The budget of virtual time cannot end a synchronous loop.
+  private static let timeLimit = Duration.seconds(240)
+
   /// The browser that is installed here, or nil.
   static let installed: Browser? = {
     let commands = ["chromium", "chromium-browser", "google-chrome"].compactMap(Toolchain.onPath)
@@ -32,7 +35,9 @@ struct Browser {
       "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",
     ]
     let arguments = options + extra + [tried.absoluteString + link]
-    _ = try Child(program: program, arguments: arguments, output: .result(output)).run()
+    let end = SuspendingClock.now + Self.timeLimit
+    _ = try Child(program: program, arguments: arguments, output: .result(output)).run(while: { _ in .now < end })
+    guard .now < end else { return "the browser did not finish within \(Self.timeLimit)" }
     let document = try String(contentsOf: output, encoding: .utf8)
     return document.firstMatch(of: /<title>([^<]*)<\/title>/).map { String($0.1) } ?? "the browser shows no page"
   }

@@ -5,6 +5,7 @@ import LessonPlaygrounds
 import Playground
 import Simulator
 import Synchronization
+import TestTraits
 import Testing
 
 /// The page that `lab play 6 --reference` makes. It takes a minute to build, so RAFTLABS_PLAY_PAGE has to name it.
@@ -12,7 +13,7 @@ private let madePage = ProcessInfo.processInfo.environment["RAFTLABS_PLAY_PAGE"]
 
 /// A page in which servers run.
 @Suite(
-  "The browser playground",
+  "The browser playground", .deadline,
   .enabled(if: Browser.installed != nil, "no Chromium is installed"),
   .enabled(if: madePage != nil, "RAFTLABS_PLAY_PAGE names no page of lesson 6"))
 struct PlayPageTests {

@@ -5,13 +5,14 @@ import LessonPlaygrounds
 import LogReplication
 import Simulator
 import Synchronization
+import TestTraits
 import Testing
 import Vocabulary
 
 @testable import lab
 
 /// Pages of runs, in a browser that is installed here.
-@Suite("The run viewer", .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("The run viewer", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
 struct RunPageTests {
   /// A run in which a leader crashes, as a recording.
   private static func recording(violation: Bool = false) throws -> String {
@@ -181,7 +182,8 @@ struct RunPageTests {
       expect(text("[data-answer='vote granted']"), "vote granted ✓", "the answer");
       expect(document.activeElement.textContent, "Continue", "what the next key presses");
       expect(text(".story").includes("§5.4.1"), true, "the explanation");
-      while (document.querySelector("[data-answer=next]")) {
+      for (let asked = 0; count("[data-answer=next]"); asked += 1) {
+        expect(asked < 1000, true, "the quiz ends");
         click("[data-answer=next]");
         document.querySelector("[data-answer]:not([data-answer=end])")?.click();
       }

@@ -1,9 +1,10 @@
 import Course
 import CourseTestSupport
+import TestTraits
 import Testing
 
 /// The pages that play stories from their recordings, without WebAssembly.
-@Suite("Scenarios and the tour", .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("Scenarios and the tour", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
 struct ScenarioPageTests {
   /// `next` goes to the next step and waits until its animation is over.
   private static let helpers = """
@@ -134,7 +135,8 @@ struct ScenarioPageTests {
       const isVisible = query => document.querySelector(query).checkVisibility();
       expect(`${isVisible(".panel .story")} ${isVisible(".text")}`, "true false", "the question and the narration");
       let explanations = "";
-      while (!count("[data-answer=end]")) {
+      for (let asked = 0; !count("[data-answer=end]"); asked += 1) {
+        expect(asked < 1000, true, "the quiz ends");
         click("[data-answer]");
         explanations += text(".panel .story");
         click("[data-answer=next]");

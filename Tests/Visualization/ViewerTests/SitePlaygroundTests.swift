@@ -1,4 +1,5 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// The site's servers take minutes to build, so RAFTLABS_SITE has to name a site that `lab book` has generated.
@@ -6,7 +7,7 @@ private let site = ProcessInfo.processInfo.environment["RAFTLABS_SITE"].map { UR
 
 /// The website's playground, which has the servers of all lessons in an optimized module.
 @Suite(
-  "The website's playground",
+  "The website's playground", .deadline,
   .enabled(if: Browser.installed != nil, "no Chromium is installed"),
   .enabled(if: site != nil, "RAFTLABS_SITE names no site"))
 struct SitePlaygroundTests {

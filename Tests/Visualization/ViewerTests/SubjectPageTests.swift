@@ -1,9 +1,10 @@
 import Course
 import CourseTestSupport
+import TestTraits
 import Testing
 
 /// What the default view shows of each lesson's subject.
-@Suite("The lessons' pictures", .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("The lessons' pictures", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
 struct SubjectPageTests {
   /// `at` opens a step of a scenario. `shown` returns the visible texts that match a selector.
   private static let helpers = """

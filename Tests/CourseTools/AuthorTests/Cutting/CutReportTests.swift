@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("The report of lab cut")
+@Suite("The report of lab cut", .deadline)
 struct CutReportTests {
   private let changed = CutReport.Difference(path: "Labs/A.swift", message: "Labs/A.swift: is missing", isWritten: true)
   private let stranger = CutReport.Difference(path: "Labs/B.swift", message: "Labs/B.swift: why?", isWritten: false)

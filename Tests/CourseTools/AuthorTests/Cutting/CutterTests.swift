@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("Generating labs from solutions")
+@Suite("Generating labs from solutions", .deadline)
 struct CutterTests {
   private let cutter = Cutter(lesson: 1)
 
@@ -91,7 +92,7 @@ struct CutterTests {
   }
 }
 
-@Suite("Open holes")
+@Suite("Open holes", .deadline)
 struct OpenHoleTests {
   @Test("a call to hole counts as an open hole, but a mention in a comment does not")
   func findsCalls() {

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("The effect of filling a hole")
+@Suite("The effect of filling a hole", .deadline)
 struct LabStepTests {
   private func step(from before: Set<String>, to after: Set<String>) -> LabStep {
     func results(_ passing: Set<String>) -> [TestResult] {

@@ -8,7 +8,7 @@ import Testing
 @testable import author
 @testable import lab
 
-@Suite("Releasing one lab at a time")
+@Suite("Releasing one lab at a time", .deadline)
 struct HandoutByLabTests {
   private static let course = Checkout.own
 

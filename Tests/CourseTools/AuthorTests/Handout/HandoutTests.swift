@@ -8,7 +8,7 @@ import Testing
 @testable import author
 @testable import lab
 
-@Suite("The student repository")
+@Suite("The student repository", .deadline)
 struct HandoutTests {
   private static let course = Checkout.own
   /// Generating a repository is slow, so the tests share one.
@@ -128,9 +128,11 @@ struct HandoutTests {
       let phrases = ["--reference", "--compare", "--mine", "if it is here", "if you have it", "your checkout has"]
       for file in texts {
         let named = (phrases + absent.map { "lab \($0)" }).filter { file.text.contains($0) }
-        let places = file.text.split(separator: "`").flatMap { [String($0), "Notes/\($0)"] }
-          .filter { $0.contains("/") && $0.count < 80 && !$0.hasPrefix(".") }
-        #expect(named + places.filter { Self.course.exists($0) && !checkout.exists($0) } == [], "\(file.path)")
+        let quoted: [String] = file.text.split(separator: "`").flatMap { [String($0), "Notes/\($0)"] }
+        let paths: [String] = quoted.filter { $0.contains("/") && $0.count < 80 && !$0.hasPrefix(".") }
+        let missing: [String] = paths.filter { Self.course.exists($0) && !checkout.exists($0) }
+        #expect(named == [], "\(file.path)")
+        #expect(missing == [], "\(file.path)")
       }
     }
   }

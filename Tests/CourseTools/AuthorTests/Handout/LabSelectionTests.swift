@@ -1,13 +1,14 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 @testable import lab
 
-@Suite("A student repository is a set of labs")
+@Suite("A student repository is a set of labs", .deadline)
 struct LabSelectionTests {
   @Test(
     "a repository has exactly the solutions that its labs need",

@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("Detecting leaked solutions")
+@Suite("Detecting leaked solutions", .deadline)
 struct LeakCheckTests {
   private let solution = """
     func vote() {

@@ -1,9 +1,10 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Handouts introduce their types")
+@Suite("Handouts introduce their types", .deadline)
 struct ReadingListTests {
   private let course = Checkout.own
 

@@ -1,13 +1,14 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 @testable import lab
 
-@Suite("Updating a student repository")
+@Suite("Updating a student repository", .deadline)
 struct UpdateTests {
   private let first = Lesson.all[0]
   private let second = Lesson.all[1]

@@ -6,7 +6,7 @@ import Testing
 @testable import KnownBugs
 @testable import author
 
-@Suite("lab hunt")
+@Suite("lab hunt", .deadline)
 struct HuntTests {
   private let original = """
     struct Election {

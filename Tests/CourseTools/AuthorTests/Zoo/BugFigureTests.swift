@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import KnownBugs
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("The table of known bugs")
+@Suite("The table of known bugs", .deadline)
 struct BugFigureTests {
   private let rows = [
     BugFigures.Row(lesson: 1, bugs: 122, caught: 121, rare: 3, equivalent: 1),

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import KnownBugs
 @testable import author
 
-@Suite("Compiling bugs in groups")
+@Suite("Compiling bugs in groups", .deadline)
 struct BugGroupTests {
   @Test("conflicting bugs go into different groups, and a group contains the edits of all its bugs")
   func groups() throws {

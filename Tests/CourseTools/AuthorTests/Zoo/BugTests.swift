@@ -1,13 +1,14 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import KnownBugs
 @testable import author
 
-@Suite("Known bugs")
+@Suite("Known bugs", .deadline)
 struct BugTests {
   private let text = """
     E01: Half is a majority

@@ -1,10 +1,11 @@
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import KnownBugs
 @testable import author
 
-@Suite("The verdict on a bug")
+@Suite("The verdict on a bug", .deadline)
 struct BugVerdictTests {
   private let bug = Bug(id: "E01", name: "A", properties: ["Election Safety", "Liveness"], edits: [])
 

@@ -1,11 +1,12 @@
 import Course
 import CourseTestSupport
 import KnownBugs
+import TestTraits
 import Testing
 
 @testable import author
 
-@Suite("Checking that known bugs compile")
+@Suite("Checking that known bugs compile", .deadline)
 struct BugsCheckTests {
   @Test("each lesson is checked once, against a build that includes it")
   func coversAllLessons() {

@@ -1,9 +1,10 @@
 import Course
 import CourseTestSupport
 import KnownBugs
+import TestTraits
 import Testing
 
-@Suite("Known bugs in the real cluster")
+@Suite("Known bugs in the real cluster", .deadline)
 struct ClusterBugTests {
   @Test("each bug applies to the sources and names an existing test")
   func fit() throws {

@@ -1,11 +1,12 @@
 import Console
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("The build plan")
+@Suite("The build plan", .deadline)
 struct CompilePlanTests {
   private let text = """
     client:

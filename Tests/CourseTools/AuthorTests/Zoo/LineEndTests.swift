@@ -1,11 +1,12 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import KnownBugs
 @testable import author
 
-@Suite("Files with Windows line endings")
+@Suite("Files with Windows line endings", .deadline)
 struct LineEndTests {
   private let lesson = Lesson.all[0]
 

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("Compiling edited files of a package")
+@Suite("Compiling edited files of a package", .deadline)
 struct ModuleCompilerTests {
   private static let original = "public struct A {\n  public init() {}\n  public func a() -> Int { 1 }\n}\n"
 

@@ -5,7 +5,7 @@ import Testing
 @testable import Course
 @testable import author
 
-@Suite("Mutations")
+@Suite("Mutations", .deadline)
 struct MutationTests {
   /// The lines that take the place of others, as all mutations of a kind leave them.
   private func edits(_ kind: String, of code: String) -> [String] {

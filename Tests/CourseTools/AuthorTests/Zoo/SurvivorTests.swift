@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("Explained survivors")
+@Suite("Explained survivors", .deadline)
 struct SurvivorTests {
   private let code = "func a() {\n  b(c < d)\n}\n"
 

@@ -1,11 +1,12 @@
 import Console
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import author
 
-@Suite("The work queue")
+@Suite("The work queue", .deadline)
 struct WorkQueueTests {
   @Test("results are reported in list order, regardless of which worker finishes first", arguments: [1, 2, 7])
   func order(workers: Int) throws {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Course
 
-@Suite("Builds use the current sources")
+@Suite("Builds use the current sources", .deadline)
 struct BuildFingerprintTests {
   private static let folder = "Sources/1-LeaderElection"
 

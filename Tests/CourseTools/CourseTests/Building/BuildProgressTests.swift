@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Build progress")
+@Suite("Build progress", .deadline)
 struct BuildProgressTests {
   /// Appends each text to a log at the given second, and updates the progress then.
   private func show(_ steps: [(second: Int, text: String)], on terminal: Terminal) throws {

@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Other toolchains")
+@Suite("Other toolchains", .deadline)
 struct ToolchainTests {
   /// Runs the body with a build whose `swift` is this script. The script's calls are logged in `calls`.
   private func withSwift(_ script: String, _ body: (PackageBuild, Checkout) throws -> Void) throws {

@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("The command line")
+@Suite("The command line", .deadline)
 struct CommandLineTests {
   private static let first = Lesson.all[0]
 
@@ -87,76 +88,76 @@ struct CommandLineTests {
     #expect(tool == .grade && words == ["a.zip", "--output", "g", "--seeds", "3"])
   }
 
-  @Test(
-    "invalid arguments produce a one-line usage error",
-    arguments: [
-      ("test all --only Votes", "need a lesson number"), ("watch all", "there is no lesson"),
-      ("tset 1", "commands are map, demo, start, edit, reset, test, "),
-      ("test all --only Votes", "need a lesson number"), ("watch all", "there is no lesson"),
-      ("tset 1", "; did you mean test?"),
-      ("hlep", "; did you mean help?"),
-      ("--version", "map does not accept \"--version\""),
-      ("help tset", "the commands are map, demo, start, edit, reset, test, "),
-      ("help tset", "; did you mean test?"),
-      ("help test 1", "no help for"),
-      ("start", "needs a lesson number"),
-      ("start 99", "lessons are numbered 1 to \(Lesson.all.count)"),
-      ("start 1 2", "unexpected argument \"2\""),
-      ("strat 1", "; did you mean start?"),
-      ("hint 99", "lessons are numbered 1 to \(Lesson.all.count)"),
-      ("hint 99.1", "lessons are numbered 1 to \(Lesson.all.count)"),
-      ("hint 1.0", "a hole number such as 1.3 or a lesson number such as 1, not \"1.0\""),
-      ("hint 1.3.1", "a hole number such as 1.3"),
-      ("hint one", "a hole number such as 1.3"),
-      ("hint 1.3 1.4", "unexpected argument \"1.4\""),
-      ("hint 1.3 --again --all", "--again and --all cannot be combined"),
-      ("hint 1 --all", "as in `swift run lab hint 1.1 --all`"),
-      ("submit 99", "lessons are numbered 1 to \(Lesson.all.count)"),
-      ("submit --ouput a.zip", "; did you mean --output?"),
-      ("submit --output", "--output needs a value"),
-      ("submit --format zip", "text or json"),
-      ("test", "needs a lesson number"),
-      ("test 0", "lessons are numbered 1 to \(Lesson.all.count)"),
-      ("test 99", "lessons are numbered 1 to \(Lesson.all.count)"),
-      ("test one", "there is no lesson \"one\""),
-      ("test 1 2", "unexpected argument \"2\""),
-      ("test 1 --refrence", "it accepts --reference, --verbose, --mine, --release, --problems"),
-      ("test 1 --refrence", "; did you mean --reference?"),
-      ("test 1 --sedes 3", "; did you mean --seeds?"),
-      ("test 1 --seed -1", "of at least 0"),
-      ("test 1 --seed 3 --seeds 2", "--seed is a single seed"),
-      ("test 1 --seed 3 --seed-base 2", "--seed is a single seed"),
-      ("test 1 --mine --reference", "--mine and --reference cannot be combined"),
-      ("watch", "watch needs a lesson number"),
-      (
-        "watch 1 --reference", "watch does not accept \"--reference\"; it accepts --mine, --release, --problems, --play"
-      ),
-      ("watch 1 2", "unexpected argument \"2\""),
-      ("diff", "diff needs a lesson number"),
-      ("diff 1 1.4 1.5", "unexpected argument \"1.5\""),
-      ("diff 1 --spiol", "; did you mean --spoil?"),
-      ("replay 1 A/b --mine --reference", "--mine and --reference cannot be combined"),
-      ("replay 1 A/b --format xml", "text or json"),
-      ("test 1 --ony=A", "; did you mean --only?"),
-      ("test 1 --reference=yes", "does not accept"),
-      ("test 1 --only", "--only needs a value"),
-      ("test 1 --only=", "--only needs a value"),
-      ("test 1 --only A --only B", "given more than once"),
-      ("test 1 --release --release", "given more than once"),
-      ("test 1 --seeds 0", "from 1 to 1000000, not \"0\""),
-      ("test 1 --seeds many", "an integer"),
-      ("test 1 --seed-base -1", "of at least 0"),
-      ("test 1 --seed-base 18446744073709551616", "an integer"),
-      ("test 1 --format xml", "text or json"),
-      ("replay", "needs a lesson number"),
-      ("replay 1", "needs the name of a test"),
-      ("replay 1 A/b c", "unexpected argument \"c\""),
-      ("replay 1 A/b --seed 3", "must be used together"),
-      ("replay 1 A/b --servers 3", "must be used together"),
-      ("replay 1 A/b --servers 0 --seed 3", "of at least 1"),
-      ("test 1 --seeds 1000001", "from 1 to 1000000"),
-      ("histroy a", "; did you mean history?"),
-    ])
+  private static let mistakes: [(line: String, message: String)] = [
+    ("test all --only Votes", "need a lesson number"), ("watch all", "there is no lesson"),
+    ("tset 1", "commands are map, demo, start, edit, reset, test, "),
+    ("test all --only Votes", "need a lesson number"), ("watch all", "there is no lesson"),
+    ("tset 1", "; did you mean test?"),
+    ("hlep", "; did you mean help?"),
+    ("--version", "map does not accept \"--version\""),
+    ("help tset", "the commands are map, demo, start, edit, reset, test, "),
+    ("help tset", "; did you mean test?"),
+    ("help test 1", "no help for"),
+    ("start", "needs a lesson number"),
+    ("start 99", "lessons are numbered 1 to \(Lesson.all.count)"),
+    ("start 1 2", "unexpected argument \"2\""),
+    ("strat 1", "; did you mean start?"),
+    ("hint 99", "lessons are numbered 1 to \(Lesson.all.count)"),
+    ("hint 99.1", "lessons are numbered 1 to \(Lesson.all.count)"),
+    ("hint 1.0", "a hole number such as 1.3 or a lesson number such as 1, not \"1.0\""),
+    ("hint 1.3.1", "a hole number such as 1.3"),
+    ("hint one", "a hole number such as 1.3"),
+    ("hint 1.3 1.4", "unexpected argument \"1.4\""),
+    ("hint 1.3 --again --all", "--again and --all cannot be combined"),
+    ("hint 1 --all", "as in `swift run lab hint 1.1 --all`"),
+    ("submit 99", "lessons are numbered 1 to \(Lesson.all.count)"),
+    ("submit --ouput a.zip", "; did you mean --output?"),
+    ("submit --output", "--output needs a value"),
+    ("submit --format zip", "text or json"),
+    ("test", "needs a lesson number"),
+    ("test 0", "lessons are numbered 1 to \(Lesson.all.count)"),
+    ("test 99", "lessons are numbered 1 to \(Lesson.all.count)"),
+    ("test one", "there is no lesson \"one\""),
+    ("test 1 2", "unexpected argument \"2\""),
+    ("test 1 --refrence", "it accepts --reference, --verbose, --mine, --release, --problems"),
+    ("test 1 --refrence", "; did you mean --reference?"),
+    ("test 1 --sedes 3", "; did you mean --seeds?"),
+    ("test 1 --seed -1", "of at least 0"),
+    ("test 1 --seed 3 --seeds 2", "--seed is a single seed"),
+    ("test 1 --seed 3 --seed-base 2", "--seed is a single seed"),
+    ("test 1 --mine --reference", "--mine and --reference cannot be combined"),
+    ("watch", "watch needs a lesson number"),
+    (
+      "watch 1 --reference", "watch does not accept \"--reference\"; it accepts --mine, --release, --problems, --play"
+    ),
+    ("watch 1 2", "unexpected argument \"2\""),
+    ("diff", "diff needs a lesson number"),
+    ("diff 1 1.4 1.5", "unexpected argument \"1.5\""),
+    ("diff 1 --spiol", "; did you mean --spoil?"),
+    ("replay 1 A/b --mine --reference", "--mine and --reference cannot be combined"),
+    ("replay 1 A/b --format xml", "text or json"),
+    ("test 1 --ony=A", "; did you mean --only?"),
+    ("test 1 --reference=yes", "does not accept"),
+    ("test 1 --only", "--only needs a value"),
+    ("test 1 --only=", "--only needs a value"),
+    ("test 1 --only A --only B", "given more than once"),
+    ("test 1 --release --release", "given more than once"),
+    ("test 1 --seeds 0", "from 1 to 1000000, not \"0\""),
+    ("test 1 --seeds many", "an integer"),
+    ("test 1 --seed-base -1", "of at least 0"),
+    ("test 1 --seed-base 18446744073709551616", "an integer"),
+    ("test 1 --format xml", "text or json"),
+    ("replay", "needs a lesson number"),
+    ("replay 1", "needs the name of a test"),
+    ("replay 1 A/b c", "unexpected argument \"c\""),
+    ("replay 1 A/b --seed 3", "must be used together"),
+    ("replay 1 A/b --servers 3", "must be used together"),
+    ("replay 1 A/b --servers 0 --seed 3", "of at least 1"),
+    ("test 1 --seeds 1000001", "from 1 to 1000000"),
+    ("histroy a", "; did you mean history?"),
+  ]
+
+  @Test("invalid arguments produce a one-line usage error", arguments: mistakes)
   func refuses(line: String, accepted: String) throws {
     let problem = try #require(throws: CommandError.self) { try commands.invocation(of: words(line)) }
     #expect(problem.kind.rawValue == 64)

@@ -1,10 +1,11 @@
 import Course
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Console
 
-@Suite("Programs that also run without lab")
+@Suite("Programs that also run without lab", .deadline)
 struct CommandNameTests {
   @Test("the help names the command that the user typed", arguments: [CommandName.raft, .history])
   func help(name: CommandName) throws {

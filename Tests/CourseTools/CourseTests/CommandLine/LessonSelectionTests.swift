@@ -1,10 +1,11 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Selecting the servers for the demo")
+@Suite("Selecting the servers for the demo", .deadline)
 struct LessonSelectionTests {
   private let first = Lesson.all[0]
   private let second = Lesson.all[1]

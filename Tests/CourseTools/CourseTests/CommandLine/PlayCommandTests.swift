@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("lab play")
+@Suite("lab play", .deadline)
 struct PlayCommandTests {
   @Test("a file in Notes/stories that the page cannot parse is skipped with a note")
   func skipsOtherFiles() throws {

@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Comparing with the reference solution")
+@Suite("Comparing with the reference solution", .deadline)
 struct DiffTests {
   private let solution = """
     struct A {

@@ -2,11 +2,12 @@ import Console
 import Course
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import lab
 
-@Suite("Comparing the servers of two lessons")
+@Suite("Comparing the servers of two lessons", .deadline)
 struct ServerComparisonTests {
   private let checkout = Checkout.own
 

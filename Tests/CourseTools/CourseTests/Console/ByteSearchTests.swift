@@ -1,7 +1,8 @@
 import Console
+import TestTraits
 import Testing
 
-@Suite("Searching by bytes")
+@Suite("Searching by bytes", .deadline)
 struct ByteSearchTests {
   @Test(
     "it finds the same matches as a search by characters",

@@ -1,11 +1,12 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Console
 @testable import Course
 @testable import lab
 
-@Suite("Suggestions for misspelled names")
+@Suite("Suggestions for misspelled names", .deadline)
 struct SpellingTests {
   private var names = PointsTable()
 

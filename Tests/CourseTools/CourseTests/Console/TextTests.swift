@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Text formatting")
+@Suite("Text formatting", .deadline)
 struct LinesTests {
   @Test("words wrap at the last column, with a hanging indent")
   func wraps() {

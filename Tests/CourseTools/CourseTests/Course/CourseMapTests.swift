@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("The status of a lesson")
+@Suite("The status of a lesson", .deadline)
 struct StandingTests {
   private let hole = OpenHole(number: "1.1", file: "A.swift", line: 31)
 
@@ -62,7 +63,7 @@ struct StandingTests {
   }
 }
 
-@Suite("The course map")
+@Suite("The course map", .deadline)
 struct CourseMapTests {
   private let solution = "// hole 1.1\nx\n// end of hole 1.1\n// hole 1.2\ny\n// end of hole 1.2\n"
 

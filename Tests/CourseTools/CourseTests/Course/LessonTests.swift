@@ -1,10 +1,11 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("The registry of lessons")
+@Suite("The registry of lessons", .deadline)
 struct LessonTests {
   @Test("a lesson requires only earlier lessons, and a required lesson no optional one", arguments: Lesson.all)
   func requirements(lesson: Lesson) {

@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("The mark and its rubric")
+@Suite("The mark and its rubric", .deadline)
 struct MarkTests {
   private func test(_ points: Int, _ violation: Failure.Category? = nil, _ traits: PointsTable.Trait...) -> Mark.Test {
     Mark.Test("Votes/\(violation == nil ? "lost" : "late")", points: points, traits: traits, violation: violation)

@@ -1,10 +1,11 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Missing lesson files")
+@Suite("Missing lesson files", .deadline)
 struct MissingFilesTests {
   private let lesson = Lesson.all[0]
 

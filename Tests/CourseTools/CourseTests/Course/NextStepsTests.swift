@@ -1,10 +1,11 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Next steps after the tests pass")
+@Suite("Next steps after the tests pass", .deadline)
 struct NextStepsTests {
   private func steps(
     lesson: Int = 1, files: [String] = [], source: CodeSource = .labs, areAll: Bool = true, areOtherSeeds: Bool = false,

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Progress")
+@Suite("Progress", .deadline)
 struct ProgressTests {
   private let lesson = Lesson.all[0]
 

@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Points tables")
+@Suite("Points tables", .deadline)
 struct SuitePointsTests {
   private let lesson = Lesson.all[0]
 

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Data from other versions")
+@Suite("Data from other versions", .deadline)
 struct VersionTests {
   private let lesson = Lesson.all[0]
   private let fixtures = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)

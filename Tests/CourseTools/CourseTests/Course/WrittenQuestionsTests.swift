@@ -1,10 +1,11 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Written questions")
+@Suite("Written questions", .deadline)
 struct WrittenQuestionsTests {
   private let lesson = Lesson.all[0]
   private let handout = """

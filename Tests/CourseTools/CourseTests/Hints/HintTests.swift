@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Hints")
+@Suite("Hints", .deadline)
 struct HintTests {
   private static let page = """
     # Hints for lesson 1: leader election

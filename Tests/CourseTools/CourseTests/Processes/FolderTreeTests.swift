@@ -1,10 +1,11 @@
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Folders written by code under test")
+@Suite("Folders written by code under test", .deadline)
 struct FolderTreeTests {
   @Test("a folder is measured and removed, even if its paths exceed the system's limit")
   func deep() throws {

@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Interrupts")
+@Suite("Interrupts", .deadline)
 struct InterruptTests {
   /// A signal that is sent to one thread behaves like Ctrl-C on macOS: no other thread sees it pending.
   @Test("workers stop if the signal is pending only on the waiting thread")

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Resource limits")
+@Suite("Resource limits", .deadline)
 struct LimitTests {
   @Test("sustained CPU usage is limited to 1.5 cores, and short bursts are allowed")
   func processors() {

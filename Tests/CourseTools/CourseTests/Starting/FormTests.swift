@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("The two forms of a lesson")
+@Suite("The two forms of a lesson", .deadline)
 struct FormTests {
   private let lesson = Lesson.all[0]
 

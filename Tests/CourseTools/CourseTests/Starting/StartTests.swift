@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Starting a lesson")
+@Suite("Starting a lesson", .deadline)
 struct StartTests {
   private let lesson = Lesson.all[0]
   private let solution = "func a() {\n  // hole 1.1\n  work()\n  // end of hole 1.1\n}\n"

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 
 /// `RAFTLABS_TELL=1` regenerates the points in the open form's starters.
-@Suite("The starters' lists of requirements")
+@Suite("The starters' lists of requirements", .deadline)
 struct StarterTests {
   private let checkout = Checkout.own
 

@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Documentation")
+@Suite("Documentation", .deadline)
 struct DocumentationTests {
   private static let checkout = Checkout.own
   private static let documents =
@@ -144,7 +145,7 @@ struct DocumentationTests {
   func stages() throws {
     for path in Self.documents {
       let named = try checkout.text(of: path).matches(of: /\.ci\/run((?: [a-z][a-z0-9-]*)+)/)
-        .flatMap { $0.1.split(separator: " ") }.filter { !["all", "list"].contains($0) }
+        .flatMap { $0.1.split(separator: " ") }.filter { !["affected", "all", "list"].contains($0) }
       let scripts = named.map { $0.firstMatch(of: /^(zoo|designs|steps)-/)?.1 ?? $0 }
       #expect(scripts.filter { !checkout.exists(".ci/stages/\($0).sh") } == [], "\(path)")
     }

@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Layout")
+@Suite("Layout", .deadline)
 struct LayoutTests {
   private struct Manifest: Decodable {
     struct Target: Decodable {

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 
 /// Rules about the structure of the sources that neither the compiler nor the formatter checks.
-@Suite("Style")
+@Suite("Style", .deadline)
 struct StyleTests {
   private let checkout = Checkout.own
 

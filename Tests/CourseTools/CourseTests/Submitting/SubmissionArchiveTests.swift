@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Submitting")
+@Suite("Submitting", .deadline)
 struct SubmissionArchiveTests {
   private let lesson = Lesson.all[0]
   private let files = ["Labs/1-LeaderElection/A.swift", "Labs/1-LeaderElection/Deep/B.swift"]

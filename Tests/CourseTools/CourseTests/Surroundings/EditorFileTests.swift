@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Editor files in Labs/")
+@Suite("Editor files in Labs/", .deadline)
 struct EditorFileTests {
   private let lesson = Lesson.all[0]
   private let litter = [

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Files with Windows line endings")
+@Suite("Files with Windows line endings", .deadline)
 struct LineEndTests {
   private let lesson = Lesson.all[0]
   private let solution = "func f() -> Bool {\n  // hole 1.1: return false\n  return true\n  // end of hole 1.1\n}\n"

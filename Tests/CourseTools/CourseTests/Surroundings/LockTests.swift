@@ -2,12 +2,13 @@ import Console
 import CourseTestSupport
 import Foundation
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Concurrent commands")
+@Suite("Concurrent commands", .deadline)
 struct LockTests {
   @Test("the second command prints one message and waits for the first")
   func waits() throws {

@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Console
 
-@Suite("Output that cannot be written")
+@Suite("Output that cannot be written", .deadline)
 struct OutputTests {
   @Test(
     "a full disk is reported as an environment error",

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("A read-only checkout")
+@Suite("A read-only checkout", .deadline)
 struct ReadOnlyTests {
   private let lesson = Lesson.all[0]
 

@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("From test events to verdicts")
+@Suite("From test events to verdicts", .deadline)
 struct EventStreamTests {
   private let trap = Termination(kind: .trapped, words: "trapped")
 

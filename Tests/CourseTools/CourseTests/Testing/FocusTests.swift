@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Which failure is shown first")
+@Suite("Which failure is shown first", .deadline)
 struct FocusTests {
   private func failure(
     _ servers: Int = 3, failing: Int = 1, of played: Int = 1, holes: [String] = []

@@ -1,9 +1,10 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Locating a bug from coverage")
+@Suite("Locating a bug from coverage", .deadline)
 struct LocatingTests {
   /// Students indent and break lines as they like.
   private static let source = """

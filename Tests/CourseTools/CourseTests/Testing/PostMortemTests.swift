@@ -1,11 +1,12 @@
 import Console
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Tests that terminate their process")
+@Suite("Tests that terminate their process", .deadline)
 struct PostMortemTests {
   private let output = """
     Swift/ContiguousArrayBuffer.swift:692: Fatal error: Index out of range

@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("The text report")
+@Suite("The text report", .deadline)
 struct ReportTests {
   private let lesson = Lesson.all[0]
   private let plain = Terminal(columns: 120)

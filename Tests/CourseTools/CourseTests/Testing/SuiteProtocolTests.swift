@@ -1,8 +1,9 @@
 import Foundation
 import SuiteProtocol
+import TestTraits
 import Testing
 
-@Suite("The protocol between the tools and a test process")
+@Suite("The protocol between the tools and a test process", .deadline)
 struct SuiteProtocolTests {
   private let failure = Failure(
     run: Run(servers: 3, seed: .max), failing: 2, played: 20, property: "Votes", section: "§5.2", holes: ["1.2"],

@@ -1,11 +1,12 @@
 import Console
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("The short report")
+@Suite("The short report", .deadline)
 struct SummaryTests {
   private let lesson = Lesson.all[0]
 

@@ -1,10 +1,11 @@
 import CourseTestSupport
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import Course
 
-@Suite("Dividing a suite among processes")
+@Suite("Dividing a suite among processes", .deadline)
 struct TestQueueTests {
   @Test("each test runs once, and the queue has the serial order")
   func claims() throws {

@@ -1,9 +1,10 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import lab
 
-@Suite("Trace filters")
+@Suite("Trace filters", .deadline)
 struct TraceFilterTests {
   private let trace = [
     "        ms  S1    S2    S3", "     0.000  ^     │     │      S1 starts",

@@ -1,11 +1,12 @@
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Watching for saves")
+@Suite("Watching for saves", .deadline)
 struct WatchTests {
   /// A folder whose state follows a script: one state for every moment, and the last for ever.
   private final class Script {
@@ -92,7 +93,7 @@ struct WatchTests {
   }
 }
 
-@Suite("Selecting the lessons to build from Labs/")
+@Suite("Selecting the lessons to build from Labs/", .deadline)
 struct CodeSourceTests {
   private func own(_ number: Int, _ source: CodeSource, solutions: [Int]) throws -> [Int] {
     let files = solutions.map { "\(Lesson.all[$0 - 1].sourceFolder)/A.swift" }

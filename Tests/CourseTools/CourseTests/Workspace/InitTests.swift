@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import lab
 
-@Suite("Creating a workspace", .enabled(if: Toolchain.onPath("git") != nil, "git is not installed"))
+@Suite("Creating a workspace", .deadline, .enabled(if: Toolchain.onPath("git") != nil, "git is not installed"))
 struct InitTests {
   private static let lab = "Labs/1-LeaderElection/Election.swift"
 

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Submission authors and attempts")
+@Suite("Submission authors and attempts", .deadline)
 struct AttemptTests {
   @Test(
     "upload names from learning management systems are parsed",

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import grader
 
-@Suite("Keeping students apart")
+@Suite("Keeping students apart", .deadline)
 struct AuthorshipTests {
   private static let suffix = "_attempt_2026-10-05-10-00-00_lab"
 

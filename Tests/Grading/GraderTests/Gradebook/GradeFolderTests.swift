@@ -2,13 +2,14 @@ import Console
 import CourseTestSupport
 import Foundation
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
 /// What can be done with folders of grades, and with submissions, without grading.
-@Suite("The subcommands of lab grade")
+@Suite("The subcommands of lab grade", .deadline)
 struct GradeFolderTests {
   /// A context that keeps what is said.
   private final class Listener: Sendable {
@@ -177,7 +178,8 @@ struct GradeFolderTests {
     for script in [GradingWorkflow.github, GradingWorkflow.gitlab] {
       let oneLine = script.replacing(/\\?\n +--/, with: " --")
       let command = values.reduce(oneLine) { $0.replacing($1.key, with: $1.value) }
-      let words = try #require(command.firstMatch(of: /lab grade (.+)/)?.1.split(separator: " ").map(String.init))
+      let match = try #require(command.firstMatch(of: /lab grade (.+)/))
+      let words: [String] = match.1.split(separator: " ").map { String($0) }
       #expect(throws: Never.self, "\(words)") { try GradeOptions(parsing: words) }
     }
   }

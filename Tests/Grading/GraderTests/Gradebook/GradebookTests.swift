@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("The gradebook")
+@Suite("The gradebook", .deadline)
 struct GradebookTests {
   /// A grade in two labs, the first of 10 points and the second of 30.
   private func grade(

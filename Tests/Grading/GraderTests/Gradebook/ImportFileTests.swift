@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import grader
 
-@Suite("The import file")
+@Suite("The import file", .deadline)
 struct ImportFileTests {
   private let zero = ["--missing", "zero"]
 

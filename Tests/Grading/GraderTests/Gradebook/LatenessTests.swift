@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import grader
 
-@Suite("Late penalties")
+@Suite("Late penalties", .deadline)
 struct LatenessTests {
   private let rule = #"{"late": {"percentPerDay": 10, "atMost": 50}}"#
 

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import grader
 
-@Suite("Matching submissions to students")
+@Suite("Matching submissions to students", .deadline)
 struct MatchingTests {
   @Test("Canvas: students match only by the ID column, and the assignment column can be named without its number")
   func canvas() throws {

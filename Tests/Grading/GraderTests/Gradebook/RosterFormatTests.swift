@@ -1,10 +1,11 @@
 import Console
 import Foundation
+import TestTraits
 import Testing
 
 @testable import grader
 
-@Suite("Roster file formats")
+@Suite("Roster file formats", .deadline)
 struct RosterFormatTests {
   private let grades = [SampleClass.grade("0012001", 80), SampleClass.grade("Zoë Müller", 60)]
 

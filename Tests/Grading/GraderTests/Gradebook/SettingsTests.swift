@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import grader
 
-@Suite("The settings file")
+@Suite("The settings file", .deadline)
 struct SettingsTests {
   @Test(
     "settings may use comments, trailing commas and any Unicode encoding",

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("A batch of submissions")
+@Suite("A batch of submissions", .deadline)
 struct BatchTests {
   @Test("a submission that cannot be graded is reported, and the rest are still graded")
   func goesOn() throws {

@@ -1,10 +1,11 @@
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("The course copy used to build submissions")
+@Suite("The course copy used to build submissions", .deadline)
 struct CourseCopyTests {
   @Test("a submission with only some files of an earlier release gets the others with that release's names")
   func formerNames() throws {

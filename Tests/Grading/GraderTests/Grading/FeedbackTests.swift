@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Explaining and reviewing a mark")
+@Suite("Explaining and reviewing a mark", .deadline)
 struct FeedbackTests {
   private func failed(_ name: String, _ rule: String, _ category: Failure.Category, holes: [String] = []) -> TestGrade {
     var test = SampleGrades.failed(name, of: 1, "Expected `vote` to be <nil>.")

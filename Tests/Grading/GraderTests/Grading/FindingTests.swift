@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Converting test results to points")
+@Suite("Converting test results to points", .deadline)
 struct FindingTests {
   private let exam = Exam(lesson: Lesson.all[0], stack: .reference)
   private let reference = ReferenceResults(

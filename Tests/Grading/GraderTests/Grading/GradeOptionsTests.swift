@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("The options of lab grade")
+@Suite("The options of lab grade", .deadline)
 struct GradeOptionsTests {
   private func parse(_ line: String) throws -> GradeOptions {
     try GradeOptions(parsing: line.split(separator: " ").map(String.init))

@@ -1,11 +1,12 @@
 import Console
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("HTML grade reports")
+@Suite("HTML grade reports", .deadline)
 struct GradePageTests {
   @Test("a page shows the total, every test, the compiler output, the remarks and the replay commands")
   func tellsAll() {

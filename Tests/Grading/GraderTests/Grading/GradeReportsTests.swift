@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("The grade folder")
+@Suite("The grade folder", .deadline)
 struct GradeReportsTests {
   private func files(in folder: Checkout) -> [String] { folder.entries(in: ".") }
 

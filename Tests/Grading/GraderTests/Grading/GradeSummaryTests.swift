@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Grades in the terminal")
+@Suite("Grades in the terminal", .deadline)
 struct GradeSummaryTests {
   private let summary = GradeSummary(terminal: Terminal())
 

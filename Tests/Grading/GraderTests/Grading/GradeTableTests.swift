@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("The CSV grade table")
+@Suite("The CSV grade table", .deadline)
 struct GradeTableTests {
   @Test("the table has one row per submission and two columns per lab, and ungraded labs are left empty")
   func hasRows() {

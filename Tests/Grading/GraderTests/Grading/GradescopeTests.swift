@@ -1,12 +1,13 @@
 import Console
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
 /// Against "Output format" in gradescope-autograders.readthedocs.io/en/latest/specs/.
-@Suite("Grades for Gradescope")
+@Suite("Grades for Gradescope", .deadline)
 struct GradescopeTests {
   private static let formats: Set = ["text", "html", "simple_format", "md", "ansi"]
   private static let visibilities: Set = ["visible", "hidden", "after_due_date", "after_published"]
@@ -69,9 +70,12 @@ struct GradescopeTests {
     "test scores add up to the submission's score, and test numbers are unique", arguments: SampleGrades.all)
   func addsUp(grade: SubmissionGrade) throws {
     let tests = try tests(grade)
-    #expect(tests.count == grade.labs.reduce(0) { $0 + ($1.tests.contains(where: \.wasRun) ? $1.tests.count : 1) })
-    #expect(tests.compactMap { $0["score"] as? Int }.reduce(0, +) == grade.points)
-    #expect(tests.compactMap { $0["max_score"] as? Int }.reduce(0, +) == grade.of)
+    let counts: [Int] = grade.labs.map { $0.tests.contains(where: \.wasRun) ? $0.tests.count : 1 }
+    let count: Int = counts.reduce(0, +)
+    func total(_ field: String) -> Int { tests.compactMap { $0[field] as? Int }.reduce(0, +) }
+    #expect(tests.count == count)
+    #expect(total("score") == grade.points)
+    #expect(total("max_score") == grade.of)
     #expect(Set(tests.compactMap { $0["number"] as? String }).count == tests.count)
   }
 

@@ -1,10 +1,11 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("The grading plan")
+@Suite("The grading plan", .deadline)
 struct GradingPlanTests {
   private let tools = GradingPlan.Tools(compiler: "Swift", sandbox: 7)
 

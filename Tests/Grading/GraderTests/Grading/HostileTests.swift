@@ -1,6 +1,7 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
@@ -10,7 +11,9 @@ import Testing
 ///
 /// This builds the lab some fifty times, so it is run only when it is asked for: `RAFTLABS_HOSTILE=1 swift test
 /// --filter HostileTests`, or with the names of some of them: `RAFTLABS_HOSTILE=network,bomb`.
-@Suite("Hostile submissions", .enabled(if: Wanted.names != nil, "set RAFTLABS_HOSTILE=1 to run them"))
+@Suite(
+  "Hostile submissions", .deadline(minutes: 60), .enabled(if: Wanted.names != nil, "set RAFTLABS_HOSTILE=1 to run them")
+)
 struct HostileTests {
   @Test("RAFTLABS_HOSTILE names only known submissions")
   func names() throws {

@@ -1,11 +1,12 @@
 import Console
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
 /// Against github.com/testmoapp/junitxml and `junit-10.xsd` in github.com/jenkinsci/xunit-plugin.
-@Suite("Grades as JUnit XML")
+@Suite("Grades as JUnit XML", .deadline)
 struct JUnitTests {
   private func root(_ grade: SubmissionGrade) throws -> ParsedElement {
     let root = try #require(ParsedElement.root(of: JUnitReport(grade: grade).xml))
@@ -49,7 +50,9 @@ struct JUnitTests {
     #expect(suites.count == grade.labs.count)
     for (suite, lab) in zip(suites, grade.labs) {
       let cases = suite.children("testcase")
-      #expect(suite.attributes["tests"] == "\(cases.count)" && cases.count == (lab.wasRun ? lab.tests.count : 1))
+      let expected: Int = lab.wasRun ? lab.tests.count : 1
+      #expect(cases.count == expected)
+      #expect(suite.attributes["tests"] == "\(expected)")
       for (count, name) in [("failures", "failure"), ("errors", "error"), ("skipped", "skipped")] {
         #expect(suite.attributes[count] == "\(cases.flatMap { $0.children(name) }.count)")
       }
@@ -57,8 +60,9 @@ struct JUnitTests {
       #expect(unblemished == lab.passed)
     }
     for count in ["tests", "failures", "errors"] {
-      #expect(
-        root.attributes[count] == "\(suites.compactMap { $0.attributes[count].flatMap { Int($0) } }.reduce(0, +))")
+      let values: [Int] = suites.compactMap { $0.attributes[count] }.compactMap { Int($0) }
+      let total: Int = values.reduce(0, +)
+      #expect(root.attributes[count] == "\(total)")
     }
   }
 

@@ -1,11 +1,12 @@
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Per-lab build folders")
+@Suite("Per-lab build folders", .deadline)
 struct LabBuildsTests {
   private let first = Exam(lesson: Lesson.all[0], stack: .reference)
   private let second = Exam(lesson: Lesson.all[1], stack: .reference)

@@ -1,11 +1,12 @@
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Similar submissions")
+@Suite("Similar submissions", .deadline)
 struct SimilarityTests {
   /// Lab 1's files, by their names.
   private typealias Files = [String: String]

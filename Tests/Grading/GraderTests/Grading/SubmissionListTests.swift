@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("The list of submissions")
+@Suite("The list of submissions", .deadline)
 struct SubmissionListTests {
   private func places(
     _ operands: [String], among files: [String], counting rule: AttemptRule = .latest

@@ -1,11 +1,12 @@
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("The submission supervisor")
+@Suite("The submission supervisor", .deadline)
 struct SupervisorTests {
   /// What a shell script prints under a supervisor.
   private func output(of script: String, tasks: Int = 1000) throws -> String {

@@ -6,7 +6,7 @@ import Testing
 @testable import Course
 @testable import grader
 
-@Suite("Zip archives")
+@Suite("Zip archives", .deadline)
 struct ZipTests {
   private func entries(
     _ files: ZipMaker.File..., limits: ArchiveLimits = ArchiveLimits()
@@ -128,7 +128,7 @@ struct ZipTests {
   }
 }
 
-@Suite("Tar archives")
+@Suite("Tar archives", .deadline)
 struct TarTests {
   private func entries(_ bytes: [UInt8], limits: ArchiveLimits = ArchiveLimits()) throws -> [Archive.Entry] {
     try Archive.entries(of: bytes, limits: limits)
@@ -211,7 +211,7 @@ struct TarTests {
   }
 }
 
-@Suite("Damaged archives")
+@Suite("Damaged archives", .deadline)
 struct DamageTests {
   /// Numbers that look random and are the same in every run (Knuth's constants).
   private struct Chance: RandomNumberGenerator {

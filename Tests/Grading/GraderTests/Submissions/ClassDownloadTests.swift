@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Class downloads")
+@Suite("Class downloads", .deadline)
 struct ClassDownloadTests {
   private static let lab = "Labs/1-LeaderElection/Election.swift"
 

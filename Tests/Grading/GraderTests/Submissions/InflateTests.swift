@@ -1,11 +1,12 @@
 import Console
 import Digest
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("DEFLATE decompression")
+@Suite("DEFLATE decompression", .deadline)
 struct InflateTests {
   private func inflate(_ bytes: [UInt8], limit: Int = 1 << 20) throws -> [UInt8] {
     try Inflate(bytes[...], limit: limit).output
@@ -64,7 +65,7 @@ struct InflateTests {
   }
 }
 
-@Suite("Gzip files")
+@Suite("Gzip files", .deadline)
 struct GzipTests {
   private func unpack(_ bytes: [UInt8]) throws -> [UInt8] { try Gzip.unpack(bytes, limit: 1 << 20) }
 
@@ -97,7 +98,7 @@ struct GzipTests {
   }
 }
 
-@Suite("Checksums")
+@Suite("Checksums", .deadline)
 struct ChecksumTests {
   @Test("CRC-32 matches its standard check value")
   func crc() {

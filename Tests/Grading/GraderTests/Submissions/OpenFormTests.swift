@@ -1,11 +1,12 @@
 import Console
 import CourseTestSupport
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Open-form submissions")
+@Suite("Open-form submissions", .deadline)
 struct OpenFormTests {
   private let lesson = Lesson.all[0]
 

@@ -1,12 +1,13 @@
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
 /// What the programs make that students pack with. Where one is not installed, its test is skipped.
-@Suite("Archives created by other tools")
+@Suite("Archives created by other tools", .deadline)
 struct OtherPackersTests {
   /// The paths at which files are packed; one is too long for a tar header.
   private static let paths = ["Election.swift", "Quorum.swift", String(repeating: "long/", count: 50) + "Own.swift"]

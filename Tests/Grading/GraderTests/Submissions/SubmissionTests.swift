@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Submissions")
+@Suite("Submissions", .deadline)
 struct SubmissionTests {
   private static let course = [
     "Labs/1-LeaderElection/Election.swift", "Labs/1-LeaderElection/Quorum.swift", "Labs/1-LeaderElection/README.md",

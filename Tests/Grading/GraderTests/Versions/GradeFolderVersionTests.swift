@@ -1,6 +1,7 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
@@ -19,7 +20,7 @@ enum Fixture {
   }
 }
 
-@Suite("Grade folders from other versions")
+@Suite("Grade folders from other versions", .deadline)
 struct GradeFolderVersionTests {
   /// Runs a command line in which `@name` is a path in the folder, and returns all that it prints.
   @discardableResult

@@ -1,12 +1,13 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
 @testable import grader
 
-@Suite("Submissions for other versions")
+@Suite("Submissions for other versions", .deadline)
 struct SubmissionVersionTests {
   private static let election = "\(Lesson.all[0].labFolder)/Election.swift"
 
@@ -103,8 +104,10 @@ struct SubmissionVersionTests {
   @Test("old points are scaled to the current maximum, also after a merge")
   func scales() throws {
     var grade = try scaledGrade()
-    #expect(try abs(#require(GradescopeResults(grade).score) - 56.1) < 0.001)
-    #expect(abs(GradescopeResults(grade).tests.compactMap(\.maxScore).reduce(0, +) - 66) < 0.001)
+    let score: Double = try #require(GradescopeResults(grade).score)
+    let maximum: Double = GradescopeResults(grade).tests.compactMap(\.maxScore).reduce(0, +)
+    #expect(score.distance(to: 56.1).magnitude < 0.001)
+    #expect(maximum.distance(to: 66).magnitude < 0.001)
     grade.labs.append(SampleGrades.lab(2, .reference, [SampleGrades.unplayed("Logs/grow", of: 34)]))
     let book = try SampleClass([grade], nil)
     #expect(book.table.contains("alice,56,66,0,34,56,100,56.10,"))
