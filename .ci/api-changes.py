@@ -1,6 +1,6 @@
-"""Prints the breaking changes of the public Swift API between two copies of the package, and fails if there are any.
+"""Prints the breaking changes of the products and the public Swift API since some releases, and fails if there are any.
 
-    python3 .ci/api-changes.py OLD-PACKAGE NEW-PACKAGE WORK-FOLDER
+    python3 .ci/api-changes.py WORK-FOLDER NEW-PACKAGE OLD-PACKAGE...
 
 `swift package diagnose-api-breaking-changes` skips every module that is not in a library product of the baseline, and
 release cd285d9e has no such product. So this runs the same tool, swift-api-digester, on each module with public API.
@@ -42,11 +42,20 @@ def rename_types(package: Path, names: dict[str, str]) -> None:
         source.write_text(re.sub(r"\w+", lambda word: names.get(word[0], word[0]), source.read_text()))
 
 
+def describe(package: Path) -> Any:
+    return json.loads(run("swift", "package", "--package-path", package, "describe", "--type", "json"))
+
+
+def exports(package: Path) -> set[tuple[str, str]]:
+    """Returns the name of each declared product, paired with each of its modules."""
+    products = json.loads(run("swift", "package", "--package-path", package, "dump-package"))["products"]
+    return {(product["name"], module) for product in products for module in product["targets"]}
+
+
 def dump_api(package: Path, work: Path) -> dict[str, Path]:
     """Returns a dump of the public API of each library module that has one."""
     work.mkdir(parents=True)
-    description = run("swift", "package", "--package-path", package, "describe", "--type", "json")
-    libraries = {target["name"]: target for target in json.loads(description)["targets"] if target["type"] == "library"}
+    libraries = {target["name"]: target for target in describe(package)["targets"] if target["type"] == "library"}
     graph = {name: target.get("target_dependencies", []) for name, target in libraries.items()}
     dumps = {}
     for name in TopologicalSorter(graph).static_order():
@@ -67,17 +76,27 @@ def changes(old: Path, new: Path) -> list[str]:
     return [line for line in report.read_text().splitlines() if line and not line.startswith("/*")]
 
 
-def main(old_package: Path, new_package: Path, work: Path) -> int:
-    known = renamed_types(old_package)
-    names = {old: new for old, new in renamed_types(new_package).items() if old not in known}
-    old_package = shutil.copytree(old_package, work / "package", ignore=shutil.ignore_patterns(".*"))
-    rename_types(old_package, names)
+def dump_release(release: Path, package: Path, work: Path) -> dict[str, Path]:
+    """Dumps a release's API, with the names that its types have in the package."""
+    known = renamed_types(release)
+    copy = shutil.copytree(release, work / "package", ignore=shutil.ignore_patterns(".*"))
+    rename_types(copy, {old: new for old, new in renamed_types(package).items() if old not in known})
+    return dump_api(copy, work / "api")
+
+
+def main(work: Path, package: Path, *releases: Path) -> int:
     with ThreadPoolExecutor() as pool:
-        old, new = pool.map(dump_api, [old_package, new_package], [work / "old", work / "new"])
-    problems = [f"{name}: the module has no public API any more" for name in old if name not in new]
-    problems += [f"{name}: {line}" for name in old if name in new for line in changes(old[name], new[name])]
-    print("\n".join(problems + [f"{len(problems)} breaking changes in {len(old)} modules"]))
-    return 1 if problems or not old else 0
+        dumps = pool.map(lambda release: dump_release(release, package, work / release.name), releases)
+        new = dump_api(package, work / "current")
+    is_compatible = bool(releases)
+    for release, old in zip(releases, dumps):
+        removed = sorted(exports(release) - exports(package))
+        problems = [f"{module}: the product {product} no longer has this module" for product, module in removed]
+        problems += [f"{name}: the module has no public API any more" for name in old if name not in new]
+        problems += [f"{name}: {line}" for name in old if name in new for line in changes(old[name], new[name])]
+        print("\n".join(problems + [f"{len(problems)} breaking changes in {len(old)} modules since {release.name}"]))
+        is_compatible &= bool(old) and not problems
+    return 0 if is_compatible else 1
 
 
 if __name__ == "__main__":

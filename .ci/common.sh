@@ -5,6 +5,10 @@ set -euo pipefail
 labs=(Labs/[0-9]*)
 # shellcheck disable=SC2034 # The stages use it.
 last_lesson=${#labs[@]}
+# The commit of each course version.
+# shellcheck disable=SC2034
+releases=([1]=a69725d2 [2]=cd285d9e [3]=1179732d [4]=b0e6d3c9)
+skipped_status=77
 
 step() { printf '\n== %s\n' "$*"; }
 
@@ -16,16 +20,22 @@ fail() {
 # Records a check that this machine cannot run, for the final summary.
 skip() { echo "$*" | tee -a "$CI_SKIPPED"; }
 
+# Ends a stage that can check nothing, after `skip` has recorded why.
+skip_stage() { exit $skipped_status; }
+
+# Makes later builds compile every module, as a user's first build does.
+without_shared_builds() { unset SWIFT_EXEC; }
+
 # Reports a program that could not be installed. That is a failure with CI=true, and a skipped check otherwise.
 missing() {
   [ "${CI-}" != true ] || fail "$1 is not installed, and could not be installed"
-  skip "the checks that need $1"
+  skip "everything that needs $1"
   return 1
 }
 
 install_package() {
-  { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes "$1"; } >"$CI_WORK/apt.txt" 2>&1 ||
-    tail -n 3 "$CI_WORK/apt.txt"
+  local log
+  log=$({ apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes "$1"; } 2>&1) || tail -n 3 <<<"$log"
 }
 
 # need PROGRAM PACKAGE: installs a Debian package unless the program is on the PATH.
@@ -49,8 +59,10 @@ swift_test() {
   local log=$CI_WORK/tests.txt
   swift test "$@" 2>&1 | tee "$log" | grep -v '^◇'
   grep -q 'Test run with [1-9]' "$log" || fail "no test ran: swift test $*"
+  # That total includes skipped tests.
+  grep -qE 'Test ("|\w+\().* passed after' "$log" || fail "every test was skipped: swift test $*"
   { grep -oE '(Suite|Test) ".*" skipped.*' "$log" || true; } |
-    { grep -vE 'optional exercise|RAFTLABS_(HOSTILE|PLAY_PAGE|FULL_SIZE)' || true; } >>"$CI_SKIPPED"
+    { grep -vE 'optional exercise|RAFTLABS_(HOSTILE|PLAY_PAGE|SITE|FULL_SIZE)' || true; } >>"$CI_SKIPPED"
 }
 
 # test_targets TARGETS OPTION...: builds and runs only these comma-separated test targets.
@@ -87,14 +99,19 @@ install_lab() {
   PATH=$CI_WORK/bin:$PATH
 }
 
-# need_release COMMIT: lets the copy read the checkout's history, and ends the stage if that lacks a release.
+# need_release COMMIT: lets the copy read the checkout's history, and returns false if that lacks a release.
 need_release() {
   [ -z "$CI_OBJECTS" ] || echo "$CI_OBJECTS" >.git/objects/info/alternates
   git cat-file -e "$1^{tree}" 2>/dev/null && return
-  [ -z "${GITHUB_ACTIONS-}" ] || fail "the history lacks release $1; check out with fetch-depth: 0"
-  skip "the checks against release $1, which the git history lacks"
-  exit
+  if [ -n "${GITHUB_ACTIONS-}" ] && [ -e "$CI_OBJECTS/../shallow" ]; then
+    fail "the history lacks release $1; check out with fetch-depth: 0"
+  fi
+  skip "release $1, which the git history lacks"
+  return 1
 }
+
+# swift_block N FILE: prints the Nth block of Swift code in a Markdown file.
+swift_block() { awk -v wanted="$1" '/^```/ { inside = $0 == "```swift" && ++count == wanted; next } inside' "$2"; }
 
 # extract COMMIT[:PATH] FOLDER: writes the files of a release, or of one of its folders.
 extract() { mkdir -p "$2" && git archive "$1" | tar -x -C "$2"; }

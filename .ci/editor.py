@@ -12,12 +12,14 @@ numbers = itertools.count(1)
 
 
 def send(method: str, params: object, **fields: int) -> None:
+    assert server.stdin
     body = json.dumps({"jsonrpc": "2.0", "method": method, "params": params, **fields}).encode()
     server.stdin.write(b"Content-Length: %d\r\n\r\n%s" % (len(body), body))
     server.stdin.flush()
 
 
 def request(method: str, **params: object) -> Any:
+    assert server.stdout
     send(method, params, id=(number := next(numbers)))
     while True:
         length = int(server.stdout.readline().split(b":")[1])

@@ -8,8 +8,7 @@ guide=$work/RaftLabs/Notes/guides/state-machine.md
 pids=()
 trap 'kill "${pids[@]}" 2>/dev/null || true' EXIT
 
-# block N: prints the guide's Nth block of Swift code.
-block() { awk -v wanted="$1" '/^```/ { inside = $0 == "```swift" && ++count == wanted; next } inside' "$guide"; }
+block() { swift_block "$1" "$guide"; }
 
 start() {
   "$locks" serve "$1" 2>"S$1.log" &

@@ -66,7 +66,7 @@ def install(name: str, student: Path) -> None:
 def submit(name: str, student: Path, archives: Path) -> int:
     """Tests and submits a solution, and returns the mark that the student sees."""
     install(name, student)
-    mark = json.loads(lab(student, "test", 1, "--format", "json"))["mark"]
+    mark: int = json.loads(lab(student, "test", 1, "--format", "json"))["mark"]
     assert f"Mark: {mark} of 100" in lab(student, "submit", 1, "--output", archives / f"{name}.zip"), name
     return mark
 
@@ -102,7 +102,8 @@ def check_own_stack() -> None:
 
 
 def main(work: Path) -> None:
-    student, archives, grades = work / "student", work / "archives", work / "grades"
+    # The student's folder has the name of the course's, so that they share builds.
+    student, archives, grades = work / COURSE.name, work / "archives", work / "grades"
     archives.mkdir()
     add_hidden_test()
     lab(COURSE, "handout", student, "--labs", 1)

@@ -22,11 +22,12 @@ fi
 step "redis-cli and redis-benchmark work"
 if need redis-benchmark redis-tools; then Tests/Runtime/ClusterTests/redis "$CI_WORK/cluster"; fi
 
-step "A cluster of release 1179732d can be upgraded one server at a time"
-need_release 1179732d
-extract 1179732d "$CI_WORK/old"
-swift build --product raft --package-path "$CI_WORK/old"
 swift build --product raft
-if need python3 python3; then
-  python3 .ci/rolling-upgrade.py "$CI_WORK/old/.build/debug/raft" .build/debug/raft "$CI_WORK/rolling"
-fi
+for release in "${releases[@]:3}"; do
+  step "A cluster of release $release can be upgraded one server at a time"
+  need_release "$release" || continue
+  old=$CI_WORK/$release/package
+  extract "$release" "$old"
+  swift build --product raft --package-path "$old"
+  python3 .ci/rolling-upgrade.py "$old/.build/debug/raft" .build/debug/raft "$CI_WORK/$release/data"
+done

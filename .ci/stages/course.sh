@@ -5,6 +5,16 @@ source .ci/common.sh
 step "The course map"
 swift run lab
 
+step "The devcontainer builds lab 1's tests, and changes none of the student's files"
+prebuild=$(python3 -c 'import json, sys; print(json.load(sys.stdin)["updateContentCommand"])' \
+  <.devcontainer/devcontainer.json)
+sh -c "$prebuild"
+if git status --short --ignored | grep -v ' \.build/$'; then fail "the command changed these files"; fi
+expect 1 "Fill hole 1.1 first" swift run lab test 1
+expect 0 "Build complete" cat .build/lab/build/lab/native-debug/build.txt
+if grep -E 'Compiling|Linking' "$CI_WORK/output.txt"; then fail "the tests were built again"; fi
+rm .progress.json
+
 step "Labs/ is what is cut from Sources/"
 swift run lab cut --check
 

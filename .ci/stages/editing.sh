@@ -2,7 +2,6 @@
 # Checks the student's edit cycle: `lab start` in a terminal, `lab watch`, `lab test all`, and editors.
 source .ci/common.sh
 
-need python3 python3 || exit 0
 install_lab
 
 solve() { cp Sources/"$1"-*/*.swift Labs/"$1"-*/; }
@@ -17,7 +16,7 @@ lab edit 1
 cp Sources/1-LeaderElection/Quorum.swift Labs/1-LeaderElection
 expect 1 'testing your files in Labs/1-' swift test
 shows 'Suite "Quorums" passed'
-python3 .ci/editor.py
+(without_shared_builds && python3 .ci/editor.py)
 solve 1
 expect 0 'Test run with [0-9]{2} tests .* passed' swift test
 lab start 1 --open >/dev/null

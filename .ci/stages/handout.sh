@@ -3,12 +3,13 @@
 source .ci/common.sh
 
 install_lab
-course=$PWD
+course=$PWD compiler=$SWIFT_EXEC
 handout=$CI_WORK/handout
 
 step "Before later labs are handed out, the demo runs a student's own design"
 lab handout "$handout" --labs 1
 cd "$handout"
+without_shared_builds
 lab start 1 --open >/dev/null
 cp "$course"/Tests/Grading/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open/
 expect 0 "run your code for lesson 1" lab demo --plain
@@ -20,7 +21,7 @@ lab book "$CI_WORK/site"
 if grep -q 'class="passage"' "$CI_WORK/site/lesson-1.html"; then fail "lesson 1's page shows code"; fi
 
 step "The untouched labs build on one another, and fail"
-(cd "$course" && lab handout "$handout" --labs "1-$last_lesson" --update)
+(cd "$course" && SWIFT_EXEC=$compiler lab handout "$handout" --labs "1-$last_lesson" --update)
 lab start 6 --early >/dev/null
 expect 1 "Fill hole 1.1 first" lab test 6
 

@@ -2,7 +2,7 @@
 # Uses the package from outside the checkout, through a git URL and through a source archive.
 source .ci/common.sh
 
-need unzip unzip
+need unzip unzip || skip_stage
 install_lab
 swift build --product raft
 swift build --product history
@@ -14,6 +14,7 @@ cp -R Tests/Support/Dependent "$CI_WORK/dependent"
 checkout=$PWD
 cd "$CI_WORK"
 unset RAFTLABS_STRICT
+without_shared_builds
 
 step "raft and history work without lab"
 expect 0 '^raft \[--servers' raft --help

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints Swift, shell scripts, Python and JavaScript, and type-checks JavaScript sources.
+# Lints Swift, shell scripts, Python and JavaScript, and type-checks Python and JavaScript sources.
 source .ci/common.sh
 
 # Prints the files that are read from standard input, without those that predate the checks.
@@ -31,6 +31,9 @@ fi
 
 step "flake8"
 if need flake8 flake8; then git ls-files -z '*.py' | xargs -0 flake8 --max-line-length 120; fi
+
+step "mypy"
+if need mypy mypy; then mypy --strict --cache-dir "$CI_WORK/mypy" .ci/*.py; fi
 
 step "ESLint and tsc"
 if need_javascript_tools; then

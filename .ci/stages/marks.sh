@@ -3,4 +3,4 @@
 source .ci/common.sh
 
 install_lab
-if need python3 python3; then python3 .ci/marks.py "$CI_WORK"; fi
+python3 .ci/marks.py "$CI_WORK"

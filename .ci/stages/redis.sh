@@ -6,8 +6,8 @@ source .ci/common.sh
 python=/usr/bin/python3
 has_redis_py() { $python -c 'import redis' 2>/dev/null; }
 
-need redis-server redis-server || exit 0
+need redis-server redis-server || skip_stage
 has_redis_py || install_package python3-redis
-has_redis_py || missing redis-py || exit 0
+has_redis_py || missing redis-py || skip_stage
 swift build --product raft
 $python Tests/Runtime/ClusterTests/redis_compatibility.py "$(swift build --show-bin-path)/raft" "$CI_SAMPLE" 20

@@ -3,5 +3,6 @@
 source .ci/common.sh
 
 allow_one_swiftpm_crash
+without_shared_builds
 need_browser || true
 RAFTLABS_BUILD_SYSTEM=swiftbuild swift_test --build-system swiftbuild

@@ -3,6 +3,7 @@
 source .ci/common.sh
 
 allow_one_swiftpm_crash
+without_shared_builds
 export RAFTLABS_BUILD_SYSTEM=swiftbuild
 lab=(swift run --build-system swiftbuild lab)
 

@@ -2,4 +2,5 @@
 # Checks that the commands of Notes/guides/teaching.md produce the right marks.
 source .ci/common.sh
 
-if need zip zip; then Tests/Grading/GraderTests/teach-one-term.sh "$CI_WORK/term"; fi
+need zip zip || skip_stage
+Tests/Grading/GraderTests/teach-one-term.sh "$CI_WORK/term"

@@ -1,18 +1,19 @@
 #!/usr/bin/env bash
-# Checks handouts and submissions that earlier releases made. Paths in the releases are those of the old layout.
+# Checks the handouts, submissions, grades and service data that earlier releases made. Paths in a release are those
+# of its own layout.
 source .ci/common.sh
 
-first=a69725d2 second=cd285d9e third=1179732d
-need_release $first
-need_release $second
-need_release $third
+first=${releases[1]} second=${releases[2]} third=${releases[3]} fourth=${releases[4]}
+for release in "${releases[@]}"; do need_release "$release" || skip_stage; done
 install_lab
 course=$PWD
-handout=$CI_WORK/handout
+# Packages share builds only if their folders have the same name.
+mkdir "$CI_WORK"/student-{2,3,4}
+handout=$CI_WORK/student-2/package
 
 step "A handout of version 2 with solved labs is updated, and they still pass"
-extract $second "$CI_WORK/second"
-(cd "$CI_WORK/second" && swift run author handout "$handout" --labs 1-3)
+extract "$second" "$CI_WORK/second/package"
+(cd "$CI_WORK/second/package" && swift run author handout "$handout" --labs 1-3)
 for lab in 1-LeaderElection 2-LogReplication 3-Persistence; do
   extract "$second:Sources/${lab#*-}" "$handout/Labs/$lab"
 done
@@ -42,18 +43,52 @@ cmp {.,"$course"}/Labs/1-LeaderElection/Quorum.swift
 cd "$course"
 
 step "A handout of version 3 with solved labs is updated, and keeps the student's work"
-extract $third "$CI_WORK/third"
-(cd "$CI_WORK/third" && swift run author handout "$CI_WORK/recent" --labs 1-3)
-extract $third:Sources/1-LeaderElection "$CI_WORK/recent/Labs/1-LeaderElection"
-expect 0 "^Updated .*, with lesson 4" lab handout "$CI_WORK/recent" --update
-diff -r -x Labs -x .handout.json -x .replaced "$CI_WORK/recent" "$CI_WORK/new"
-(cd "$CI_WORK/recent" && expect 0 "passed, 100 of 100 points" lab test 1)
+handout=$CI_WORK/student-3/package
+extract "$third" "$CI_WORK/third/package"
+(cd "$CI_WORK/third/package" && swift run author handout "$handout" --labs 1-3)
+extract "$third:Sources/1-LeaderElection" "$handout/Labs/1-LeaderElection"
+expect 0 "^Updated .*, with lesson 4" lab handout "$handout" --update
+diff -r -x Labs -x .handout.json -x .replaced "$handout" "$CI_WORK/new"
+(cd "$handout" && expect 0 "passed, 100 of 100 points" lab test 1)
 
 step "It gets a rubric only on request"
-lab handout "$CI_WORK/recent" --update --labs 4 --settings Labs/settings.json
-(cd "$CI_WORK/recent" && expect 0 "Mark: 100 of 100" lab test 1)
+lab handout "$handout" --update --labs 4 --settings Labs/settings.json
+(cd "$handout" && expect 0 "Mark: 100 of 100" lab test 1)
+
+step "With version 4, a student solves and submits a lab, and the instructor grades it"
+release=$CI_WORK/fourth/package handout=$CI_WORK/student-4/package
+extract "$fourth" "$release"
+(cd "$release" && swift run lab handout "$handout" --labs 1-3)
+extract "$fourth:Sources/1-LeaderElection" "$handout/Labs/1-LeaderElection"
+echo "Any two majorities overlap." >"$handout/Labs/1-LeaderElection/answers.md"
+(cd "$handout" && expect 0 "Mark: 100 of 100" swift run lab test 1)
+(cd "$handout" && swift run lab submit 1 --output "$CI_WORK/student.zip")
+grade=(grade "$CI_WORK/student.zip" --labs 1 --seeds 1 --seed-base 5 --settings "$release/Labs/settings.json")
+(cd "$release" && swift run lab "${grade[@]}" --output "$CI_WORK/grades-4")
+
+step "That handout is updated, and keeps the student's work, progress and rubric"
+(cd "$handout" && sha256sum Labs/1-*/{*.swift,answers.md} Labs/settings.json .progress.json) >"$CI_WORK/work.sha256"
+expect 0 "^Updated .*, with lesson 4" lab handout "$handout" --update
+if grep -A 5 '^Kept' "$CI_WORK/output.txt"; then fail "untouched files were taken for edited ones"; fi
+lab handout "$CI_WORK/new-with-rubric" --labs 1-4 >/dev/null
+diff -r -x Labs -x .handout.json -x .replaced -x .build -x .progress.json "$handout" "$CI_WORK/new-with-rubric"
+cd "$handout"
+sha256sum --check --quiet "$CI_WORK/work.sha256"
+expect 0 "holes are open" swift run lab start 2
+expect 0 "Mark: 100 of 100" swift run lab test 1
+cd "$course"
+
+step "That grade folder opens, and the submission gets the same grade again"
+lab grade merge "$CI_WORK/grades-4" --output "$CI_WORK/merged"
+expect 0 '^student,.*,100\.00,graded' cat "$CI_WORK/merged/grades.csv"
+lab "${grade[@]}" --output "$CI_WORK/regraded"
+for grades in merged regraded; do
+  expect 0 "^No grade has changed" lab grade compare "$CI_WORK/grades-4" "$CI_WORK/$grades"
+done
+
+bash .ci/service-upgrade.sh "$release"
 
 step "A solution of version 1 is graded with that version's tests"
-extract $first:Sources/LeaderElection "$CI_WORK/old/Labs/1-LeaderElection"
+extract "$first:Sources/LeaderElection" "$CI_WORK/old/Labs/1-LeaderElection"
 lab grade "$CI_WORK/old" --labs 1 --seeds 1 --seed-base 5 --output "$CI_WORK/grades"
 expect 0 '^old,.*,100\.00,graded,.*tests of course version 1' cat "$CI_WORK/grades/grades.csv"

@@ -1,9 +1,12 @@
 #!/usr/bin/env bash
-# Checks the known bugs. The argument is "check" (all compile), "sample" (a sixth of one lesson), a lesson or "cluster".
+# Checks the known bugs. The argument is "check" (all compile), "sample" (a sixth of each changed lesson), a lesson
+# or "cluster".
 source .ci/common.sh
 
 case $1 in
   check) swift run lab bugs --check ;;
-  sample) swift run lab bugs $((CI_SAMPLE % last_lesson + 1)) --sample "6:$((CI_SAMPLE / last_lesson % 6))" ;;
+  sample)
+    for lesson in $CI_LESSONS; do swift run lab bugs "$lesson" --sample "6:$((CI_SAMPLE / last_lesson % 6))"; done
+    ;;
   *) swift run lab bugs "$1" ;;
 esac

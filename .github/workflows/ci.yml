@@ -3,7 +3,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # Scheduled and manual runs execute every stage. Other runs execute those that the change affects most.
+  # Scheduled and manual runs execute every stage. Other runs execute the gate and every affected stage.
   schedule:
     - cron: "17 3 * * 0"
   workflow_dispatch:
@@ -11,9 +11,14 @@ on:
 permissions:
   contents: read
 
+env:
+  RAFTLABS_CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+
 jobs:
   plan:
     runs-on: ubuntu-latest
+    container: swift:6.3.1-bookworm
+    timeout-minutes: 15
     outputs:
       stages: ${{ steps.list.outputs.stages }}
     steps:
@@ -22,9 +27,10 @@ jobs:
           fetch-depth: 0
       - id: list
         env:
-          RAFTLABS_CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
-          ALL: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
-        run: echo "stages=$(.ci/run list ${ALL:+"$ALL"})" >>"$GITHUB_OUTPUT"
+          SCOPE: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || 'affected' }}
+        run: |
+          stages=$(.ci/run list "$SCOPE")
+          echo "stages=$stages" >>"$GITHUB_OUTPUT"
 
   linux:
     needs: plan
@@ -32,7 +38,8 @@ jobs:
     runs-on: ubuntu-latest
     # Use the Debian image, because Ubuntu provides Chromium only as a snap.
     container: swift:6.3.1-bookworm
-    timeout-minutes: ${{ startsWith(matrix.stage, 'mutate') && 240 || 75 }}
+    # .ci/run gives each stage a shorter deadline.
+    timeout-minutes: 250
     strategy:
       fail-fast: false
       matrix:
@@ -40,7 +47,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # Fetch the full history, because two stages test against earlier releases.
+          # Fetch the full history, to find the change and to test against earlier releases.
           fetch-depth: 0
       - if: matrix.stage == 'lint'
         uses: actions/setup-node@v6
