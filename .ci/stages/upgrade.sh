@@ -69,7 +69,9 @@ grade=(grade "$CI_WORK/student.zip" --labs 1 --seeds 1 --seed-base 5 --settings 
 step "That handout is updated, and keeps the student's work, progress and rubric"
 (cd "$handout" && sha256sum Labs/1-*/{*.swift,answers.md} Labs/settings.json .progress.json) >"$CI_WORK/work.sha256"
 expect 0 "^Updated .*, with lesson 4" lab handout "$handout" --update
-if grep -A 5 '^Kept' "$CI_WORK/output.txt"; then fail "untouched files were taken for edited ones"; fi
+if sed -n '/^Kept/,/^$/{/^ /p}' "$CI_WORK/output.txt" | grep -vF Labs/1-LeaderElection/answers.md; then
+  fail "untouched files were taken for edited ones"
+fi
 lab handout "$CI_WORK/new-with-rubric" --labs 1-4 >/dev/null
 diff -r -x Labs -x .handout.json -x .replaced -x .build -x .progress.json "$handout" "$CI_WORK/new-with-rubric"
 cd "$handout"
