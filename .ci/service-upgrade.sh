@@ -73,9 +73,13 @@ step "A running service is upgraded one server at a time, and serves both client
 rm -r data-?
 grants=()
 start old 1 2 3
+for _ in {1..20}; do acquire old; done
 for id in 1 2 3; do
   stop $id
-  for _ in {1..20}; do acquire old && acquire new; done
+  for _ in {1..20}; do
+    acquire old
+    acquire new
+  done
   start new $id
   verify old
 done
