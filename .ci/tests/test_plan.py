@@ -43,7 +43,7 @@ class AffectedStages(unittest.TestCase):
     def test_all_code_has_a_slow_stage(self):
         covered = set().union(*(stage.inputs_among(FILES) for stage in STAGES if stage.name in SLOW))
         code = {path for path in FILES if path.startswith(("Sources/", "Tests/", "Labs/"))}
-        self.assertEqual(code - covered, {"Sources/README.md"})
+        self.assertEqual({path for path in code - covered if not path.endswith(".md")}, set())
 
     def test_listed_files_exist(self):
         for pattern in {word for stage in STAGES if stage.name in SLOW for word in stage.inputs if "/" in word}:

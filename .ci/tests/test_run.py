@@ -45,7 +45,8 @@ class Runner(unittest.TestCase):
         self.git("commit", "--message", "Edit")
 
     def ci(self, *arguments, status=0, **variables):
-        environment = {name: os.environ[name] for name in ["PATH", "HOME"]} | {"CI": "true"} | variables
+        environment = {name: os.environ[name] for name in os.environ if not name.startswith(("RAFTLABS", "GITHUB"))}
+        environment |= {"CI": "true"} | variables
         command = ["bash", self.root / ".ci/run", *arguments]
         done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60)
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
