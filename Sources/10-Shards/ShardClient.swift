@@ -23,6 +23,24 @@ public struct ShardClient: ServiceClient {
     case registering
     case routing(ShardRouter)
     case moving(Mover)
+    /// The mover has planned a join, and its next step waits until the new group has identified itself.
+    case verifying(Join, Mover, next: ClientStep)
+  }
+
+  /// A join whose list of servers has yet to be compared with the Raft group that answers there.
+  ///
+  /// A pending map cannot be withdrawn. If its list mixed two groups, movers and clients could pick different ones, and
+  /// a shard would be installed where nobody looks for it.
+  private struct Join: Hashable, Sendable {
+    let group: ShardGroup
+    /// The listed servers of the directory and the other groups.
+    let taken: ServerSet
+
+    func refusal(ifAnsweredBy voters: ServerSet) -> String? {
+      let (strangers, shared) = (group.servers.subtracting(voters), voters.intersection(taken))
+      guard strangers.isEmpty else { return "the group that answered has the voters \(voters), but not \(strangers)" }
+      return shared.isEmpty ? nil : "the servers \(group.servers) are in one group with \(shared), which is in use"
+    }
   }
 
   private let directory: ServerSet
@@ -57,7 +75,12 @@ public struct ShardClient: ServiceClient {
   /// Handles a response from a server of any group.
   public mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect] {
     var effects: [ClientEffect] = []
-    if let outcome = connections.receive(response, from: server, into: &effects) {
+    // This check precedes the first command, which could otherwise take its session to a server of another group.
+    if case .verifying(let join, _, _) = activity, let voters = connections.voters(openingSessionIn: response),
+      let reason = join.refusal(ifAnsweredBy: voters)
+    {
+      perform(.report(.refused(reason)), into: &effects)
+    } else if let outcome = connections.receive(response, from: server, into: &effects) {
       perform(step(after: outcome), into: &effects)
     }
     return effects
@@ -113,12 +136,33 @@ public struct ShardClient: ServiceClient {
       defer { (activity, routes) = (.routing(router), router.routes) }
       return router.step(after: reply)
     case .moving(var mover):
-      defer { activity = .moving(mover) }
-      return mover.step(after: reply)
+      let next = mover.step(after: reply)
+      let join = plannedJoin(after: reply, next)
+      activity = join.map { .verifying($0, mover, next: next) } ?? .moving(mover)
+      return join.map { .ask($0.group, .status) } ?? next
+    case .verifying(let join, let mover, let next):
+      guard case .slots? = reply else { return .report(.refused("group \(join.group.id) does not respond")) }
+      activity = .moving(mover)
+      // Usually the mover wanted this very reply.
+      return next == .ask(join.group, .status) ? step(after: outcome) : next
+    }
+  }
+
+  /// Returns the join that the mover has just planned, if `step` is the first of such a plan.
+  private func plannedJoin(after reply: ShardReply?, _ step: ClientStep) -> Join? {
+    guard case .maps(let maps)? = reply, case .admin(.join(let group))? = ShardCommand(bytes: commands[0]) else {
+      return nil
+    }
+    switch step {
+    case .ask(_, .status), .askDirectory(.begin):
+      return Join(group: group, taken: maps.current.groups.reduce(directory) { $0.union($1.servers) })
+    default: return nil
     }
   }
 
   private mutating func perform(_ step: ClientStep, into effects: inout [ClientEffect]) {
+    // A verification starts with a new session, and leaves nothing behind if it fails.
+    if case .verifying(let join, _, _) = activity { connections.close(join.group.servers, into: &effects) }
     switch step {
     case .ask(let group, let request): connections.send(request, to: group.servers, into: &effects)
     case .askDirectory(let request): connections.send(request, to: directory, into: &effects)
@@ -130,6 +174,7 @@ public struct ShardClient: ServiceClient {
       if outcome == .unknown { lastCall = nil }
       effects.append(.report(outcome))
       commands.removeFirst()
+      activity = .registering
       if !commands.isEmpty { perform(firstStep(), into: &effects) }
     }
   }

@@ -15,7 +15,8 @@ public enum ShardCommand: Hashable, Sendable {
 /// A command is also refused if a group that would receive shards does not respond before the map is pending.
 public enum AdminCommand: Hashable, Sendable {
   /// Adds a group and rebalances. It is refused if the group's number is below 1 or in use, if it has no servers, or if
-  /// one of them belongs to the directory or to another group.
+  /// one of them belongs to the directory or to another group. The reference client also refuses it unless the group
+  /// responds, and all of the listed servers are its voters.
   case join(ShardGroup)
   /// Removes a group and rebalances. It is refused if the group is unknown or is the last one.
   case leave(group: Int)
