@@ -22,7 +22,7 @@ public struct LeaderLease: Hashable, Sendable {
   /// A lease whose timer has not expired yet.
   private struct Lease: Hashable, Sendable {
     let timer: Timer
-    /// The request number of the first heartbeat sent under this lease.
+    /// The number of the first round of heartbeats sent under this lease.
     let first: RequestNumber
     /// The followers whose promises are known to last at least as long as this lease.
     var followers: ServerSet = []
@@ -41,8 +41,8 @@ public struct LeaderLease: Hashable, Sendable {
 
   /// Starts a lease, unless leases have been revoked. The only effect is to arm the lease's timer (thesis §6.4.1).
   ///
-  /// The server calls this just before it sends a round of heartbeats; `first` is the request number of the first of
-  /// them. The newest of the existing leases must be unaffected. An older one may end early, but never late. If both
+  /// The server calls this just before it sends a round of heartbeats; `first` is that round's number, higher than all
+  /// before. The newest of the existing leases must be unaffected. An older one may end early, but never late. If both
   /// timers are free, the lease gets `.firstLease`.
   ///
   /// The lease is as long as the invariant allows, with no floating-point error. While a follower's clock advances by
@@ -51,10 +51,10 @@ public struct LeaderLease: Hashable, Sendable {
     hole("8.6")
   }
 
-  /// Records that `follower` acknowledged request `number`, for every lease that can safely rely on that.
+  /// Records that `follower` acknowledged a request, for every lease that can safely rely on that.
   ///
-  /// The reply may have been delayed for any length of time. The request is from this term, in which the leader numbers
-  /// its requests to all followers in one increasing sequence.
+  /// The reply may have been delayed for any length of time. The request is from this term. All that is known about its
+  /// age is that it was not sent before round `number` of the heartbeats.
   public mutating func receivedReply(to number: RequestNumber, from follower: ServerID) {
     hole("8.8")
   }

@@ -21,10 +21,14 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   /// The returned effects have three phases. If the journal has a torn tail or an older format, it is first repaired.
   /// Next, any state that changed during startup is saved. The inner server's effects come last.
   ///
-  /// - Throws: `BootFailure` with the description of a `CorruptJournal` if the journal cannot be read.
+  /// - Throws: `BootFailure` with the description of a `CorruptJournal` if the journal cannot be read, and if the
+  ///   inner server writes to the disk itself.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (Durable, [Effect]) {
+    guard !Server.writesToDisk else {
+      throw BootFailure("the server inside `Durable` already writes to the disk; use only one `Durable`")
+    }
     let (file, upgrade) = try Format1Journal.upgrading(disk.files[Journal.file], for: Server.self, settings: settings)
     let recovery: Recovery
     do throws(CorruptJournal) {

@@ -31,10 +31,18 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
 
   /// Starts a server, and restores its state machine from the snapshot on disk if there is one.
   ///
-  /// - Throws: `BootFailure` if the disk cannot be read or the state machine fails.
+  /// - Throws: `BootFailure` if the disk cannot be read, the state machine fails, or the wrapped server is unsuitable.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (ServiceServer, [Effect]) {
+    guard !Server.holdsStateMachine else {
+      throw BootFailure(
+        "the wrapped server already has a state machine; use only one `ServiceServer` or `ReadingServer`")
+    }
+    // A `Durable` below this layer would upgrade the file without converting the service's entries.
+    guard !disk.files.values.contains(where: { $0.starts(with: "RaftLab1".utf8) }) else {
+      throw BootFailure("the journal has format 1; to upgrade it, make `Durable` the outermost server")
+    }
     let (inner, requested) = try Server.boot(id, in: configuration, settings: settings, from: disk)
     var server = ServiceServer(inner, settings)
     let effects = server.performing(requested)

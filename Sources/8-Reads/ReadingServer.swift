@@ -17,6 +17,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   public private(set) var service: ServiceServer<Machine, Server>
   /// The leader's read state, or nil if this server is not the leader.
   private var leading: LeaderReads?
+  /// The rounds of heartbeats that started the leader's latest leases.
+  private var heartbeats = HeartbeatRounds()
   /// The reads that this server will answer after getting a read index from the leader.
   private var forwarded = ForwardedReads()
   /// How long forwarded reads have been waiting without any of them being answered, in whole `.readRetry` intervals.
@@ -43,6 +45,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
       id, in: configuration, settings: settings, from: disk)
     var server = ReadingServer(service: service, id: id, settings: settings)
     var effects = Effects(requested)
+    // If `Durable` is inside this server, the saved state is known only now that it has read its files.
+    let disk = Server.writesToDisk ? DiskImage(savedState: service.persistent) : disk
     // hole 8.13
     // Stickiness is not saved, so assume the worst: the server acknowledged a heartbeat just before it crashed, and
     // restarted at once. It saves a leader's term before it replies, so in term zero it has acknowledged nothing. The
@@ -79,7 +83,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     switch message {
     case .appendEntriesReply(let reply) where reply.term == leading?.term && reply.outcome != .refused:
       // A refusal is a reply to a request from an earlier term, so its request number is meaningless in this term.
-      leading?.lease.receivedReply(to: reply.number, from: sender)
+      guard let round = heartbeats.latest(upTo: reply.number, sentTo: sender) else { break }
+      leading?.lease.receivedReply(to: round, from: sender)
     case .confirmLeadership(let question):
       effects.send(.confirmLeadershipReply(question.reply(in: service.status.term)), to: sender)
     case .confirmLeadershipReply(let reply): leading?.rounds.receive(reply, from: sender)
@@ -228,6 +233,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
       respond(.redirected(to: service.status.role.followed), to: read, into: &effects)
     }
     leading = nil
+    heartbeats = HeartbeatRounds()
     guard let term = service.ledTerm else { return }
     leading = LeaderReads(by: id, in: term, first: service.status.last.index, settings)
     for read in forwarded.removeAll() { leading?.rounds.add(read) }
@@ -235,10 +241,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// Starts a lease if the requested effects include heartbeats.
   private mutating func beginLease(with requested: [Effect], into effects: inout Effects) {
-    for case .send(.appendEntries(let heartbeat), _) in requested {
-      leading?.lease.begin(with: heartbeat.number, into: &effects)
-      return
-    }
+    if let round = heartbeats.add(requested) { leading?.lease.begin(with: round, into: &effects) }
   }
 
   /// Handles a linearizable read at the leader, for its own client or for another server (thesis §6.4, §6.4.1).
@@ -347,5 +350,34 @@ extension ReadingServer: LeadershipTransferring {
     if case .accepted = answer { leading?.lease.revoke() }
     // end of hole 8.19
     return (answer, effects)
+  }
+}
+
+/// Numbers a leader's rounds of heartbeats. Request numbers cannot identify a round, because the wrapped server may
+/// count its requests to each follower separately.
+private struct HeartbeatRounds: Hashable, Sendable {
+  private struct Round: Hashable, Sendable {
+    let number: RequestNumber
+    /// The number of the first request to each follower.
+    var requests: [ServerID: RequestNumber] = [:]
+  }
+
+  /// The last two rounds. No earlier one still has a lease.
+  private var rounds: [Round] = []
+
+  /// Records the heartbeats among these effects as the next round, and returns its number, or nil if there are none.
+  mutating func add(_ effects: [Effect]) -> RequestNumber? {
+    var round = Round(number: RequestNumber((rounds.last?.number.number ?? 0) + 1))
+    for case .send(.appendEntries(let request), let follower) in effects where round.requests[follower] == nil {
+      round.requests[follower] = request.number
+    }
+    guard !round.requests.isEmpty else { return nil }
+    rounds = rounds.suffix(1) + [round]
+    return round.number
+  }
+
+  /// Returns the latest round that is known to have begun by the time that a request was sent.
+  func latest(upTo request: RequestNumber, sentTo follower: ServerID) -> RequestNumber? {
+    rounds.last { round in round.requests[follower].map { $0 <= request } ?? false }?.number
   }
 }

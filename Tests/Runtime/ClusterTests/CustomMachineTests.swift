@@ -42,6 +42,15 @@ final class CustomMachineTests {
 
   deinit { try? FileManager.default.removeItem(atPath: plan.folder) }
 
+  @Test("a server that would save nothing is refused before its folder is created")
+  func notDurable() {
+    let failure = #expect(throws: ClusterFailure.self) {
+      try Node<ServiceServer<Echo, AvailableServer>>(self.plan) { _ in }
+    }
+    #expect(failure?.description.contains("wrap it in `Durable`") == true)
+    #expect(!FileManager.default.fileExists(atPath: plan.folder))
+  }
+
   /// Runs the node until a client on another thread has executed the command.
   private func execute<Machine>(
     _ command: [UInt8], on node: Node<Server<Machine>>, attempts: Int? = nil

@@ -68,6 +68,8 @@ private struct RealProcesses: HostUnderTest {
 
 /// It starts a timer, and then does nothing.
 private enum Waits: ProbeScript {
+  static var writesToDisk: Bool { true }
+
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] {
     guard case .boot = event else { return [] }
     return [.arm(.election, .seconds(10) ... .seconds(10))]

@@ -64,8 +64,11 @@ public final class Node<Server: ProcessServer> {
   /// Locks and validates the data folder, starts the servers, and opens the ports. No data is written until all of
   /// these steps have succeeded. `log` is called with each log line.
   ///
-  /// - Throws: `ClusterFailure` if the folder or a port cannot be used.
+  /// - Throws: `ClusterFailure` if the folder or a port cannot be used, or if `Server` does not save its state.
   public init(_ plan: NodeConfiguration, log: @escaping (String) -> Void) throws(ClusterFailure) {
+    guard Server.writesToDisk else {
+      throw ClusterFailure("\(Server.self) saves nothing, so a restart would lose its data; wrap it in `Durable`")
+    }
     self.plan = plan
     self.log = log
     running = try RunningSettings(plan)
