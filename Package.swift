@@ -192,6 +192,7 @@ let folders: [String: [Target]] = [
         "Holes",
       ] + (environment.isJudge ? ["RemoteServer"] : []),
       settings: environment.isJudge ? Build.standard + [.define("JUDGE")] : Build.standard),
+    library("SafetyScenarios", simulation + ["LabSuite"]),
     tests(
       "Search",
       searches.flatMap(\.modules) + simulation + [
@@ -276,6 +277,7 @@ let folders: [String: [Target]] = [
   let isOpen = environment.variant.contains("open-\(number)") || edited?.lesson == number && edited?.isOpen == true
   let coverage = environment.variant.contains("coverage-\(number)") ? [Build.coverage] : []
   let imports = lesson.dependencies + ["Vocabulary", "Holes"]
+  let harness = ["LabSuite"] + (raftLessons.dropFirst().contains(name) ? ["SafetyScenarios"] : [])
   let documents = ["README.md"] + ["answers.md"].filter { exists("Labs/\(folder)/\($0)") }
   let hiddenPoints = ["Hidden/points.txt", "Parts/Hidden/points.txt"].filter { exists("Tests/\(folder)/\($0)") }
   return [
@@ -285,7 +287,7 @@ let folders: [String: [Target]] = [
       : library(name, imports, path: "Sources/\(folder)", settings: Build.optimized + coverage),
     // The component tests in `Parts` call functions that exist only in the guided form of a lab.
     tests(
-      "\(name)Lab", lesson.checkedModules + simulation + ["LabSuite"], path: "Tests/\(folder)",
+      "\(name)Lab", lesson.checkedModules + simulation + harness, path: "Tests/\(folder)",
       exclude: ["points.txt", isOpen ? "Parts" : "Parts/points.txt"] + hiddenPoints),
     program(
       "submission-\(number)", lesson.modules + ["ServerHost"], path: "Sources/Grading/submissions/\(number)",

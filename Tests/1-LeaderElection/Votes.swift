@@ -8,68 +8,13 @@ import Vocabulary
 @Suite("Votes on an unreliable network")
 struct Votes {
   @Test("A duplicated vote counts once", .graded("§5.2"))
-  func duplicated() {
-    lab.examine(servers: 5, covering: .duplicateMessage) { cluster in
-      try cluster.campaign(1)
-      try cluster.deliver(.requestVote, from: 1, to: 2)
-      let reply = try cluster.intercept(.requestVoteReply, from: 2, to: 1)
-      for _ in 1...3 { try cluster.deliver(reply) }
-      try require(
-        !cluster.leads(1), .safety(.electionSafety),
-        """
-        Expected S1 to remain a candidate with two of five votes (its own and a duplicated vote from S2), but it \
-        became leader.
-        """)
-      try cluster.elect(3, with: [4, 5])
-      try cluster.awaitLeader()
-    }
-  }
+  func duplicated() { scenarios.duplicatedVote() }
 
   @Test("A duplicated request gets the same reply and yields one vote", .graded("§5.2"))
-  func requestedTwice() {
-    lab.examine(servers: 5, covering: .duplicateMessage) { cluster in
-      try cluster.campaign(1)
-      let request = try cluster.intercept(.requestVote, from: 1, to: 2)
-      for _ in 1...3 {
-        let reply = try cluster.deliver(request).vote
-        try require(
-          reply?.granted == true, .convention(.voteRule),
-          "Expected S2 to grant every copy of the request from S1, the only candidate, but it did not.")
-        try cluster.deliver(.requestVoteReply, from: 2, to: 1)
-      }
-      try require(
-        !cluster.leads(1), .safety(.electionSafety),
-        """
-        Expected S1 to remain a candidate with two of five votes (its own and a repeated vote from S2), but it became \
-        leader.
-        """)
-      try cluster.exchange(.requestVote, from: 1, to: 3)
-      try require(
-        cluster.leads(1), .progress(.liveness),
-        "Expected S1 to become leader with votes from S1, S2 and S3, but it did not.")
-    }
-  }
+  func requestedTwice() { scenarios.duplicatedVoteRequest() }
 
   @Test("A vote from an earlier election does not count", .graded("§5.2"))
-  func late() {
-    lab.examine(servers: 3) { cluster in
-      try cluster.campaign(1)
-      try cluster.deliver(.requestVote, from: 1, to: 2)
-      let late = try cluster.intercept(.requestVoteReply, from: 2, to: 1)
-      try cluster.campaign(1)
-      try cluster.deliver(late)
-      try require(
-        !cluster.leads(1), .safety(.electionSafety),
-        "Expected S1 to ignore a vote from term 1, but it counted the vote and became leader in term 2.")
-      try cluster.campaign(2)
-      cluster.drop(.requestVote, of: [1])
-      try cluster.exchange(.requestVote, from: 2, to: 3)
-      try require(
-        cluster.leads(2), .progress(.liveness),
-        "Expected S2 to become leader in term 2 with votes from S2 and S3, but it did not."
-      )
-    }
-  }
+  func late() { scenarios.lateVote() }
 
   @Test("Votes can arrive in any order, even after the election is won", .graded("§5.2"))
   func reordered() {
@@ -107,44 +52,10 @@ struct Votes {
   }
 
   @Test("A server votes for only one of two candidates in a term", .graded("§5.2"))
-  func contested() {
-    lab.enforcing(.oneVote, .roles).examine(servers: 3, covering: .refusedVote) { cluster in
-      try cluster.campaign(1)
-      try cluster.campaign(2)
-      try cluster.exchange(.requestVote, from: 1, to: 3)
-      let second = try cluster.deliver(.requestVote, from: 2, to: 3)
-      try cluster.expectVote(
-        false, in: second, by: .oneVote,
-        "S3 has voted for S1. Expected it to refuse S2 in the same term, but it \(second.verdict).")
-      let crossed = try cluster.deliver(.requestVote, from: 1, to: 2)
-      try cluster.expectVote(
-        false, in: crossed, by: .oneVote,
-        "S2 has voted for itself. Expected it to refuse S1 in the same term, but it \(crossed.verdict).")
-      try require(
-        cluster.leads(1), .progress(.liveness),
-        "Expected S1 to become leader with votes from S1 and S3, but it did not.")
-    }
-  }
+  func contested() { scenarios.twoCandidates() }
 
   @Test("A message from the leader does not clear the vote", .graded("§5.2"))
-  func remembered() {
-    lab.examine(servers: 5) { cluster in
-      try cluster.campaign(4)
-      let late = try [2, 3].map { try cluster.intercept(.requestVote, from: 4, to: $0) }
-      cluster.dropAll()
-      try cluster.elect(1, with: [2, 3])
-      try cluster.deliverAll(.appendEntries)
-      for request in late {
-        let step = try cluster.deliver(request)
-        try cluster.expectVote(
-          false, in: step, by: .oneVote,
-          """
-          \(request.receiver) voted for S1 in term 1 and then received a heartbeat from S1. Expected it to refuse S4 \
-          in the same term, but it \(step.verdict).
-          """)
-      }
-    }
-  }
+  func remembered() { scenarios.voteAfterHeartbeat() }
 
   @Test("A stale candidate is refused, and the reply carries the newer term", .graded("§5.1"))
   func outdated() {

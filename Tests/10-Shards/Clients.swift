@@ -35,6 +35,10 @@ struct Clients {
 
   @Test("A client with an old map finds the shard at every stage of a move", .graded("lesson 10"))
   func follows() {
+    lab.examine(servers: 1) { _ in
+      try expectEndlessRetries(
+        of: .store(StoreCommand.put("a", []).bytes), answering: .done(ShardReply.wrongGroup.bytes))
+    }
     lab.examine(servers: 3) { cluster in
       try start(&cluster)
       func use(_ cluster: inout Cluster) throws {

@@ -73,10 +73,8 @@ extension Cluster {
     _ situation: String = ""
   ) throws {
     let reply = try ask(request, at: id)
-    // A reply that declines to do anything may stall a client, but cannot mislead it.
-    let isHarmless = [.wrongGroup, .rejected, .stale, .expired, .conflict].contains(reply)
     try conventions.require(
-      reply == expected, check.category == .safety && isHarmless ? .progress(check.property) : check,
+      reply == expected, check.category == .safety && reply.isHarmless ? .progress(check.property) : check,
       """
       \(situation.isEmpty ? "" : "\(situation). ")Expected \(groups[id].name.lowercased()) to answer \
       "\(words.describe(request))" with "\(words.describe(expected))", but it answered "\(words.describe(reply))".
@@ -142,6 +140,24 @@ extension Cluster {
     let owners = ShardMap.shards.map { $0 == 1 ? owner : shardGroups.count }
     let map = ShardMap(version: version, groups: shardGroups.filter { owners.contains($0.id) }, owners: owners)
     try expect(.begin(map, .init(caller: 999, sequence: version)), at: 0, .version(version))
+  }
+
+  /// Returns a new caller number.
+  mutating func register() throws -> Int {
+    if case .registered(let caller) = try ask(.register, at: 0) { return caller }
+    throw Violation(.progress(.shardReplies), "Expected the directory to issue a caller number, but it did not.")
+  }
+
+  /// Repeats a Begin that has succeeded. A mover that hears "conflict" would plan its change a second time.
+  mutating func expectRepeatedBegin(of map: ShardMap, as call: CallID, _ situation: String) throws {
+    let reply = try ask(.begin(map, call), at: 0)
+    try require(
+      reply == .version(map.version),
+      reply.isHarmless && reply != .conflict ? .progress(.exactlyOnce) : .safety(.exactlyOnce),
+      """
+      \(situation). Expected the repeated Begin of call \(call) to be answered "began map \(map.version)", but got \
+      "\(words.describe(reply))".
+      """)
   }
 
   /// Makes a pending map current.

@@ -54,6 +54,9 @@ extension ShardReply {
   /// The reply to a put or an append that was executed.
   static let done = result(StoreResult.done.bytes)
 
+  /// Whether the reply declines to do anything. That may stall a client, but cannot mislead it.
+  var isHarmless: Bool { [.wrongGroup, .rejected, .stale, .expired, .conflict].contains(self) }
+
   /// The reply to a get that finds this value.
   static func value(_ text: String?) -> ShardReply { .result(StoreResult.value(text.map { Array($0.utf8) }).bytes) }
 }

@@ -37,7 +37,7 @@ struct Owners {
           }
           try cluster.expectValue("x", at: id, .handoff, situation)
           try require(
-            reply == .value("x"), reply == .wrongGroup ? .progress(.singleOwner) : .safety(.linearizability),
+            reply == .value("x"), reply.isHarmless ? .progress(.singleOwner) : .safety(.linearizability),
             """
             \(situation). Expected a follower of group \(id) to read "x", but \
             it answered "\(words.describe(reply))".

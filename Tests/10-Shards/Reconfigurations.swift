@@ -153,9 +153,15 @@ struct Reconfigurations {
       for place in [cluster.submit(.join(group(2))), cluster.submit(.join(group(3)), by: 4)] {
         try cluster.result(of: place)
       }
-      cluster.submit(.leave(group: 1))
-      cluster.submit(.leave(group: 1), by: 4)
+      let leaves = [cluster.submit(.leave(group: 1)), cluster.submit(.leave(group: 1), by: 4)]
       try cluster.expectSettled()
+      let outcomes = try leaves.map { try cluster.outcome(of: $0) }
+      try require(
+        outcomes.contains { ShardReply($0) != nil }, .progress(.callsComplete),
+        """
+        Expected one of two concurrent commands to remove group 1, but they reported: \
+        \(outcomes.map(cluster.wording.outcome).joined(separator: "; ")).
+        """, advice: "Which moves does the next map need, and why is it refused?")
       let ids = try cluster.maps().current.groups.map(\.id)
       try require(ids == [2, 3], .safety(.oneMap), "Groups 2 and 3 joined, and group 1 left, but the map has \(ids).")
     }
@@ -166,10 +172,16 @@ struct Reconfigurations {
     .graded("lesson 10"),
     arguments: [AdminCommand.resume, .leave(group: 2)])
   func lostBegin(other: AdminCommand) {
+    if other == .resume {
+      lab.examine(servers: 1) { _ in
+        try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .resultNotKept)
+      }
+    }
     lab.examine(servers: 3) { cluster in
       try cluster.start(with: 1)
       let place = cluster.submit(.join(group(2)))
-      _ = try cluster.intercept(in: place) { $0.reply == .version(2) }
+      let response = try cluster.intercept(in: place) { $0.reply == .version(2) }
+      try require(response != nil, .progress(.callsComplete), "Expected C1's join to begin map 2, but it did not.")
       cluster.connect(1, to: [])
       try cluster.perform(other, by: 4)
       try cluster.run(for: .seconds(10))

@@ -46,7 +46,7 @@ struct Restarts {
   func directory() {
     lab.examine(servers: 1) { cluster in
       let (first, second) = (map(1, "111111111111"), map(2, "111111222222"))
-      let caller = try cluster.ask(.register, at: 0)
+      let caller = try cluster.register()
       try cluster.expect(.begin(first, call(1, 1)), at: 0, .version(1))
       try cluster.finishMap(1)
       try cluster.expect(.begin(second, call(1, 2)), at: 0, .version(2))
@@ -54,14 +54,10 @@ struct Restarts {
       try cluster.restart(1)
       let maps = ShardReply.maps(DirectoryMaps(current: first, pending: second))
       try cluster.expect(.query, at: 0, maps, .safety(.oneMap), "The directory has restarted from a snapshot")
-      let (next, repeated) = (try cluster.ask(.register, at: 0), try cluster.ask(.begin(second, call(1, 2)), at: 0))
-      try require(next != caller, .safety(.exactlyOnce), "After a restart, the directory issued a caller number again.")
       try require(
-        repeated == .version(2), .safety(.exactlyOnce),
-        """
-        After a restart, expected the directory to recognize call 1.2, but \
-        it answered "\(words.describe(repeated))".
-        """)
+        cluster.register() != caller, .safety(.exactlyOnce),
+        "After a restart, the directory issued a caller number again.")
+      try cluster.expectRepeatedBegin(of: second, as: call(1, 2), "The directory has restarted from a snapshot")
     }
   }
 }

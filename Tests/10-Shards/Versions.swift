@@ -29,6 +29,7 @@ struct Versions {
       let contents = try cluster.freeze(version: 2, at: 1)
       try cluster.install(contents, version: 2, at: 2)
       try cluster.append("y", as: call(1, 2), at: 2)
+      try cluster.expectValue("xy", at: 2, .handoff, "The shard has moved, and has executed an append")
       try cluster.transfer(from: 1, to: 2, version: 2)
       try cluster.expectValue("xy", at: 2, .linearizability, "The install was repeated after a write")
       try cluster.delete(version: 2, at: 1)
@@ -46,7 +47,9 @@ struct Versions {
         if let owner {
           try cluster.append("\(sent.count)", as: call(1, sent.count), at: owner)
           value += "\(sent.count)"
+          try cluster.expectValue(value, at: owner, .handoff, "The shard's owner has executed an append")
         }
+        for id in 1...2 where id != owner { try cluster.expectWrongGroup(at: id, "The group does not own the shard") }
         for (request, id) in sent {
           try cluster.branch { cluster in
             let before = try cluster.slots(of: id)[1]
@@ -124,7 +127,7 @@ struct Versions {
         let maps = ShardReply.maps(DirectoryMaps(current: current, pending: pending))
         try cluster.expect(.query, at: 0, maps, .safety(.oneMap), situation)
       }
-      let callers = [try cluster.ask(.register, at: 0), try cluster.ask(.register, at: 0)]
+      let callers = [try cluster.register(), try cluster.register()]
       try require(callers[0] != callers[1], .safety(.exactlyOnce), "Two clients were given the same caller number.")
       try cluster.expect(.begin(second, call(1, 1)), at: 0, .conflict, .safety(.oneMap), "Version 1 does not exist")
       try cluster.expect(.begin(first, call(1, 1)), at: 0, .version(1))
@@ -136,21 +139,11 @@ struct Versions {
       try cluster.finishMap(1)
       try cluster.expect(.begin(second, call(2, 1)), at: 0, .version(2), .progress(.oneMap), "The call had a conflict")
       try cluster.expect(.begin(rival, call(1, 2)), at: 0, .conflict, .safety(.oneMap), "Map 2 is pending")
-      // A mover that hears "conflict" here would plan its change a second time.
-      func expectRepeated(_ situation: String) throws {
-        let reply = try cluster.ask(.begin(second, call(2, 1)), at: 0)
-        try require(
-          reply == .version(2), .safety(.exactlyOnce),
-          """
-          \(situation). Expected its repeated Begin to be answered "began map 2", but \
-          got "\(words.describe(reply))".
-          """)
-      }
-      try expectRepeated("Map 2 is pending")
+      try cluster.expectRepeatedBegin(of: second, as: call(2, 1), "Map 2 is pending")
       try cluster.finishMap(1)
       try expect(first, second, "Map 1 was finished a second time")
       try cluster.finishMap(2)
-      try expectRepeated("Map 2 is current")
+      try cluster.expectRepeatedBegin(of: second, as: call(2, 1), "Map 2 is current")
       try cluster.ask(.begin(rival, call(3, 1)), at: 0)
       try cluster.ask(.begin(map(3, "222222222222"), call(2, 1)), at: 0)
       try cluster.finishMap(1)

@@ -1,6 +1,7 @@
 import Checkers
 import LabSuite
 import LogReplication
+import SafetyScenarios
 import Simulator
 import Testing
 import Vocabulary
@@ -8,145 +9,20 @@ import Vocabulary
 /// Reproduces the scenarios in Figures 7 and 8 of the paper.
 @Suite("Figures 7 and 8")
 struct Figures {
-  /// The follower logs from Figure 7, given as the term of each entry.
-  private static let followers: [(name: String, terms: [Term])] = [
-    ("a", [1, 1, 1, 4, 4, 5, 5, 6, 6]),
-    ("b", [1, 1, 1, 4]),
-    ("c", [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6]),
-    ("d", [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7]),
-    ("e", [1, 1, 1, 4, 4, 4, 4]),
-    ("f", [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]),
-  ]
-  private static let leader: [Term] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
-
   @Test(
     "Figure 7: the leader repairs each follower's log", .graded("§5.3, Figure 7"), arguments: 0..<6)
-  func figure7(follower: Int) {
-    let (name, terms) = Self.followers[follower]
-    lab.enforcing(.cost).examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
-      try cluster.start(1, holding: Self.leader, term: 7)
-      try cluster.start(2, holding: terms, term: 7)
-      try cluster.start(3, holding: [1, 1, 1], term: 7)
-      try cluster.startTerm(of: 1, with: [3])
-      cluster.drop(.requestVote)
-      let conflicts = try cluster.replicate(from: 1, to: [2])
-      try require(
-        cluster.log(2) == cluster.log(1), .progress(.replication),
-        """
-        Expected the log of follower (\(name)) to have terms \(cluster.terms(1)) after all messages were delivered, \
-        but got \(cluster.terms(2)).
-        """)
-      try cluster.conventions.require(
-        conflicts <= 3, .convention(.cost),
-        """
-        Expected at most 3 conflicts while repairing follower (\(name)), whose log diverges in at most two terms, but \
-        got \(conflicts).
-        """,
-        advice: "Check that a conflict hint skips a whole term, and that the leader uses the hint to lower nextIndex.")
-    }
-  }
+  func figure7(follower: Int) { scenarios.figure7(follower: follower) }
 
   @Test("Figure 7: the leader repairs all six followers concurrently", .graded("§5.3, Figure 7"))
-  func figure7Together() {
-    lab.examine(servers: 7, seeds: 10, absent: ServerSet(first: 7)) { cluster in
-      try cluster.start(1, holding: Self.leader, term: 7)
-      for (number, follower) in zip(2..., Self.followers) {
-        try cluster.start(ServerID(number), holding: follower.terms, term: 7)
-      }
-      try cluster.campaign(1)
-      try cluster.awaitLeader()
-      try cluster.ensureEntryInTerm()
-      try cluster.run(for: .seconds(1))
-      try cluster.awaitSameLogs(of: cluster.servers)
-    }
-  }
-
-  /// Runs Figure 8 through step (c): S1 is the leader of term 4, and a majority stores an entry from term 2.
-  private func upToC(_ cluster: inout Cluster) throws {
-    for id in cluster.servers { try cluster.start(id, holding: [1]) }
-    // (a) S1 wins term 2 and replicates its entry to S2.
-    try cluster.startTerm(of: 1, with: [2, 3])
-    try cluster.store(2, from: 1, at: 2)
-    try cluster.crash(1)
-    cluster.dropAll()
-    // (b) S5 wins term 3 with votes from S3 and S4, and appends a different entry at the same index.
-    try retry(5, with: [3, 4], &cluster)
-    try cluster.ensureEntryInTerm()
-    try cluster.crash(5)
-    cluster.dropAll()
-    // (c) S1 restarts, wins term 4, and replicates the entry from term 2 to S3.
-    try cluster.start(1)
-    try retry(1, with: [2, 3], &cluster)
-    try cluster.store(2, from: 1, at: 3)
-    try cluster.deliverAll(.appendEntriesReply)
-  }
-
-  /// Starts elections until the candidate's term catches up with the voters', then elects it with their votes.
-  private func retry(_ candidate: ServerID, with voters: ServerSet, _ cluster: inout Cluster) throws {
-    while voters.contains(where: { cluster.term($0) > cluster.term(candidate) }) { try cluster.campaign(candidate) }
-    cluster.dropAll()
-    try cluster.elect(candidate, with: voters)
-  }
-
-  private let oneAtATime = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1)))
+  func figure7Together() { scenarios.figure7Together() }
 
   @Test(
     "Figure 8 (c), (d): an entry from an earlier term can be overwritten even if a majority stores it",
     .graded("§5.4.2, Figure 8"))
-  func figure8Lost() {
-    lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneAtATime, link: inOrder, covering: .crash) {
-      cluster in
-      try upToC(&cluster)
-      guard try cluster.reached(cluster.terms(3) == [1, 2], "S3 to store the entry from term 2 without a later one")
-      else { return }
-      // S1 counts three replicas once S2 has replied too. S2 may now have a newer entry, so S5 needs S3 and S4.
-      try cluster.replicate(from: 1, to: [2])
-      try require(
-        cluster.commitIndex(1) < 2, .safety(.leaderCompleteness),
-        """
-        Expected S1, the leader of term \(cluster.term(1)), to leave the entry from term 2 uncommitted, but it \
-        committed the entry by counting the replicas on S1, S2 and S3.
-        """)
-      try cluster.crash(1)
-      cluster.dropAll()
-      // (d) S5 restarts and is elected by S3 and S4. Its entry from term 3 replaces the entry from term 2.
-      try cluster.start(5)
-      try retry(5, with: [3, 4], &cluster)
-      try cluster.ensureEntryInTerm()
-      cluster.dropAll()
-      try cluster.start(1)
-      try cluster.run(for: .seconds(1))
-      for id in cluster.servers {
-        try require(
-          cluster.terms(id).prefix(2) == [1, 3], .progress(.logMatching),
-          """
-          Expected \(id)'s log to start with terms [1, 3] after the new leader S5 overwrote S1's entry, but got \
-          \(cluster.terms(id)).
-          """
-        )
-      }
-    }
-  }
+  func figure8Lost() { scenarios.figure8Lost() }
 
   @Test(
     "Figure 8 (e): committing an entry from the leader's term also commits all earlier entries",
     .graded("§5.4.2, Figure 8"))
-  func figure8Kept() {
-    lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneAtATime, link: inOrder, covering: .crash) {
-      cluster in
-      try upToC(&cluster)
-      try cluster.ensureEntryInTerm()
-      try cluster.commitLog(of: 1, with: [2, 3])
-      try cluster.crash(1)
-      cluster.dropAll()
-      try cluster.start(5)
-      while cluster.term(5) < cluster.term(2).next { try cluster.campaign(5) }
-      cluster.dropAll()
-      try cluster.campaign(5)
-      for voter in [2, 3, 4] as [ServerID] { try cluster.exchange(.requestVote, from: 5, to: voter) }
-      try require(
-        !cluster.leads(5), .safety(.leaderCompleteness),
-        "Expected S5 to lose the election because it is missing a committed entry, but it became leader.")
-    }
-  }
+  func figure8Kept() { scenarios.figure8Kept() }
 }

@@ -87,7 +87,7 @@ struct Pipelines {
     }
   }
 
-  @Test("Every request from a leader has a unique number", .graded("Figure 2, AppendEntries RPC"))
+  @Test("Every request from a leader to one follower has a unique number", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
     lab.enforcing(.requestNumbers).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
     lab.examine(servers: 3, link: inOrder) { cluster in
@@ -95,13 +95,15 @@ struct Pipelines {
       try cluster.fire(.heartbeat, of: 1)
       for letter in ["a", "b"] { try cluster.accept(command(letter), by: 1) }
       try cluster.fire(.heartbeat, of: 1)
-      let numbers = cluster.inFlight(.appendEntries).compactMap { envelope in
-        if case .appendEntries(let request) = envelope.message { request.number } else { nil }
+      for follower: ServerID in [2, 3] {
+        let numbers = cluster.inFlight(.appendEntries).filter { $0.receiver == follower }.compactMap { envelope in
+          if case .appendEntries(let request) = envelope.message { request.number } else { nil }
+        }
+        try require(
+          !numbers.isEmpty && Set(numbers).count == numbers.count,
+          .convention(numbers.isEmpty ? .replication : .requestNumbers),
+          "Expected requests to \(follower) in flight, each with a unique number, but got \(numbers).")
       }
-      try require(
-        numbers.count > 1 && Set(numbers).count == numbers.count,
-        .convention(numbers.count > 1 ? .requestNumbers : .replication),
-        "Expected at least two requests in flight, each with a unique number, but got \(numbers).")
     }
   }
 

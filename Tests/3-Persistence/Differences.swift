@@ -15,7 +15,8 @@ func expectState(
     "\(story): \(difference(of: found, from: expected)).")
 }
 
-private func difference(of found: PersistentState, from expected: PersistentState) -> String {
+/// Describes the first field in which two states differ.
+func difference(of found: PersistentState, from expected: PersistentState) -> String {
   func vote(_ state: PersistentState) -> String { state.vote.map { "a vote for \($0)" } ?? "no vote" }
   func snapshot(_ state: PersistentState) -> String {
     state.snapshot.map { "a snapshot through \($0.last) with \($0.metadata.configuration)" } ?? "no snapshot"

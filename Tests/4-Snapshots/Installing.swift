@@ -1,5 +1,6 @@
 import Checkers
 import LabSuite
+import SafetyScenarios
 import Simulator
 import Snapshots
 import Testing
@@ -9,99 +10,18 @@ import Vocabulary
 /// as the leader, S1. It uses S3 to produce a snapshot through 1.5, which it sends in three chunks.
 @Suite("Installing")
 struct Installing {
-  /// Runs a scenario in which S2's log has entries with `terms` and the commit index `committed`.
-  private func examine(
-    _ terms: [Term] = [], committed: Index = 0, in lab: Lab<Submitted<CompactingServer>> = lab,
-    _ story: @escaping (inout Cluster, [Message]) throws -> Void
-  ) {
-    lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
-      try cluster.start(3)
-      try cluster.inject(
-        cluster.append(entries([1, 1, 1, 1, 1]), after: .origin, of: 1, committed: 5), from: 1, to: 3)
-      try cluster.compact(3)
-      try cluster.start(2)
-      let request = cluster.append(entries(terms), after: .origin, of: terms.last ?? 1, committed: committed)
-      if !terms.isEmpty { try cluster.inject(request, from: 1, to: 2) }
-      try story(&cluster, try cluster.chunks(of: 3, in: max(1, terms.last ?? 1)))
-    }
-  }
-
-  /// Delivers a chunk to S2 and checks its reply. The checkers detect a reply that claims too much.
-  @discardableResult
-  private func inject(
-    _ chunk: Message, from leader: ServerID = 1, to cluster: inout Cluster, _ outcome: InstallSnapshot.Reply.Outcome,
-    _ story: String
-  ) throws -> Step {
-    let step = try cluster.inject(chunk, from: leader, to: 2)
-    try cluster.conventions.require(
-      step.installation == outcome, .convention(outcome == .refused ? .staleTerm : .installation),
-      "\(story). Expected S2 to reply \"\(outcome)\", but got \"\(step.installation?.description ?? "no reply")\".")
-    return step
-  }
-
   @Test("A follower with an empty log installs the snapshot", .graded("§7, Figure 13"))
-  func whole() {
-    examine(in: lab.enforcing(.installation)) { cluster, chunks in
-      try inject(chunks[0], to: &cluster, .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
-      try cluster.expect(2, base: .origin, holding: [], after: "The first of three chunks arrived")
-      try inject(chunks[1], to: &cluster, .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
-      try inject(chunks[2], to: &cluster, .installed(through: 5), "The last chunk arrived")
-      try cluster.expect(2, base: at(1, 5), holding: [], after: "All chunks arrived")
-      try require(
-        cluster.applied(2) == 5, .progress(.installation),
-        """
-        Expected S2's state machine to be at index 5 after installing a snapshot through 1.5, but it is at index \
-        \(cluster.applied(2)).
-        """
-      )
-      // A local snapshot that was requested earlier arrives only now.
-      var server = try #require(cluster.simulation.server(2))
-      _ = server.compact(through: 3, [3])
-      try require(
-        server.persistent.snapshot == cluster.state(2)?.snapshot, .safety(.compaction),
-        "S2 installed a snapshot through 1.5. Expected it to keep that snapshot, but one through index 3 replaced it.")
-      try cluster.inject(cluster.append(entries([1], after: 5), after: at(1, 5), of: 1, committed: 6), from: 1, to: 2)
-      try cluster.expect(2, base: at(1, 5), holding: [1], after: "An entry arrived after the snapshot")
-    }
-  }
+  func whole() { scenarios.wholeSnapshot() }
 
   @Test("A follower installs a snapshot despite duplicate and reordered chunks", .graded("Figure 13"))
-  func disorder() {
-    examine { cluster, chunks in
-      let orders = [[1, 0, 0, 2, 1, 0, 1, 2], [2, 2, 1, 0, 1, 1, 2], [0, 2, 1, 0, 2]]
-      for order in orders {
-        var copy = cluster
-        for place in order { try copy.inject(chunks[place], from: 1, to: 2) }
-        // A duplicate of the first chunk may restart the transfer (Figure 13, step 2). The leader resends the rest.
-        for chunk in chunks where copy.base(2) == .origin { try copy.inject(chunk, from: 1, to: 2) }
-        try copy.expect(
-          2, base: at(1, 5), holding: [], after: "Chunks arrived in the order \(order), and then in sequence")
-        try inject(
-          chunks[2], to: &copy, .installed(through: 5), "The last chunk arrived again after the snapshot was installed")
-      }
-    }
-  }
+  func disorder() { scenarios.reorderedChunks() }
 
   @Test("Chunks from a stale term are refused and do not restart the election timer", .graded("§5.1, Figure 13"))
-  func oldTerm() {
-    examine(in: lab.enforcing(.staleTerm)) { cluster, chunks in
-      try cluster.inject(cluster.request(of: 2, last: at(1, 5)), from: 3, to: 2)
-      for chunk in chunks {
-        let step = try inject(chunk, to: &cluster, .refused, "S2 is in term 2 and received a chunk from term 1")
-        try require(
-          !step.arms(.election), .convention(.electionTimer),
-          """
-          S2 is in term 2. Expected it to leave its election timer alone on a chunk from term 1, but it restarted the \
-          timer.
-          """)
-      }
-      try cluster.expect(2, base: .origin, holding: [], after: "S2 received a snapshot from a stale term")
-    }
-  }
+  func oldTerm() { scenarios.staleChunks() }
 
   @Test("A follower adopts a higher term from a snapshot chunk", .graded("§5.1"))
   func newTerm() {
-    examine { cluster, _ in
+    scenarios.examineInstallation { cluster, _ in
       try cluster.inject(try cluster.chunks(of: 3, in: 4)[0], from: 1, to: 2)
       try require(
         cluster.term(2) == 4 && cluster.role(2) == .follower(of: 1), .progress(.termRule),
@@ -117,7 +37,7 @@ struct Installing {
     lab.enforcing(.electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: often) {
       try $0.proposeUnderFaults()
     }
-    examine { cluster, chunks in
+    scenarios.examineInstallation { cluster, chunks in
       for chunk in [chunks[0], chunks[0], chunks[2], chunks[1], chunks[2], chunks[2]] {
         let step = try cluster.inject(chunk, from: 1, to: 2)
         try require(
@@ -128,138 +48,26 @@ struct Installing {
   }
 
   @Test("A follower that has the snapshot's last entry keeps the entries after it", .graded("§7, Figure 13 (6)"))
-  func suffix() {
-    examine([1, 1, 1, 1, 1, 1, 1], committed: 2) { cluster, chunks in
-      try inject(
-        chunks[0], to: &cluster, .installed(through: 5),
-        "S2's log ends at 1.7, and it received a chunk of a snapshot through 1.5")
-      for chunk in chunks { try cluster.inject(chunk, from: 1, to: 2) }
-      try require(
-        cluster.terms(2) == [1, 1, 1, 1, 1, 1, 1], .safety(.durability),
-        """
-        S2 acknowledged 7 entries and then received a snapshot through 1.5. Expected it to keep all 7, but it has \
-        \(cluster.terms(2).count).
-        """)
-      try cluster.inject(cluster.append([], after: at(1, 5), of: 1, committed: 5), from: 1, to: 2)
-      try require(
-        cluster.commitIndex(2) == 5 && cluster.applied(2) == 5, .progress(.replication),
-        """
-        S2 has 7 entries, and received a snapshot through 1.5 and then commit index 5. Expected it to commit and apply \
-        through index 5, but it committed through \(cluster.commitIndex(2)) and applied through \(cluster.applied(2)).
-        """)
-    }
-  }
+  func suffix() { scenarios.entriesAfterSnapshot() }
 
   @Test("An old snapshot never rolls back the state machine", .graded("§7"), arguments: [5, 6, 7])
-  func back(committed: Int) {
-    examine([1, 1, 1, 1, 1, 1, 1], committed: Index(UInt64(committed))) { cluster, chunks in
-      for chunk in chunks {
-        try inject(
-          chunk, to: &cluster, .installed(through: 5),
-          "S2's commit index is \(committed), and it received a chunk of a snapshot through 1.5")
-      }
-      try require(
-        cluster.commitIndex(2) == Index(UInt64(committed)) && cluster.applied(2) == Index(UInt64(committed)),
-        .progress(.stateMachineSafety),
-        """
-        S2 received a snapshot through 1.5. Expected its commit index and last applied index to stay at \(committed), \
-        but they are \(cluster.commitIndex(2)) and \(cluster.applied(2)).
-        """)
-      try cluster.compact(2)
-      for chunk in chunks { try cluster.inject(chunk, from: 1, to: 2) }
-      try require(
-        cluster.base(2).index.intValue == committed, .progress(.compaction),
-        """
-        S2 received a snapshot through 1.5. Expected the base of its log to stay at index \(committed), but it is \
-        \(cluster.base(2)).
-        """)
-    }
-  }
+  func back(committed: Int) { scenarios.outdatedSnapshot(committed: committed) }
 
   @Test("A snapshot replaces a conflicting log completely", .graded("§7, Figure 13 (7)"))
-  func conflict() {
-    lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
-      try cluster.start(2)
-      try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 1), from: 1, to: 2)
-      try cluster.inject(cluster.append(entries([2, 2, 2, 2, 2], after: 1), after: at(1, 1), of: 2), from: 1, to: 2)
-      try cluster.start(3)
-      let others = cluster.append(entries([1, 3, 3, 3]), after: .origin, of: 3, committed: 4)
-      try cluster.inject(others, from: 1, to: 3)
-      try cluster.compact(3)
-      for chunk in try cluster.chunks(of: 3, in: 3) { try cluster.inject(chunk, from: 1, to: 2) }
-      try cluster.expect(
-        2, base: at(3, 4), holding: [], after: "S2 had entries from term 2 and installed a snapshot through 3.4")
-    }
-  }
+  func conflict() { scenarios.snapshotOverConflict() }
 
   @Test("Chunks from different leaders are never combined", .graded("Figure 13"))
-  func half() {
-    examine { cluster, chunks in
-      try cluster.inject(chunks[0], from: 1, to: 2)
-      try cluster.inject(chunks[1], from: 1, to: 2)
-      let others = try cluster.chunks(of: 3, in: 2)
-      try inject(
-        others[2], from: 3, to: &cluster, .received(last: at(1, 5), bytes: 0),
-        "Two chunks arrived from S1, and then the third chunk arrived from S3, the leader of the next term")
-      try require(
-        cluster.base(2) == .origin, .safety(.installation),
-        """
-        S2 installed a snapshot from two chunks of S1 and one of S3. Expected it to keep them apart, because two \
-        servers may encode the same state differently.
-        """)
-      for (chunk, bytes) in zip(others.dropLast(), [16, 32]) {
-        try inject(
-          chunk, from: 3, to: &cluster, .received(last: at(1, 5), bytes: bytes),
-          "S3 sent its snapshot from the beginning")
-      }
-      try inject(others[2], from: 3, to: &cluster, .installed(through: 5), "All chunks from S3 arrived")
-    }
-  }
+  func half() { scenarios.chunksOfTwoLeaders() }
 
   @Test("Chunks of different snapshots are never combined", .graded("Figure 13"))
-  func two() {
-    examine(in: lab.enforcing(.installation)) { cluster, old in
-      try cluster.inject(
-        cluster.append(entries([1, 1], after: 5), after: at(1, 5), of: 1, committed: 7), from: 1, to: 3)
-      try cluster.compact(3)
-      let new = try cluster.chunks(of: 3, in: 1)
-      try cluster.inject(old[0], from: 1, to: 2)
-      try inject(
-        new[1], to: &cluster, .received(last: at(1, 7), bytes: 0),
-        "The first chunk of a snapshot through 1.5 arrived, followed by the second chunk of a snapshot through 1.7")
-      try cluster.inject(new[0], from: 1, to: 2)
-      try cluster.inject(new[1], from: 1, to: 2)
-      try inject(new[2], to: &cluster, .installed(through: 7), "All chunks of the newer snapshot arrived")
-      try inject(
-        old[2], to: &cluster, .installed(through: 5),
-        "The last chunk of the older snapshot arrived late")
-      try cluster.expect(2, base: at(1, 7), holding: [], after: "The newer snapshot was installed")
-    }
-  }
+  func two() { scenarios.chunksOfTwoSnapshots() }
 
   @Test("A slow state machine applies pending entries before it restores a snapshot", .graded("§7"))
-  func slow() {
-    examine { cluster, _ in
-      cluster.world { $0.setApplyTime(.milliseconds(30) ... .milliseconds(30), of: 2) }
-      try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 2), from: 1, to: 2)
-      for chunk in try cluster.chunks(of: 3, in: 1) { try cluster.inject(chunk, from: 1, to: 2) }
-      for _ in 1...5 {
-        try cluster.run(for: .milliseconds(30))
-        try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 2)
-      }
-      try require(
-        cluster.applied(2) == 5, .progress(.installation),
-        """
-        Expected S2's state machine to be at index 5 after installing a snapshot through 1.5, but it is at index \
-        \(cluster.applied(2)).
-        """
-      )
-    }
-  }
+  func slow() { scenarios.slowStateMachine() }
 
   @Test("A partial snapshot is dropped when a new term begins", .graded("Figure 13"))
   func leaderIsGone() {
-    examine { cluster, chunks in
+    scenarios.examineInstallation { cluster, chunks in
       guard let fresh = cluster.simulation.server(2) else { return }
       // The two copies receive the same messages with different data, so they differ only if they retain that data.
       let servers = [UInt8(1), 2].map { byte in

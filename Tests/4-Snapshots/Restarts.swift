@@ -1,6 +1,7 @@
 import Checkers
 import LabSuite
 import Persistence
+import SafetyScenarios
 import Simulator
 import Snapshots
 import Testing
@@ -33,50 +34,7 @@ struct Restarts {
   }
 
   @Test("A server that starts from a snapshot restores its state machine first", .graded("§7, Figure 13 (8)"))
-  func start() {
-    lab.examine(servers: 1, absent: [1]) { _ in
-      for voters: ServerSet in [[1], [1, 2, 3]] {
-        let configuration = Configuration(voters: voters)
-        let kept = Snapshot(SnapshotMetadata(last: at(1, 5), configuration: configuration), data: [1, 2, 3])
-        let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: kept, entries: entries([1, 1], after: 5)))
-        var (server, effects) = try lab.start(1, in: configuration, settings: onRequest, from: disk)
-        try require(
-          effects.first == .restore(kept) && server.base == at(1, 5),
-          effects.contains(.restore(kept)) ? .convention(.compaction) : .safety(.compaction),
-          """
-          In a cluster with \(count(voters.count, "voter")), S1 started with a snapshot through 1.5 and two more \
-          entries. Expected its first effect to restore the snapshot and its base to be 1.5, but the first effect is \
-          \(effects.first.map { "\($0)" } ?? "missing") and the base is \(server.base).
-          """)
-        // A sole voter becomes leader immediately and appends a no-op.
-        let last: Index = voters == [1] ? 8 : 7
-        try lab.conventions.require(
-          server.status.last.index == last,
-          server.status.last.index < 7 ? .safety(.durability) : .convention(.replication),
-          """
-          In a cluster with \(count(voters.count, "voter")), S1 started with a log that ends at 1.7. Expected the log \
-          to end at index \(last) after startup, but it ends at \(server.status.last).
-          """)
-        _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
-        _ = server.timerFired(.election)
-        if server.status.last.term != server.status.term { _ = server.propose(command("first")) }
-        let isCommitted = server.status.commitIndex == server.status.last.index
-        try require(
-          isCommitted == (voters == [1]), isCommitted ? .safety(.leaderCompleteness) : .progress(.replication),
-          """
-          In a cluster with \(count(voters.count, "voter")), S1's election timer expired in term 9. Expected it to \
-          \(voters == [1] ? "become leader and commit its whole log" : "commit nothing"), but it is \
-          \(server.status.role) with commit index \(server.status.commitIndex) and a log that ends at \
-          \(server.status.last).
-          """)
-        let (_, others) = try lab.start(1, in: configuration, settings: onRequest)
-        let isRestored = others.contains { if case .restore = $0 { true } else { false } }
-        try require(
-          !isRestored, .convention(.compaction),
-          "Expected no `.restore` effect when a server starts without a snapshot, but got one.")
-      }
-    }
-  }
+  func start() { scenarios.startFromSnapshot() }
 
   @Test("Every restart recovers the latest snapshot and the entries after it", .graded("§7"), arguments: [1, 3])
   func generations(servers: Int) {

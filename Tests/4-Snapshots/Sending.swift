@@ -1,5 +1,6 @@
 import Checkers
 import LabSuite
+import SafetyScenarios
 import Simulator
 import Snapshots
 import Testing
@@ -41,26 +42,7 @@ struct Sending {
   }
 
   @Test("A follower that lacks a single compacted entry receives the snapshot", .graded("§7"))
-  func boundary() {
-    for missing in 0...2 {
-      lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
-        try cluster.startTerm(of: 1, with: [2])
-        try cluster.commitLog(of: 1, with: [2])
-        try cluster.replicate(from: 1, to: [3])
-        for number in 0..<missing { try cluster.accept(command(number), by: 1) }
-        cluster.drop(.appendEntries, of: [3])
-        try cluster.accept(command("next"), by: 1)
-        try cluster.commitLog(of: 1, with: [2])
-        cluster.drop(.appendEntries, of: [3])
-        try cluster.compact(1)
-        try cluster.run(for: .milliseconds(400))
-        try cluster.awaitSameLogs(of: cluster.servers)
-        try require(
-          cluster.base(3).index > .zero, .progress(.snapshotSending),
-          "Expected S3 to install S1's snapshot, because it lacks entries that S1 has compacted, but it did not.")
-      }
-    }
-  }
+  func boundary() { scenarios.oneCompactedEntry() }
 
   /// Runs a scenario in which the leader, S1, has just sent the first chunk of its snapshot to S3. S3 lacks five
   /// entries that S1 has compacted, and a sixth that is still in S1's log. S2 is up to date.
@@ -288,38 +270,7 @@ struct Sending {
   }
 
   @Test("A transfer completes even if the leader takes newer snapshots", .graded("§7"))
-  func newerSnapshots() {
-    // With `maxLogSize: 0`, compaction never waits for the follower.
-    let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
-    lab.examine(servers: 3, seeds: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
-      let leader = try cluster.awaitLeader()
-      let last = ServerID(leader.number % 3 + 1)
-      let others = cluster.servers.subtracting([last])
-      for id in cluster.servers { cluster.world { $0.setSnapshotSize(800, of: id) } }
-      try cluster.leaveBehind(last)
-      cluster.reconnect()
-      for number in 6...20 {
-        try cluster.commit(command(number), by: others)
-        try cluster.compact(leader)
-        try cluster.run(for: .milliseconds(40))
-        let progress = cluster.progress(of: last, at: leader)?.matchIndex ?? .zero
-        try require(
-          progress <= cluster.status(last)?.last.index ?? .zero, .safety(.followerProgress),
-          """
-          \(last)'s log ends at \(cluster.status(last)?.last ?? .origin). Expected \(leader)'s matchIndex for it to be \
-          no higher than that, but it is \(progress).
-          """)
-      }
-      try require(
-        cluster.base(last).index > .zero, .progress(.snapshotSending),
-        """
-        \(leader) took 15 newer snapshots during a transfer to \(last). Expected \(last) to have installed a snapshot, \
-        but it has not. Check that a new snapshot does not restart the transfer.
-        """)
-      try cluster.run(for: .seconds(1))
-      try cluster.awaitSameLogs(of: cluster.servers)
-    }
-  }
+  func newerSnapshots() { scenarios.compactionDuringTransfer() }
 
   @Test("Transfers complete despite lost, duplicated and delayed messages", .graded("§7"), arguments: [3, 5])
   func badLinks(servers: Int) {

@@ -1,6 +1,7 @@
 import Checkers
 import LabSuite
 import Membership
+import SafetyScenarios
 import Simulator
 import Testing
 import Vocabulary
@@ -67,26 +68,7 @@ struct Interruptions {
 
   @Test(
     "A new leader continues a change only after committing an entry from its term", .graded("§6"))
-  func found() {
-    lab.examine(servers: 3, absent: [1], link: inOrder) { cluster in
-      let both = joint([1, 2, 3], [2, 3])
-      let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .configuration(both))]
-      for id: ServerID in [2, 3] {
-        try cluster.inject(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: id)
-      }
-      // Wait until S2 and S3 are no longer sticky.
-      try cluster.run(for: .milliseconds(150))
-      cluster.dropAll()
-      try cluster.elect(2, with: [3])
-      try require(
-        cluster.log(2).count == 3, .convention(.oneChange),
-        """
-        S2 was just elected with 2 entries in its log. Expected it to append only a no-op, but its log has \
-        \(count(cluster.log(2).count, "entry", "entries")).
-        """)
-      try cluster.finishChange(to: [2, 3], at: 2, with: [3])
-    }
-  }
+  func found() { scenarios.inheritedChange() }
 
   @Test("A leader refuses new changes until an inherited change is complete", .graded("§6"))
   func foundAndRequested() {
@@ -117,59 +99,7 @@ struct Interruptions {
   }
 
   @Test("A change that does not reach a quorum is overwritten and rolled back", .graded("§6"))
-  func undone() {
-    for method in [Settings(), oneAtATime] {
-      lab.examine(servers: 4, voters: [1, 2, 3], settings: method, link: inOrder) { cluster in
-        let leader = try cluster.awaitReadiness()
-        let others = ServerSet([1, 2, 3]).subtracting([leader])
-        cluster.partition([leader, 4], from: others)
-        try cluster.begin(.add(4), at: leader)
-        try cluster.run(for: .milliseconds(400))
-        try require(
-          cluster.configuration(leader).voters == [1, 2, 3, 4], .progress(.latestConfiguration),
-          """
-          \(leader) was asked to add S4 and can reach it. Expected its current configuration to include S4, but it is \
-          \(cluster.configuration(leader)).
-          """,
-          advice: "Check that S4 catches up, and that a configuration takes effect as soon as it is appended.")
-        try cluster.awaitLeader(of: others)
-        try cluster.commit(command("instead"), by: others)
-        cluster.reconnect()
-        try cluster.run(for: .seconds(1))
-        for id: ServerID in [1, 2, 3] {
-          try require(
-            cluster.configuration(id) == voters([1, 2, 3]), .progress(.latestConfiguration),
-            """
-            The change was overwritten. Expected \(id)'s current configuration to be {S1, S2, S3}, but it is \
-            \(cluster.configuration(id)).
-            """)
-        }
-        try cluster.expectCluster([1, 2, 3])
-      }
-    }
-    replaced(by: "an entry") { cluster in cluster.append(entries([2]), after: .origin, of: 2) }
-    replaced(by: "a snapshot") { cluster in
-      try cluster.start(3)
-      try cluster.inject(cluster.append(entries([2]), after: .origin, of: 2, committed: 1), from: 1, to: 3)
-      try cluster.compact(3)
-      guard let snapshot = cluster.state(3)?.snapshot else {
-        throw Violation(.progress(.compaction), "Expected S3 to have a snapshot, but it has none.")
-      }
-      return .installSnapshot(
-        InstallSnapshot(term: 2, snapshot: snapshot.metadata, offset: 0, data: snapshot.data, isLast: true))
-    }
-  }
-
-  /// S2 receives C_old,new and C_new from S1, and then a message from S3 that replaces both.
-  private func replaced(by what: String, _ message: @escaping (inout Cluster) throws -> Message) {
-    lab.examine(servers: 3, absent: [1, 3]) { cluster in
-      let change = [joint([1, 2, 3], [2, 3]), voters([2, 3])].map { Entry(term: 1, .configuration($0)) }
-      try cluster.inject(cluster.append(change, after: .origin, of: 1), from: 1, to: 2)
-      try cluster.expect(2, inForce: voters([2, 3]), "S2 received C_old,new and C_new")
-      try cluster.inject(try message(&cluster), from: 3, to: 2)
-      try cluster.expect(2, inForce: voters([1, 2, 3]), "C_old,new and C_new were replaced by \(what)")
-    }
-  }
+  func undone() { scenarios.overwrittenChange() }
 
   @Test("The removed servers can be shut down as soon as C_old,new is committed", .graded("§6"))
   func leaving() {
@@ -194,30 +124,5 @@ struct Interruptions {
   @Test(
     "Two leaders cannot commit changes with disjoint majorities (the 2015 bug)",
     .graded("Thesis §4.1, erratum of 2015"))
-  func erratum() {
-    lab.examine(servers: 5, voters: [1, 2, 3, 4], settings: oneAtATime, link: inOrder) { cluster in
-      try cluster.startTerm(of: 1, with: [2, 3])
-      try cluster.commitLog(of: 1, with: [2, 3, 4])
-      // S1 adds S5. No other server receives the configuration entry.
-      try cluster.begin(.add(5), at: 1)
-      try cluster.replicate(from: 1, to: [5], expecting: "S1 to make S5 a voter") {
-        $0.configuration(1).voters.contains(5)
-      }
-      try cluster.replicate(from: 1, to: [5])
-      cluster.partition([1, 5], from: [2, 3, 4])
-      cluster.dropAll()
-      // A second leader removes S1, using a majority of {S1, S2, S3, S4}.
-      try cluster.run(for: .milliseconds(600))
-      let second = try cluster.awaitLeader(of: [2, 3, 4])
-      try cluster.make(.remove(1), of: [2, 3, 4])
-      try cluster.commit(command("decided"), by: [2, 3, 4])
-      // S1 and S5 need only one more server for a majority of {S1, …, S5}.
-      cluster.reconnect()
-      cluster.partition([1, 5], from: [second])
-      try cluster.run(for: .seconds(2))
-      cluster.reconnect()
-      try cluster.run(for: .seconds(1))
-      try cluster.expectCluster([2, 3, 4])
-    }
-  }
+  func erratum() { scenarios.disjointMajorities() }
 }

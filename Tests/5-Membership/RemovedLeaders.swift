@@ -1,6 +1,7 @@
 import Checkers
 import LabSuite
 import Membership
+import SafetyScenarios
 import Simulator
 import Testing
 import Vocabulary
@@ -60,30 +61,7 @@ struct RemovedLeaders {
   }
 
   @Test("A leader that is not in C_new does not count itself toward the quorum", .graded("§6, thesis §4.2.2"))
-  func counting() {
-    lab.examine(servers: 6, voters: [1, 2, 3], link: inOrder) { cluster in
-      try cluster.startTerm(of: 1, with: [2])
-      try cluster.commitLog(of: 1, with: [2, 3])
-      try cluster.begin(.replace(with: [4, 5, 6]), at: 1)
-      try cluster.replicate(from: 1, to: [2, 4, 5, 6], expecting: "S1 to append C_new") {
-        $0.configuration(1) == voters([4, 5, 6])
-      }
-      let index = cluster.status(1)?.configurationIndex ?? .zero
-      // S4 is the only member of C_new that receives the C_new entry.
-      cluster.drop(.appendEntries, of: [2, 3, 5, 6])
-      try cluster.replicate(from: 1, to: [4])
-      let found = cluster.commitIndex(1)
-      try require(
-        found < index, .safety(.leaderCompleteness),
-        """
-        Only S1 and S4 have C_new, {S4, S5, S6}, at index \(index). Expected S1 not to commit it, because S1 is not a \
-        voter in C_new, but its commit index is \(found).
-        """,
-        advice: "Count only the voters of C_new toward its majority. The leader may not be one of them.")
-      try cluster.run(for: .seconds(2))
-      try cluster.expectCluster([4, 5, 6])
-    }
-  }
+  func counting() { scenarios.removedLeaderQuorum() }
 
   @Test(
     "A two-server cluster recovers if the leader crashes while removing itself", .graded("Thesis §4.2.2"),

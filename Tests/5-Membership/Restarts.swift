@@ -2,6 +2,7 @@ import Checkers
 import LabSuite
 import Membership
 import Persistence
+import SafetyScenarios
 import Simulator
 import Testing
 import Vocabulary
@@ -58,22 +59,7 @@ struct Restarts {
   @Test(
     "A snapshot records the configuration as of its last included entry", .graded("§6, §7"),
     arguments: 0...6)
-  func older(entry: Int) {
-    let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 64))
-    lab.examine(servers: 5, voters: [1, 2, 3], settings: onRequest, link: inOrder, covering: .committedConfiguration) {
-      cluster in
-      let leader = try cluster.awaitReadiness()
-      // Slow down the state machines so that snapshots end before, between and after the configuration entries.
-      for id in cluster.servers { cluster.world { $0.setApplyTime(.milliseconds(40) ... .milliseconds(40), of: id) } }
-      try cluster.begin(.replace(with: [3, 4, 5]), at: leader)
-      _ = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(2))
-      try cluster.run(for: .milliseconds(Int64(entry) * 30))
-      for id in cluster.servers where cluster.simulation.world.applied(by: id) > .zero { try cluster.compact(id) }
-      for id in cluster.servers { try cluster.restart(id) }
-      try cluster.run(for: .seconds(2))
-      try cluster.expectCluster([3, 4, 5])
-    }
-  }
+  func older(entry: Int) { scenarios.configurationInSnapshot(entry: entry) }
 
   @Test("A change completes or is rolled back after all servers crash", .graded("§6"), arguments: [1, 2])
   func middle(method: Int) {
@@ -168,36 +154,7 @@ struct Restarts {
   @Test(
     "At startup, the configuration comes from the log, then the snapshot, then the initial configuration",
     .graded("§6, §7"))
-  func start() {
-    lab.examine(servers: 1, absent: [1]) { _ in
-      let given = voters([1, 2, 3])
-      let metadata = SnapshotMetadata(last: at(1, 4), configuration: voters([2, 3]))
-      let ofLog = Entry(term: 1, .configuration(voters([3, 4])))
-      let cases: [(state: PersistentState, expected: Configuration, story: String)] = [
-        (PersistentState(), given, "Its disk is empty"),
-        (PersistentState(term: 1, entries: entries([1, 1])), given, "Its log contains only commands"),
-        (PersistentState(term: 1, entries: [ofLog]), voters([3, 4]), "Its log contains {S3, S4}"),
-        (
-          PersistentState(term: 1, snapshot: Snapshot(metadata, data: [])), voters([2, 3]),
-          "Its snapshot contains {S2, S3}"
-        ),
-        (
-          PersistentState(term: 1, snapshot: Snapshot(metadata, data: []), entries: [ofLog]), voters([3, 4]),
-          "Its snapshot contains {S2, S3} and its log contains {S3, S4}"
-        ),
-      ]
-      for (state, expected, story) in cases {
-        let server = try lab.start(2, in: given, from: DiskImage(savedState: state)).server
-        try require(
-          server.configuration == expected,
-          server.configuration == .none ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
-          """
-          S2 was started with \(given). \(story). Expected its configuration to be \(expected), but it is \
-          \(server.configuration).
-          """)
-      }
-    }
-  }
+  func start() { scenarios.configurationAtStartup() }
 
   @Test("resetPeers appends the configuration in a new term and starts an election", .graded("braft: reset_peers"))
   func declared() {

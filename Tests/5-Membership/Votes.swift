@@ -2,6 +2,7 @@ import Checkers
 import LabSuite
 import LogReplication
 import Membership
+import SafetyScenarios
 import Simulator
 import Testing
 import Vocabulary
@@ -10,59 +11,11 @@ import Vocabulary
 @Suite("Votes")
 struct Votes {
   @Test("Winning an election under C_old,new requires majorities of both C_old and C_new", .graded("§6"))
-  func elections() {
-    lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .election) { cluster in
-      try cluster.startTerm(of: 3, with: [1])
-      try cluster.commitLog(of: 3, with: [1, 2])
-      try cluster.begin(.replace(with: [3, 4, 5]), at: 3)
-      let both = joint([1, 2, 3], [3, 4, 5])
-      try cluster.replicate(from: 3, to: [4, 5], expecting: "S3 to append C_old,new") { $0.configuration(3) == both }
-      // S3 receives no acknowledgment from S1 or S2, so it cannot go on to C_new.
-      let index = cluster.status(3)?.last.index ?? .zero
-      for id: ServerID in [4, 5, 1, 2] { try cluster.store(index, from: 3, at: id) }
-      cluster.partition([1, 2], from: [3, 4, 5])
-      cluster.dropAll()
-      try cluster.crash(3)
-      try cluster.start(3)
-      // {S3, S4, S5} is all of C_new, but includes only one of the three servers in C_old.
-      try cluster.expectNoLeader(among: [1, 2, 3, 4, 5], for: .seconds(3))
-      cluster.reconnect()
-      try cluster.run(for: .seconds(2))
-      try cluster.expectCluster([3, 4, 5])
-    }
-  }
+  func elections() { scenarios.jointElection() }
 
   @Test(
     "Committing an entry under C_old,new requires majorities of both C_old and C_new", .graded("§6"), arguments: [1, 2])
-  func commitment(side: Int) {
-    lab.examine(servers: 7, voters: [1, 2, 3], link: inOrder) { cluster in
-      try cluster.startTerm(of: 3, with: [1])
-      try cluster.commitLog(of: 3, with: [1, 2])
-      try cluster.begin(.replace(with: [3, 4, 5, 6, 7]), at: 3)
-      try cluster.replicate(from: 3, to: [4, 5, 6, 7], expecting: "S3 to append C_old,new") {
-        $0.configuration(3).isJoint
-      }
-      let cut: ServerSet = side == 1 ? [1, 2] : [4, 5, 6]
-      cluster.partition(cut, from: cluster.servers.subtracting(cut))
-      cluster.dropAll()
-      let before = cluster.commitIndex(3)
-      try cluster.propose(command("more"), to: 3)
-      try cluster.run(for: .milliseconds(300))
-      try require(
-        cluster.commitIndex(3) == before, .safety(.leaderCompleteness),
-        """
-        \(cut), a majority of either C_old or C_new, is partitioned from the leader, S3. Expected S3's commit index to \
-        stay at \(before), but it advanced to \(cluster.commitIndex(3)).
-        """,
-        advice: "Under C_old,new, require separate majorities of C_old and C_new.")
-      cluster.reconnect()
-      try cluster.run(for: .seconds(2))
-      let target: ServerSet = [3, 4, 5, 6, 7]
-      if cluster.committedConfiguration != voters(target) { try cluster.make(.replace(with: target), of: target) }
-      try cluster.run(for: .milliseconds(500))
-      try cluster.expectCluster(target)
-    }
-  }
+  func commitment(side: Int) { scenarios.jointCommit(side: side) }
 
   @Test(
     "A server with an older configuration votes for a candidate with a newer one",
@@ -126,48 +79,10 @@ struct Votes {
   }
 
   @Test("A server that is not in its own configuration still votes", .graded("Thesis §4.2.2"))
-  func outside() {
-    lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
-      let change = [Entry(term: 1, .noop), Entry(term: 1, .configuration(voters([1, 3])))]
-      try cluster.inject(cluster.append(change, after: .origin, of: 1, committed: 1), from: 1, to: 2)
-      try require(
-        cluster.configuration(2) == voters([1, 3]), .safety(.latestConfiguration),
-        """
-        Expected S2's current configuration to be {S1, S3}, the latest one in its log, but it is \
-        \(cluster.configuration(2)).
-        """)
-      try cluster.run(for: .milliseconds(150))
-      let step = try cluster.inject(cluster.request(of: max(2, cluster.term(2).next), last: at(1, 2)), from: 3, to: 2)
-      try cluster.expectVote(
-        true, in: step,
-        """
-        S2 is not in its own configuration, {S1, S3}. Expected it to vote for S3, whose log is up-to-date, but it did \
-        not.
-        """,
-        advice: "Do not consult the configuration when granting a vote. The candidate may have a different one.")
-    }
-  }
+  func outside() { scenarios.voterOutsideConfiguration() }
 
   @Test("A server can vote for a candidate that is not in its configuration", .graded("§6; thesis §4.2.2"))
-  func foreignCandidate() {
-    lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 3, 4], link: inOrder) { cluster in
-      let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .command([1]))]
-      try cluster.inject(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: 2)
-      try cluster.run(for: .milliseconds(150))
-      for (last, isGranted) in [(at(1, 1), false), (at(1, 3), true)] {
-        let step = try cluster.inject(cluster.request(of: cluster.term(2).next, last: last), from: 4, to: 2)
-        try cluster.expectVote(
-          isGranted, in: step,
-          """
-          S2 has the configuration {S1, S2, S3} and a log that ends at 1.2. S4, which may have been added since, \
-          requested its vote with a log that ends at \(last). Expected the vote to be \
-          \(isGranted ? "granted" : "refused"), but \
-          \(step.vote.map { $0.granted ? "it was granted" : "it was refused" } ?? "S2 did not reply").
-          """,
-          advice: "A vote depends only on terms, earlier votes and logs, not on the voter's configuration.")
-      }
-    }
-  }
+  func foreignCandidate() { scenarios.foreignCandidate() }
 
   @Test(
     "A change tolerates a partition at any point, within or between C_old and C_new", .graded("§6"),

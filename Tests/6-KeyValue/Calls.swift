@@ -324,6 +324,10 @@ struct Calls {
   @Test("An uncertain outcome is reported as unknown, and the call is not retried", .graded("§8"))
   func unknown() {
     lab.inspect {
+      var call = try PendingCall(attempts: nil)
+      try call.expectEndlessRetries()
+    }
+    lab.inspect {
       try expectNewSession()
       var (client, first) = try openCall(ServiceSettings(attempts: 3))
       let earlier = client.retryTimerFired() + client.retryTimerFired()

@@ -268,7 +268,9 @@ struct OtherServices {
     _ = server.resetPeers(to: [1, 3])
     let postponed = server.receive(Request(number: 3, .command([6], in: 1)), from: 7).responses
     try require(
-      postponed.map { $0.response.answer } == [.busy], .convention(.callsComplete),
+      postponed.map { $0.response.answer } == [.busy],
+      // An earlier copy of the request may have been executed, so a refusal could be false.
+      postponed.contains(where: \.response.answer.isConclusive) ? .safety(.exactlyOnce) : .convention(.callsComplete),
       """
       Expected the answer \(words(.busy)) when the wrapped server postpones a command, but got \
       \(words(postponed.map { $0.response.answer })).

@@ -2,6 +2,7 @@ import Availability
 import Checkers
 import LabSuite
 import Persistence
+import SafetyScenarios
 import Simulator
 import Testing
 import Vocabulary
@@ -27,6 +28,7 @@ let electionTimeout = ElectionSettings().timeout.upperBound
 func examineUnderFaults(_ rule: Property, seeds: Int, at location: SourceLocation = #_sourceLocation) {
   lab.enforcing(rule).auditing(.availability).examineMix(servers: 5, seeds: seeds, coversPairs: false, at: location) {
     cluster in
+    cluster.auditors.append(LeaseRules())
     try cluster.run(for: .seconds(4), mixing: [.propose, .compact, .change, .setLearners, .transfer])
   }
 }
@@ -83,14 +85,6 @@ extension CheckedCluster where Server: LeadershipTransferring {
 }
 
 extension CheckedCluster where Server: Reconfigurable {
-  /// The latest committed configuration.
-  var committedConfiguration: Configuration {
-    for entry in committed.reversed() {
-      if case .configuration(let configuration) = entry.content { return configuration }
-    }
-    return simulation.configuration
-  }
-
   /// Waits for a leader that has committed its whole log, including an entry from its own term, and returns it.
   @discardableResult
   mutating func awaitReadiness(within limit: Duration = .seconds(5)) throws -> ServerID {

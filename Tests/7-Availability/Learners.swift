@@ -5,7 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests learners, which receive the log but do not vote (thesis §4.2.1).
+/// Tests learners, which receive the log but count toward no quorum (thesis §4.2.1).
 @Suite("Learners")
 struct Learners {
   @Test("Learners receive the log but do not count toward a quorum", .graded("Thesis §4.2.1"))

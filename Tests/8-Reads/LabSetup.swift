@@ -58,6 +58,10 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
   mutating func write(_ value: String, within limit: Duration = .seconds(3)) throws {
     let place = call(StoreCommand.put("a", bytes(value)).bytes, by: 1)
     try awaitEnd(of: [place], within: limit)
+    // A later read of the old value is stale only if the write has succeeded.
+    try require(
+      calls[place].outcome == .done(StoreResult.done.bytes), .progress(.callsComplete),
+      "Expected C1's put to succeed, but its outcome is \(calls[place].outcome ?? .unknown).")
   }
 
   /// Calls a command through C1, in a test of how long that takes.

@@ -328,7 +328,7 @@ struct Leases {
 
 extension Cluster {
   /// Returns whether the design serves reads under a lease, judging by a copy of a cluster that has not run yet.
-  fileprivate func usesLeases() throws -> Bool {
+  func usesLeases() throws -> Bool {
     var copy = self
     try copy.startAll()
     let leader = try copy.begin()

@@ -32,5 +32,17 @@ struct StaleReads {
           "Expected a stale read to return \(server)'s own value, \"\(value)\", but got \(words(answer)).")
       }
     }
+    lab.examine(servers: 3, settings: Settings(service: ServiceSettings(pendingRequests: 1))) { cluster in
+      _ = try cluster.begin()
+      try cluster.run(for: .milliseconds(100))
+      for server in cluster.servers {
+        try cluster.read(as: UInt64(server.number), at: server)
+        let answer = try cluster.read(as: 9, at: server, .stale).responses.first?.response.answer
+        try require(
+          answer?.isResult == true, .convention(.followerReads),
+          "\(server) has no room for another waiting read. Expected it to serve a stale one, but got \(words(answer)).",
+          advice: "Check for `.stale` first. A stale read never waits, so the limit does not apply to it.")
+      }
+    }
   }
 }

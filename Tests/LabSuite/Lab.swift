@@ -33,6 +33,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// The seeds that a randomized scenario runs whatever the seed base is.
   private var fixedSeeds: [UInt64] = [1]
   private var hasLearners = false
+  private var checksOnlySafety = false
   /// The scope of the `Audit` in mixed runs and searches. A search without one is not audited.
   package private(set) var audit: Audit.Scope?
 
@@ -71,7 +72,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// Returns a harness that also enforces the conventions of these rules, for the tests that are about them.
   public func enforcing(_ rules: Property...) -> Lab {
     var lab = self
-    if case .only(let others) = conventions { lab.conventions = .only(others + rules) }
+    if case .only(let others) = conventions, !checksOnlySafety { lab.conventions = .only(others + rules) }
     return lab
   }
 
@@ -94,6 +95,14 @@ public struct Lab<Server: RaftServer>: Sendable {
   package var startingWithLearners: Lab {
     var lab = self
     lab.hasLearners = true
+    return lab
+  }
+
+  /// A harness for the scenarios of the `Safety` suites. Each runs with one fixed seed. Once the servers have started,
+  /// only a safety violation fails it.
+  package var checkingOnlySafety: Lab {
+    var lab = self
+    (lab.checksOnlySafety, lab.conventions) = (true, .ignored)
     return lab
   }
 
@@ -123,7 +132,9 @@ public struct Lab<Server: RaftServer>: Sendable {
   ) {
     let scenario = Scenario(
       test: Test.current?.shortName ?? "?", absent: absent,
-      makeCluster: { cluster(for: $0, voters: voters, settings: settings, link: link, trace: $1) }, story: story)
+      makeCluster: { cluster(for: $0, voters: voters, settings: settings, link: link, trace: $1) },
+      story: checksOnlySafety ? { cluster in try ignoringUnlessUnsafe { try story(&cluster) } } : story)
+    let (seeds, counters) = checksOnlySafety ? (1, []) : (seeds, counters)
     examine(scenario, servers: servers, seeds: seeds, covering: counters, at: location)
   }
 

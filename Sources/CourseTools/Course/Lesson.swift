@@ -106,14 +106,14 @@ package struct Lesson: Hashable, Sendable {
       reading: "§5.3 and §5.4 with Figures 2, 6, 7 and 8, and the paragraph on the no-op entry in §8",
       chapters: [
         "Logs", "Followers", "Leaderships", "Commitment", "Agreement", "Receiver", "Figures", "Repair", "LateReplies",
-        "Pipelines", "Elections", "Failures", "BadNetworks", "LongRuns",
+        "Pipelines", "Elections", "Failures", "Safety", "BadNetworks", "LongRuns",
       ], requires: [1], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 3, name: "Persistence", title: "Persistence",
       teaches: "The state that a server must save to disk before it replies (Figure 2)",
       reading: "the persistent state in Figure 2, §5.5, and §3.8 of Ongaro's thesis",
       chapters: [
-        "Changes", "Formats", "Frames", "Replays", "Recoveries", "Rewriting", "Writes", "Restarts", "Crashes",
+        "Changes", "Formats", "Frames", "Replays", "Recoveries", "Rewriting", "Writes", "Restarts", "Crashes", "Safety",
         "LongRuns",
       ], shared: ["Durable+Forwarding.swift"], requires: [2], tools: [.demo, .quiz, .cluster, .search],
       libraries: ["Format1"]),
@@ -123,7 +123,7 @@ package struct Lesson: Hashable, Sendable {
       reading: "§7 with Figures 12 and 13",
       chapters: [
         "LogCompaction", "SnapshotTriggers", "IncomingSnapshots", "SnapshotStores", "OutgoingSnapshots",
-        "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "LongRuns",
+        "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "Safety", "LongRuns",
       ], shared: ["Durable+Compaction.swift"], requires: [3], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 5, name: "Membership", title: "Membership",
@@ -132,6 +132,7 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "ConfigurationHistories", "ChangeSteps", "CatchUps", "Stickiness", "Leaderships", "Votes", "Requests",
         "NewServers", "Changes", "RemovedLeaders", "RemovedServers", "WipedServers", "Interruptions", "Restarts",
+        "Safety",
         "LongRuns",
       ], shared: ["Durable+Changes.swift"], requires: [4], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
@@ -140,7 +141,7 @@ package struct Lesson: Hashable, Sendable {
       reading: "all of §8, and §6.1 to §6.3 of Ongaro's thesis",
       chapters: [
         "Stores", "SessionTable", "Replicas", "Routes", "Calls", "Requests", "SessionStories", "DeposedLeaders",
-        "ClientStories", "Partitions", "Restarts", "ClusterChanges", "OtherServices", "LongRuns", "Stalls",
+        "ClientStories", "Partitions", "Restarts", "ClusterChanges", "OtherServices", "Safety", "LongRuns", "Stalls",
       ],
       shared: [
         "KeyValueServer.swift", "ServiceServer+Forwarding.swift", "StateMachine.swift", "StoreCommand.swift",
@@ -153,7 +154,7 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
         "Transfers", "Successors", "Learners", "Limits", "MixedClusters", "ForcedResets", "HealthyClusters",
-        "EarlierLessons", "LongRuns", "Stalls", "Priorities",
+        "EarlierLessons", "Safety", "LongRuns", "Stalls", "Priorities",
       ], shared: ["Durable+Transfer.swift"], requires: [5], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 8, name: "Reads", title: "Reads",
@@ -161,7 +162,7 @@ package struct Lesson: Hashable, Sendable {
       text: .thesis, reading: "§6.4 and §6.4.1",
       chapters: [
         "ReadCommands", "Rounds", "LeaseParts", "ForwardedParts", "LeaderReading", "ReadingAnywhere", "Leases",
-        "StaleReads", "LongRuns", "Detours", "Stalls",
+        "StaleReads", "Safety", "LongRuns", "Detours", "Stalls", "Compositions",
       ], shared: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"], requires: [6, 7],
       tools: [.demo, .quiz, .cluster]),
     Lesson(
@@ -178,7 +179,7 @@ package struct Lesson: Hashable, Sendable {
       text: .spanner, reading: "§2 through §2.2",
       chapters: [
         "Maps", "Contents", "Slots", "Directories", "Owners", "Duplicates", "Versions", "Restarts", "Routers",
-        "Clients", "Migrations", "Movers", "Reconfigurations", "Interruptions", "LongRuns",
+        "Clients", "Migrations", "Movers", "Reconfigurations", "Interruptions", "Safety", "LongRuns", "ServerLists",
       ], shared: ["ShardServer+Forwarding.swift", "StoreCommand+Shards.swift"], requires: [8], isOptional: true,
       libraries: ["ShardProtocol"], checkers: ["ShardRules"]),
   ]

@@ -1,7 +1,7 @@
 /// What each test is worth. Every folder of a lesson's tests has such a table.
 ///
 /// A line has a test's name, its points and any traits, such as `Votes/late 2` or `Rules/recovers 1 baseline`. An
-/// exercise has 0 points. `#` starts a comment.
+/// exercise has 0 points, as does a test of the suite `Safety`. `#` starts a comment.
 package struct PointsTable: Sendable {
   /// A fact about a test that affects how it is marked.
   package enum Trait: String, Codable, Sendable {

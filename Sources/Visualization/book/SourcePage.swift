@@ -1,5 +1,6 @@
 import Console
 import Course
+import Foundation
 
 /// A page of annotated code: the files of one folder, in reading order.
 struct SourcePage {
@@ -24,7 +25,8 @@ struct SourcePage {
     self.title = title
     self.lesson = lesson
     self.isOfTests = isOfTests
-    let all = try checkout.sources(in: folder).filter { lesson?.isHiddenTest($0.path) != true }
+    let own = try checkout.sources(in: folder).filter { lesson?.isHiddenTest($0.path) != true }
+    let all = try (own + (isOfTests ? Self.sharedScenarios(calledIn: own.map(\.text), in: checkout) : []))
       .map { AnnotatedFile(path: $0.path, text: $0.text) }
     overview = lesson == nil ? all.lazy.compactMap(ModuleOverview.init).first : nil
     let leading = overview?.firstFiles ?? []
@@ -34,6 +36,19 @@ struct SourcePage {
       return (file.firstHole, suite ?? leading.firstIndex(of: file.name) ?? .max, group ?? .max, file.path)
     }
     files = all.sorted { place(of: $0) < place(of: $1) }
+  }
+
+  /// Returns the files outside a lesson's test folder that have the scenarios which its tests call.
+  private static func sharedScenarios(calledIn tests: [String], in checkout: Checkout) throws -> [(
+    path: String, text: String
+  )] {
+    let names = Set(
+      tests.flatMap { $0.components(separatedBy: " scenarios.").dropFirst() }.map {
+        $0.prefix { $0.isLetter || $0.isNumber }
+      })
+    return try ["Tests/LabSuite", "Tests/SafetyScenarios"].flatMap { try checkout.sources(in: $0) }.filter { file in
+      file.path.contains("/Scenarios+") && names.contains { file.text.containsBytes("func \($0)(") }
+    }
   }
 
   func address(of file: AnnotatedFile) -> String { "\(name)#\(file.anchor)" }

@@ -17,9 +17,18 @@ package struct Rubric: Codable, Equatable, Sendable {
 
   /// A test's points, multiplied by the factors that apply to it.
   package func weight(of test: Mark.Test, inLab lab: Int) -> Double {
+    Double(test.points) * factor(for: test, inLab: lab)
+  }
+
+  /// Whether a test affects the mark, through its weight or only through the cap.
+  func counts(_ test: Mark.Test, inLab lab: Int) -> Bool {
+    (test.points > 0 || PointsTable.isSafetyTest(test.name)) && factor(for: test, inLab: lab) > 0
+  }
+
+  private func factor(for test: Mark.Test, inLab lab: Int) -> Double {
     if onlyUnforgeable, test.traits.isForgeable { return 0 }
     let factor = testWeights[lab]?[test.name] ?? testWeights[lab]?[String(test.name.prefix { $0 != "/" })] ?? 1
-    return Double(test.points) * factor * (test.traits.contains(.component) ? componentWeight : 1)
+    return factor * (test.traits.contains(.component) ? componentWeight : 1)
   }
 }
 

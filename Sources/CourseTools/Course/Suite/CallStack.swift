@@ -17,7 +17,9 @@ package struct CallStack: Equatable {
     /// The location in the `path:line` format that editors and terminals recognize.
     package var place: String { "\(path):\(line)" }
 
-    fileprivate var isInTest: Bool { path.prefixMatch(of: /Tests\/\d+-/) != nil }
+    fileprivate var isInTest: Bool {
+      path.prefixMatch(of: /Tests\/(\d+-|SafetyScenarios\/|LabSuite\/Scenarios\+)/) != nil
+    }
   }
 
   /// The calls that are in files of the package.

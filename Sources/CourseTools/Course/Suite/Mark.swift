@@ -22,7 +22,7 @@ package struct Mark: Equatable, Sendable {
   package let rubric: Rubric
 
   package init(of tests: [Test], inLab lab: Int, by rubric: Rubric) {
-    (self.tests, self.lab, self.rubric) = (tests.filter { rubric.weight(of: $0, inLab: lab) > 0 }, lab, rubric)
+    (self.tests, self.lab, self.rubric) = (tests.filter { rubric.counts($0, inLab: lab) }, lab, rubric)
   }
 
   package var value: Int { unsafeTest == nil ? uncapped : min(uncapped, rubric.safetyCap) }
@@ -45,7 +45,7 @@ package struct Mark: Equatable, Sendable {
   /// The tests that broke only a convention cost their share of 100, up to a limit. The others divide the rest.
   private var uncapped: Int {
     let others = tests.filter { $0.violation != .convention }
-    guard !others.isEmpty else { return 0 }
+    guard weight(of: others) > 0 else { return 0 }
     let available = max(100 * weight(of: others) / weight(of: tests), Double(100 - rubric.maxConventionCost))
     let earned = earned(by: others.filter(\.traits.isForgeable)) + earned(by: others.filter { !$0.traits.isForgeable })
     let exact = available * earned / weight(of: others)

@@ -2,7 +2,10 @@ import Console
 
 extension PointsTable {
   /// The graded tests, such as `FirstLeader/isElected`.
-  package var names: [String] { tests.filter { points[$0] != 0 } }
+  package var names: [String] { tests.filter { points[$0] != 0 || Self.isSafetyTest($0) } }
+
+  /// Whether a test is in the suite `Safety`. It is graded even without points, because it can trigger the cap.
+  package static func isSafetyTest(_ name: String) -> Bool { name.hasPrefix("Safety/") }
 
   /// The tests that students do not receive.
   package var hidden: [String] { tests.filter { traits[$0]?.contains(.hidden) == true } }

@@ -1,12 +1,18 @@
 import Vocabulary
 
+// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of lab 1 on your
+// server. Later labs also rely on these promises, so breaking one is a safety violation here:
+//
+// - `persistent` contains every term, vote and entry that an event's effects depend on. Lab 3 saves nothing else.
+// - `propose` returns the position of the command's entry, and `.apply` reports each committed entry once, in order.
+
 // Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
 //
 // - A new leader appends a `.noop` entry and sends it immediately, in place of the first heartbeats. Without it,
 //   entries from earlier terms stay uncommitted until the next command (§8).
 //   [Agreement/beginsWithNoop, Agreement/firstEntryIsSent: 4 points]
-// - Number a leader's requests from one increasing counter, and echo the number in the reply. Lessons 5 and 8 need the
-//   numbers to recognize stale replies.
+// - Give a leader's requests to each follower increasing numbers, and echo the number in the reply. Lessons 5 and 8
+//   need the numbers to recognize stale replies.
 //   [Pipelines/numbers, Receiver/echoesNumber: 2 points]
 // - Pipeline: send each command at once, until `settings.replication.window` requests to the follower are unanswered.
 //   [Pipelines/window: 1 point]

@@ -1,5 +1,15 @@
 import Vocabulary
 
+// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1 and 2
+// on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+//
+// - All of `persistent` survives, including configuration entries, learners, and a snapshot with its configuration,
+//   even if its data is empty. Otherwise the servers of labs 4 to 8 lose entries or count the wrong voters.
+// - When the snapshot changes, a crash after any effect keeps the term, the vote and every acknowledged entry.
+// - Every event is saved before its replies, including `.respond` and `.announce`. In lab 6, a client's request can be
+//   committed in the event that delivers it.
+// - A message never overtakes an `.arm` effect. Lab 8's lease must start before its heartbeats are sent.
+
 // Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
 //
 // - Save an event's changes, and only those, with one write and one sync. Even a leader syncs before it sends entries.

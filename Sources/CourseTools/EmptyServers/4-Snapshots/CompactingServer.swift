@@ -1,5 +1,11 @@
 import Vocabulary
 
+// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1 and 2
+// on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+//
+// - As in lab 2, `persistent`, `propose` and `.apply` are accurate. `persistent` includes the snapshot.
+// - `.restore` reports every snapshot that replaces the state, at startup too, and even if its data is empty.
+
 // Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
 //
 // - Request snapshots with the threshold that is described at `compact`.

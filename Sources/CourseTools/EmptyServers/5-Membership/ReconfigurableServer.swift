@@ -1,5 +1,11 @@
 import Vocabulary
 
+// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1, 2 and
+// 4 on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+//
+// - `propose` returns the position of the command's entry. Lab 6 answers the client with the result of that entry.
+// - `.apply` and `.restore` report each committed entry once, in order. Otherwise lab 6's replicas diverge.
+
 // Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
 //
 // - A new leader appends a no-op. It may continue or accept a change only after it has committed an entry from its

@@ -1,5 +1,13 @@
 import Vocabulary
 
+// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1 and 2
+// on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+//
+// - After any event, `machine` reflects every entry that the wrapped server has applied. Lab 8 reads it directly.
+// - A command runs once, even if it or its result is empty, its result is not cached, or its session's numbers have
+//   gaps. Lab 8's reads leave such gaps, and lab 10 has another state machine.
+// - `.refused` means that no attempt was executed. Never use it for a command that lab 7's server has postponed.
+
 // Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
 //
 // - A session's identifier is the index of its entry. Respond in the event that applies an entry, after its `.apply`,

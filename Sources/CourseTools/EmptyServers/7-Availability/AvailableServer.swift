@@ -1,16 +1,25 @@
 import Vocabulary
 
+// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1, 2, 4
+// and 5 on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+//
+// - After any reply to its leader other than `.refused`, a server votes for nobody else, not even itself, for the
+//   minimum election timeout. That includes learners, and holds even if the server learns of a newer term. Only a
+//   transfer election is exempt. Lab 8's leader takes the reply as a lease, and would otherwise serve stale reads.
+// - A transfer election follows only a TimeoutNow of the current term, and only once. A leader sends TimeoutNow only if
+//   it has accepted a transfer in its term, or is leaving. Lab 8 gives up its lease in just those cases.
+// - Within a term, requests to a follower have increasing numbers, which replies echo. A request from an earlier term
+//   gets no reply but `.refused`. A lease depends on knowing which heartbeat a reply acknowledges.
+
 // Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
 //
 // - A new leader appends a no-op, and a cluster's first leader its configuration. In lesson 8, a leader serves no read
 //   until it has committed an entry from its term. As in earlier lessons, a sole voter leads immediately, and an
 //   AppendEntries from an older term gets a refusal.
 //   [EarlierLessons/beginning, ForcedResets/alone: 4 points]
-// - Give requests increasing numbers, and echo them in replies. Lesson 8's leases must know which heartbeat a reply
-//   acknowledges. Its guided form compares numbers across followers, so use one counter for all of them.
+// - Number snapshot chunks like other requests. You may use one counter, or one for each follower.
 //   [Limits/reopening: 1 point]
-// - Implement stickiness as described at `membership`. Lesson 8's leases are safe only if a follower that has
-//   acknowledged a heartbeat helps to elect no other leader for the minimum election timeout.
+// - Implement stickiness as described at `membership`.
 //   [PreVotes/ignored, PreVotes/oneLink: 4 points]
 // - Use PreVote (thesis §9.6), as described at `receive` and `timerFired`. It keeps terms from growing needlessly.
 //   [PreVotes/isolated, PreVotes/rule, PreVotes/quorum, PreVotes/reelection: 6 points]
@@ -88,7 +97,8 @@ public struct AvailableServer: LeadershipTransferring {
   /// receiver's own and the sender's log is at least as up-to-date.
   ///
   /// A refusal carries the receiver's term, which the sender may need to adopt. Neither a vote nor a PreVote depends on
-  /// who is in the receiver's configuration.
+  /// who is in the receiver's configuration. Even a learner grants them: it may have been promoted by an entry that it
+  /// has not received yet, and the candidate may need its vote.
   ///
   /// A server with no configuration and an empty log also ignores RequestVote and `.requestVoteInTransfer`, because it
   /// may have lost its disk and forgotten a vote.

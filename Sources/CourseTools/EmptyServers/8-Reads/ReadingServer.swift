@@ -1,6 +1,12 @@
 import KeyValue
 import Vocabulary
 
+// The suite `Safety` earns no points, but a violation caps your mark. It repeats the safety scenarios of labs 1 and 2
+// on your server. Later labs also rely on these promises, so breaking one is a safety violation here:
+//
+// - A linearizable read reflects every entry that was committed before it arrived. Otherwise a group of lab 10 could
+//   serve a shard that has moved away.
+
 // Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
 //
 // - A get bypasses the log, unless the settings direct otherwise. Every other command goes through the log.
@@ -33,8 +39,8 @@ import Vocabulary
 ///
 /// It wraps lesson 6's service, which runs on a lesson 7 server and handles all other commands.
 ///
-/// You can rely on that server to append a no-op when it is elected, to number its requests in increasing order, and to
-/// be sticky after each request from its leader.
+/// You can rely on that server to append a no-op when it is elected, to give its requests to each follower increasing
+/// numbers, and to be sticky after each request from its leader. Do not compare the numbers of different followers.
 public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransferring>: Service {
   /// The wrapped service.
   public private(set) var service: ServiceServer<Machine, Server>
@@ -43,7 +49,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   ///
   /// A server that has a nonzero term on its disk starts out sticky: it ignores RequestVote and PreVote for the
   /// minimum election timeout, measured with `Timer("stickiness")`. It may have acknowledged a heartbeat just before it
-  /// crashed, and the leader's lease may depend on that acknowledgment.
+  /// crashed, and the leader's lease may depend on that acknowledgment, even if this server's settings use no leases.
   ///
   /// This server and the wrapped one share that timer. You arm it here, and the wrapped server arms it again whenever
   /// it hears from its leader. When it expires, end your own stickiness and pass the timer on. Until then, `membership`

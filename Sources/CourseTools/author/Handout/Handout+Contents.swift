@@ -19,7 +19,7 @@ extension Handout {
       "website.md", "state-machine.md", "byte-api.md", "cluster-internals.md", "grader.md", "README.md",
     ]
     /// The folders in `Tests/` that all lessons share.
-    private static let harness: Set = ["LabSuite", "CoverageHook", "Search"]
+    private static let harness: Set = ["LabSuite", "SafetyScenarios", "CoverageHook", "Search"]
     /// A student repository has its own workflow and README.
     private static let replaced: Set = [".ci", ".github", "README.md"]
 

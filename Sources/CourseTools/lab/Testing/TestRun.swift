@@ -87,7 +87,7 @@ struct TestRun {
       let suite = try context.checkout.suiteChecksum(of: lesson)
       try record {
         // Optional exercises are worth no points, and must not be suggested as the next step.
-        let graded = grade.results.filter { $0.points > 0 }
+        let graded = grade.results.filter { $0.points > 0 || PointsTable.isSafetyTest($0.test) }
         $0.record(graded, of: lesson, from: command.source, areAll: command.only == nil, files: files, suite: suite)
       }
     }

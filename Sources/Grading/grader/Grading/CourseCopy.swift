@@ -10,7 +10,7 @@ struct CourseCopy: Sendable {
       "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Checkers", "Playground", "ServerTable",
       "TerminalPlayer", "Schedules", "StoreHistory", "Wire", "SuiteProtocol", "ServerHost", "RemoteServer", "Console",
       "AuditRules",
-    ].map(Layout.folder) + ["Tests/LabSuite"]
+    ].map(Layout.folder) + ["Tests/LabSuite", "Tests/SafetyScenarios"]
 
   /// The grader itself.
   private static let grader = ["grader", "Course"].map(Layout.folder)

@@ -42,6 +42,20 @@ struct MarkTests {
     #expect(hidden.value == 60 && hidden.withoutHiddenTests.value == 100)
   }
 
+  @Test("a test of the suite Safety triggers the cap, and otherwise neither earns nor costs anything")
+  func safetySuite() throws {
+    func safety(_ violation: Failure.Category?, _ traits: PointsTable.Trait...) -> Mark.Test {
+      Mark.Test("Safety/elections", points: 0, traits: traits, violation: violation)
+    }
+    #expect(try mark(test(100), safety(.safety)).value == 60)
+    #expect(try mark(test(100), safety(.progress)).value == 100)
+    #expect(try mark(test(100, .convention), safety(nil)).value == 0)
+    #expect(try mark(test(100), safety(.safety, .direct), by: "onlyUnforgeable: true").value == 100)
+    #expect(try mark(test(100), test(0, .safety)).value == 100)
+    let rubric = try #require(try settings(#"{ rubric: { testWeights: { "4": { Safety: 0 } } } }"#).rubric)
+    #expect(Mark(of: [test(100), safety(.safety)], inLab: 4, by: rubric).value == 100)
+  }
+
   @Test("tests that the starter code passes earn only in proportion to the rest of their group")
   func baseline() throws {
     #expect(try mark(test(40, nil, .baseline), test(60, .progress)).value == 0)

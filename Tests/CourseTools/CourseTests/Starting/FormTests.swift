@@ -111,7 +111,7 @@ struct FormTests {
   func areHundred(lesson: Lesson) throws {
     let tests = try Checkout.own.testNames(of: lesson, in: .open)
     #expect(tests.names.reduce(0) { $0 + (tests.points[$1] ?? 0) } == 100)
-    #expect(tests.names.allSatisfy { tests.points[$0] ?? 0 > 0 })
+    #expect(tests.names.allSatisfy { (tests.points[$0] == 0) == PointsTable.isSafetyTest($0) })
     #expect(try tests.names.count < Checkout.own.testNames(of: lesson).names.count)
   }
 }

@@ -1,45 +1,33 @@
 import Checkers
 import LabSuite
-import LogReplication
-import Persistence
 import Simulator
-import Snapshots
 import Vocabulary
 
-/// The test harness for this lesson.
-let lab = Lab<Submitted<CompactingServer>>(lesson: 4)
-
-/// The test harness for servers that save their state to disk.
-let durableLab = Lab<Submitted<Durable<CompactingServer>>>(lesson: 4)
-
-/// A cluster of this lesson's servers.
-typealias Cluster = CheckedCluster<Submitted<CompactingServer>>
-
 /// Settings with no automatic snapshots and a chunk size of 16 bytes.
-let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
+package let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
 
 /// Settings that request a snapshot every few entries.
-let often = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 16))
+package let often = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 16))
 
 /// Returns snapshot metadata for the cluster {S1, S2, S3}.
-func metadata(through last: LogPosition = at(1, 5)) -> SnapshotMetadata {
+package func metadata(through last: LogPosition = at(1, 5)) -> SnapshotMetadata {
   SnapshotMetadata(last: last, configuration: Configuration(voters: [1, 2, 3]))
 }
 
 /// Returns a snapshot that contains `data`.
-func snapshot(_ data: [UInt8], through last: LogPosition = at(1, 5)) -> Snapshot {
+package func snapshot(_ data: [UInt8], through last: LogPosition = at(1, 5)) -> Snapshot {
   Snapshot(metadata(through: last), data: data)
 }
 
 /// Returns the chunk that contains the bytes of `snapshot` in `range`.
-func chunk(_ range: Range<Int>, of snapshot: Snapshot, in term: Term = 3) -> InstallSnapshot {
+package func chunk(_ range: Range<Int>, of snapshot: Snapshot, in term: Term = 3) -> InstallSnapshot {
   InstallSnapshot(
     term: term, snapshot: snapshot.metadata, offset: range.lowerBound, data: Array(snapshot.data[range]),
     isLast: range.upperBound == snapshot.data.count)
 }
 
 /// Describes `found` by the first way in which it differs from `original`.
-func words(for found: Snapshot?, beside original: Snapshot) -> String {
+package func words(for found: Snapshot?, beside original: Snapshot) -> String {
   guard let found else { return "no snapshot" }
   if found.last != original.last { return "a snapshot through \(found.last)" }
   if found.metadata != original.metadata { return "a snapshot with the configuration \(found.metadata.configuration)" }
@@ -48,25 +36,25 @@ func words(for found: Snapshot?, beside original: Snapshot) -> String {
 }
 
 /// Formats a number with a singular or plural noun: "1 byte", "2 bytes".
-func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> String {
+package func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> String {
   "\(number) \(number == 1 ? noun : plural ?? noun + "s")"
 }
 
 extension CheckedCluster where Server: CompactedLog {
   /// Returns the terms of the entries that remain in a server's log.
-  func held(_ id: ServerID) -> [Term] { state(id)?.entries.map(\.term) ?? [] }
+  package func held(_ id: ServerID) -> [Term] { state(id)?.entries.map(\.term) ?? [] }
 
   /// Returns the base of a server's log.
-  func base(_ id: ServerID) -> LogPosition { status(id)?.base ?? .origin }
+  package func base(_ id: ServerID) -> LogPosition { status(id)?.base ?? .origin }
 
   /// Returns the total size of the entries in a server's log, in bytes.
-  func size(_ id: ServerID) -> Int { state(id)?.entries.reduce(0) { $0 + $1.size } ?? 0 }
+  package func size(_ id: ServerID) -> Int { state(id)?.entries.reduce(0) { $0 + $1.size } ?? 0 }
 
   /// Returns the last index that a server's state machine has applied.
-  func applied(_ id: ServerID) -> Index { simulation.world.applied(by: id) }
+  package func applied(_ id: ServerID) -> Index { simulation.world.applied(by: id) }
 
   /// Splits a server's snapshot into the chunks that a leader in `term` would send.
-  func chunks(of id: ServerID, in term: Term, size: Int = 16) throws -> [Message] {
+  package func chunks(of id: ServerID, in term: Term, size: Int = 16) throws -> [Message] {
     guard let snapshot = state(id)?.snapshot else {
       throw Violation(.progress(.coverage), "Expected \(id) to have a snapshot, but it has none.")
     }
@@ -76,7 +64,7 @@ extension CheckedCluster where Server: CompactedLog {
   }
 
   /// Isolates one server, and then commits commands and compacts the logs on all the others.
-  mutating func leaveBehind(_ id: ServerID, commands: Int = 5) throws {
+  package mutating func leaveBehind(_ id: ServerID, commands: Int = 5) throws {
     isolate(id)
     let others = servers.subtracting([id])
     for number in 1...commands { try commit(command(number), by: others) }
@@ -84,7 +72,7 @@ extension CheckedCluster where Server: CompactedLog {
   }
 
   /// Requires that the server's log has the given base, followed by entries with the given terms.
-  func expect(_ id: ServerID, base: LogPosition, holding terms: [Term], after story: String) throws {
+  package func expect(_ id: ServerID, base: LogPosition, holding terms: [Term], after story: String) throws {
     try require(
       self.base(id) == base && held(id) == terms, .progress(.compaction),
       """
@@ -96,7 +84,7 @@ extension CheckedCluster where Server: CompactedLog {
 
 extension Step {
   /// The outcome in the server's InstallSnapshot reply, if it sent one.
-  var installation: InstallSnapshot.Reply.Outcome? {
+  package var installation: InstallSnapshot.Reply.Outcome? {
     for case (.installSnapshotReply(let reply), _) in sent { return reply.outcome }
     return nil
   }

@@ -1,38 +1,26 @@
 import Checkers
 import LabSuite
-import LogReplication
-import Membership
-import Persistence
 import Simulator
-import Snapshots
 import Vocabulary
 
-/// Runs tests against this lesson's server.
-let lab = Lab<Submitted<ReconfigurableServer>>(lesson: 5)
-
-/// Runs tests against this lesson's server wrapped in `Durable`, so that it writes its state to disk.
-let durableLab = Lab<Submitted<Durable<ReconfigurableServer>>>(lesson: 5)
-
-/// A cluster of this lesson's servers.
-typealias Cluster = CheckedCluster<Submitted<ReconfigurableServer>>
-
 /// Settings that select the single-server method.
-let oneAtATime = Settings(membership: MembershipSettings(method: .singleServer))
+package let oneAtATime = Settings(membership: MembershipSettings(method: .singleServer))
 
 /// Settings that make servers compact their logs every few entries.
-let compacting = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 64))
+package let compacting = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 64))
 
 /// Settings that make the leader send one entry at a time.
-let oneEntry = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 1))
+package let oneEntry = Settings(
+  replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 1))
 
 /// Returns a configuration with a single group of voters.
-func voters(_ voters: ServerSet) -> Configuration { Configuration(voters: voters) }
+package func voters(_ voters: ServerSet) -> Configuration { Configuration(voters: voters) }
 
 /// Returns the joint configuration C_old,new.
-func joint(_ old: ServerSet, _ new: ServerSet) -> Configuration { Configuration(groups: [old, new]) }
+package func joint(_ old: ServerSet, _ new: ServerSet) -> Configuration { Configuration(groups: [old, new]) }
 
 /// Checks the answer to a membership change request.
-func expectAnswer(_ found: ChangeAnswer?, _ expected: ChangeAnswer, _ story: String) throws {
+package func expectAnswer(_ found: ChangeAnswer?, _ expected: ChangeAnswer, _ story: String) throws {
   let mustWait = expected == .refused(.tooEarly) || expected == .refused(.anotherChange)
   try require(
     found == expected,
@@ -42,17 +30,12 @@ func expectAnswer(_ found: ChangeAnswer?, _ expected: ChangeAnswer, _ story: Str
     advice: "Check which reasons for refusing a change apply in this state, and which one takes precedence.")
 }
 
-/// Formats a number with its noun, as in "1 entry" or "2 entries".
-func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> String {
-  "\(number) \(number == 1 ? noun : plural ?? noun + "s")"
-}
-
 extension CheckedCluster where Server: Reconfigurable {
   /// Returns a server's current configuration.
-  func configuration(_ id: ServerID) -> Configuration { status(id)?.configuration ?? .none }
+  package func configuration(_ id: ServerID) -> Configuration { status(id)?.configuration ?? .none }
 
   /// The latest committed configuration.
-  var committedConfiguration: Configuration {
+  package var committedConfiguration: Configuration {
     for entry in committed.reversed() {
       if case .configuration(let configuration) = entry.content { return configuration }
     }
@@ -60,7 +43,7 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// The log index of the latest committed configuration.
-  var committedConfigurationIndex: Index {
+  package var committedConfigurationIndex: Index {
     let place = committed.lastIndex { if case .configuration = $0.content { true } else { false } }
     return Index(UInt64((place ?? -1) + 1))
   }
@@ -77,7 +60,7 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// The committed configurations, except an entry that repeats the initial one.
-  var committedChanges: [Configuration] {
+  package var committedChanges: [Configuration] {
     let all = committed.compactMap {
       if case .configuration(let configuration) = $0.content { configuration } else { nil }
     }
@@ -85,13 +68,13 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Runs until the committed configuration is not joint.
-  mutating func awaitEndOfChange() throws {
+  package mutating func awaitEndOfChange() throws {
     try awaitReadiness()
     _ = try runWithClient(until: { !$0.committedConfiguration.isJoint }, within: .seconds(5))
   }
 
   /// Replicates the leader's log to some followers until the given voters are the committed configuration.
-  mutating func finishChange(to target: ServerSet, at leader: ServerID, with followers: ServerSet) throws {
+  package mutating func finishChange(to target: ServerSet, at leader: ServerID, with followers: ServerSet) throws {
     try replicate(from: leader, to: followers, expecting: "\(leader) to commit the configuration \(target)") {
       $0.committedConfiguration == voters(target)
     }
@@ -99,7 +82,7 @@ extension CheckedCluster where Server: Reconfigurable {
 
   /// Waits for a leader that has committed an entry from its own term, and returns it.
   @discardableResult
-  mutating func awaitReadiness(within limit: Duration = .seconds(5)) throws -> ServerID {
+  package mutating func awaitReadiness(within limit: Duration = .seconds(5)) throws -> ServerID {
     let isReady = try runWithClient(
       until: { cluster in
         guard let leader = cluster.leader, let status = cluster.status(leader) else { return false }
@@ -118,7 +101,9 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Requests a change from the current leader, and retries until the change is committed.
-  mutating func make(_ change: MembershipChange, of target: ServerSet, within limit: Duration = .seconds(10)) throws {
+  package mutating func make(_ change: MembershipChange, of target: ServerSet, within limit: Duration = .seconds(10))
+    throws
+  {
     let end = now + limit
     while now < end {
       let leader = try awaitReadiness(within: end.duration(since: now))
@@ -140,13 +125,13 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Requests a change and checks that the leader accepts it.
-  mutating func begin(_ change: MembershipChange, at leader: ServerID) throws {
+  package mutating func begin(_ change: MembershipChange, at leader: ServerID) throws {
     let answer = try self.change(change, at: leader)
     try expectAnswer(answer, .accepted, "The leader, \(leader), was asked to \(change)")
   }
 
   /// Waits for `voters` to become the committed configuration, elect a leader and commit a command.
-  mutating func expectCluster(_ voters: ServerSet, within limit: Duration = .seconds(5)) throws {
+  package mutating func expectCluster(_ voters: ServerSet, within limit: Duration = .seconds(5)) throws {
     _ = try runWithClient(until: { $0.committedConfiguration == Configuration(voters: voters) }, within: limit)
     try require(
       committedConfiguration == Configuration(voters: voters), .progress(.changesComplete),
@@ -158,12 +143,12 @@ extension CheckedCluster where Server: Reconfigurable {
 
   /// Returns whether a leader that was asked to add servers still has the initial configuration, because they have to
   /// catch up first. `NewServers/begins` requires that phase.
-  func catchesUp(at leader: ServerID) throws -> Bool {
+  package func catchesUp(at leader: ServerID) throws -> Bool {
     try reached(configuration(leader) == simulation.configuration, "the new servers to be catching up")
   }
 
   /// Checks the last outcome announced to the administrator.
-  func expectOutcome(_ outcome: ChangeOutcome) throws {
+  package func expectOutcome(_ outcome: ChangeOutcome) throws {
     let last = simulation.world.outcomes.last
     try require(
       last == outcome, .convention(.changesComplete),
@@ -171,7 +156,7 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Checks a server's current configuration. The checkers have already verified that it is the latest in its log.
-  func expect(
+  package func expect(
     _ id: ServerID, inForce expected: Configuration, _ story: String,
     else check: Check = .progress(.latestConfiguration)
   ) throws {

@@ -1,0 +1,47 @@
+import Checkers
+import LabSuite
+import ShardProtocol
+import Shards
+import Vocabulary
+
+/// Checks that a client repeats a write or a Begin for thousands of rounds, under one identifier. The test plays all
+/// groups, without a network. Each attempt may have been executed, but gets only `answer`. The client may give up
+/// only if that is `expired`.
+func expectEndlessRetries(of command: ShardCommand, answering answer: Response.Answer) throws {
+  var client = Submitted<ShardServer>.Client(of: [1], ServiceSettings())
+  var (effects, calls, rounds) = (client.call(command.bytes), Set<CallID>(), 0)
+  let maps = ShardReply.maps(DirectoryMaps(current: map(1, "111111222222"))).bytes
+  func respond(to request: Request) -> Response.Answer {
+    guard case .command(let bytes, _) = request.call else { return .opened(1) }
+    switch ShardRequest(bytes: bytes) {
+    case .register?: return .done(ShardReply.registered(rounds + 1).bytes)
+    case .status?: return .done(ShardReply.slots(ShardMap.shards.map { _ in SlotStatus(.absent, version: 0) }).bytes)
+    case .write(_, _, let call)?, .begin(_, let call)?:
+      calls.insert(call)
+      rounds += 1
+      return rounds == 1 ? .resultNotKept : answer
+    default: return .done(maps)
+    }
+  }
+  for _ in 1...50_000 where rounds < 2000 {
+    switch effects.isEmpty ? nil : effects.removeFirst() {
+    case .send(let request, let server)?:
+      effects += client.receive(
+        Response(to: request.number, respond(to: request), members: [server], asOf: 1), from: server)
+    case .report(.unknown)? where answer == .done(ShardReply.expired.bytes): return
+    case .report(let outcome)?:
+      throw Violation(
+        outcome == .unknown || rounds == 0 ? .progress(.callsComplete) : .safety(.exactlyOnce),
+        """
+        Expected the client to retry "\(words.wording.command(command.bytes))" until it knows the outcome, but after \
+        \(rounds) attempts it reported: \(words.wording.outcome(outcome)).
+        """, advice: "An attempt without a result may have been executed, and a move can take any time.")
+    case nil: effects = client.retryTimerFired()
+    default: break
+    }
+    try require(
+      calls.count <= 1, .safety(.exactlyOnce),
+      "Expected every attempt at a call to have the same `CallID`, but attempt \(rounds) has a new one.",
+      advice: "An attempt without a result may have been executed. Only its identifier prevents a second execution.")
+  }
+}

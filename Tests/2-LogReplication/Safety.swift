@@ -1,0 +1,21 @@
+import LabSuite
+import SafetyScenarios
+import Testing
+
+/// Safety checks that earn no points. A violation caps the mark like any other.
+@Suite("Safety")
+struct Safety {
+  private let scenarios = Scenarios(lab.checkingOnlySafety)
+
+  @Test("Lab 1's elections are still safe", .graded("§5.2"))
+  func elections() { scenarios.inheritedElections() }
+
+  @Test("Votes are granted and majorities are counted correctly in every case", .graded("§5.2, §5.4"))
+  func quorums() {
+    scenarios.everyVoteRequest()
+    scenarios.everyClusterSize()
+  }
+
+  @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
+  func oldMessages() { scenarios.oldMessages() }
+}

@@ -1,0 +1,44 @@
+import LabSuite
+import SafetyScenarios
+import Testing
+
+/// Safety checks that earn no points. A violation caps the mark like any other.
+@Suite("Safety")
+struct Safety {
+  private let scenarios = Scenarios(lab.checkingOnlySafety)
+
+  @Test("Lab 1's elections are still safe", .graded("§5.2"))
+  func elections() { scenarios.inheritedElections() }
+
+  @Test("Lab 2's replication is still safe", .graded("§5.3, §5.4"))
+  func replication() { scenarios.inheritedReplication() }
+
+  @Test("The snapshots, configurations and requests of later labs survive a crash after any effect", .graded("§6, §7"))
+  func laterLabs() {
+    lab.inspect {
+      // Each kind of event follows each kind, itself included, with and without a restart in between.
+      for first in noted(LaterEvent.allCases) {
+        var run = try CrashingRun()
+        for event in [.receiveCommands, .receiveConfigurations, .vote] as [LaterEvent] { try run.perform(event) }
+        try run.perform(first, crashing: .everywhereAndContinuing)
+        if first == .compactSome { try run.damageEveryByte() }
+        var restarted = run
+        try restarted.restart()
+        for second in noted(LaterEvent.allCases) {
+          var (running, restarted) = (run, restarted)
+          try running.perform(second, crashing: .everywhere)
+          try restarted.perform(second)
+        }
+      }
+    }
+  }
+
+  @Test("Large terms, logs, commands and snapshots survive a restart", .graded("Figure 2"))
+  func largeValues() {
+    lab.inspect {
+      var run = try CrashingRun()
+      try run.perform(.receiveCommands) { $0.addLargeValues() }
+      try run.perform(.compactAll) { $0.compact(keeping: 0, data: Array(repeating: 7, count: 66_000)) }
+    }
+  }
+}

@@ -1,0 +1,32 @@
+import LabSuite
+import SafetyScenarios
+import Testing
+
+/// Safety checks that earn no points. A violation caps the mark like any other.
+@Suite("Safety")
+struct Safety {
+  private let scenarios = Scenarios(lab.checkingOnlySafety)
+
+  @Test("Lab 1's elections are still safe", .graded("§5.2"))
+  func elections() { scenarios.inheritedElections() }
+
+  @Test("Lab 2's replication is still safe", .graded("§5.3, §5.4"))
+  func replication() { scenarios.inheritedReplication() }
+
+  @Test("Votes are granted and majorities are counted correctly in every case", .graded("§5.2, §5.4"))
+  func quorums() {
+    scenarios.everyVoteRequest()
+    scenarios.everyClusterSize()
+  }
+
+  @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))
+  func followers() {
+    scenarios.everyFollowerState(withConfigurations: false)
+    scenarios.everyInterruptedTransfer()
+    scenarios.everyMixOfSnapshots()
+    scenarios.emptySnapshot()
+  }
+
+  @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
+  func oldMessages() { scenarios.oldMessages(work: { replay, cluster in try replay.sendSnapshot(in: &cluster) }) }
+}

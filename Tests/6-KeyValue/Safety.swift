@@ -1,0 +1,154 @@
+import Checkers
+import KeyValue
+import LabSuite
+import Membership
+import SafetyScenarios
+import Simulator
+import Testing
+import Vocabulary
+
+/// Safety checks that earn no points. A violation caps the mark like any other.
+@Suite("Safety")
+struct Safety {
+  private let scenarios = Scenarios(lab.checkingOnlySafety)
+
+  @Test("Lab 1's elections are still safe", .graded("§5.2"))
+  func elections() { scenarios.inheritedElections() }
+
+  @Test("Lab 2's replication is still safe", .graded("§5.3, §5.4"))
+  func replication() { scenarios.inheritedReplication() }
+
+  @Test("Every command has the right effect on every value, twice, and after a snapshot", .graded("lesson 6"))
+  func commands() {
+    lab.inspect {
+      for (stored, command) in noted(smallCases(key: "") + smallCases(key: "a")) {
+        var (store, value) = (Store(), stored)
+        _ = store.apply(stored.map { [StoreCommand.put(command.key, $0).bytes] } ?? [])
+        for next in [command, .get(command.key), command, .get(command.key)] {
+          let (before, expected) = (StoreResult.value(value), next.execute(on: &value))
+          let found = store.apply([next.bytes]).first.flatMap { try? StoreResult($0) }
+          try require(
+            found == expected, [nil, .notUnderstood, .tooLong].contains(found) ? .progress(.store) : .safety(.store),
+            """
+            The key "\(command.key)" should have \(before), in a store that may have been restored from a snapshot. \
+            Expected \(next) to return \(expected), but got \(found?.description ?? "no result").
+            """)
+          store = try Store(serialized: store.serialized)
+        }
+      }
+    }
+  }
+
+  @Test("A snapshot keeps many keys, and the longest keys and values", .graded("§7"))
+  func limits() {
+    lab.inspect {
+      let longest = (String(repeating: "é", count: StoreCommand.maxKeyLength / 2), StoreCommand.maxValueLength)
+      let sizes = (0...256).map { ("\($0)", $0 % 2) } + [("\0", 256), longest]
+      var store = Store()
+      _ = store.apply(sizes.map { StoreCommand.put($0, Array(repeating: 255, count: $1)).bytes })
+      var restored = try? Store(serialized: store.serialized)
+      for (key, size) in sizes {
+        let get = [StoreCommand.get(key).bytes]
+        let result = store.apply(get).first ?? []
+        try require(!result.isEmpty, .progress(.store), "Expected a get to return a result, but it returned nothing.")
+        try require(
+          restored?.apply(get).first?[...].hasSameBytes(as: result[...]) == true, .safety(.serviceSnapshot),
+          """
+          A store has \(sizes.count) keys, one of which has \(key.utf8.count) bytes and a value of \(size) bytes. \
+          Expected to find that value after restoring a snapshot, but \
+          \(restored == nil ? "the snapshot cannot be read" : "it is different").
+          """)
+      }
+    }
+  }
+
+  @Test("The state machine is up to date after any event, because lab 8 reads it directly", .graded("thesis §6.4"))
+  func currentState() {
+    let events: KeyValuePairs<String, (inout ScriptedService) -> [Effect]> = [
+      "`receive`": { $0.commit(through: 2) }, "`compact`": { $0.compact(through: 1, []).1 },
+      "`handle`": { $0.handle { $0.change(.add(3)) }.1 },
+    ]
+    lab.inspect {
+      var start = try ScriptedService.leader()
+      _ = start.receive(Request(number: 1, .open), from: 1)
+      if case .opened(let session)? = start.commit(through: 1).responses.first?.response.answer {
+        _ = start.receive(Request(number: 2, .command([5], in: session)), from: 1)
+      }
+      try require(
+        start.status.last.index == 2, .progress(.callsComplete), "Expected an entry for each of two requests.")
+      var values: [(event: String, value: [UInt8])] = []
+      for (name, event) in events {
+        var server = start
+        _ = event(&server)
+        if server.status.commitIndex == 2 { values.append((name, server.machine.value)) }
+      }
+      // A service that executes nothing is only unfinished.
+      let executes = values.contains { $0.value == [5] }
+      for (name, value) in values {
+        try require(
+          value == [5], executes ? .safety(.stateMachineSafety) : .progress(.callsComplete),
+          """
+          The wrapped server committed a command during \(name). Expected `machine` to have the value [5], but it has \
+          \(value). In lab 8, a read would miss that command.
+          """)
+      }
+    }
+  }
+
+  @Test("A retry never runs again, whatever its result was and whether or not that was cached", .graded("thesis §6.3"))
+  func retries() {
+    for resultSize in [0, 1, 100] {
+      scenarios.lab.examine(servers: 1) { _ in
+        var start = try SoleServer<Submitted<StoreServer>>(SessionLimits(resultSize: resultSize))
+        let sessions = (try start.openSession(), try start.openSession())
+        for (stored, command) in smallCases(key: "a") {
+          var server = start
+          try server.expectOneExecution(of: command, on: stored, in: sessions.0, observedIn: sessions.1)
+        }
+      }
+    }
+  }
+
+  @Test("Empty commands and results run once, even after thousands of retries", .graded("thesis §6.3"))
+  func emptyValues() {
+    lab.inspect {
+      var server = try SoleServer<ServiceServer<Register, ReconfigurableServer>>()
+      let session = try server.openSession()
+      // Lab 8's reads leave gaps between the numbers.
+      let commands: [(number: UInt64, value: [UInt8], retries: Int)] = [(2, [], 1), (300, [1], 2000), (1 << 40, [], 1)]
+      for (number, value, retries) in commands {
+        let request = Request(number: number, .command(value, in: session))
+        let result = try server.result(of: request)
+        for retry in 0...retries {
+          if retry == retries { try server.restartFromSnapshot() }
+          let batches = server.service.machine.batches.count
+          let answer = server.answer(to: request)
+          try require(
+            server.service.machine.batches[batches...].allSatisfy { $0 == 0 }
+              && (answer == .done(result) || answer?.isConclusive != true), .safety(.exactlyOnce),
+            """
+            The command \(value) with number \(number) returned \(result). Expected retry \(retry + 1) neither to run nor \
+            to get another result, but it did. The answer is \(words(answer)).
+            """)
+        }
+      }
+    }
+  }
+
+  @Test("A snapshot replaces all of a server's state, whatever that was", .graded("§7, thesis §6.3"))
+  func snapshots() {
+    scenarios.lab.examine(servers: 1) { _ in
+      let history = try ServiceHistory()
+      for (applied, installed) in history.pairs {
+        try history.expectSameStates(applying: applied, installing: installed)
+      }
+    }
+  }
+
+  @Test("No sequence of timeouts and responses makes the client repeat a command or misreport it", .graded("§8"))
+  func clientEvents() {
+    scenarios.lab.examine(servers: 1) { _ in
+      for attempts in [1, 2, nil] { try PendingCall(attempts: attempts).tryEverySequence(ofLength: 3) }
+    }
+  }
+}

@@ -1,0 +1,98 @@
+import Checkers
+import LabSuite
+import SafetyScenarios
+import Simulator
+import Testing
+import Vocabulary
+
+/// Safety checks that earn no points. A violation caps the mark like any other.
+@Suite("Safety")
+struct Safety {
+  private let scenarios = Scenarios(lab.checkingOnlySafety)
+
+  @Test("Lab 1's elections are still safe", .graded("§5.2"))
+  func elections() { scenarios.inheritedElections() }
+
+  @Test("Lab 2's replication is still safe", .graded("§5.3, §5.4"))
+  func replication() { scenarios.inheritedReplication() }
+
+  @Test("Lab 4's snapshots are still safe", .graded("§7"))
+  func snapshots() { scenarios.inheritedSnapshots() }
+
+  @Test("Lab 5's membership changes are still safe", .graded("§6"))
+  func membership() { scenarios.inheritedMembership() }
+
+  @Test("Votes are granted and majorities are counted correctly in every case", .graded("§5.2, §5.4"))
+  func quorums() {
+    scenarios.everyVoteRequest([Message.requestVote, Message.requestVoteInTransfer])
+    scenarios.everyClusterSize()
+    scenarios.everyStageOfChange()
+    let old = voters([1, 2, 3], learners: [4, 5])
+    scenarios.everyQuorum(in: [old])
+    scenarios.everyQuorum(in: [old, Configuration(groups: [[1, 2, 3], [1]], learners: [2, 3, 4, 5])])
+  }
+
+  @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))
+  func followers() {
+    scenarios.everyFollowerState(withConfigurations: true)
+    scenarios.everyInterruptedTransfer()
+    scenarios.everyMixOfSnapshots()
+    scenarios.emptySnapshot()
+  }
+
+  @Test("Any change can be requested at any time", .graded("§6, thesis §4.1"))
+  func changes() { scenarios.everyChange(also: [.setLearners([4]), .setLearners([1]), .setLearners([2, 3])]) }
+
+  @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
+  func oldMessages() {
+    scenarios.oldMessages {
+      $0.auditors.append(LeaseRules())
+    } work: { replay, cluster in
+      try replay.sendSnapshot(in: &cluster)
+      try replay.removeAndAdd(in: &cluster)
+      try cluster.transferLeadership(to: 2, at: 1)
+      try replay.run(&cluster, for: electionTimeout + .milliseconds(10))
+    }
+  }
+
+  @Test("A follower keeps the promise on which lab 8's leases depend", .graded("Thesis §6.4.1"))
+  func stickiness() { scenarios.everyAcknowledgment() }
+
+  @Test("No request or failed transfer lets a server bypass lab 8's leases", .graded("Thesis §3.10, §6.4.1"))
+  func transfers() {
+    let requests: [(inout Cluster) throws -> Void] =
+      [2, 3, 4, nil].map { target in { try $0.transferLeadership(to: target, at: 1) } }
+      + [MembershipChange.add(4), .remove(1), .remove(3)].map { change in { try $0.change(change, at: 1) } }
+    scenarios.lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+      cluster.auditors.append(LeaseRules())
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.commitLog(of: 1, with: [2, 3])
+      // S4 becomes a learner, and S3 lacks that entry.
+      try cluster.begin(.setLearners([4]), at: 1)
+      try cluster.commitLog(of: 1, with: [2, 4])
+      cluster.dropAll()
+      for first in requests {
+        try cluster.explore { cluster in
+          try first(&cluster)
+          for next in requests + [loseElections, reelectLeader] { try cluster.explore(next) }
+        }
+      }
+    }
+  }
+
+  /// Loses all votes, so that the target of a transfer has to start another election.
+  private func loseElections(in cluster: inout Cluster) throws {
+    let end = cluster.now + electionTimeout * 2
+    while let step = try cluster.step(until: end) {
+      if step.vote != nil { cluster.drop(.requestVoteReply) }
+    }
+  }
+
+  /// Elects S1 again before its request has had any effect on the others.
+  private func reelectLeader(in cluster: inout Cluster) throws {
+    cluster.dropAll()
+    try cluster.depose(1)
+    try cluster.startTerm(of: 1, with: [2, 3])
+    try cluster.run(for: .milliseconds(60))
+  }
+}

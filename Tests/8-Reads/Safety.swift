@@ -1,0 +1,125 @@
+import AuditRules
+import Availability
+import Checkers
+import KeyValue
+import LabSuite
+import Reads
+import SafetyScenarios
+import Simulator
+import Testing
+import Vocabulary
+
+/// Safety checks that earn no points. A violation caps the mark like any other.
+@Suite("Safety")
+struct Safety {
+  private let scenarios = Scenarios(lab.checkingOnlySafety)
+
+  @Test("Lab 1's elections are still safe", .graded("§5.2"))
+  func elections() { scenarios.inheritedElections() }
+
+  @Test("Lab 2's replication is still safe", .graded("§5.3, §5.4"))
+  func replication() { scenarios.inheritedReplication() }
+
+  @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
+  func oldMessages() {
+    scenarios.oldMessages(prepare: startAudit) { replay, cluster in
+      for id: ServerID in [1, 2, 1, 2] {
+        try cluster.read(as: UInt64(cluster.coverage.events), at: id)
+        try replay.replay(at: id, in: &cluster)
+        try replay.run(&cluster, for: .milliseconds(10))
+      }
+    }
+  }
+
+  @Test("A restarted server keeps its promise, whatever it has saved and then receives", .graded("Thesis §6.4.1"))
+  func restarts() {
+    // The leader may use leases even if the restarted server's own settings do not.
+    for settings in [withLeases, Settings()] {
+      scenarios.everyAcknowledgment(restarts: true, settings: settings) { _ in
+        var cluster = Cluster(of: 3, settings: withLeases, seed: 1)
+        cluster.conventions = lab.conventions
+        return try cluster.usesLeases()
+      }
+    }
+  }
+
+  @Test("A read never uses the confirmation or the read index of an earlier one", .graded("Thesis §6.4"))
+  func overlappingReads() {
+    examine(servers: 3) { cluster in
+      for first: ServerID in [1, 2] {
+        try cluster.explore { cluster in
+          try cluster.read(as: 1, at: first)
+          for _ in 1...5 {
+            for second: ServerID in [1, 2] {
+              try cluster.explore { try readAgain(at: second, after: first, in: &$0) }
+            }
+            try cluster.run(for: .milliseconds(2))
+          }
+        }
+      }
+    }
+  }
+
+  /// Delays the messages of read 1, commits an entry without S2, starts more reads, and delivers those messages twice.
+  private func readAgain(at id: ServerID, after first: ServerID, in cluster: inout Cluster) throws {
+    let delayed = cluster.simulation.world.inFlight
+    cluster.dropAll()
+    try cluster.accept(command("new"), by: 1)
+    try cluster.commitLog(of: 1, with: [3])
+    cluster.drop(.appendEntries)
+    try cluster.read(as: 2, at: id)
+    try cluster.send(Request(number: 1, .command(get, in: 1), consistency: .linearizable), from: 8, to: id)
+    for _ in 1...2 {
+      for envelope in delayed { try cluster.deliver(envelope) }
+      try cluster.read(as: 1, at: first)
+    }
+    try cluster.deliverMessages(within: cluster.servers)
+  }
+
+  @Test("A follower that restores a snapshot keeps waiting for the rest of its read index", .graded("Thesis §6.4"))
+  func readDuringSnapshot() {
+    examine(servers: 3) { cluster in
+      for number in 1...2 {
+        try cluster.accept(command(number), by: 1)
+        try cluster.commitLog(of: 1, with: [3])
+        if number == 1 { try cluster.compact(1) }
+      }
+      cluster.dropAll()
+      try cluster.read(as: 1, at: 2)
+      try cluster.run(for: .milliseconds(100))
+    }
+  }
+
+  @Test("A read is safe after any two transfers or changes, accepted or not", .graded("Thesis §6.4, §6.4.1"))
+  func adminRequests() {
+    let requests: [(inout Cluster) throws -> Void] =
+      [1, 2, nil].map { target in { try $0.transferLeadership(to: target, at: 1) } }
+      + [1, 2].map { id in { try $0.change(.remove(id), at: 1) } }
+    for mode in [ReadSettings.Mode.readIndex, .lease] {
+      examine(servers: 2, Settings(membership: oneAtATime.membership, reads: ReadSettings(mode: mode))) { cluster in
+        for (first, second) in requests.flatMap({ first in requests.map { (first, $0) } }) {
+          try cluster.explore { cluster in
+            try first(&cluster)
+            try second(&cluster)
+            try cluster.read(as: 1, at: 1)
+          }
+        }
+      }
+    }
+  }
+
+  /// Runs a scenario in which S1 is an established leader, and must have evidence for every read that it serves.
+  private func examine(
+    servers: Int, _ settings: Settings = Settings(), _ story: @escaping (inout Cluster) throws -> Void
+  ) {
+    scenarios.lab.examine(servers: servers, settings: settings, link: inOrder) { cluster in
+      startAudit(&cluster)
+      try cluster.fire(.election, of: 1)
+      try cluster.run(for: .milliseconds(70))
+      try require(cluster.leads(1), .progress(.liveness), "Expected S1 to win the first election, but it did not.")
+      try story(&cluster)
+    }
+  }
+
+  private func startAudit(_ cluster: inout Cluster) { cluster.startAudit([.service, .availability, .reads]) }
+}

@@ -1,0 +1,28 @@
+import Checkers
+import LabSuite
+import Simulator
+import Vocabulary
+
+/// Helpers for generated cases, which leave most of the judging to the checkers.
+extension CheckedCluster {
+  /// Runs one case on a copy of the cluster. A design that cannot follow this case still gets the next one.
+  package mutating func explore(_ script: (inout CheckedCluster) throws -> Void) throws {
+    try branch { cluster in try ignoringUnlessUnsafe { try script(&cluster) } }
+  }
+
+  /// Delivers the messages within a group, including those that they cause. Time does not advance.
+  package mutating func deliverMessages(within group: ServerSet) throws {
+    for _ in 1...50 {
+      let envelopes = simulation.world.inFlight.filter { group.contains($0.sender) && group.contains($0.receiver) }
+      if envelopes.isEmpty { return }
+      for envelope in envelopes {
+        if let step = simulation.deliver(envelope) { try check(step) }
+      }
+    }
+  }
+
+  /// Makes a server adopt the next term, without a vote or a leader.
+  package mutating func depose(_ id: ServerID) throws {
+    try inject(reply(.refused, of: term(id).next), from: id == 3 ? 2 : 3, to: id)
+  }
+}

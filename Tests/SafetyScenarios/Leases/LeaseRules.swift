@@ -1,0 +1,102 @@
+import Checkers
+import LabSuite
+import Simulator
+import Vocabulary
+
+/// Checks the promises behind lesson 8's leases that do not depend on time. `Scenarios.everyAcknowledgment` checks the
+/// remaining one, stickiness.
+///
+/// 1. A heartbeat has a higher number than every earlier AppendEntries to that follower in that term.
+/// 2. A reply other than a refusal has no higher number than a request that its sender has received in that term.
+/// 3. A leader that remains one sends TimeoutNow only in a term in which it has accepted a transfer, unless it is no
+///    longer a voter.
+/// 4. A transfer election follows a TimeoutNow from the term just before it.
+package struct LeaseRules: Auditor {
+  /// What a server has done in its current term.
+  private struct Record {
+    var term = Term.zero
+    var sent: [ServerID: RequestNumber] = [:]
+    var received: RequestNumber?
+    var hasAcceptedTransfer = false
+  }
+
+  private var records = [Record](repeating: Record(), count: ServerID.allowedNumbers.upperBound + 1)
+  /// The terms whose leaders have given up their leases by sending TimeoutNow.
+  private var transferredTerms: Set<Term> = []
+
+  package init() {}
+
+  package func enforce(_ conventions: Conventions) {}
+
+  package mutating func check(_ step: Step, _ reply: Step.Reply?, logs: LogRules, in world: World) throws(Violation) {
+    guard let after = step.after else { return }
+    let place = step.server.number
+    if records[place].term != after.term { records[place] = Record(term: after.term) }
+    if case .transfer(.accepted) = reply { records[place].hasAcceptedTransfer = true }
+    switch step.event {
+    case .message(.timeoutNow(let request), _): transferredTerms.insert(request.term)
+    case .message(.appendEntries(let request), _) where request.term == after.term:
+      records[place].received = max(records[place].received ?? .zero, request.number)
+    default: break
+    }
+    let before = records[place]
+    for case .send(let message, let receiver) in step.effects {
+      switch message {
+      case .appendEntries(let request) where request.term == after.term:
+        if step.event == .timer(.heartbeat) { try checkHeartbeat(request, from: step.server, to: receiver, before) }
+        records[place].sent[receiver] = max(records[place].sent[receiver] ?? .zero, request.number)
+      case .appendEntriesReply(let reply): try checkReply(reply, from: step.server, before)
+      case .timeoutNow: try checkTimeoutNow(from: step.server, after, before)
+      case .requestVoteInTransfer(let request): try checkTransferElection(request, by: step.server)
+      default: break
+      }
+    }
+  }
+
+  /// Rule 1.
+  private func checkHeartbeat(_ request: AppendEntries, from id: ServerID, to follower: ServerID, _ record: Record)
+    throws(Violation)
+  {
+    guard let earlier = record.sent[follower] else { return }
+    try require(
+      request.number > earlier, .safety(.requestNumbers),
+      """
+      \(id) has sent \(follower) request number \(earlier) in this term. Expected its heartbeat to have a higher number, \
+      but it has number \(request.number). In lab 8, a late reply would then renew a lease, and allow a stale read.
+      """)
+  }
+
+  /// Rule 2.
+  private func checkReply(_ reply: AppendEntries.Reply, from id: ServerID, _ record: Record) throws(Violation) {
+    guard reply.term == record.term, reply.outcome != .refused else { return }
+    try require(
+      reply.number <= record.received ?? .zero, .safety(.requestNumbers),
+      """
+      Expected \(id) to acknowledge only requests from its own term, \(record.term), but it replied "\(reply.outcome)" \
+      to number \(reply.number), which it has not received in that term. In lab 8, the leader would base a lease on \
+      that reply, and could serve a stale read.
+      """, advice: "Echo the request's number, and answer a request from an earlier term with `.refused`.")
+  }
+
+  /// Rule 3.
+  private func checkTimeoutNow(from id: ServerID, _ server: ServerView, _ record: Record) throws(Violation) {
+    guard server.isLeader, server.configuration?.voters.contains(id) == true else { return }
+    try require(
+      record.hasAcceptedTransfer, .safety(.leadershipTransfer),
+      """
+      \(id) has accepted no transfer in term \(record.term). Expected it to send no TimeoutNow, but it did. In lab 8, it \
+      would keep its lease while the receiver takes over, and serve stale reads.
+      """)
+  }
+
+  /// Rule 4.
+  private func checkTransferElection(_ request: RequestVote, by id: ServerID) throws(Violation) {
+    try require(
+      transferredTerms.contains { $0.next == request.term }, .safety(.leadershipTransfer),
+      """
+      \(id) started a transfer election for term \(request.term). Expected that only after a TimeoutNow from the term \
+      before, but there was none. Such an election bypasses stickiness, so in lab 8 it could replace a leader that \
+      still serves reads under a lease.
+      """, advice: "Compare the term of a TimeoutNow with your own. It permits only one election.")
+  }
+}

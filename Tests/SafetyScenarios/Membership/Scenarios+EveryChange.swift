@@ -1,0 +1,69 @@
+import Checkers
+import LabSuite
+import Simulator
+import Testing
+import Vocabulary
+
+/// Generated cases for membership changes.
+extension Scenarios where Server: Reconfigurable {
+  /// A new leader counts votes and acknowledgments at each stage of a change that keeps, adds or removes it.
+  package func everyStageOfChange() {
+    let changes: [(old: ServerSet, new: ServerSet)] = [
+      ([1, 2, 3], [1, 4, 5]), ([1, 2, 3], [3, 4, 5]), ([3, 4, 5], [1, 2, 3, 4]),
+    ]
+    for (old, new) in changes {
+      everyQuorum(in: [voters(old), joint(old, new)])
+      everyQuorum(in: [voters(old), joint(old, new), voters(new)])
+    }
+  }
+
+  /// With either method, the leader of {S1, S2, S3} is asked for each change when it is ready, when another change is
+  /// at any stage, and when it has just been elected again.
+  package func everyChange(also others: [MembershipChange] = []) {
+    let changes: [MembershipChange] =
+      [
+        .add(4), .remove(1), .remove(3), .replace(with: [1]), .replace(with: [1, 2, 4]),
+        .replace(with: [1, 2, 3, 4, 5]),
+      ]
+      + others
+    for settings in [Settings(), oneAtATime] {
+      lab.examine(servers: 5, voters: [1, 2, 3], settings: settings, link: inOrder) { cluster in
+        try cluster.startTerm(of: 1, with: [2])
+        try cluster.commitLog(of: 1, with: [2, 3])
+        try cluster.requestEach(changes, reaching: [1, 2, 4, 5])
+        try cluster.explore { try $0.requestEachAfterReelection(changes) }
+        try cluster.begin(.add(5), at: 1)
+        try cluster.requestEach(changes, reaching: [1, 4, 5])
+        for _ in 1...2 where cluster.committedConfiguration != voters([1, 2, 3, 5]) {
+          let before = cluster.configuration(1)
+          try cluster.replicate(from: 1, to: [2, 5], expecting: "S1 to continue the change") {
+            $0.configuration(1) != before || $0.committedConfiguration == voters([1, 2, 3, 5])
+          }
+          try cluster.requestEach(changes, reaching: [1, 4, 5])
+          try cluster.explore { try $0.requestEachAfterReelection(changes) }
+        }
+      }
+    }
+  }
+}
+
+extension CheckedCluster where Server: Reconfigurable {
+  /// Requests each change from S1 in a copy of the cluster, and lets it get as far as a group of servers can take it.
+  fileprivate mutating func requestEach(_ changes: [MembershipChange], reaching group: ServerSet) throws {
+    for change in changes {
+      try explore { cluster in
+        guard try cluster.change(change, at: 1) == .accepted, cluster.leads(1) else { return }
+        try cluster.fire(.heartbeat, of: 1)
+        try cluster.deliverMessages(within: group)
+      }
+    }
+  }
+
+  /// S1's commit index may cover its last configuration, but no entry of its new term (the bug of 2015).
+  fileprivate mutating func requestEachAfterReelection(_ changes: [MembershipChange]) throws {
+    dropAll()
+    try depose(1)
+    try elect(1, with: [2, 3])
+    try requestEach(changes, reaching: [1, 4, 5])
+  }
+}

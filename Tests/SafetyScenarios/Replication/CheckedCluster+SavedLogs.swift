@@ -1,0 +1,30 @@
+import Checkers
+import LabSuite
+import Vocabulary
+
+extension CheckedCluster {
+  /// Starts a server whose disk contains a log with entries from the given terms.
+  package mutating func start(_ id: ServerID, holding terms: [Term], term: Term? = nil) throws {
+    let kept = PersistentState(term: term ?? terms.last ?? .zero, entries: entries(terms))
+    try start(id, with: kept)
+    let last = terms.last.map { LogPosition(term: $0, index: Index.zero.advanced(by: terms.count)) } ?? .origin
+    let found = status(id)?.last ?? .origin
+    try require(
+      found == last, .safety(.durability),
+      "Expected \(id) to recover its log from disk, ending at \(last), but its log ends at \(found).")
+  }
+
+  /// Starts a server that has saved this term and log. One with its own file format first receives them as messages.
+  mutating func start(_ id: ServerID, with state: PersistentState) throws {
+    if Server.writesToDisk {
+      try start(id)
+      try inject(append(state.entries, after: .origin, of: state.term), from: id == 1 ? 2 : 1, to: id)
+      drop(.appendEntriesReply, of: [id])
+      try require(log(id) == state.entries, .progress(.replication), "Expected \(id) to store the entries it received.")
+      try crash(id)
+    } else {
+      world { $0.setDisk(DiskImage(savedState: state), of: id) }
+    }
+    try start(id)
+  }
+}

@@ -1,0 +1,80 @@
+import Checkers
+import LabSuite
+import Simulator
+import Testing
+import Vocabulary
+
+/// Generated cases for granting votes, and for counting votes and acknowledgments.
+extension Scenarios where Server: ReplicatedLog {
+  /// S1 gets its votes and acknowledgments one at a time, in clusters of odd and even sizes.
+  package func everyClusterSize() {
+    for count in 2...6 {
+      lab.examine(servers: count, link: inOrder) { cluster in
+        try cluster.gatherQuorums(from: Array(cluster.servers.dropFirst()))
+      }
+    }
+  }
+
+  /// S3 asks S2 for its vote with every term and log near S2's own, whatever S2 has done in its term.
+  ///
+  /// - Parameter kinds: the messages that request a vote.
+  package func everyVoteRequest(_ kinds: [(RequestVote) -> Message] = [Message.requestVote]) {
+    let votes = kinds.map { $0(RequestVote(term: 3, last: at(2, 2))) }
+    let heartbeat = Message.appendEntries(AppendEntries(term: 3, previous: at(2, 2), commitIndex: 1))
+    let histories = votes.flatMap { [[$0], [$0, heartbeat]] } + [[heartbeat]]
+    let requests = ([2, 3, 4] as [Term]).flatMap { term in
+      [.origin, at(1, 3), at(2, 1), at(2, 2), at(2, 3)].filter { $0.term < term }.map {
+        RequestVote(term: term, last: $0)
+      }
+    }
+    let messages = kinds.flatMap { requests.map($0) }
+    lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
+      func askForVotes(_ cluster: inout CheckedCluster<Server>) throws {
+        for isSticky in [true, false] {
+          if !isSticky { try cluster.endStickiness() }
+          for message in messages { try cluster.explore { try $0.inject(message, from: 3, to: 2) } }
+        }
+      }
+      try cluster.start(2, holding: [2, 2])
+      for history in histories {
+        try cluster.explore { cluster in
+          for message in history { try cluster.inject(message, from: 1, to: 2) }
+          try askForVotes(&cluster)
+        }
+      }
+      try cluster.campaign(2)
+      try askForVotes(&cluster)
+    }
+  }
+}
+
+extension Scenarios where Server: Reconfigurable {
+  /// S1 gets its votes and acknowledgments in several orders. All logs consist of these configurations.
+  package func everyQuorum(in configurations: [Configuration]) {
+    let log = configurations.map { Entry(term: 1, .configuration($0)) }
+    let orders: [[ServerID]] = [[2, 3, 4, 5], [3, 2, 5, 4], [4, 5, 3, 2], [5, 2, 4, 3]]
+    lab.examine(servers: 5, absent: ServerSet(first: 5), link: inOrder) { cluster in
+      for id in cluster.servers { try cluster.start(id, with: PersistentState(term: 1, entries: log)) }
+      for order in orders { try cluster.explore { try $0.gatherQuorums(from: order) } }
+    }
+  }
+}
+
+extension CheckedCluster where Server: ReplicatedLog {
+  /// Has S1 win an election and commit two commands, hearing from one more server at a time.
+  fileprivate mutating func gatherQuorums(from order: [ServerID]) throws {
+    // Votes from an election that S1 has lost must not count in the next one.
+    try campaign(1)
+    if order.count > 2 { try deliverMessages(within: [1, order[order.count - 1]]) }
+    if leads(1) { try depose(1) }
+    dropAll()
+    try campaign(1)
+    for id in order where !leads(1) { try deliverMessages(within: [1, id]) }
+    try require(leads(1), .progress(.liveness), "Expected S1 to become the leader with all votes, but it did not.")
+    for number in 1...2 where leads(1) {
+      try propose(command(number), to: 1)
+      try fire(.heartbeat, of: 1)
+      for id in order { try deliverMessages(within: [1, id]) }
+    }
+  }
+}

@@ -1,0 +1,87 @@
+// The SafetyScenarios module has the scenarios that more than one lab runs. They work with any type of server.
+//
+// A lab is graded alone, and its server may be written from scratch, so it must be checked for the mistakes of all
+// earlier labs too. The lesson that introduces a rule runs its scripted scenarios for points. Each lab's `Safety` suite
+// repeats them with `Lab.checkingOnlySafety`, together with generated cases.
+//
+// Start with the lists below, then read MessageReplay.swift.
+
+import Checkers
+import LabSuite
+import Simulator
+import Vocabulary
+
+extension Scenarios {
+  /// Runs lesson 1's scripted safety scenarios.
+  package func inheritedElections() {
+    duplicatedVote()
+    duplicatedVoteRequest()
+    lateVote()
+    twoCandidates()
+    voteAfterHeartbeat()
+    restartedVoter()
+    restartedCandidate()
+    restartedLeader()
+  }
+}
+
+extension Scenarios where Server: ReplicatedLog {
+  /// Runs lesson 2's scripted safety scenarios.
+  package func inheritedReplication() {
+    for row in 0..<8 { upToDateCandidate(row: row) }
+    voteIgnoresCommitIndex()
+    for follower in 0..<6 { figure7(follower: follower) }
+    figure8Lost()
+    figure8Kept()
+    replyAfterAppend()
+    reversedReplies()
+    reversedRequests()
+    reelectedLeader()
+    repliesFromEarlierTerm()
+    requestsFromEarlierTerm()
+    missingPrevious()
+    conflictingEntry()
+    delayedRequest()
+    staleLeader()
+    followerCommitIndex()
+  }
+}
+
+extension Scenarios where Server: CompactedLog {
+  /// Runs lesson 4's scripted safety scenarios.
+  package func inheritedSnapshots() {
+    refusedSnapshots()
+    entriesBeforeBase()
+    commitBeforeBase()
+    entriesAcrossBase()
+    voteAfterCompaction()
+    startFromSnapshot()
+    wholeSnapshot()
+    reorderedChunks()
+    staleChunks()
+    entriesAfterSnapshot()
+    for committed in 5...7 { outdatedSnapshot(committed: committed) }
+    snapshotOverConflict()
+    chunksOfTwoLeaders()
+    chunksOfTwoSnapshots()
+    slowStateMachine()
+    oneCompactedEntry()
+    compactionDuringTransfer()
+  }
+}
+
+extension Scenarios where Server: Reconfigurable {
+  /// Runs lesson 5's scripted safety scenarios.
+  package func inheritedMembership() {
+    jointElection()
+    for side in 1...2 { jointCommit(side: side) }
+    voterOutsideConfiguration()
+    foreignCandidate()
+    removedLeaderQuorum()
+    inheritedChange()
+    overwrittenChange()
+    disjointMajorities()
+    for entry in 0...2 { configurationInSnapshot(entry: entry) }
+    configurationAtStartup()
+  }
+}

@@ -1,0 +1,64 @@
+import Checkers
+import LabSuite
+import Simulator
+import Testing
+import Vocabulary
+
+/// Lesson 4's scenarios for a leader that sends its snapshot.
+extension Scenarios where Server: CompactedLog {
+  /// A follower that lacks a single compacted entry receives the snapshot.
+  package func oneCompactedEntry() {
+    for missing in 0...2 {
+      lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
+        try cluster.startTerm(of: 1, with: [2])
+        try cluster.commitLog(of: 1, with: [2])
+        try cluster.replicate(from: 1, to: [3])
+        for number in 0..<missing { try cluster.accept(command(number), by: 1) }
+        cluster.drop(.appendEntries, of: [3])
+        try cluster.accept(command("next"), by: 1)
+        try cluster.commitLog(of: 1, with: [2])
+        cluster.drop(.appendEntries, of: [3])
+        try cluster.compact(1)
+        try cluster.run(for: .milliseconds(400))
+        try cluster.awaitSameLogs(of: cluster.servers)
+        try require(
+          cluster.base(3).index > .zero, .progress(.snapshotSending),
+          "Expected S3 to install S1's snapshot, because it lacks entries that S1 has compacted, but it did not.")
+      }
+    }
+  }
+
+  /// A transfer completes even if the leader takes newer snapshots.
+  package func compactionDuringTransfer() {
+    // With `maxLogSize: 0`, compaction never waits for the follower.
+    let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
+    lab.examine(servers: 3, seeds: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
+      let leader = try cluster.awaitLeader()
+      let last = ServerID(leader.number % 3 + 1)
+      let others = cluster.servers.subtracting([last])
+      for id in cluster.servers { cluster.world { $0.setSnapshotSize(800, of: id) } }
+      try cluster.leaveBehind(last)
+      cluster.reconnect()
+      for number in 6...20 {
+        try cluster.commit(command(number), by: others)
+        try cluster.compact(leader)
+        try cluster.run(for: .milliseconds(40))
+        let progress = cluster.progress(of: last, at: leader)?.matchIndex ?? .zero
+        try require(
+          progress <= cluster.status(last)?.last.index ?? .zero, .safety(.followerProgress),
+          """
+          \(last)'s log ends at \(cluster.status(last)?.last ?? .origin). Expected \(leader)'s matchIndex for it to be \
+          no higher than that, but it is \(progress).
+          """)
+      }
+      try require(
+        cluster.base(last).index > .zero, .progress(.snapshotSending),
+        """
+        \(leader) took 15 newer snapshots during a transfer to \(last). Expected \(last) to have installed a snapshot, \
+        but it has not. Check that a new snapshot does not restart the transfer.
+        """)
+      try cluster.run(for: .seconds(1))
+      try cluster.awaitSameLogs(of: cluster.servers)
+    }
+  }
+}
