@@ -1,0 +1,90 @@
+import Vocabulary
+
+extension Raft {
+  mutating func follow(_ leader: ServerID, _ leaderTerm: Term) -> Bool {
+    guard leaderTerm == term, !isLeader else { return false }
+    if bug("followClearsVote") { vote = nil }
+    if alt("voteForLeader"), vote == nil { vote = leader }
+    (role, preGrants, contested, followedThisTerm) = (.follower(of: leader), nil, false, level >= 7)
+    armElection()
+    if level >= 5 {
+      if !(heard && bug("stickinessNotRenewed")) { arm(Self.stickiness, settings.election.minimumTimeout) }
+      heard = true
+    }
+    return true
+  }
+
+  mutating func store(_ request: AppendEntries) -> AppendEntries.Reply.Outcome {
+    if level == 1 { return .matched(through: .zero) }
+    let previous = request.previous
+    if previous.index >= base.index, !has(previous) {
+      var hint = floor(previous)
+      if alt("hintSkipsTerm"), previous.index <= lastIndex {
+        hint = previous.index
+        while hint > commit, position(hint).term == position(previous.index).term { hint = hint.advanced(by: -1) }
+      }
+      if alt("truncateOnConflict"), previous.index <= lastIndex, previous.index > commit {
+        truncate(from: previous.index)
+        hint = min(hint, lastIndex)
+      }
+      return .conflict(at: previous, hint: position(hint))
+    }
+    var index = previous.index
+    for entry in request.entries {
+      index = index.next
+      if index <= base.index { continue }
+      if index <= lastIndex {
+        if position(index).term == entry.term { continue }
+        truncate(from: index)
+      }
+      append(entry)
+    }
+    if bug("truncateAlways"), !request.entries.isEmpty, index >= commit, index < lastIndex {
+      truncate(from: index.next)
+    }
+    commit(through: min(request.commitIndex, bug("commitPastRequest") ? lastIndex : index))
+    if let download, download.metadata.last.index <= commit { self.download = nil }
+    if bug("belowBaseAcksAll"), previous.index < base.index { return .matched(through: lastIndex) }
+    if alt("ackCommit") { index = max(index, commit) }
+    return .matched(through: index)
+  }
+
+  mutating func store(_ request: InstallSnapshot) -> InstallSnapshot.Reply.Outcome {
+    let end = request.snapshot.last
+    if end.index <= commit { return .installed(through: end.index) }
+    if alt("snapshotShortcut"), has(end) {
+      commit(through: end.index)
+      return .installed(through: end.index)
+    }
+    if download?.metadata != request.snapshot {
+      guard request.offset == 0 else { return .received(last: end, bytes: 0) }
+      download = Download(metadata: request.snapshot)
+    }
+    guard request.offset == download.required.data.count else {
+      return .received(last: end, bytes: download.required.data.count)
+    }
+    download.required.data += request.data
+    guard request.isLast else { return .received(last: end, bytes: download.required.data.count) }
+    // As in most 6.5840 solutions: always load the snapshot, and keep a matching suffix.
+    let keeps = bug("suffixByIndex") ? end.index <= lastIndex : has(end) && !bug("dropSuffix")
+    entries = keeps ? Array(entries[(slot(end.index) + 1)...]) : []
+    confs.removeAll { $0.index <= end.index || !(keeps || bug("installKeepsConfs")) }
+    snapshot = Snapshot(request.snapshot, data: download.required.data)
+    (download, commit, sinceSnapshot) = (nil, end.index, 0)
+    out.append(.restore(snapshot.required))
+    return .installed(through: end.index)
+  }
+
+  mutating func compact(_ index: Index, _ data: [UInt8]) -> Compaction {
+    if index <= base.index { return .outdated(by: base) }
+    if index > commit { return .beyondCommitted(commit) }
+    if data.count > Compaction.maxSnapshotSize { return .tooLarge }
+    if holdCompaction > 0, entries.reduce(0, { $0 + $1.size }) < settings.snapshots.maxLogSize { return .postponed }
+    let metadata = SnapshotMetadata(
+      last: position(index), configuration: bug("snapshotLatestConf") ? configuration : configuration(at: index))
+    entries.removeFirst(slot(index) + 1)
+    confs.removeAll { $0.index <= index }
+    snapshot = Snapshot(metadata, data: data)
+    return .done(through: base)
+  }
+}
