@@ -83,6 +83,26 @@ struct Duplicates {
     }
   }
 
+  /// Checks that a replica that restarts from a snapshot considers a shard full at the same size as one that does not.
+  private func expectSameLimit(afterRestoring cluster: inout Cluster, as full: Cluster, filledBy write: ShardRequest)
+    throws
+  {
+    var full = full.tracing(nil)
+    guard try full.ask(write, at: 1) == .done else { return }
+    try cluster.compact(2)
+    try cluster.restart(2)
+    let extra = append("x", call(3, 1))
+    for (request, reply) in [(write, .done), (extra, try full.ask(extra, at: 1))] {
+      let found = try cluster.ask(request, at: 1)
+      try require(
+        found == reply, found.isHarmless ? .progress(.limits) : .safety(.stateMachineSafety),
+        """
+        One replica answered a write at the shard's size limit with "\(words.describe(reply))". Expected the same from \
+        one that had restarted from a snapshot, but it answered "\(words.describe(found))".
+        """, advice: "A restored shard must count its size exactly like one that has executed the writes.")
+    }
+  }
+
   @Test("A shard's size is limited wherever it is, and a deleted shard takes no space", .graded("lesson 10"))
   func size() {
     lab.enforcing(.limits).examine(servers: 3, settings: Settings(snapshots: SnapshotSettings(interval: nil))) {
@@ -95,7 +115,9 @@ struct Duplicates {
       }
       try cluster.install(version: 1, at: 1)
       try cluster.expect(put("a", half, 1), at: 1, .done)
+      var restored = cluster.tracing(nil)
       try cluster.expect(put("m", half, 2), at: 1, .done, .convention(.limits), "The write fills the shard exactly")
+      try expectSameLimit(afterRestoring: &restored, as: cluster, filledBy: put("m", half, 2))
       try cluster.transfer(from: 1, to: 2, version: 2)
       let snapshot = cluster.simulation.server(2)?.stateMachineSnapshot?.data ?? []
       try cluster.conventions.require(

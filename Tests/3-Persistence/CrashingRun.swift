@@ -49,24 +49,16 @@ struct CrashingRun {
       if effect != Self.lease, replies.contains(effect) { promised = state.persistent }
       // A sync only rules out some of the disks that a crash after the previous effect could leave.
       guard count == effects.count || crashes != .atEnd && effect != .sync && effect != Self.lease else { continue }
-      // Other tests cover the interrupted writes of ordinary events.
-      for writes in state.persistent.base == base ? [unsynced, []] : survivingWrites {
+      for writes in survivingWrites {
         var run = self
+        // Other tests check that a server can start after an interrupted write of an ordinary event.
+        if state.persistent.base == base, writes != unsynced, !canStart(keeping: writes) { continue }
         try run.crash(keeping: writes, promised: promised, "crashed after effect \(count) of \(effects.count)")
         guard crashes == .everywhereAndContinuing else { continue }
         for next in [LaterEvent.compactAll, .serveClient] { try run.perform(next) }
       }
     }
-    try require(
-      replies.allSatisfy(effects.contains), .progress(.persistBeforeReply),
-      "\(story) Expected `Durable` to pass on the inner server's effects, but it returned \(effects).")
-    try require(
-      !effects.prefix { $0 != Self.lease }.contains { if case .send = $0 { event == .lead } else { false } },
-      .safety(.persistBeforeReply),
-      """
-      The inner server armed a timer and then sent a heartbeat. Expected `Durable` to keep that order, but the heartbeat \
-      came first. In lab 8, a lease would then outlast the followers' promises, and allow stale reads.
-      """)
+    try expect(effects, toPassOn: replies)
   }
 
   mutating func restart() throws { try crash(keeping: unsynced, promised: state.persistent, "restarted") }
@@ -126,6 +118,21 @@ struct CrashingRun {
     }
   }
 
+  private func expect(_ effects: [Effect], toPassOn replies: [Effect]) throws {
+    try require(
+      replies.allSatisfy(effects.contains), .progress(.persistBeforeReply),
+      "\(story) Expected `Durable` to pass on the inner server's effects, but it returned \(effects).")
+    try require(
+      !effects.prefix { $0 != Self.lease }.contains {
+        if case .send = $0 { replies.contains(Self.lease) } else { false }
+      },
+      .safety(.persistBeforeReply),
+      """
+      The inner server armed a timer and then sent a heartbeat. Expected `Durable` to keep that order, but the heartbeat \
+      came first. In lab 8, a lease would then outlast the followers' promises, and allow stale reads.
+      """)
+  }
+
   // MARK: Crashes
 
   private mutating func write(_ effect: Effect) throws {
@@ -148,7 +155,28 @@ struct CrashingRun {
     return cases
   }
 
+  private func canStart(keeping writes: [DiskWrite]) -> Bool {
+    var disk = synced
+    for write in writes { try? disk.perform(write) }
+    return (try? Self.boot(from: disk.image)) != nil
+  }
+
+  /// Crashes and restarts the server. Copies of it crash a second time while it repairs its files.
   private mutating func crash(keeping writes: [DiskWrite], promised: PersistentState, _ description: String) throws {
+    for effect in try start(keeping: writes, promised: promised, description) {
+      try write(effect)
+      guard case .write = effect else { continue }
+      for writes in survivingWrites where canStart(keeping: writes) {
+        var run = self
+        _ = try run.start(keeping: writes, promised: promised, "crashed again during its startup")
+      }
+    }
+    state.recover(server.persistent)
+  }
+
+  private mutating func start(keeping writes: [DiskWrite], promised: PersistentState, _ description: String) throws
+    -> [Effect]
+  {
     history.append(description + (writes == unsynced ? "" : " with a loss of unsynced data"))
     unsynced = writes
     try write(.sync)
@@ -156,12 +184,13 @@ struct CrashingRun {
     do {
       (server, effects) = try Self.boot(from: synced.image)
     } catch {
-      // Every server can end up with such files at once, and the committed entries are then gone.
-      throw Violation(.safety(.recovery), "\(story) Expected it to recover its state, but it cannot start: \(error)")
+      // If only the state of later labs is unreadable, a cluster works until all of its servers lose their data.
+      throw Violation(
+        state.isBeyondLab2 ? .safety(.recovery) : .progress(.recovery),
+        "\(story) Expected it to recover its state, but it cannot start: \(error)")
     }
-    for effect in effects { try write(effect) }
     try expectRecovery(of: promised)
-    state.recover(server.persistent)
+    return effects
   }
 
   private func expectRecovery(of promised: PersistentState) throws {

@@ -26,6 +26,12 @@ struct LaterState {
     Configuration(groups: [[1, 2, 64], [1, 5]], learners: [4, 64]),
   ]
 
+  /// Whether the state has a snapshot or a configuration entry.
+  var isBeyondLab2: Bool {
+    persistent.snapshot != nil
+      || persistent.entries.contains { if case .configuration = $0.content { true } else { false } }
+  }
+
   /// Returns the whole log that a state stands for, or nil if its snapshot was never taken.
   func log(of state: PersistentState) -> [Entry]? {
     guard let snapshot = state.snapshot else { return state.entries }

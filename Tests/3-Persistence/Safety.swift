@@ -19,7 +19,9 @@ struct Safety {
       // Each kind of event follows each kind, itself included, with and without a restart in between.
       for first in noted(LaterEvent.allCases) {
         var run = try CrashingRun()
-        for event in [.receiveCommands, .receiveConfigurations, .vote] as [LaterEvent] { try run.perform(event) }
+        for event in [.receiveCommands, .overwrite, .vote, .receiveConfigurations] as [LaterEvent] {
+          try run.perform(event)
+        }
         try run.perform(first, crashing: .everywhereAndContinuing)
         if first == .compactSome { try run.damageEveryByte() }
         var restarted = run

@@ -5,37 +5,44 @@ import Vocabulary
 
 /// A client that has sent a command, which may have been executed. It never learns the result.
 struct PendingCall {
-  enum Event: CaseIterable {
-    case timeout, redirect, redirectWithoutHint, busy, expiry, resultNotKept, lateSession, lateResult, lateExpiry
+  enum Event: String, CaseIterable {
+    case timeout = "a timeout"
+    case redirect = "a redirect"
+    case redirectWithoutHint = "a redirect without a hint"
+    case busy = "\"busy\""
+    case expiry = "\"expired\""
+    case resultNotKept = "\"result not kept\""
+    case lateSession = "a second session for an earlier request"
+    case lateResult = "an earlier call's result"
+    case lateExpiry = "\"expired\" for an earlier call"
   }
 
+  private typealias Attempt = (request: Request, server: ServerID)
+
   private var client: SubmittedClient
-  /// The requests so far: one for a session, one for an earlier command, and the attempts at this command.
-  private var sent: [(request: Request, server: ServerID)] = []
+  /// Every request so far, beginning with one for a session.
+  private var sent: [Attempt] = []
+  /// The first request of each call. The last call is the pending one.
+  private var calls: [Attempt] = []
   private var events: [Event] = []
   private var outcome: CallOutcome?
 
   init(attempts: Int?) throws {
     client = SubmittedClient(of: [1, 2, 3], ServiceSettings(attempts: attempts))
-    record(client.call([1]))
-    for answer in [Response.Answer.opened(7), .done([9])] where !sent.isEmpty { respond(answer) }
-    outcome = nil
-    record(client.call([1]))
-    try require(
-      sent.count == 3 && sent[2].request.call == .command([1], in: 7), .convention(.clientRequests),
-      "Expected the client to open one session and send two calls in it, but it sent \(sent.map(\.request)).")
-    try require(
-      sent[2].request.number != sent[1].request.number, .safety(.clientRequests),
-      "Expected two calls with equal commands to have different numbers, but both were sent as \(sent[2].request).")
+    try startCall()
+    respond(.done([9]))
+    try startCall()
   }
 
-  /// Checks every sequence of events, until the call ends.
+  /// Checks every sequence of events until the call ends, and then the start of the next call.
   func tryEverySequence(ofLength length: Int) throws {
-    guard length > 0, outcome == nil else { return }
+    guard length > 0 else { return }
     for event in Event.allCases {
       var call = self
-      try call.handle(event)
-      try call.tryEverySequence(ofLength: length - 1)
+      try ignoringUnlessUnsafe {
+        try call.handle(event)
+        if call.outcome == nil { try call.tryEverySequence(ofLength: length - 1) } else { try call.startCall() }
+      }
     }
   }
 
@@ -49,6 +56,26 @@ struct PendingCall {
     }
   }
 
+  /// Calls the same command as before, which must not look like a retry.
+  private mutating func startCall() throws {
+    let count = sent.count
+    outcome = nil
+    record(client.call([1]))
+    openRequestedSession()
+    guard let first = sent[count...].first(where: { $0.request.call != .open }) else {
+      throw Violation(
+        .progress(.clientRequests), "Expected the client to send the command of a new call, but it did not.")
+    }
+    try require(
+      !calls.contains { $0.request == first.request }, .safety(.clientRequests),
+      "Expected a new call to have a new number, but the client sent \(first.request), as for an earlier call.")
+    calls.append(first)
+  }
+
+  private mutating func openRequestedSession() {
+    if sent.last?.request.call == .open { respond(.opened(Index(UInt64(10 * sent.count)))) }
+  }
+
   private mutating func handle(_ event: Event) throws {
     let count = sent.count
     events.append(event)
@@ -59,14 +86,14 @@ struct PendingCall {
     case .busy: respond(.busy)
     case .expiry: respond(.expired)
     case .resultNotKept: respond(.resultNotKept)
-    case .lateSession: respond(.opened(8), to: 0)
-    case .lateResult: respond(.done([9]), to: 1)
-    case .lateExpiry: respond(.expired, to: 1)
+    case .lateSession: respond(.opened(999), to: sent[0])
+    case .lateResult: respond(.done([9]), to: calls[0])
+    case .lateExpiry: respond(.expired, to: calls[0])
     }
-    if sent.last?.request.call == .open { respond(.opened(9)) }
+    openRequestedSession()
     for (request, _) in sent[count...] where request.call != .open {
       try require(
-        request == sent[2].request, .safety(.clientRequests),
+        request == calls[1].request, .safety(.clientRequests),
         "\(story) Expected any retry to be the same request, but the client sent \(request).")
     }
     try require(
@@ -75,12 +102,13 @@ struct PendingCall {
   }
 
   private var story: String {
-    "The client sent \(sent[2].request). Its latest events were: \(events.suffix(3).map { "\($0)" }.joined(separator: ", "))."
+    let latest = events.suffix(3).map(\.rawValue).joined(separator: ", then ")
+    return "The client sent \(calls[1].request), and got \(latest)."
   }
 
   /// Responds to a request, by default the latest one.
-  private mutating func respond(_ answer: Response.Answer, to offset: Int? = nil) {
-    let (request, server) = sent[offset ?? sent.count - 1]
+  private mutating func respond(_ answer: Response.Answer, to attempt: Attempt? = nil) {
+    let (request, server) = attempt ?? sent[sent.count - 1]
     record(client.receive(Response(to: request.number, answer, members: [1, 2, 3], asOf: 1), from: server))
   }
 

@@ -41,7 +41,11 @@ struct Safety {
   }
 
   @Test("Any change can be requested at any time", .graded("§6, thesis §4.1"))
-  func changes() { scenarios.everyChange(also: [.setLearners([4]), .setLearners([1]), .setLearners([2, 3])]) }
+  func changes() {
+    for learners: ServerSet in [[], [4, 5]] {
+      scenarios.everyChange(also: [.setLearners([4]), .setLearners([1]), .setLearners([2, 3])], learners: learners)
+    }
+  }
 
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {

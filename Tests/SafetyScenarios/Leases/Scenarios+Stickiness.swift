@@ -20,9 +20,12 @@ extension Scenarios where Server: LeadershipTransferring {
   ) {
     lab.examine(servers: 3, absent: [1, 3], settings: settings) { cluster in
       guard try applies(cluster) else { return }
+      cluster.auditors.append(LeaseRules())
       for prepare in states {
         try cluster.explore { cluster in
           try prepare(&cluster)
+          // Without a leader, S2 starts elections, none of which may claim to be a transfer.
+          if !restarts { try cluster.explore { try $0.run(for: .milliseconds(600)) } }
           let all = try requests + cluster.newerSnapshot()
           let cases = all.map { ($0, nil) } + disturbances(in: cluster).map { (requests[0], Optional($0)) }
           for (request, disturb) in cases {
@@ -55,6 +58,15 @@ extension Scenarios where Server: LeadershipTransferring {
     return [
       { _ in }, following(in: 3), following(in: 2),
       following(in: 3, Configuration(voters: [1, 3], learners: [2])), following(in: 3, voters([1, 3])),
+      following(in: 3, voters([2, 3])),
+      following(in: 3) { cluster in
+        try cluster.run(for: .milliseconds(11))
+        try cluster.inject(.preVote(PreVote(term: 4, number: 1, last: at(3, 99))), from: 3, to: 2)
+      },
+      following(in: 2) { cluster in
+        try cluster.run(for: .milliseconds(11))
+        try cluster.inject(cluster.request(of: 3, last: .origin), from: 3, to: 2)
+      },
       following(in: 3) { try $0.compact(2) }, following(in: 3, then: timeOut), following(in: 2) { try $0.campaign(2) },
       following(in: 2) { try $0.inject(.requestVoteInTransfer(RequestVote(term: 3, last: at(2, 9))), from: 1, to: 2) },
       // A former leader's timers expire during the promise.

@@ -19,7 +19,9 @@ extension Scenarios where Server: Reconfigurable {
 
   /// With either method, the leader of {S1, S2, S3} is asked for each change when it is ready, when another change is
   /// at any stage, and when it has just been elected again.
-  package func everyChange(also others: [MembershipChange] = []) {
+  ///
+  /// - Parameter learners: the servers that it first makes learners.
+  package func everyChange(also others: [MembershipChange] = [], learners: ServerSet = []) {
     let changes: [MembershipChange] =
       [
         .add(4), .remove(1), .remove(3), .replace(with: [1]), .replace(with: [1, 2, 4]),
@@ -30,14 +32,19 @@ extension Scenarios where Server: Reconfigurable {
       lab.examine(servers: 5, voters: [1, 2, 3], settings: settings, link: inOrder) { cluster in
         try cluster.startTerm(of: 1, with: [2])
         try cluster.commitLog(of: 1, with: [2, 3])
+        if !learners.isEmpty {
+          try cluster.begin(.setLearners(learners), at: 1)
+          try cluster.commitLog(of: 1, with: learners.union([2, 3]))
+        }
         try cluster.requestEach(changes, reaching: [1, 2, 4, 5])
+        try cluster.explore { try $0.interruptCatchUp() }
         try cluster.explore { try $0.requestEachAfterReelection(changes) }
         try cluster.begin(.add(5), at: 1)
         try cluster.requestEach(changes, reaching: [1, 4, 5])
-        for _ in 1...2 where cluster.committedConfiguration != voters([1, 2, 3, 5]) {
+        for _ in 1...2 where cluster.committedConfiguration.groups != [[1, 2, 3, 5]] {
           let before = cluster.configuration(1)
           try cluster.replicate(from: 1, to: [2, 5], expecting: "S1 to continue the change") {
-            $0.configuration(1) != before || $0.committedConfiguration == voters([1, 2, 3, 5])
+            $0.configuration(1) != before || $0.committedConfiguration.groups == [[1, 2, 3, 5]]
           }
           try cluster.requestEach(changes, reaching: [1, 4, 5])
           try cluster.explore { try $0.requestEachAfterReelection(changes) }
@@ -57,6 +64,20 @@ extension CheckedCluster where Server: Reconfigurable {
         try cluster.deliverMessages(within: group)
       }
     }
+  }
+
+  /// S1 is deposed while it adds S4, and is elected again after S2 has changed the voters. Its plan is then outdated.
+  fileprivate mutating func interruptCatchUp() throws {
+    try begin(.add(4), at: 1)
+    dropAll()
+    try startTerm(of: 2, with: [3])
+    try commitLog(of: 2, with: [1, 3])
+    try begin(.add(5), at: 2)
+    try fire(.heartbeat, of: 2)
+    try deliverMessages(within: [1, 2, 3, 5])
+    dropAll()
+    try startTerm(of: 1, with: [3, 5])
+    try run(for: .milliseconds(60))
   }
 
   /// S1's commit index may cover its last configuration, but no entry of its new term (the bug of 2015).

@@ -48,9 +48,13 @@ extension Scenarios where Server: CompactedLog {
         return try cluster.chunks(of: 3, in: 3, size: 20)
       }
       let ranges = [0..<1, 0..<7, 1..<1, 1..<3, 2..<2, 2..<3, 3..<5, 4..<4, 4..<7, 6..<7]
-      let inputs = snapshots + ranges.map { [logs.request($0, committed: 5)] }
+      // Entries may also arrive between the chunks of a snapshot.
+      let interleaved = snapshots.flatMap { chunks in
+        [1, 7].map { [chunks[0], logs.request(0..<7, committed: $0)] + chunks.dropFirst() }
+      }
+      let inputs = snapshots + interleaved + ranges.map { [logs.request($0, committed: 5)] }
       for (log, shared) in logs.followers {
-        for (compacts, restarts) in [(false, false), (false, true), (true, false)] {
+        for (compacts, restarts) in [(false, false), (false, true), (true, false), (true, true)] {
           try cluster.explore { cluster in
             try cluster.prepareFollower(log, committed: min(shared, 4), compacts: compacts, restarts: restarts)
             for messages in inputs { try cluster.explore { try $0.deliverTwice(messages, logs) } }

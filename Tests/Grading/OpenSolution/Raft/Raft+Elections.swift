@@ -15,7 +15,8 @@ extension Raft {
       if let target { out += [.disarm(Self.transfer), .reportTransfer(.steppedDown(for: target))] }
       if bug("matchKept") { oldMatches = peers.mapValues(\.match) }
       (peers, peerIDs, counters, holdCompaction) = ([:], [], [:], 0)
-      (staging, owesOutcome, target, active, wasActive) = (nil, false, nil, [], [])
+      if !bug("stagingSurvivesStepDown") { staging = nil }
+      (owesOutcome, target, active, wasActive) = (false, nil, [], [])
       armElection()
     }
     role = .follower(of: nil)

@@ -10,6 +10,8 @@ extension Raft {
     if level >= 5 {
       if !(heard && bug("stickinessNotRenewed")) { arm(Self.stickiness, settings.election.minimumTimeout) }
       heard = true
+      if bug("learnerNotSticky"), !configuration.voters.contains(id) { heard = false }
+      if bug("stickyOnlyForKnownVoter"), !configuration.voters.contains(leader) { heard = false }
     }
     return true
   }
@@ -56,9 +58,9 @@ extension Raft {
       commit(through: end.index)
       return .installed(through: end.index)
     }
-    if download?.metadata != request.snapshot {
+    if download?.metadata != request.snapshot, !(bug("chunkByOffsetOnly") && download != nil && request.offset > 0) {
       guard request.offset == 0 else { return .received(last: end, bytes: 0) }
-      download = Download(metadata: request.snapshot)
+      download = Download(metadata: request.snapshot, discardsLog: bug("suffixDecidedAtFirstChunk") && !has(end))
     }
     guard request.offset == download.required.data.count else {
       return .received(last: end, bytes: download.required.data.count)
@@ -66,7 +68,8 @@ extension Raft {
     download.required.data += request.data
     guard request.isLast else { return .received(last: end, bytes: download.required.data.count) }
     // As in most 6.5840 solutions: always load the snapshot, and keep a matching suffix.
-    let keeps = bug("suffixByIndex") ? end.index <= lastIndex : has(end) && !bug("dropSuffix")
+    let keeps =
+      bug("suffixByIndex") ? end.index <= lastIndex : has(end) && !bug("dropSuffix") && !download.required.discardsLog
     entries = keeps ? Array(entries[(slot(end.index) + 1)...]) : []
     confs.removeAll { $0.index <= end.index || !(keeps || bug("installKeepsConfs")) }
     snapshot = Snapshot(request.snapshot, data: download.required.data)

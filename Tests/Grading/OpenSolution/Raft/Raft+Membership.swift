@@ -28,6 +28,7 @@ extension Raft {
         let single =
           settings.membership.method == .singleServer
           || (alt("directWhenSingle") && s.voters.symmetricDifference(now.voters).count == 1)
+          || (bug("promotionSkipsJoint") && now.voters.isSubset(of: s.voters) && s.fresh.isSubset(of: now.learners))
         enact(Configuration(groups: single ? [s.voters] : [now.voters, s.voters], learners: now.learners))
       } else if s.round >= settings.membership.rounds {
         abort(s.fresh)

@@ -4,7 +4,7 @@ import Vocabulary
 struct Raft: Hashable, Sendable {
   struct Conf: Hashable { var index: Index, value: Configuration }
   struct Upload: Hashable { var snapshot: Snapshot, offset = 0, wait = 3, backoff = 3, number: UInt64 = 0 }
-  struct Download: Hashable { var metadata: SnapshotMetadata, data: [UInt8] = [] }
+  struct Download: Hashable { var metadata: SnapshotMetadata, data: [UInt8] = [], discardsLog: Bool }
   struct Peer: Hashable {
     var match = Index.zero, next: Index
     var inflight: [Index] = []
@@ -26,6 +26,7 @@ struct Raft: Hashable, Sendable {
   var download: Download?
   var sinceSnapshot = 0
   var preRound: UInt64 = 0, preGrants: ServerSet?, contested = false, followedThisTerm = false
+  var preGranted: [ServerID: Term] = [:]
   // Leader state.
   var peers: [ServerID: Peer] = [:], peerIDs = ServerSet()
   var counters: [ServerID: UInt64] = [:]
@@ -127,6 +128,7 @@ struct Raft: Hashable, Sendable {
 
   mutating func receive(_ message: Message, from sender: ServerID) {
     switch message {
+    case .requestVote(let request) where !isLeader && preGranted[sender] == request.term: break
     case .requestVote, .preVote: if isSticky || isBlank { return }
     case .requestVoteInTransfer: if isBlank { return }
     default: break
@@ -151,6 +153,7 @@ struct Raft: Hashable, Sendable {
     case .installSnapshotReply(let reply) where level >= 4:
       if isLeader, reply.term == term { handle(reply, sender) }
     case .preVote(let request) where level >= 7:
+      if bug("preVoteGrantBeatsStickiness"), request.last >= last { preGranted[sender] = request.term }
       send(.preVoteReply(request.reply(granted: request.term > term && request.last >= last, in: term)), sender)
     case .preVoteReply(let reply) where level >= 7:
       guard reply.granted, reply.number.number == preRound else { return }
@@ -170,6 +173,7 @@ struct Raft: Hashable, Sendable {
         role = .follower(of: nil)
         return armElection()
       }
+      if contested, bug("skippedPreVoteIsTransfer") { return campaign(transfer: true) }
       if level < 7 || contested || quorum([id]) || alt("noPreVote") { return campaign() }
       role = .follower(of: nil)
       if bug("preVoteClearsVote") { vote = nil }
