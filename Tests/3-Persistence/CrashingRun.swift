@@ -89,6 +89,7 @@ struct CrashingRun {
     case .receiveCommands, .receiveConfigurations, .overwrite:
       [.send(.appendEntriesReply(heartbeat.reply(.matched(through: last.index), in: term)), to: 2)]
     case .serveClient: [.respond(Response(to: 1, .done([]), members: [1], asOf: 1), to: 1)]
+    case .commitLater: [.apply(Entry(term: term, .command([1])), at: last.index)]
     case .changeMembers: [.announce(.done(Configuration(voters: [1], learners: [2])))]
     case .compactSome, .compactAll: []
     case .install: [.send(.installSnapshotReply(.init(term: term, outcome: .installed(through: last.index))), to: 2)]
@@ -106,6 +107,9 @@ struct CrashingRun {
     case (.vote, _): return server.receive(.requestVote(RequestVote(term: new.term, last: new.lastPosition)), from: 64)
     case (.lead, _): return server.timerFired(.election)
     case (.serveClient, _): return server.receive(Request(number: 1, .command([1], in: 1)), from: 1)
+    case (.commitLater, _):
+      let reply = AppendEntries.Reply(term: new.term, outcome: .matched(through: new.lastPosition.index))
+      return server.propose([1]).1 + server.receive(.appendEntriesReply(reply), from: 2)
     case (.changeMembers, _): return server.handle { ((), $0.advance()) }.1
     case (.compactSome, _), (.compactAll, _): return server.compact(through: new.base.index, new.snapshot?.data ?? []).1
     case (.install, let snapshot?):

@@ -9,6 +9,7 @@ enum LaterEvent: String, CaseIterable {
   case receiveConfigurations = "stored configurations"
   case overwrite = "replaced its last entry"
   case serveClient = "answered a client as the only voter"
+  case commitLater = "appended a command without any effect, and applied it in a later event"
   case changeMembers = "changed the members as the only voter"
   case compactSome = "compacted a part of its log"
   case compactAll = "compacted its whole log into an empty snapshot"
@@ -52,7 +53,7 @@ struct LaterState {
     case .overwrite:
       enterNextTerm(voting: nil)
       append(persistent.entries.popLast()?.content ?? .noop)
-    case .serveClient: append(.command([1]))
+    case .serveClient, .commitLater: append(.command([1]))
     case .changeMembers: append(.configuration(Configuration(voters: [1], learners: [2])))
     case .compactSome: compact(keeping: persistent.entries.count / 2, data: [1, 2, 0])
     case .compactAll: compact(keeping: 0, data: [])
@@ -91,7 +92,7 @@ struct LaterState {
 }
 
 /// Stands in for the servers of later labs. Whatever its next event is, it takes the state and returns the effects that
-/// the test has prepared.
+/// the test has prepared. Only a proposal has no effects, like one at a leader whose windows are full.
 struct LaterServer: CompactedLog {
   private(set) var persistent: PersistentState
   var nextState = PersistentState()
@@ -119,7 +120,10 @@ struct LaterServer: CompactedLog {
   mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { advance() }
   mutating func receive(_ request: Request, from client: ClientID) -> [Effect] { advance() }
   mutating func timerFired(_ timer: Timer) -> [Effect] { advance() }
-  mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
+  mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
+    persistent = nextState
+    return (.accepted(at: persistent.lastPosition), [])
+  }
 
   mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     (.done(through: nextState.base), advance())

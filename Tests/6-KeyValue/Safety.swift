@@ -64,8 +64,10 @@ struct Safety {
 
   @Test("The state machine is up to date after any event, because lab 8 reads it directly", .graded("thesis §6.4"))
   func currentState() {
+    let heartbeat = AppendEntries(term: 4, previous: at(3, 2), commitIndex: 2)
     let events: KeyValuePairs<String, (inout ScriptedService) -> [Effect]> = [
       "`receive`": { $0.commit(through: 2) }, "`compact`": { $0.compact(through: 1, []).1 },
+      "the event that deposed it": { $0.receive(.appendEntries(heartbeat), from: 2) },
       "`handle`": { $0.handle { $0.change(.add(3)) }.1 },
     ]
     lab.inspect {

@@ -43,7 +43,7 @@ struct Safety {
     }
   }
 
-  @Test("A read never uses the confirmation or the read index of an earlier one", .graded("Thesis §6.4"))
+  @Test("A waiting read is not released by a new term, or by the replies to an earlier read", .graded("Thesis §6.4"))
   func overlappingReads() {
     examine(servers: 3) { cluster in
       for first: ServerID in [1, 2] {
@@ -53,6 +53,7 @@ struct Safety {
             for second: ServerID in [1, 2] {
               try cluster.explore { try readAgain(at: second, after: first, in: &$0) }
             }
+            for id: ServerID in [1, 2] { try cluster.explore { try $0.depose(id) } }
             try cluster.run(for: .milliseconds(2))
           }
         }

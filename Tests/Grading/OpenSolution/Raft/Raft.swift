@@ -146,6 +146,10 @@ struct Raft: Hashable, Sendable {
       let outcome = follow(sender, request.term) ? store(request) : .refused
       send(.appendEntriesReply(request.reply(outcome, in: term)), sender)
     case .appendEntriesReply(let reply):
+      if bug("refusalReentersTerm"), isLeader, reply.outcome == .refused, reply.term == term {
+        stepDown()
+        enter(term)
+      }
       if level >= 2, isLeader, reply.term == term || bug("staleReply") { handle(reply, sender) }
     case .installSnapshot(let request) where level >= 4:
       let outcome = follow(sender, request.term) ? store(request) : .refused
