@@ -202,11 +202,12 @@ struct CrashingRun {
     let keepsVote = found.term == promised.term && (promised.vote == nil || found.vote == promised.vote)
     let logs = [promised, new].map { state.log(of: $0) ?? [] }
     let shared = zip(logs[0], logs[1]).prefix { $0 == $1 }.count
+    let nearest = found.base == new.base || found.entries == new.entries ? new : promised
     let keepsLog = state.log(of: found).map { log in log.count >= shared && logs.contains { $0.starts(with: log) } }
     try require(
       (found.term > promised.term || keepsVote) && keepsLog == true, .safety(.recovery),
       """
-      \(story) It then recovered the wrong state: \(difference(of: found, from: found.base == new.base ? new : promised)). \
+      \(story) It then recovered the wrong state: \(difference(of: found, from: nearest)). \
       In later labs, it could vote twice, lose committed entries, or count the wrong voters.
       """,
       advice: """

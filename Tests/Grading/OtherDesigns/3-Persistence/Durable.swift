@@ -3,8 +3,8 @@ import Vocabulary
 
 // Another design than the course's, made from the empty server: the tests of the open form must accept it.
 
-/// Every event that changes something appends one record: the term, the vote, how many entries stay, and those that
-/// follow.
+/// Every event that changes something appends one record: the term, the vote, any new snapshot, how many entries stay,
+/// and those that follow.
 public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   /// The inner server.
   public private(set) var server: Server
@@ -62,12 +62,18 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
 
   private mutating func save() -> [Effect] {
     let state = server.persistent
-    guard state.term != saved.term || state.vote != saved.vote || state.entries != saved.entries else { return [] }
-    var same = min(saved.entries.count, state.entries.count)
+    guard state != saved else { return [] }
+    let snapshot = state.base == saved.base ? nil : state.snapshot
+    var same = snapshot != nil ? 0 : min(saved.entries.count, state.entries.count)
     while same > 0, saved.entries[same - 1].term != state.entries[same - 1].term { same -= 1 }
     var payload: [UInt8] = []
     payload.add(state.term.number)
     payload.add(UInt64(state.vote?.number ?? 0))
+    payload.add(snapshot?.last.index.number ?? 0)
+    if let snapshot {
+      payload.add(Entry(term: snapshot.last.term, .configuration(snapshot.metadata.configuration)))
+      payload.add(Entry(term: snapshot.last.term, .command(snapshot.data)))
+    }
     payload.add(UInt64(same))
     for entry in state.entries[same...] { payload.add(entry) }
     var bytes: [UInt8] = []
@@ -105,6 +111,14 @@ private func replay(_ payload: ArraySlice<UInt8>, on state: inout PersistentStat
   var rest = payload
   state.term = Term(rest.take())
   state.vote = ServerID(exactly: Int(rest.take()))
+  if case let index = Index(rest.take()), index > .zero {
+    let (first, second) = (rest.takeEntry(), rest.takeEntry())
+    guard case .configuration(let configuration) = first.content, case .command(let data) = second.content else {
+      throw Undecodable("a snapshot is malformed")
+    }
+    let last = LogPosition(term: first.term, index: index)
+    state.snapshot = Snapshot(SnapshotMetadata(last: last, configuration: configuration), data: data)
+  }
   let kept = Int(rest.take())
   guard kept <= state.entries.count else { throw Undecodable("an entry is missing") }
   state.entries.removeSubrange(kept...)
