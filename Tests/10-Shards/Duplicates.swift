@@ -84,16 +84,12 @@ struct Duplicates {
   }
 
   /// Checks that a replica that restarts from a snapshot considers a shard full at the same size as one that does not.
-  private func expectSameLimit(afterRestoring cluster: inout Cluster, as full: Cluster, filledBy write: ShardRequest)
-    throws
-  {
-    var full = full.tracing(nil)
-    guard try full.ask(write, at: 1) == .done else { return }
+  private func expectSameLimit(afterRestoring cluster: inout Cluster, filledBy write: ShardRequest) throws {
+    var other = cluster.tracing(nil)
     try cluster.compact(2)
     try cluster.restart(2)
-    let extra = append("x", call(3, 1))
-    for (request, reply) in [(write, .done), (extra, try full.ask(extra, at: 1))] {
-      let found = try cluster.ask(request, at: 1)
+    for request in [write, append("x", call(3, 1))] {
+      let (reply, found) = (try other.ask(request, at: 1), try cluster.ask(request, at: 1))
       try require(
         found == reply, found.isHarmless ? .progress(.limits) : .safety(.stateMachineSafety),
         """
@@ -115,9 +111,8 @@ struct Duplicates {
       }
       try cluster.install(version: 1, at: 1)
       try cluster.expect(put("a", half, 1), at: 1, .done)
-      var restored = cluster.tracing(nil)
+      try cluster.branch { try expectSameLimit(afterRestoring: &$0, filledBy: put("m", half, 2)) }
       try cluster.expect(put("m", half, 2), at: 1, .done, .convention(.limits), "The write fills the shard exactly")
-      try expectSameLimit(afterRestoring: &restored, as: cluster, filledBy: put("m", half, 2))
       try cluster.transfer(from: 1, to: 2, version: 2)
       let snapshot = cluster.simulation.server(2)?.stateMachineSnapshot?.data ?? []
       try cluster.conventions.require(

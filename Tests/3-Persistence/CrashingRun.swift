@@ -132,8 +132,8 @@ struct CrashingRun {
       },
       .safety(.persistBeforeReply),
       """
-      The inner server armed a timer and then sent a heartbeat. Expected `Durable` to keep that order, but the heartbeat \
-      came first. In lab 8, a lease would then outlast the followers' promises, and allow stale reads.
+      The inner server armed a timer and then sent a heartbeat. Expected `Durable` to keep that order, but the \
+      heartbeat came first. In lab 8, a lease would then outlast the followers' promises, and allow stale reads.
       """)
   }
 
@@ -211,8 +211,8 @@ struct CrashingRun {
       In later labs, it could vote twice, lose committed entries, or count the wrong voters.
       """,
       advice: """
-        Save all of `persistent` before any reply, whatever the event. When you rewrite the file for a snapshot, it must \
-        be complete and synced before it replaces the old one.
+        Save all of `persistent` before any reply, whatever the event. When you rewrite the file for a snapshot, it \
+        must be complete and synced before it replaces the old one.
         """)
   }
 

@@ -129,8 +129,8 @@ struct Safety {
             server.service.machine.batches[batches...].allSatisfy { $0 == 0 }
               && (answer == .done(result) || answer?.isConclusive != true), .safety(.exactlyOnce),
             """
-            The command \(value) with number \(number) returned \(result). Expected retry \(retry + 1) neither to run nor \
-            to get another result, but it did. The answer is \(words(answer)).
+            The command \(value) with number \(number) returned \(result). Expected retry \(retry + 1) neither to run \
+            nor to get another result, but it did. The answer is \(words(answer)).
             """)
         }
       }

@@ -68,8 +68,8 @@ struct SoleServer<Server: Service> {
       if restarts { try restartFromSnapshot() }
       let (answer, after) = (answer(to: first), try result(of: request(get, in: other)))
       let story = """
-        \(command) returned \(words(.done(original))), with a limit of \(limits.resultSize) bytes on cached results. It \
-        was retried\(restarts ? " after a restart from a snapshot" : "")
+        \(command) returned \(words(.done(original))), with a limit of \(limits.resultSize) bytes on cached results. \
+        It was retried\(restarts ? " after a restart from a snapshot" : "")
         """
       try require(
         after == before, .safety(.exactlyOnce),

@@ -9,6 +9,7 @@
 import Checkers
 import LabSuite
 import Simulator
+import Testing
 import Vocabulary
 
 extension Scenarios {
@@ -22,6 +23,25 @@ extension Scenarios {
     restartedVoter()
     restartedCandidate()
     restartedLeader()
+    newerTermInEveryRole()
+  }
+
+  /// A leader, a follower and a candidate each learn of a newer term from every kind of refusal and from a heartbeat.
+  private func newerTermInEveryRole() {
+    lab.examine(servers: 3) { cluster in
+      var messages: [Message] = [
+        .requestVoteReply(RequestVote.Reply(term: 5, granted: false)), cluster.reply(.refused, of: 5),
+        cluster.append([], after: .origin, of: 5),
+      ]
+      if Server.compactsLog {
+        messages.append(.installSnapshotReply(InstallSnapshot.Reply(term: 5, outcome: .refused)))
+      }
+      try cluster.campaign(3)
+      try cluster.elect(1, with: [2])
+      for id in cluster.servers {
+        for message in messages { try cluster.explore { try $0.inject(message, from: id == 3 ? 2 : 3, to: id) } }
+      }
+    }
   }
 }
 

@@ -61,8 +61,9 @@ package struct LeaseRules: Auditor {
     try require(
       request.number > earlier, .safety(.requestNumbers),
       """
-      \(id) has sent \(follower) request number \(earlier) in this term. Expected its heartbeat to have a higher number, \
-      but it has number \(request.number). In lab 8, a late reply would then renew a lease, and allow a stale read.
+      \(id) has sent \(follower) request number \(earlier) in this term. Expected its heartbeat to have a higher \
+      number, but it has number \(request.number). In lab 8, a late reply would then renew a lease, and allow a stale \
+      read.
       """)
   }
 
@@ -84,8 +85,8 @@ package struct LeaseRules: Auditor {
     try require(
       record.hasAcceptedTransfer, .safety(.leadershipTransfer),
       """
-      \(id) has accepted no transfer in term \(record.term). Expected it to send no TimeoutNow, but it did. In lab 8, it \
-      would keep its lease while the receiver takes over, and serve stale reads.
+      \(id) has accepted no transfer in term \(record.term). Expected it to send no TimeoutNow, but it did. In lab 8, \
+      it would keep its lease while the receiver takes over, and serve stale reads.
       """)
   }
 

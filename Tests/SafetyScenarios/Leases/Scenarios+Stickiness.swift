@@ -145,9 +145,9 @@ extension CheckedCluster where Server: CompactedLog {
     throw Violation(
       .safety(.stickiness),
       """
-      S2 acknowledged a request from S1, the leader of term 3. Expected it to help elect no other leader for the minimum \
-      election timeout, but within \(limit) it voted for \(vote == 2 ? "itself" : "\(vote)") in term \(term(2)). In lab \
-      8, S1 would still hold a lease, and serve stale reads.
+      S2 acknowledged a request from S1, the leader of term 3. Expected it to help elect no other leader for the \
+      minimum election timeout, but within \(limit) it voted for \(vote == 2 ? "itself" : "\(vote)") in term \
+      \(term(2)). In lab 8, S1 would still hold a lease, and serve stale reads.
       """,
       advice:
         "Every request from the leader renews this promise. Only time ends it, not a newer term or a late message.")

@@ -44,6 +44,8 @@ extension Scenarios where Server: ReplicatedLog {
       }
       try cluster.campaign(2)
       try askForVotes(&cluster)
+      try cluster.inject(.requestVoteReply(RequestVote.Reply(term: 3, granted: true)), from: 1, to: 2)
+      try askForVotes(&cluster)
     }
   }
 }

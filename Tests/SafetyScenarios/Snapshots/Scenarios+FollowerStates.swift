@@ -83,8 +83,8 @@ extension Scenarios where Server: CompactedLog {
             try require(
               cluster.base(2) == .origin, .safety(.installation),
               """
-              S2 installed a snapshot from chunks of both S1 and S3. Expected it to keep them apart, because two servers \
-              may encode the same state differently.
+              S2 installed a snapshot from chunks of both S1 and S3. Expected it to keep them apart, because two \
+              servers may encode the same state differently.
               """)
           }
         }

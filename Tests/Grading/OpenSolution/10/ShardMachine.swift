@@ -47,7 +47,7 @@ struct Shard: Hashable, ShardValue {
   }
   init(from r: inout ByteReader) throws(Undecodable) {
     (store, calls, size) = (try Store(serialized: try r.block()), try Calls(from: &r), try r.integer())
-    if bug("sizeRebuiltFromEncoding") { size = store.serialized.count }
+    if bug("sizeRebuiltFromEncoding") { size = 4 + store.serialized.count }
   }
   mutating func write(_ command: StoreCommand, _ call: CallID) -> ShardReply {
     if let reply = calls.known(call) { return reply }
