@@ -27,3 +27,5 @@ swift run lab grade "$CI_WORK/submissions" --labs 1-9 --seeds 1 --seed-base 1 --
 for name in second third fourth; do expect 0 "^$name,.*,100\.00,graded" cat "$CI_WORK/grades/grades.csv"; done
 swift run lab grade "$CI_WORK/submissions/fourth" --labs 10 --seeds 1 --seed-base 1 --output "$CI_WORK/grades-10"
 expect 0 '^fourth,.*,100\.00,graded' cat "$CI_WORK/grades-10/grades.csv"
+# Without a rubric there is no cap, so the marks do not show a failure in the suite Safety.
+if grep -rl '"category" : "safety"' "$CI_WORK"/grades*/submissions; then fail "a released solution is unsafe"; fi

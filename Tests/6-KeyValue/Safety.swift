@@ -42,7 +42,7 @@ struct Safety {
   @Test("A snapshot keeps many keys, and the longest keys and values", .graded("§7"))
   func limits() {
     lab.inspect {
-      let longest = (String(repeating: "é", count: StoreCommand.maxKeyLength / 2), StoreCommand.maxValueLength)
+      let longest = (String(repeating: "é", count: StoreCommand.longestKey / 2), StoreCommand.longestValue)
       let sizes = (0...256).map { ("\($0)", $0 % 2) } + [("\0", 256), longest]
       var store = Store()
       _ = store.apply(sizes.map { StoreCommand.put($0, Array(repeating: 255, count: $1)).bytes })
