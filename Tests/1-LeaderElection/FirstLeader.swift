@@ -94,7 +94,8 @@ struct FirstLeader {
         Expected S1 to send heartbeats to \(others) as soon as it won term \(cluster.term(1)), but it sent them to \
         \(receivers).
         """)
-      for case (.appendEntries(let heartbeat), _) in step.sent {
+      // A server from a later lab has a log, and sends its first entry instead.
+      for case (.appendEntries(let heartbeat), _) in step.sent where cluster.log(1).isEmpty {
         try require(
           heartbeat.previous == .origin && heartbeat.entries.isEmpty && heartbeat.commitIndex == .zero,
           .convention(.roles),
@@ -132,7 +133,8 @@ struct FirstLeader {
       try require(
         cluster.leads(1), .progress(.liveness),
         "Expected S1 to become leader after receiving every vote, but it did not.")
-      let expected = 3 * (servers - 1)
+      // PreVote (lesson 7) adds one request for each other server.
+      let expected = (cluster.coverage[.preVote] > 0 ? 4 : 3) * (servers - 1)
       try require(
         cluster.coverage[.message] == expected,
         .convention(cluster.coverage[.message] > expected ? .cost : .stability),

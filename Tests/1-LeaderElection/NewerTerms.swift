@@ -45,6 +45,7 @@ struct NewerTerms {
     lab.examine(servers: 3) { cluster in
       try cluster.elect(1, with: [2, 3])
       let step = try cluster.inject(message(kind, of: 5), from: 3, to: 1)
+      if kind == .requestVote, cluster.isIgnoredByStickyLeader(step) { return }
       try require(
         !cluster.leads(1) && cluster.term(1) == 5, .progress(.termRule),
         """
@@ -126,6 +127,7 @@ struct NewerTerms {
       try require(
         cluster.leads(1), .convention(.stability),
         "Expected S1 to remain the leader after a delayed vote request from its own term, but it stepped down.")
+      if cluster.isIgnoredByStickyLeader(step) { return }
       guard let reply = step.vote else {
         throw Violation(
           .convention(.voteRule), "Expected S1, the leader, to refuse S2's vote request, but it sent no reply.")
@@ -137,7 +139,7 @@ struct NewerTerms {
   }
 
   @Test(
-    "A follower ignores unrelated timers, and ignores later lessons' messages except for their term",
+    "A follower ignores unrelated timers, and adopts the term of a later lesson's message",
     .graded("§5.1"))
   func laterLessons() {
     lab.enforcing(.roles).examine(servers: 3, absent: [2, 3]) { cluster in
@@ -146,8 +148,10 @@ struct NewerTerms {
       for term: Term in [1, 2, 4] {
         let chunk = InstallSnapshot(term: term, snapshot: metadata, offset: 0, data: [], isLast: true)
         let step = try cluster.inject(.installSnapshot(chunk), from: 2, to: 1)
+        // A server from lab 4 or later handles the snapshot.
+        let isHandled = step.sent.map(\.message.kind) == [.installSnapshotReply]
         try require(
-          step.sent.isEmpty, .convention(.roles),
+          step.sent.isEmpty || isHandled, .convention(.roles),
           """
           Expected S1 to send no messages in response to InstallSnapshot, which this lesson ignores, but it sent \
           \(step.sent.count).
@@ -159,7 +163,7 @@ struct NewerTerms {
           but it is in term \(cluster.term(1)).
           """)
         try require(
-          term > 2 || !step.arms(.election), .convention(.electionTimer),
+          term > 2 || isHandled || !step.arms(.election), .convention(.electionTimer),
           "Expected S1 to ignore InstallSnapshot in this lesson, but it restarted its election timer.")
       }
       var server = try #require(cluster.simulation.server(1))
@@ -217,5 +221,12 @@ struct NewerTerms {
         """,
         advice: "Check that servers reply to a stale heartbeat with their own term, and that the leader adopts it.")
     }
+  }
+}
+
+extension CheckedCluster {
+  /// Whether a leader ignored a message because it is sticky (§6), as a server from lab 5 or later is.
+  fileprivate func isIgnoredByStickyLeader(_ step: Step) -> Bool {
+    leads(step.server) && step.sent.isEmpty && simulation.server(step.server)?.membership?.isSticky == true
   }
 }

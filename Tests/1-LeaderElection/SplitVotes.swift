@@ -23,7 +23,7 @@ struct SplitVotes {
 
   @Test("The next election uses a new term, in which every server can vote again", .graded("§5.2"))
   func nextTerm() {
-    lab.examine(servers: 3, covering: .splitVote) { cluster in
+    lab.examine(servers: 3, covering: .election) { cluster in
       for id in cluster.servers { try cluster.campaign(id) }
       cluster.dropAll()
       try cluster.campaign(2)

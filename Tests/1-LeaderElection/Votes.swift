@@ -61,6 +61,7 @@ struct Votes {
   func outdated() {
     lab.examine(servers: 3, absent: [2, 3], covering: .refusedVote) { cluster in
       try cluster.inject(cluster.heartbeat(of: 5), from: 2, to: 1)
+      try cluster.endStickiness()
       let reply = try cluster.inject(cluster.request(of: 3), from: 3, to: 1).vote
       try require(
         reply?.granted == false, .convention(.staleTerm),

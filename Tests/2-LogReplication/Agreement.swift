@@ -12,8 +12,10 @@ struct Agreement {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       let position = at(cluster.term(leader), 1)
+      // From lab 5 on, a cluster's first leader appends its configuration instead.
+      let logs: [[Entry.Content]] = [[.noop], [.configuration(cluster.simulation.configuration)]]
       try require(
-        cluster.log(leader).map(\.content) == [.noop], .convention(.replication),
+        logs.contains(cluster.log(leader).map(\.content)), .convention(.replication),
         """
         Expected \(leader)'s log to contain one no-op entry after its election, but it contains \
         \(cluster.log(leader).map { "\($0.content)" }).

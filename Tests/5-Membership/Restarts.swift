@@ -121,7 +121,11 @@ struct Restarts {
         "\(ChangeAnswer.refused(.notMember(first)))", but got "\(answer?.description ?? "nothing")".
         """,
         advice: declaring)
-      try cluster.resetPeers(to: survivors, at: first)
+      // Lab 7's server refuses while it is sticky, so the administrator tries again.
+      if try cluster.resetPeers(to: survivors, at: first) == .refused(.leaderIsAlive) {
+        try cluster.run(for: .seconds(1))
+        try cluster.resetPeers(to: survivors, at: first)
+      }
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster(survivors)
       try require(

@@ -349,8 +349,11 @@ struct OtherServices {
         .snapshotLoaded(through: metadata.last), .configurationCommitted(configuration), .leadershipLost(3),
         .followingStarted(FollowedLeader(2, in: 4)),
       ]
+      // Only the order of the two roles matters.
+      let roles = Array(expected.suffix(2))
       try require(
-        events == expected, .convention(.notifications),
+        events.count == expected.count && Set(events) == Set(expected) && events.filter(roles.contains) == roles,
+        .convention(.notifications),
         "Expected the restored state machine to observe \(expected), but it observed \(events).")
     }
   }

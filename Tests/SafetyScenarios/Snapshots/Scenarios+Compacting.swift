@@ -169,13 +169,14 @@ extension Scenarios where Server: CompactedLog {
         let kept = Snapshot(SnapshotMetadata(last: at(1, 5), configuration: configuration), data: [1, 2, 3])
         let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: kept, entries: entries([1, 1], after: 5)))
         var (server, effects) = try lab.start(1, in: configuration, settings: onRequest, from: disk)
+        let first = effects.first { if case .apply = $0 { true } else { $0 == .restore(kept) } }
         try require(
-          effects.first == .restore(kept) && server.base == at(1, 5),
+          first == .restore(kept) && server.base == at(1, 5),
           effects.contains(.restore(kept)) ? .convention(.compaction) : .safety(.compaction),
           """
           In a cluster with \(count(voters.count, "voter")), S1 started with a snapshot through 1.5 and two more \
-          entries. Expected its first effect to restore the snapshot and its base to be 1.5, but the first effect is \
-          \(effects.first.map { "\($0)" } ?? "missing") and the base is \(server.base).
+          entries. Expected it to restore the snapshot before it applies any entry, and its base to be 1.5, but its \
+          first such effect is \(first.map { "\($0)" } ?? "missing") and the base is \(server.base).
           """)
         // A sole voter becomes leader immediately and appends a no-op.
         let last: Index = voters == [1] ? 8 : 7
