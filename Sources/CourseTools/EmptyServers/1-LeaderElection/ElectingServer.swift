@@ -1,19 +1,12 @@
 import Vocabulary
 
-// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+// A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
+// refinements are at the end of this file.
 //
 // - Arm the timers with exactly the configured durations.
 //   [Timers/range, Timers/pace: 2 points]
-// - Restart the election timer only for the reasons listed at `timerFired`. A higher term alone is not one of them.
-//   [Timers/replies, Timers/election: 2 points]
-// - Reply to a request from an older term, as Figure 2 does. Some implementations drop it instead.
-//   [NewerTerms/formerLeader, NewerTerms/partitionedLeader, Votes/outdated: 5 points]
 // - Echo a request's number in the reply. `request.reply(_:in:)` does that.
 //   [NewerTerms/echoesNumber: 2 points]
-// - Send only one RequestVote and one first heartbeat to each server, and nothing in response to a late vote.
-//   [FirstLeader/cost, Votes/reordered: 3 points]
-// - Ignore unknown timers, and the messages of later lessons except for their term.
-//   [NewerTerms/laterLessons: 2 points]
 
 /// The server for lesson 1. It elects a leader, which then maintains its authority with heartbeats (§5.2). The design
 /// is up to you.
@@ -44,7 +37,7 @@ public struct ElectingServer: RaftServer {
   /// of `.zero`. Reply with `.matched(through: .zero)` if the sender is the leader of the current term, and with
   /// `.refused` otherwise. Build the reply with `request.reply(_:in:)`.
   ///
-  /// All other messages belong to later lessons. Adopt their term if it is higher, and otherwise ignore them.
+  /// All other messages belong to later lessons. Adopt their term if it is higher, and you may ignore the rest.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
   /// Handles an expired timer.
@@ -57,3 +50,14 @@ public struct ElectingServer: RaftServer {
   /// soon as it is elected. When the role changes, cancel or ignore the timer that the new role does not use.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - Restart the election timer only for the reasons listed at `timerFired`. A higher term alone is not one of them.
+//   [Timers/replies, Timers/election: 2 points]
+// - Reply to a request from an older term, as Figure 2 does. Some implementations drop it instead.
+//   [NewerTerms/formerLeader, NewerTerms/partitionedLeader, Votes/outdated: 5 points]
+// - Send only one RequestVote and one first heartbeat to each server, and nothing in response to a late vote.
+//   [FirstLeader/cost, Votes/reordered: 3 points]
+// - Ignore unknown timers, and adopt a higher term even from a message that you do not handle.
+//   [NewerTerms/laterLessons: 2 points]

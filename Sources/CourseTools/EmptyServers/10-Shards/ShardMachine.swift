@@ -3,19 +3,11 @@ import KeyValue
 import Reads
 import ShardProtocol
 
-// Beyond safety and progress, the tests require the following. Each item names the tests that charge for it, and their
-// points.
+// A safe, working solution needs the following. Each item names its tests and their points. Optional refinements are at
+// the end of this file.
 //
 // - Reply to stale, misplaced and invalid requests exactly as described below.
 //   [Versions/replies, Owners/invalid, Duplicates/overflow: 6 points]
-// - Enforce the size limit exactly, and keep a deleted shard's data out of the snapshot.
-//   [Duplicates/size: 2 points]
-// - Balance the shards with the fewest moves.
-//   [Reconfigurations/balance: 3 points]
-// - Once a client has found a shard's owner, send its later calls straight there.
-//   [Clients/leftGroup: 2 points]
-// - While a client cannot reach a shard, send fewer than 100 requests per second.
-//   [Clients/backsOff: 1 point]
 
 /// The state machine of every group: the directory, and one slot for each shard. The design is up to you.
 ///
@@ -56,3 +48,14 @@ public struct ShardMachine: ReadableMachine {
   /// Restores a machine from the bytes that `serialized` returned.
   public init(serialized bytes: [UInt8]) throws(Undecodable) {}
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - Enforce the size limit exactly, and keep a deleted shard's data out of the snapshot.
+//   [Duplicates/size: 2 points]
+// - Balance the shards with the fewest moves.
+//   [Reconfigurations/balance: 3 points]
+// - Once a client has found a shard's owner, send its later calls straight there.
+//   [Clients/leftGroup: 2 points]
+// - While a client cannot reach a shard, send fewer than 100 requests per second.
+//   [Clients/backsOff: 1 point]

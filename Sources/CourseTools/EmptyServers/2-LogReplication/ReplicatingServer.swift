@@ -6,7 +6,8 @@ import Vocabulary
 // - `persistent` contains every term, vote and entry that an event's effects depend on. Lab 3 saves nothing else.
 // - `propose` returns the position of the command's entry, and `.apply` reports each committed entry once, in order.
 
-// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+// A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
+// refinements are at the end of this file.
 //
 // - A new leader appends a `.noop` entry and sends it immediately, in place of the first heartbeats. Without it,
 //   entries from earlier terms stay uncommitted until the next command (§8).
@@ -14,33 +15,17 @@ import Vocabulary
 // - Give a leader's requests to each follower increasing numbers, and echo the number in the reply. Lessons 5 and 8
 //   need the numbers to recognize stale replies.
 //   [Pipelines/numbers, Receiver/echoesNumber: 2 points]
-// - Pipeline: send each command at once, until `settings.replication.window` requests to the follower are unanswered.
-//   [Pipelines/window: 1 point]
-// - Limit each request to `settings.replication.batch`.
-//   [Pipelines/batches: 1 point]
-// - Send each entry only once unless it is lost, and batch the commands that have to wait.
-//   [Pipelines/bytes, Pipelines/burst: 2 points]
-// - A command takes one request and one reply per follower, and is committed as soon as a majority has replied.
-//   Followers learn the commit index from the next request or heartbeat, not from a message of its own.
-//   [Pipelines/single: 1 point]
-// - A conflict's hint is the last entry whose index and term do not exceed those of the rejected position.
-//   [Receiver/hint: 1 point]
-// - The leader uses the hint to skip a whole term at a time.
-//   [Figures/figure7, Repair/perTerm, Repair/farBehind: 4 points]
 // - A late reply or a refusal never lowers `matchIndex` or `nextIndex`.
 //   [LateReplies/reversed, LateReplies/lateConflict, LateReplies/refused: 5 points]
 // - A follower stores and acknowledges the whole request, and never lowers its commit index.
 //   [Receiver/commitIndex: 1 point]
 // - A server that refuses a command names the leader that it follows.
 //   [Agreement/refuses, Agreement/proposals: 4 points]
-// - Timers, requests from older terms and unknown messages are handled as in lesson 1.
-//   [Pipelines/idle, Receiver/deposed, Receiver/impossible: 3 points]
 
 /// The server for lesson 2. The leader accepts commands and replicates them to every log in the same order (§5.3,
 /// §5.4). The design is up to you.
 ///
-/// Leader election works as in lesson 1. If you designed your own lesson 1 server, copy the code you need
-/// from it.
+/// Leader election works as in lesson 1.
 public struct ReplicatingServer: ReplicatedLog {
   /// Starts or restarts a server. After a crash, `disk.savedState` contains the last value of `persistent`.
   public static func boot(
@@ -75,3 +60,21 @@ public struct ReplicatingServer: ReplicatedLog {
   /// If this server is the leader, appends a command to the log and starts replicating it.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - Pipeline: send each command at once, until `settings.replication.window` requests to the follower are unanswered.
+//   [Pipelines/window: 1 point]
+// - Limit each request to `settings.replication.batch`.
+//   [Pipelines/batches: 1 point]
+// - Send each entry only once unless it is lost, and batch the commands that have to wait.
+//   [Pipelines/bytes, Pipelines/burst: 2 points]
+// - A command takes one request and one reply per follower, and is committed as soon as a majority has replied.
+//   Followers learn the commit index from the next request or heartbeat, not from a message of its own.
+//   [Pipelines/single: 1 point]
+// - A conflict's hint is the last entry whose index and term do not exceed those of the rejected position.
+//   [Receiver/hint: 1 point]
+// - The leader uses the hint to skip a whole term at a time.
+//   [Figures/figure7, Repair/perTerm, Repair/farBehind: 4 points]
+// - Timers, requests from older terms and unknown messages are handled as in lesson 1.
+//   [Pipelines/idle, Receiver/deposed, Receiver/impossible: 3 points]

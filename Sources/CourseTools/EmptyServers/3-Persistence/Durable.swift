@@ -10,18 +10,13 @@ import Vocabulary
 //   committed in the event that delivers it.
 // - A message never overtakes an `.arm` effect. Lab 8's lease must start before its heartbeats are sent.
 
-// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+// A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
+// refinements are at the end of this file.
 //
-// - Save an event's changes, and only those, with one write and one sync. Even a leader syncs before it sends entries.
-//   [Writes/ownEntries: 7 points]
 // - Sync a candidate's term and vote before it sends RequestVote.
 //   [Writes/candidates: 4 points]
-// - Do not write or sync if nothing has changed, even at startup.
-//   [Writes/idle, Crashes/everyPart: 6 points]
 // - Save a new term at once, even if the event sends no message.
 //   [Restarts/term: 4 points]
-// - Refuse to start if any byte of any file is damaged, even if the state could still be recovered.
-//   [Crashes/damage: 4 points]
 
 /// Makes a server survive crashes. `Durable` wraps the server of any lesson, which does no disk I/O itself, and saves
 /// that server's persistent state (Figure 2, "updated on stable storage before responding to RPCs"). The design and the
@@ -82,3 +77,12 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
     event(&server)
   }
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - Save an event's changes, and only those, with one write and one sync. Even a leader syncs before it sends entries.
+//   [Writes/ownEntries: 7 points]
+// - Do not write or sync if nothing has changed, even at startup.
+//   [Writes/idle, Crashes/everyPart: 6 points]
+// - Refuse to start if any byte of any file is damaged, even if the state could still be recovered.
+//   [Crashes/damage: 4 points]

@@ -6,43 +6,27 @@ import Vocabulary
 // - As in lab 2, `persistent`, `propose` and `.apply` are accurate. `persistent` includes the snapshot.
 // - `.restore` reports every snapshot that replaces the state, at startup too, and even if its data is empty.
 
-// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+// A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
+// refinements are at the end of this file.
 //
-// - Request snapshots with the threshold that is described at `compact`.
-//   [Compacting/interval, Compacting/restart, Compacting/again: 6 points]
 // - Request them on every server, through the last applied entry, and never if the interval is nil.
 //   [Compacting/policy, Compacting/request, Compacting/never: 6 points]
-// - Answer an outdated or uncommitted snapshot as `Compaction` specifies.
-//   [Compacting/refusals: 2 points]
-// - Postpone compaction during a transfer, as described at `compact`. Otherwise a follower may need one snapshot after
-//   another, and never catch up under load.
-//   [Sending/compactionWaits, CatchingUp/underLoad, CatchingUp/goesDown: 6 points]
 // - Accept an AppendEntries request that starts before the base, and store its entries after the base.
 //   [Compacting/late, Compacting/over: 4 points]
-// - Send chunks of the configured size, and back off when resending one, so that heartbeats get through a slow link.
-//   [Sending/chunkSize, Sending/slowLink: 4 points]
-// - Send a snapshot only to a follower that needs it, to several followers at once, and not across terms.
-//   [Sending/ahead, Sending/several, Sending/forgets: 3 points]
-// - Send the next entries as soon as the snapshot is acknowledged. Number all requests as in lesson 2.
-//   [Sending/takesOver: 1 point]
 // - Reply to each chunk with the number of contiguous bytes received, or with `.installed`.
 //   [Installing/whole, Installing/two: 4 points]
 // - Discard a partial snapshot as soon as the term changes.
 //   [Installing/leaderIsGone: 1 point]
-// - Make `.restore` the first effect after a restart.
-//   [Restarts/start: 1 point]
-// - Timers and requests from older terms are handled as in lesson 1.
-//   [Installing/patience, Installing/oldTerm: 4 points]
 
 /// Lesson 4's server, which bounds the size of its log by replacing old entries with a snapshot of the state machine
 /// (§7). The design is up to you.
 ///
-/// Election and replication work as in lesson 2. If you designed that server yourself, copy what you need from it.
-/// Lesson 3's `Durable` saves the state that `persistent` returns, including the snapshot.
+/// Election and replication work as in lesson 2. Lesson 3's `Durable` saves the state that `persistent` returns,
+/// including the snapshot.
 public struct CompactingServer: CompactedLog {
   /// Starts or restarts a server. `disk.savedState` is the value that `persistent` had before the crash.
   ///
-  /// If there is a snapshot, the first effect must be `.restore`, which loads it into the state machine.
+  /// If there is a snapshot, load it into the state machine with `.restore` before you apply any entry.
   public static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (CompactingServer, [Effect]) {
@@ -90,3 +74,21 @@ public struct CompactingServer: CompactedLog {
     (.outdated(by: base), [])
   }
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - Request snapshots with the threshold that is described at `compact`.
+//   [Compacting/interval, Compacting/restart, Compacting/again: 6 points]
+// - Answer an outdated or uncommitted snapshot as `Compaction` specifies.
+//   [Compacting/refusals: 2 points]
+// - Postpone compaction during a transfer, as described at `compact`. Otherwise a follower may need one snapshot after
+//   another, and never catch up under load.
+//   [Sending/compactionWaits, CatchingUp/underLoad, CatchingUp/goesDown: 6 points]
+// - Send chunks of the configured size, and back off when resending one, so that heartbeats get through a slow link.
+//   [Sending/chunkSize, Sending/slowLink: 4 points]
+// - Send a snapshot only to a follower that needs it, to several followers at once, and not across terms.
+//   [Sending/ahead, Sending/several, Sending/forgets: 3 points]
+// - Send the next entries as soon as the snapshot is acknowledged. Number all requests as in lesson 2.
+//   [Sending/takesOver: 1 point]
+// - Timers and requests from older terms are handled as in lesson 1.
+//   [Installing/patience, Installing/oldTerm: 4 points]

@@ -6,7 +6,8 @@ import Vocabulary
 // - `propose` returns the position of the command's entry. Lab 6 answers the client with the result of that entry.
 // - `.apply` and `.restore` report each committed entry once, in order. Otherwise lab 6's replicas diverge.
 
-// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+// A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
+// refinements are at the end of this file.
 //
 // - A new leader appends a no-op. It may continue or accept a change only after it has committed an entry from its
 //   term, and must not depend on a client for that. Without this wait, single-server changes are unsafe.
@@ -15,37 +16,20 @@ import Vocabulary
 //   [Restarts/alone: 1 point]
 // - New servers catch up before they vote, and a server that does not reply is not added.
 //   [NewServers/begins, NewServers/absent: 4 points]
-// - Catching up proceeds in rounds and has limits, as described at `change`.
-//   [NewServers/caughtUp, NewServers/uncommitted, NewServers/stuck: 6 points]
-// - A new server catches up quickly: use conflict hints as in lesson 2, and postpone compaction as in lesson 4.
-//   [NewServers/availability, NewServers/underLoad: 4 points]
-// - Refuse a request with the reason that `ChangeAnswer.Refusal` specifies.
-//   [Requests/accepted, Requests/nonsense, Requests/overlapping: 3 points]
 // - Announce exactly one outcome for each accepted change.
 //   [Changes/steps, Requests/deposed, Requests/again, RemovedLeaders/stepsDown: 6 points]
-// - Support single-server changes (thesis §4.1).
-//   [Changes/singleStep: 2 points]
-// - Replicate to a removed server for `timeoutHeartbeats` heartbeats after its removal is committed, and no longer.
-//   [RemovedServers/told, RemovedServers/toldLate, RemovedServers/leak, RemovedServers/compacted: 4 points]
 // - Implement the stickiness of §6 as described at `membership`. A sticky server does not even reply.
 //   [Stickiness/sticky, Stickiness/leader, RemovedServers/removed: 3 points]
 // - A server with no configuration and an empty log ignores RequestVote, because it may have lost its disk.
 //   [Stickiness/blank, WipedServers/wiped: 2 points]
 // - When a server is added again, forget its progress, and use request numbers to ignore its earlier replies.
 //   [WipedServers/lateReply, WipedServers/delays, WipedServers/removedAndAdded, NewServers/addedAgain: 5 points]
-// - Reset `matchIndex` to zero if a current reply reports a conflict at or below it: the follower has lost its disk.
-//   [WipedServers/startsOver: 1 point]
-// - Implement `resetPeers`.
-//   [Restarts/lastResort, Restarts/soleSurvivor, Restarts/declared: 3 points]
 // - Only a voter of the last committed configuration or a later one starts elections.
 //   [Votes/electionTimer: 1 point]
-// - Timers work as in lesson 1.
-//   [Stickiness/leader: 1 point]
 
 /// Lesson 5's server, which supports adding and removing servers while the cluster runs (§6). The design is up to you.
 ///
-/// Elections, replication and compaction work as in lesson 4. If you designed that server yourself, copy what you
-/// need from it.
+/// Elections, replication and compaction work as in lesson 4.
 ///
 /// A server always uses the latest configuration in its log: a configuration takes effect when its entry is appended,
 /// and is rolled back if the entry is truncated.
@@ -119,3 +103,22 @@ public struct ReconfigurableServer: Reconfigurable {
   /// moves to the next term, appends the new configuration in that term, and then starts an election.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) { (.refused(.notLeader(nil)), []) }
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - Catching up proceeds in rounds and has limits, as described at `change`.
+//   [NewServers/caughtUp, NewServers/uncommitted, NewServers/stuck: 6 points]
+// - A new server catches up quickly: use conflict hints as in lesson 2, and postpone compaction as in lesson 4.
+//   [NewServers/availability, NewServers/underLoad: 4 points]
+// - Refuse a request with the reason that `ChangeAnswer.Refusal` specifies.
+//   [Requests/accepted, Requests/nonsense, Requests/overlapping: 3 points]
+// - Support single-server changes (thesis §4.1).
+//   [Changes/singleStep: 2 points]
+// - Replicate to a removed server for `timeoutHeartbeats` heartbeats after its removal is committed, and no longer.
+//   [RemovedServers/told, RemovedServers/toldLate, RemovedServers/leak, RemovedServers/compacted: 4 points]
+// - Reset `matchIndex` to zero if a current reply reports a conflict at or below it: the follower has lost its disk.
+//   [WipedServers/startsOver: 1 point]
+// - Implement `resetPeers`.
+//   [Restarts/lastResort, Restarts/soleSurvivor, Restarts/declared: 3 points]
+// - Timers work as in lesson 1.
+//   [Stickiness/leader: 1 point]

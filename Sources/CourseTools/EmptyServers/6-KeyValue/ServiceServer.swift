@@ -8,7 +8,8 @@ import Vocabulary
 //   gaps. Lab 8's reads leave such gaps, and lab 10 has another state machine.
 // - `.refused` means that no attempt was executed. Never use it for a command that lab 7's server has postponed.
 
-// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+// A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
+// refinements are at the end of this file.
 //
 // - A session's identifier is the index of its entry. Respond in the event that applies an entry, after its `.apply`,
 //   even if that event deposes the leader or restores a snapshot.
@@ -17,42 +18,15 @@ import Vocabulary
 //   [DeposedLeaders/committedByTheNext, DeposedLeaders/atOnce, DeposedLeaders/failed: 6 points]
 // - A leader keeps requests pending until they are applied, even several from one session. Reads go through the log.
 //   [Requests/applied, Requests/readsInOrder: 2 points]
-// - A copy of a pending request gets no entry and no response. An outdated request gets no response.
-//   [Requests/twice, SessionStories/numbers: 2 points]
 // - A non-leader redirects to the leader that it follows, and forwards nothing. Every response lists the members.
 //   [Requests/redirection, Requests/members, Partitions/oneServer: 3 points]
-// - Refuse an invalid command before it enters the log. Answer `.busy` if too many requests are pending.
-//   [Requests/limits, OtherServices/lock, Requests/busy: 4 points]
-// - Expire sessions by log time, as specified below.
-//   [SessionStories/expiry, SessionStories/nextLeader, SessionStories/snapshot: 3 points]
-// - Evict the least recently used session, under the limits in the log.
-//   [SessionStories/limit, SessionStories/wholeLog, Requests/limitsOfTheLeader: 3 points]
-// - Cache only a session's last result, and only if it fits the size limit. A snapshot with four sessions and four
-//   short values takes at most 600 bytes.
-//   [Restarts/largeResults, Restarts/bounded: 2 points]
-// - Notify the state machine of each `ServerEvent`, in the order specified below.
-//   [OtherServices/events, OtherServices/snapshot: 3 points]
-// - Handle an unreadable snapshot as `boot` and `receive` specify.
-//   [Restarts/unreadable, OtherServices/failure: 3 points]
-// - The store enforces the size limits, rejects malformed bytes, and serializes equal contents to equal bytes.
-//   [Stores/tooLong, Stores/encodings, Stores/serialized: 3 points]
-// - Do not wait for a timer to propose, respond or start the next call. One client completes 60 calls per second, and
-//   twenty complete 1,000.
-//   [ClientStories/speed, ClientStories/throughput: 4 points]
 // - The client makes one call at a time, keeps its session, retries even a session request unchanged, and cancels its
 //   timer when it is idle.
 //   [Calls/order, Calls/resultNotKept, Calls/retries: 6 points]
 // - The client follows a redirect at once, and tries each server once per round.
 //   [Calls/hints, Calls/rounds, Calls/lateResponses, ClientStories/search: 8 points]
-// - The client stays with the leader, waits for its timer after `.busy`, and reports the reason for a refusal.
-//   [Calls/sameServer, Calls/refusals: 4 points]
 // - The client tracks the members, and falls back on former members.
 //   [Calls/members, Calls/formerMembers: 4 points]
-// - The client's timeout doubles as `retryTimerFired` specifies.
-//   [Calls/backoff: 2 points]
-// - The client gives up after `settings.attempts` attempts, and never if that is nil. Its request numbers keep
-//   increasing across sessions.
-//   [Calls/unknown, Calls/neverSent, Calls/hints, Partitions/minority: 7 points]
 
 /// Lesson 6's server: a replicated state machine that serves client requests (§8). The design is up to you.
 ///
@@ -80,9 +54,8 @@ import Vocabulary
 public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Service {
   /// The wrapped server.
   public private(set) var server: Server
-  /// This server's copy of the state machine. It must be notified of each `ServerEvent`. When one input causes several
-  /// events, report them in this order: committed configurations and restored snapshots (each snapshot followed by its
-  /// configuration), then the role that ended, and then the role that began.
+  /// This server's copy of the state machine. It must be notified of each `ServerEvent`. A restored snapshot is
+  /// followed by its configuration, and the end of a role precedes the start of the next.
   public private(set) var machine = Machine()
 
   /// Starts a server, and restores its state machine from the snapshot on disk if there is one.
@@ -140,3 +113,33 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   /// exactly like one that applied every entry. Servers that have applied the same entries must produce the same bytes.
   public var stateMachineSnapshot: (last: Index, data: [UInt8])? { nil }
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - A copy of a pending request gets no entry and no response. An outdated request gets no response.
+//   [Requests/twice, SessionStories/numbers: 2 points]
+// - Refuse an invalid command before it enters the log. Answer `.busy` if too many requests are pending.
+//   [Requests/limits, OtherServices/lock, Requests/busy: 4 points]
+// - Expire sessions by log time, as specified above.
+//   [SessionStories/expiry, SessionStories/nextLeader, SessionStories/snapshot: 3 points]
+// - Evict the least recently used session, under the limits in the log.
+//   [SessionStories/limit, SessionStories/wholeLog, Requests/limitsOfTheLeader: 3 points]
+// - Cache only a session's last result, and only if it fits the size limit. A snapshot with four sessions and four
+//   short values takes at most 600 bytes.
+//   [Restarts/largeResults, Restarts/bounded: 2 points]
+// - Notify the state machine of each `ServerEvent`.
+//   [OtherServices/events, OtherServices/snapshot: 3 points]
+// - Handle an unreadable snapshot as `boot` and `receive` specify.
+//   [Restarts/unreadable, OtherServices/failure: 3 points]
+// - The store enforces the size limits, rejects malformed bytes, and serializes equal contents to equal bytes.
+//   [Stores/tooLong, Stores/encodings, Stores/serialized: 3 points]
+// - Do not wait for a timer to propose, respond or start the next call. One client completes 60 calls per second, and
+//   twenty complete 1,000.
+//   [ClientStories/speed, ClientStories/throughput: 4 points]
+// - The client stays with the leader, waits for its timer after `.busy`, and reports the reason for a refusal.
+//   [Calls/sameServer, Calls/refusals: 4 points]
+// - The client's timeout doubles as `retryTimerFired` specifies.
+//   [Calls/backoff: 2 points]
+// - The client gives up after `settings.attempts` attempts, and never if that is nil. Its request numbers keep
+//   increasing across sessions.
+//   [Calls/unknown, Calls/neverSent, Calls/hints, Partitions/minority: 7 points]

@@ -11,7 +11,8 @@ import Vocabulary
 // - Within a term, requests to a follower have increasing numbers, which replies echo. A request from an earlier term
 //   gets no reply but `.refused`. A lease depends on knowing which heartbeat a reply acknowledges.
 
-// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+// A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
+// refinements are at the end of this file.
 //
 // - A new leader appends a no-op, and a cluster's first leader its configuration. In lesson 8, a leader serves no read
 //   until it has committed an entry from its term. As in earlier lessons, a sole voter leads immediately, and an
@@ -25,36 +26,17 @@ import Vocabulary
 //   [PreVotes/isolated, PreVotes/rule, PreVotes/quorum, PreVotes/reelection: 6 points]
 // - Count only the grants for the PreVote round in progress.
 //   [PreVotes/lateReply, PreVotes/lateYes: 2 points]
-// - Skip PreVote once after refusing a candidate with an outdated log, as described at `timerFired`.
-//   [MixedClusters/elections, MixedClusters/onlyCandidate, PreVotes/refusedLeader: 7 points]
 // - A leader that does not hear from a quorum of voters steps down (thesis §6.2).
 //   [LostQuorums/deaf, LostQuorums/joint, LostQuorums/learners: 7 points]
-// - Measure CheckQuorum periods as described at `timerFired`, and step down without changing the term.
-//   [LostQuorums/cutOff, LostQuorums/snapshots: 4 points]
 // - Transfer leadership without an election timeout (thesis §3.10), and postpone commands meanwhile.
 //   [Transfers/around, Transfers/underLoad, Transfers/lateRequest: 10 points]
-// - Choose a target, refuse, resend, abort and report as described at `transferLeadership`.
-//   [Transfers/best, Transfers/refusals, Transfers/lostRequest, Transfers/down, Transfers/toAndFro: 11 points]
-// - A removed leader sends TimeoutNow to a successor.
-//   [Successors/removed: 3 points]
 // - Add, remove, promote and demote learners as described at `change`.
 //   [Learners/replicate, Learners/promotion: 6 points]
-// - A leader that loses its quorum during a change announces `.undecided`.
-//   [EarlierLessons/undecided: 2 points]
-// - Limit the uncommitted bytes, as described at `propose`.
-//   [Limits/uncommitted, Limits/found: 4 points]
-// - As in lesson 2, pipeline up to `settings.replication.window` requests. A reply also acknowledges earlier ones.
-//   [Limits/window, Limits/merged: 2 points]
-// - As in lesson 4, request snapshots, postpone compaction during and just after a snapshot transfer, and discard a
-//   partial snapshot when its term ends.
-//   [EarlierLessons/compaction, Limits/halfReceived: 3 points]
-// - Implement `resetPeers` with its safeguards.
-//   [ForcedResets/refused, ForcedResets/fenced: 5 points]
 
 /// Lesson 7's server, which adds PreVote (thesis §9.6), CheckQuorum (thesis §6.2), leadership transfer (thesis §3.10)
 /// and learners (thesis §4.2.1). The design is up to you.
 ///
-/// Everything else works as in lesson 5. If you designed that server yourself, copy what you need from it.
+/// Everything else works as in lesson 5.
 public struct AvailableServer: LeadershipTransferring {
   /// Starts or restarts a server. `disk.savedState` is the value that `persistent` had before the crash.
   public static func boot(
@@ -174,3 +156,25 @@ public struct AvailableServer: LeadershipTransferring {
   /// current term at that index. It then starts an election for the term after that, without PreVote.
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) { (.refused(.notLeader(nil)), []) }
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - Skip PreVote once after refusing a candidate with an outdated log, as described at `timerFired`.
+//   [MixedClusters/elections, MixedClusters/onlyCandidate, PreVotes/refusedLeader: 7 points]
+// - Measure CheckQuorum periods as described at `timerFired`, and step down without changing the term.
+//   [LostQuorums/cutOff, LostQuorums/snapshots: 4 points]
+// - Choose a target, refuse, resend, abort and report as described at `transferLeadership`.
+//   [Transfers/best, Transfers/refusals, Transfers/lostRequest, Transfers/down, Transfers/toAndFro: 11 points]
+// - A removed leader sends TimeoutNow to a successor.
+//   [Successors/removed: 3 points]
+// - A leader that loses its quorum during a change announces `.undecided`.
+//   [EarlierLessons/undecided: 2 points]
+// - Limit the uncommitted bytes, as described at `propose`.
+//   [Limits/uncommitted, Limits/found: 4 points]
+// - As in lesson 2, pipeline up to `settings.replication.window` requests. A reply also acknowledges earlier ones.
+//   [Limits/window, Limits/merged: 2 points]
+// - As in lesson 4, request snapshots, postpone compaction during and just after a snapshot transfer, and discard a
+//   partial snapshot when its term ends.
+//   [EarlierLessons/compaction, Limits/halfReceived: 3 points]
+// - Implement `resetPeers` with its safeguards.
+//   [ForcedResets/refused, ForcedResets/fenced: 5 points]

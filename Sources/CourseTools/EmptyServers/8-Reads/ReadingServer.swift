@@ -7,32 +7,19 @@ import Vocabulary
 // - A linearizable read reflects every entry that was committed before it arrived. Otherwise a group of lab 10 could
 //   serve a shard that has moved away.
 
-// Beyond the paper, the tests require the following. Each item names the tests that charge for it, and their points.
+// A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
+// refinements are at the end of this file.
 //
 // - A get bypasses the log, unless the settings direct otherwise. Every other command goes through the log.
 //   [ReadCommands/reads, LeaderReading/latest, LeaderReading/writes, LeaderReading/throughLog: 10 points]
 // - Confirm leadership with ConfirmLeadership, one round at a time, as described at `receive`. A read that arrives
 //   again while it is waiting gets one answer.
 //   [LeaderReading/sharing, LeaderReading/rounds: 7 points]
-// - Resend lost ConfirmLeadership and ReadIndex requests instead of waiting for the client to retry.
-//   [LeaderReading/lostQuestions, ReadingAnywhere/lost: 6 points]
-// - Use leases (thesis §6.4.1) if the settings enable them, for their full duration.
-//   [Leases/atOnce, Leases/duration: 7 points]
-// - If you use leases, a server is sticky after a restart, as described at `boot`, but not after its first start.
-//   [Leases/promise: 1 point]
 // - Followers and learners serve reads, and stop resending ReadIndex once they have a reply. Every response lists the
 //   voters, but not the learners.
 //   [ReadingAnywhere/everywhere, ReadingAnywhere/behind: 8 points]
 // - Redirect the client if no leader is known, and when a leader with waiting reads steps down.
 //   [ReadingAnywhere/noLeader, LeaderReading/deposed: 7 points]
-// - Answer or redirect promptly, so that the given client needs no extra attempts or timeouts.
-//   [ReadingAnywhere/spread, ReadingAnywhere/redirected, ReadingAnywhere/down: 3 points]
-// - Keep the given client's behavior: it tries another server after one timeout.
-//   [ReadingAnywhere/leaderDown: 1 point]
-// - Answer `.busy` when too many reads are waiting.
-//   [LeaderReading/busy: 3 points]
-// - Answer a `.stale` read immediately, with no other effect.
-//   [StaleReads/atOnce: 4 points]
 
 /// Lesson 8's server: it answers read-only commands without appending them to the log (thesis §6.4). The design is up
 /// to you.
@@ -136,3 +123,20 @@ extension ReadingServer: LeadershipTransferring {
     handle { service in service.handle { server in server.transferLeadership(to: target) } }
   }
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - Resend lost ConfirmLeadership and ReadIndex requests instead of waiting for the client to retry.
+//   [LeaderReading/lostQuestions, ReadingAnywhere/lost: 6 points]
+// - Use leases (thesis §6.4.1) if the settings enable them, for their full duration.
+//   [Leases/atOnce, Leases/duration: 7 points]
+// - Leases are safe only if a server is sticky after a restart, as described at `boot`, but not after its first start.
+//   [Leases/promise: 1 point]
+// - Answer or redirect promptly, so that the given client needs no extra attempts or timeouts.
+//   [ReadingAnywhere/spread, ReadingAnywhere/redirected, ReadingAnywhere/down: 3 points]
+// - Keep the given client's behavior: it tries another server after one timeout.
+//   [ReadingAnywhere/leaderDown: 1 point]
+// - Answer `.busy` when too many reads are waiting.
+//   [LeaderReading/busy: 3 points]
+// - Answer a `.stale` read immediately, with no other effect.
+//   [StaleReads/atOnce: 4 points]

@@ -1,7 +1,8 @@
 import JournalProtocol
 import Vocabulary
 
-// Beyond safety, the tests require the following. Each item names the tests that charge for it, and their points.
+// A safe, working solution needs the following. Each item names its tests and their points. Optional refinements are at
+// the end of this file.
 //
 // - Answer every request at once, with exactly the reply and the resulting copy that `SegmentOperation` specifies.
 //   [Acceptors/everyCopy: 4 points]
@@ -24,12 +25,6 @@ import Vocabulary
 //   [Writing/inOrder, Writing/noMajority, Epochs/oldWriter: 8 points]
 // - A writer sends each request to all nodes, but waits only for a majority, and ignores the refusals of a minority.
 //   [Writing/inOrder, Writing/slowNode, Epochs/minorityRefuses: 5 points]
-// - A writer sends no more batches of a segment to a node that is out of sync.
-//   [Writing/rejoin: 2 points]
-// - A recovery keeps all edits of the best copy, including unacknowledged ones.
-//   [Recoveries/lengths: 4 points]
-// - A read that reaches no majority ends with `.unknown`, and does not stop the writer.
-//   [Reading/harmless: 1 point]
 
 /// A journal node, which stores copies of segments and answers the requests of clients. The design is up to you.
 ///
@@ -66,3 +61,12 @@ public struct JournalNode: RaftServer {
   /// A summary of the node's state.
   public var status: Status { Status(promise: .zero, segments: []) }
 }
+
+// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+//
+// - A writer sends no more batches of a segment to a node that is out of sync.
+//   [Writing/rejoin: 2 points]
+// - A recovery keeps all edits of the best copy, including unacknowledged ones.
+//   [Recoveries/lengths: 4 points]
+// - A read that reaches no majority ends with `.unknown`, and does not stop the writer.
+//   [Reading/harmless: 1 point]
