@@ -77,6 +77,7 @@ struct Environment {
   let isStrict = Context.environment["RAFTLABS_STRICT"] == "1"
 
   var isJudge: Bool { variant.contains("judge") }
+  var isCluster: Bool { variant.contains("cluster") }
 
   private static func words(in variable: String) -> [String] {
     Context.environment[variable]?.split(separator: ",").map(String.init) ?? []
@@ -101,6 +102,8 @@ let edited = environment.ownLessons == nil && environment.suites == nil ? editin
 let suites = (environment.suites ?? edited.map { [$0.lesson] }).map(lookUp)
 /// The lessons to compile into the demo and the quiz. Limiting them lets `lab demo 1` build without later lessons.
 let playgrounds = environment.playgrounds.map(lookUp) ?? lessons
+/// The lessons that `lab cluster` leaves out, because the student has not reached them.
+let omitted = course.filter { environment.isCluster && !playgrounds.map(\.number).contains($0.number) }
 /// The lessons whose search presets are compiled.
 let searches = (suites ?? lessons).filter(\.hasSearch)
 
@@ -148,12 +151,14 @@ let folders: [String: [Target]] = [
     library("FileDisk", ["Vocabulary"]),
     library(
       "Cluster",
-      ["Persistence", "KeyValue", "Availability", "Reads", "FileDisk", "Wire", "Digest", "Vocabulary", "Bytes"]),
+      raftLessons + ["FileDisk", "Wire", "Digest", "Vocabulary", "Bytes"], settings: Build.cluster),
     library("RaftCluster", ["Cluster", "Persistence", "Availability", "Reads", "Vocabulary", "Bytes"]),
     library(
       "RaftTesting",
       simulation + ["RaftCluster", "Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Bytes"]),
-    program("raft", raftLessons + ["Cluster", "FileDisk", "Linearizability", "Vocabulary", "Console"]),
+    program(
+      "raft", raftLessons + ["Cluster", "FileDisk", "Linearizability", "Vocabulary", "Console"], settings: Build.cluster
+    ),
     program("visits", ["Cluster"], embed: []),
   ],
   "Sources/CourseTools": [
@@ -280,11 +285,16 @@ let folders: [String: [Target]] = [
   let harness = ["LabSuite"] + (raftLessons.dropFirst().contains(name) ? ["SafetyScenarios"] : [])
   let documents = ["README.md"] + ["answers.md"].filter { exists("Labs/\(folder)/\($0)") }
   let hiddenPoints = ["Hidden/points.txt", "Parts/Hidden/points.txt"].filter { exists("Tests/\(folder)/\($0)") }
+  let isLatest = environment.variant.contains("latest-\(number)")
+  // Without this file, lesson 6's service also runs the servers of lessons 1 to 4.
+  let glue = name == "KeyValue" && omitted.map(\.name).contains("Membership") ? ["KeyValueServer.swift"] : []
   return [
     // Student code is neither optimized nor strict, so a debugger can show its variables and warnings are allowed.
     isMine || (handout != nil && !exists("Sources/\(folder)"))
-      ? library(name, imports, path: "Labs/\(folder)", exclude: documents, settings: coverage)
-      : library(name, imports, path: "Sources/\(folder)", settings: Build.optimized + coverage),
+      ? library(
+        name, imports, path: "\(isLatest ? ".build/lab/latest" : "Labs")/\(folder)", exclude: isLatest ? [] : documents,
+        settings: coverage)
+      : library(name, imports, path: "Sources/\(folder)", exclude: glue, settings: Build.optimized + coverage),
     // The component tests in `Parts` call functions that exist only in the guided form of a lab.
     tests(
       "\(name)Lab", lesson.checkedModules + simulation + harness, path: "Tests/\(folder)",
@@ -333,7 +343,9 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
 /// Drops the targets that need a folder that a student repository omits. Elsewhere, a missing folder is an error.
 @MainActor func available(_ targets: [Target]) -> [Target] {
   guard handout != nil else { return targets }
-  let present = Set(targets.filter { exists($0.path ?? "") }.map(\.name))
+  // The cluster does not compile with placeholders, so only `lab cluster` builds it.
+  let present = Set(
+    targets.filter { exists($0.path ?? "") && ($0.name != "Cluster" || environment.isCluster) }.map(\.name))
   return targets.filter { needed(by: [$0.name], in: targets).isSubset(of: present) }
 }
 
@@ -380,6 +392,13 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
   /// Counts how often each branch runs. `lab test` uses the counts to locate a bug.
   static var coverage: SwiftSetting { .unsafeFlags(["-profile-generate", "-profile-coverage-mapping"]) }
 
+  /// Tells the cluster which lessons are omitted, and which are in open form.
+  static var cluster: [SwiftSetting] {
+    let open = course.filter { environment.variant.contains("open-\($0.number)") }
+    return standard + omitted.map { .define("WITHOUT_LESSON_\($0.number)") }
+      + open.map { .define("OPEN_LESSON_\($0.number)") }
+  }
+
   /// Tells the code which lessons' playgrounds are compiled.
   static var withPlaygrounds: [SwiftSetting] { standard + playgrounds.map { .define("LESSON_\($0.number)") } }
 }
@@ -407,7 +426,9 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
     name: name, dependencies: named(dependencies), path: path, exclude: exclude, swiftSettings: Build.standard)
 }
 
-func named(_ dependencies: [String]) -> [Target.Dependency] { Set(dependencies).sorted().map { .byName(name: $0) } }
+@MainActor func named(_ dependencies: [String]) -> [Target.Dependency] {
+  Set(dependencies).subtracting(omitted.map(\.name)).sorted().map { .byName(name: $0) }
+}
 
 func lookUp(_ numbers: [Int]) -> [Lesson] { course.filter { numbers.contains($0.number) } }
 

@@ -37,7 +37,7 @@ enum BackupCommands {
     options += ["--data", folder]
     if cluster != "raft" { options += ["--cluster", cluster] }
     if backup.groups != 1 { options += ["--groups", "\(backup.groups)"] }
-    if backup.lesson != Serving.lastLesson { options += ["--lesson", "\(backup.lesson)"] }
+    if backup.lesson != LessonServers.last { options += ["--lesson", "\(backup.lesson)"] }
     try terminal.say("Created a new cluster in \(folder), with \(id) as its only server")
     for line in backup.summary { try terminal.say("  \(line)") }
     try terminal.say("To start it: \(CommandName.raft.command) serve \(options.map(quoted).joined(separator: " "))")
@@ -49,6 +49,7 @@ enum BackupCommands {
   }
 
   private static func read(_ arguments: Arguments, usage: String) throws -> Backup {
+    guard !LessonServers.haveOwnFormat else { throw CommandError.failed(OwnFormat.refusal(of: "a backup")) }
     guard let folder = arguments.operands.first else {
       throw CommandError.usage("expected \(CommandName.raft.command) \(usage)")
     }

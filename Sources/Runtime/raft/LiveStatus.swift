@@ -44,6 +44,6 @@ extension LocalServer {
   fileprivate var line: String {
     let status = try? Administrator(at: redisAddress, password: password?.secret, timeout: LiveStatus.patience)
       .status()
-    return LiveStatus.line(of: number, status, disk: bytesOnDisk)
+    return LiveStatus.line(of: number, status, disk: bytesOnDisk) + (hasEnded ? "" : "   pid \(pid)")
   }
 }

@@ -15,6 +15,11 @@ struct LocalCluster {
   private let trustsFolder: Bool
   private let password: (secret: Password, file: String)?
 
+  /// Student repositories do not have this folder.
+  private static let exampleClient = "Sources/Runtime/visits"
+  /// How long a server that the user has killed stays down.
+  private static let downtime = 30
+
   init(_ words: [String]) throws {
     let arguments = try Arguments(
       words, of: "cluster", flags: ["--trust-folder"],
@@ -22,7 +27,7 @@ struct LocalCluster {
       help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
     wanted = try arguments.number("--servers", atLeast: 1, atMost: LocalFolders.maxServers)
-    groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
+    groups = try Serving.groups(in: arguments)
     killInterval = try arguments.number("--kill-every", atLeast: 1, unit: "s")
     lesson = try Serving.lesson(in: arguments)
     trustsFolder = arguments.has("--trust-folder")
@@ -46,7 +51,7 @@ struct LocalCluster {
       server.isJoining = joining.contains(server.number)
       // Redirect the log, which would otherwise corrupt the live display.
       if LiveStatus.isPossible(on: terminal) { server.log = folder.appending(path: "S\(server.number).txt") }
-      try server.start()
+      try start(server, terminal)
     }
     defer { for server in servers { server.stop() } }
     if !joining.isEmpty {
@@ -54,6 +59,12 @@ struct LocalCluster {
       try announce(servers, in: folder, on: terminal)
     }
     try watch(servers, on: terminal)
+  }
+
+  /// Starts a server. Without the live display, it logs the process ID, so that the user can kill the server.
+  private func start(_ server: LocalServer, _ terminal: Terminal) throws {
+    try server.start()
+    if !LiveStatus.isPossible(on: terminal) { terminal.note("S\(server.number) has pid \(server.pid)") }
   }
 
   private func announce(_ servers: [LocalServer], in folder: URL, on terminal: Terminal) throws {
@@ -65,11 +76,12 @@ struct LocalCluster {
     }
     if !ServerFeature.entries.isSupported(byLesson: lesson) {
       try terminal.say("\nLesson \(lesson)'s servers only elect a leader; they cannot store keys yet.")
-    } else if password == nil {
+    } else if password == nil, FileManager.default.fileExists(atPath: Self.exampleClient) {
       try terminal.say(
-        "\nExample Swift client (Sources/Runtime/visits): swift run visits \(servers[0].servers)")
+        "\nExample Swift client (\(Self.exampleClient)): swift run visits \(servers[0].servers)")
     }
-    try terminal.say("Press Ctrl-C to stop the cluster.\n")
+    try terminal.say(
+      "A server that you kill restarts after \(Self.downtime) seconds. Press Ctrl-C to stop the cluster.\n")
   }
 
   /// The servers to start: those whose data folders still exist, and new ones, which join the cluster if there is one.
@@ -135,20 +147,31 @@ struct LocalCluster {
     return folder
   }
 
+  /// Restarts the servers that the user has killed, once their downtime is over. Throws if one has exited by itself.
+  private func restartKilled(
+    among servers: [LocalServer], at restarts: inout [Int: MonotonicInstant], _ terminal: Terminal
+  ) throws {
+    let ended = servers.filter(\.hasEnded)
+    try requireRunning(ended.filter { !$0.wasKilled })
+    restarts = ended.reduce(into: [:]) { $0[$1.number] = restarts[$1.number] ?? .now + .seconds(Self.downtime) }
+    for server in ended where restarts[server.number].map({ $0 <= .now }) == true { try start(server, terminal) }
+  }
+
   /// Runs until interrupted, periodically killing a server if `--kill-every` was given.
   private func watch(_ servers: [LocalServer], on terminal: Terminal) throws {
     var nextKill = killInterval.map { MonotonicInstant.now + .seconds($0) }
+    var restarts: [Int: MonotonicInstant] = [:]
     var status = LiveStatus(of: servers, on: terminal)
     while !isEnding.load(ordering: .relaxed) {
       if LiveStatus.isPossible(on: terminal) { status.renew() }
       Thread.sleep(forTimeInterval: 0.2)
-      try requireRunning(servers)
+      try restartKilled(among: servers, at: &restarts, terminal)
       guard let killInterval, let due = nextKill, due <= .now, let victim = servers.randomElement() else { continue }
       if !LiveStatus.isPossible(on: terminal) { terminal.note("Killing S\(victim.number)") }
       victim.kill()
       if LiveStatus.isPossible(on: terminal) { status.renew() }
       Thread.sleep(forTimeInterval: 1)
-      try victim.start()
+      try start(victim, terminal)
       nextKill = .now + .seconds(killInterval)
     }
   }

@@ -15,7 +15,7 @@ final class LocalServer {
   /// The number of groups.
   var groups = 1
   /// The lesson whose server type to run.
-  var lesson = Serving.lastLesson
+  var lesson = LessonServers.last
   /// Whether the server waits to be added to a cluster.
   var isJoining = false
   var trustsFolder = false
@@ -60,12 +60,22 @@ final class LocalServer {
     }
   }
 
-  /// The last line of the server's log file, if it has one.
+  /// The last line of the server's log file, if it has one. A trap logs nothing in an optimized build.
   var lastWords: String? {
-    log.flatMap { try? String(contentsOf: $0, encoding: .utf8) }?.split(separator: "\n").last.map(String.init)
+    if hasEnded, process.terminationReason == .uncaughtSignal, !wasKilled {
+      return "it crashed with signal \(process.terminationStatus), as it does after a failed precondition"
+    }
+    return log.flatMap { try? String(contentsOf: $0, encoding: .utf8) }?.split(separator: "\n").last.map(String.init)
   }
 
   var hasEnded: Bool { !process.isRunning }
+
+  /// Whether another process ended the server, as `kill` does.
+  var wasKilled: Bool {
+    hasEnded && process.terminationReason == .uncaughtSignal && [SIGKILL, SIGTERM].contains(process.terminationStatus)
+  }
+
+  var pid: Int32 { process.processIdentifier }
 
   func start() throws {
     process = Process()

@@ -1,26 +1,17 @@
-import Availability
 import Cluster
 import Console
 import Foundation
-import KeyValue
-import LeaderElection
-import LogReplication
-import Membership
-import Persistence
-import Reads
-import Snapshots
 import Vocabulary
 
 /// `lab cluster serve`: runs a single server in this process.
 struct Serving {
-  /// The last lesson that `run` has a server for, and the default for `--lesson`.
-  static let lastLesson = 8
-
   private let plan: NodeConfiguration
   /// Whether the process exits when its parent does.
   private let endsWithParent: Bool
+  private let terminal: Terminal
 
-  init(_ words: [String]) throws {
+  init(_ words: [String], on terminal: Terminal) throws {
+    self.terminal = terminal
     let arguments = try Arguments(
       words, of: "cluster serve", flags: ["--end-with-parent", "--join", "--trust-folder"],
       values: [
@@ -34,7 +25,7 @@ struct Serving {
       throw CommandError.usage("cluster serve requires --id, this server's ID (1 to 64)")
     }
     let lesson = try Self.lesson(in: arguments)
-    let groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
+    let groups = try Self.groups(in: arguments)
     let spareDelay: Int = try arguments.number("--spare-delay", atLeast: 0, atMost: 10) ?? 0
     let password = try arguments.password()
     guard let list = arguments.text("--servers"), let folder = arguments.text("--data") else {
@@ -62,26 +53,24 @@ struct Serving {
 
   /// The value of `--lesson`.
   static func lesson(in arguments: Arguments) throws -> Int {
-    try arguments.number("--lesson", atLeast: 1, atMost: lastLesson) ?? lastLesson
+    try arguments.number("--lesson", atLeast: 1, atMost: LessonServers.last) ?? LessonServers.last
   }
 
-  func run(on terminal: Terminal) throws {
+  /// The value of `--groups`.
+  static func groups(in arguments: Arguments) throws -> Int {
+    let groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
+    if groups > 1, LessonServers.haveOwnFormat { throw CommandError.failed(OwnFormat.refusal(of: "--groups")) }
+    return groups
+  }
+
+  func run() throws {
     if endsWithParent { Thread.detachNewThread(endWithInput) }
-    switch plan.lesson {
-    case 1: try serve(WithStore<WithoutTransfers<WithoutChanges<WithoutLog<ElectingServer>>>>.self, terminal)
-    case 2, 3: try serve(WithStore<WithoutTransfers<WithoutChanges<ReplicatingServer>>>.self, terminal)
-    case 4: try serve(WithStore<WithoutTransfers<WithoutChanges<CompactingServer>>>.self, terminal)
-    case 5, 6: try serve(WithStore<WithoutTransfers<ReconfigurableServer>>.self, terminal)
-    case 7: try serve(WithStore<AvailableServer>.self, terminal)
-    case 8: try serve(Durable<ReadingServer<Batched<RedisStore>, AvailableServer>>.self, terminal)
-    default: throw CommandError.environment("this program was built without the servers of lesson \(plan.lesson)")
-    }
+    try LessonServers.eventLoop(of: plan.lesson)?(self)
   }
 
-  /// Adds lesson 6's service and lesson 3's persistence to a server of lessons 1 to 7.
-  private typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<RedisStore>, Server>>
-
-  private func serve<Server: ProcessServer>(_ type: Server.Type, _ terminal: Terminal) throws {
+  func serve<Server: ProcessServer>(_ type: Server.Type) throws {
+    var plan = plan
+    if LessonServers.haveOwnFormat { plan.ownFormat = try OwnFormat() }
     let node = try Node<Server>(plan) { terminal.note($0) }
     while true { try node.turn() }
   }

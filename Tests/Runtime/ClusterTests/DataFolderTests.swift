@@ -98,7 +98,7 @@ struct DataFolderTests {
   @Test("a folder in a newer format is rejected with advice to use a newer release")
   func laterFormat() throws {
     let cluster = try usedCluster()
-    try Data("RaftLabs data folder, format 3\n".utf8).write(to: cluster.folder(of: 1).appending(path: "owner"))
+    try Data("RaftLabs data folder, format 4\n".utf8).write(to: cluster.folder(of: 1).appending(path: "owner"))
     #expect(try refusal(cluster) { $0.trustsFolder = true }.contains("use a newer release"))
   }
 

@@ -1,6 +1,5 @@
 import Bytes
 import FileDisk
-import Persistence
 import Vocabulary
 
 /// A server's data folder, read at startup and validated against the startup options.
@@ -21,6 +20,8 @@ struct DataFolder {
   /// The files, with the writes of the shared journal applied.
   private var files: [String: [UInt8]]
   private let sharedWrites: [DiskWrite]
+  /// The new contents of the file `samples`, if the server has its own storage format.
+  private var samples: [UInt8]?
   /// How many groups the folder had before this start.
   private var previousGroups = 0
 
@@ -30,11 +31,13 @@ struct DataFolder {
     files = found
     record = FolderRecord(for: plan)
     isNew = found[FolderRecord.file] == nil && !found.contains { Self.holdsHistory($0.key) && !$0.value.isEmpty }
-    sharedWrites = try SharedJournal.writes(in: found, of: plan.folder)
-    for case .bytes(let bytes, let file, let offset) in sharedWrites {
-      files[file, default: []].write(bytes, at: offset)
+    if let reason = Self.formatMismatch(of: isNew ? nil : found, for: plan, isBackup: isBackup) {
+      throw DiskFailure(reason)
     }
+    sharedWrites = try SharedJournal.writes(in: found, of: plan.folder)
+    for write in sharedWrites { write.apply(to: &files) }
     if !isNew { try readRecord(found) }
+    samples = try Self.samples(replacing: isNew ? nil : found[OwnFormat.file], for: plan)
     try checkOptions()
     detectCopy()
     if plan.trustsFolder { (record.watermarks[plan.id], record.fingerprints, record.reasonToStop) = (nil, [:], nil) }
@@ -60,23 +63,23 @@ struct DataFolder {
   func image(of group: GroupID) -> DiskImage {
     var own = DiskWrite.files(of: group, among: files).filter { !Self.hostFiles.contains($0.key) }
     // An empty journal was created by the host, so the server must see it as absent.
-    if own[Journal.file]?.isEmpty == true { own[Journal.file] = nil }
+    if own[CourseJournal.file]?.isEmpty == true { own[CourseJournal.file] = nil }
     return DiskImage(files: own)
   }
 
   /// The state in one group's journal.
   func state(of group: GroupID) throws(DiskFailure) -> PersistentState {
-    do throws(CorruptJournal) {
-      return try Recovery(of: image(of: group).files[Journal.file]).state
+    do throws(DiskFailure) {
+      return try CourseJournal.state(in: image(of: group).files[CourseJournal.file] ?? [])
     } catch {
-      let reason = error.description.replacing("\"\(Journal.file)\"", with: "\"\(Self.journal(of: group))\"")
+      let reason = error.description.replacing("\"\(CourseJournal.file)\"", with: "\"\(Self.journal(of: group))\"")
       throw DiskFailure("\(rejection): \(reason)")
     }
   }
 
   /// Throws if a server's journal does not match the recorded watermark and entry.
   func check(_ state: PersistentState, endingAt log: LogEnd, of group: GroupID) throws(DiskFailure) {
-    let file = "the file \"\(Self.journal(of: group))\""
+    let file = record.hasOwnFormat ? "the recovered log" : "the file \"\(Self.journal(of: group))\""
     if let watermark = record.watermarks[plan.id]?[group], !log.reaches(watermark) {
       let end = Watermark(term: log.term, index: log.last.index)
       throw loss("\(file) previously reached \(watermark), but now ends at \(end)", canTrust: true)
@@ -91,10 +94,11 @@ struct DataFolder {
   /// exist.
   func prepare(_ record: FolderRecord, on disk: inout FileDisk) throws(DiskFailure) {
     if files[SharedJournal.file]?.isEmpty == false { try SharedJournal.distribute(sharedWrites, on: &disk) }
-    for file in Self.requiredFiles(groups: plan.groups) where files[file] == nil {
+    for file in requiredFiles where files[file] == nil {
       try disk.perform(.bytes([], of: file, at: 0))
     }
     try disk.sync()
+    if let samples, samples != files[OwnFormat.file] { try disk.replace(OwnFormat.file, with: samples) }
     try record.save(on: &disk)
     if files[FolderRecord.format1Others] != nil { try disk.perform(.remove(FolderRecord.format1Others)) }
   }
@@ -105,7 +109,9 @@ struct DataFolder {
     FolderRecord.file, FolderRecord.file + ".new", FolderRecord.format1Others, SharedJournal.file,
   ]
 
-  private static func journal(of group: GroupID) -> String { DiskWrite.remove(Journal.file).inFiles(of: group).file }
+  private static func journal(of group: GroupID) -> String {
+    DiskWrite.remove(CourseJournal.file).inFiles(of: group).file
+  }
 
   /// The group whose journal has this name.
   static func group(ofJournal name: String) -> GroupID? {
@@ -115,10 +121,12 @@ struct DataFolder {
 
   private static func holdsHistory(_ name: String) -> Bool {
     group(ofJournal: name) != nil || name == SharedJournal.file || name == FolderRecord.format1Others
+      || name.hasPrefix(OwnFormat.prefix)
   }
 
-  private static func requiredFiles(groups: Int) -> [String] {
-    (0..<groups).map(journal) + (groups > 1 ? [SharedJournal.file] : [])
+  private var requiredFiles: [String] {
+    guard !record.hasOwnFormat else { return [OwnFormat.file] }
+    return (0..<record.groups).map(Self.journal) + (record.groups > 1 ? [SharedJournal.file] : [])
   }
 
   private var rejection: String {
@@ -144,13 +152,13 @@ struct DataFolder {
       return try inferRecord()
     }
     let format = FolderRecord.format(of: owner) ?? 1
-    guard format <= FolderRecord.format else {
+    guard format <= FolderRecord.openFormFormat else {
       throw DiskFailure(
-        "\(plan.folder) has format \(format), but this program supports only formats up to \(FolderRecord.format): "
-          + "use a newer release")
+        "\(plan.folder) has format \(format), but this program supports only formats up to "
+          + "\(FolderRecord.openFormFormat): use a newer release")
     }
     do throws(Undecodable) {
-      if format == FolderRecord.format {
+      if format >= FolderRecord.format {
         record = try FolderRecord(decoding: owner)
       } else {
         (record.server, record.cluster, record.identity.folders) = try FolderRecord.format1(
@@ -167,14 +175,17 @@ struct DataFolder {
         "\(plan.folder) belongs to \(record.server) of cluster \(record.cluster.printable), not to \(plan.id) of "
           + "cluster \(plan.cluster.printable): check --id, --cluster and --data")
     }
-    guard format == FolderRecord.format else { return try inferRecord() }
-    if let missing = Self.requiredFiles(groups: record.groups).first(where: { found[$0] == nil }) {
+    guard format >= FolderRecord.format else { return try inferRecord() }
+    if let missing = requiredFiles.first(where: { found[$0] == nil }) {
       throw loss("the file \"\(missing)\" is missing")
     }
   }
 
   /// Reconstructs the record from the journals, for a folder in format 1 or one whose record is lost.
   private mutating func inferRecord() throws(DiskFailure) {
+    guard !record.hasOwnFormat else {
+      throw loss(OwnFormat.refusal(of: "rebuilding the file \"\(FolderRecord.file)\""))
+    }
     var journals: [GroupID: PersistentState] = [:]
     for (name, bytes) in files where !bytes.isEmpty {
       guard let group = Self.group(ofJournal: name) else { continue }
@@ -248,13 +259,5 @@ struct DataFolder {
     throw DiskFailure(
       "\(plan.folder) contains \(previousGroups) groups, and groups cannot be added after a membership change: "
         + "start the server with --groups \(previousGroups)")
-  }
-}
-
-extension [UInt8] {
-  /// Overwrites bytes as a write to a file would.
-  fileprivate mutating func write(_ bytes: [UInt8], at offset: Int) {
-    self += repeatElement(0, count: Swift.max(0, offset + bytes.count - count))
-    replaceSubrange(offset..<offset + bytes.count, with: bytes)
   }
 }

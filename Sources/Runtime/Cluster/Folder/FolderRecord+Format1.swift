@@ -1,5 +1,4 @@
 import Bytes
-import Persistence
 import Vocabulary
 
 // Format 1 has two files. `owner` contains "S1 of NAME" and, on its last line, the folder number. `others` has the ID

@@ -8,6 +8,8 @@ import Vocabulary
 struct FolderRecord: Equatable {
   static let file = "owner"
   static let format = 2
+  /// The format of a folder with a student's `OwnFormat`. The record has the same lines.
+  static let openFormFormat = 3
   /// The first line, up to the format number. Format 1 begins with the server's name instead.
   static let signature = "RaftLabs data folder, format "
 
@@ -15,6 +17,7 @@ struct FolderRecord: Equatable {
   var cluster: String
   var groups = 1
   var lesson = 8
+  var hasOwnFormat = false
   /// Whether the server starts without a configuration and receives one from its leader.
   var isJoining = false
   var identity: ClusterIdentity
@@ -35,30 +38,36 @@ struct FolderRecord: Equatable {
   /// The record of a new folder.
   init(for plan: NodeConfiguration, number: UInt64 = .random(in: .min ... .max)) {
     (server, cluster, groups, lesson, isJoining) = (plan.id, plan.cluster, plan.groups, plan.lesson, plan.isJoining)
+    hasOwnFormat = plan.ownFormat != nil
     identity = ClusterIdentity(founders: plan.isJoining ? [] : plan.servers, folders: [plan.id: number])
   }
 
   /// The configuration that applies until the log contains one.
   var initialConfiguration: Configuration { isJoining ? .none : Configuration(voters: identity.founders) }
 
-  /// Replaces the file atomically: a crash leaves either the old record or the new one.
-  func save(on disk: inout FileDisk) throws(DiskFailure) {
-    let newFile = Self.file + ".new"
-    try disk.perform(.cut(newFile, to: 0))
-    try disk.perform(.bytes(bytes, of: newFile, at: 0))
-    try disk.sync()
-    try disk.perform(.rename(newFile, to: Self.file))
-    try disk.sync()
+  func save(on disk: inout FileDisk) throws(DiskFailure) { try disk.replace(Self.file, with: bytes) }
+}
+
+extension FileDisk {
+  /// Replaces a file atomically: a crash leaves either the old contents or the new ones.
+  mutating func replace(_ file: String, with bytes: [UInt8]) throws(DiskFailure) {
+    let newFile = file + ".new"
+    try perform(.cut(newFile, to: 0))
+    try perform(.bytes(bytes, of: newFile, at: 0))
+    try sync()
+    try perform(.rename(newFile, to: file))
+    try sync()
   }
 }
 
-// MARK: Format 2
+// MARK: Formats 2 and 3
 
 extension FolderRecord {
   var bytes: [UInt8] {
     func list(_ servers: ServerSet) -> String { servers.map { " \($0.number)" }.joined() }
     var lines = [
-      "\(Self.signature)\(Self.format)", "server \(server.number)", "cluster \(cluster.percentEncoded)",
+      "\(Self.signature)\(hasOwnFormat ? Self.openFormFormat : Self.format)", "server \(server.number)",
+      "cluster \(cluster.percentEncoded)",
       "groups \(groups)", "lesson \(lesson)", "joining \(isJoining)", "founders\(list(identity.founders))",
       "established \(identity.isEstablished)", "reset \(identity.reset.time)\(list(identity.reset.survivors))",
     ]
@@ -91,13 +100,14 @@ extension FolderRecord {
     return Int(String(decoding: digits, as: UTF8.self))
   }
 
-  /// Reads a file of the current format.
+  /// Reads a file of format 2 or 3.
   init(decoding bytes: [UInt8]) throws(Undecodable) {
     let end = (bytes.dropLast().lastIndex(of: 0x0A) ?? -1) + 1
     guard bytes[end...].elementsEqual(Self.checksumLine(of: bytes[..<end])) else {
       throw Undecodable("its checksum is wrong")
     }
     (server, cluster, identity) = (1, "", ClusterIdentity(folders: [:]))
+    hasOwnFormat = Self.format(of: bytes) == Self.openFormFormat
     for line in bytes[..<end].split(separator: 0x0A).dropFirst() {
       var words = Words(rest: line.split(separator: 0x20).map { String(decoding: $0, as: UTF8.self) }[...])
       try read(&words)

@@ -41,25 +41,30 @@ final class PeerRegistry {
 
   // MARK: Admitting peers
 
+  /// The cluster's name in greetings. Servers with the course's format could not decode a student's entries.
+  private var nameForPeers: String { record.hasOwnFormat ? "\(plan.cluster) (open form)" : plan.cluster }
+
   func greeting(for peer: ServerID) -> Greeting {
     var greeting = Greeting(
-      cluster: plan.cluster, sender: plan.id, receiver: peer, address: plan.addresses[plan.id]?.description ?? "",
+      cluster: nameForPeers, sender: plan.id, receiver: peer, address: plan.addresses[plan.id]?.description ?? "",
       identity: record.identity)
     (greeting.lesson, greeting.logs) = (plan.lesson, logs)
     greeting.watermarks = logs.indices.map { record.watermarks[peer]?[$0] ?? .zero }
     return greeting
   }
 
-  /// Throws if a peer or client has a different cluster name.
-  func check(cluster: String) throws(Undecodable) {
-    guard cluster != plan.cluster else { return }
-    throw Undecodable("cluster name mismatch: expected \(plan.cluster.printable), got \(cluster.printable)")
+  /// Throws if a client has a different cluster name.
+  func check(cluster: String) throws(Undecodable) { try check(cluster: cluster, is: plan.cluster) }
+
+  private func check(cluster: String, is expected: String) throws(Undecodable) {
+    guard cluster != expected else { return }
+    throw Undecodable("cluster name mismatch: expected \(expected.printable), got \(cluster.printable)")
   }
 
   /// Throws if a greeting was meant for another cluster or server.
   func checkAddressee(of greeting: Greeting) throws(Undecodable) {
     let peer = greeting.sender
-    try check(cluster: greeting.cluster)
+    try check(cluster: greeting.cluster, is: nameForPeers)
     guard greeting.receiver == plan.id else {
       throw Undecodable("\(peer) expected \(greeting.receiver) at this address, but reached \(plan.id)")
     }

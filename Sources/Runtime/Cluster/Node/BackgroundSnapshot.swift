@@ -1,6 +1,5 @@
 import Dispatch
 import FileDisk
-import Persistence
 import Synchronization
 import Vocabulary
 
@@ -46,7 +45,7 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   static func begin(
     _ event: Event, of server: Server, in group: GroupID, on disk: FileDisk, by queue: DispatchQueue
   ) -> BackgroundSnapshot {
-    let journal = try? disk.hold(DiskWrite.remove(Journal.file).inFiles(of: group).file)
+    let journal = try? disk.hold(DiskWrite.remove(CourseJournal.file).inFiles(of: group).file)
     let longEvent = BackgroundSnapshot(event, queue, replaced: (server, journal))
     queue.async { [disk = disk.forAnotherThread] in
       giveWay()
@@ -81,6 +80,7 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   private static func install(
     _ chunk: InstallSnapshot, from sender: ServerID, on server: Server, in group: GroupID, _ disk: inout FileDisk
   ) -> Outcome {
+    guard !(Server.self is any HasOwnFiles.Type) else { return .none }
     var server = server
     guard let (writes, rest) = server.receive(.installSnapshot(chunk), from: sender).withPreparedFile else {
       return .none

@@ -1,4 +1,3 @@
-import Persistence
 import Vocabulary
 
 extension DiskWrite {
@@ -11,15 +10,17 @@ extension DiskWrite {
   /// zeros as a torn tail (lesson 3). etcd preallocates 64 MB, but that is unsafe here: sectors reach the device in any
   /// order, so a crash could leave a gap that looks like corruption.
   var fillingSector: DiskWrite {
-    guard case .bytes(let bytes, Journal.file, let offset) = self, bytes.count < Self.sector else { return self }
+    guard case .bytes(let bytes, CourseJournal.file, let offset) = self, bytes.count < Self.sector else { return self }
     let rest = (Self.sector - (offset + bytes.count) % Self.sector) % Self.sector
-    return .bytes(bytes + repeatElement(0, count: rest), of: Journal.file, at: offset)
+    return .bytes(bytes + repeatElement(0, count: rest), of: CourseJournal.file, at: offset)
   }
 
   /// The write, redirected to a group's files. Group 0 uses the file names without a prefix.
-  func inFiles(of group: GroupID) -> DiskWrite {
-    guard group > 0 else { return self }
-    func name(_ file: String) -> String { "\(group)-\(file)" }
+  func inFiles(of group: GroupID) -> DiskWrite { group > 0 ? prefixed(with: "\(group)-") : self }
+
+  /// The write, with a prefix added to its file names.
+  func prefixed(with prefix: String) -> DiskWrite {
+    func name(_ file: String) -> String { prefix + file }
     switch self {
     case .bytes(let bytes, let file, let offset): return .bytes(bytes, of: name(file), at: offset)
     case .cut(let file, let length): return .cut(name(file), to: length)
@@ -31,8 +32,25 @@ extension DiskWrite {
   /// Selects a group's files and removes the group prefix from their names.
   static func files(of group: GroupID, among files: [String: [UInt8]]) -> [String: [UInt8]] {
     guard group > 0 else { return files.filter { $0.key.first?.isNumber == false } }
-    let prefix = "\(group)-"
+    return self.files(withPrefix: "\(group)-", among: files)
+  }
+
+  /// Selects the files whose names have a prefix, and removes it.
+  static func files(withPrefix prefix: String, among files: [String: [UInt8]]) -> [String: [UInt8]] {
     let own = files.filter { $0.key.hasPrefix(prefix) }.map { (String($0.key.dropFirst(prefix.count)), $0.value) }
     return Dictionary(uniqueKeysWithValues: own)
+  }
+
+  /// Performs the write on files in memory.
+  func apply(to files: inout [String: [UInt8]]) {
+    switch self {
+    case .bytes(let bytes, let file, let offset):
+      let growth = max(0, offset + bytes.count - (files[file]?.count ?? 0))
+      files[file, default: []] += repeatElement(0, count: growth)
+      files[file]?.replaceSubrange(offset..<offset + bytes.count, with: bytes)
+    case .cut(let file, let length): files[file] = files[file].map { Array($0.prefix(length)) }
+    case .rename(let file, let other): if let bytes = files.removeValue(forKey: file) { files[other] = bytes }
+    case .remove(let file): files[file] = nil
+    }
   }
 }

@@ -34,6 +34,8 @@ public struct NodeConfiguration: Sendable {
   public var trustsFolder = false
   /// Whether clients of the server port may request the status, membership changes and transfers, as `RaftClient` does.
   package var acceptsClientAdministration = false
+  /// The storage format of a student's journal or service in open form; nil for the course's format.
+  package var ownFormat: OwnFormat?
   /// The system calls for disk access. Tests replace them to inject failures.
   package var calls = SystemCalls.posix
   /// The clock. Tests replace it.

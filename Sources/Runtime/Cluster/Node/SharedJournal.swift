@@ -1,6 +1,5 @@
 import Bytes
 import FileDisk
-import Persistence
 import Vocabulary
 import Wire
 
@@ -18,18 +17,19 @@ struct SharedJournal {
   /// The size at which a checkpoint is due. A checkpoint costs one sync per group that has written.
   private static let longest = 1 << 22
 
-  private var journal = Journal()
+  private var journal = CourseJournal()
   /// The writes since the last checkpoint. Each is stored in the file as a log entry.
   private var writes: [DiskWrite] = []
 
   /// Returns the writes that an earlier process left in the shared journal.
   static func writes(in files: [String: [UInt8]], of folder: String) throws(DiskFailure) -> [DiskWrite] {
+    guard let bytes = files[file] else { return [] }
     do {
-      return try Recovery(of: files[file]).state.entries.compactMap { entry in
+      return try CourseJournal.state(in: bytes).entries.compactMap { entry in
         if case .command(let write) = entry.content { try DiskWrite(decoding: write[...]) } else { nil }
       }
     } catch {
-      throw DiskFailure("\(folder): \("\(error)".replacing("\"\(Journal.file)\"", with: "\"\(file)\""))")
+      throw DiskFailure("\(folder): \("\(error)".replacing("\"\(CourseJournal.file)\"", with: "\"\(file)\""))")
     }
   }
 
@@ -41,8 +41,8 @@ struct SharedJournal {
     }
     let new = round.map { $0.inFiles(of: $1) }
     let entries = new.map { Entry(term: .zero, .command($0.encoded)) }
-    let record = Record.append(entries[...], after: Index.zero.advanced(by: writes.count))
-    guard case .bytes(let bytes, _, let offset)? = journal.append([record])?.fillingSector else {
+    let write = try journal.append(entries, after: Index.zero.advanced(by: writes.count))
+    guard case .bytes(let bytes, _, let offset)? = write?.fillingSector else {
       throw DiskFailure("expected lesson 3's Journal.append to return a write for a record, but it did not")
     }
     try disk.perform(.bytes(bytes, of: Self.file, at: offset))

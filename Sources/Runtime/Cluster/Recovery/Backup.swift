@@ -1,5 +1,4 @@
 import FileDisk
-import Persistence
 import Vocabulary
 
 /// A validated copy of a data folder, from which a new cluster can be created.
@@ -74,9 +73,8 @@ package struct Backup {
       var disk = try FileDisk(folder: folder)
       guard try disk.files().isEmpty else { throw DiskFailure("\(folder) is not empty: choose a new folder") }
       for (group, state) in states.enumerated() {
-        var journal = Journal()
-        let write = journal.append(SavedState.allRecords(of: state.belonging(to: Configuration(voters: [id]))))
-        try disk.perform((write ?? .bytes([], of: Journal.file, at: 0)).inFiles(of: group))
+        let write = try CourseJournal.write(of: state.belonging(to: Configuration(voters: [id])))
+        try disk.perform((write ?? .bytes([], of: CourseJournal.file, at: 0)).inFiles(of: group))
         record.watermarks[id, default: [:]][group] = Watermark(term: state.term, index: state.last.index)
       }
       if groups > 1 { try disk.perform(.bytes([], of: SharedJournal.file, at: 0)) }

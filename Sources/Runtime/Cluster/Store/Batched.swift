@@ -1,8 +1,11 @@
 import Bytes
 import KeyValue
 import Persistence
-import Reads
 import Vocabulary
+
+#if !WITHOUT_LESSON_8
+  import Reads
+#endif
 
 /// Wraps a state machine so that each command is a batch of the wrapped machine's commands.
 ///
@@ -78,7 +81,6 @@ protocol TakesBatches {}
 
 extension Batched: TakesBatches {}
 extension ServiceServer: TakesBatches where Machine: TakesBatches {}
-extension ReadingServer: TakesBatches where Machine: TakesBatches {}
 extension Durable: TakesBatches where Server: TakesBatches {}
 
 /// The built-in key-value store, or a server that contains it. `Node` accepts Redis data commands only for these.
@@ -86,9 +88,13 @@ protocol HasKeySpace {}
 
 extension Batched: HasKeySpace where Machine == RedisStore {}
 extension ServiceServer: HasKeySpace where Machine: HasKeySpace {}
-extension ReadingServer: HasKeySpace where Machine: HasKeySpace {}
 extension Durable: HasKeySpace where Server: HasKeySpace {}
 extension WithoutTransfers: HasKeySpace where Inner: HasKeySpace {}
+
+#if !WITHOUT_LESSON_8
+  extension ReadingServer: TakesBatches where Machine: TakesBatches {}
+  extension ReadingServer: HasKeySpace where Machine: HasKeySpace {}
+#endif
 
 /// The results of a batch. Once they approach the frame size limit, long results are replaced by empty ones.
 ///

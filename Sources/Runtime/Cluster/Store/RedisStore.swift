@@ -1,7 +1,10 @@
 import Bytes
 import KeyValue
-import Reads
 import Vocabulary
+
+#if !WITHOUT_LESSON_8
+  import Reads
+#endif
 
 /// The cluster's state machine: a key-value store for Redis clients and `StoreClient`.
 ///
@@ -57,22 +60,33 @@ public struct RedisStore: ReadableMachine {
     switch command.first {
     case BatchedRequest.readMark, BatchedRequest.writeMark: try BatchedRequest(decoding: command).execute(on: &keys)
     case Self.oldAddition, Self.oldMeasurement: try execute(old: command).bytes
-    default: execute(try StoreCommand(command)).bytes
+    default: try execute(StoreCommand(command)).bytes
     }
   }
 
-  private mutating func execute(_ command: StoreCommand) -> StoreResult {
+  private mutating func execute(_ command: StoreCommand) throws(Undecodable) -> StoreResult {
     let (key, value) = (Array(command.key.utf8), command.value ?? [])
     switch command {
     case .get: return .value(keys[key])
     case .delete: keys.remove(key)
     case .put: return put(value, under: key) ? .done : .tooLong
-    case .append: return put((keys[key] ?? []) + value, under: key) ? .done : .tooLong
-    case .compareAndSwap(_, let expected, _):
-      guard keys[key] == expected else { return .swapped(false) }
-      return put(value, under: key) ? .swapped(true) : .tooLong
+    case .append: return try delegate(.append("key", value), for: key)
+    case .compareAndSwap(_, let expected, _): return try delegate(.compareAndSwap("key", expected, value), for: key)
     }
     return .done
+  }
+
+  /// Executes a command on lesson 6's `Store`, loaded with the value of one key. Students receive this file, so it must
+  /// not repeat that lab's solution.
+  private mutating func delegate(_ command: StoreCommand, for key: [UInt8]) throws(Undecodable) -> StoreResult {
+    var store = Store()
+    if let value = keys[key] { _ = store.apply([StoreCommand.put(command.key, value).bytes]) }
+    let results = store.apply([command.bytes, StoreCommand.get(command.key).bytes])
+    let result = try StoreResult(results[0])
+    if result == .done || result == .swapped(true), case .value(let value?) = try StoreResult(results[1]) {
+      keys.set(key, to: value)
+    }
+    return result
   }
 
   private mutating func put(_ value: [UInt8], under key: [UInt8]) -> Bool {

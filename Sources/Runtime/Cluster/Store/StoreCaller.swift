@@ -53,7 +53,7 @@ package final class StoreCaller {
   package var members: ServerSet { client.members }
 
   /// Whether the client has a session. It has none after a call that ended because the session had expired.
-  package var hasSession: Bool { client.session != nil }
+  package private(set) var hasSession = false
 
   /// Starts a call. If `isBatched`, the command is sent as a batch of one, and the result is unwrapped.
   package func call(_ command: [UInt8], isBatched: Bool = true) {
@@ -73,7 +73,9 @@ package final class StoreCaller {
     // A late response must not resume a call that was already reported as refused.
     guard !hasGivenUp else { return nil }
     let effects = client.receive(response, from: server)
-    return perform(effects)
+    let outcome = perform(effects)
+    if outcome != nil, case .expired = response.answer { hasSession = false }
+    return outcome
   }
 
   /// Handles an expired retry timer. If no session was opened, the command was never sent.
@@ -82,7 +84,7 @@ package final class StoreCaller {
     timeouts += 1
     if let patience, timeouts >= patience {
       hasGivenUp = true
-      return end(with: client.session == nil ? .refused(StoreFailure.noLeader) : .unknown)
+      return end(with: hasSession ? .unknown : .refused(StoreFailure.noLeader))
     }
     let effects = client.retryTimerFired()
     return perform(effects)
@@ -92,7 +94,9 @@ package final class StoreCaller {
     var result: CallOutcome?
     for effect in effects {
       switch effect {
-      case .send(let request, let server): requests.append((request, in: group, to: server, from: name))
+      case .send(let request, let server):
+        if case .command = request.call { hasSession = true }
+        requests.append((request, in: group, to: server, from: name))
       case .armRetry(let range): retry = .now + chance.duration(in: range)
       case .disarmRetry: retry = nil
       case .report(let outcome): result = end(with: outcome)

@@ -11,6 +11,7 @@ struct Trial {
 
   private let rounds: Int
   private let servers: Int
+  private let lesson: Int
   /// The fault to inject in every round, if any.
   private let constant: TrialCluster.Fault?
   /// The actions from which the operator chooses, and the number of rounds per action on average.
@@ -27,7 +28,7 @@ struct Trial {
 
   init(_ words: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster trial", values: ["--rounds", "--servers", "--always", "--seed"],
+      words, of: "cluster trial", values: ["--rounds", "--servers", "--always", "--seed", "--lesson"],
       help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
     rounds = try arguments.number("--rounds", atLeast: 1) ?? 100
@@ -35,7 +36,13 @@ struct Trial {
     let (faults, all) = (TrialCluster.Fault.allCases, TrialOperator.Action.allCases)
     let always = try arguments.choice("--always", of: faults.map(\.rawValue) + all.map(\.rawValue) + ["operator"])
     constant = faults.first { $0.rawValue == always }
-    actions = all.filter { always == nil || always == "operator" || always == $0.rawValue }
+    let lesson = try Serving.lesson(in: arguments)
+    let wanted = all.filter { always == nil || always == "operator" || always == $0.rawValue }
+    (self.lesson, actions) = (lesson, wanted.filter { $0.refusal(inLesson: lesson) == nil })
+    let refusal =
+      ServerFeature.entries.refusal(of: "a trial", inLesson: lesson) ?? constant?.refusal(inLesson: lesson)
+      ?? (always != nil && actions.isEmpty ? wanted.last?.refusal(inLesson: lesson) : nil)
+    if let refusal { throw CommandError.failed(refusal) }
     roundsPerAction = always == nil ? 5 : 1
     seed = try arguments.number("--seed", atLeast: 0) ?? .random(in: 1...999_999)
     folder = FileManager.default.temporaryDirectory.appending(
@@ -47,9 +54,10 @@ struct Trial {
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     noteSignals()
     let disks = constant == .fullDisk ? try TrialDisks(for: servers, in: folder) : nil
-    let cluster = try TrialCluster(of: servers, in: folder, on: disks)
+    let cluster = try TrialCluster(of: servers, lesson: lesson, in: folder, on: disks)
     defer { cluster.stop() }
     try terminal.say("Seed \(seed). To repeat these faults and actions, though not their timing, pass --seed \(seed).")
+    if !unsupported.isEmpty { try terminal.say("Skipping what these servers do not support: \(listed(unsupported)).") }
     var hasPassed = false
     defer {
       if !hasPassed { terminal.note("The server logs, the data folders and the client history are in \(folder.path).") }
@@ -60,6 +68,11 @@ struct Trial {
     try disks?.unmount()
     try? FileManager.default.removeItem(at: folder)
     return true
+  }
+
+  private var unsupported: [String] {
+    TrialCluster.Fault.allCases.filter { $0.refusal(inLesson: lesson) != nil }.map(\.rawValue)
+      + TrialOperator.Action.allCases.filter { $0.refusal(inLesson: lesson) != nil }.map(\.rawValue)
   }
 
   private func play(on cluster: TrialCluster, _ terminal: Terminal) throws -> Bool {
@@ -80,7 +93,7 @@ struct Trial {
       try load.run(for: Self.patience, until: { _ in cluster.isWhole }, "all servers to be members after \(words)")
       var action =
         Int.random(in: 0..<roundsPerAction, using: &random) == 0 ? actions.randomElement(using: &random) : nil
-      if action != nil, admin.needsNewCluster { action = .restore }
+      if action != nil, admin.needsNewCluster { action = LessonServers.haveOwnFormat ? nil : .restore }
       if let action {
         // An action that loses writes ends the history, because no linearization can span it.
         if action.losesWrites { guard try judge(load, after: round, terminal) else { return false } }
@@ -99,7 +112,8 @@ struct Trial {
   /// Picks one or two faults. A full disk is injected alone, because a server notices it only when it receives entries.
   private func drawFaults(using random: inout TrialRandom) -> [TrialCluster.Fault] {
     guard constant != .fullDisk else { return [.fullDisk] }
-    let others = TrialCluster.Fault.allCases.filter { $0 != .fullDisk && $0 != constant }.shuffled(using: &random)
+    let supported = TrialCluster.Fault.allCases.filter { $0.refusal(inLesson: lesson) == nil }
+    let others = supported.filter { $0 != .fullDisk && $0 != constant }.shuffled(using: &random)
     return Array(([constant].compactMap(\.self) + others).prefix(.random(in: 1...2, using: &random)))
   }
 

@@ -40,6 +40,7 @@ final class TrialCluster {
   private typealias Ports = (redis: UInt16, peers: UInt16, status: UInt16)
 
   var members: [Member]
+  private let lesson: Int
   let redisPorts: [UInt16]
   /// The folder that contains the data folders and the logs.
   let folder: URL
@@ -59,8 +60,8 @@ final class TrialCluster {
   /// starts and while it is down; if a concurrent trial took it, both trials' clients would write to one cluster.
   private static let firstPort = UInt16(10_000 + ProcessInfo.processInfo.processIdentifier % 333 * 30)
 
-  init(of count: Int, in folder: URL, on disks: TrialDisks?) throws {
-    (self.folder, self.disks) = (folder, disks)
+  init(of count: Int, lesson: Int, in folder: URL, on disks: TrialDisks?) throws {
+    (self.lesson, self.folder, self.disks) = (lesson, folder, disks)
     members = (1...count).map { Member(number: $0, folder: folder.appending(path: "S\($0)")) }
     processes = members.map { _ in nil }
     let free = try Address.freePorts(3 * (count + 1), from: Self.firstPort)
@@ -102,7 +103,7 @@ final class TrialCluster {
       number: member.number, redisPort: ports[place].redis, address: "127.0.0.1:\(ports[place].peers)",
       statusPort: ports[place].status, servers: peers.map { "\($0)=127.0.0.1:\($1)" }.joined(separator: ","),
       folder: member.folder)
-    server.isJoining = member.isJoining
+    (server.lesson, server.isJoining) = (lesson, member.isJoining)
     // Cover leaders both with and without the spare delay.
     if server.number % 2 == 0 { server.spareDelay = 0 }
     return server
@@ -185,7 +186,9 @@ final class TrialCluster {
   func heal() throws {
     orders.drop()
     for port in redisPorts { orders.add("SET sync_delay 0", to: [port]) }
-    orders.add("REPLACE \(members.map { "\($0.number)" }.joined(separator: " "))", to: redisPorts)
+    if ServerFeature.membership.isSupported(byLesson: lesson) {
+      orders.add("REPLACE \(members.map { "\($0.number)" }.joined(separator: " "))", to: redisPorts)
+    }
     for link in links.joined() { link?.heal() }
     for server in paused where !server.hasEnded { server.resume() }
     disks?.makeRoom()

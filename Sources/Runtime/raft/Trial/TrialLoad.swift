@@ -34,6 +34,7 @@ final class TrialLoad {
     while !isEnough(self) {
       guard MonotonicInstant.now < end else {
         guard let what else { return }
+        try cluster.requireRunning()
         throw CommandError.failed("timed out after \(duration) waiting for \(what)")
       }
       do throws(ClusterFailure) { try turn() } catch { throw CommandError.failed(error.description) }

@@ -197,7 +197,7 @@ final class TrialOperator {
       [.posixPermissions: 0o700], [.ownerAccountID: getuid()], [.modificationDate: Date()],
     ]
     let change = changes[.random(in: changes.indices, using: &random)]
-    for name in ["", "lock", "journal", "owner"] {
+    for name in ["", "lock", LessonServers.haveOwnFormat ? "samples" : "journal", "owner"] {
       try FileManager.default.setAttributes(change, ofItemAtPath: member.folder.appending(path: name).path)
     }
     try serveWithBareMajority()

@@ -1,0 +1,41 @@
+import Persistence
+import Vocabulary
+
+/// The host's access to lesson 3's journal format, which backups and the shared journal need.
+///
+/// A lab 3 in open form has its own format and none of the components. `DataFolder` refuses those features for it.
+struct CourseJournal {
+  static let file = "journal"
+
+  #if OPEN_LESSON_3
+    private static let absence = DiskFailure("this program was built without the course's journal format")
+
+    var length: Int { 0 }
+    static func state(in bytes: [UInt8]) throws(DiskFailure) -> PersistentState { throw absence }
+    static func write(of state: PersistentState) throws(DiskFailure) -> DiskWrite? { throw absence }
+    mutating func append(_ entries: [Entry], after index: Index) throws(DiskFailure) -> DiskWrite? {
+      throw Self.absence
+    }
+  #else
+    private var journal = Journal()
+
+    /// The length of the file in bytes.
+    var length: Int { journal.length }
+
+    /// Recovers the state in a journal file.
+    static func state(in bytes: [UInt8]) throws(DiskFailure) -> PersistentState {
+      do throws(CorruptJournal) { return try Recovery(of: bytes).state } catch { throw DiskFailure(error.description) }
+    }
+
+    /// Returns the write that creates a journal with this state.
+    static func write(of state: PersistentState) throws(DiskFailure) -> DiskWrite? {
+      var journal = Journal()
+      return journal.append(SavedState.allRecords(of: state))
+    }
+
+    /// Returns the write that appends entries.
+    mutating func append(_ entries: [Entry], after index: Index) throws(DiskFailure) -> DiskWrite? {
+      journal.append([.append(entries[...], after: index)])
+    }
+  #endif
+}

@@ -1,0 +1,28 @@
+import Cluster
+
+// The faults and actions that a trial can use with a lesson's servers.
+
+extension TrialCluster.Fault {
+  /// Why a lesson's servers do not support the fault; nil if they do.
+  func refusal(inLesson lesson: Int) -> String? {
+    let feature: ServerFeature = self == .transfer ? .learners : self == .removal ? .membership : .entries
+    return feature.refusal(of: rawValue, inLesson: lesson)
+  }
+}
+
+extension TrialOperator.Action {
+  /// Why a lesson's servers do not support the action; nil if they do.
+  func refusal(inLesson lesson: Int) -> String? {
+    if LessonServers.haveOwnFormat, self == .backup || self == .restore { return OwnFormat.refusal(of: rawValue) }
+    // After an action, the replicas are compared by transferring leadership to each.
+    return ServerFeature.learners.refusal(of: rawValue, inLesson: lesson)
+  }
+}
+
+extension ServerFeature {
+  /// The message for something that needs this feature; nil if the lesson has it.
+  func refusal(of subject: String, inLesson lesson: Int) -> String? {
+    isSupported(byLesson: lesson)
+      ? nil : "\(subject) requires lesson \(self.lesson), but the servers run lesson \(lesson)"
+  }
+}
