@@ -44,6 +44,7 @@ package struct Context: Sendable {
         "lesson \(needed.number) is not in this checkout (\(folder) is missing); available lessons: \(here)")
     }
     guard source.isOwn else { return }
+    if source == .latest { _ = try checkout.latestServer(for: lesson) }
     try requireParts(for: lesson, source)
     for own in checkout.ownLessons(for: lesson, source) where try !checkout.pagesToCome(of: own).isEmpty {
       throw CommandError.usage(

@@ -36,7 +36,9 @@ extension Checkout {
   package func form(of lesson: Lesson) -> Form { isFolder(lesson.openFolder) ? .open : .guided }
 
   /// The form of the code under test. The reference solution is always in guided form.
-  package func form(of lesson: Lesson, from source: CodeSource) -> Form { source.isOwn ? form(of: lesson) : .guided }
+  package func form(of lesson: Lesson, from source: CodeSource) -> Form {
+    source == .latest ? .open : source.isOwn ? form(of: lesson) : .guided
+  }
 
   /// The files of the open form's template, keyed by their paths in the lab folder.
   package func emptyServer(of lesson: Lesson) throws -> [String: String] {
@@ -52,10 +54,14 @@ extension Checkout {
   /// A guided lesson imports the components of earlier lessons. An open-form solution does not have them, so the
   /// reference solution replaces it when a guided lesson builds on it.
   package func ownLessons(for lesson: Lesson, _ source: CodeSource) -> [Lesson] {
-    let asked = source.ownLessons(for: lesson)
-    return lesson.stack.filter {
+    ownLessons(for: lesson, asking: source.ownLessons(for: lesson))
+  }
+
+  /// Like `ownLessons(for:_:)`, for any set of requested labs.
+  package func ownLessons(for lesson: Lesson, asking asked: [Lesson]) -> [Lesson] {
+    lesson.stack.filter {
       guard exists($0.sourceFolder) else { return true }
-      return asked.contains($0) && (form(of: $0) == .guided || !hasGuided(above: $0, in: lesson, source))
+      return asked.contains($0) && (form(of: $0) == .guided || !hasGuided(above: $0, in: lesson, asked))
     }
   }
 
@@ -63,14 +69,14 @@ extension Checkout {
   /// it.
   package func missingParts(for lesson: Lesson, _ source: CodeSource) -> Lesson? {
     lesson.stack.first {
-      !exists($0.sourceFolder) && form(of: $0) == .open && hasGuided(above: $0, in: lesson, source)
+      !exists($0.sourceFolder) && form(of: $0) == .open
+        && hasGuided(above: $0, in: lesson, source.ownLessons(for: lesson))
     }
   }
 
   /// Whether any lesson that builds on `base`, up to `lesson`, uses the guided design.
-  private func hasGuided(above base: Lesson, in lesson: Lesson, _ source: CodeSource) -> Bool {
-    let asked = source.ownLessons(for: lesson)
-    return lesson.stack.contains {
+  private func hasGuided(above base: Lesson, in lesson: Lesson, _ asked: [Lesson]) -> Bool {
+    lesson.stack.contains {
       $0 != base && $0.stack.contains(base)
         && (form(of: $0) == .guided || (exists($0.sourceFolder) && !asked.contains($0)))
     }

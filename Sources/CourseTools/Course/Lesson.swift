@@ -23,9 +23,15 @@ package struct Lesson: Hashable, Sendable {
   /// The suites of its tests, in the order in which a student gets them to pass.
   var chapters: [String] = []
   /// The student's files that belong to both forms of the lesson.
-  var shared: [String] = []
+  package var shared: [String] = []
   /// The numbers of the lessons that it directly builds on.
   package var requires: [Int] = []
+  /// The part of a server that the lesson builds.
+  package var layer = Layer.raftServer
+  /// The numbers of the lessons that provide the other layers of its servers.
+  package var runsWith: [Int] = []
+  /// The numbers of the lessons whose components its guided form imports.
+  package var components: [Int] = []
   /// Whether the lesson is graded, and counts toward a student's progress, only on request.
   package var isOptional = false
   /// The tools that apply to it. All other tools apply to every lesson.
@@ -35,6 +41,13 @@ package struct Lesson: Hashable, Sendable {
   var libraries: [String] = []
   /// The modules in `Sources/Simulation` that check its rules. They import no lesson either.
   var checkers: [String] = []
+
+  /// A part of a server. In open form, the student grows one Raft server through all lessons of that layer.
+  package enum Layer: String, CaseIterable, Sendable {
+    case raftServer = "Raft server"
+    case journal, service, reads, shards
+    case journalNode = "journal node"
+  }
 
   /// A tool that needs support from a lesson.
   package enum Tool: String, CaseIterable, Sendable {
@@ -107,7 +120,7 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "Logs", "Followers", "Leaderships", "Commitment", "Agreement", "Receiver", "Figures", "Repair", "LateReplies",
         "Pipelines", "Elections", "Failures", "Safety", "BadNetworks", "LongRuns",
-      ], requires: [1], tools: [.demo, .quiz, .cluster, .search]),
+      ], requires: [1], components: [1], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 3, name: "Persistence", title: "Persistence",
       teaches: "The state that a server must save to disk before it replies (Figure 2)",
@@ -115,7 +128,8 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "Changes", "Formats", "Frames", "Replays", "Recoveries", "Rewriting", "Writes", "Restarts", "Crashes", "Safety",
         "LongRuns",
-      ], shared: ["Durable+Forwarding.swift"], requires: [2], tools: [.demo, .quiz, .cluster, .search],
+      ], shared: ["Durable+Forwarding.swift"], requires: [2], layer: .journal, runsWith: [2],
+      tools: [.demo, .quiz, .cluster, .search],
       libraries: ["Format1"]),
     Lesson(
       number: 4, name: "Snapshots", title: "Snapshots",
@@ -124,7 +138,8 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "LogCompaction", "SnapshotTriggers", "IncomingSnapshots", "SnapshotStores", "OutgoingSnapshots",
         "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "Safety", "LongRuns",
-      ], shared: ["Durable+Compaction.swift"], requires: [3], tools: [.demo, .quiz, .cluster, .search]),
+      ], shared: ["Durable+Compaction.swift"], requires: [3], runsWith: [3], components: [1, 2],
+      tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 5, name: "Membership", title: "Membership",
       teaches: "Adding and removing servers while the cluster is running (§6)",
@@ -134,7 +149,8 @@ package struct Lesson: Hashable, Sendable {
         "NewServers", "Changes", "RemovedLeaders", "RemovedServers", "WipedServers", "Interruptions", "Restarts",
         "Safety",
         "LongRuns",
-      ], shared: ["Durable+Changes.swift"], requires: [4], tools: [.demo, .quiz, .cluster, .search]),
+      ], shared: ["Durable+Changes.swift"], requires: [4], runsWith: [3], components: [1, 2, 4],
+      tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 6, name: "KeyValue", title: "Key-value service",
       teaches: "Client sessions, retries and exactly-once execution (§8)",
@@ -146,7 +162,7 @@ package struct Lesson: Hashable, Sendable {
       shared: [
         "KeyValueServer.swift", "ServiceServer+Forwarding.swift", "StateMachine.swift", "StoreCommand.swift",
         "StoreResult.swift",
-      ], requires: [5], tools: [.demo, .fullDemo, .quiz, .cluster]),
+      ], requires: [5], layer: .service, runsWith: [3, 5], tools: [.demo, .fullDemo, .quiz, .cluster]),
     Lesson(
       number: 7, name: "Availability", title: "Availability",
       teaches: "PreVote, CheckQuorum and leadership transfer (thesis §3.10, §6.2, §9.6)",
@@ -155,7 +171,8 @@ package struct Lesson: Hashable, Sendable {
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
         "Transfers", "Successors", "Learners", "Limits", "MixedClusters", "ForcedResets", "HealthyClusters",
         "EarlierLessons", "Safety", "LongRuns", "Stalls", "Priorities",
-      ], shared: ["Durable+Transfer.swift"], requires: [5], tools: [.demo, .quiz, .cluster, .search]),
+      ], shared: ["Durable+Transfer.swift"], requires: [5], runsWith: [3], components: [1, 2, 4, 5],
+      tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 8, name: "Reads", title: "Reads",
       teaches: "Linearizable reads that bypass the log (thesis §6.4)",
@@ -164,7 +181,7 @@ package struct Lesson: Hashable, Sendable {
         "ReadCommands", "Rounds", "LeaseParts", "ForwardedParts", "LeaderReading", "ReadingAnywhere", "Leases",
         "StaleReads", "Safety", "LongRuns", "Detours", "Stalls", "Compositions",
       ], shared: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"], requires: [6, 7],
-      tools: [.demo, .quiz, .cluster]),
+      layer: .reads, runsWith: [3, 6, 7], components: [1, 5, 6, 7], tools: [.demo, .quiz, .cluster]),
     Lesson(
       number: 9, name: "QuorumJournal", title: "Quorum journal",
       teaches: "The edit log of HDFS, which has epochs but no elections",
@@ -172,7 +189,8 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "Promises", "Segments", "Acceptors", "Choices", "Epochs", "Writing", "Recoveries", "Reading", "Interruptions",
         "LongRuns",
-      ], requires: [3], isOptional: true, libraries: ["JournalProtocol"], checkers: ["JournalRules"]),
+      ], requires: [3], layer: .journalNode, components: [1, 3], isOptional: true, libraries: ["JournalProtocol"],
+      checkers: ["JournalRules"]),
     Lesson(
       number: 10, name: "Shards", title: "Shards",
       teaches: "Dividing a store among Raft groups, and moving its shards",
@@ -180,7 +198,8 @@ package struct Lesson: Hashable, Sendable {
       chapters: [
         "Maps", "Contents", "Slots", "Directories", "Owners", "Duplicates", "Versions", "Restarts", "Routers",
         "Clients", "Migrations", "Movers", "Reconfigurations", "Interruptions", "Safety", "LongRuns", "ServerLists",
-      ], shared: ["ShardServer+Forwarding.swift", "StoreCommand+Shards.swift"], requires: [8], isOptional: true,
-      libraries: ["ShardProtocol"], checkers: ["ShardRules"]),
+      ], shared: ["ShardServer+Forwarding.swift", "StoreCommand+Shards.swift"], requires: [8], layer: .shards,
+      runsWith: [3, 6, 7, 8], components: [6, 7, 8], isOptional: true, libraries: ["ShardProtocol"],
+      checkers: ["ShardRules"]),
   ]
 }

@@ -28,9 +28,14 @@ package struct ServersModule {
 
   /// Prepares to build the lessons' servers from the given source.
   package init(of lessons: [Lesson], from source: CodeSource, in checkout: Checkout) throws {
+    try self.init(of: lessons, own: lessons.flatMap { checkout.ownLessons(for: $0, source) }, in: checkout)
+  }
+
+  /// Prepares to build the lessons' servers, with the `own` lessons from `Labs/`.
+  package init(of lessons: [Lesson], own: [Lesson], in checkout: Checkout) throws {
     self.lessons = lessons
     self.checkout = checkout
-    own = lessons.flatMap { checkout.ownLessons(for: $0, source) }
+    self.own = own
     folder = try checkout.makeFolder(".build/lab/web")
   }
 

@@ -36,17 +36,21 @@ package struct SuiteBuild: Sendable {
   package var isSearch = false
 
   /// A build of the checkout itself. It also contains the suites of `others`, and their code from the same source.
+  ///
+  /// - Parameter labs: the lessons to build from `Labs/`, if not those that `source` selects.
   package init(
-    of checkout: Checkout, lesson: Lesson, and others: [Lesson] = [], source: CodeSource, release: Bool = false
+    of checkout: Checkout, lesson: Lesson, and others: [Lesson] = [], source: CodeSource, labs: [Lesson]? = nil,
+    release: Bool = false
   ) throws {
     let folder = try BuildFolder(
       checkout.makeFolder(BuildFolder.lessons), configuration: release ? .release : .debug, selecting: .selected(),
       of: .find())
     try self.init(checkout, lesson, source, folder, scratch: checkout.makeFolder(".build/lab/suites"), program: nil)
     suites = Lesson.all.filter { $0 == lesson || others.contains($0) }
-    own = Lesson.all.filter(suites.flatMap { checkout.ownLessons(for: $0, source) }.contains)
+    own = Lesson.all.filter((labs ?? suites.flatMap { checkout.ownLessons(for: $0, source) }).contains)
     isReference = own.isEmpty
-    if !release, toolchain.hasCoverageTools { instrumented = own }
+    // The coverage of the latest server would name its generated copy.
+    if !release, source != .latest, toolchain.hasCoverageTools { instrumented = own }
   }
 
   /// A build of a copy of the package, or of one grader executable in that copy. The grader and the zoo read object
@@ -90,7 +94,8 @@ package struct SuiteBuild: Sendable {
     environment["RAFTLABS_MINE"] = own.map { "\($0.number)" }.joined(separator: ",")
     environment["RAFTLABS_SUITES"] = suites.map { "\($0.number)" }.joined(separator: ",")
     let open = suites.filter { Checkout(root: package).form(of: $0, from: source) == .open }.map { "open-\($0.number)" }
-    let variant = [program?.rawValue, isSearch ? "search" : nil].compactMap(\.self)
+    let variant = [program?.rawValue, isSearch ? "search" : nil, source == .latest ? "latest-\(lesson.number)" : nil]
+      .compactMap(\.self)
     let coverage = instrumented.map { "coverage-\($0.number)" }
     environment["RAFTLABS_VARIANT"] = (open + variant + coverage).joined(separator: ",")
     // The manifest's flags do not reach the test entry point that SwiftPM generates, which would index Foundation.
@@ -120,6 +125,7 @@ extension SuiteBuild {
     let build = try PackageBuild(of: package, in: folder, environment: environment.merging(variables) { $1 })
     let proof = proof
     return try FolderLock.hold(folder.root, on: terminal) {
+      if source == .latest { try Checkout(root: package).stageLatestServer(for: lesson) }
       for _ in 1...2 {
         let sources = try proof.sources()
         try proof.discardAll(but: sources)
@@ -145,7 +151,8 @@ extension SuiteBuild {
   /// The fingerprint of the code under test, which is the code that users edit between builds.
   private var proof: BuildFingerprint {
     let modules = suites.withPrerequisites.map {
-      BuildFingerprint.Module(name: $0.name, path: own.contains($0) ? $0.labFolder : $0.sourceFolder)
+      let lab = source == .latest && $0 == lesson ? $0.latestFolder : $0.labFolder
+      return BuildFingerprint.Module(name: $0.name, path: own.contains($0) ? lab : $0.sourceFolder)
     }
     return BuildFingerprint(package: Checkout(root: package), folder: folder, modules: modules)
   }

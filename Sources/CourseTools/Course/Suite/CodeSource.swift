@@ -6,6 +6,8 @@ package enum CodeSource: String, Codable, Sendable {
   case labs
   /// The student's code for this lesson and all earlier ones.
   case ownStack
+  /// Like `labs`, but with the student's latest open-form Raft server in place of this lesson's.
+  case latest
   /// The reference solution in `Sources/`.
   case reference
 }
@@ -19,6 +21,7 @@ extension CodeSource {
     switch self {
     case .labs: ""
     case .ownStack: " --mine"
+    case .latest: " --latest"
     case .reference: " --reference"
     }
   }
@@ -26,7 +29,7 @@ extension CodeSource {
   /// The lessons that are built from `Labs/` to grade a lesson.
   package func ownLessons(for lesson: Lesson) -> [Lesson] {
     switch self {
-    case .labs: [lesson]
+    case .labs, .latest: [lesson]
     case .ownStack: lesson.stack
     case .reference: []
     }
@@ -38,17 +41,18 @@ extension CodeSource {
     guard isOwn else { return "the reference solution in \(lesson.sourceFolder)" }
     let below = own.filter { $0 != lesson }.map(\.number)
     let stack = below.isEmpty ? "" : ", with your own lesson\(below.count == 1 ? "" : "s") \(listed(below))"
-    return "your files in \(lesson.labFolder)\(stack)"
+    return (self == .latest ? "your latest server" : "your files in \(lesson.labFolder)") + stack
   }
 }
 
 extension Arguments {
-  /// The source that the flags `--mine` and `--reference` select.
+  /// The source that the flags `--mine`, `--latest` and `--reference` select.
   package func source() throws -> CodeSource {
-    guard !has("--mine") || !has("--reference") else {
-      throw CommandError.usage("--mine and --reference cannot be combined")
+    let given = [CodeSource.ownStack, .latest, .reference].filter { has($0.option.trimmed) }
+    guard given.count <= 1 else {
+      throw CommandError.usage("\(listed(given.map(\.option.trimmed))) cannot be combined")
     }
-    return has("--mine") ? .ownStack : has("--reference") ? .reference : .labs
+    return given.first ?? .labs
   }
 
   /// The lesson that is the first operand.

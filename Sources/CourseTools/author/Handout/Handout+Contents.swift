@@ -9,12 +9,14 @@ extension Handout {
 
     /// The grader, the authors' tools, and the modules that need or reveal the solutions.
     private static let programs: Set = [
-      "grader", "submissions", "ServerHost", "RemoteServer", "Wire", "Cluster", "raft", "author",
-      "bench", "fuzz", "visits", "Classroom", "RaftCluster", "RaftTesting",
+      "grader", "submissions", "ServerHost", "RemoteServer", "author", "bench", "fuzz", "visits", "Classroom",
+      "RaftCluster", "RaftTesting",
     ]
+    /// The real cluster's modules. They are handed out with the service, without which no cluster runs.
+    private static let cluster: Set = ["Wire", "Cluster", "raft"]
     /// The documents about those programs, and the picture in the course's README.
     private static let notes: Set = [
-      "architecture.md", "development.md", "systems.md", "grading.md", "cluster.md", "operations.md", "cluster.svg",
+      "architecture.md", "development.md", "systems.md", "grading.md", "operations.md", "cluster.svg",
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
       "website.md", "state-machine.md", "byte-api.md", "cluster-internals.md", "grader.md", "README.md",
     ]
@@ -23,10 +25,12 @@ extension Handout {
     /// A student repository has its own workflow and README.
     private static let replaced: Set = [".ci", ".github", "README.md"]
 
+    private var hasCluster: Bool { selection.lessons.contains { $0.layer == .service } }
+
     func keep(_ path: String) -> Bool {
       guard Lesson.all.filter({ $0.owns(path) }).allSatisfy(selection.lessons.contains) else { return false }
       guard !Lesson.all.contains(where: { isWithheld(path, of: $0) }) else { return false }
-      guard path != Handout.legacyRecord else { return false }
+      guard path != Handout.legacyRecord, hasCluster || path != "Notes/guides/cluster.md" else { return false }
       let folders = path.split(separator: "/").map(String.init)
       return switch folders[0] {
       case "Sources": Layout.module(containing: path).map(isHandedOut) ?? (path != "Sources/README.md")
@@ -43,7 +47,7 @@ extension Handout {
     }
 
     private func isHandedOut(_ module: String) -> Bool {
-      !Self.programs.contains(module)
+      !Self.programs.contains(module) && (hasCluster || !Self.cluster.contains(module))
         && Lesson.all.filter { $0.name == module }.allSatisfy(selection.solutions.contains)
     }
   }

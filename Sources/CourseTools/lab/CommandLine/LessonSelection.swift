@@ -6,22 +6,37 @@ struct LessonSelection: Equatable {
   let lesson: Lesson
   /// The lessons that are built from `Labs/`, in ascending order.
   let own: [Lesson]
+  /// The later lessons that wrap the servers, as the journal and the service do in a real cluster.
+  var wrappers: [Lesson] = []
+  /// The lessons that are built without being part of the lesson's stack.
+  var extras: [Lesson] = []
+
+  /// All lessons in the build.
+  var built: [Lesson] { Lesson.all.filter((lesson.stack + extras).contains) }
 
   /// A sentence that tells the user whose code the servers run.
   var words: String {
     guard !own.isEmpty else { return "These servers run the reference solution." }
-    let lessons = "your code for lesson\(own.count == 1 ? "" : "s") \(listed(own.map(\.number)))"
-    return "These servers run \(lessons)\(own == lesson.stack ? "" : ", and the reference solution for the rest")."
+    return
+      "These servers run your code for \(own.inWords)\(own == built ? "" : ", and the reference solution for the rest")."
   }
 
   /// Describes the first piece of these servers that the student has not written; nil if they are complete.
-  func gap(in checkout: Checkout) throws -> String? { try own.compactMap(checkout.gap).first }
+  func gap(in checkout: Checkout) throws -> String? { try running(in: checkout).compactMap(checkout.gap).first }
 }
+
+// MARK: Selecting
 
 extension LessonSelection {
   /// Selects a lesson's servers from the given source.
   init(of lesson: Lesson, from source: CodeSource, in checkout: Checkout) {
-    self.init(lesson: lesson, own: checkout.ownLessons(for: lesson, source))
+    self.init(lesson: lesson, own: checkout.usable(source.ownLessons(for: lesson), among: lesson.stack))
+  }
+
+  /// Like `init(of:from:in:)`, but by default it also uses the earlier labs that the student has written.
+  init(onWrittenLabs lesson: Lesson, from source: CodeSource, in checkout: Checkout) throws {
+    let written = try source == .labs ? lesson.prerequisites.filter(checkout.isWritten) : []
+    self.init(lesson: lesson, own: checkout.usable(written + source.ownLessons(for: lesson), among: lesson.stack))
   }
 
   /// Selects a lesson's servers, using the student's code wherever possible: for earlier lessons that are complete, and
@@ -29,27 +44,41 @@ extension LessonSelection {
   init?(asFarAsWritten lesson: Lesson, in checkout: Checkout) throws {
     let hasWork = try checkout.hasWork(in: lesson)
     guard hasWork || checkout.exists(lesson.sourceFolder) else { return nil }
-    let below = try lesson.prerequisites.filter {
-      // Later lessons import the components of the guided form.
-      try !checkout.exists($0.sourceFolder) || (checkout.form(of: $0) == .guided && checkout.gap(in: $0) == nil)
-    }
-    self.init(lesson: lesson, own: below + (hasWork ? [lesson] : []))
+    let wanted = try lesson.prerequisites.filter(checkout.isWritten) + (hasWork ? [lesson] : [])
+    self.init(lesson: lesson, own: checkout.usable(wanted, among: lesson.stack))
   }
 
-  /// Selects the latest lesson, up to `last`, whose servers are complete.
+  /// Selects the latest lesson, up to `last`, whose servers are complete and contain the student's Raft server.
   static func furthest(upTo last: Lesson, in checkout: Checkout) throws -> LessonSelection? {
-    try last.stack.reversed().compactMap { try LessonSelection(asFarAsWritten: $0, in: checkout) }
-      .first { try $0.gap(in: checkout) == nil }
+    let complete = try last.stack.reversed().compactMap { try LessonSelection(asFarAsWritten: $0, in: checkout) }
+      .filter { try $0.gap(in: checkout) == nil }
+    let server = try last.stack.last { try $0.layer == .raftServer && checkout.isWritten($0) }
+    return complete.first { server.map($0.own.contains) ?? true } ?? complete.first
   }
 }
 
 extension Checkout {
+  /// The labs that a build of `lessons` takes from `Labs/`: those without a solution, and the wanted ones, unless one
+  /// is in open form and guided code imports its components.
+  func usable(_ wanted: [Lesson], among lessons: [Lesson]) -> [Lesson] {
+    var imported: Set<Int> = []
+    return lessons.reversed().filter { lesson in
+      let isOpen = form(of: lesson) == .open
+      let isOwn =
+        !exists(lesson.sourceFolder) || wanted.contains(lesson) && !(isOpen && imported.contains(lesson.number))
+      if !isOwn || !isOpen { imported.formUnion(lesson.components) }
+      return isOwn
+    }.reversed()
+  }
+
+  /// Whether the student has written a lab, although it may not pass its tests.
+  func isWritten(_ lesson: Lesson) throws -> Bool { try gap(in: lesson) == nil }
+
   /// Whether the student has written any code for a lesson.
   fileprivate func hasWork(in lesson: Lesson) throws -> Bool {
     guard holds(lesson), try pagesToCome(of: lesson).isEmpty else { return false }
-    guard form(of: lesson) == .open else { return try openHoles(of: lesson).count < holeCount(of: lesson) ?? 0 }
-    let empty = try emptyServer(of: lesson)
-    return try sources(in: lesson.openFolder).contains { empty[$0.path] != $0.text }
+    guard form(of: lesson) == .guided else { return try hasOpenFormCode(in: lesson) }
+    return try openHoles(of: lesson).count < holeCount(of: lesson) ?? 0
   }
 
   /// Describes the first unwritten piece of a lesson.

@@ -18,6 +18,7 @@ extension Tool {
     if let gap = try selection.gap(in: context.checkout) {
       throw CommandError.failed("the \(name) needs complete servers, but \(gap)")
     }
+    if self == .cluster, !selection.own.isEmpty { try selection.announce(in: context) }
     return try launch(words, with: selection, in: context)
   }
 
@@ -37,8 +38,10 @@ extension Tool {
       }
       throw CommandError.failed("--script needs the servers of lesson \(missing.number); finish that lab first")
     }
-    let gap = try selection.gap(in: context.checkout).map { " They are incomplete: \($0)." }
-    context.terminal.note((selection.words + (gap ?? "")).wrapped())
+    try selection.announce(in: context)
+    if let gap = try selection.gap(in: context.checkout) {
+      context.terminal.note("They are incomplete: \(gap).".wrapped())
+    }
     let operand = selection.lesson == lesson ? [] : ["\(selection.lesson.number)"]
     return try launch(operand + words, with: selection, from: source, in: context)
   }
@@ -64,21 +67,11 @@ extension Tool {
     return LessonSelection(of: lesson, from: source, in: context.checkout)
   }
 
-  /// A cluster is built with all lessons that it supports, whichever it runs.
   private func ofCluster(_ words: [String], _ source: CodeSource, _ context: Context) throws -> LessonSelection {
     let words = words.flatMap { $0.split(separator: "=", maxSplits: 1).map(String.init) }
-    let supported = Lesson.all(with: .cluster)
-    let last = supported[supported.count - 1]
-    let lesson = try zip(words, words.dropFirst()).first { $0.0 == "--lesson" }.map { try Lesson.named($1) } ?? last
-    try lesson.require(.cluster)
-    // Besides its prerequisites, a server runs the journal and the service of the lessons before it.
-    let own = source == .ownStack ? Array(supported.prefix { $0 != lesson }) + [lesson] : []
-    if let open = own.first(where: { context.checkout.form(of: $0) == .open }) {
-      throw CommandError.failed(
-        "the cluster needs the components of the guided form, but your lesson \(open.number) is in open form;"
-          + " omit --mine to run the reference solution")
-    }
-    return LessonSelection(lesson: last, own: own)
+    let named = try zip(words, words.dropFirst()).first { $0.0 == "--lesson" }.map { try Lesson.named($1) }
+    try named?.require(.cluster)
+    return try .ofCluster(named, from: source, in: context)
   }
 
   /// The first argument that is neither an option nor the value of one.

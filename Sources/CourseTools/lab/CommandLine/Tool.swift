@@ -73,7 +73,10 @@ struct Tool: Equatable, Sendable {
   func isHere(_ checkout: Checkout) -> Bool { checkout.exists(folder) }
 
   /// The error for a tool that is not in this checkout.
-  var absence: CommandError { .environment("`lab \(name)` is not available in this checkout (\(folder) is missing)") }
+  var absence: CommandError {
+    let remedy = self == .cluster ? "; it is handed out with the lab on the key-value service" : ""
+    return .environment("`lab \(name)` is not available in this checkout (\(folder) is missing)\(remedy)")
+  }
 
   func help(in checkout: Checkout) throws -> String {
     Lesson.expanding(try checkout.text(of: "\(folder)/\(isOneOfSeveral ? "Help/\(name)" : "help").txt").trimmed)
@@ -92,7 +95,8 @@ extension Tool {
   ) throws -> ExitCode {
     guard let program = try build(with: selection, in: context) else { return ExitCode(isGood: false) }
     let settings = usesTerminal ? Self.terminalSettings : nil
-    let variables = environment(for: selection).merging([CommandName.labVariable: source.option]) { $1 }
+    let variables = environment(for: selection, in: context.checkout).merging([CommandName.labVariable: source.option])
+    { $1 }
     let child = Child(
       program: program, arguments: (isOneOfSeveral ? [name] : []) + words,
       environment: ProcessInfo.processInfo.environment.merging(variables) { $1 },
@@ -106,12 +110,16 @@ extension Tool {
   }
 
   /// The build environment that selects these servers.
-  private func environment(for selection: LessonSelection?) -> [String: String] {
+  private func environment(for selection: LessonSelection?, in checkout: Checkout) -> [String: String] {
     func list(_ lessons: [Lesson]) -> String { lessons.map { "\($0.number)" }.joined(separator: ",") }
     var environment = PackageBuild.inheritedEnvironment
     environment["RAFTLABS_MINE"] = list(selection?.own ?? [])
-    environment["RAFTLABS_PLAYED"] = selection.map { list($0.lesson.stack) }
+    environment["RAFTLABS_PLAYED"] = selection.map { list($0.built) }
     environment["RAFTLABS_VARIANT"] = isOptimized ? "fast" : nil
+    if self == .cluster, let selection {
+      let open = selection.own.filter { checkout.form(of: $0) == .open }
+      environment["RAFTLABS_VARIANT", default: ""] += ",cluster" + open.map { ",open-\($0.number)" }.joined()
+    }
     return environment
   }
 
@@ -121,7 +129,8 @@ extension Tool {
     let folder = try BuildFolder(
       scratch(for: context.checkout, isMine: selection?.own.isEmpty == false),
       configuration: isOptimized ? .release : .debug, selecting: .selected(), of: .find())
-    let build = try PackageBuild(of: context.checkout.root, in: folder, environment: environment(for: selection))
+    let build = try PackageBuild(
+      of: context.checkout.root, in: folder, environment: environment(for: selection, in: context.checkout))
     return try FolderLock.hold(folder.root, on: terminal) {
       terminal.note("Building \(target) …")
       let product = ["--product", target]

@@ -17,11 +17,12 @@ struct NextSteps {
 
   /// The suggestions, one per line.
   var text: String {
+    if source == .latest { return "To hand in this server, run `swift run lab submit \(lesson.number) --latest`." }
     guard areAll else { return "Next: \(unfinished ?? "run the full test suite with `\(command)`")" }
     if let hole = openHoles.first {
       return "Next: fill hole \(hole.number) (\(hole.place)). No test reached it, but it is still open."
     }
-    let steps = seeds + stack + demo + note + following
+    let steps = seeds + stack + demo + cluster + note + following
     let isLast = lesson == Lesson.required.last
     let title = "Lesson \(lesson.number) is done\(isLast ? ", and you have built Raft. You can also" : ". Next steps"):"
     return ([title] + steps.map { "  - \($0)" } + questions).joined(separator: "\n")
@@ -65,6 +66,13 @@ struct NextSteps {
     ]
   }
 
+  /// Suggests the real cluster from the lesson on that has all of its layers.
+  private var cluster: [String] {
+    let hasService = Lesson.all.contains { $0.layer == .service && lesson.stack.contains($0) }
+    guard hasService, lesson.tools.contains(.cluster), Tool.cluster.isHere(checkout) else { return [] }
+    return ["Run them on real sockets and disks: swift run lab cluster --mine"]
+  }
+
   private var isOpen: Bool { checkout.form(of: lesson) == .open }
 
   private func isWritten(_ lesson: Lesson) -> Bool {
@@ -89,7 +97,7 @@ struct NextSteps {
     let next = lesson.isOptional ? nil : later.first { !$0.isOptional }
     let isEnd = !lesson.isOptional && next == nil
     return later.filter { $0 == next || $0.isOptional && (isEnd || $0.requires.contains(lesson.number)) }.map { next in
-      let option = checkout.missingParts(for: next, .labs) == nil ? "" : " --open"
+      let option = !isOpen && checkout.missingParts(for: next, .labs) == nil ? "" : " --open"
       let title = next.title.lowercased() + (next.isOptional(among: held) ? ", optional" : "")
       return "Start lesson \(next.number) (\(title)): swift run lab start \(next.number)\(option)"
     }

@@ -22,28 +22,62 @@ struct SearchCommand: Command {
   func run(in context: Context) throws -> Bool {
     try context.require(lesson, from: source)
     let presets = try presets(in: context.checkout)
-    var build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source, release: release)
-    build.isSearch = true
-    let runner = SuiteRunner(build: build, terminal: context.terminal)
-    let report = try FolderLock.hold(build.scratch, on: context.terminal) { () -> SearchReport? in
-      context.announce(build)
-      guard let output = try build.build(on: context.terminal) else {
-        return try search(presets, with: runner, in: context)
+    return try run(presets, on: LessonSelection(onWrittenLabs: lesson, from: source, in: context.checkout), in: context)
+  }
+
+  private func run(_ presets: [String], on selection: LessonSelection, in context: Context) throws -> Bool {
+    try selection.announce(in: context)
+    let runner = try runner(for: selection.own, in: context)
+    var errors: CompilerOutput?
+    let report = try FolderLock.hold(runner.build.scratch, on: context.terminal) {
+      context.announce(runner.build)
+      errors = try runner.build.build(on: context.terminal)
+      return errors == nil ? try search(presets, with: runner, in: context) : nil
+    }
+    if let errors {
+      if let fallback = selection.fallback(after: errors, source, in: context) {
+        return try run(presets, on: fallback, in: context)
       }
       let outcome = TestRun.Outcome.broken(
-        BrokenBuild(output: output, lesson: lesson, source: source, columns: context.terminal.reportColumns))
+        BrokenBuild(output: errors, lesson: lesson, source: source, columns: context.terminal.reportColumns))
       try context.show(format, text: outcome.text, document: outcome.document)
-      return nil
     }
-    guard let report else { return false }
+    return try report.map { try show($0, with: runner, in: context) } ?? false
+  }
+
+  private func runner(for labs: [Lesson], in context: Context) throws -> SuiteRunner {
+    var build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source, labs: labs, release: release)
+    build.isSearch = true
+    return SuiteRunner(build: build, terminal: context.terminal)
+  }
+
+  private func show(_ report: SearchReport, with runner: SuiteRunner, in context: Context) throws -> Bool {
     if isPlayed, let finding = report.finding, finding.death == nil, finding.shownFailure?.run != nil {
       var choice = self.choice(of: finding.test)
       choice.options.shrinks = finding.shownFailure?.diagnosis?.shrinking != nil
       try runner.play(choice, isFailing: true, verdict: "")
     } else {
       try context.show(format, text: report.text, document: report.document)
+      try reportEarlierCause(of: report, in: context)
     }
     return report.finding == nil
+  }
+
+  /// Repeats a failed preset on the reference solutions for the earlier labs, and reports it if it then passes.
+  private func reportEarlierCause(of report: SearchReport, in context: Context) throws {
+    let (selection, checkout) = (LessonSelection(lesson: lesson, own: report.own), context.checkout)
+    guard let finding = report.finding, finding.verdict == .failed, !selection.substitutes(in: checkout).isEmpty
+    else { return }
+    context.terminal.note("\nChecking whether an earlier lab is the cause …")
+    let runner = try runner(for: checkout.ownLessons(for: lesson, .labs), in: context)
+    let passes = try FolderLock.hold(runner.build.scratch, on: context.terminal) {
+      try runner.build.build(on: context.terminal) == nil
+        && runner.runProcess(choice(of: finding.test)).results.first?.passed == true
+    }
+    context.terminal.endProgress()
+    let verdict = "Lesson \(lesson.number) also fails on the reference solutions, so start with this lab."
+    context.terminal.note(
+      (passes ? selection.attribution(of: "`\(finding.shortName)`", in: checkout) : verdict).wrapped())
   }
 
   /// Runs the presets in order, until one fails.
@@ -137,7 +171,7 @@ extension SearchCommand {
     command states what it covered. It supports \(Lesson.all(with: .search).inWords), and is not graded.
     See Notes/guides/search.md.
 
-      --mine           use your own code for the earlier lessons too, instead of the reference solutions
+      --mine           use your own code for all earlier lessons, and not just for those that you have written
       --reference      search the reference solution in Sources/ instead of your code
       --only PRESET    run one preset, such as losses or crashes
       --faults K       allow up to K faults in a schedule, instead of the preset's number

@@ -28,6 +28,7 @@ struct StartCommand: Command {
     let shelf = try form.flatMap { try change(to: $0, in: context) }
     try context.requireParts(for: lesson)
     try bringPages(in: context)
+    let carried = form == .open ? try carryOver(in: context) : nil
     let files = try LessonFiles(of: lesson, in: checkout)
     guard files.haveCode || checkout.exists(lesson.testFolder) || !checkout.withholds(lesson) else {
       throw CommandError.environment(
@@ -45,7 +46,7 @@ struct StartCommand: Command {
     let isEditing = EditedLab.isSelected(in: checkout)
     if isEditing { try EditedLab.select(lesson, in: checkout) }
     let beginning = StartSummary(
-      lesson: lesson, form: checkout.form(of: lesson), shelf: shelf, files: files.files,
+      lesson: lesson, form: checkout.form(of: lesson), shelf: shelf, carried: carried, files: files.files,
       open: try checkout.openHoles(of: lesson),
       below: try checkout.ownLessons(for: lesson, .labs).dropLast().flatMap { try checkout.openHoles(of: $0) },
       hasHandout: checkout.exists(lesson.handout), hasHints: try !checkout.settings.withholdHints,
@@ -54,6 +55,18 @@ struct StartCommand: Command {
     try context.show(format, text: beginning.text(on: context.terminal), document: beginning.document)
     if builds, format == .text, context.terminal.isInteractive { try buildTests(in: context) }
     return true
+  }
+
+  /// Copies the student's latest server into the lab. If that is impossible, the lab still starts, with the starter.
+  private func carryOver(in context: Context) throws -> CarryOver? {
+    do {
+      let carried = try CarryOver.perform(to: lesson, in: context.checkout)
+      if carried != nil { try context.updateProgress { $0.beginAnew(lesson) } }
+      return carried
+    } catch let problem as CommandError where problem.kind == .failed {
+      context.terminal.note("Starting with the empty server, because \(problem.message).".wrapped())
+      return nil
+    }
   }
 
   private func createAnswersFile(in context: Context) throws {
@@ -155,6 +168,9 @@ extension StartCommand {
     You can solve a lesson in two forms. In the guided form (the default), you fill in missing function bodies, called
     holes. In the open form, you design the whole server, and the tests check only its behavior. You can switch at any
     time without losing your work in either form.
+
+    In \(Lesson.withRaftServer.inWords), --open copies your latest open-form server and its helper files, and adds
+    stubs for what is new, unless you have already edited this lab's starter. `lab reset N` gives you the empty starter.
 
       --open           switch to the open form
       --guided         switch back to the guided form

@@ -7,6 +7,8 @@ struct StartSummary {
   var form = Form.guided
   /// The folder with the previous form's files, if the form was switched.
   var shelf: String?
+  /// The server that was copied from another lab, if any.
+  var carried: CarryOver?
   /// The files in the state in which the command found them. Missing files have since been created.
   let files: [LessonFiles.File]
   let open: [OpenHole]
@@ -24,7 +26,7 @@ struct StartSummary {
     let form = form == .open ? ", in open form" : ""
     let title = terminal.paint("Lesson \(lesson.number): \(lesson.title.lowercased())\(form)", .bold)
     let next = (foundation ?? next ?? "this lesson is complete").wrapped(after: "Next: ")
-    let work = self.form == .open ? design : holes
+    let work = carried?.text(for: lesson) ?? (self.form == .open ? design : holes)
     let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, otherForm, editor, next]
     return parts.joined(separator: "\n\n").reflowed(to: terminal.reportColumns)
   }
@@ -35,7 +37,12 @@ struct StartSummary {
     ]
     let hasWork = files.contains { $0.state == .yours }
     // Without the original, there is no way to tell whether the student has changed a file.
-    let rows = files.map { "  \($0.text == nil ? "kept       " : words[$0.state] ?? "")\($0.path)" }
+    let rows = files.map { file in
+      if let carried, file.path.hasPrefix(lesson.openFolder) {
+        return "  \(carried.files.contains(file.path) ? "carried" : "created")    \(file.path)"
+      }
+      return "  \(file.text == nil ? "kept       " : words[file.state] ?? "")\(file.path)"
+    }
     let kept = shelf.map {
       "Your files for the other form are saved in \($0), and will be restored if you switch back.".wrapped()
     }
@@ -109,7 +116,8 @@ extension StartSummary {
       lesson: lesson.number, form: form, title: lesson.title, teaches: lesson.teaches, reading: lesson.reading,
       handout: hasHandout ? lesson.handout : nil,
       files: files.map { Document.File(path: $0.path, state: $0.state == .missing ? "made" : $0.state.rawValue) },
-      openHoles: open.map { Document.Hole(hole: $0.number, file: $0.file, line: $0.line) }, next: foundation ?? next)
+      openHoles: open.map { Document.Hole(hole: $0.number, file: $0.file, line: $0.line) }, next: foundation ?? next,
+      carried: carried)
   }
 
   struct Document: Encodable {
@@ -134,5 +142,6 @@ extension StartSummary {
     let files: [File]
     let openHoles: [Hole]
     let next: String?
+    let carried: CarryOver?
   }
 }

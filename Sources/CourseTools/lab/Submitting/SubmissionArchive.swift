@@ -23,7 +23,8 @@ struct SubmissionArchive {
   /// The other files that the student has added to the labs' folders.
   private(set) var omitted: [String] = []
 
-  init(of lessons: [Lesson], in checkout: Checkout) throws {
+  /// Collects the lessons' files. Each of `servers` replaces the student's code in its lab.
+  init(of lessons: [Lesson], servers: [Lesson: PortedServer] = [:], in checkout: Checkout) throws {
     for lesson in lessons {
       let questions = WrittenQuestions(of: lesson, in: checkout)
       for path in checkout.files(below: lesson.labFolder) where path != lesson.handout && !path.contains("/.") {
@@ -36,11 +37,22 @@ struct SubmissionArchive {
           files.append((path, bytes))
         }
       }
+      if let server = servers[lesson] { Self.substitute(server, for: lesson, in: &files) }
     }
     let version = try Git(of: checkout)?
       .text(answering: ["log", "-1", "--format=%H", "--", "Package.swift", "Sources", "Tests"])?.trimmed
     manifest = Manifest(
       version: version.flatMap { $0.isEmpty ? nil : $0 }, lessons: lessons.map(\.number), files: files.map(\.path))
+  }
+
+  private static func substitute(
+    _ server: PortedServer, for lesson: Lesson, in files: inout [(path: String, bytes: [UInt8])]
+  ) {
+    let shared = lesson.shared.map { "\(lesson.labFolder)/\($0)" }
+    files.removeAll {
+      $0.path.hasPrefix(lesson.labFolder + "/") && $0.path.hasSuffix(".swift") && !shared.contains($0.path)
+    }
+    files += server.files.sorted { $0.key < $1.key }.map { ("\(lesson.openFolder)/\($0)", Array($1.utf8)) }
   }
 
   /// The archive's bytes.

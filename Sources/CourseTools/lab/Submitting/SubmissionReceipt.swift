@@ -9,15 +9,24 @@ struct SubmissionReceipt {
   let standings: [LessonStatus]
   /// The files in the labs' folders that the archive does not contain.
   var omitted: [String] = []
+  /// For each lesson whose server was replaced, the later lab that the server comes from.
+  var origins: [Lesson: Lesson] = [:]
 
   func text(on terminal: Terminal) -> String {
     let title = terminal.paint("\(archive): \(counted(manifest.files.count, "file"))", .bold)
     let files = manifest.files.map { "  \($0)" }.joined(separator: "\n")
-    let results = standings.map(\.lastResult).joined(separator: "\n")
+    let results = standings.map(result).joined(separator: "\n")
     let advice = warnings.map { $0.wrapped(after: "  - ") }.joined(separator: "\n")
     let look = terminal.paint("Check these before you submit:", .yellow)
     return ([title, files, results, scoring.wrapped()] + (warnings.isEmpty ? [] : ["\(look)\n\(advice)"]))
       .joined(separator: "\n\n")
+  }
+
+  private func result(of status: LessonStatus) -> String {
+    guard let origin = origins[status.lesson] else { return status.lastResult }
+    let number = status.lesson.number
+    return
+      "Lesson \(number): your lab \(origin.number) server. For its mark, run `swift run lab test \(number) --latest`."
   }
 
   private var scoring: String {
@@ -28,7 +37,7 @@ struct SubmissionReceipt {
   }
 
   private var warnings: [String] {
-    standings.flatMap(\.warnings)
+    standings.filter { origins[$0.lesson] == nil }.flatMap(\.warnings)
       + omitted.map { "\($0) is not included; only Swift files and \(Lesson.answersFile) are" }
   }
 

@@ -13,6 +13,8 @@ struct SubmitCommand: Command {
   /// The archive's path, relative to the working directory.
   var output: String?
   var force = false
+  /// Whether the latest open-form Raft server replaces those of the earlier labs.
+  var usesLatest = false
   var format = OutputFormat.text
 
   /// The default archive name. It includes the selected lessons, so that archives for different lessons do not
@@ -21,14 +23,34 @@ struct SubmitCommand: Command {
 
   func run(in context: Context) throws -> Bool {
     let lessons = try chosenLessons(in: context)
-    let archive = try SubmissionArchive(of: lessons, in: context.checkout)
+    let servers = try usesLatest ? latestServers(for: lessons, in: context.checkout) : [:]
+    let archive = try SubmissionArchive(of: lessons, servers: servers, in: context.checkout)
     let file = output.map { URL(fileURLWithPath: $0) } ?? context.checkout.url(usualName)
     try archive.write(to: file, force: force)
     let receipt = SubmissionReceipt(
       archive: output ?? usualName, manifest: archive.manifest,
-      standings: try lessons.map { try LessonStatus(of: $0, in: context.checkout) }, omitted: archive.omitted)
+      standings: try lessons.map { try status(of: $0, isReplaced: servers[$0] != nil, in: context.checkout) },
+      omitted: archive.omitted, origins: servers.mapValues(\.origin))
     try context.show(format, text: receipt.text(on: context.terminal), document: receipt.document)
     return true
+  }
+
+  /// The latest server for each earlier lab among `lessons`. Throws if it applies to none of them.
+  private func latestServers(for lessons: [Lesson], in checkout: Checkout) throws -> [Lesson: PortedServer] {
+    let labs = try checkout.labsOfLatestServer().filter(lessons.contains)
+    let servers = try (labs.isEmpty ? lessons : labs).map { ($0, try checkout.latestServer(for: $0)) }
+    return Dictionary(uniqueKeysWithValues: servers.filter { $0.0 != $0.1.origin })
+  }
+
+  /// The recorded results do not apply to a lab whose server is replaced.
+  private func status(of lesson: Lesson, isReplaced: Bool, in checkout: Checkout) throws -> LessonStatus {
+    guard isReplaced else { return try LessonStatus(of: lesson, in: checkout) }
+    let table = try checkout.testNames(of: lesson, in: .open)
+    var status = LessonStatus(lesson: lesson, form: .open, open: [], holes: nil, tests: [])
+    status.suite = SuiteSize(
+      tests: table.names.count, points: table.names.reduce(0) { $0 + table.points[$1, default: 0] })
+    status.mark = try checkout.settings.rubric.map { Mark(of: [], inLab: lesson.number, by: $0) }
+    return status
   }
 
   private func chosenLessons(in context: Context) throws -> [Lesson] {
@@ -47,27 +69,30 @@ struct SubmitCommand: Command {
 
 extension SubmitCommand {
   init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name, flags: ["--force"], values: ["--output", "--format"])
+    let arguments = try Arguments(
+      words, of: Self.name, flags: ["--force", "--latest"], values: ["--output", "--format"])
     let named = Set(try arguments.operands.map { try Lesson.named($0) })
     lessons = named.sorted { $0.number < $1.number }
     output = arguments.text("--output")
-    force = arguments.has("--force")
+    (force, usesLatest) = (arguments.has("--force"), arguments.has("--latest"))
     format = try arguments.format()
   }
 
   static let help = """
-    swift run lab submit [N …] [--output FILE] [--force] [--format text|json]
+    swift run lab submit [N …] [--latest] [--output FILE] [--force] [--format text|json]
 
     Packs your Swift files and answers.md for the given lessons into a zip archive. By default, it includes every lesson
     that you have worked on. It then lists the archive's contents and the marks from your latest test runs. Open holes
     and untested edits produce a warning, but the files are still included.
 
+      --latest         hand in your latest open-form Raft server for the earlier labs too; your files are not changed
       --output FILE    the archive to write (default: submission.zip, or submission-1-2.zip, next to Package.swift)
       --force          overwrite FILE even if it is not an earlier submission
       --format json    print the result as JSON
 
     Examples:
       swift run lab submit
+      swift run lab submit 2 --latest
       swift run lab submit 1 2 --output alice.zip
     """
 }

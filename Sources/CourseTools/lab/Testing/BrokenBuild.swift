@@ -53,6 +53,9 @@ struct BrokenBuild {
         ? "The code does not compile yet."
         : "The errors are in code that calls yours. Do not change the provided names or function signatures."
     }
+    if source == .latest, !lesson.stack.contains(broken) {
+      return "Your lab \(broken.number) server does not compile as lab \(lesson.number), which has no later modules."
+    }
     guard lesson.prerequisites.contains(broken) else {
       return "Your code for lesson \(broken.number) does not compile yet."
     }

@@ -4,7 +4,7 @@ import Course
 /// `lab test all`: tests every started lab, or every reference solution, and prints one line per lesson.
 ///
 /// A build contains one version of each lesson, so in the shared build a lab runs on the student's earlier labs. If one
-/// of those fails or does not compile, the lab gets a build of its own, exactly as in `lab test N`.
+/// of those does not work or compile, the lab gets a build of its own, exactly as in `lab test N`.
 struct CourseTestRun {
   /// The JSON output.
   private struct Document: Encodable {
@@ -24,6 +24,7 @@ struct CourseTestRun {
     (self.command, self.context) = (command, context)
     let checkout = context.checkout
     lessons = try Lesson.all.filter { lesson in
+      if command.source == .latest { return try checkout.labsOfLatestServer().contains(lesson) }
       guard command.source.isOwn else { return !checkout.withholds(lesson) }
       return try !checkout.lacks(lesson) && LessonStatus(of: lesson, in: checkout).hasBegun
     }
@@ -36,12 +37,15 @@ struct CourseTestRun {
   func run() throws -> Bool {
     // Refuse a lesson that cannot be tested before anything is built.
     for lesson in lessons { _ = try testRun(of: lesson) }
-    var outcomes = try runTogether()
+    var outcomes: [Lesson: TestRun.Outcome] = [:]
+    for group in groups { try run(group, adding: &outcomes) }
     for lesson in lessons where outcomes[lesson] == nil { outcomes[lesson] = try testRun(of: lesson).run() }
     let results = lessons.compactMap { lesson in outcomes[lesson].map { (lesson: lesson, outcome: $0) } }
     let passed = results.count(where: \.outcome.isGood)
+    let causes = try results.compactMap { try cause(of: $0.outcome) }
+    if command.format == .json { causes.forEach(terminal.note) }
     try context.show(
-      command.format, text: text(of: results),
+      command.format, text: text(of: results, causes: causes),
       document: Document(lessons: results.map(\.outcome.document), passed: passed, of: lessons.count))
     return passed == lessons.count
   }
@@ -52,42 +56,65 @@ struct CourseTestRun {
     return try TestRun(command, in: context)
   }
 
-  /// Returns the outcomes of the lessons that one build can test.
-  private func runTogether() throws -> [Lesson: TestRun.Outcome] {
-    // The later solutions and guided labs need components that a lab in open form does not have.
-    let shared = lessons.filter { checkout.form(of: $0, from: command.source) == .guided || checkout.withholds($0) }
-    guard shared.count > 1 else { return [:] }
+  /// The labs that a lesson runs on, if they all work.
+  private func stack(of lesson: Lesson) -> [Lesson] {
+    checkout.ownLessons(for: lesson, asking: command.source == .labs ? lessons : command.source.ownLessons(for: lesson))
+  }
+
+  /// The sets of lessons that can share a build. There are several if a guided lab follows one in open form, because
+  /// it needs the reference solution in that lab's place.
+  var groups: [[Lesson]] {
+    guard command.source != .latest, lessons.count > 1 else { return [] }
+    return lessons.reduce(into: []) { groups, lesson in
+      let index = groups.firstIndex { group in
+        group.allSatisfy { stack(of: $0).filter(lesson.stack.contains) == stack(of: lesson).filter($0.stack.contains) }
+      }
+      if let index { groups[index].append(lesson) } else { groups.append([lesson]) }
+    }
+  }
+
+  /// Tests the lessons of a group in one build, except those whose earlier labs do not work.
+  private func run(_ group: [Lesson], adding outcomes: inout [Lesson: TestRun.Outcome]) throws {
     let build = try SuiteBuild(
-      of: checkout, lesson: shared[0], and: shared, source: command.source, release: command.release)
-    return try FolderLock.hold(build.scratch, on: terminal) {
-      terminal.note("Building lessons \(listed(shared.map(\.number))) …")
-      guard try build.build(on: terminal) == nil else { return [:] }
-      var outcomes: [Lesson: TestRun.Outcome] = [:]
-      for (lesson, files) in zip(shared, try shared.map(checkout.checksum))
-      where substitutes(for: lesson, in: build.own).allSatisfy({ outcomes[$0]?.isGood == true }) {
+      of: checkout, lesson: group[0], and: group, source: command.source, labs: group.flatMap(stack),
+      release: command.release)
+    try FolderLock.hold(build.scratch, on: terminal) {
+      terminal.note("Building \(group.inWords) …")
+      guard try build.build(on: terminal) == nil else { return }
+      for (lesson, files) in zip(group, try group.map(checkout.checksum)) {
+        let earlier = substitutes(in: LessonSelection(lesson: lesson, own: stack(of: lesson)))
+        guard earlier.allSatisfy({ outcomes[$0]?.breaksOnlyConventions == true }) else { continue }
         outcomes[lesson] = .graded(try testRun(of: lesson).run(in: build, files: files))
       }
-      return outcomes
     }
   }
 
   /// The student's labs that take the place of solutions on which `lab test N` would run a lesson.
-  private func substitutes(for lesson: Lesson, in own: [Lesson]) -> [Lesson] {
-    own.filter { lesson.stack.contains($0) && !checkout.ownLessons(for: lesson, command.source).contains($0) }
+  private func substitutes(in selection: LessonSelection) -> [Lesson] {
+    command.source == .labs ? selection.substitutes(in: checkout) : []
   }
 
-  func text(of results: [(lesson: Lesson, outcome: TestRun.Outcome)]) -> String {
+  /// Explains a failure that comes from an earlier lab. To find out, it repeats the tests on the reference solutions.
+  private func cause(of outcome: TestRun.Outcome) throws -> String? {
+    guard case .graded(let report) = outcome, report.focus?.verdict == .failed else { return nil }
+    let (grade, selection) = (report.grade, report.grade.selection)
+    guard !substitutes(in: selection).isEmpty else { return try selection.earlierFailure(in: checkout) }
+    guard case .graded(let alone) = try testRun(of: grade.lesson).run(),
+      let test = alone.grade.results.first(where: { $0.passed && grade.failing.map(\.test).contains($0.test) })?.test
+    else { return nil }
+    return selection.attribution(of: test, in: checkout)
+      + " To see the failure, run `swift run lab test \(grade.lesson.number) --mine\(command.seedOptions)`."
+  }
+
+  private func text(of results: [(lesson: Lesson, outcome: TestRun.Outcome)], causes: [String]) -> String {
     let names = results.map { "\($0.lesson.number) \($0.lesson.title)" }
     let width = names.map(\.count).max() ?? 0
     var lines = zip(names, results).map { row(named: $0.padded(to: width), $1.outcome) } + [""]
-    let hasSubstitutes = results.contains { lesson, outcome in
-      if case .graded(let report) = outcome { !substitutes(for: lesson, in: report.grade.own).isEmpty } else { false }
+    let hasSubstitutes = results.contains { _, outcome in
+      if case .graded(let report) = outcome { !substitutes(in: report.grade.selection).isEmpty } else { false }
     }
-    if hasSubstitutes {
-      let note =
-        "Later labs ran on your own finished labs. `swift run lab test N` uses the reference solutions instead."
-      lines.append(note.wrapped(to: terminal.reportColumns))
-    }
+    let note = "Later labs ran on your own finished labs. `swift run lab test N` uses the reference solutions instead."
+    lines += ((hasSubstitutes ? [note] : []) + causes).map { $0.wrapped(to: terminal.reportColumns) }
     if let lesson = results.first(where: { !$0.outcome.isGood })?.lesson {
       lines.append("Details: swift run lab test \(lesson.number)\(command.seedOptions)\(command.source.option)")
     }
@@ -101,6 +128,17 @@ struct CourseTestRun {
     }
     let verdict = report.isGood ? .passed : report.focus?.verdict ?? .failed
     let tests = counted(report.grade.results.count + report.missing, "test")
-    return "\(verdict.label(on: terminal))  \(name)  \(report.grade.passed) of \(tests) passed\(report.score)"
+    let row = "\(verdict.label(on: terminal))  \(name)  \(report.grade.passed) of \(tests) passed\(report.score)"
+    guard command.source == .labs || command.source == .ownStack else { return row }
+    let layers = report.grade.selection.layerSummary(in: checkout)
+    return row + "\n" + terminal.paint(layers.wrapped(to: terminal.reportColumns, after: "        "), .faint)
+  }
+}
+
+extension TestRun.Outcome {
+  /// Whether the code is complete, safe and live, so that later labs can run on it.
+  fileprivate var breaksOnlyConventions: Bool {
+    guard case .graded(let report) = self, report.unexplained == nil else { return false }
+    return report.grade.failing.allSatisfy { $0.verdict == .failed && $0.violation == .convention }
   }
 }

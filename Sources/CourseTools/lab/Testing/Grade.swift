@@ -25,6 +25,7 @@ struct Grade {
     self.results = lesson.inOrder(results)
   }
 
+  var selection: LessonSelection { LessonSelection(lesson: lesson, own: own) }
   var passed: Int { results.filter(\.passed).count }
   var earned: Int { results.reduce(0) { $0 + $1.earned } }
   var points: Int { results.reduce(0) { $0 + $1.points } }

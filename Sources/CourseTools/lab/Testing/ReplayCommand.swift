@@ -139,7 +139,7 @@ struct ReplayCommand: Command {
 extension ReplayCommand {
   init(parsing words: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--reference", "--mine", "--compare", "--play", "--original"],
+      words, of: Self.name, flags: ["--reference", "--mine", "--latest", "--compare", "--play", "--original"],
       values: ["--servers", "--seed"] + TraceFilter.options + ["--format"])
     lesson = try arguments.lesson(for: Self.name)
     guard arguments.operands.count > 1 else {
@@ -173,7 +173,7 @@ extension ReplayCommand {
 
   static let help = """
     swift run lab replay N TEST [--servers K --seed S] [--from MS] [--to MS] [--server NAME] [--kind WORD]
-                         [--mine | --reference] [--compare | --play] [--original] [--format text|json]
+                         [--mine | --reference] [--compare | --play] [--latest] [--original] [--format text|json]
 
     Repeats one run of a test and prints every event. Without --servers and --seed, it replays the test's most recent
     failure. It also writes a web page that shows each server's state after every event.
@@ -187,6 +187,7 @@ extension ReplayCommand {
       --kind WORD      show only lines that contain WORD, such as RequestVote, timer or crash
       --mine           use your own code for the earlier lessons too
       --reference      replay with the reference solution in Sources/
+      --latest         replay with your latest open-form Raft server
       --compare        also run the reference solution; the web page shows where the two original runs first differ
       --play           open the run in the interactive player. After any event, you can crash a server, cut
                        links, pause the leader or propose a command, and then rewind to try something else

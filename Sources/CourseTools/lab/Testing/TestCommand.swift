@@ -33,6 +33,11 @@ struct TestCommand: Command {
     try context.show(
       format, text: isVerbose ? outcome.text : outcome.summary(on: context.terminal), document: outcome.document)
     try tellEditor(of: outcome, on: context.terminal)
+    if case .graded(let report) = outcome, report.focus?.verdict == .failed,
+      let warning = try report.grade.selection.earlierFailure(in: context.checkout)
+    {
+      context.terminal.note("\n" + warning.wrapped())
+    }
     if case .graded(let report) = outcome, let words = report.unexplained {
       context.terminal.note("lab: the test process failed without reporting a reason. Its last output was:\n\(words)")
     }
@@ -54,7 +59,8 @@ extension TestCommand {
 
   init(parsing words: ArraySlice<String>) throws {
     try self.init(
-      Arguments(words, of: Self.name, flags: ["--reference", "--verbose"] + Self.flags, values: Self.values),
+      Arguments(
+        words, of: Self.name, flags: ["--reference", "--latest", "--verbose"] + Self.flags, values: Self.values),
       of: Self.name)
   }
 
@@ -83,15 +89,16 @@ extension TestCommand {
 
   static let help = """
     swift run lab test N [--mine | --reference] [--only TEST] [--seeds K] [--seed-base S] [--seed S] [--release]
-                         [--verbose] [--problems] [--format text|json]
+                         [--latest] [--verbose] [--problems] [--format text|json]
 
     Builds your code for lesson N in Labs/ and runs the lesson's tests. It prints your mark and, if any tests fail,
     the failure that is most likely to lead you to the bug. A failing randomized run is shrunk to the events that matter.
 
-    With `all` as N, it tests every lab that you have started, and prints one line for each.
+    With `all` as N, it tests every lab that you have started, on your own earlier labs if they work.
 
       --mine           use your own code for the earlier lessons too, instead of the reference solutions
       --reference      test the reference solution in Sources/ instead of your code; with `all`, every solution
+      --latest         test your latest open-form Raft server against this earlier lab; the result is not recorded
       --only TEST      run one test (FirstLeader/isElected) or one suite (FirstLeader)
       --seeds K        run each randomized test with K seeds
       --seed-base S    start at seed S
@@ -107,6 +114,7 @@ extension TestCommand {
       swift run lab test 1
       swift run lab test 1 --only FirstLeader/isElected
       swift run lab test 3 --mine
+      swift run lab test 2 --latest
       swift run lab test all
       swift run lab test all --reference
       swift run lab test 1 --only Reelection --seed 17

@@ -20,6 +20,7 @@ struct TestRun {
   private let settings: CourseSettings
 
   private var lesson: Lesson { command.lesson }
+  private var testsLabFiles: Bool { command.source.isOwn && command.source != .latest }
 
   /// Before anything is built, refuses a lesson that cannot be built, an unknown test, and a newer progress file.
   init(_ command: TestCommand, in context: Context) throws {
@@ -61,8 +62,8 @@ struct TestRun {
       return .broken(
         BrokenBuild(
           output: output, lesson: lesson, source: command.source,
-          missing: command.source.isOwn ? try context.checkout.missingFiles(of: lesson) : [],
-          version: command.source.isOwn ? labVersion : .current, columns: context.terminal.reportColumns,
+          missing: testsLabFiles ? try context.checkout.missingFiles(of: lesson) : [],
+          version: testsLabFiles ? labVersion : .current, columns: context.terminal.reportColumns,
           mark: mark(for: [])))
     }
     // The student may edit files while the tests run, so take the checksum of the files that were built.
@@ -92,7 +93,8 @@ struct TestRun {
       }
     }
     return Report(
-      grade: grade, hasHints: command.source.isOwn && context.checkout.form(of: lesson) == .guided,
+      grade: grade,
+      hasHints: command.source.isOwn && context.checkout.form(of: lesson, from: command.source) == .guided,
       areHintsWithheld: settings.withholdHints, only: command.only, seedOptions: command.seedOptions,
       missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count, isCut: outcome.cut != nil,
       next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
@@ -149,7 +151,7 @@ struct TestRun {
 
   private func openHoles() throws -> [OpenHole] {
     guard command.source.isOwn else { return [] }
-    return try build.own.flatMap { try context.checkout.openHoles(of: $0) }
+    return try build.own.filter { testsLabFiles || $0 != lesson }.flatMap { try context.checkout.openHoles(of: $0) }
   }
 
   /// Whether the result reflects the work on this lesson. Almost every test fails if an earlier lesson has open holes.
@@ -165,9 +167,9 @@ struct TestRun {
     throw CommandError.environment("the test process for lesson \(lesson.number) \(words)")
   }
 
-  /// Updates the progress file, unless the reference solution was tested.
+  /// Updates the progress file, if the lab's own files were tested.
   private func record(_ change: (inout Progress) -> Void) throws {
-    if command.source.isOwn { try context.updateProgress(change) }
+    if testsLabFiles { try context.updateProgress(change) }
   }
 
   /// The next steps for the student; nil if the reference solution was tested.

@@ -30,7 +30,7 @@ struct PlayCommand: Command {
       .playground, stories: stories.filter { lessons.map(\.number).contains($0.lesson) }, lessons: lessons)
     (page.count, page.seed) = (servers, "\(seed)")
     context.terminal.note("Building \(subject) for the browser …")
-    switch try ServersModule(of: lessons, from: source, in: context.checkout).build(on: context.terminal) {
+    switch try build(lessons, in: context) {
     case .built(let module):
       page.add(module, for: lessons)
       let path = try write(page, showing: source.isOwn ? "your servers" : "reference servers", in: context.checkout)
@@ -43,6 +43,21 @@ struct PlayCommand: Command {
       let path = try write(page, showing: "recorded scenarios", in: context.checkout)
       throw CommandError.environment("\(reason)\nUntil then, \(path) shows recordings of the reference solution.")
     }
+  }
+
+  /// Builds the servers on the student's earlier labs, or on the reference solutions if those labs do not compile.
+  private func build(_ lessons: [Lesson], in context: Context) throws -> ServersModule.Outcome {
+    let checkout = context.checkout
+    func build(_ selection: LessonSelection?) throws -> ServersModule.Outcome {
+      try selection?.announce(in: context)
+      return try ServersModule(of: lessons, own: selection?.own ?? [], in: checkout).build(on: context.terminal)
+    }
+    guard let lesson else { return try build(nil) }
+    let selection = try LessonSelection(onWrittenLabs: lesson, from: source, in: checkout)
+    let outcome = try build(selection)
+    guard case .failed(let errors) = outcome, let fallback = selection.fallback(after: errors, source, in: context)
+    else { return outcome }
+    return try build(fallback)
   }
 
   /// Writes the page and returns its path for display.
@@ -86,7 +101,7 @@ extension PlayCommand {
     The page can also play the stories in `Notes/stories`, such as Figure 8 of the Raft paper, with your servers. If the
     toolchain cannot build WebAssembly, the page contains only their recordings.
 
-      --mine           use your own code for the earlier lessons too, instead of the reference solutions
+      --mine           use your own code for all earlier lessons, and not just for those that you have written
       --reference      use the reference solution in Sources/; without N, the page includes all lessons
       --servers K      the number of servers, from 1 to 9 (default: 5)
       --seed S         the random seed (default: 1)

@@ -41,16 +41,3 @@ struct FunctionBody {
     }
   }
 }
-
-extension ArraySlice<Token> {
-  /// Removes the tokens up to the end of a bracket that was just opened, and returns those inside it.
-  fileprivate mutating func takeEnclosed(by opening: String, _ closing: String) -> Self {
-    var depth = 1
-    let inside = prefix { token in
-      depth += token == opening ? 1 : token == closing ? -1 : 0
-      return depth > 0
-    }
-    self = dropFirst(inside.count + 1)
-    return inside
-  }
-}
