@@ -72,16 +72,13 @@ package struct Audit: Auditor {
     let (id, place) = (step.server, step.server.number - 1)
     count += 1
     let target = transfers.target(of: id)
+    // Lab 7's server may also run an earlier lab's tests. It is recognized by its timer.
+    let checksQuorum = scope.contains(.availability) || world.deadline(of: .quorumCheck, at: id) != nil
+    if checksQuorum { recordContacts(in: step, reply) }
     if scope.contains(.availability) {
-      if let after = step.after, after.isLeader, contacts[place].term != after.term {
-        contacts[place] = Contacts(term: after.term)
-      }
-      if step.before?.isLeader == true || step.after?.isLeader == true {
-        contacts[place].record(step, number: count, reply)
-      }
       try checkAvailability(step, reply, transferringTo: target, logs: logs, in: world)
     }
-    let active = scope.contains(.availability) ? contacts[place].recentlyActive : nil
+    let active = checksQuorum ? contacts[place].recentlyActive : nil
     try changes.check(step, reply, logs: logs, active: active, isTransferring: target != nil)
     let served = try clients.check(step, number: count, committed: logs.committed.count)
     if scope.contains(.reads) { try checkReads(step, served.leaderReads) }
@@ -93,6 +90,16 @@ package struct Audit: Auditor {
   }
 
   // MARK: Availability
+
+  private mutating func recordContacts(in step: Step, _ reply: Step.Reply?) {
+    let place = step.server.number - 1
+    if let after = step.after, after.isLeader, contacts[place].term != after.term {
+      contacts[place] = Contacts(term: after.term)
+    }
+    if step.before?.isLeader == true || step.after?.isLeader == true {
+      contacts[place].record(step, number: count, reply)
+    }
+  }
 
   private mutating func checkAvailability(
     _ step: Step, _ reply: Step.Reply?, transferringTo target: ServerID?, logs: LogRules, in world: World

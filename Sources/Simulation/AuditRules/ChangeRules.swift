@@ -39,7 +39,7 @@ struct ChangeRules: Sendable {
     isAwaited(id) || server.configuration?.isJoint == true || server.configurationIndex > server.commitIndex
   }
 
-  /// Checks a step. `active` is the set of servers that have replied to this server recently, or nil before lesson 7.
+  /// Checks a step. `active` has the servers that replied to this server recently, or is nil without CheckQuorum.
   mutating func check(
     _ step: Step, _ reply: Step.Reply?, logs: LogRules, active: ServerSet?, isTransferring: Bool
   ) throws(Violation) {

@@ -126,7 +126,12 @@ extension CheckedCluster where Server: Reconfigurable {
 
   /// Requests a change and checks that the leader accepts it.
   package mutating func begin(_ change: MembershipChange, at leader: ServerID) throws {
-    let answer = try self.change(change, at: leader)
+    var answer = try self.change(change, at: leader)
+    // Lab 7's leader refuses until enough of the remaining voters have replied, so the administrator tries again.
+    if answer == .refused(.noVoterLeft) {
+      try run(for: .milliseconds(20))
+      answer = try self.change(change, at: leader)
+    }
     try expectAnswer(answer, .accepted, "The leader, \(leader), was asked to \(change)")
   }
 
