@@ -1,5 +1,4 @@
 import Availability
-import Foundation
 import KeyValue
 import LeaderElection
 import LogReplication
@@ -41,54 +40,5 @@ struct LessonTests {
     #expect(try cluster.reply(to: "INCR a") == ":2")
     try cluster.restart()
     #expect(try cluster.reply(to: "GET a") == "2", "lesson \(lesson)")
-  }
-}
-
-/// Three processes with servers of one kind, and a client of the first.
-private final class LessonCluster<Server: ProcessServer> {
-  private var plans: [NodeConfiguration] = []
-  private var nodes: [Node<Server>] = []
-  private var client: RedisProbe?
-  private let folder = FileManager.default.temporaryDirectory.appending(path: "lesson-\(UUID())")
-
-  init(lesson: Int) throws {
-    let ports = try TestPorts.take(4)
-    let places = ports.map { Address(host: "127.0.0.1", port: $0) }
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    for id in [1, 2, 3] as ServerSet {
-      var plan = try NodeConfiguration(
-        id, of: "test", at: [1: places[0], 2: places[1], 3: places[2]], redis: id == 1 ? places[3] : nil,
-        folder: folder.appending(path: "\(id)").path)
-      plan.lesson = lesson
-      plan.settings.service.attempts = nil
-      plans.append(plan)
-    }
-    try restart()
-  }
-
-  deinit { try? FileManager.default.removeItem(at: folder) }
-
-  func restart() throws {
-    nodes = []
-    nodes = try plans.map { try Node($0) { _ in } }
-    let address = try #require(plans[0].redis).resolved()
-    client = RedisProbe(Connection(try #require(Socket.connecting(to: address))))
-  }
-
-  var leaders: Int { nodes.count { $0.servers[0].server.status.isLeader } }
-
-  func run(until condition: () -> Bool) throws {
-    let end = MonotonicInstant.now + .seconds(120)
-    while !condition() {
-      guard MonotonicInstant.now < end else { throw ClusterFailure("timed out after two minutes") }
-      for node in nodes { try node.turn(waitingAtMost: .milliseconds(1)) }
-    }
-  }
-
-  func reply(to command: String) throws -> String {
-    let client = try #require(client)
-    client.send(command)
-    try run { client.receive() > 0 }
-    return client.takeReply()
   }
 }

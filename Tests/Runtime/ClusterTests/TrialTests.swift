@@ -1,3 +1,4 @@
+import Console
 import Linearizability
 import TestTraits
 import Testing
@@ -7,6 +8,15 @@ import Testing
 
 @Suite("Trial clients and links", .deadline)
 struct TrialTests {
+  @Test(
+    "a trial refuses only what the lesson's servers do not support",
+    arguments: [("kill", 2), ("removal", 5), ("transfer", 7), ("operator", 7)])
+  func lessons(always: String, lesson: Int) throws {
+    _ = try Trial(["--always", always, "--lesson", "\(lesson)"])
+    let problem = #expect(throws: CommandError.self) { try Trial(["--always", always, "--lesson", "\(lesson - 1)"]) }
+    #expect(problem?.message.contains("requires lesson \(lesson)") == true)
+  }
+
   @Test(
     "an unanswered call is recorded in the history only if a server may have received it", arguments: [false, true])
   func lostCalls(isReceived: Bool) throws {

@@ -26,12 +26,14 @@ extension LessonSelection {
     running(in: checkout).filter { $0 != lesson && checkout.exists($0.sourceFolder) }
   }
 
-  /// Whose code each layer is, such as `Raft server: your lesson 4; journal: reference lesson 3`.
+  /// Whose code each layer is, such as `Raft server: your lab 4; journal: reference lesson 3`.
   func layerSummary(in checkout: Checkout) -> String {
     layers.map { provider in
       let parts = parts(of: provider, in: checkout).filter { $0.layer == provider.layer }
-      let owners = [("your", parts.filter(own.contains)), ("reference", parts.filter { !own.contains($0) })]
-      let sources = owners.filter { !$0.1.isEmpty }.map { "\($0) \($1.inWords)" }
+      let owners = [("your lab", parts.filter(own.contains)), ("reference lesson", parts.filter { !own.contains($0) })]
+      let sources = owners.filter { !$0.1.isEmpty }.map {
+        "\($0)\($1.count > 1 ? "s" : "") \(listed($1.map(\.number)))"
+      }
       return "\(provider.layer.rawValue): \(sources.joined(separator: " with "))"
     }.joined(separator: "; ")
   }

@@ -42,8 +42,8 @@ struct CourseTestRun {
     for lesson in lessons where outcomes[lesson] == nil { outcomes[lesson] = try testRun(of: lesson).run() }
     let results = lessons.compactMap { lesson in outcomes[lesson].map { (lesson: lesson, outcome: $0) } }
     let passed = results.count(where: \.outcome.isGood)
-    let causes = try results.compactMap { try cause(of: $0.outcome) }
-    if command.format == .json { causes.forEach(terminal.note) }
+    let causes = try results.filter { !$0.outcome.isGood }.map { try cause(of: $0.outcome) }
+    if command.format == .json { for case let cause? in causes { terminal.note(cause) } }
     try context.show(
       command.format, text: text(of: results, causes: causes),
       document: Document(lessons: results.map(\.outcome.document), passed: passed, of: lessons.count))
@@ -106,7 +106,8 @@ struct CourseTestRun {
       + " To see the failure, run `swift run lab test \(grade.lesson.number) --mine\(command.seedOptions)`."
   }
 
-  private func text(of results: [(lesson: Lesson, outcome: TestRun.Outcome)], causes: [String]) -> String {
+  /// - Parameter causes: for each failed lesson, its cause in an earlier lab if that is known.
+  private func text(of results: [(lesson: Lesson, outcome: TestRun.Outcome)], causes: [String?]) -> String {
     let names = results.map { "\($0.lesson.number) \($0.lesson.title)" }
     let width = names.map(\.count).max() ?? 0
     var lines = zip(names, results).map { row(named: $0.padded(to: width), $1.outcome) } + [""]
@@ -114,8 +115,8 @@ struct CourseTestRun {
       if case .graded(let report) = outcome { !substitutes(in: report.grade.selection).isEmpty } else { false }
     }
     let note = "Later labs ran on your own finished labs. `swift run lab test N` uses the reference solutions instead."
-    lines += ((hasSubstitutes ? [note] : []) + causes).map { $0.wrapped(to: terminal.reportColumns) }
-    if let lesson = results.first(where: { !$0.outcome.isGood })?.lesson {
+    lines += ((hasSubstitutes ? [note] : []) + causes.compactMap(\.self)).map { $0.wrapped(to: terminal.reportColumns) }
+    if let lesson = results.first(where: { !$0.outcome.isGood })?.lesson, causes[0] == nil {
       lines.append("Details: swift run lab test \(lesson.number)\(command.seedOptions)\(command.source.option)")
     }
     lines.append("\(results.count(where: \.outcome.isGood)) of \(counted(results.count, "lesson")) passed.")

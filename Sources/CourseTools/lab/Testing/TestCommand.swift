@@ -60,7 +60,7 @@ extension TestCommand {
   init(parsing words: ArraySlice<String>) throws {
     try self.init(
       Arguments(
-        words, of: Self.name, flags: ["--reference", "--latest", "--verbose"] + Self.flags, values: Self.values),
+        words, of: Self.name, flags: ["--latest", "--reference", "--verbose"] + Self.flags, values: Self.values),
       of: Self.name)
   }
 

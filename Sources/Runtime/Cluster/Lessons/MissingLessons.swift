@@ -5,6 +5,9 @@ import Vocabulary
 #if !WITHOUT_LESSON_4
   import Snapshots
 #endif
+#if !WITHOUT_LESSON_5
+  import Membership
+#endif
 
 // `lab cluster` builds a student's cluster without the later lessons, which may be missing, or need components that a
 // lab in open form does not have. These are the declarations that the host would otherwise get from them.

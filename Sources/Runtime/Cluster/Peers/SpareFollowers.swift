@@ -36,7 +36,7 @@ struct SpareFollowers {
     reconsider(after: status.commitIndex)
     var quorum: ServerSet = [leader]
     for follower in ranking {
-      let isNeeded = configuration.voters.contains(follower.id) && !configuration.hasQuorum(quorum)
+      let isNeeded = configuration.voters.contains(follower.id) && !configuration.canDecide(with: quorum)
       if isNeeded { quorum.insert(follower.id) } else { spares.insert(follower.id) }
     }
   }

@@ -39,7 +39,7 @@ struct Quarantine {
     awaited = []
     for voters in voterSets(of: newest.flatMap { $0.value.last > last ? $0.value : nil }, own: configuration) {
       let unheard = voters.subtracting(heard)
-      if Configuration(voters: voters).hasQuorum(unheard.union([server])) { awaited.formUnion(unheard) }
+      if Configuration(voters: voters).canDecide(with: unheard.union([server])) { awaited.formUnion(unheard) }
     }
     guard awaited.isEmpty else { return nil }
     floor = newest?.value.last ?? .origin

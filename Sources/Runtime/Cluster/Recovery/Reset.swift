@@ -29,7 +29,7 @@ struct Reset {
     // A server that has never been added does not vote, so it cannot help to elect the first leader.
     let blank = ServerSet(
       others.filter { reports[$0]?.configuration == Configuration.none && reports[$0]?.last == .origin })
-    guard Configuration(voters: voters).hasQuorum(voters.subtracting(blank)) else {
+    guard Configuration(voters: voters).canDecide(with: voters.subtracting(blank)) else {
       return "\(blank) cannot vote without a log: list only the survivors, and then use `raft add`"
     }
     let ahead = others.compactMap { id in reports[id].map { (id: id, report: $0) } }

@@ -41,7 +41,7 @@ struct Trial {
     (self.lesson, actions) = (lesson, wanted.filter { $0.refusal(inLesson: lesson) == nil })
     let refusal =
       ServerFeature.entries.refusal(of: "a trial", inLesson: lesson) ?? constant?.refusal(inLesson: lesson)
-      ?? (always != nil && actions.isEmpty ? wanted.last?.refusal(inLesson: lesson) : nil)
+      ?? (always != nil && actions.isEmpty ? wanted.first?.refusal(inLesson: lesson) : nil)
     if let refusal { throw CommandError.failed(refusal) }
     roundsPerAction = always == nil ? 5 : 1
     seed = try arguments.number("--seed", atLeast: 0) ?? .random(in: 1...999_999)

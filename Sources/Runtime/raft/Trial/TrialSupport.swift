@@ -13,9 +13,9 @@ extension TrialCluster.Fault {
 extension TrialOperator.Action {
   /// Why a lesson's servers do not support the action; nil if they do.
   func refusal(inLesson lesson: Int) -> String? {
-    if LessonServers.haveOwnFormat, self == .backup || self == .restore { return OwnFormat.refusal(of: rawValue) }
     // After an action, the replicas are compared by transferring leadership to each.
-    return ServerFeature.learners.refusal(of: rawValue, inLesson: lesson)
+    if let reason = ServerFeature.learners.refusal(of: "an operator action", inLesson: lesson) { return reason }
+    return LessonServers.haveOwnFormat && (self == .backup || self == .restore) ? OwnFormat.refusal(of: rawValue) : nil
   }
 }
 

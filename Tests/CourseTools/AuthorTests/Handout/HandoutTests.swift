@@ -127,7 +127,9 @@ struct HandoutTests {
       let absent = Set(Commands(in: Self.course).all.map(\.name)).subtracting(commands.all.map(\.name))
       let phrases = ["--reference", "--compare", "--mine", "if it is here", "if you have it", "your checkout has"]
       for file in texts {
-        let named = (phrases + absent.map { "lab \($0)" }).filter { file.text.contains($0) }
+        // One command starts the student's cluster in every kind of repository.
+        let text = file.text.replacing("cluster --mine", with: "").replacing("trial --mine", with: "")
+        let named = (phrases + absent.map { "lab \($0)" }).filter { text.contains($0) }
         let quoted: [String] = file.text.split(separator: "`").flatMap { [String($0), "Notes/\($0)"] }
         let paths: [String] = quoted.filter { $0.contains("/") && $0.count < 80 && !$0.hasPrefix(".") }
         let missing: [String] = paths.filter { Self.course.exists($0) && !checkout.exists($0) }

@@ -119,7 +119,7 @@ struct CommandLineTests {
     ("test 99", "lessons are numbered 1 to \(Lesson.all.count)"),
     ("test one", "there is no lesson \"one\""),
     ("test 1 2", "unexpected argument \"2\""),
-    ("test 1 --refrence", "it accepts --reference, --verbose, --mine, --release, --problems"),
+    ("test 1 --refrence", "it accepts --latest, --reference, --verbose, --mine, --release, --problems"),
     ("test 1 --refrence", "; did you mean --reference?"),
     ("test 1 --sedes 3", "; did you mean --seeds?"),
     ("test 1 --seed -1", "of at least 0"),

@@ -1,0 +1,60 @@
+import Foundation
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+/// Three processes with servers of one kind, and a client of the first.
+final class LessonCluster<Server: ProcessServer> {
+  private(set) var plans: [NodeConfiguration] = []
+  private var nodes: [Node<Server>] = []
+  private var client: RedisProbe?
+  private let folder = FileManager.default.temporaryDirectory.appending(path: "lesson-\(UUID())")
+
+  init(lesson: Int, format: OwnFormat? = nil, fixture: String? = nil) throws {
+    let ports = try TestPorts.take(4)
+    let places = ports.map { Address(host: "127.0.0.1", port: $0) }
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    for id in [1, 2, 3] as ServerSet {
+      var plan = try NodeConfiguration(
+        id, of: "test", at: [1: places[0], 2: places[1], 3: places[2]], redis: id == 1 ? places[3] : nil,
+        folder: folder.appending(path: "\(id)").path)
+      (plan.lesson, plan.ownFormat) = (lesson, format)
+      if let fixture {
+        let source = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/\(fixture)/\(id)")
+        try FileManager.default.copyItem(atPath: source.path, toPath: plan.folder)
+      }
+      plan.settings.service.attempts = nil
+      plans.append(plan)
+    }
+    try restart()
+  }
+
+  deinit { try? FileManager.default.removeItem(at: folder) }
+
+  func stop() { nodes = [] }
+
+  func restart() throws {
+    stop()
+    nodes = try plans.map { try Node($0) { _ in } }
+    let address = try #require(plans[0].redis).resolved()
+    client = RedisProbe(Connection(try #require(Socket.connecting(to: address))))
+  }
+
+  var leaders: Int { nodes.count { $0.servers[0].server.status.isLeader } }
+
+  func run(until condition: () -> Bool) throws {
+    let end = MonotonicInstant.now + .seconds(120)
+    while !condition() {
+      guard MonotonicInstant.now < end else { throw ClusterFailure("timed out after two minutes") }
+      for node in nodes { try node.turn(waitingAtMost: .milliseconds(1)) }
+    }
+  }
+
+  func reply(to command: String) throws -> String {
+    let client = try #require(client)
+    client.send(command)
+    try run { client.receive() > 0 }
+    return client.takeReply()
+  }
+}

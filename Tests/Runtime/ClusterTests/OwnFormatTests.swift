@@ -1,0 +1,110 @@
+import Availability
+import Foundation
+import KeyValue
+import Persistence
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+@Suite("A student's own storage format", .deadline, .serialized, .blocking)
+struct OwnFormatTests {
+  private typealias Standard = LessonTests.WithStore<AvailableServer>
+  private typealias Own = WithOwnFiles<Standard>
+  private typealias Sampled = Durable<ServiceServer<RedisStore, SampleLog>>
+
+  private func cluster<Server>(of type: Server.Type, format: OwnFormat?) throws -> LessonCluster<Server> {
+    let cluster = try LessonCluster<Server>(lesson: 7, format: format)
+    for command in ["SET a 1", "RAFT SNAPSHOT", "SET b 2"] { #expect(try cluster.reply(to: command).hasSuffix("OK")) }
+    cluster.stop()
+    return cluster
+  }
+
+  private func files(_ plan: NodeConfiguration) throws -> [String: [UInt8]] {
+    try FileManager.default.contentsOfDirectory(atPath: plan.folder).reduce(into: [:]) {
+      $0[$1] = Array(try Data(contentsOf: URL(filePath: "\(plan.folder)/\($1)")))
+    }
+  }
+
+  /// Returns why a server does not start even with `--trust-folder`, and checks that it leaves the folder unchanged.
+  private func refusal<Server: ProcessServer>(_ type: Server.Type, _ format: OwnFormat?, _ plan: NodeConfiguration)
+    throws -> String
+  {
+    var (plan, before) = (plan, try files(plan))
+    (plan.ownFormat, plan.trustsFolder) = (format, true)
+    let failure = #expect(throws: ClusterFailure.self) { try Node<Server>(plan) { _ in } }
+    #expect(try files(plan) == before)
+    return failure?.description ?? ""
+  }
+
+  @Test("the data survives a restart, in files that are separate from the host's")
+  func restart() throws {
+    let cluster = try cluster(of: Own.self, format: OwnFormat())
+    #expect(try files(cluster.plans[0]).keys.sorted() == ["lock", "own-journal", "owner", "samples"])
+    try cluster.restart()
+    #expect(try ["GET a", "GET b"].map(cluster.reply) == ["1", "2"])
+  }
+
+  @Test("a folder in format 3 opens")
+  func fixture() throws {
+    let cluster = try LessonCluster<Own>(lesson: 7, format: OwnFormat(), fixture: "format-3")
+    #expect(try ["GET a", "GET b"].map(cluster.reply) == ["1", "2"])
+  }
+
+  @Test("the course's format and a student's refuse each other's folders", arguments: [true, false])
+  func otherKind(hasOwner: Bool) throws {
+    let (own, standard) = (try cluster(of: Own.self, format: OwnFormat()), try cluster(of: Standard.self, format: nil))
+    for plan in [own.plans[0], standard.plans[0]] where !hasOwner {
+      try FileManager.default.removeItem(atPath: "\(plan.folder)/owner")
+    }
+    #expect(try refusal(Standard.self, nil, own.plans[0]).contains("was written by a journal or service in open form"))
+    #expect(try refusal(Own.self, OwnFormat(), standard.plans[0]).contains("has the course's storage format"))
+  }
+
+  @Test("a journal that would find no data in the folder is refused")
+  func otherJournal() throws {
+    let cluster = try cluster(of: Own.self, format: OwnFormat())
+    let renamed = try OwnFormat(of: WithOwnFiles<WithoutTransfers<Sampled>>.self)
+    #expect(try refusal(WithOwnFiles<Own>.self, renamed, cluster.plans[0]).contains("the journal (lab 3) does not"))
+  }
+
+  @Test("a service that would skip the folder's commands is refused")
+  func otherService() throws {
+    var state = try FormatSample<Sampled>.written().savedState
+    state.entries = state.entries.map { Entry(term: $0.term, .command(Array("another encoding".utf8))) }
+    var sample = DiskImage(savedState: state)
+    try CourseJournal.write(of: state)?.apply(to: &sample.files)
+    let failure = #expect(throws: BootFailure.self) { try FormatSample<Sampled>.check(sample) }
+    #expect(failure?.description == "the service (lab 6) does not recover a key from the log")
+  }
+
+  @Test("groups and backups are refused by name")
+  func features() throws {
+    let cluster = try cluster(of: Own.self, format: OwnFormat())
+    var plan = cluster.plans[0]
+    let failure = #expect(throws: ClusterFailure.self) { try Backup(files(plan), in: "copy", trusting: true) }
+    #expect(failure?.description.hasPrefix("copy: a backup requires the course's storage format") == true)
+    plan.groups = 2
+    #expect(try refusal(Own.self, OwnFormat(), plan).hasPrefix("--groups requires the course's storage format"))
+  }
+
+  @Test("a peer with the course's format is refused")
+  func peers() throws {
+    var plans = try LessonCluster<Own>(lesson: 7, format: OwnFormat()).plans
+    plans[2].ownFormat = nil
+    let registries = plans.map { PeerRegistry(FolderRecord(for: $0), for: $0, logs: [LogEnd()]) }
+    try registries[0].admit(registries[1].greeting(for: 1), dialed: true)
+    #expect(throws: (any Error).self) { try registries[0].admit(registries[2].greeting(for: 1), dialed: true) }
+  }
+
+  @Test("the host's checksum is the same in both forms")
+  func checksum() {
+    var (guided, open) = (Checksum(), BytewiseChecksum())
+    guided.add(0x0102_0304_0506)
+    open.add(0x0102_0304_0506)
+    guided.add(ArraySlice(1...255))
+    open.add(1...255)
+    #expect(guided.value == open.value)
+  }
+}
