@@ -153,6 +153,9 @@ struct LocalCluster {
   ) throws {
     let ended = servers.filter(\.hasEnded)
     try requireRunning(ended.filter { !$0.wasKilled })
+    for server in ended where restarts[server.number] == nil && !LiveStatus.isPossible(on: terminal) {
+      terminal.note("S\(server.number) was killed")
+    }
     restarts = ended.reduce(into: [:]) { $0[$1.number] = restarts[$1.number] ?? .now + .seconds(Self.downtime) }
     for server in ended where restarts[server.number].map({ $0 <= .now }) == true { try start(server, terminal) }
   }

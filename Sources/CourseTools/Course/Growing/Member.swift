@@ -74,8 +74,9 @@ extension Member {
     }
     return zip([nil] + commas, commas + [nil]).map { before, after in
       let binding = tokens[(before.map { $0 + 1 } ?? tokens.startIndex)...]
+      let type = binding.dropFirst(2).drop { $0 == "Vocabulary" }.prefix(2).map { $0.text.trimmingPrefix(".") }
       return Member(
-        signature: String(binding.first?.text ?? ""), type: binding.dropFirst(2).prefix(2).map(\.text),
+        signature: String(binding.first?.text ?? ""), type: type,
         introducer: introducer, commaBefore: before.map { tokens[$0] }, commaAfter: after.map { tokens[$0] })
     }
   }

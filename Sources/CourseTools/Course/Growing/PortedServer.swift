@@ -60,9 +60,12 @@ extension PortedServer {
       replaceComments()
       addMembers()
     }
-    let unplaced = new.requirements.filter { item in !files.values.contains { $0.contains(item.comment) } }
-    let members = unplaced.map { "// `\($0.member.signature)`\n//\n" + $0.comment.replacing("  ///", with: "//") }
-    let parts = [new.typeComment.replacing("///", with: "//")] + new.introduction + members + new.refinements
+    let earlier =
+      "// What the earlier labs specify still applies. Their starters are in \(Layout.folder(of: "EmptyServers"))."
+    let members = new.requirements.map {
+      "// `\($0.member.signature)`\n//\n" + $0.comment.replacing("  ///", with: "//")
+    }
+    let parts = [new.typeComment.replacing("///", with: "//"), earlier] + new.introduction + members + new.refinements
     files[lesson.requirementsFile, default: ""] += parts.map(\.trimmed).joined(separator: "\n\n") + "\n"
   }
 
@@ -80,14 +83,14 @@ extension PortedServer {
     stubs = missing.map(\.member.signature)
     let outline = outline
     func clashes(_ item: ServerStarter.Requirement) -> Bool {
-      item.member.isProperty && !outline.members(item.member.signature).isEmpty
+      !outline.members(item.member.signature).isEmpty
     }
     let conformance = outline.lists(new.protocolName) ? "" : ": \(new.protocolName)"
     let plain = missing.filter { !clashes($0) }
     if !plain.isEmpty || !conformance.isEmpty { append("extension \(new.typeName)\(conformance)", with: plain) }
     guard missing.contains(where: clashes) else { return }
     append(
-      "// The server already has a property with the same name but another type, so this extends the protocol.\n"
+      "// The server uses these names with other types. Once you rename those members, you can move these into it.\n"
         + "extension \(new.protocolName) where Self == \(new.typeName)", with: missing.filter(clashes))
   }
 

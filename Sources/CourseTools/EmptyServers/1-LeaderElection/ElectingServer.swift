@@ -51,7 +51,8 @@ public struct ElectingServer: RaftServer {
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - Restart the election timer only for the reasons listed at `timerFired`. A higher term alone is not one of them.
 //   [Timers/replies, Timers/election: 2 points]

@@ -49,7 +49,8 @@ public struct ShardMachine: ReadableMachine {
   public init(serialized bytes: [UInt8]) throws(Undecodable) {}
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - Enforce the size limit exactly, and keep a deleted shard's data out of the snapshot.
 //   [Duplicates/size: 2 points]

@@ -61,7 +61,8 @@ public struct ReplicatingServer: ReplicatedLog {
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - Pipeline: send each command at once, until `settings.replication.window` requests to the follower are unanswered.
 //   [Pipelines/window: 1 point]

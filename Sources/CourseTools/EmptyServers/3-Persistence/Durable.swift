@@ -78,7 +78,8 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   }
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - Save an event's changes, and only those, with one write and one sync. Even a leader syncs before it sends entries.
 //   [Writes/ownEntries: 7 points]

@@ -9,7 +9,7 @@ import Vocabulary
 // A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
 // refinements are at the end of this file.
 //
-// - Request them on every server, through the last applied entry, and never if the interval is nil.
+// - Request snapshots on every server, through the last applied entry, and never if the interval is nil.
 //   [Compacting/policy, Compacting/request, Compacting/never: 6 points]
 // - Accept an AppendEntries request that starts before the base, and store its entries after the base.
 //   [Compacting/late, Compacting/over: 4 points]
@@ -75,7 +75,8 @@ public struct CompactingServer: CompactedLog {
   }
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - Request snapshots with the threshold that is described at `compact`.
 //   [Compacting/interval, Compacting/restart, Compacting/again: 6 points]

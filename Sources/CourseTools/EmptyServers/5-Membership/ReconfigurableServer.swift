@@ -104,7 +104,8 @@ public struct ReconfigurableServer: Reconfigurable {
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) { (.refused(.notLeader(nil)), []) }
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - Catching up proceeds in rounds and has limits, as described at `change`.
 //   [NewServers/caughtUp, NewServers/uncommitted, NewServers/stuck: 6 points]

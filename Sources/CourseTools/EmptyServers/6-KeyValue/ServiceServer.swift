@@ -114,7 +114,8 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   public var stateMachineSnapshot: (last: Index, data: [UInt8])? { nil }
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - A copy of a pending request gets no entry and no response. An outdated request gets no response.
 //   [Requests/twice, SessionStories/numbers: 2 points]

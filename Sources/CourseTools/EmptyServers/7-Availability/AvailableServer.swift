@@ -15,7 +15,7 @@ import Vocabulary
 // refinements are at the end of this file.
 //
 // - A new leader appends a no-op, and a cluster's first leader its configuration. In lesson 8, a leader serves no read
-//   until it has committed an entry from its term. As in earlier lessons, a sole voter leads immediately, and an
+//   until it has committed an entry from its term. A sole voter must now lead as soon as it starts, and an
 //   AppendEntries from an older term gets a refusal.
 //   [EarlierLessons/beginning, ForcedResets/alone: 4 points]
 // - Number snapshot chunks like other requests. You may use one counter, or one for each follower.
@@ -157,7 +157,8 @@ public struct AvailableServer: LeadershipTransferring {
   public mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) { (.refused(.notLeader(nil)), []) }
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - Skip PreVote once after refusing a candidate with an outdated log, as described at `timerFired`.
 //   [MixedClusters/elections, MixedClusters/onlyCandidate, PreVotes/refusedLeader: 7 points]

@@ -124,14 +124,14 @@ extension ReadingServer: LeadershipTransferring {
   }
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - Resend lost ConfirmLeadership and ReadIndex requests instead of waiting for the client to retry.
 //   [LeaderReading/lostQuestions, ReadingAnywhere/lost: 6 points]
-// - Use leases (thesis §6.4.1) if the settings enable them, for their full duration.
-//   [Leases/atOnce, Leases/duration: 7 points]
-// - Leases are safe only if a server is sticky after a restart, as described at `boot`, but not after its first start.
-//   [Leases/promise: 1 point]
+// - Use leases (thesis §6.4.1) if the settings enable them, for their full duration. They are safe only if a server is
+//   sticky after a restart, as described at `boot`. It is not sticky after its first start.
+//   [Leases/atOnce, Leases/duration, Leases/promise: 8 points]
 // - Answer or redirect promptly, so that the given client needs no extra attempts or timeouts.
 //   [ReadingAnywhere/spread, ReadingAnywhere/redirected, ReadingAnywhere/down: 3 points]
 // - Keep the given client's behavior: it tries another server after one timeout.

@@ -62,7 +62,8 @@ public struct JournalNode: RaftServer {
   public var status: Status { Status(promise: .zero, segments: []) }
 }
 
-// Optional refinements. A solution is safe and works without them, and omitting one fails only the tests that it names.
+// Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
+// them. Omitting one fails only the tests that it names.
 //
 // - A writer sends no more batches of a segment to a node that is out of sync.
 //   [Writing/rejoin: 2 points]

@@ -36,7 +36,9 @@ struct CarryOver: Encodable {
     let items =
       changes + ["This lab's requirements are in \(requirements)."] + (from < lesson.number ? [earlier] : [])
       + ["For the empty starter instead, run `swift run lab reset \(lesson.number)`."]
-    let heading = "Carried over your server from lab \(from) (\(counted(files.count, "file"))), and renamed its type."
+    let heading =
+      "Carried over your server from lab \(from) (\(counted(files.count, "file"))), renamed its type, and updated the"
+      + " starter's comments."
     return ([heading.wrapped()] + items.map { $0.wrapped(after: "  - ") }).joined(separator: "\n")
   }
 }

@@ -24,9 +24,7 @@ struct SubmissionReceipt {
 
   private func result(of status: LessonStatus) -> String {
     guard let origin = origins[status.lesson] else { return status.lastResult }
-    let number = status.lesson.number
-    return
-      "Lesson \(number): your lab \(origin.number) server. For its mark, run `swift run lab test \(number) --latest`."
+    return "Lesson \(status.lesson.number), \(status.lesson.title.lowercased()): your lab \(origin.number) server"
   }
 
   private var scoring: String {
@@ -38,6 +36,9 @@ struct SubmissionReceipt {
 
   private var warnings: [String] {
     standings.filter { origins[$0.lesson] == nil }.flatMap(\.warnings)
+      + origins.keys.map(\.number).sorted().map {
+        "lesson \($0): the latest server may earn a different mark; `swift run lab test \($0) --latest` shows it"
+      }
       + omitted.map { "\($0) is not included; only Swift files and \(Lesson.answersFile) are" }
   }
 

@@ -74,6 +74,8 @@ extension Raft {
     let distance =
       bug("singleByCount") ? abs(voters.count - now.voters.count) : voters.symmetricDifference(now.voters).count
     if single, distance > 1 { return .refused(.moreThanOne) }
+    let reachable = active.union(wasActive).union([id]).union(voters.subtracting(now.voters))
+    if alt("activeQuorum"), !quorum(reachable, [voters]) { return .refused(.noVoterLeft) }
     staging = Staging(voters: voters, fresh: voters.subtracting(now.voters), goal: lastIndex)
     for peer in staging.required.fresh {
       adopt(peer)
