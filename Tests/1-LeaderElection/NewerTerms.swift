@@ -142,7 +142,7 @@ struct NewerTerms {
     "A follower ignores unrelated timers, and adopts the term of a later lesson's message",
     .graded("§5.1"))
   func laterLessons() {
-    lab.enforcing(.roles).examine(servers: 3, absent: [2, 3]) { cluster in
+    lab.examine(servers: 3, absent: [2, 3]) { cluster in
       try cluster.inject(cluster.heartbeat(of: 2), from: 2, to: 1)
       let metadata = SnapshotMetadata(last: .origin, configuration: cluster.simulation.configuration)
       for term: Term in [1, 2, 4] {
@@ -162,6 +162,9 @@ struct NewerTerms {
           S1 was in term 2 and received InstallSnapshot from term \(term). Expected it to be in term \(max(2, term)), \
           but it is in term \(cluster.term(1)).
           """)
+        try require(
+          [.follower(of: 2), .follower(of: nil)].contains(cluster.role(1)), .convention(.roles),
+          "Expected S1 to remain a follower after InstallSnapshot, but it changed its role or its leader.")
         try require(
           term > 2 || isHandled || !step.arms(.election), .convention(.electionTimer),
           "Expected S1 to ignore InstallSnapshot in this lesson, but it restarted its election timer.")

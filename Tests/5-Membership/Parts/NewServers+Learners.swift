@@ -32,7 +32,8 @@ extension NewServers {
       try cluster.start(5)
       try cluster.run(for: .seconds(1))
       try cluster.branch { cluster in
-        try cluster.resetPeers(to: [4], at: 4)
+        // A server from lab 7 refuses a reset while it has a leader.
+        guard try cluster.resetPeers(to: [4], at: 4) != .refused(.leaderIsAlive) else { return }
         try cluster.expect(4, inForce: voters([4]), "resetPeers was called on S4", else: .convention(.learners))
       }
       for id in cluster.servers {
