@@ -150,15 +150,14 @@ let folders: [String: [Target]] = [
   "Sources/Runtime": [
     library("FileDisk", ["Vocabulary"]),
     library(
-      "Cluster",
-      raftLessons + ["FileDisk", "Wire", "Digest", "Vocabulary", "Bytes"], settings: Build.cluster),
+      "Cluster", raftLessons + ["FileDisk", "Wire", "Digest", "Vocabulary", "Bytes"], settings: Build.cluster),
     library("RaftCluster", ["Cluster", "Persistence", "Availability", "Reads", "Vocabulary", "Bytes"]),
     library(
       "RaftTesting",
       simulation + ["RaftCluster", "Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Bytes"]),
     program(
-      "raft", raftLessons + ["Cluster", "FileDisk", "Linearizability", "Vocabulary", "Console"], settings: Build.cluster
-    ),
+      "raft", raftLessons + ["Cluster", "FileDisk", "Linearizability", "Vocabulary", "Console"],
+      settings: Build.cluster),
     program("visits", ["Cluster"], embed: []),
   ],
   "Sources/CourseTools": [

@@ -23,9 +23,9 @@ def check(cluster: subprocess.Popen[bytes], log: Path) -> None:
             time.sleep(0.2)
 
     wait_for("a leader", lambda: "leader in term" in log.read_text())
-    ports = dict(re.findall(r"(S\d) +redis-cli -p (\d+)", log.read_text()))
+    ports: dict[str, str] = dict(re.findall(r"(S\d) +redis-cli -p (\d+)", log.read_text()))
     wait_for("the write to succeed", lambda: redis(ports["S1"], "SET", "greeting", "hello") == "OK")
-    leader = re.findall(r"(S\d) is (?:the )?leader in term", log.read_text())[-1]
+    leader: str = re.findall(r"(S\d) is (?:the )?leader in term", log.read_text())[-1]
     os.kill(int(re.findall(rf"{leader} has pid (\d+)", log.read_text())[-1]), signal.SIGKILL)
     for name in sorted(ports, key=lambda name: name == leader):
         wait_for(f"{name} to return the key", lambda: redis(ports[name], "GET", "greeting") == "hello")

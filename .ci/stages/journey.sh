@@ -46,7 +46,8 @@ shows "Raft server: your lab 7; journal: your lab 3; service: your lab 6"
 
 step "Lab 7's server earns full marks for lab 1"
 lab submit 1 --latest --output "$CI_WORK/student.zip"
-expect 0 "student.* 100" in_course lab grade "$CI_WORK/student.zip" --labs 1 --output "$CI_WORK/grades"
+expect 0 "student.* 100" in_course lab grade "$CI_WORK/student.zip" --labs 1 --settings Labs/settings.json \
+  --output "$CI_WORK/grades"
 
 step "With the solutions, lab 2's server runs inside the reference journal and service"
 cd "$course"

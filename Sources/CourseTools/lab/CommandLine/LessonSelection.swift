@@ -17,8 +17,8 @@ struct LessonSelection: Equatable {
   /// A sentence that tells the user whose code the servers run.
   var words: String {
     guard !own.isEmpty else { return "These servers run the reference solution." }
-    return
-      "These servers run your code for \(own.inWords)\(own == built ? "" : ", and the reference solution for the rest")."
+    let rest = own == built ? "" : ", and the reference solution for the rest"
+    return "These servers run your code for \(own.inWords)\(rest)."
   }
 
   /// Describes the first piece of these servers that the student has not written; nil if they are complete.

@@ -63,6 +63,20 @@ struct OwnStackTests {
     }
   }
 
+  @Test(
+    "an earlier lab is blamed only if its code runs, and broke more than a convention",
+    arguments: [(3, "safety", true), (3, "convention", false), (2, "safety", false)])
+  func earlierFailure(number: Int, category: String, isBlamed: Bool) throws {
+    try withLabs(open: [1, 2, 3, 4]) { context in
+      let checkout = context.checkout
+      let files = try checkout.checksum(of: Lesson.all[number - 1])
+      let result = #"{"test": "A/b", "points": 1, "passed": false, "files": \#(files), "violations": ["\#(category)"]}"#
+      try checkout.write(#"{"lessons": {"\#(number)": [\#(result)]}}"#, to: Progress.file)
+      let selection = try LessonSelection(onWrittenLabs: Lesson.all[3], from: .labs, in: checkout)
+      #expect(try selection.earlierFailure(in: checkout)?.contains("lab 3, which fails A/b") == (isBlamed ? true : nil))
+    }
+  }
+
   @Test("`lab test all` builds open-form labs together, and guided labs that follow them separately")
   func groups() throws {
     try withLabs(open: [1, 2, 3, 4], guided: [5, 6]) { context in
