@@ -45,7 +45,7 @@ struct NewerTerms {
     lab.examine(servers: 3) { cluster in
       try cluster.elect(1, with: [2, 3])
       let step = try cluster.inject(message(kind, of: 5), from: 3, to: 1)
-      if kind == .requestVote, cluster.isIgnoredByStickyLeader(step) { return }
+      if kind == .requestVote, try cluster.isIgnoredByStickyLeader(step) { return }
       try require(
         !cluster.leads(1) && cluster.term(1) == 5, .progress(.termRule),
         """
@@ -127,7 +127,7 @@ struct NewerTerms {
       try require(
         cluster.leads(1), .convention(.stability),
         "Expected S1 to remain the leader after a delayed vote request from its own term, but it stepped down.")
-      if cluster.isIgnoredByStickyLeader(step) { return }
+      if try cluster.isIgnoredByStickyLeader(step) { return }
       guard let reply = step.vote else {
         throw Violation(
           .convention(.voteRule), "Expected S1, the leader, to refuse S2's vote request, but it sent no reply.")
@@ -228,8 +228,12 @@ struct NewerTerms {
 }
 
 extension CheckedCluster {
-  /// Whether a leader ignored a message because it is sticky (§6), as a server from lab 5 or later is.
-  fileprivate func isIgnoredByStickyLeader(_ step: Step) -> Bool {
-    leads(step.server) && step.sent.isEmpty && simulation.server(step.server)?.membership?.isSticky == true
+  /// Whether the leader S1 ignored a message because it is sticky (§6), as a server from lab 5 or later is. A server
+  /// that does not report its stickiness is recognized by the timer that a follower arms.
+  fileprivate func isIgnoredByStickyLeader(_ step: Step) throws -> Bool {
+    guard leads(1), step.sent.isEmpty else { return false }
+    if simulation.server(1)?.membership?.isSticky == true { return true }
+    var copy = self
+    return try copy.inject(heartbeat(of: term(1)), from: 1, to: 3).arms(Timer("stickiness"))
   }
 }
