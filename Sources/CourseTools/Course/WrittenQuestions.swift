@@ -31,6 +31,17 @@ package struct WrittenQuestions {
     !["", template.trimmed, bareTemplate.trimmed].contains(text.withLineFeeds.trimmed)
   }
 
+  /// The numbers of the questions that have no answer in the text of an answers file, in ascending order.
+  package func unanswered(in text: String) -> [Int] {
+    let parts = template.split(separator: "\n## Question ")
+    var questions: [Int: String] = [:]
+    for part in parts.dropFirst() {
+      if let number = Int(part.prefix(while: \.isNumber)) { questions[number] = String(part.drop(while: \.isNumber)) }
+    }
+    let instructions = Set((bareTemplate + parts[0]).lines.map(\.trimmed))
+    return AnswerSheet(text.lines.map(\.trimmed).filter { !instructions.contains($0) }, questions: questions).unanswered
+  }
+
   /// The template for a handout whose questions were not found. Existing repositories may have it for any lab.
   private var bareTemplate: String { "\(title)Answer the questions under \"Before you submit\" in README.md here.\n" }
 

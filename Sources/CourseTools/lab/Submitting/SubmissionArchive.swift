@@ -22,6 +22,8 @@ struct SubmissionArchive {
   private(set) var files: [(path: String, bytes: [UInt8])] = []
   /// The other files that the student has added to the labs' folders.
   private(set) var omitted: [String] = []
+  /// The numbers of each lesson's written questions that the archive has no answer to.
+  private(set) var unanswered: [Lesson: [Int]] = [:]
 
   /// Collects the lessons' files. Each of `servers` replaces the student's code in its lab.
   init(of lessons: [Lesson], servers: [Lesson: PortedServer] = [:], in checkout: Checkout) throws {
@@ -37,6 +39,9 @@ struct SubmissionArchive {
           files.append((path, bytes))
         }
       }
+      let answers = files.filter { $0.path.lowercased() == lesson.answers.lowercased() }
+      let texts = answers.compactMap { try? DecodedText($0.bytes).text }
+      unanswered[lesson] = questions.unanswered(in: texts.joined(separator: "\n"))
       if let server = servers[lesson] { Self.substitute(server, for: lesson, in: &files) }
     }
     let version = try Git(of: checkout)?

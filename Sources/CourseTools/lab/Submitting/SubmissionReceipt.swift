@@ -11,6 +11,8 @@ struct SubmissionReceipt {
   var omitted: [String] = []
   /// For each lesson whose server was replaced, the later lab that the server comes from.
   var origins: [Lesson: Lesson] = [:]
+  /// The numbers of each lesson's unanswered questions.
+  var unanswered: [Lesson: [Int]] = [:]
 
   func text(on terminal: Terminal) -> String {
     let title = terminal.paint("\(archive): \(counted(manifest.files.count, "file"))", .bold)
@@ -34,12 +36,21 @@ struct SubmissionReceipt {
         + " every test earns full marks either way."
   }
 
+  private func answersWarning(for status: LessonStatus) -> String? {
+    let lesson = status.lesson
+    guard let numbers = unanswered[lesson], let last = numbers.last else { return nil }
+    let others = numbers.dropLast().map { "\($0)" }.joined(separator: ", ")
+    let questions = others.isEmpty ? "question \(last)" : "questions \(others) and \(last)"
+    return "lesson \(lesson.number): found no answer to \(questions) in \(lesson.answers)"
+  }
+
   private var warnings: [String] {
-    standings.filter { origins[$0.lesson] == nil }.flatMap(\.warnings)
+    let answers: [String] = standings.compactMap(answersWarning)
+    return standings.filter { origins[$0.lesson] == nil }.flatMap(\.warnings)
       + origins.keys.map(\.number).sorted().map {
         "lesson \($0): the latest server may earn a different mark; `swift run lab test \($0) --latest` shows it"
       }
-      + omitted.map { "\($0) is not included; only Swift files and \(Lesson.answersFile) are" }
+      + answers + omitted.map { "\($0) is not included; only Swift files and \(Lesson.answersFile) are" }
   }
 
   /// The JSON output.

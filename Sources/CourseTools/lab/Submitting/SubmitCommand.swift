@@ -30,7 +30,7 @@ struct SubmitCommand: Command {
     let receipt = SubmissionReceipt(
       archive: output ?? usualName, manifest: archive.manifest,
       standings: try lessons.map { try status(of: $0, isReplaced: servers[$0] != nil, in: context.checkout) },
-      omitted: archive.omitted, origins: servers.mapValues(\.origin))
+      omitted: archive.omitted, origins: servers.mapValues(\.origin), unanswered: archive.unanswered)
     try context.show(format, text: receipt.text(on: context.terminal), document: receipt.document)
     return true
   }
@@ -82,8 +82,8 @@ extension SubmitCommand {
     swift run lab submit [N …] [--latest] [--output FILE] [--force] [--format text|json]
 
     Packs your Swift files and answers.md for the given lessons into a zip archive. By default, it includes every lesson
-    that you have worked on. It then lists the archive's contents and the marks from your latest test runs. Open holes
-    and untested edits produce a warning, but the files are still included.
+    that you have worked on. It then lists the archive's contents and the marks from your latest test runs. Open holes,
+    untested edits and unanswered questions produce a warning, but the files are still included.
 
       --latest         hand in your latest open-form Raft server for the earlier labs too; your files are not changed
       --output FILE    the archive to write (default: submission.zip, or submission-1-2.zip, next to Package.swift)

@@ -119,6 +119,17 @@ struct GrowingServerTests {
     }
   }
 
+  @Test("a lab that gets the latest server still needs its own answers")
+  func unanswered() throws {
+    try withServer(in: 7) { checkout in
+      try checkout.write("Answer in a few sentences each:\n  1. Why?\n", to: lesson(4).handout)
+      let printed = Printed()
+      let command = try SubmitCommand(parsing: ["4", "--latest"])
+      #expect(try command.run(in: Context(checkout: checkout, terminal: printed.terminal)))
+      #expect(printed.results.contains("lesson 4: found no answer to question 1"))
+    }
+  }
+
   @Test("the copy for --latest follows the student's edits, and points to their files")
   func stages() throws {
     try withServer(in: 5) { checkout in

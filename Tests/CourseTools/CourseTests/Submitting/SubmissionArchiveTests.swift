@@ -91,7 +91,7 @@ struct SubmissionArchiveTests {
     }
   }
 
-  @Test("the receipt warns only about open holes and untested code")
+  @Test("the receipt warns about open holes and untested code")
   func warns() throws {
     let hole = OpenHole(number: "1.3", file: "A.swift", line: 1)
     let test = Progress.Test(test: "A/a", points: 2, passed: true)

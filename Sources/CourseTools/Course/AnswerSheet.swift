@@ -1,0 +1,79 @@
+/// A student's answers file, divided by question. Students need not keep the template's layout, so this recognizes the
+/// usual ways to number answers, and assumes that text without numbers answers everything.
+struct AnswerSheet {
+  /// The start of an answer, such as `## Question 2`, `**Q2:**` or `2.`.
+  private struct Label {
+    let numbers: [Int]
+    /// A plain list item may also be a step of a schedule inside an answer.
+    let isListItem: Bool
+    let rest: String
+
+    init?(_ line: String) {
+      let pattern = /([#*_ (-]*)((?:question|answer|q|a)s? ?#?)?(\d+(?:(?:, | and | & )\d+)*)( ?[.:)*_–—-]+|)( .*|)/
+      guard let match = line.lowercased().wholeMatch(of: pattern) else { return nil }
+      let isHeading = match.1.contains("#") || match.1.contains("**")
+      guard isHeading || !match.4.isEmpty || match.2 != nil else { return nil }
+      numbers = match.3.split { !$0.isNumber }.compactMap { Int($0) }
+      isListItem = !isHeading && (match.2 == nil || match.4.isEmpty && !match.5.isEmpty)
+      rest = String(match.5)
+    }
+  }
+
+  /// More words than this before the first label are an answer, not a title and a name.
+  private static let maxTitleWords = 20
+  private static let placeholders: Set<String> = ["answer", "todo", "tbd"]
+
+  private let questions: [Int: String]
+  private var preamble: [String] = []
+  private var sections: [Int: [String]] = [:]
+  /// The numbers that have a label other than a list item.
+  private let headed: Set<Int>
+
+  /// Divides the lines of a file. `questions` has the text of each question, by number.
+  init(_ lines: [String], questions: [Int: String]) {
+    let labels = lines.map { Label($0) }
+    let headed = Set(labels.compactMap { $0 }.filter { !$0.isListItem }.flatMap(\.numbers))
+    (self.questions, self.headed) = (questions, headed)
+    var current: [Int] = []
+    for (line, label) in zip(lines, labels) {
+      var text = line
+      if let label, label.numbers.allSatisfy({ questions[$0] != nil }),
+        !label.isListItem || headed.isDisjoint(with: label.numbers)
+      {
+        (current, text) = (label.numbers, label.rest)
+      }
+      if current.isEmpty { preamble.append(text) }
+      for number in current { sections[number, default: []].append(text) }
+    }
+  }
+
+  /// The numbers of the questions without an answer, in ascending order.
+  var unanswered: [Int] {
+    let numbers = questions.keys.sorted()
+    let wordCount = preamble.filter { !$0.hasPrefix("#") }.flatMap(Self.words).count(where: Self.isContent)
+    if headed.isEmpty, wordCount > (sections.isEmpty ? 0 : Self.maxTitleWords) { return [] }
+    let open = numbers.filter { !isAnswered($0) }
+    // The answers may form one list above or below an otherwise untouched template.
+    guard let last = numbers.last, open.starts(with: numbers.dropLast()) else { return open }
+    let listed = (preamble + sections[last, default: []]).flatMap { Label($0)?.numbers ?? [] }
+    return listed == numbers ? [] : open
+  }
+
+  private func isAnswered(_ number: Int) -> Bool {
+    let lines = sections[number, default: []].filter { !$0.isEmpty }
+    var words = lines.flatMap(Self.words)
+    if let question = words.firstRange(of: Self.words(in: questions[number, default: ""])) {
+      words.removeSubrange(question)
+    } else if lines.allSatisfy({ $0.hasPrefix(">") }), lines.joined().contains("?") {
+      // A course update has reworded the question since the file was created.
+      return false
+    }
+    return words.contains(where: Self.isContent)
+  }
+
+  private static func isContent(_ word: String) -> Bool { !placeholders.contains(word) }
+
+  private static func words(in text: String) -> [String] {
+    text.lowercased().split { !$0.isLetter && !$0.isNumber }.map { String($0) }
+  }
+}
