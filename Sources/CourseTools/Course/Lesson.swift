@@ -194,7 +194,7 @@ package struct Lesson: Hashable, Sendable {
     Lesson(
       number: 10, name: "Shards", title: "Shards",
       teaches: "Dividing a store among Raft groups, and moving its shards",
-      text: .spanner, reading: "§2 through §2.2",
+      text: .spanner, reading: "§2 through §2.2 (optional)",
       chapters: [
         "Maps", "Contents", "Slots", "Directories", "Owners", "Duplicates", "Versions", "Restarts", "Routers",
         "Clients", "Migrations", "Movers", "Reconfigurations", "Interruptions", "Safety", "LongRuns", "ServerLists",
