@@ -99,7 +99,8 @@ struct Clients {
       try cluster.expectNothingLost()
       try cluster.conventions.require(
         cluster.simulation.world.traffic(ofRequestsFrom: 2, to: 2).messages == before, .convention(.cost),
-        "Expected C2 to go straight to group 2 once that group had served it, but it asked group 1 again.")
+        "Expected C2 to go straight to group 2 once that group had served it, but it asked group 1 again.",
+        advice: "What does the client remember from one call to the next?")
     }
   }
 
@@ -187,7 +188,8 @@ struct Clients {
         for place in invalid.map({ cluster.call($0, by: 2) }) {
           if case .refused = try cluster.outcome(of: place) { continue }
           throw Violation(
-            .progress(.callsComplete), "Expected \(cluster.name(of: place)) to be refused, but it was not.")
+            .progress(.callsComplete), "Expected \(cluster.name(of: place)) to be refused, but it was not.",
+            advice: "A client must refuse an invalid command instead of retrying it.")
         }
         try cluster.perform(.get("a"))
       }
@@ -195,7 +197,8 @@ struct Clients {
       let replies = try commands.map { cluster.submit($0) }.map { try cluster.result(of: $0) }
       try require(
         replies.last == .value("x12"), .safety(.linearizability),
-        "Expected the queued get to read \"x12\", but the replies are \(replies.map(words.describe)).")
+        "Expected the queued get to read \"x12\", but the replies are \(replies.map(words.describe)).",
+        advice: "Does each call start only after the previous one has ended?")
     }
   }
 
@@ -211,7 +214,8 @@ struct Clients {
         try cluster.run(for: .seconds(3))
         try cluster.conventions.require(
           count() - before < 300, .convention(.cost),
-          "\(situation). Expected C2 to send fewer than 300 requests in 3 seconds, but it sent \(count() - before).")
+          "\(situation). Expected C2 to send fewer than 300 requests in 3 seconds, but it sent \(count() - before).",
+          advice: "What does the client do after a round in which no group served the shard?")
       }
       try cluster.branch { cluster in
         try cluster.addClients()

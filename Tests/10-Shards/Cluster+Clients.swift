@@ -141,10 +141,11 @@ extension Cluster {
       """
       Expected each successful admin command to have created one map, and no other command to have created any. They \
       reported the versions \(versions), but the directory has reached version \(latest).
-      """)
+      """, advice: "Compare the replies to each Begin with what its mover did next, and with what it reported.")
     try require(
       maps.pending == nil, .progress(.callsComplete),
-      "All admin commands have ended, but map \(latest) is still pending.")
+      "All admin commands have ended, but map \(latest) is still pending.",
+      advice: "A command ends only once its map is current. What did the directory last reply to that map's mover?")
     for group in shardGroups where running.isSuperset(of: group.servers) {
       for (shard, slot) in try slots(of: group.id).enumerated() {
         let expected: SlotStatus.State = maps.current.owner(of: shard)?.servers == group.servers ? .serving : .absent

@@ -70,7 +70,7 @@ extension Cluster {
   /// Sends a request, and checks its reply. `situation` completes the failure message.
   mutating func expect(
     _ request: ShardRequest, at id: Int, _ expected: ShardReply, _ check: Check = .progress(.shardReplies),
-    _ situation: String = ""
+    _ situation: String = "", advice: String? = nil
   ) throws {
     let reply = try ask(request, at: id)
     try conventions.require(
@@ -78,7 +78,7 @@ extension Cluster {
       """
       \(situation.isEmpty ? "" : "\(situation). ")Expected \(groups[id].name.lowercased()) to answer \
       "\(words.describe(request))" with "\(words.describe(expected))", but it answered "\(words.describe(reply))".
-      """)
+      """, advice: advice)
   }
 
   // MARK: Shard 1

@@ -117,7 +117,8 @@ struct Duplicates {
       let snapshot = cluster.simulation.server(2)?.stateMachineSnapshot?.data ?? []
       try cluster.conventions.require(
         snapshot.count < half.count, .convention(.limits),
-        "Expected group 1's snapshot to shrink after it deleted the shard, but it has \(snapshot.count) bytes.")
+        "Expected group 1's snapshot to shrink after it deleted the shard, but it has \(snapshot.count) bytes.",
+        advice: "What does a slot still store after a delete?")
       for (key, sequence) in [("y", 3), ("a", 4)] {
         let (before, value) = (try cluster.ask(StoreCommand.get(key).request(as: call(1, 1)), at: 2), half + [1])
         let reply = try cluster.ask(put(key, key == "y" ? [] : value, sequence), at: 2)

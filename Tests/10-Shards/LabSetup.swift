@@ -16,11 +16,21 @@ let lab = makeLab(groupsOf: 1)
 /// The test harness for groups of three. S1 to S3 are the directory, and S4 to S6 are group 1.
 let replicatedLab = makeLab(groupsOf: 3)
 
+/// Advice for the rules of earlier lessons, whose own advice is about Raft and sessions. An empty text omits it.
+private let borrowedAdvice: [Property: String] = [
+  .exactlyOnce: "Follow the call's ID. What did the duplicate table hold for its caller each time the call arrived?",
+  .linearizability: "Follow the key's shard. Which group answered each call, and what did its slot contain then?",
+  .callsComplete: "Which reply or timeout did the client handle last, and what did it do next?",
+  .limits: "`ShardRequest.maxShardSize` defines how a shard's size is counted.",
+  .durability: "Can the state machine decode every snapshot that it writes?",
+  .sessions: "", .stateMachineSafety: "", .coverage: "",
+]
+
 /// Returns a harness for groups of this size. `adjust` can change a run's settings, depending on its seed.
 func makeLab(
   groupsOf size: Int, adjust: @escaping @Sendable (inout Settings, _ seed: UInt64) -> Void = { _, _ in }
 ) -> Lab<Submitted<ShardServer>> {
-  Lab(lesson: 10).checkingHistory { try $0.expectLinearizable(within: $1) }
+  Lab(lesson: 10).advising(borrowedAdvice).checkingHistory { try $0.expectLinearizable(within: $1) }
     .usingClusters { count, settings, link, seed, trace in
       var (settings, link) = (settings, link)
       adjust(&settings, seed)
@@ -78,13 +88,15 @@ extension ShardMap {
     let counts = ids.map { shards(of: $0).count }
     try require(
       counts.allSatisfy { count in counts.allSatisfy { $0 - count <= 1 } }, .convention(.rebalancing),
-      "Expected the groups \(ids.sorted()) to have nearly equal numbers of shards in \(self), but they do not.")
+      "Expected the groups \(ids.sorted()) to have nearly equal numbers of shards in \(self), but they do not.",
+      advice: "The groups' numbers of shards may differ by at most one.")
     let moved = old.owners.indices.filter { old.owners[$0] != owners[$0] }
     for (loser, gainer) in moved.flatMap({ one in moved.map { (old.owners[one], owners[$0]) } })
     where ids.contains(loser) {
       try require(
         loser != gainer && shards(of: loser).count >= shards(of: gainer).count, .convention(.rebalancing),
-        "Expected the fewest moves from \(old) to \(self), but group \(loser) could have kept another shard.")
+        "Expected the fewest moves from \(old) to \(self), but group \(loser) could have kept another shard.",
+        advice: "Which groups keep the larger shares if the shards do not divide evenly?")
     }
   }
 }

@@ -41,7 +41,7 @@ struct Owners {
             """
             \(situation). Expected a follower of group \(id) to read "x", but \
             it answered "\(words.describe(reply))".
-            """)
+            """, advice: "A read that bypasses the log must get the same reply from the slot as one that is applied.")
         }
       }
       try cluster.install(version: 1, at: 1)
@@ -90,13 +90,15 @@ struct Owners {
         if case .refused? = answer { continue }
         try cluster.conventions.require(
           answer == .done(ShardReply.rejected.bytes), .convention(.shardReplies),
-          "Expected the group to refuse or reject \(description), but it did not.")
+          "Expected the group to refuse or reject \(description), but it did not.",
+          advice: "Where is a request validated before it reaches a slot?")
       }
       try cluster.ask(.install(shard: 3, version: 1, contents: [0xFF]), at: 1)
       let slot = try cluster.slots(of: 1)[3]
       try cluster.conventions.require(
         slot.state == .absent, .convention(.shardReplies),
-        "Expected an install with malformed contents to be rejected, but the group serves the shard.")
+        "Expected an install with malformed contents to be rejected, but the group serves the shard.",
+        advice: "What happens to an install whose contents cannot be decoded?")
     }
   }
 }

@@ -124,7 +124,8 @@ struct Reconfigurations {
       for shard in maps.current.shards(of: 3 - dead) {
         try require(
           maps.pending?.owners[shard] != 3 || slots[shard].state == .serving, .progress(.callsComplete),
-          "Expected shard \(shard) to move to group 3 within 30 seconds, although group \(dead) is down.")
+          "Expected shard \(shard) to move to group 3 within 30 seconds, although group \(dead) is down.",
+          advice: "What does the mover do with the remaining moves after one group has timed out?")
         try cluster.perform(.append(String(Array("labcdefghijk")[shard]), bytes("y")))
       }
       try cluster.heal()
@@ -163,7 +164,9 @@ struct Reconfigurations {
         \(outcomes.map(cluster.wording.outcome).joined(separator: "; ")).
         """, advice: "Which moves does the next map need, and why is it refused?")
       let ids = try cluster.maps().current.groups.map(\.id)
-      try require(ids == [2, 3], .safety(.oneMap), "Groups 2 and 3 joined, and group 1 left, but the map has \(ids).")
+      try require(
+        ids == [2, 3], .safety(.oneMap), "Groups 2 and 3 joined, and group 1 left, but the map has \(ids).",
+        advice: "Which map did each mover plan from, and what did the directory reply to its Begin?")
     }
   }
 
@@ -193,7 +196,7 @@ struct Reconfigurations {
         """
         Expected C1 to report map 2, which it created, but \
         it reported: \(cluster.wording.outcome(CallOutcome(reply))).
-        """)
+        """, advice: "What did the directory reply to the repeated Begin, and which version did the mover report?")
     }
   }
 }

@@ -53,10 +53,13 @@ struct Restarts {
       try cluster.compact(1)
       try cluster.restart(1)
       let maps = ShardReply.maps(DirectoryMaps(current: first, pending: second))
-      try cluster.expect(.query, at: 0, maps, .safety(.oneMap), "The directory has restarted from a snapshot")
+      try cluster.expect(
+        .query, at: 0, maps, .safety(.oneMap), "The directory has restarted from a snapshot",
+        advice: "Does the directory's snapshot restore both of its maps?")
       try require(
         cluster.register() != caller, .safety(.exactlyOnce),
-        "After a restart, the directory issued a caller number again.")
+        "After a restart, the directory issued a caller number again.",
+        advice: "Does the directory's snapshot include the last caller number?")
       try cluster.expectRepeatedBegin(of: second, as: call(1, 2), "The directory has restarted from a snapshot")
     }
   }

@@ -12,7 +12,9 @@ struct ServerLists {
   private func expectRefusal(of servers: ServerSet, as id: Int = 2, in cluster: inout Cluster) throws {
     let place = cluster.submit(.join(ShardGroup(id, servers: servers)))
     if case .refused = try cluster.outcome(of: place) { return }
-    throw Violation(.safety(.singleOwner), "Expected \(cluster.name(of: place)) to be refused, but it was not.")
+    throw Violation(
+      .safety(.singleOwner), "Expected \(cluster.name(of: place)) to be refused, but it was not.",
+      advice: "How does the mover verify that the listed servers form one unused group?")
   }
 
   @Test(

@@ -58,7 +58,8 @@ struct Versions {
             let situation = "\"\(words.describe(request))\" has arrived at group \(id) again"
             try require(
               after.state != .absent || before.state == .absent, .safety(.handoff),
-              "\(situation). Expected the slot to stay \(before.state), but the group has discarded the shard.")
+              "\(situation). Expected the slot to stay \(before.state), but the group has discarded the shard.",
+              advice: "In which state, and for which version, may a slot discard its contents?")
             if id == owner { return try cluster.expectValue(value, at: id, .handoff, situation) }
             try cluster.expectWrongGroup(at: id, situation)
           }
@@ -102,7 +103,7 @@ struct Versions {
               """
               \(situation). Expected it to stay so after "\(words.describe(step))", but it reports that it is \
               \(actual.state) at version \(actual.version).
-              """)
+              """, advice: "A repeated, stale or rejected step must leave the slot unchanged.")
           }
         }
       }
@@ -128,7 +129,9 @@ struct Versions {
         try cluster.expect(.query, at: 0, maps, .safety(.oneMap), situation)
       }
       let callers = [try cluster.register(), try cluster.register()]
-      try require(callers[0] != callers[1], .safety(.exactlyOnce), "Two clients were given the same caller number.")
+      try require(
+        callers[0] != callers[1], .safety(.exactlyOnce), "Two clients were given the same caller number.",
+        advice: "Each Register must return a higher number than all earlier ones.")
       try cluster.expect(.begin(second, call(1, 1)), at: 0, .conflict, .safety(.oneMap), "Version 1 does not exist")
       try cluster.expect(.begin(first, call(1, 1)), at: 0, .version(1))
       try cluster.expect(.begin(second, call(2, 1)), at: 0, .conflict, .safety(.oneMap), "Map 1 is pending")

@@ -6,10 +6,18 @@ import QuorumJournal
 import Simulator
 import Vocabulary
 
+/// Advice for the rules of earlier lessons, whose own advice is about Raft servers.
+private let borrowedAdvice: [Property: String] = [
+  .durability: "Compare what the node wrote to its disk with what it restores at startup.",
+  .persistBeforeReply:
+    "Read the node's effects in order. If it crashed right after the reply, what would be on its disk?",
+]
+
 /// The test harness for this lesson.
-let lab = Lab<Submitted<JournalNode>>(lesson: 9).usingClusters { count, settings, link, seed, trace in
-  Cluster(journalOf: count, settings: settings, link: link, seed: seed, trace: trace)
-}
+let lab = Lab<Submitted<JournalNode>>(lesson: 9).advising(borrowedAdvice)
+  .usingClusters { count, settings, link, seed, trace in
+    Cluster(journalOf: count, settings: settings, link: link, seed: seed, trace: trace)
+  }
 
 /// A cluster of this lesson's journal nodes.
 typealias Cluster = CheckedCluster<Submitted<JournalNode>>

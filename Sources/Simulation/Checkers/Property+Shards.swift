@@ -28,7 +28,7 @@ extension Property {
       A mover freezes a shard only for a map that is pending, installs it only after the freeze, and deletes it only \
       after the install. It finishes the map only when all of its moves are complete.
       """,
-    advice: "Which reply did the mover receive last, and what would a successor find if the mover failed now?"
+    advice: "Which moves does the map need, and which of their steps had been confirmed to the mover?"
   ).of("the sharded store")
 
   /// The directory decides one sequence of maps.
@@ -48,7 +48,7 @@ extension Property {
       A group's reply tells a mover that a step is done, even if it was done earlier, or that the request is stale or \
       out of place.
       """,
-    advice: "Compare the request's version with the slot's version and state, and read the cases of `ShardReply`."
+    advice: "`ShardRequest` lists the replies to each request, and `ShardReply` defines when each one applies."
   ).of("the sharded store")
 
   /// Maps follow the administrator's commands.
@@ -58,6 +58,6 @@ extension Property {
       A new map reflects its command, and an impossible command is refused. After a join or a leave, the groups' \
       numbers of shards differ by at most one, and as few shards as possible have moved.
       """,
-    advice: "Compare the two maps. Which groups keep the larger shares if the shards do not divide evenly?"
+    advice: "`AdminCommand` defines what each command does to the map, and when it is refused."
   ).of("the sharded store")
 }

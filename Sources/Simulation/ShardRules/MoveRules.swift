@@ -39,7 +39,8 @@ struct MoveRules {
       let first = progress[id]?.contents ?? contents
       try conventions.require(
         first == contents, handoff(of: id),
-        "\(server) returned shard \(shard), frozen for map \(version), with other contents than an earlier reply had.")
+        "\(server) returned shard \(shard), frozen for map \(version), with other contents than an earlier reply had.",
+        advice: "Did a request change the frozen slot, or can the same contents have two encodings?")
       progress[id, default: Progress()].contents = first
     case (.install(let shard, let version, _), .ok):
       progress[MoveID(shard: shard, version: version), default: Progress()].isInstalled = true
@@ -97,13 +98,15 @@ struct MoveRules {
     guard isMoving else { return }
     guard source != nil else {
       return try conventions.require(
-        contents.isEmpty, .convention(.handoff), "\(request), with contents, but a new shard has no bytes.")
+        contents.isEmpty, .convention(.handoff), "\(request), with contents, but a new shard has no bytes.",
+        advice: "What does the mover install for a shard that has no previous owner?")
     }
     try require(
       progress[id]?.contents != nil, .safety(.moveOrder), "\(request), but its previous owner has not frozen it.")
     try conventions.require(
       progress[id]?.contents == contents, handoff(of: id),
-      "\(request), with other contents than its previous owner returned.")
+      "\(request), with other contents than its previous owner returned.",
+      advice: "Which reply did the mover take these contents from?")
   }
 
   private func checkComplete(_ id: MoveID, finishedBy client: ClientID) throws(Violation) {

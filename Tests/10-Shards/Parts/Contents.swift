@@ -28,9 +28,10 @@ struct Contents {
         .safety(.exactlyOnce))
       try expect(contents.write(.append("a", bytes("y")), as: call(2, 4)), .done, "a new call")
       let replies = [4, 1, 4].map { contents.write(.append("a", bytes("y")), as: call(2, $0)) }
+      let value = String(decoding: contents.store["a"] ?? [], as: UTF8.self)
       try require(
         contents.store["a"] == bytes("xy"), .safety(.exactlyOnce),
-        "Expected the value \"xy\" after calls 2.1 and 2.4 and their copies, but a copy was executed again.")
+        "Expected the value \"xy\" after calls 2.1 and 2.4 and their copies, but it is \"\(value)\".")
       try expect(replies[0], .done, "a repeated call")
       try expect(replies[1], .stale, "an earlier call")
     }
@@ -40,15 +41,26 @@ struct Contents {
     "Only an empty shard has no bytes, and contents that behave differently have different bytes", .graded("lesson 10"))
   func encoded() {
     lab.inspect {
-      let samples = [
-        ShardContents(), contents(after: .delete("a")), contents(after: .put("a", [1])),
-        contents(after: .put("a", [2])),
-        contents(after: .put("a", [1]), .put("a", [1])),
+      let samples: [(history: String, bytes: [UInt8])] = [
+        ("no call", ShardContents().serialized),
+        ("a delete of the missing key a", contents(after: .delete("a")).serialized),
+        ("a put of a = [1]", contents(after: .put("a", [1])).serialized),
+        ("a put of a = [2]", contents(after: .put("a", [2])).serialized),
+        ("two callers' puts of a = [1]", contents(after: .put("a", [1]), .put("a", [1])).serialized),
       ]
-      try require(samples[0].serialized.isEmpty, .convention(.handoff), "Expected no bytes for an empty shard.")
       try require(
-        Set(samples.map(\.serialized)).count == samples.count, .safety(.handoff),
-        "Two shards with different keys or different executed calls have the same encoding.")
+        samples[0].bytes.isEmpty, .convention(.handoff),
+        "Expected no bytes for an empty shard, but got \(samples[0].bytes.count).")
+      for (index, one) in samples.enumerated() {
+        for other in samples.dropFirst(index + 1) {
+          try require(
+            one.bytes != other.bytes, .safety(.handoff),
+            """
+            One shard has executed \(one.history), and another \(other.history). Expected different encodings, but \
+            both have the same \(one.bytes.count) bytes.
+            """, advice: "Which request would the two shards answer differently, and which state decides that?")
+        }
+      }
     }
   }
 
@@ -60,7 +72,10 @@ struct Contents {
         let decoded = try? ShardContents(serialized: original.serialized)
         try require(
           decoded?.serialized == original.serialized, decoded == nil ? .progress(.handoff) : .safety(.handoff),
-          "Expected a shard with \(original.store.count) keys to survive encoding and decoding, but it did not.")
+          """
+          Expected a shard with \(original.store.count) keys to survive encoding and decoding, but its \
+          \(original.serialized.count) bytes \(decoded == nil ? "were rejected" : "decoded to different contents").
+          """, advice: "Decoding must read exactly what `serialized` writes, in the same order.")
       }
       // A replica that is restored from a snapshot must agree with the others on which writes fit.
       let half = [UInt8](repeating: 7, count: ShardRequest.maxShardSize / 2 - 9)
@@ -69,7 +84,8 @@ struct Contents {
       for (command, caller) in zip([StoreCommand.put("m", half), .put("y", [])], 2...) {
         let expected = original.write(command, as: call(caller, 1))
         try expect(
-          decoded.write(command, as: call(caller, 1)), expected, "a write near the size limit", .safety(.handoff))
+          decoded.write(command, as: call(caller, 1)), expected, "a write near the size limit of a decoded shard",
+          .safety(.handoff))
       }
       try require(
         (try? ShardContents(serialized: [0xFF])) == nil, .convention(.handoff), "Expected an error for the byte 0xFF.")

@@ -57,7 +57,8 @@ struct Maps {
           try results[0].expectRebalanced(from: old, over: ids)
           try require(
             Set(results).count == 1, .progress(.determinism),
-            "Expected equal results from rebalancing \(old) over \(ids) four times, but got \(results).")
+            "Expected equal results from rebalancing \(old) over \(ids) four times, but got \(results).",
+            advice: "Look for random numbers, and iteration over a Set or Dictionary.")
         }
       }
     }

@@ -53,11 +53,13 @@ struct Migrations {
         let step = migration.nextStep
         try require(
           step != .ask(group(1), .delete(shard: 0, version: 2)), .safety(.moveOrder),
-          "After \(event) to an install, the next step deletes the only copy of the shard.")
+          "After \(event) to an install, the next step deletes the only copy of the shard.",
+          advice: "Which replies prove that the new owner has the shard?")
         if case .ask(_, .install(let shard, _, _)) = step {
           try require(
             shard == 0, .safety(.moveOrder),
-            "After \(event) to an install, the next step installs shard \(shard), which is not frozen.")
+            "After \(event) to an install, the next step installs shard \(shard), which is not frozen.",
+            advice: "What does the pass keep from a move that it has abandoned?")
         }
         // After `stale`, the whole pass is pointless.
         if failure != nil, step == .backOff { continue }
@@ -65,7 +67,8 @@ struct Migrations {
         migration.receive(.moved)
         try require(
           migration.nextStep != .askDirectory(.finish(version: 2)), .safety(.moveOrder),
-          "After \(event) to an install, the pass finishes the map although three shards have not moved.")
+          "After \(event) to an install, the pass finishes the map although three shards have not moved.",
+          advice: "How does the pass distinguish a skipped move from a completed one?")
         try expect(migration.nextStep, .backOff, after: "the last move of an incomplete pass")
       }
     }

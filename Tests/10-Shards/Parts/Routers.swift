@@ -49,7 +49,11 @@ struct Routers {
       try expect(router.step(after: .done), .report(CallOutcome(.done)), after: "a result")
       try require(
         router.routes == .init(maps: moving, lastOwners: [1: 2]), .convention(.cost),
-        "Expected the routes to have the latest maps, and group 2 as the last owner of shard 1.")
+        """
+        Expected the routes to have "\(words.describe(.maps(moving)))", and group 2 as the last owner of shard 1. They \
+        have "\(words.describe(.maps(router.routes.maps)))", and the last owners \
+        \(router.routes.lastOwners.sorted { $0.key < $1.key }).
+        """)
     }
   }
 }
