@@ -20,8 +20,9 @@ struct WipedServers {
     ) { cluster in
       do {
         try story(&cluster)
-      } catch let found as Violation where !cluster.simulation.wipedServers.isEmpty {
-        throw Violation(.convention(found.property), found.explanation, advice: found.advice, at: found.moment)
+      } catch var found as Violation where !cluster.simulation.wipedServers.isEmpty {
+        found.category = .convention
+        throw found
       }
     }
   }

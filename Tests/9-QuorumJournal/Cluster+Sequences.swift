@@ -27,7 +27,12 @@ extension Cluster {
     var repeated: Set<[String?]> = []
     for mismatch in try check.mismatches(with: .node)
     where repeated.insert(mismatch.path.calls.suffix(2) + [mismatch.expected]).inserted {
-      try branch { try $0.repeat(mismatch) }
+      do {
+        try branch { try $0.repeat(mismatch) }
+      } catch var violation as Violation {
+        violation.checkTitle = "Every short sequence of requests to a node has the specified results"
+        throw violation
+      }
     }
   }
 

@@ -22,6 +22,9 @@ enum CodeOrigin {
     FileManager.default.fileExists(atPath: root.appending(path: path).path)
   }
 
+  /// Formats a source location, with a path that is relative to the package.
+  static func place(_ file: String, _ line: Int) -> String { "\(file.trimmingPrefix(root.path + "/")):\(line)" }
+
   /// Prints a line before a lesson's first test. Prints nothing when the suite is run by `lab`, which reports this
   /// itself.
   static func announce(_ lesson: Int) {

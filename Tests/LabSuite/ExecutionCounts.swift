@@ -25,12 +25,20 @@ struct ExecutionCounts: Sendable {
   static var areAvailable: Bool { !counters.isEmpty }
 
   /// The indices of the counters that have increased since this reading.
-  var increased: [Int] {
+  var increased: [Int] { increased(until: ExecutionCounts()) }
+
+  /// Whether no counter has increased since this reading.
+  var isCurrent: Bool {
+    Self.counters.baseAddress.map { memcmp($0, values, values.count * MemoryLayout<UInt64>.size) == 0 } ?? true
+  }
+
+  /// Returns the indices of the counters that are higher in a later reading.
+  func increased(until later: ExecutionCounts) -> [Int] {
     var indices: [Int] = []
     var index = 0
     // This runs unoptimized after every run, and a plain loop is many times faster than `filter`.
     while index < values.count {
-      if Self.counters[index] != values[index] { indices.append(index) }
+      if later.values[index] != values[index] { indices.append(index) }
       index += 1
     }
     return indices

@@ -20,9 +20,21 @@ package struct ExhaustiveCheck<State: Hashable> {
   /// A start state and the calls that follow it.
   package struct Path: CustomStringConvertible {
     fileprivate let start: String
+    /// Repeats the calls, and returns the resulting state.
+    fileprivate var replay: () -> State
     package fileprivate(set) var calls: [String] = []
 
     package var description: String { ([start] + calls).joined(separator: "; ") }
+
+    fileprivate mutating func append(_ call: Call) {
+      calls.append(call.text)
+      replay = { [replay] in
+        var state = replay()
+        ExecutionHistory.ofChecks?.startStep()
+        _ = call.run(&state)
+        return state
+      }
+    }
   }
 
   /// A result that differs from the table's. It belongs to the last call of the path.
@@ -87,22 +99,35 @@ package struct ExhaustiveCheck<State: Hashable> {
   }
 
   /// Throws a violation of `rule` for the shortest sequence with an unsafe result, or else with any wrong result.
-  package func run(against table: ResultTable, for rule: Property) throws {
+  ///
+  /// - Parameter component: what the calls are made on, for the title of a failure.
+  package func run(
+    on component: String, against table: ResultTable, for rule: Property, file: StaticString = #filePath,
+    line: Int = #line
+  ) throws {
     let all = try mismatches(with: table)
     guard let found = all.first(where: \.isUnsafe) ?? all.first else { return }
     let steps = zip(1..., found.path.calls).map { "(\($0)) \($1)" }
-    throw Violation(
+    // Only this sequence is evidence of where the bug is.
+    ExecutionHistory.ofChecks?.restart()
+    _ = found.path.replay()
+    var violation = Violation(
       found.isUnsafe ? .safety(rule) : .convention(rule),
       """
-      This test also tries every short sequence of calls. \(found.path.start). The calls are: \
+      \(found.path.start). The calls are: \
       \(steps.joined(separator: "; ")). Expected the last one to give \(found.expected), but it gave \(found.actual).
-      """, advice: "Compare each of these functions with its doc comment. An earlier call may have left a wrong state.")
+      """, advice: "Compare each of these functions with its doc comment. An earlier call may have left a wrong state.",
+      file: file, line: line)
+    violation.checkTitle = "Every short sequence of calls to \(component) has the specified results"
+    throw violation
   }
 
   /// Returns the wrong results, shortest sequence first. No sequence continues after a wrong result.
   package func mismatches(with table: ResultTable) throws -> [Mismatch] {
     let (results, rows) = try table.contents(for: self)
-    var queue = starts.enumerated().map { (visit: Visit(row: $0, state: $1.state), path: Path(start: $1.text)) }
+    var queue = starts.enumerated().map { row, start in
+      (visit: Visit(row: row, state: start.state), path: Path(start: start.text, replay: { start.state }))
+    }
     var seen = Set(queue.map(\.visit))
     var expansions = [Int](repeating: 0, count: rows.count)
     var mismatches: [Mismatch] = []
@@ -110,7 +135,7 @@ package struct ExhaustiveCheck<State: Hashable> {
     /// Makes a call, and returns the new state if the result is right.
     func make(_ call: Call, on state: State, after path: Path, expecting cell: ResultTable.Cell) -> (State, Path)? {
       var (state, path) = (state, path)
-      path.calls.append(call.text)
+      path.append(call)
       for calls in noted([path]) {
         let (expected, actual) = (results[cell.result], call.run(&state))
         guard actual != expected else { return (state, path) }

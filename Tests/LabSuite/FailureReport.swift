@@ -18,9 +18,8 @@ struct Evidence {
   var isFromSearch = false
   var canShrink = false
   var shrinking: Shrinking?
-  /// The coverage counters that the run incremented, and those that its last event incremented.
-  var executed: [Int] = []
-  var executedLast: [Int] = []
+  /// The coverage counters of the run's steps, latest first.
+  var executed: [[Int]] = []
 }
 
 /// The report of a failed test: the violated rule, what happened, and how to replay it.
@@ -30,6 +29,10 @@ struct FailureReport {
   let run: Run
   let violation: Violation
   let evidence: Evidence
+  /// Where to look for the bug; empty if no advice fits the failure.
+  let advice: String
+  /// The location of the failed check.
+  let check: String
   /// The seeds on which the test failed.
   let failingSeeds: [UInt64]
   let seedsPlayed: Int
@@ -39,24 +42,28 @@ struct FailureReport {
   /// The number of failing seeds. A coverage failure counts for every seed.
   private var seedsFailing: Int { failingSeeds.isEmpty ? seedsPlayed : failingSeeds.count }
 
+  private var category: Check.Category? { violation.property == .expectation ? nil : violation.category }
+
   /// The failure as it is written to the event stream.
   var failure: Failure {
     var failure = Failure(
       run: run.isSimulated ? run : nil, failing: seedsFailing, played: seedsPlayed, property: violation.property.name,
-      section: violation.property.section, category: Failure.Category(violation.category), holes: holes,
+      section: violation.property.section, category: category.map(Failure.Category.init), holes: holes,
       headline: violation.explanation, report: text,
       recording: evidence.recording, events: evidence.events)
+    (failure.check, failure.title) = (violation.property == .unjudged ? nil : check, violation.checkTitle)
     if !TestedCode.isRemote { failure.diagnosis = diagnosis }
     return failure
   }
 
   private var diagnosis: Diagnosis {
     var parts = Diagnosis()
-    (parts.meaning, parts.advice, parts.drawing) = (violation.property.meaning, violation.advice, violation.drawing)
+    (parts.meaning, parts.advice, parts.drawing) = (violation.property.meaning, advice, violation.drawing)
     (parts.events, parts.logs) = (evidence.timeline, evidence.logs)
     parts.printed = evidence.timeline.isEmpty ? evidence.printed : ""
     (parts.canShrink, parts.shrinking) = (evidence.canShrink, evidence.shrinking)
-    (parts.executed, parts.executedLast) = (evidence.executed, evidence.executedLast)
+    (parts.steps, parts.callers) = (evidence.executed, violation.site.callerOffsets)
+    (parts.executed, parts.executedLast) = (Set(evidence.executed.joined()).sorted(), evidence.executed.first ?? [])
     return parts
   }
 
@@ -68,16 +75,17 @@ struct FailureReport {
         .joined(separator: "\n\n")
     }
     let rule = violation.property
-    let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, violation.category.explanation.wrapped]
+    let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, category?.explanation.wrapped ?? ""]
     var parts = [heading.filter { !$0.isEmpty }.joined(separator: "\n"), violation.explanation.wrapped]
     if let drawing = violation.drawing { parts.append(drawing) }
+    parts.append("Check: \(check)" + (violation.checkTitle.map { "\n" + "(\($0))".wrapped } ?? ""))
     if let chart = evidence.chart { parts.append("The last events, with \(circumstances):\n\n\(chart)") }
     if !evidence.logs.isEmpty {
       let heading = "The logs at that point, one term per entry, with committed entries to the left of the bar:"
       parts.append("\(heading.wrapped)\n\n\(evidence.logs.indented)")
     }
     parts += printed
-    parts.append("Where to look: \(violation.advice)".wrapped)
+    if !advice.isEmpty { parts.append("Where to look: \(advice)".wrapped) }
     if !holes.isEmpty {
       parts.append("This run also reached unfilled \(holes.holes).")
     }

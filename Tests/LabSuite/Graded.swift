@@ -19,6 +19,7 @@ public struct Graded: TestTrait, TestScoping {
   public func provideScope(
     for test: Test, testCase: Test.Case?, performing body: @Sendable () async throws -> Void
   ) async throws {
+    guard SuiteOptions.current.isOwnTest != true else { return try await body() }
     guard Self.claim(test.shortName) else { return }
     guard !CodeOrigin.isReference else { return try await report(test, body) }
     // An editor runs tests concurrently, but the holes that they reach are recorded for the whole process.
@@ -38,7 +39,7 @@ public struct Graded: TestTrait, TestScoping {
     let began = ContinuousClock.now
     let place = "\(test.sourceLocation.fileName):\(test.sourceLocation.line)"
     let points = try allPoints()[test.shortName] ?? defaultPoints
-    if points == nil {
+    if points == nil, CodeOrigin.isReference || SuiteOptions.current.ledger != nil {
       let message = "\(test.shortName) has no points. Add it to the \(PointsTable.fileName) in its folder."
       Issue.record("\(message)", sourceLocation: test.sourceLocation)
     }
@@ -98,9 +99,8 @@ extension Trait where Self == ConditionTrait {
 extension Test {
   /// The suite and function name, such as `FirstLeader/isElected`, as accepted by `--only` and `lab replay`.
   package var shortName: String {
-    let path = String(describing: id).split(separator: "/").prefix(2).joined(separator: "/")
-    let withoutModule = path.drop { $0 != "." }.dropFirst()
-    return String((withoutModule.isEmpty ? path[...] : withoutModule).prefix { $0 != "(" })
+    let path = id.nameComponents.joined(separator: "/")
+    return String(path[..<(path.lastIndex(of: "(") ?? path.endIndex)])
   }
 
   fileprivate var title: String { displayName ?? name }

@@ -32,6 +32,8 @@ public struct Lab<Server: RaftServer>: Sendable {
   package private(set) var conventions = CodeOrigin.isReference ? Conventions.all : .ignored
   /// The seeds that a randomized scenario runs whatever the seed base is.
   private var fixedSeeds: [UInt64] = [1]
+  /// The advice that replaces a rule's own.
+  private var ruleAdvice: [Property: String] = [:]
   private var hasLearners = false
   private var checksOnlySafety = false
   /// The scope of the `Audit` in mixed runs and searches. A search without one is not audited.
@@ -82,6 +84,17 @@ public struct Lab<Server: RaftServer>: Sendable {
     var lab = self
     lab.fixedSeeds += seeds
     return lab
+  }
+
+  /// Returns a harness that replaces the advice of other lessons' rules where it does not fit. Empty advice is omitted.
+  package func advising(_ advice: [Property: String]) -> Lab {
+    var lab = self
+    lab.ruleAdvice.merge(advice) { $1 }
+    return lab
+  }
+
+  private func advice(for violation: Violation) -> String {
+    violation.advice(replacingDefault: ruleAdvice[violation.property] ?? violation.property.advice)
   }
 
   /// Returns a harness for servers that implement membership changes and these further features.
@@ -165,6 +178,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     _ pairs: RequiredPairs? = nil, at location: SourceLocation
   ) {
     CodeOrigin.announce(lesson)
+    CheckSite.recordCallers()
     // A server type that the test defines itself runs in the test's process, together with the code that it wraps.
     guard TestedCode.isReached(through: Server.self) else { return inspect {} }
     let runs = options.runs(servers: servers, seeds: seeds, fixedSeeds: fixedSeeds)
@@ -259,10 +273,10 @@ public struct Lab<Server: RaftServer>: Sendable {
 
   /// Opens a run in the interactive player and then exits. Passing runs are skipped unless `wanted` is `.any`.
   private func open(_ scenario: Scenario<Server>, _ run: Run, isRandom: Bool, for wanted: SuiteOptions.Player) {
-    var player = RunPlayer(scenario, run, abilities: abilities)
+    var player = RunPlayer(scenario, run, abilities: abilities, advice: advice)
     guard wanted == .any || player.violation != nil else { return }
     if isRandom, let (short, _) = player.violation.flatMap({ shrink($0, in: run, of: scenario) }) {
-      player = RunPlayer(short, run, abilities: abilities)
+      player = RunPlayer(short, run, abilities: abilities, advice: advice)
     }
     player.play()
     _exit(0)
@@ -278,15 +292,16 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// Runs a component test, which needs no simulation.
   public func inspect(at location: SourceLocation = #_sourceLocation, _ story: () throws -> Void) {
     CodeOrigin.announce(lesson)
+    CheckSite.recordCallers()
     let test = Test.current?.shortName ?? "?"
     let run = Run.direct
     EventStream.write(.run(run), of: test)
     // Components cannot be called directly when the code under test runs in another process.
     guard !TestedCode.isRemote else { return }
-    let counts = ExecutionCounts()
+    let history = ExecutionHistory()
     let (violation, printed) = Printout.collect { () -> Violation? in
       do {
-        try Watchdog.shared.watch(test, story)
+        try history.followingChecks { try Watchdog.shared.watch(test) { try throwingFailedExpectations(story) } }
         return openHole
       } catch {
         return Violation(error)
@@ -294,7 +309,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     }
     keep(printed, of: test)
     guard let violation else { return }
-    fail(test, run, violation, [], of: 1, leaving: Evidence(printed: printed, executed: counts.increased), at: location)
+    fail(test, run, violation, [], of: 1, leaving: Evidence(printed: printed, executed: history.steps), at: location)
   }
 
   /// Reports the output of the code under test, so that it can be shown even if the test passes.
@@ -331,14 +346,19 @@ public struct Lab<Server: RaftServer>: Sendable {
     _ test: String, _ run: Run, _ violation: Violation, _ failing: [UInt64], of count: Int,
     leaving evidence: Evidence = Evidence(), at location: SourceLocation
   ) {
+    // A rule's advice refers to the events of a run, which a component test does not have.
+    let advice = run.isSimulated ? advice(for: violation) : violation.advice(replacingDefault: "")
+    let check = violation.site.isInHarness ? CodeOrigin.place(location.filePath, location.line) : violation.site.place
     let failure = FailureReport(
-      lesson: lesson, test: test, run: run, violation: violation, evidence: evidence, failingSeeds: failing,
+      lesson: lesson, test: test, run: run, violation: violation, evidence: evidence, advice: advice, check: check,
+      failingSeeds: failing,
       seedsPlayed: count, holes: Holes.reached
     ).failure
     Holes.forget()
     FailureFiles.keep(options.trace, of: test)
     EventStream.write(.failed(failure), of: test)
-    Issue.record("\(failure.report)", sourceLocation: location)
+    // For a student's own test, `lab` reads Swift Testing's issues too, and would report the failure twice.
+    if options.isOwnTest != true { Issue.record("\(failure.report)", sourceLocation: location) }
   }
 
   /// Returns the path for a run's recording, or nil if pages were not requested or their folder cannot be created.

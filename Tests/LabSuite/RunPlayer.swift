@@ -15,6 +15,7 @@ struct RunPlayer<Server: RaftServer> {
   private let scenario: Scenario<Server>
   private let run: Run
   private let abilities: [Ability<Server>]
+  private let advice: (Violation) -> String
   /// The number of events in the test's run.
   private let length: Int
   private var playground: Playground<Server>
@@ -28,7 +29,11 @@ struct RunPlayer<Server: RaftServer> {
   private(set) var isOver = false
 
   /// Creates a player positioned before the last event of a failing run, or after the first event of a passing run.
-  init(_ scenario: Scenario<Server>, _ run: Run, abilities: [Ability<Server>]) {
+  init(
+    _ scenario: Scenario<Server>, _ run: Run, abilities: [Ability<Server>],
+    advice: @escaping (Violation) -> String = \.advice
+  ) {
+    self.advice = advice
     (self.scenario, self.run, self.abilities) = (scenario, run, abilities)
     let (cluster, violation) = scenario.record(of: run)
     self.violation = violation
@@ -95,7 +100,8 @@ struct RunPlayer<Server: RaftServer> {
     let chart = cluster.trace?.chart(last: known == 0 ? 8 : 24, after: known, columns: columns) ?? ""
     let servers = ServerTable(of: cluster, columns: columns).lines.map(\.text).joined(separator: "\n")
     let verdict = broken.map { violation in
-      [violation.title + "\n" + violation.explanation.wrapped, "Where to look: \(violation.advice)".wrapped]
+      [violation.title + "\n" + violation.explanation.wrapped]
+        + (advice(violation).isEmpty ? [] : ["Where to look: \(advice(violation))".wrapped])
     }
     return ([chart, servers] + (verdict ?? [])).joined(separator: "\n\n")
   }

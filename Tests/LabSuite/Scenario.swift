@@ -1,7 +1,6 @@
 import Checkers
 import Simulator
 import SuiteProtocol
-import Synchronization
 import Vocabulary
 
 /// A test's scenario and the setup of the cluster that it runs on.
@@ -54,7 +53,7 @@ struct Scenario<Server: RaftServer> {
       let failure = TestedCode.play(isRepetition: isRepetition) {
         do {
           try cluster.startAll(except: absent)
-          try story(&cluster)
+          try throwingFailedExpectations { try story(&cluster) }
         } catch {
           violation = Violation(error)
         }
@@ -72,10 +71,9 @@ struct Scenario<Server: RaftServer> {
     guard !violation.isCostly, violation.property != .determinism else { return (violation, Evidence()) }
     var trace = Trace(servers: run.servers)
     trace.recording = file.flatMap { Recording(of: run, to: $0) }
-    let atStart = ExecutionCounts()
-    let atLastEvent = Mutex(atStart)
+    let history = ExecutionHistory()
     trace.observer = { activity in
-      if activity?.isEvent == true { atLastEvent.withLock { $0 = ExecutionCounts() } }
+      if activity?.isEvent == true { history.startStep() }
       return Printout.takeLines()
     }
     let ((cluster, second), printed) = play(run, trace: trace, isRepetition: true)
@@ -83,7 +81,7 @@ struct Scenario<Server: RaftServer> {
     let seen = cluster.trace.flatMap { $0.records.isEmpty ? nil : $0 }
     let chart = seen?.chart(last: 24, until: violation.moment, columns: SuiteOptions.current.columns)
     var evidence = Evidence(chart: chart, printed: printed, recording: file, events: cluster.coverage.events)
-    (evidence.executed, evidence.executedLast) = (atStart.increased, atLastEvent.withLock { $0.increased })
+    evidence.executed = history.steps
     evidence.timeline = seen.map { violation.timeline(in: $0, isShrunk: shrinking != nil) } ?? []
     evidence.shrinking = shrinking
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }

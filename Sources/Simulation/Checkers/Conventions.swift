@@ -20,18 +20,19 @@ public enum Conventions: Hashable, Sendable {
   @inlinable
   public func require(
     _ condition: Bool, _ check: @autoclosure () -> Check, _ explanation: @autoclosure () -> String,
-    advice: @autoclosure () -> String? = nil
+    advice: @autoclosure () -> String? = nil, file: StaticString = #filePath, line: Int = #line
   ) throws(Violation) {
     guard !condition, case let check = check(), enforces(check) else { return }
-    throw Violation(check, explanation(), advice: advice())
+    throw Violation(check, explanation(), advice: advice(), file: file, line: line)
   }
 
   /// Like `require`, for a convention of the reference solutions that no test asks of other designs. It is enforced
   /// only by `all`.
   package func requireIfStrict(
-    _ condition: Bool, _ property: @autoclosure () -> Property, _ explanation: @autoclosure () -> String
+    _ condition: Bool, _ property: @autoclosure () -> Property, _ explanation: @autoclosure () -> String,
+    file: StaticString = #filePath, line: Int = #line
   ) throws(Violation) {
     guard !condition, self == .all else { return }
-    throw Violation(.convention(property()), explanation())
+    throw Violation(.convention(property()), explanation(), file: file, line: line)
   }
 }

@@ -23,10 +23,10 @@ enum Precedent: Hashable {
 /// Throws a violation unless `condition` is true. The violation contradicts `precedent`.
 func require(
   _ condition: Bool, _ check: @autoclosure () -> Check, after precedent: @autoclosure () -> Precedent,
-  _ explanation: @autoclosure () -> String
+  _ explanation: @autoclosure () -> String, file: StaticString = #filePath, line: Int = #line
 ) throws(Violation) {
   guard !condition else { return }
-  var violation = Violation(check(), explanation())
+  var violation = Violation(check(), explanation(), file: file, line: line)
   violation.precedent = precedent()
   throw violation
 }

@@ -6,38 +6,47 @@ public struct Violation: Error, Hashable {
   /// The violated property.
   public let property: Property
   /// What the failed check means.
-  public let category: Check.Category
+  public package(set) var category: Check.Category
   /// The expected and the actual behavior, in a sentence or two.
   public let explanation: String
   /// Advice on where to look for the bug. It starts with the offending event, if there is one.
-  public let advice: String
+  public var advice: String { advice(replacingDefault: property.advice) }
   /// A text diagram of the violation, if any.
   public let drawing: String?
   /// The time of the offending event, or nil if no single event caused the violation.
-  public let moment: Instant?
+  public package(set) var moment: Instant?
   /// The earlier event that the offending one conflicts with, if the rule is about two events.
   var precedent: Precedent?
-  /// Where to look for the bug, if the offending event only revealed it.
+  /// Where to look for the bug. It is the offending event, unless that only revealed the bug.
   var origin: String?
+  /// The advice of this particular check, which takes the place of the property's.
+  private let ownAdvice: String?
+  package var site: CheckSite
+  /// What the check covers, if the title of its test does not describe it.
+  package var checkTitle: String?
 
   /// Creates a violation whose category is inferred from the property.
   public init(
     _ property: Property, _ explanation: String, advice: String? = nil, drawing: String? = nil,
-    at moment: Instant? = nil
+    at moment: Instant? = nil,
+    file: StaticString = #filePath, line: Int = #line
   ) {
-    self.init(Check(inferredFrom: property), explanation, advice: advice, drawing: drawing, at: moment)
+    self.init(
+      Check(inferredFrom: property), explanation, advice: advice, drawing: drawing, at: moment, file: file, line: line)
   }
 
   /// Creates a violation. If `advice` is nil, the property's advice is used.
   public init(
-    _ check: Check, _ explanation: String, advice: String? = nil, drawing: String? = nil, at moment: Instant? = nil
+    _ check: Check, _ explanation: String, advice: String? = nil, drawing: String? = nil, at moment: Instant? = nil,
+    file: StaticString = #filePath, line: Int = #line
   ) {
     property = check.property
     category = check.category
     self.explanation = explanation
-    self.advice = advice ?? property.advice
+    ownAdvice = advice
     self.drawing = drawing
     self.moment = moment
+    site = CheckSite(file: file, line: line)
   }
 
   /// The check that failed.
@@ -48,17 +57,22 @@ public struct Violation: Error, Hashable {
 
   /// Returns a copy of the violation that is attributed to the given step.
   func caused(by step: Step) -> Violation {
-    var copy = Violation(
-      check, explanation, advice: "\(origin ?? step.deed). \(advice)", drawing: drawing, at: step.time)
-    copy.precedent = precedent
+    var copy = self
+    (copy.origin, copy.moment) = (origin ?? step.deed, step.time)
     return copy
+  }
+
+  /// Returns the advice, with `fallback` in place of the property's. It is empty if there is nothing to advise.
+  package func advice(replacingDefault fallback: String) -> String {
+    [origin.map { "\($0)." } ?? "", ownAdvice ?? fallback].filter { !$0.isEmpty }.joined(separator: " ")
   }
 }
 
 extension Violation: CustomStringConvertible {
   /// The rule, the explanation, any diagram and the advice, on separate lines.
   public var description: String {
-    "\(title)\n\(explanation)\n\(drawing.map { $0 + "\n" } ?? "")Where to look: \(advice)"
+    [title, explanation, drawing, advice.isEmpty ? nil : "Where to look: \(advice)"].compactMap { $0 }
+      .joined(separator: "\n")
   }
 }
 
@@ -83,18 +97,20 @@ extension Step {
 @inlinable
 public func require(
   _ condition: Bool, _ check: @autoclosure () -> Check, _ explanation: @autoclosure () -> String,
-  advice: @autoclosure () -> String? = nil
+  advice: @autoclosure () -> String? = nil, file: StaticString = #filePath, line: Int = #line
 ) throws(Violation) {
-  guard condition else { throw Violation(check(), explanation(), advice: advice()) }
+  guard condition else { throw Violation(check(), explanation(), advice: advice(), file: file, line: line) }
+  CheckHooks.passed?()
 }
 
 /// Throws a violation unless `condition` is true. Its category is inferred from the property.
 @inlinable
 public func require(
   _ condition: Bool, _ property: @autoclosure () -> Property, _ explanation: @autoclosure () -> String,
-  advice: @autoclosure () -> String? = nil
+  advice: @autoclosure () -> String? = nil, file: StaticString = #filePath, line: Int = #line
 ) throws(Violation) {
-  guard condition else { throw Violation(property(), explanation(), advice: advice()) }
+  guard condition else { throw Violation(property(), explanation(), advice: advice(), file: file, line: line) }
+  CheckHooks.passed?()
 }
 
 extension Recording {

@@ -77,7 +77,9 @@ public struct JournalRules: RuleSet {
     do throws(Violation) {
       try calls.check(simulation.clients.moments, simulation.clients.calls, against: &segments)
     } catch {
-      throw Violation(error.check, error.explanation, at: simulation.world.now)
+      var violation = error
+      violation.moment = simulation.world.now
+      throw violation
     }
   }
 

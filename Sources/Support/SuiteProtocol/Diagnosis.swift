@@ -38,9 +38,14 @@ package struct Diagnosis: Codable, Equatable, Sendable {
   package var canShrink = false
   /// Set if `events` come from a shrunk run.
   package var shrinking: Shrinking?
-  /// The coverage counters that the failing run incremented, and those that its last event incremented.
+  /// The coverage counters that the failing run incremented, and those that its last step incremented.
   package var executed: [Int] = []
   package var executedLast: [Int] = []
+  /// The coverage counters that each step of the failing run incremented, latest first. A step is an event, or the
+  /// calls between two checks of a component test. The last element includes all earlier steps.
+  package var steps: [[Int]]?
+  /// The calls that led to the failed check, innermost first, as offsets into the test binary.
+  package var callers: [UInt]?
 
   package init() {}
 }

@@ -7,6 +7,8 @@ package struct Failure: Codable, Equatable, Sendable {
 
   /// The `property` of a test that broke no invariant, but reached an open hole.
   package static let unjudged = "Not judged yet"
+  /// The `property` of a failed `#expect` or `#require` in a student's own test.
+  package static let expectation = "Expectation"
 
   /// The run; nil if the test calls the code directly.
   package var run: Run?
@@ -16,7 +18,7 @@ package struct Failure: Codable, Equatable, Sendable {
   /// The name of the invariant, such as `Election Safety`.
   package let property: String
   package let section: String
-  /// Nil only in the results of an earlier release's tests.
+  /// Nil for an `expectation`, and in the results of an earlier release's tests.
   package let category: Category?
   /// The holes that the run reached, lowest first.
   package var holes: [String]
@@ -26,11 +28,15 @@ package struct Failure: Codable, Equatable, Sendable {
   package var recording: String?
   /// The number of events before the failure.
   package var events: Int
+  /// The location of the failed check, such as `Tests/1-LeaderElection/Votes.swift:33`.
+  package var check: String?
+  /// What the failed check covers, if the test's title does not describe it.
+  package var title: String?
   /// The parts of the report. They are passed in the event stream, but are not part of this type's encoding.
   package var diagnosis: Diagnosis?
 
   private enum CodingKeys: CodingKey {
-    case run, failing, played, property, section, category, holes, headline, report, recording, events
+    case run, failing, played, property, section, category, holes, headline, report, recording, events, check, title
   }
 
   package init(

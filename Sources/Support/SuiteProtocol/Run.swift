@@ -15,6 +15,13 @@ package struct Run: Hashable, Codable, Sendable {
 
   /// The command that replays this run of a test. `sourceOption` is empty, or a flag with a leading space.
   package func replayCommand(lesson: Int, test: String, sourceOption: String) -> String {
-    "swift run lab replay \(lesson) \(test) --servers \(servers) --seed \(seed)\(sourceOption)"
+    "swift run lab replay \(lesson) \(test.shellWord) --servers \(servers) --seed \(seed)\(sourceOption)"
+  }
+}
+
+extension String {
+  /// A test's name as one word of a shell command. A raw identifier can contain backticks, spaces and quotes.
+  package var shellWord: String {
+    allSatisfy { $0.isLetter || $0.isNumber || "/_".contains($0) } ? self : "'\(replacing("'", with: #"'\''"#))'"
   }
 }

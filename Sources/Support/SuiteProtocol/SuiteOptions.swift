@@ -23,6 +23,8 @@ package struct SuiteOptions: Codable, Equatable, Sendable {
   package var onlyFixedSeeds: Bool?
   /// Whether the tests were selected by name, in which case exercises run too.
   package var runsExercises = false
+  /// Whether the process runs a test that the student has written.
+  package var isOwnTest: Bool?
   /// What each test is worth; nil to read the `PointsTable` next to its source file.
   package var points: [String: Int]?
   /// The wall-clock limit of one run, in seconds.

@@ -40,7 +40,7 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .election, for: .voteRule)
+    try check.run(on: "Election", against: .election, for: .voteRule)
   }
 
   private struct Server: Hashable {
@@ -95,7 +95,7 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .elector, for: .electionTimer)
+    try check.run(on: "Elector", against: .elector, for: .electionTimer)
   }
 }
 

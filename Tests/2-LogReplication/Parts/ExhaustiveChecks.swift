@@ -34,7 +34,7 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .log, for: .replication)
+    try check.run(on: "Log", against: .log, for: .replication)
   }
 
   private struct Follower: Hashable {
@@ -65,7 +65,7 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .progress, for: .followerProgress)
+    try check.run(on: "Progress", against: .progress, for: .followerProgress)
   }
 
   private struct Leader: Hashable {
@@ -92,6 +92,6 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .replication, for: .replication)
+    try check.run(on: "Replication", against: .replication, for: .replication)
   }
 }

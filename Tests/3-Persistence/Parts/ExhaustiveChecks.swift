@@ -25,6 +25,6 @@ enum ExhaustiveChecks {
     for record in records {
       check.call("replay(\(record))") { state, _ in (try? state.replay(record)) == nil ? "an error" : "no error" }
     }
-    try check.run(against: .replay, for: .recovery)
+    try check.run(on: "PersistentState.replay", against: .replay, for: .recovery)
   }
 }

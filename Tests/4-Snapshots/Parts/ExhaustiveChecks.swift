@@ -26,7 +26,7 @@ enum ExhaustiveChecks {
         counter.trigger.becomesDue(with: counter.log, latestSize: size)
       }
     }
-    try check.run(against: .trigger, for: .compaction)
+    try check.run(on: "SnapshotTrigger", against: .trigger, for: .compaction)
   }
 
   private struct Follower: Hashable {
@@ -61,7 +61,7 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .store, for: .installation)
+    try check.run(on: "SnapshotStore", against: .store, for: .installation)
   }
 
   private struct Transfer: Hashable {
@@ -94,7 +94,7 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .transfer, for: .chunkPacing)
+    try check.run(on: "OutgoingSnapshot", against: .transfer, for: .chunkPacing)
   }
 
   private struct Leader: Hashable {
@@ -146,6 +146,6 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .transfers, for: .snapshotSending)
+    try check.run(on: "CompactedReplication", against: .transfers, for: .snapshotSending)
   }
 }

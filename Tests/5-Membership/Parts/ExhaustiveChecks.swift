@@ -53,7 +53,7 @@ enum ExhaustiveChecks {
         follower, _ in begin(&follower, with: configuration, keeping: [])
       }
     }
-    try check.run(against: .history, for: .latestConfiguration)
+    try check.run(on: "ConfigurationHistory", against: .history, for: .latestConfiguration)
   }
 
   static func catchUp() throws {
@@ -75,7 +75,7 @@ enum ExhaustiveChecks {
         if: { $0.learners.contains(id) }
       ) { catchUp, _ in catchUp.receivedReply(from: id, matchIndex: index, snapshotBytes: bytes, last: 2) }
     }
-    try check.run(against: .catchUp, for: .changesComplete)
+    try check.run(on: "CatchUp", against: .catchUp, for: .changesComplete)
   }
 
   private struct Leader: Hashable {
@@ -129,7 +129,7 @@ enum ExhaustiveChecks {
         leader.leadership.begin(change, leader.history, leader.log)
       }
     }
-    try check.run(against: .leadership, for: .changesComplete)
+    try check.run(on: "Leadership", against: .leadership, for: .changesComplete)
   }
 
   private struct Adding: Hashable {
@@ -178,6 +178,6 @@ enum ExhaustiveChecks {
         leader.handle { $0.leadership.receive(reply, from: id, &$0.log, $0.history, Adding.snapshot, into: &$1) }
       }
     }
-    try check.run(against: .adding, for: .changesComplete)
+    try check.run(on: "Leadership", against: .adding, for: .changesComplete)
   }
 }

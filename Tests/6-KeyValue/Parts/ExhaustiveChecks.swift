@@ -45,7 +45,7 @@ enum ExhaustiveChecks {
         table.sessions.keep(result, of: number, in: session)
       }
     }
-    try check.run(against: .sessions, for: .sessions)
+    try check.run(on: "Sessions", against: .sessions, for: .sessions)
   }
 
   static func pendingRequests() throws {
@@ -66,7 +66,7 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .pendingRequests, for: .ownEntry)
+    try check.run(on: "PendingRequests", against: .pendingRequests, for: .ownEntry)
   }
 
   static func routes() throws {
@@ -88,6 +88,6 @@ enum ExhaustiveChecks {
     }
     for id: ServerID in [1, 2] { check.step("timedOut(\(id))") { routes, _ in routes.timedOut(id) } }
     check.step("foundLeader(S2)") { routes, _ in routes.foundLeader(2) }
-    try check.run(against: .routes, for: .routes)
+    try check.run(on: "RouteTable", against: .routes, for: .routes)
   }
 }

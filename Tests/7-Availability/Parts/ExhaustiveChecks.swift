@@ -48,7 +48,7 @@ enum ExhaustiveChecks {
         }
       }
     }
-    try check.run(against: .preCandidacy, for: .preVote)
+    try check.run(on: "PreCandidacy", against: .preCandidacy, for: .preVote)
   }
 
   static func quorumCheck() throws {
@@ -63,7 +63,7 @@ enum ExhaustiveChecks {
         periods.endPeriod(of: 1, in: configuration)
       }
     }
-    try check.run(against: .quorumCheck, for: .quorumCheck)
+    try check.run(on: "QuorumCheck", against: .quorumCheck, for: .quorumCheck)
   }
 
   private struct Backlog: Hashable {
@@ -83,7 +83,7 @@ enum ExhaustiveChecks {
       backlog.log.commit(through: backlog.log.commitIndex.next, into: &applied)
     }
     check.step("update(from: log)") { backlog, _ in backlog.size.update(from: backlog.log) }
-    try check.run(against: .uncommittedSize, for: .flowControl)
+    try check.run(on: "UncommittedSize", against: .uncommittedSize, for: .flowControl)
   }
 
   private struct Leader: Hashable {
@@ -137,6 +137,6 @@ enum ExhaustiveChecks {
         leader, effects in leader.tenure.receivedReply(of: term, from: id, leader.log, into: &effects)
       }
     }
-    try check.run(against: .tenure, for: .leadershipTransfer)
+    try check.run(on: "Tenure", against: .tenure, for: .leadershipTransfer)
   }
 }

@@ -25,7 +25,7 @@ enum ExhaustiveChecks {
       check.step("ask(\(configuration))") { rounds, effects in rounds.ask(configuration, into: &effects) }
       check.call("end(in: \(configuration))", unsafe: names) { rounds, _ in rounds.end(in: configuration).map(\.id) }
     }
-    try check.run(against: .rounds, for: .readIndex)
+    try check.run(on: "ReadRounds", against: .rounds, for: .readIndex)
   }
 
   private struct Leader: Hashable {
@@ -56,7 +56,7 @@ enum ExhaustiveChecks {
       check.step("timerFired(\(timer))") { leader, _ in leader.lease.timerFired(timer) }
     }
     check.step("revoke()") { leader, _ in leader.lease.revoke() }
-    try check.run(against: .lease, for: .lease)
+    try check.run(on: "LeaderLease", against: .lease, for: .lease)
   }
 
   static func forwardedReads() throws {
@@ -79,6 +79,6 @@ enum ExhaustiveChecks {
         forwarded.takeReady(applied: applied).map(\.id)
       }
     }
-    try check.run(against: .forwardedReads, for: .followerReads)
+    try check.run(on: "ForwardedReads", against: .forwardedReads, for: .followerReads)
   }
 }

@@ -39,7 +39,7 @@ struct RuleReferenceTests {
   func reportsCategory(check: Check, text: String) throws {
     let report = FailureReport(
       lesson: 1, test: "A/a", run: Run(servers: 3, seed: 1), violation: Violation(check, "It failed."),
-      evidence: Evidence(), failingSeeds: [1], seedsPlayed: 1, holes: [])
+      evidence: Evidence(), advice: "", check: "Tests/A.swift:1", failingSeeds: [1], seedsPlayed: 1, holes: [])
     #expect(report.failure.report.contains("Category: \(text)."))
     let line = String(decoding: try SuiteEvent(.failed(report.failure), of: "A/a").line(), as: UTF8.self)
     #expect(line.contains(#""category":"\#(text)""#))
