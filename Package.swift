@@ -74,13 +74,14 @@ struct Environment {
   let playgrounds = Self.numbers(in: "RAFTLABS_PLAYED")
   let extraTargets = Self.words(in: "RAFTLABS_ALSO")
   let variant = Self.words(in: "RAFTLABS_VARIANT")
+  let excludedFiles = Self.words(in: "RAFTLABS_EXCLUDE", separator: "\n")
   let isStrict = Context.environment["RAFTLABS_STRICT"] == "1"
 
   var isJudge: Bool { variant.contains("judge") }
   var isCluster: Bool { variant.contains("cluster") }
 
-  private static func words(in variable: String) -> [String] {
-    Context.environment[variable]?.split(separator: ",").map(String.init) ?? []
+  private static func words(in variable: String, separator: Character = ",") -> [String] {
+    Context.environment[variable]?.split(separator: separator).map(String.init) ?? []
   }
 
   private static func numbers(in variable: String) -> [Int]? {
@@ -284,6 +285,7 @@ let folders: [String: [Target]] = [
   let harness = ["LabSuite"] + (raftLessons.dropFirst().contains(name) ? ["SafetyScenarios"] : [])
   let documents = ["README.md"] + ["answers.md"].filter { exists("Labs/\(folder)/\($0)") }
   let hiddenPoints = ["Hidden/points.txt", "Parts/Hidden/points.txt"].filter { exists("Tests/\(folder)/\($0)") }
+  let excludedTests = environment.suites == [number] ? environment.excludedFiles : []
   let isLatest = environment.variant.contains("latest-\(number)")
   // Without this file, lesson 6's service also runs the servers of lessons 1 to 4.
   let glue = name == "KeyValue" && omitted.map(\.name).contains("Membership") ? ["KeyValueServer.swift"] : []
@@ -297,7 +299,7 @@ let folders: [String: [Target]] = [
     // The component tests in `Parts` call functions that exist only in the guided form of a lab.
     tests(
       "\(name)Lab", lesson.checkedModules + simulation + harness, path: "Tests/\(folder)",
-      exclude: ["points.txt", isOpen ? "Parts" : "Parts/points.txt"] + hiddenPoints),
+      exclude: ["points.txt", isOpen ? "Parts" : "Parts/points.txt"] + hiddenPoints + excludedTests),
     program(
       "submission-\(number)", lesson.modules + ["ServerHost"], path: "Sources/Grading/submissions/\(number)",
       embed: []),

@@ -83,12 +83,13 @@ package struct Zoo: Sendable {
   /// Creates or updates the copy. Only files that differ are written, which keeps rebuilds small.
   package func copy() throws -> Checkout {
     let copy = Checkout(root: try checkout.makeFolder(".build/lab/zoo/package"))
+    let own = try OwnTestFiles(of: lesson, in: checkout).paths
     for folder in ["Sources", "Tests"] {
-      for path in copy.files(below: folder) where !checkout.exists(path) {
+      for path in copy.files(below: folder) where !checkout.exists(path) || own.contains(path) {
         try? FileManager.default.removeItem(at: copy.url(path))
       }
       // The suites read no fixtures, and some of these are not text.
-      for path in checkout.files(below: folder) where !path.contains("/Fixtures/") {
+      for path in checkout.files(below: folder) where !path.contains("/Fixtures/") && !own.contains(path) {
         try copy.bring(try checkout.text(of: path), to: path)
       }
     }

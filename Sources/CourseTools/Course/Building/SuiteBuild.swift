@@ -34,6 +34,8 @@ package struct SuiteBuild: Sendable {
   package var instrumented: [Lesson] = []
   /// Whether to build the lesson's search presets instead of its suite.
   package var isSearch = false
+  /// The paths of the files in the lesson's test folder that are not compiled.
+  var excludedFiles: [String] = []
 
   /// A build of the checkout itself. It also contains the suites of `others`, and their code from the same source.
   ///
@@ -98,6 +100,8 @@ package struct SuiteBuild: Sendable {
       .compactMap(\.self)
     let coverage = instrumented.map { "coverage-\($0.number)" }
     environment["RAFTLABS_VARIANT"] = (open + variant + coverage).joined(separator: ",")
+    let excluded = excludedFiles.map { $0.trimmingPrefix(lesson.testFolder + "/") }
+    environment["RAFTLABS_EXCLUDE"] = excluded.isEmpty ? nil : excluded.joined(separator: "\n")
     // The manifest's flags do not reach the test entry point that SwiftPM generates, which would index Foundation.
     environment["ADDITIONAL_SWIFT_DRIVER_FLAGS", default: ""] += " -index-ignore-system-modules"
     return environment
@@ -148,13 +152,16 @@ extension SuiteBuild {
     return (extent == .lesson ? ["--target", lesson.name] : all) + bare + stripped
   }
 
-  /// The fingerprint of the code under test, which is the code that users edit between builds.
+  /// The fingerprint of the code that users edit between builds: the lessons, and their own tests.
   private var proof: BuildFingerprint {
     let modules = suites.withPrerequisites.map {
       let lab = source == .latest && $0 == lesson ? $0.latestFolder : $0.labFolder
       return BuildFingerprint.Module(name: $0.name, path: own.contains($0) ? lab : $0.sourceFolder)
     }
-    return BuildFingerprint(package: Checkout(root: package), folder: folder, modules: modules)
+    let checkout = Checkout(root: package)
+    let hasOwnTests = isShared && (try? OwnTestFiles(of: lesson, in: checkout).hasTests) == true
+    let tests = hasOwnTests ? [BuildFingerprint.Module(name: lesson.testTarget, path: lesson.testFolder)] : []
+    return BuildFingerprint(package: checkout, folder: folder, modules: modules + tests)
   }
 
   private func finish(on terminal: Terminal) throws {

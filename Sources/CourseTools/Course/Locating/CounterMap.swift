@@ -44,9 +44,13 @@ package struct CounterMap: Sendable {
   /// Returns the function that a counter belongs to.
   package func function(of counter: Int) -> SourceFunction? { owner(of: counter)?.function }
 
-  /// Returns the functions that any of these counters belong to.
-  func functions(of counters: some Sequence<Int>) -> Set<SourceFunction> {
-    Set(Set(counters.compactMap(place)).compactMap { owners[$0].function })
+  var functions: Set<SourceFunction> { Set(owners.compactMap(\.function)) }
+
+  /// Returns the function that contains a frame of a backtrace, whose path is relative to `folder`.
+  func function(at call: CallStack.Call, in folder: URL) -> SourceFunction? {
+    owners.compactMap(\.function).first {
+      ($0.line...$0.lastLine).contains(call.line) && $0.path(in: folder) == call.path
+    }
   }
 
   /// Returns the function that is stuck in a loop, given the counters that are still increasing. It keeps running

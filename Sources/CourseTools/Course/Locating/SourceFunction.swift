@@ -8,6 +8,7 @@ package struct SourceFunction: Hashable, Sendable {
   package let name: String
   /// The 1-based line of the declaration.
   package let line: Int
+  let lastLine: Int
   /// The declaration up to the opening brace, and the whole function, both without whitespace.
   private let header: String
   private let code: String
@@ -20,7 +21,7 @@ package struct SourceFunction: Hashable, Sendable {
         .compactMap({ index in Self.name(declaredIn: lines[index]).map { (index, $0) } }).first,
       lines[body.lowerBound - 1].contains("{")
     else { return nil }
-    (self.path, self.name, line) = (path, name, index + 1)
+    (self.path, self.name, line, lastLine) = (path, name, index + 1, body.upperBound)
     code = Self.compact(lines[index..<body.upperBound].joined())
     header = String(code.prefix { $0 != "{" }) + "{"
   }

@@ -13,9 +13,11 @@ package struct Closeness: Comparable {
   var events = 0
   let servers: Int
 
-  private var ranks: [Int] {
-    [!isUnsafe, isEndless, isSymptom, isRare, isRandom].map { $0 ? 1 : 0 } + [events, servers]
-  }
+  private var drawbacks: [Bool] { [!isUnsafe, isEndless, isSymptom, isRare, isRandom] }
+  private var ranks: [Int] { drawbacks.map { $0 ? 1 : 0 } + [events, servers] }
+
+  /// Whether two failures differ at most in the size of their runs.
+  func isAsImportant(as other: Closeness) -> Bool { drawbacks == other.drawbacks }
 
   package static func < (one: Closeness, other: Closeness) -> Bool { one.ranks.lexicographicallyPrecedes(other.ranks) }
 }

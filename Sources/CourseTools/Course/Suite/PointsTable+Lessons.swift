@@ -27,7 +27,8 @@ extension PointsTable {
   }
 
   /// The test or suite whose name is most similar to `word`, which may omit the suite name.
-  package func nearest(to word: String) -> String? {
+  package func nearest(to word: String, including others: [String] = []) -> String? {
+    let tests = tests + others
     let parts = tests.map { $0.split(separator: "/", maxSplits: 1).map(String.init) }
     let suites = parts.compactMap(\.first).map { (spelling: $0, name: $0) }
     let whole = tests.map { (spelling: $0, name: $0) }
@@ -87,12 +88,16 @@ extension Checkout {
   }
 
   /// The tests that `word` selects, or all graded tests if it is nil. Throws if nothing matches.
-  package func tests(of lesson: Lesson, in form: Form = .guided, chosenBy word: String?) throws -> [String] {
+  ///
+  /// - Parameter own: the student's own tests, which `word` may be a misspelling of.
+  package func tests(
+    of lesson: Lesson, in form: Form = .guided, chosenBy word: String?, suggesting own: [String] = []
+  ) throws -> [String] {
     let tests = try testNames(of: lesson, in: form)
     guard let word else { return tests.names }
     let chosen = tests.chosen(by: word)
     guard chosen.isEmpty else { return chosen }
-    let meant = tests.nearest(to: word).map { "; did you mean \($0)?" } ?? ""
+    let meant = tests.nearest(to: word, including: own).map { "; did you mean \($0)?" } ?? ""
     let list = "`swift run lab test \(lesson.number) --verbose` lists the tests"
     throw CommandError.usage("lesson \(lesson.number) has no test named \(word); \(list)\(meant)")
   }

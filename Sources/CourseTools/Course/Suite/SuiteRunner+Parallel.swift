@@ -35,9 +35,10 @@ extension SuiteRunner {
 
   private func run(_ shares: [Choice], from queue: TestQueue, of total: Int) throws -> [Outcome] {
     defer { terminal.endProgress() }
-    let worker = SuiteRunner(build: build, terminal: .silent, program: program)
+    var worker = SuiteRunner(build: build, terminal: .silent, program: program)
+    worker.ownTests = ownTests
     let outcomes = Mutex<[Outcome]>([])
-    try Parallel.forEach(shares) { share in
+    try Parallel.forEach(shares) { [worker] share in
       // A worker that stops has either visited every test or exceeded a limit.
       defer { queue.close() }
       let outcome = try worker.run(share)
@@ -50,9 +51,9 @@ extension SuiteRunner {
   }
 
   /// Moves the output of all processes into one file.
-  private func merge(_ parts: [String], into name: String, appending: Bool) throws {
+  func merge(_ parts: [String], into name: String, appending: Bool) throws {
     let url = build.scratch.appending(path: name)
-    if !appending { try Data().write(to: url) }
+    if !appending || !FileManager.default.fileExists(atPath: url.path) { try Data().write(to: url) }
     let file = try FileHandle(forWritingTo: url)
     defer { try? file.close() }
     try file.seekToEnd()

@@ -68,6 +68,8 @@ package struct SuiteRunner: Sendable {
   package let terminal: Terminal
   /// The executable of the tests; nil unless it is standalone.
   let program: URL?
+  /// The tests that the student has added. One of them runs only if a choice names it.
+  package internal(set) var ownTests: [String] = []
   /// Creates the sandbox for one test process, if the code under test is untrusted.
   private let makeSandbox: (@Sendable () throws -> any TestSandbox)?
 
@@ -126,14 +128,23 @@ package struct SuiteRunner: Sendable {
     let output = sandbox?.output ?? build.scratch.appending(path: choice.outputFile)
     var options = try options(choice, in: sandbox)
     options.ledger = ledger.url.path
-    let child = try child(running: tests(choice, skipping: done), with: options, output: output, in: sandbox)
+    let records =
+      options.isOwnTest == true ? try EventStreamFile(at: build.scratch.appending(path: "testing.jsonl")) : nil
+    defer { records?.close() }
+    let arguments = tests(choice, skipping: done) + (records.map { TestingRecords.arguments(writingTo: $0.url) } ?? [])
+    let child = try child(running: arguments, with: options, output: output, in: sandbox)
     var watch = watch(choice, options, ledger, TestProcessMonitor.Count(done: done.count, of: total), in: sandbox)
     defer { if sandbox != nil { watch.endStragglers() } }
     let ending = try child.run(
       while: { watch.mayGoOn($0) }, endingWith: { sandbox?.end($0) ?? ProcessTree.end($0) })
     let text = EventStreamText(ledger.text, check: watch.check)
+    let printed = Self.end(of: output)
+    var events = try text.events()
+    if let records, let test = choice.only {
+      events = try TestingRecords(records.text, of: build.package).events(of: test, around: events, output: printed)
+    }
     return TestProcessResult(
-      events: try text.events(), ending: ending, output: Self.end(of: output), stop: watch.stop,
+      events: events, ending: ending, output: printed, stop: watch.stop,
       isForged: text.isForged, isSupervised: sandbox != nil)
   }
 
@@ -149,7 +160,8 @@ package struct SuiteRunner: Sendable {
     _ choice: Choice, _ options: SuiteOptions, _ ledger: EventStreamFile, _ count: TestProcessMonitor.Count,
     in sandbox: (any TestSandbox)?
   ) -> TestProcessMonitor {
-    let patience = options.timeLimit + (sandbox == nil ? 60 : 15)
+    // A student's own test may not use the harness, and then this is its only time limit.
+    let patience = options.timeLimit + (options.isOwnTest == true ? 10 : sandbox == nil ? 60 : 15)
     var watch = TestProcessMonitor(ledger: ledger, patience: patience, count: count, terminal: terminal)
     watch.deadline = choice.deadline
     watch.isEnough = choice.isEnough
@@ -182,7 +194,7 @@ package struct SuiteRunner: Sendable {
 
   /// The filter options that select the tests. Both `swift test` and the test executable accept them.
   private func tests(_ choice: Choice, skipping done: [String]) -> [String] {
-    let module = build.testTarget
+    let (module, done) = (build.testTarget, done + ownTests.filter { $0 != choice.only })
     let filter =
       choice.only.map { TestPattern.named($0, in: module) } ?? choice.among.map { TestPattern.exactly($0, in: module) }
       ?? TestPattern.all(in: module)
@@ -193,6 +205,7 @@ package struct SuiteRunner: Sendable {
   private func options(_ choice: Choice, in sandbox: (any TestSandbox)?) throws -> SuiteOptions {
     var options = choice.options
     options.runsExercises = choice.only != nil
+    options.isOwnTest = choice.only.map(ownTests.contains)
     options.pages = (sandbox?.folder ?? build.scratch).appending(path: "pages").path
     options.columns = terminal.reportColumns
     options.mine = build.own.map(\.number)
@@ -235,6 +248,6 @@ enum TestPattern {
   static func named(_ name: String, in module: String) -> String { "^\(module)\\.\(escaped(name))(/|\\(|$)" }
 
   private static func escaped(_ name: String) -> String {
-    name.map { $0.isLetter || $0.isNumber || $0 == "/" || $0 == "_" ? String($0) : "\\\($0)" }.joined()
+    name.map { $0.isLetter || $0.isNumber || !$0.isASCII || $0 == "/" || $0 == "_" ? String($0) : "\\\($0)" }.joined()
   }
 }

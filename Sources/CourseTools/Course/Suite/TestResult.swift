@@ -68,6 +68,9 @@ package struct TestResult: Equatable, Sendable {
   /// A one-line description of the failure.
   package var headline: String? { shownFailure?.headline ?? death?.words }
 
+  /// The title of the failed check, if it has its own, or else of the test.
+  package var shownTitle: String { shownFailure?.title ?? title }
+
   /// The holes that its failing runs reached.
   package var holes: Set<String> { Set(failures.flatMap(\.holes)) }
 

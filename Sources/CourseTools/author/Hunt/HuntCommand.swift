@@ -66,7 +66,7 @@ struct HuntCommand: Equatable {
         "no test fails with bug \(hunt.bug.id); run `swift run lab bugs \(lesson.number)` for details")
     }
     let report = focus.shownFailure?.report ?? focus.headline ?? ""
-    return "\(focus.test): \(focus.title)\n\n\(report)"
+    return "\(focus.test): \(focus.shownTitle)\n\n\(report)"
   }
 
   /// Copies the lesson's files to the hunt folder, with the bug applied.

@@ -12,32 +12,17 @@ struct BugReport: Sendable {
   /// The tests that fail.
   let failing: Set<String>
   /// For each suspected function, whether the bug changes it.
-  private(set) var suspects: [(name: String, isFaulty: Bool)] = []
+  let suspects: [(name: String, isFaulty: Bool)]
 
-  /// Creates the report from the bug's test results; nil if no test failed.
-  ///
-  /// The student is assumed to have filled every hole. The earlier lessons count as theirs only if the bug is in one.
-  init?(of bug: Bug, in zoo: Zoo, from results: [TestResult], map: CounterMap?) {
-    guard bug.equivalence == nil, let focus = results.closest else { return nil }
+  /// Creates the report from the bug's test results, and their diagnosis if there is one. Nil if no test failed.
+  init?(of bug: Bug, from results: [TestResult], shown: ShownFailure? = nil) {
+    guard bug.equivalence == nil, let focus = shown?.result ?? results.closest else { return nil }
     self.bug = bug
     let rule = focus.shownFailure?.property ?? focus.death?.property ?? ""
     first = "\(focus.test): \(rule)"
     namesRule = bug.isNamed(by: [rule])
     failing = Set(results.filter { !$0.passed }.map(\.test))
-    guard let map else { return }
-
-    let isLocal = bug.edits.allSatisfy { zoo.path(of: $0.file).hasPrefix(zoo.lesson.sourceFolder + "/") }
-    let lessons = isLocal ? [zoo.lesson] : zoo.lesson.stack
-    /// Whether a function belongs to those lessons and differs from its version in one of their folders.
-    func differs(_ function: SourceFunction, from folder: (Lesson) -> String) -> Bool {
-      lessons.contains { lesson in
-        guard let end = function.path.byteRanges(of: "/\(lesson.sourceFolder)/").last?.upperBound else { return false }
-        return !function.isUnchanged(
-          in: (try? zoo.checkout.text(of: "\(folder(lesson))/\(function.path[end...])")) ?? "")
-      }
-    }
-    suspects = FaultLocator(results, focus: focus, map: map).suspects { differs($0, from: \.labFolder) }
-      .map { ($0.name, differs($0, from: \.sourceFolder)) }
+    suspects = shown.map { shown in shown.suspects.functions.map { ($0.name, shown.isFaulty($0)) } } ?? []
   }
 }
 

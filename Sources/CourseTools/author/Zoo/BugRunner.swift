@@ -24,7 +24,7 @@ struct BugRunner: Sendable {
   private var program: URL { compiler.folder.appending(path: "tests") }
 
   /// The tests to run for an edit.
-  enum Extent {
+  enum Extent: Equatable {
     /// Run the tests until one of them fails in a way that settles the verdict.
     case untilEnough
     /// Run all non-randomized tests, and the randomized ones only if the verdict is still unsettled. The reported
@@ -32,6 +32,8 @@ struct BugRunner: Sendable {
     case allScripts
     /// Run all randomized tests, and no others.
     case allRandom
+    /// Run one test.
+    case only(String)
   }
 
   /// Runs the tests with some of the package's files replaced.
@@ -51,6 +53,7 @@ struct BugRunner: Sendable {
     case .compiled(let objects): try linker.link(objects, to: program)
     }
     let runner = try suiteRunner()
+    if case .only(let test) = extent { return .played(try runner.run(SuiteRunner.Choice(only: test)).results) }
     var results: [TestResult] = []
     // Starting a process is cheap, so run the slow tests only if the fast ones miss the edit.
     let certain = tests.keys.filter { tests[$0] != .random }

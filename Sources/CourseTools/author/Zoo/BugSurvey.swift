@@ -2,11 +2,12 @@ import Console
 import Course
 import KnownBugs
 
-/// `lab bugs --shrink` and `lab bugs --search`: measures shrinking and search on the known bugs.
+/// `lab bugs --shrink`, `--search` and `--hints`: measures shrinking, search and hints on the known bugs.
 struct BugSurvey {
   enum Subject: String, CaseIterable {
     case shrink = "--shrink"
     case search = "--search"
+    case hints = "--hints"
   }
 
   let subject: Subject
@@ -21,15 +22,20 @@ struct BugSurvey {
     var isFound = false
     /// The lengths of its failing runs after shrinking. A run that cannot be shrunk keeps its length.
     var lengths: [Shrinking] = []
+    var hints: [FaultySolution.Hint] = []
   }
 
   func run() throws -> Bool {
-    let lessons = request.lessons.filter { subject == .shrink || $0.tools.contains(.search) }
+    let lessons = request.lessons.filter { subject != .search || $0.tools.contains(.search) }
     guard !lessons.isEmpty else { throw CommandError.usage("this lesson has no search presets") }
     let all = try lessons.flatMap(survey)
     switch subject {
     case .search:
       try terminal.say("\nThe search finds \(all.count(where: \.isFound)) of \(counted(all.count, "safety bug")).")
+    case .hints:
+      let hints = all.flatMap(\.hints)
+      let counts = FaultySolution.Hint.allCases.map { hint in "\(hint.rawValue) in \(hints.count { $0 == hint })" }
+      try terminal.say("\nOf \(counted(hints.count, "step")), the hint points at \(listed(counts)).")
     case .shrink: try terminal.say("\n" + Self.summary(of: all.flatMap(\.lengths)))
     }
     return true
@@ -43,6 +49,7 @@ struct BugSurvey {
     let base = try ZooBase(zoo, isInstrumented: true, isSearch: subject == .search, on: terminal)
     let runners = try base.runners(request.jobs, terminal)
     guard runners[0].linker != nil else { throw CommandError.environment("\(subject.rawValue) requires Linux") }
+    if subject == .hints { return try repairSolutions(with: chosen, in: zoo, runners) }
     let queue = WorkQueue<Bug, Observation>(bugs) { bug, observation in
       if !observation.text.isEmpty { try terminal.say("\(lesson.number) \(bug.id.padded(to: 4))  \(observation.text)") }
     }
@@ -54,6 +61,18 @@ struct BugSurvey {
         return subject == .search ? Self.finding(in: results) : try Self.shrink(results, with: runner.suiteRunner())
       }
     }
+  }
+
+  private func repairSolutions(with chosen: [Bug], in zoo: Zoo, _ runners: [BugRunner]) throws -> [Observation] {
+    // The criteria in `FailingRun` were developed on the bugs with even numbers.
+    let bugs = chosen.filter { !request.only.isEmpty || Int($0.id.filter(\.isNumber))?.isMultiple(of: 2) == false }
+    let solutions = try FaultySolution.combining(bugs, in: zoo)
+    guard !solutions.isEmpty else { throw CommandError.usage("--hints needs three bugs that are in different holes") }
+    let queue = WorkQueue<FaultySolution, [FaultySolution.Step]>(solutions) { solution, steps in
+      let heading = "\(zoo.lesson.number) \(solution.bugs.map(\.id).joined(separator: " "))"
+      try terminal.say(([heading] + steps.map(\.text)).joined(separator: "\n  "))
+    }
+    return try queue.run(with: runners) { try $1.repair(with: &$0) }.map { Observation(hints: $0.map(\.hint)) }
   }
 
   private func isSurveyed(_ bug: Bug) -> Bool {

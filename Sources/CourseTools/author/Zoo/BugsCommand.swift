@@ -101,8 +101,9 @@ struct BugsCommand {
     }
     var judged = Judged(bug, outcome, areAll: true)
     if case .played(let results) = outcome {
-      judged.report = BugReport(of: bug, in: zoo, from: results, map: try runner.counterMap())
       judged.run = BrokenRun(of: bug, in: results)
+      let shown = try ShownFailure(of: [bug], in: zoo, from: results, runner: runner)
+      judged.report = BugReport(of: bug, from: results, shown: shown)
     }
     return judged
   }
@@ -117,7 +118,7 @@ struct BugsCommand {
   /// Prints the failure that a student with this bug would see.
   private func show(_ failing: TestResult, of bug: Bug) throws {
     guard let failure = failing.shownFailure else { return }
-    try terminal.say("\n\(failing.test): \(failing.title)\n\n\(failure.report)")
+    try terminal.say("\n\(failing.test): \(failing.shownTitle)\n\n\(failure.report)")
     guard let file = failure.recording,
       let page = RunPage(title: "\(bug.id): \(bug.name)", recordedIn: URL(fileURLWithPath: file))
     else { return }

@@ -30,7 +30,7 @@ extension BugsRequest {
 
   init(parsing words: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--check", "--all", "--write", "--shrink", "--search"],
+      words, of: Self.name, flags: ["--check", "--all", "--write", "--shrink", "--search", "--hints"],
       values: ["--sample", "--jobs", "--format"])
     lessons = try arguments.operands.first.map { [try Lesson.named($0)] } ?? Lesson.all
     only = Array(arguments.operands.dropFirst())

@@ -9,9 +9,10 @@ struct Linker: Sendable {
   private let beginning: [String]
   private let end: [String]
 
-  init(of plan: CompilePlan, in folder: URL) throws {
+  /// - Parameter keepsLines: whether backtraces need source locations, which make linking slower.
+  init(of plan: CompilePlan, in folder: URL, keepsLines: Bool = false) throws {
     let log = folder.appending(path: "linker.txt")
-    let options = ["-use-ld=lld", "-Xlinker", "--strip-debug", "-v"]
+    let options = ["-use-ld=lld", "-v"] + (keepsLines ? [] : ["-Xlinker", "--strip-debug"])
     // Use a separate output path, so that the build's own executable is not overwritten.
     let output = ["-o", folder.appending(path: "linked").path]
     let driver = Child(

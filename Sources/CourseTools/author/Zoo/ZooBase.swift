@@ -40,7 +40,8 @@ struct ZooBase: Sendable {
     if let failing = results.first(where: { !$0.passed }) {
       throw CommandError.failed("the suite fails even without a bug: \(failing.test): \(failing.headline ?? "")")
     }
-    let linker = build.testProgram == nil ? nil : try Linker(of: plan, in: build.scratch)
+    let linker =
+      build.testProgram == nil ? nil : try Linker(of: plan, in: build.scratch, keepsLines: !build.instrumented.isEmpty)
     return try (1...(linker == nil ? 1 : jobs)).map { number in
       BugRunner(
         base: self, linker: linker, tests: Dictionary(uniqueKeysWithValues: results.map { ($0.test, $0.kind) }),

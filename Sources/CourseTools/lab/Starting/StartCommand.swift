@@ -118,7 +118,7 @@ struct StartCommand: Command {
       let isWritten = standing.hasBegun && standing.open.isEmpty && standing.missing.isEmpty && !standing.isBroken
       if isWritten, standing.hasChanged || standing.tests.count < standing.testCount {
         context.terminal.note("Testing lesson \(earlier.number) first, because its current files have no results.")
-        if try TestRun(TestCommand(lesson: earlier), in: context).run().isGood { continue }
+        if try TestRun(TestCommand(lesson: earlier, runsOwnTests: false), in: context).run().isGood { continue }
         standing = try LessonStatus(of: earlier, in: checkout)
       }
       let state =

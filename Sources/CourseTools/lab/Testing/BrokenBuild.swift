@@ -15,6 +15,9 @@ struct BrokenBuild {
   /// The mark of a lab that passes no test; nil without a rubric.
   var mark: Mark?
 
+  /// The student's own test files.
+  var ownTests: [String] = []
+
   /// The text output.
   var text: String { "\(output.screenful)\n\n\(conclusion)" }
 
@@ -46,6 +49,7 @@ struct BrokenBuild {
   }
 
   private var verdict: String {
+    if !output.files.isEmpty, output.files.allSatisfy(ownTests.contains) { return "Your own tests do not compile yet." }
     guard source.isOwn else { return "The reference solution for lesson \(lesson.number) does not compile." }
     let broken = Lesson.all.first { lesson in output.files.contains { $0.hasPrefix(lesson.labFolder + "/") } }
     guard let broken else {

@@ -129,7 +129,8 @@ struct CourseTestRun {
     }
     let verdict = report.isGood ? .passed : report.focus?.verdict ?? .failed
     let tests = counted(report.grade.results.count + report.missing, "test")
-    let row = "\(verdict.label(on: terminal))  \(name)  \(report.grade.passed) of \(tests) passed\(report.score)"
+    var row = "\(verdict.label(on: terminal))  \(name)  \(report.grade.passed) of \(tests) passed\(report.score)"
+    if let own = report.ownTotal { row += "\n        \(own)" }
     guard command.source == .labs || command.source == .ownStack else { return row }
     let layers = report.grade.selection.layerSummary(in: checkout)
     return row + "\n" + terminal.paint(layers.wrapped(to: terminal.reportColumns, after: "        "), .faint)

@@ -5,6 +5,7 @@ struct EditorProblems {
   let grade: Grade
   /// The crash diagnostics for the reported test, if it terminated its process.
   var postMortem: PostMortem?
+  var places = TestPlaces()
 
   /// One diagnostic per line; empty if there are none.
   var text: String { (holes + traps + failures).joined(separator: "\n") }
@@ -17,8 +18,8 @@ struct EditorProblems {
   }
 
   private var failures: [String] {
-    grade.failing.filter { $0.verdict == .failed }.compactMap { result in
-      result.place.map { "\(grade.lesson.testFolder)/\($0):1: error: \(result.test): \(result.summary)" }
+    grade.allResults.filter { $0.verdict == .failed }.compactMap { result in
+      places.place(of: result).map { "\($0):1: error: \(result.test): \(result.summary)" }
     }
   }
 }

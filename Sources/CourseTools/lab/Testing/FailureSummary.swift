@@ -7,11 +7,13 @@ struct FailureSummary {
   /// The crash diagnostics, if the test terminated its process.
   var postMortem: PostMortem?
   var places = LikelyPlaces()
+  /// The location in the test, if the failed check is elsewhere.
+  var caller: String?
   let terminal: Terminal
 
   var elements: [Sheet.Element] {
     let mark = result.verdict.label(on: terminal)
-    let name = "\(result.test): \(result.title)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
+    let name = "\(result.test): \(result.shownTitle)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
     let body = postMortem?.elements(columns: terminal.reportColumns) ?? result.shownFailure.map(elements(of:)) ?? []
     return [.text("\(mark)  \(terminal.paint(name, .bold))")] + body + [.text(places.text)]
   }
@@ -26,8 +28,11 @@ struct FailureSummary {
     let events = EventList(of: failure, showsSeed: failure.played > 1, on: terminal)
     let sizes = result.sizes.count > 1 ? result.otherCases ?? "" : ""
     return [
-      .text(wrapped("Rule: \(failure.property) (\(failure.section)\(category))")),
+      .text(
+        failure.property == Failure.expectation
+          ? "" : wrapped("Rule: \(failure.property) (\(failure.section)\(category))")),
       .text(wrapped(diagnosis.meaning), .meaning),
+      .text(failure.check.map { "Check: \($0)" } ?? ""), .text(caller.map { "Test:  \($0)" } ?? "", .advice),
       .blank, .text(wrapped(failure.headline)), .text(wrapped(sizes), .extras),
       .text(diagnosis.drawing ?? "", .drawing), .blank,
       events.map { .events($0.text(limit:)) } ?? .text(""),

@@ -30,20 +30,26 @@ struct GradeDocument: Encodable {
   let mark: Int?
   /// The compiler's errors, if the build failed.
   var compiler: String?
+  /// The tests that the student has written, if any ran.
+  let ownTests: [Test]?
+  /// The compiler's errors, if the student's tests were left out because of them.
+  let ownTestErrors: String?
 
-  init(_ grade: Grade, compiler: String? = nil) {
+  init(_ grade: Grade, compiler: String? = nil, ownTestErrors: String? = nil) {
     lesson = grade.lesson.number
     source = grade.source.isOwn ? "Labs" : "Sources"
     mine = grade.own.map(\.number)
     points = grade.earned
     of = grade.points
     mark = grade.mark?.value
-    tests = grade.results.map {
+    let all = grade.allResults.map {
       Test(
         test: $0.test, title: $0.title, passed: $0.passed, verdict: $0.verdict, points: $0.earned, of: $0.points,
         section: $0.section, seeds: $0.seeds, seconds: $0.seconds, failures: $0.failures, category: $0.category,
         died: $0.death?.words)
     }
-    self.compiler = compiler
+    tests = all.dropLast(grade.ownResults.count)
+    ownTests = grade.ownResults.isEmpty ? nil : all.suffix(grade.ownResults.count)
+    (self.compiler, self.ownTestErrors) = (compiler, ownTestErrors)
   }
 }

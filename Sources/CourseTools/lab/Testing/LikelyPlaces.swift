@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// The student's functions that are most likely to contain the bug, according to the coverage of the tests.
+/// The student's functions that may have caused the reported failure.
 struct LikelyPlaces: Equatable {
   struct Place: Equatable {
     let path: String
@@ -12,31 +12,43 @@ struct LikelyPlaces: Equatable {
   }
 
   var places: [Place] = []
-
-  /// The hole of the most likely function.
-  var hole: String? { places.first?.hole }
+  /// The hole that the evidence singles out, if any.
+  var hole: String?
 
   /// One location per line; empty if there are none.
   var text: String {
     let lines = places.map { "\($0.path):\($0.line): \($0.function)\($0.hole.map { " (hole \($0))" } ?? "")" }
-    return FailureSummary.block("Suspects, from the code that the failing tests ran:", lines.joined(separator: "\n"))
+    return FailureSummary.block("Suspects, from the code that this test ran:", lines.joined(separator: "\n"))
   }
 }
 
-extension LikelyPlaces {
-  /// Locates the reported failure after a run of the full suite. Only functions that the student has written or changed
-  /// are considered.
-  init(of grade: Grade, map: @autoclosure () throws -> CounterMap?, in checkout: Checkout) throws {
-    guard let focus = grade.focus, focus.verdict == .failed, grade.results.contains(where: \.isJudged),
-      let map = try map()
-    else { return }
+/// The student's labs as they were handed out, which tell what the student has written.
+struct StarterCode {
+  private let lesson: Lesson
+  private let checkout: Checkout
+  private let texts: [String: String]
+
+  init(of grade: Grade, in checkout: Checkout) {
+    (lesson, self.checkout) = (grade.lesson, checkout)
     // If the originals are unknown, every function counts as the student's.
     let files = grade.own.flatMap { (try? LessonFiles(of: $0, in: checkout))?.files ?? [] }
-    let originals = Dictionary(files.map { ($0.path, $0.text ?? "") }) { first, _ in first }
-    func original(of function: SourceFunction) -> String { originals[function.path(in: checkout.root)] ?? "" }
-    places = FaultLocator(grade.results, focus: focus, map: map).suspects { !$0.isUnchanged(in: original(of: $0)) }.map
-    {
-      Place(path: $0.path(in: checkout.root), line: $0.line, function: $0.name, hole: $0.hole(in: original(of: $0)))
+    texts = Dictionary(files.map { ($0.path, $0.text ?? "") }) { first, _ in first }
+  }
+
+  func origin(of function: SourceFunction) -> FaultLocator.Origin {
+    let path = function.path(in: checkout.root)
+    if function.isUnchanged(in: texts[path] ?? "") { return .given }
+    return path.hasPrefix(lesson.labFolder + "/") ? .lesson : .earlierLesson
+  }
+
+  func places(of suspects: Suspects) -> LikelyPlaces {
+    let places = suspects.functions.map {
+      LikelyPlaces.Place(path: $0.path(in: checkout.root), line: $0.line, function: $0.name, hole: hole(of: $0))
     }
+    return LikelyPlaces(places: places, hole: suspects.hole(hole))
+  }
+
+  private func hole(of function: SourceFunction) -> String? {
+    function.hole(in: texts[function.path(in: checkout.root)] ?? "")
   }
 }

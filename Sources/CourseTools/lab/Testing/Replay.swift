@@ -51,5 +51,6 @@ struct Replay: Encodable {
     guard failure.run != nil else { return failure.report }
     if failure.isUnjudged { return "\(run) did not violate any invariant. \(failure.headline)" }
     return "\(run) failed: \(failure.property) (\(failure.section)): \(failure.headline)"
+      + (failure.check.map { "\nCheck: \($0)" } ?? "")
   }
 }

@@ -27,7 +27,7 @@ struct ReplayCommand: Command {
 
   func run(in context: Context) throws -> Bool {
     try context.require(lesson, from: source)
-    try requireOneTest(in: context.checkout)
+    try requireOneTest(among: selection(from: source, in: context.checkout).courseTests)
     guard let played = try simulate(run ?? lastFailure(in: context.checkout), from: source, in: context) else {
       return false
     }
@@ -59,16 +59,20 @@ struct ReplayCommand: Command {
   private func simulate(
     _ run: Run?, from source: CodeSource, in context: Context
   ) throws -> (replay: Replay, page: RunPage?)? {
-    let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
+    var build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
+    let selection = try selection(from: source, in: context.checkout)
     return try FolderLock.hold(build.scratch, on: context.terminal) {
       context.announce(build)
-      if let output = try build.build(on: context.terminal) {
+      if let output = try build.build(ownTestsAreOptional: !selection.isOnlyOwn, on: context.terminal).errors {
         let outcome = TestRun.Outcome.broken(
-          BrokenBuild(output: output, lesson: lesson, source: source, columns: context.terminal.reportColumns))
+          BrokenBuild(
+            output: output, lesson: lesson, source: source, columns: context.terminal.reportColumns,
+            ownTests: try OwnTestFiles(of: lesson, in: context.checkout).paths))
         try context.show(format, text: outcome.text, document: outcome.document)
         return nil
       }
-      let runner = SuiteRunner(build: build, terminal: context.terminal)
+      let runner = try SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal)
+      try requireOneTest(among: selection.allTests(in: runner))
       let original = try simulate(run, with: runner, shrinks: false)
       guard shrinks, original.replay.canShrink else { return original }
       // A shorter run may make the code trap, which must not hide the failure that the user asked for.
@@ -92,10 +96,10 @@ struct ReplayCommand: Command {
     // Other runs may have followed the failing one, so use the numbered trace that the suite keeps for each failure.
     if result.death == nil, let failure = result.shownFailure, let number = result.failures.firstIndex(of: failure) {
       if run == nil, let failed = failure.run { return try simulate(failed, with: runner, shrinks: shrinks) }
-      trace.appendPathExtension("\(number)")
+      trace = try failure.run == nil ? runner.emptyTrace() : trace.appendingPathExtension("\(number)")
       result.lastRun = failure.run
     }
-    let title = "Lesson \(lesson.number), \(test): \(result.title)"
+    let title = "Lesson \(lesson.number), \(test): \(result.shownTitle)"
     return (
       Replay(lesson: lesson, result: result, trace: try Trace.lines(of: trace), printed: Trace.printed(during: trace)),
       RunPage(title: title, recordedIn: trace.appendingPathExtension("jsonl"))
@@ -108,15 +112,18 @@ struct ReplayCommand: Command {
       throw CommandError.usage("\(test) does not use the simulator, so it has no run to open with --play")
     }
     let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
-    let runner = SuiteRunner(build: build, terminal: context.terminal)
+    let runner = try SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal)
     var choice = SuiteRunner.Choice(only: test, run: run)
     choice.options.shrinks = replay.shrinking != nil
     try runner.play(choice, isFailing: replay.breaksRule, verdict: replay.verdict)
     return replay.passed
   }
 
-  private func requireOneTest(in checkout: Checkout) throws {
-    let tests = try checkout.tests(of: lesson, in: checkout.form(of: lesson, from: source), chosenBy: test)
+  private func selection(from source: CodeSource, in checkout: Checkout) throws -> TestSelection {
+    try TestSelection(test, of: lesson, in: checkout.form(of: lesson, from: source), checkout)
+  }
+
+  private func requireOneTest(among tests: [String]) throws {
     guard !tests.contains(test), let first = tests.first else { return }
     throw CommandError.usage("\(test) is a test suite; name a single test, such as \(first)")
   }

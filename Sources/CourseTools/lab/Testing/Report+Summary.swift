@@ -9,7 +9,9 @@ extension Report {
   /// Returns a summary of at most `height` rows.
   func summary(fitting height: Int) -> String {
     let score: [Sheet.Element] = [
-      .text(heading.wrapped(to: terminal.reportColumns), .extras), .text(suites, .suites), .text(total), .blank,
+      .text(heading.wrapped(to: terminal.reportColumns), .extras), .text(suites, .suites), .text(total),
+      .text(otherOwnFailures, .extras), .text(ownTestErrors.map { terminal.cutting($0.screenful, to: 8) } ?? ""),
+      .blank,
     ]
     return Sheet(elements: score + (focus.map(nextStep) ?? success), terminal: terminal).text(fitting: height)
   }
@@ -38,7 +40,9 @@ extension Report {
   }
 
   private func nextStep(_ focus: TestResult) -> [Sheet.Element] {
-    let failure = FailureSummary(result: focus, postMortem: postMortem, places: places, terminal: terminal).elements
+    let failure = FailureSummary(
+      result: focus, postMortem: postMortem, places: places, caller: testPlaces.caller(of: focus), terminal: terminal
+    ).elements
     let steps =
       focus.verdict == .failed
       ? failure + [.blank, .text(hole("after that"))] : [.text(hole("first")), .blank] + failure
@@ -46,13 +50,14 @@ extension Report {
     let hole = focus.verdict == .failed ? places.hole : grade.nextHole
     let hint = areHintsWithheld ? nil : hole ?? (hasHints ? "\(number)" : nil)
     let replay = focus.failingRun?.replayCommand(lesson: number, test: focus.test, sourceOption: source)
-    let rerun = "swift run lab test \(number) --only \(focus.test)\(seedOptions)\(source)"
+    let rerun = "swift run lab test \(number) --only \(focus.test.shellWord)\(seedOptions)\(source)"
     return steps + [
       .blank, .step("Hint", hint.map { "swift run lab hint \($0)" }),
       .step(replay == nil ? "Rerun" : "Replay", replay ?? rerun),
       .step("Browser", replay != nil && invitation != nil && focus.death == nil ? RunPage.path : nil, .extras),
       .step(
-        "Details", "swift run lab test \(number) --verbose\(only.map { " --only \($0)" } ?? "")\(seedOptions)\(source)",
+        "Details",
+        "swift run lab test \(number) --verbose\(only.map { " --only \($0.shellWord)" } ?? "")\(seedOptions)\(source)",
         .extras),
     ]
   }

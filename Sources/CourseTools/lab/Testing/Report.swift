@@ -3,7 +3,7 @@ import Course
 
 /// The text output of `lab test`. With `--verbose`, it is a table of results followed by one failure in full.
 struct Report {
-  let grade: Grade
+  var grade: Grade
   /// The result of `grade.focus` with a shrunk run, if it could be shrunk.
   var shrunk: TestResult?
   /// The line that points to the web page of the failing run.
@@ -12,6 +12,9 @@ struct Report {
   var postMortem: PostMortem?
   /// The functions most likely to contain the bug.
   var places = LikelyPlaces()
+  var testPlaces = TestPlaces()
+  /// The errors because of which the student's own tests were left out.
+  var ownTestErrors: CompilerOutput?
   /// Whether `lab hint` covers the code under test.
   var hasHints = false
   var areHintsWithheld = false
@@ -32,12 +35,12 @@ struct Report {
   private static let maxPrintouts = 3
 
   /// The whole report.
-  var text: String { paragraphs([heading, table] + printouts + [total] + advice) }
+  var text: String { paragraphs([heading, table] + printouts + [total, ownTestErrors?.screenful ?? ""] + advice) }
 
   /// The failing test to describe.
   var focus: TestResult? { shrunk ?? grade.focus }
 
-  var isGood: Bool { grade.failing.isEmpty && unexplained == nil }
+  var isGood: Bool { grade.allResults.allSatisfy(\.passed) && unexplained == nil && ownTestErrors == nil }
 
   private func paragraphs(_ parts: [String]) -> String { parts.filter { !$0.isEmpty }.joined(separator: "\n\n") }
 
@@ -47,12 +50,13 @@ struct Report {
   }
 
   var total: String {
+    if grade.results.isEmpty, let ownTotal { return ownTotal }
     let failed = grade.failing.count { $0.verdict == .failed }
     let rest = [(failed, "failed"), (grade.failing.count - failed, "open")].filter { $0.0 > 0 }
     let passed = "\(grade.passed) of \(counted(grade.results.count, "test")) passed"
     let counts = ([passed] + rest.map { "\($0) \($1)" }).joined(separator: ", ")
     let skipped = "\(counted(missing, "other test was", "other tests were")) not run, because too many tests timed out."
-    return [counts + score, capNotice, missing > 0 ? skipped : nil].compactMap(\.self).joined(separator: "\n")
+    return [counts + score, capNotice, missing > 0 ? skipped : nil, ownTotal].compactMap(\.self).joined(separator: "\n")
   }
 
   var score: String {
@@ -73,10 +77,10 @@ struct Report {
 
   /// The results, grouped by suite.
   private var table: String {
-    let width = grade.results.map(\.shortName.count).max() ?? 0
+    let width = grade.allResults.map(\.shortName.count).max() ?? 0
     var lines = [terminal.paint("        points  \(isWide ? "seeds    time  " : "")test", .faint)]
     var chapter: String?
-    for result in grade.results {
+    for result in grade.allResults {
       if result.chapter != chapter { lines.append(terminal.paint(result.chapter, .bold)) }
       chapter = result.chapter
       lines.append(row(result, nameWidth: width))
@@ -92,13 +96,13 @@ struct Report {
     let time = "\(result.seconds.twoDecimals) s".alignedRight(in: 6)
     let name = result.shortName.padded(to: nameWidth)
     let figures = isWide ? "\(points)  \(seeds)  \(time)" : points
-    let words = "\(figures)  \(name)  \(result.title)"
+    let words = "\(figures)  \(name)  \(result.shownTitle)"
     return "  \(result.verdict.label(on: terminal)) \(words.shortened(to: terminal.reportColumns - 7))"
   }
 
   /// The output of the student's code in passing tests. A failing test includes the output in its own report.
   var printouts: [String] {
-    let printing = grade.results.filter { $0.passed && !$0.printed.isEmpty }
+    let printing = grade.allResults.filter { $0.passed && !$0.printed.isEmpty }
     guard printing.count <= Self.maxPrintouts else {
       let words =
         "Your code printed output in \(printing.count) passing tests. To see it, select one test with"
@@ -130,18 +134,19 @@ struct Report {
   }
 
   private func details(of result: TestResult) -> String {
-    let name = "\(result.test): \(result.title)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
+    let name = "\(result.test): \(result.shownTitle)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
     let title = result.verdict.label(on: terminal) + "  " + terminal.paint(name, .bold)
     let report = result.shownFailure.map { $0.report.isEmpty ? $0.headline : $0.report } ?? ""
     let others = result.otherCases.map { "(\($0))" } ?? ""
     let death = result.death == nil ? "" : postMortem?.text.reflowed(to: terminal.reportColumns) ?? ""
-    return paragraphs([title, report, others, death, invitation ?? "", places.text])
+    let caller = testPlaces.caller(of: result).map { "Test: \($0)" } ?? ""
+    return paragraphs([title, caller, report, others, death, invitation ?? "", places.text])
   }
 
   /// Summarizes the other failures in one line each, up to a limit that keeps the full report on the screen. Tests that
   /// reached open holes are only counted.
   private func others(than focus: TestResult) -> String {
-    let others = grade.failing.filter { $0.test != focus.test }
+    let others = grade.allResults.filter { !$0.passed && $0.test != focus.test }
     let judged = others.filter { $0.verdict == .failed }
     let shown = judged.prefix(Self.otherLines)
     let width = shown.map(\.test.count).max() ?? 0

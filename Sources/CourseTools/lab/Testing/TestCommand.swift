@@ -20,6 +20,8 @@ struct TestCommand: Command {
   var tellsEditor = false
   /// Whether to print the table of all results, and the failure in full.
   var isVerbose = false
+  /// Whether the tests that the student has written run too.
+  var runsOwnTests = true
 
   /// Whether only a single seed runs, in which case the result is not recorded as progress.
   var isLook: Bool { seeds == 1 }
@@ -47,7 +49,7 @@ struct TestCommand: Command {
   /// Prints the editor diagnostics if `--problems` was given. Compile errors already have that format.
   func tellEditor(of outcome: TestRun.Outcome, on terminal: Terminal) throws {
     guard tellsEditor, format == .text, case .graded(let report) = outcome else { return }
-    let problems = EditorProblems(grade: report.grade, postMortem: report.postMortem).text
+    let problems = EditorProblems(grade: report.grade, postMortem: report.postMortem, places: report.testPlaces).text
     if !problems.isEmpty { try terminal.say("\n\(problems)") }
   }
 }
@@ -93,6 +95,8 @@ extension TestCommand {
 
     Builds your code for lesson N in Labs/ and runs the lesson's tests. It prints your mark and, if any tests fail,
     the failure that is most likely to lead you to the bug. A failing randomized run is shrunk to the events that matter.
+
+    Tests that you add to the lesson's folder in Tests/ run too, for no points; see Notes/guides/tests.md.
 
     With `all` as N, it tests every lab that you have started, on your own earlier labs if they work.
 

@@ -14,12 +14,13 @@ struct TestRun {
   private let command: TestCommand
   private let context: Context
   private let build: SuiteBuild
-  private let tests: [String]
+  private let selection: TestSelection
   /// All of the lesson's tests, with their points in the student's chosen form.
   private let suite: PointsTable
   private let settings: CourseSettings
 
   private var lesson: Lesson { command.lesson }
+  private var tests: [String] { selection.courseTests }
   private var testsLabFiles: Bool { command.source.isOwn && command.source != .latest }
 
   /// Before anything is built, refuses a lesson that cannot be built, an unknown test, and a newer progress file.
@@ -29,7 +30,7 @@ struct TestRun {
     try context.require(command.lesson, from: command.source)
     if command.source.isOwn { _ = try context.checkout.progress }
     let form = context.checkout.form(of: command.lesson, from: command.source)
-    tests = try context.checkout.tests(of: command.lesson, in: form, chosenBy: command.only)
+    selection = try TestSelection(command.only, of: command.lesson, in: form, context.checkout)
     suite = try context.checkout.testNames(of: command.lesson, in: form)
     settings = try context.checkout.settings
     build = try SuiteBuild(
@@ -51,34 +52,40 @@ struct TestRun {
   func run(in shared: SuiteBuild, files: UInt32) throws -> Report {
     var build = shared
     build.lesson = lesson
-    return try test(with: SuiteRunner(build: build, terminal: context.terminal), files: files)
+    return try test(with: SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal), files: files)
   }
 
   private func buildAndTest(first: String?, preview: (TestResult) -> Void) throws -> Outcome {
     context.announce(build)
     let filesBefore = try context.checkout.checksum(of: lesson)
-    if let output = try build.build(on: context.terminal) {
+    var build = build
+    let (errors, ownTestErrors) = try build.build(ownTestsAreOptional: !selection.isOnlyOwn, on: context.terminal)
+    if let output = errors {
       try record { $0.recordBroken(lesson, files: filesBefore) }
       return .broken(
         BrokenBuild(
           output: output, lesson: lesson, source: command.source,
           missing: testsLabFiles ? try context.checkout.missingFiles(of: lesson) : [],
           version: testsLabFiles ? labVersion : .current, columns: context.terminal.reportColumns,
-          mark: mark(for: [])))
+          mark: mark(for: []), ownTests: try OwnTestFiles(of: lesson, in: context.checkout).paths))
     }
     // The student may edit files while the tests run, so take the checksum of the files that were built.
     let files = try context.checkout.checksum(of: lesson)
-    let runner = SuiteRunner(build: build, terminal: context.terminal)
+    let runner = try SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal)
+    _ = try selection.allTests(in: runner)
     var early: TestResult?
     if let first, tests.count > 1 { early = try runner.run(choice(only: first)).results.first }
     if let early { preview(early) }
-    return .graded(try diagnose(test(with: runner, files: files, reusing: early), with: runner))
+    var report = try test(with: runner, files: files, reusing: early)
+    if command.runsOwnTests { report.ownTestErrors = ownTestErrors }
+    try report.diagnose(for: command, with: runner, in: context.checkout)
+    return .graded(report)
   }
 
   /// Runs the tests and records their results.
   private func test(with runner: SuiteRunner, files: UInt32, reusing known: TestResult? = nil) throws -> Report {
-    let outcome = try runTests(with: runner, reusing: known)
-    try refuseNothing(outcome)
+    let outcome = try selection.isOnlyOwn ? SuiteRunner.Outcome() : runTests(with: runner, reusing: known)
+    if !selection.isOnlyOwn { try refuseNothing(outcome) }
     try suite.requireMatch(outcome.results, expecting: outcome.cut == nil ? tests : [], of: lesson)
     var grade = Grade(
       lesson: lesson, source: command.source, own: runner.build.own.filter(lesson.stack.contains),
@@ -92,6 +99,8 @@ struct TestRun {
         $0.record(graded, of: lesson, from: command.source, areAll: command.only == nil, files: files, suite: suite)
       }
     }
+    if command.runsOwnTests { grade.ownResults = try runner.runOwnTests(choice(only: command.only)) }
+    if grade.allResults.isEmpty { throw CommandError.failed("all of the selected tests are disabled") }
     return Report(
       grade: grade,
       hasHints: command.source.isOwn && context.checkout.form(of: lesson, from: command.source) == .guided,
@@ -99,21 +108,6 @@ struct TestRun {
       missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count, isCut: outcome.cut != nil,
       next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
       terminal: context.terminal)
-  }
-
-  /// Adds what helps to find the cause of the reported failure.
-  private func diagnose(_ report: Report, with runner: SuiteRunner) throws -> Report {
-    var report = report
-    let grade = report.grade
-    if command.only == nil, !report.isCut {
-      report.places = try LikelyPlaces(of: grade, map: runner.counterMap(), in: context.checkout)
-    }
-    if command.format == .text { report.shrunk = try grade.focus.flatMap(runner.shrinking) }
-    let page = RunPage(of: grade, focus: report.shrunk)
-    try page?.write(in: context.checkout)
-    report.invitation = page?.invitation
-    report.postMortem = try grade.focus.flatMap { try runner.postMortem(of: $0) }
-    return report
   }
 
   private func choice(only: String?) -> SuiteRunner.Choice {
@@ -167,9 +161,9 @@ struct TestRun {
     throw CommandError.environment("the test process for lesson \(lesson.number) \(words)")
   }
 
-  /// Updates the progress file, if the lab's own files were tested.
+  /// Updates the progress file, if the course's tests ran on the lab's own files.
   private func record(_ change: (inout Progress) -> Void) throws {
-    if testsLabFiles { try context.updateProgress(change) }
+    if testsLabFiles, !selection.isOnlyOwn { try context.updateProgress(change) }
   }
 
   /// The next steps for the student; nil if the reference solution was tested.
@@ -217,7 +211,7 @@ extension TestRun.Outcome {
       var grade = Grade(lesson: broken.lesson, source: broken.source, results: [])
       grade.mark = broken.mark
       return GradeDocument(grade, compiler: broken.output.summary)
-    case .graded(let report): return GradeDocument(report.grade)
+    case .graded(let report): return GradeDocument(report.grade, ownTestErrors: report.ownTestErrors?.summary)
     }
   }
 }

@@ -12,7 +12,7 @@ extension RunPage {
       let recording = result.shownFailure?.recording
     else { return nil }
     self.init(
-      title: "Lesson \(grade.lesson.number), \(result.test): \(result.title)",
+      title: "Lesson \(grade.lesson.number), \(result.test): \(result.shownTitle)",
       recordedIn: URL(fileURLWithPath: recording))
     if result.test != focus.test {
       invitation = "\(result.test) also fails. View its run in a browser: \(Self.path)"

@@ -19,12 +19,12 @@ struct FolderState: Equatable {
 }
 
 extension Checkout {
-  /// Takes a snapshot of the student's files for the given lessons.
-  func labState(of lessons: [Lesson]) -> FolderState {
+  /// Takes a snapshot of the student's files for the given lessons, and of one lesson's tests.
+  func labState(of lessons: [Lesson], andTestsOf tested: Lesson? = nil) -> FolderState {
     var state = FolderState()
-    for lesson in lessons {
-      for file in files(in: lesson.labFolder, endingIn: ".swift") {
-        let path = "\(lesson.labFolder)/\(file)"
+    for folder in lessons.map(\.labFolder) + [tested?.testFolder].compactMap(\.self) {
+      for file in files(in: folder, endingIn: ".swift") {
+        let path = "\(folder)/\(file)"
         // An editor that saves by renaming may have removed the file since it was listed.
         guard let facts = try? FileManager.default.attributesOfItem(atPath: url(path).path) else { continue }
         state.files[path] = FolderState.Stamp(

@@ -20,7 +20,8 @@ struct WatchCommand: Command {
     let attempt = try TestRun(test, in: context)
     let checkout = context.checkout
     let lessons = checkout.ownLessons(for: test.lesson, test.source)
-    var watch = FolderWatch(look: { checkout.labState(of: lessons) }, wait: { usleep(Self.interval) == 0 })
+    var watch = FolderWatch(
+      look: { checkout.labState(of: lessons, andTestsOf: test.lesson) }, wait: { usleep(Self.interval) == 0 })
     var changes: [String]? = []
     var isGood = false
     var reported: String?
@@ -54,7 +55,7 @@ struct WatchCommand: Command {
 
   /// Describes the first test's result, which is shown while the others run.
   static func preview(of result: TestResult, on terminal: Terminal) -> String {
-    let lines = ["\(result.test): \(result.title)", result.summary].filter { !$0.isEmpty }
+    let lines = ["\(result.test): \(result.shownTitle)", result.summary].filter { !$0.isEmpty }
       .map { $0.wrapped(to: terminal.reportColumns, after: "      ") }
     return
       "\n\(result.verdict.label(on: terminal))  \(lines.joined(separator: "\n").trimmed)\n\nRunning the other tests …"
@@ -111,7 +112,7 @@ extension WatchCommand {
     swift run lab watch N [--mine] [--only TEST] [--seeds K] [--seed-base S] [--seed S] [--release]
                           [--play] [--problems] [--format text|json]
 
-    Builds and tests lesson N, and repeats this whenever you save one of its Swift files in Labs/. After each run, it
+    Builds and tests lesson N, and repeats this whenever you save a file of its lab or its tests. After each run, it
     shows your score and the next thing to fix, shortened to fit the terminal. After the next save, that test runs
     first, and its result appears while the others run. Press Ctrl-C to stop.
 

@@ -30,6 +30,11 @@ struct CourseCopy: Sendable {
         files[path] = try checkout.text(of: path)
       }
     }
+    for lesson in Lesson.all {
+      let own = try OwnTestFiles(of: lesson, in: checkout)
+      // An ambiguous file stays, so that grading stops and asks for its points.
+      for path in own.paths where !own.ambiguousPaths.contains(path) { files[path] = nil }
+    }
     // Labs are cut out of the solutions: any other file in Labs/ would be built into every submission.
     for lesson in Lesson.all where checkout.exists(lesson.sourceFolder) {
       let readme = "\(lesson.labFolder)/README.md"

@@ -31,21 +31,6 @@ struct LocatingTests {
     .map { CounterMap.Record(count: $0, filenames: ["/Log.swift"], regions: [[$1, $2, $3, $4]]) }
   ) { _ in source }
 
-  private func result(_ test: String, passes: Bool, _ executed: [Int], last: [Int]? = nil) -> TestResult {
-    var result = TestResult(test: test, title: "", points: 1, section: "", executed: Set(executed))
-    guard !passes else { return result }
-    var (failure, diagnosis) = (Failure(property: "Rule", section: "", headline: "", report: ""), Diagnosis())
-    diagnosis.executed = executed
-    if let last { (diagnosis.executedLast, diagnosis.events) = (last, [.init(number: 0, time: "", text: "")]) }
-    failure.diagnosis = diagnosis
-    result.failures = [failure]
-    return result
-  }
-
-  private func suspects(_ results: [TestResult], excluding: String = "") -> [String] {
-    FaultLocator(results, focus: results[0], map: map).suspects { $0.name != excluding }.map(\.name)
-  }
-
   @Test("a counter belongs to the outermost function around it")
   func mapsCounters() {
     #expect(
@@ -66,37 +51,5 @@ struct LocatingTests {
     let (outer, inner) = (try #require(map.function(of: 1)), try #require(map.function(of: 4)))
     #expect(!outer.isUnchanged(in: original) && outer.hole(in: original) == "2.3")
     #expect(inner.isUnchanged(in: original) && inner.hole(in: original) == nil)
-  }
-
-  @Test("the suspect is the function that all failing tests run, and few passing ones")
-  func ranks() {
-    let results = [
-      result("A/a", passes: false, [1, 4, 5]), result("A/b", passes: false, [1, 5, 6]),
-      result("A/c", passes: true, [1]),
-      result("A/d", passes: true, [1, 4]), result("A/e", passes: true, [1]), result("A/f", passes: true, [1]),
-    ]
-    #expect(suspects(results).first == "last" && !suspects(results).contains("inner"))
-    #expect(suspects(results, excluding: "last") == ["outer"])
-  }
-
-  @Test("a tie names nothing, unless the last event of the run breaks it")
-  func abstains() {
-    let text = (1...6).map { "func f\($0)() {}\n" }.joined()
-    let records = (1...6).map { CounterMap.Record(count: $0, filenames: ["/A.swift"], regions: [[$0, 11, $0, 13]]) }
-    func suspects(last: [Int]?) -> [String] {
-      let failure = result("A/a", passes: false, Array(0..<6), last: last)
-      return FaultLocator([failure], focus: failure, map: CounterMap(records) { _ in text }).suspects { _ in true }.map(
-        \.name)
-    }
-    #expect(suspects(last: nil) == [])
-    #expect(suspects(last: [4]).first == "f5")
-  }
-
-  @Test("with two bugs, the suspects belong to the reported failure")
-  func followsFocus() {
-    let results = [
-      result("A/a", passes: false, [4]), result("B/a", passes: false, [7]), result("B/b", passes: false, [7]),
-    ]
-    #expect(suspects(results) == ["inner"])
   }
 }

@@ -99,11 +99,12 @@ struct PostMortemTests {
       openHoles: [OpenHole(number: "2.1", file: "Labs/2-LogReplication/Log.swift", line: 30)])
     var postMortem = PostMortem(result: bad, lesson: 2, source: .labs, again: .died(trace: []))
     postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
+    let places = TestPlaces(files: ["Tests/2-LogReplication/LongLogs.swift", "Tests/2-LogReplication/Parts/Logs.swift"])
     #expect(
-      EditorProblems(grade: grade, postMortem: postMortem).text == """
+      EditorProblems(grade: grade, postMortem: postMortem, places: places).text == """
         Labs/2-LogReplication/Log.swift:30:1: warning: hole 2.1 is open
         Labs/2-LogReplication/Log.swift:88:1: error: trapped: Index out of range
-        Tests/2-LogReplication/Logs.swift:199:1: error: Logs/receives: trapped: Index out of range
+        Tests/2-LogReplication/Parts/Logs.swift:199:1: error: Logs/receives: trapped: Index out of range
         """)
     #expect(EditorProblems(grade: Grade(lesson: Lesson.all[1], source: .labs, results: [])).text.isEmpty)
   }

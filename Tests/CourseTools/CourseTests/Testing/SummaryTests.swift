@@ -29,7 +29,8 @@ struct SummaryTests {
       TestResult(test: "Votes/good", title: "", points: 1, section: ""),
       TestResult(test: "LongRuns/bad", title: "a title", points: 1, section: "", failures: [failure]),
     ]
-    let places = LikelyPlaces(places: [.init(path: "Labs/A.swift", line: 9, function: "vote", hole: "1.4")])
+    let places = LikelyPlaces(
+      places: [.init(path: "Labs/A.swift", line: 9, function: "vote", hole: "1.4")], hole: "1.4")
     return Report(
       grade: Grade(lesson: lesson, source: .labs, results: results), invitation: "", places: places, hasHints: true,
       terminal: terminal)
@@ -65,7 +66,7 @@ struct SummaryTests {
         ! 2.000  event 2
 
         Where to look: Trace the votes.
-        Suspects, from the code that the failing tests ran:
+        Suspects, from the code that this test ran:
           Labs/A.swift:9: vote (hole 1.4)
 
         Hint:    swift run lab hint 1.4

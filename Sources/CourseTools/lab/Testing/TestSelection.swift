@@ -1,0 +1,29 @@
+import Course
+
+/// The tests that a command names. The student's own tests are known only after the build.
+struct TestSelection {
+  /// The selected tests that are listed in the lesson's points tables.
+  let courseTests: [String]
+  /// Whether the name matches none of those, and must be that of a student's test or suite.
+  let isOnlyOwn: Bool
+  private let name: String?
+  private let lesson: Lesson
+  private let form: Form
+  private let checkout: Checkout
+
+  /// Selects a test or a suite, or all tests if `name` is nil. Throws if no test can have that name.
+  init(_ name: String?, of lesson: Lesson, in form: Form, _ checkout: Checkout) throws {
+    (self.name, self.lesson, self.form, self.checkout) = (name, lesson, form, checkout)
+    isOnlyOwn =
+      try name.map(checkout.testNames(of: lesson, in: form).chosen) == []
+      && OwnTestFiles(of: lesson, in: checkout).hasTests
+    courseTests = isOnlyOwn ? [] : try checkout.tests(of: lesson, in: form, chosenBy: name)
+  }
+
+  /// Returns the selected tests in a finished build. Throws if the name matches none.
+  func allTests(in runner: SuiteRunner) throws -> [String] {
+    let own = runner.ownTests(chosenBy: name)
+    guard isOnlyOwn, own.isEmpty else { return courseTests + own }
+    return try checkout.tests(of: lesson, in: form, chosenBy: name, suggesting: runner.ownTests)
+  }
+}
