@@ -19,6 +19,24 @@ shows '^> .* applies '
 expect 1 'its log lacks the committed' lab search 2 --only figure8 --play <<<""
 expect 1 'Replication.swift:[0-9]+: commitIndex \(hole 2.11\)' lab test 2
 
+step "With three bugs, each report is about the failure that it shows"
+solve Replication.swift 's/progress.matchIndex >= index/progress.matchIndex.next >= index/'
+sed 's/entries += missing/entries += missing[(missing.endIndex + 1)...]/' Sources/2-LogReplication/Log.swift \
+  >$lab_folder/Log.swift
+sed 's/count < settings.window/count <= settings.window/' Sources/2-LogReplication/Progress.swift \
+  >$lab_folder/Progress.swift
+expect 1 'lab hint 2.11$' lab test 2
+cp Sources/2-LogReplication/Replication.swift $lab_folder
+expect 1 'lab hint 2.3$' lab test 2
+shows '^The run trapped'
+cp Sources/2-LogReplication/Log.swift $lab_folder
+expect 1 'lab hint 2.7$' lab test 2 --problems
+shows '^Check: Tests/2-LogReplication/Parts/Followers.swift:'
+if grep '^Where to look' "$CI_WORK/output.txt"; then fail "a component test has the advice for a simulation"; fi
+IFS=: read -r file line _ < <(grep 'error: Followers/streams' "$CI_WORK/output.txt")
+expect 0 'try expectNothing' sed -n "${line}p" "$file"
+expect 1 'Every short sequence of calls to Progress' lab test 2 --only Followers/startsOver
+
 step "A randomized failure is shrunk, fits one screen, and shows output at its event"
 solve Replication.swift 's/return configuration.hasQuorum(holders)/print("holders", holders); return holders.count >= 2/'
 expect 1 'was shrunk from' lab test 2 --only LongRuns/churn
