@@ -17,8 +17,17 @@ extension CheckSite {
 
   /// The callers as offsets into the binary that contains the tests, which do not depend on where it was loaded.
   var callerOffsets: [UInt] {
-    let start = UInt(bitPattern: #dsohandle)
+    guard let start = Self.binaryStart else { return [] }
     // A return address belongs to the instruction after the call.
     return callers.filter { $0 > start }.map { $0 - start - 1 }
   }
+
+  /// The address at which the binary was loaded. Swift's Glibc module does not declare `dladdr`, so it is looked up.
+  private static let binaryStart: UInt? = {
+    typealias Lookup = @convention(c) (UnsafeRawPointer, UnsafeMutablePointer<UInt>) -> Int32
+    // A `Dl_info` consists of four pointers, of which the second is the start.
+    var info = [UInt](repeating: 0, count: 4)
+    let lookUp = dlsym(dlopen(nil, RTLD_NOW), "dladdr").map { unsafeBitCast($0, to: Lookup.self) }
+    return lookUp?(#dsohandle, &info) ?? 0 == 0 ? nil : info[1]
+  }()
 }

@@ -16,7 +16,7 @@ func throwingFailedExpectations(_ body: () throws -> Void) throws {
     return true
   }
   guard let issue = first.withLock({ $0 }) else { return try result.get() }
-  let text = (["\(issue.kind)"] + issue.comments.map(\.rawValue)).joined(separator: "\n")
+  let text = (["\(issue.kind)"] + issue.comments.map(\.rawValue)).joined(separator: "; ")
   var violation = Violation(.progress(.expectation), text)
   if let location = issue.sourceLocation { violation.site = CheckSite(path: location.filePath, line: location.line) }
   throw violation

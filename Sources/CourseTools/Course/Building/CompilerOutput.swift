@@ -73,7 +73,10 @@ package struct CompilerOutput {
     }
     let (diagnostic, letter) = (/\S[^:]*:\d+:\d+: (error|warning|note|remark):/, /[A-Za-z]/)
     for line in text.lines {
-      if let heading = line.prefixMatch(of: diagnostic) {
+      if error.count == 1, line.hasPrefix("`- "), let origin = line.prefixMatch(of: /`- (.+?:\d+:\d+): note:/) {
+        // An error inside a macro, such as `#expect`, is followed by the place where the macro is used.
+        error = [error[0].replacing(/^macro expansion .+?:\d+:\d+/, with: origin.1)]
+      } else if let heading = line.prefixMatch(of: diagnostic) {
         finish()
         if heading.1 == "error" { error = [line] }
       } else if line.isEmpty || line.starts(with: "[") || line.starts(with: letter) {

@@ -16,7 +16,11 @@ struct FailingRun {
 
   /// - Parameter isWholeSuite: whether all tests ran. Otherwise, only the run itself is evidence.
   func suspects(isWholeSuite: Bool) -> Suspects {
-    var elimination = Elimination(functions.sorted { age(of: $0) < age(of: $1) })
+    // Ties go to the latest call, and then to the outermost one.
+    let ranked = functions.map { function in
+      (function: function, rank: (age(of: function), functions.count { $0 != function && $0.calls(function) }))
+    }
+    var elimination = Elimination(ranked.sorted { $0.rank < $1.rank }.map(\.function))
     guard test.result.kind == .direct else {
       if isWholeSuite { narrowSimulation(&elimination) }
       return elimination.suspects { _ in !functions.contains(where: failsAlone) }

@@ -40,6 +40,9 @@ package struct SourceFunction: Hashable, Sendable {
   /// Returns whether another version of the file contains this function unchanged, apart from whitespace.
   package func isUnchanged(in text: String) -> Bool { Self.compact(text).containsBytes(code) }
 
+  /// Returns whether the body appears to call another function, judging by its name.
+  func calls(_ other: SourceFunction) -> Bool { String(code.dropFirst(header.count)).containsBytes(other.name + "(") }
+
   /// Returns the first hole in this function, given the file as it was handed out.
   package func hole(in original: String) -> String? {
     let text = Self.compact(original)

@@ -60,7 +60,7 @@ extension SuiteBuild {
   ) throws -> (errors: CompilerOutput?, ownTestErrors: CompilerOutput?) {
     guard let output = try build(on: terminal) else { return (nil, nil) }
     let paths = try OwnTestFiles(of: lesson, in: Checkout(root: package)).paths
-    guard isOptional, !paths.isEmpty, output.files.first?.hasPrefix(lesson.testFolder + "/") == true else {
+    guard isOptional, !paths.isEmpty, output.files.allSatisfy({ $0.hasPrefix(lesson.testFolder + "/") }) else {
       return (output, nil)
     }
     excludedFiles = paths

@@ -71,8 +71,18 @@ struct TestingRecords {
     events += payloads.filter { $0.issue?.isFailure == true }.map { .failed(failure($0, printed: printed)) }
     if let start = all("runStarted").first?.instant, let end = all("runEnded").first?.instant {
       events += [.printed(printed), .ended(seconds: end.absolute - start.absolute)]
+    } else if !isInRun(after: harness) {
+      // The process ended in the test's own code, which must not be blamed on the last seed.
+      events.append(.run(.direct))
     }
     return events.map { SuiteEvent($0, of: test) }
+  }
+
+  private func isInRun(after events: [SuiteEvent]) -> Bool {
+    switch events.last?.payload {
+    case .run, .spinning, .stopped: true
+    default: false
+    }
   }
 
   private func all(_ kind: String) -> [Payload] { payloads.filter { $0.kind == kind } }
@@ -82,7 +92,7 @@ struct TestingRecords {
   }
 
   private func failure(_ event: Payload, printed: String) -> Failure {
-    let headline = (event.messages ?? []).map(\.text).joined(separator: "\n")
+    let headline = (event.messages ?? []).map(\.text).joined(separator: "; ")
     let check = event.issue?.sourceLocation.map(place)
     let parts = [headline, check.map { "Check: \($0)" }, printed.isEmpty ? nil : "Your code printed:\n\(printed)"]
     var failure = Failure(

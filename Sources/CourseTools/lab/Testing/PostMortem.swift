@@ -106,6 +106,10 @@ extension SuiteRunner {
   /// process.
   func postMortem(of result: TestResult, options: SuiteOptions = SuiteOptions()) throws -> PostMortem? {
     guard result.death != nil else { return nil }
+    // Outside the harness, no watchdog provides a backtrace, so a rerun would only double the wait.
+    if ownTests.contains(result.test), result.death?.kind == .endless, result.lastRun == nil, result.spinning.isEmpty {
+      return PostMortem(result: result, lesson: build.lesson.number, source: build.source, again: .died(trace: []))
+    }
     defer { terminal.endProgress() }
     let trace = try emptyTrace()
     var choice = Choice(only: result.test, run: result.lastRun, trace: trace)

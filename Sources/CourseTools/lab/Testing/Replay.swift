@@ -15,6 +15,8 @@ struct Replay: Encodable {
   /// What the student's code printed in the run.
   let printed: [String]
   let verdict: String
+  /// The location of the failed check, unless the verdict includes it.
+  let check: String?
   let canShrink: Bool
   /// Set if the trace shows a shrunk run.
   let shrinking: Shrinking?
@@ -33,6 +35,7 @@ struct Replay: Encodable {
     // For a direct call, the failure report already includes the output.
     self.printed = run == nil ? [] : printed
     verdict = Self.verdict(on: result)
+    check = run == nil || result.death != nil ? nil : result.shownFailure?.check
     let diagnosis = result.death == nil ? result.shownFailure?.diagnosis : nil
     (canShrink, shrinking) = (diagnosis?.canShrink ?? false, diagnosis?.shrinking)
   }
@@ -51,6 +54,5 @@ struct Replay: Encodable {
     guard failure.run != nil else { return failure.report }
     if failure.isUnjudged { return "\(run) did not violate any invariant. \(failure.headline)" }
     return "\(run) failed: \(failure.property) (\(failure.section)): \(failure.headline)"
-      + (failure.check.map { "\nCheck: \($0)" } ?? "")
   }
 }

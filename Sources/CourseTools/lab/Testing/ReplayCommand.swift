@@ -49,8 +49,8 @@ struct ReplayCommand: Command {
         + " Add --original to replay all events."
       lines += ["", words.wrapped(to: context.terminal.reportColumns)]
     }
-    lines += ["", replay.verdict.reflowed(to: context.terminal.reportColumns), played.page?.invitation].compactMap(
-      \.self)
+    lines += ["", replay.verdict.reflowed(to: context.terminal.reportColumns)]
+    lines += [replay.check.map { "Check: \($0)" }, played.page?.invitation].compactMap(\.self)
     try context.show(format, text: lines.joined(separator: "\n"), document: replay.document)
     return played.replay.passed
   }

@@ -22,12 +22,17 @@ extension Report {
       statements: try runner.failingStatements(of: located.filter { $0.verdict == .failed }))
   }
 
-  /// Nil unless a test of the course has failed, because a student's own test may itself be wrong.
+  /// Nil unless a failure shows that the lab's code is wrong.
   private func locator(
     with runner: SuiteRunner, in checkout: Checkout
   ) throws -> (locator: FaultLocator, starter: StarterCode)? {
-    guard !grade.failing.isEmpty, grade.focus?.verdict == .failed, let map = try runner.counterMap() else { return nil }
+    guard let focus = grade.focus, focus.verdict == .failed else { return nil }
+    // A student's own test may itself be wrong, unless the servers violate safety or trap in it.
+    let isOwn = grade.failing.isEmpty
+    let isConclusive = !isOwn || focus.category == .safety || focus.death != nil && focus.lastRun != nil
+    guard isConclusive, let map = try runner.counterMap() else { return nil }
+    let results = grade.results + (isOwn ? [focus] : [])
     let starter = StarterCode(of: grade, in: checkout)
-    return (FaultLocator(grade.results, isWholeSuite: only == nil && !isCut, map: map, origin: starter.origin), starter)
+    return (FaultLocator(results, isWholeSuite: only == nil && !isCut, map: map, origin: starter.origin), starter)
   }
 }

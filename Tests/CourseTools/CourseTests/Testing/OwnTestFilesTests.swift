@@ -55,6 +55,13 @@ struct OwnTestFilesTests {
     }
   }
 
+  @Test("a compile error inside #expect is attributed to the file that uses it")
+  func macroError() {
+    let log =
+      "macro expansion #expect:1:43: error: ambiguous\n`- /p/Tests/My.swift:8:5: note: expanded code originates here\n"
+    #expect(CompilerOutput(log, of: "/p").summary == "Tests/My.swift:8:5: error: ambiguous")
+  }
+
   @Test("a name with backticks and quotes stays one word in a suggested command")
   func quotesNames() {
     let command = Run(servers: 3, seed: 1).replayCommand(lesson: 1, test: "My/`it's late`", sourceOption: "")
