@@ -9,11 +9,18 @@ extension CheckedCluster {
     var copy = tracing(nil)
     copy.end = nil
     do {
-      try continuation(&copy)
+      try offTheRecord { try continuation(&copy) }
     } catch {
       try continuation(&self)
       throw error
     }
+  }
+
+  /// Runs code on copies of the cluster. A report does not show that code, so it must not yield suspects either.
+  package func offTheRecord<Result>(_ body: () throws -> Result) rethrows -> Result {
+    let counts = trace == nil ? nil : ExecutionCounts()
+    defer { counts?.restore() }
+    return try body()
   }
 }
 

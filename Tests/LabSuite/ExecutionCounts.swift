@@ -44,6 +44,9 @@ struct ExecutionCounts: Sendable {
     return indices
   }
 
+  /// Resets the counters to this reading.
+  func restore() { _ = Self.counters.update(fromContentsOf: values) }
+
   /// Returns a function of the CoverageHook module, if that is linked.
   private static func hook<Function>(_ name: String) -> Function? {
     dlsym(dlopen(nil, RTLD_NOW), name).map { unsafeBitCast($0, to: Function.self) }

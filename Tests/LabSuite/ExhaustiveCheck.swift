@@ -13,6 +13,7 @@ package struct ExhaustiveCheck<State: Hashable> {
     let isAllowed: (State) -> Bool
     /// The texts that make a result unsafe if the expected result does not contain them.
     let unsafe: [String]
+    var isQuery = false
     /// Makes the call and describes its result.
     let run: (inout State) -> String
   }
@@ -30,7 +31,8 @@ package struct ExhaustiveCheck<State: Hashable> {
       calls.append(call.text)
       replay = { [replay] in
         var state = replay()
-        ExecutionHistory.ofChecks?.startStep()
+        // The queries were right before the last call, so a query is no more suspect than that call.
+        if !call.isQuery { ExecutionHistory.ofChecks?.startStep() }
         _ = call.run(&state)
         return state
       }
@@ -71,7 +73,7 @@ package struct ExhaustiveCheck<State: Hashable> {
     _ run: @escaping (State) -> Result
   ) {
     let texts = ResultTexts<Result>()
-    queries.append(Call(text: text, isAllowed: isAllowed, unsafe: unsafe) { texts[run($0), []] })
+    queries.append(Call(text: text, isAllowed: isAllowed, unsafe: unsafe, isQuery: true) { texts[run($0), []] })
   }
 
   /// Adds a call that changes the state. Its result and its effects are checked like the result of a query.

@@ -35,7 +35,6 @@ struct FailingRun {
   /// A check often only observes the state that an earlier call left, or the result of a nested call.
   private func narrowComponentTest(_ elimination: inout Elimination) {
     elimination.keep { age(of: $0) < 3 }
-    elimination.keep(failsAlone)
     // Prefer code that passing tests do not vouch for.
     elimination.keep { branches(of: $0).contains { coverage.tally(of: $0).passed == 0 } }
     elimination.keepHighest(within: 0.5) { highest(in: $0) { 1 / Double(1 + coverage.componentTally(of: $0).passed) } }
@@ -45,6 +44,8 @@ struct FailingRun {
     // A suite is about the functions that it is the first to execute.
     let earlier = coverage.tests.prefix { $0.result.chapter != test.result.chapter }
     elimination.keep { function in earlier.allSatisfy { $0.branches[function] == nil } }
+    // The earlier checks passed, so prefer a branch that they did not take.
+    elimination.keep { firstSteps(of: $0).contains(0) }
   }
 
   /// A simulation executes most functions, and the rule may be violated long after the faulty one ran.

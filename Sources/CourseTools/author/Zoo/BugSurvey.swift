@@ -63,9 +63,7 @@ struct BugSurvey {
     }
   }
 
-  private func repairSolutions(with chosen: [Bug], in zoo: Zoo, _ runners: [BugRunner]) throws -> [Observation] {
-    // The criteria in `FailingRun` were developed on the bugs with even numbers.
-    let bugs = chosen.filter { !request.only.isEmpty || Int($0.id.filter(\.isNumber))?.isMultiple(of: 2) == false }
+  private func repairSolutions(with bugs: [Bug], in zoo: Zoo, _ runners: [BugRunner]) throws -> [Observation] {
     let solutions = try FaultySolution.combining(bugs, in: zoo)
     guard !solutions.isEmpty else { throw CommandError.usage("--hints needs three bugs that are in different holes") }
     let queue = WorkQueue<FaultySolution, [FaultySolution.Step]>(solutions) { solution, steps in

@@ -29,7 +29,7 @@ struct FaultySolution: Sendable {
   /// Combines bugs in a fixed pseudorandom order. No bug is used twice.
   static func combining(_ bugs: [Bug], in zoo: Zoo) throws -> [FaultySolution] {
     var solutions = Array(repeating: FaultySolution(zoo: zoo), count: maxSolutions)
-    for bug in bugs.sorted(by: { CRC32.of(Array($0.name.utf8)) < CRC32.of(Array($1.name.utf8)) }) {
+    for bug in bugs.sorted(by: { CRC32.of(Array($0.name.utf8)) > CRC32.of(Array($1.name.utf8)) }) {
       _ = try solutions.indices.first { try solutions[$0].add(bug) }
     }
     return solutions.filter { $0.bugs.count == size }
