@@ -38,9 +38,8 @@ struct SubmissionReceipt {
 
   private func answersWarning(for status: LessonStatus) -> String? {
     let lesson = status.lesson
-    guard let numbers = unanswered[lesson], let last = numbers.last else { return nil }
-    let others = numbers.dropLast().map { "\($0)" }.joined(separator: ", ")
-    let questions = others.isEmpty ? "question \(last)" : "questions \(others) and \(last)"
+    guard let numbers = unanswered[lesson], !numbers.isEmpty else { return nil }
+    let questions = "\(numbers.count == 1 ? "question" : "questions") \(Console.listed(numbers))"
     return "lesson \(lesson.number): found no answer to \(questions) in \(lesson.answers)"
   }
 

@@ -113,12 +113,14 @@ struct DocumentationTests {
 
   @Test("tests mentioned in documented commands exist")
   func namedTests() throws {
+    // The CI stage `own-tests` runs the examples of the guide to writing tests.
+    let placeholders = ["TEST", "MyTests", "MyTests/isolatedLeader", "downtime"]
     for path in Self.documents {
       for words in try labCommands(in: path) where words.count > 2 {
         guard let lesson = Lesson.all.first(where: { "\($0.number)" == words[1] }) else { continue }
         let selected = zip(words, words.dropFirst()).filter { $0.0 == "--only" }.map(\.1)
         let tests = try words[0] == "search" ? checkout.presets(of: lesson) : checkout.testNames(of: lesson).tests
-        for name in selected + (words[0] == "replay" ? [words[2]] : []) where name != "TEST" {
+        for name in selected + (words[0] == "replay" ? [words[2]] : []) where !placeholders.contains(name) {
           #expect(
             tests.contains { $0 == name || $0.hasPrefix(name + "/") }, "\(path): lab \(words.joined(separator: " "))")
         }
