@@ -39,7 +39,8 @@ package struct WrittenQuestions {
       if let number = Int(part.prefix(while: \.isNumber)) { questions[number] = String(part.drop(while: \.isNumber)) }
     }
     let instructions = Set((bareTemplate + parts[0]).lines.map(\.trimmed))
-    return AnswerSheet(text.lines.map(\.trimmed).filter { !instructions.contains($0) }, questions: questions).unanswered
+    let written = text.split(whereSeparator: \.isNewline).map(\.trimmed).filter { !instructions.contains($0) }
+    return AnswerSheet(written, questions: questions).unanswered
   }
 
   /// The template for a handout whose questions were not found. Existing repositories may have it for any lab.
