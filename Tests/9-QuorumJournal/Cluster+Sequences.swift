@@ -25,7 +25,7 @@ extension Cluster {
       check.call("\(request)", if: { $0.allows(request) }) { node, _ in (try? node.ask(request))?.encoding }
     }
     var repeated: Set<[String?]> = []
-    for mismatch in try offTheRecord({ try check.mismatches(with: .node) })
+    for mismatch in try withoutCoverage({ try check.mismatches(with: .node) })
     where repeated.insert(mismatch.path.calls.suffix(2) + [mismatch.expected]).inserted {
       do {
         try branch { try $0.repeat(mismatch) }

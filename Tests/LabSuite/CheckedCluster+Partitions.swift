@@ -9,7 +9,7 @@ extension CheckedCluster {
     var copy = tracing(nil)
     copy.end = nil
     do {
-      try offTheRecord { try continuation(&copy) }
+      try withoutCoverage { try continuation(&copy) }
     } catch {
       try continuation(&self)
       throw error
@@ -17,7 +17,7 @@ extension CheckedCluster {
   }
 
   /// Runs code on copies of the cluster. A report does not show that code, so it must not yield suspects either.
-  package func offTheRecord<Result>(_ body: () throws -> Result) rethrows -> Result {
+  package func withoutCoverage<Result>(_ body: () throws -> Result) rethrows -> Result {
     let counts = trace == nil ? nil : ExecutionCounts()
     defer { counts?.restore() }
     return try body()

@@ -35,7 +35,7 @@ struct FailingRun {
   /// A check often only observes the state that an earlier call left, or the result of a nested call.
   private func narrowComponentTest(_ elimination: inout Elimination) {
     elimination.keep { age(of: $0) < 3 }
-    // Prefer code that passing tests do not vouch for.
+    // Prefer branches that few or no passing tests cover.
     elimination.keep { branches(of: $0).contains { coverage.tally(of: $0).passed == 0 } }
     elimination.keepHighest(within: 0.5) { highest(in: $0) { 1 / Double(1 + coverage.componentTally(of: $0).passed) } }
     // A failure that executes only some of the same functions probably has the same cause.
