@@ -25,7 +25,8 @@ struct Safety {
         var (store, value) = (Store(), stored)
         _ = store.apply(stored.map { [StoreCommand.put(command.key, $0).bytes] } ?? [])
         for next in [command, .get(command.key), command, .get(command.key)] {
-          let (before, expected) = (StoreResult.value(value), next.execute(on: &value))
+          let (before, expected) = (StoreResult.value(value), next.expectedResult(given: value))
+          value = next.expectedValue(given: value)
           let found = store.apply([next.bytes]).first.flatMap { try? StoreResult($0) }
           try require(
             found == expected, [nil, .notUnderstood, .tooLong].contains(found) ? .progress(.store) : .safety(.store),

@@ -11,18 +11,16 @@ func smallCases(key: String) -> [(stored: [UInt8]?, command: StoreCommand)] {
 }
 
 extension StoreCommand {
-  /// The specification of a command, given the value of its key.
-  func execute(on stored: inout [UInt8]?) -> StoreResult {
-    switch self {
-    case .get: return .value(stored)
-    case .put(_, let value): stored = value
-    case .append(_, let value): stored = (stored ?? []) + value
-    case .delete: stored = nil
-    case .compareAndSwap(_, let expected, let value):
-      guard stored == expected else { return .swapped(false) }
-      stored = value
-      return .swapped(true)
-    }
-    return .done
+  /// The result that the command must return if its key has the value `stored`.
+  func expectedResult(given stored: [UInt8]?) -> StoreResult {
+    if case .compareAndSwap(_, let expected, _) = self { return .swapped(stored == expected) }
+    return self == .get(key) ? .value(stored) : .done
+  }
+
+  /// The value that the key must have afterward. Only a command that reports a write may change it.
+  func expectedValue(given stored: [UInt8]?) -> [UInt8]? {
+    guard [.done, .swapped(true)].contains(expectedResult(given: stored)) else { return stored }
+    if case .append(_, let suffix) = self, let stored { return stored + suffix }
+    return value
   }
 }

@@ -41,7 +41,8 @@ struct CandidacyRules: Sendable {
         !step.effects.isEmpty, .convention(.preVote),
         "\(step.server) is not sticky. Expected it to reply to the PreVote from \(sender), but it sent nothing.")
     case .message(.requestVote(let request), _), .message(.requestVoteInTransfer(let request), _):
-      if request.term == after.term, request.last < after.last { contestedTerms[place] = after.term }
+      guard after.isMoreUpToDate(than: request.last) else { break }
+      if request.term == after.term { contestedTerms[place] = after.term }
     case .timer(.election) where !before.isLeader:
       try checkTimeout(step, startsElection: startsElection, before, after, configuration)
     case .message(.preVoteReply(let reply), let sender):

@@ -94,9 +94,8 @@ struct TransferRules: Sendable {
       case .message(.installSnapshotReply(let reply), target): reply.term == leader.term
       default: if case .transfer(.accepted) = answer { true } else { false }
       }
-    guard isDue, leader.followers.contains(where: { $0.id == target && $0.matchIndex == leader.last.index }) else {
-      return
-    }
+    let caughtUp = leader.followers.lazy.filter { $0.matchIndex == leader.last.index }.map { $0.id }
+    guard isDue, caughtUp.contains(target) else { return }
     try conventions.require(
       step.sent.contains { $0.message.kind == .timeoutNow && $0.receiver == target }, .convention(.leadershipTransfer),
       """

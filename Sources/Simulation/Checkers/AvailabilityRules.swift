@@ -43,15 +43,16 @@ struct AvailabilityRules: Sendable {
       Expected \(id) to reply to the PreVote from \(sender) and do nothing else, but it changed its state, changed a \
       timer, or produced another effect.
       """)
-    let expected = question.term > receiver.term && question.last >= receiver.last
+    let mayHaveVoted = receiver.term >= question.term
+    let mustRefuse = mayHaveVoted || receiver.isMoreUpToDate(than: question.last)
     for reply in replies {
       try conventions.require(
-        reply.granted == expected && reply.number == question.number, .convention(.preVote),
+        reply.granted != mustRefuse && reply.number == question.number, .convention(.preVote),
         """
         \(id) is in term \(receiver.term), and its log ends at \(receiver.last). \(sender), whose log ends at \
         \(question.last), sent it PreVote number \(question.number) for term \(question.term). Expected a reply with \
-        the same number that \(expected ? "grants" : "refuses") the PreVote, but the reply has number \(reply.number) \
-        and \(reply.granted ? "grants" : "refuses") it.
+        the same number that \(mustRefuse ? "refuses" : "grants") the PreVote, but the reply has number \
+        \(reply.number) and \(reply.granted ? "grants" : "refuses") it.
         """)
     }
   }
@@ -112,6 +113,11 @@ extension Step {
 
   /// Whether the server sent PreVote requests.
   var asksForElection: Bool { effects.contains { if case .send(.preVote, _) = $0 { true } else { false } } }
+}
+
+extension ServerView {
+  /// Returns whether this server's log is more up to date than one that ends at `position` (§5.4.1).
+  package func isMoreUpToDate(than position: LogPosition) -> Bool { last > position }
 }
 
 extension Configuration {

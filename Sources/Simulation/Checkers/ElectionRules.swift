@@ -302,12 +302,10 @@ extension Step {
   /// candidate in a leadership transfer.
   package var isIgnoredCandidate: Bool {
     guard case .message(let message, _) = event, let before else { return false }
-    let isBlank = before.configuration == Configuration.none && before.last == .origin
-    switch message {
-    case .requestVote, .preVote: return isBlank || before.isSticky
-    case .requestVoteInTransfer: return isBlank
-    default: return false
-    }
+    guard message.kind == .preVote || event.requestForVote != nil else { return false }
+    let protectsLeader = before.isSticky && message.kind != .requestVoteInTransfer
+    let mayHaveLostDisk = (before.last, before.configuration) == (.origin, Configuration.none)
+    return protectsLeader || mayHaveLostDisk
   }
 }
 

@@ -5,19 +5,22 @@ import Vocabulary
 extension LogRules {
   /// Tracks the contiguous prefix of a snapshot that a server has received.
   struct IncomingSnapshot: Sendable {
-    var term = Term.zero
-    var snapshot: SnapshotMetadata?
+    /// Identifies the chunks that belong together.
+    struct Transfer: Equatable {
+      let term: Term
+      let snapshot: SnapshotMetadata
+    }
+
+    var transfer: Transfer?
     var count = 0
     var isComplete = false
 
-    /// Adds a chunk. A chunk from a different snapshot or term restarts the transfer.
+    /// Records a chunk. The prefix always belongs to the latest chunk's transfer, and has no gaps.
     mutating func take(_ chunk: InstallSnapshot) {
-      if chunk.term != term || chunk.snapshot != snapshot {
-        self = IncomingSnapshot(term: chunk.term, snapshot: chunk.snapshot)
-      }
-      guard chunk.offset == count else { return }
-      count += chunk.data.count
-      isComplete = chunk.isLast
+      let latest = Transfer(term: chunk.term, snapshot: chunk.snapshot)
+      let known = latest == transfer ? self : Self(transfer: latest)
+      let extended = Self(transfer: latest, count: known.count + chunk.data.count, isComplete: chunk.isLast)
+      self = chunk.offset == known.count ? extended : known
     }
   }
 
@@ -67,7 +70,8 @@ extension LogRules {
 
   /// Returns the latest committed configuration at or before `index`.
   func configuration(at index: Index) -> Configuration {
-    configurations.last { $0.index <= index }?.configuration ?? configuration
+    let count = configurationCounts[min(index.intValue, committed.count)]
+    return count == 0 ? configuration : configurations[count - 1].configuration
   }
 
   private func checkCompaction(through index: Index, in step: Step) throws(Violation) {

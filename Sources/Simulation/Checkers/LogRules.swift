@@ -57,6 +57,8 @@ package struct LogRules: Sendable {
   var numbers: [Numbers]
   /// The committed configuration entries and their indexes.
   package private(set) var configurations: [(index: Index, configuration: Configuration)] = []
+  /// The number of configurations in each prefix of `committed`, indexed by the prefix's length.
+  private(set) var configurationCounts = [0]
   /// Every entry that has appeared in any log, keyed by position, with the position of its predecessor.
   private var known: [LogPosition: (entry: Entry, previous: LogPosition)] = [:]
   /// The last index that each server has applied since it started.
@@ -260,6 +262,7 @@ package struct LogRules: Sendable {
     if case .configuration(let configuration) = entry.content {
       configurations.append((Index(UInt64(committed.count)), configuration))
     }
+    configurationCounts.append(configurations.count)
     reference.apply(entry, at: Index(UInt64(committed.count)))
     digests.append(reference.digest)
   }

@@ -14,12 +14,12 @@ struct CommittedLog {
     self.state = state
     last = state.last
     let index = min(max(index, state.base.index), last.index)
-    committed = LogPosition(term: state.term(at: index) ?? .zero, index: index)
+    committed = state.position(at: index) ?? state.base
   }
 
   /// Whether this log has an entry that is known to be committed.
   func has(committed position: LogPosition) -> Bool {
-    position.index <= committed.index || state.term(at: position.index) == position.term
+    position.index <= committed.index || state.position(at: position.index) == position
   }
 
   /// Whether this log is certain to have every committed entry of another log, given only where that log ends.
@@ -47,7 +47,7 @@ struct CommittedLog {
   private func conflicts(_ position: LogPosition) -> Bool {
     if position.index > committed.index { return position.term < committed.term }
     // Of a compacted entry, only an upper bound on its term is known.
-    return state.term(at: position.index).map { $0 != position.term } ?? (position.term > state.base.term)
+    return state.position(at: position.index).map { $0 != position } ?? (position.term > state.base.term)
   }
 }
 
@@ -57,9 +57,10 @@ extension PersistentState {
     LogPosition(term: entries.last?.term ?? base.term, index: base.index.advanced(by: entries.count))
   }
 
-  /// The term at an index, or nil if the index is before the base or after the last entry.
-  fileprivate func term(at index: Index) -> Term? {
+  /// The position at an index, or nil if the index is before the base or after the last entry.
+  fileprivate func position(at index: Index) -> LogPosition? {
     guard index >= base.index, index <= last.index else { return nil }
-    return index == base.index ? base.term : entries[base.index.distance(to: index) - 1].term
+    let term = index == base.index ? base.term : entries[base.index.distance(to: index) - 1].term
+    return LogPosition(term: term, index: index)
   }
 }
