@@ -102,7 +102,7 @@ struct HandoutTests {
       try Checkout.own.sources(in: lesson.sourceFolder).map(\.text)
     }
     let check = LeakCheck(of: sources, given: handout.labs)
-    let leaks = handout.files.flatMap(check.leaks)
+    let leaks = handout.files.flatMap(check.leaks) + handout.files.flatMap(NearCopyCheck(of: sources).copies)
     #expect(leaks.isEmpty, "\(leaks.map(\.message).joined(separator: "\n"))")
   }
 
