@@ -1,10 +1,9 @@
 import Console
-import Course
 
 /// Writes a zip archive without compression or timestamps, so that the same files always produce the same bytes.
 ///
 /// Section numbers refer to PKWARE's APPNOTE.TXT 6.3.
-struct ZipWriter {
+package struct ZipWriter {
   /// The limits of an archive without the ZIP64 extension.
   static let maxFiles = Int(UInt16.max)
   static let maxBytes = Int(UInt32.max)
@@ -12,35 +11,47 @@ struct ZipWriter {
   private var contents: [UInt8] = []
   private var directory: [UInt8] = []
   private var count = 0
+  private var drainedBytes = 0
+
+  package init() {}
 
   /// Adds a file. The path must be relative and use forward slashes.
-  mutating func add(_ path: String, _ bytes: [UInt8]) throws {
+  ///
+  /// - Parameter checksum: the CRC-32 of the bytes, if it is already known.
+  package mutating func add(_ path: String, _ bytes: [UInt8], checksum: UInt32? = nil) throws {
     let name = Array(path.utf8)
-    let place = contents.count
+    let place = drainedBytes + contents.count
     // A directory entry takes 46 bytes, a local header 30 and the end record 22. The first two also store the name.
     let size = place + directory.count + bytes.count + 2 * name.count + 98
     guard name.count <= UInt16.max, count < Self.maxFiles, size <= Self.maxBytes else {
       throw CommandError.failed("cannot add \(path): a zip archive is limited to \(Self.maxFiles) files and 4 GiB")
     }
-    let header = Self.header(of: bytes, nameLength: name.count)
+    let header = Self.header(of: bytes, checksum: checksum ?? CRC32.of(bytes), nameLength: name.count)
     contents += Self.signature(3, 4) + header + name + bytes
     directory += Self.signature(1, 2) + Self.madeBy + header + Self.attributes(place: place) + name
     count += 1
   }
 
-  /// The complete archive: the files, the central directory, and the end record (4.3.6, 4.3.16).
-  var archive: [UInt8] {
+  /// Removes and returns the bytes written so far, so that a large archive can be streamed to a file.
+  package mutating func drain() -> [UInt8] {
+    defer { contents = [] }
+    drainedBytes += contents.count
+    return contents
+  }
+
+  /// The archive, except for drained bytes: the files, the central directory, and the end record (4.3.6, 4.3.16).
+  package var archive: [UInt8] {
     let counts = Self.two(0) + Self.two(0) + Self.two(count) + Self.two(count)
-    return contents + directory
-      + Self.signature(5, 6) + counts + Self.four(directory.count) + Self.four(contents.count) + Self.two(0)
+    let extent = Self.four(directory.count) + Self.four(drainedBytes + contents.count)
+    return contents + directory + Self.signature(5, 6) + counts + extent + Self.two(0)
   }
 
   /// The fields that a local header and a directory entry share (4.3.7): version 2.0 needed to extract, UTF-8 names
   /// (flag 11), no compression (method 0), and the earliest representable date.
-  private static func header(of bytes: [UInt8], nameLength: Int) -> [UInt8] {
+  private static func header(of bytes: [UInt8], checksum: UInt32, nameLength: Int) -> [UInt8] {
     let firstOfJanuary1980 = 1 << 5 | 1
     return two(20) + two(1 << 11) + two(0) + two(0) + two(firstOfJanuary1980)
-      + four(Int(CRC32.of(bytes))) + four(bytes.count) + four(bytes.count) + two(nameLength) + two(0)
+      + four(Int(checksum)) + four(bytes.count) + four(bytes.count) + two(nameLength) + two(0)
   }
 
   /// Version 2.0, on Unix (4.4.2).
