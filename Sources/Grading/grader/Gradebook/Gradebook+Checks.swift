@@ -7,6 +7,9 @@ extension Gradebook {
 
   /// Refuses a gradebook whose marks would depend on a guess.
   func check(missing: MissingWork) throws {
+    if let problems = manual?.problems, !problems.isEmpty {
+      throw CommandError.usage(problems.prefix(10).joined(separator: "\n"))
+    }
     guard let roster else {
       try settings.checkWithoutRoster()
       guard missing == .keep else {

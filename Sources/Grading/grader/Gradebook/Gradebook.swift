@@ -3,19 +3,20 @@ import Console
 /// The results of a class: for each student, the submission that counts and its mark.
 struct Gradebook {
   struct Row {
-    let student: String
+    var student: String
     /// Nil if no submission of the student was graded.
     var grade: SubmissionGrade?
     /// The result in percent; nil if there is no mark.
     var result: Double?
     var daysLate = 0
-    /// Why there is no grade.
+    /// Why there is no grade, or no result for a conclusive one.
     var absence = "nothing was submitted"
     var remarks: [String] = []
     /// The student's position on the roster.
     var studentIndex: Int?
     /// Whether a penalty ignores the grace period, because the lateness is only known in days.
     var lacksGrace = false
+    var manual = ManualPoints()
   }
 
   /// What the import file gets for a student on the roster.
@@ -42,6 +43,8 @@ struct Gradebook {
   let matcher: RosterMatcher?
   private let rule: AttemptRule
   private(set) var entries: [Entry]
+  /// Nil if the folder has no `manual.csv`.
+  private(set) var manual: ManualAssignment?
   private(set) var rows: [Row] = []
   /// One for each student on the roster.
   private(set) var outcomes: [Outcome] = []
@@ -56,7 +59,7 @@ struct Gradebook {
   /// - Parameter ungraded: the submissions that were received, but have no grade.
   init(
     _ grades: [SubmissionGrade], ungraded: [ReceivedSubmission] = [], counting rule: AttemptRule = .latest,
-    by settings: GradeSettings = GradeSettings(), of roster: Roster? = nil
+    by settings: GradeSettings = GradeSettings(), of roster: Roster? = nil, manual file: ManualFile? = nil
   ) {
     (self.roster, self.settings, self.rule) = (roster, settings, rule)
     // Release cd285d9e graded Gradescope's metadata file like a submission.
@@ -67,17 +70,18 @@ struct Gradebook {
     let identified = Self.identifyingAuthors(of: entries, in: roster)
     self.entries = identified
     matcher = roster.map { RosterMatcher($0, authors: identified.map(\.author)) }
+    let matches = matcher?.matches(for: identified.map { ($0.name, $0.author) }, assigned: settings.submissions) ?? []
+    for (index, match) in matches.enumerated() { self.entries[index].match = match }
+    if let file { manual = ManualAssignment(file, entries: self.entries, matcher: matcher) }
     if let roster, let matcher { addStudents(of: roster, matcher) }
     addUnmatched()
   }
 
   private mutating func addStudents(of roster: Roster, _ matcher: RosterMatcher) {
-    let matches = matcher.matches(for: entries.map { ($0.name, $0.author) }, assigned: settings.submissions)
     var own: [Int: [Entry]] = [:]
     var doubts: [Int: String] = [:]
-    for (index, match) in matches.enumerated() {
-      entries[index].match = match
-      switch match {
+    for index in entries.indices {
+      switch entries[index].match {
       case .students(let students):
         for student in matcher.withTeammates(students) { own[student, default: []].append(entries[index]) }
       case .unmatched(_, let candidates):
@@ -90,12 +94,15 @@ struct Gradebook {
     for (index, student) in roster.students.enumerated() {
       let first = rows.count
       defer { for row in first..<rows.count { rows[row].studentIndex = index } }
+      let points = manual?[.student(index)] ?? ManualPoints()
       if let entries = own[index] {
-        outcomes.append(add(entries, of: student.displayName, lateness: roster.lateness(of: student)))
+        outcomes.append(add(entries, of: student.displayName, lateness: roster.lateness(of: student), manual: points))
       } else {
         let absence = doubts[index] ?? "nothing was submitted"
-        rows.append(Row(student: student.displayName, absence: absence))
-        outcomes.append(doubts[index].map(Outcome.review) ?? .missing)
+        rows.append(Row(student: student.displayName, absence: absence, manual: points))
+        let hasPoints = points.answers ?? 0 > 0 || points.adjustment ?? 0 > 0
+        let reason = doubts[index] ?? (hasPoints ? "has points in \(ManualFile.name), but no submission" : nil)
+        outcomes.append(reason.map(Outcome.review) ?? .missing)
       }
     }
   }
@@ -111,18 +118,22 @@ struct Gradebook {
     }
     for own in authors {
       let first = rows.count
-      _ = add(own, of: own[0].author.student, lateness: .blank)
+      let points = manual?[.init(own[0].author)] ?? ManualPoints()
+      _ = add(own, of: own[0].author.student, lateness: .blank, manual: points)
       guard roster != nil else { continue }
       for index in first..<rows.count { rows[index].remarks.append(own[0].mismatch ?? "excluded by the settings") }
     }
   }
 
   /// Adds the rows for the submissions of one student, and returns the student's outcome.
-  private mutating func add(_ entries: [Entry], of student: String, lateness: Lateness) -> Outcome {
+  private mutating func add(_ entries: [Entry], of student: String, lateness: Lateness, manual: ManualPoints) -> Outcome
+  {
     let graded = entries.compactMap(\.grade).sorted { $0.author.isBefore($1.author) }
     // If Canvas marks one attempt as late, the roster's lateness does not apply to the others.
     let hasMarker = graded.contains(where: \.author.isLate)
-    let attempts = graded.map { row($0, of: student, lateness: hasMarker && !$0.author.isLate ? .blank : lateness) }
+    let attempts = graded.map {
+      row($0, of: student, lateness: hasMarker && !$0.author.isLate ? .blank : lateness, manual: manual)
+    }
     var counting = attempts
     if rule != .all, attempts.count > 1,
       var chosen = rule == .best ? attempts.max(by: { $0.result ?? -1 <= $1.result ?? -1 }) : attempts.last
@@ -132,12 +143,14 @@ struct Gradebook {
     }
     // An attempt without a conclusive grade might be the one that counts.
     let inconclusive = rule == .latest ? nil : graded.first(where: \.isInconclusive)?.reviewReason
-    if let reason = entries.first(where: { $0.grade == nil }).map({ "\($0.name) is not graded yet" }) ?? inconclusive {
+    let ungraded = entries.first { $0.grade == nil }.map { "\($0.name) is not graded yet" }
+    let isPending = manual.isPending && counting.contains { $0.result != nil }
+    if let reason = ungraded ?? inconclusive ?? (isPending ? "the answers have no points in \(ManualFile.name)" : nil) {
       for index in counting.indices where counting[index].result != nil {
-        counting[index].result = nil
+        (counting[index].result, counting[index].absence) = (nil, reason)
         counting[index].remarks.append(reason)
       }
-      rows += counting.isEmpty ? [Row(student: student, absence: reason)] : counting
+      rows += counting.isEmpty ? [Row(student: student, absence: reason, manual: manual)] : counting
       return .review(reason)
     }
     rows += counting
@@ -152,16 +165,22 @@ struct Gradebook {
     return .mark(result)
   }
 
-  private func row(_ grade: SubmissionGrade, of student: String, lateness: Lateness) -> Row {
+  private func row(_ grade: SubmissionGrade, of student: String, lateness: Lateness, manual: ManualPoints) -> Row {
     let grace = settings.late?.graceMinutes ?? 0
     let days = lateness.days(graceMinutes: grace) ?? (grade.author.isLate ? 1 : 0)
     let forgiven = lateness.days(graceMinutes: 0) ?? 0 > days ? ["the grace period was applied"] : []
+    let result = manual.adjusting(settings.result(of: grade, with: manual, daysLate: days))
     return Row(
       student: student, grade: grade,
-      result: grade.reviewReason == nil ? settings.result(of: grade, daysLate: days) : nil, daysLate: days,
+      result: grade.reviewReason == nil ? result : nil, daysLate: days,
       remarks: (days > 0 ? [days == 1 ? "late" : "\(days) days late"] : []) + forgiven,
-      lacksGrace: grace > 0 && days > 0 && !lateness.isExact)
+      lacksGrace: grace > 0 && days > 0 && !lateness.isExact, manual: manual)
   }
+}
+
+extension [Gradebook.Row] {
+  /// Whether one page can explain the marks of all these teammates without revealing anything about one of them.
+  var haveSameFeedback: Bool { allSatisfy { $0.result == self[0].result && $0.manual == self[0].manual } }
 }
 
 extension Gradebook.Entry {

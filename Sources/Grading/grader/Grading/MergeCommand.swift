@@ -4,6 +4,9 @@ import Foundation
 
 /// `lab grade merge`: combines grade folders, such as those of several shards, into one.
 struct MergeCommand {
+  /// An abridged grade, with the folder that has all of it and its name there.
+  private typealias Source = (grade: SubmissionGrade, folder: GradeReports, name: String)
+
   static let name = "merge"
 
   private let folders: [String]
@@ -26,22 +29,30 @@ struct MergeCommand {
   }
 
   func run(in context: Context) throws {
-    let parts = folders.map { GradeReports(in: URL(filePath: $0)) }
+    let operands = folders.map { GradeReports(in: URL(filePath: $0)) }
     let reports = GradeReports(in: URL(filePath: output))
-    let common = try commonPlan(of: parts, and: reports)
+    let common = try commonPlan(of: operands, and: reports)
+    let parts = operands.filter { !$0.isSame(as: reports) }
     for folder in parts + [reports] { try folder.requireReadableGrades() }
     let options = try book.inheriting(from: reports, parts: parts, on: context.terminal)
     let rubric = try RubricChoice(given: book, inherited: options, in: context).rubric(for: common)
     let plan = try common.applying(rubric, isNewFolder: reports.readPlan() == nil)
-    let keeper = try BookKeeper(options, labs: plan.labs, reports: reports)
-    let grades = merge(parts, into: reports, options).map { $0.marked(by: rubric) }
+    let keeper = try BookKeeper(options, labs: plan.labs, reports: reports, parts: parts)
+    let stored = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
+    let sources = merge(parts, into: reports, stored, options)
+    let grades = try sources.map { source in
+      source.grade.marked(by: rubric) == source.grade ? source.grade : try load(source).marked(by: rubric).abridged
+    }
     let received = try ([reports] + parts).flatMap { try $0.readUngraded(counting: options.rule) }
     let gradebook = try keeper.book(grades, received: received, on: context.terminal)
 
     _ = try reports.makeFolder()
     try reports.write(plan)
     try reports.write(received)
-    for grade in grades { try reports.write(grade) }
+    for (source, grade) in zip(sources, grades)
+    where source.folder.output.root != reports.output.root || stored[source.name] != grade {
+      try reports.write(load(source).marked(by: rubric))
+    }
     try keeper.publish(gradebook, format, in: context)
   }
 
@@ -58,18 +69,37 @@ struct MergeCommand {
     return common
   }
 
+  private func load(_ source: Source) throws -> SubmissionGrade {
+    var grade = source.grade
+    grade.labs = try source.folder.readFullGrade(of: source.name).labs
+    return grade
+  }
+
   private func merge(
-    _ parts: [GradeReports], into reports: GradeReports, _ options: BookOptions
-  ) -> [SubmissionGrade] {
-    var merged = Dictionary(reports.readGrades().map { ($0.submission, $0) }) { _, last in last }
-    for var grade in parts.flatMap({ $0.readGrades() }) {
-      grade.attempt = grade.author
-      grade.submission = options.rule.name(for: grade.submission, grade.digest, grade.author, beside: merged)
-      // Another machine may have had the release that this submission needs.
-      if grade.isWithheld, merged[grade.submission]?.digest == grade.digest { continue }
-      merged[grade.submission] = grade
+    _ parts: [GradeReports], into reports: GradeReports, _ stored: [String: SubmissionGrade], _ options: BookOptions
+  ) -> [Source] {
+    var merged = stored
+    var origins: [String: (folder: GradeReports, name: String)] = [:]
+    for part in parts {
+      for var grade in part.readAbridgedGrades() {
+        let name = grade.submission
+        grade.attempt = grade.author
+        grade.submission = options.rule.name(for: name, grade.digest, grade.author, beside: merged)
+        // Another machine may have had the release that this submission needs.
+        if grade.isWithheld, merged[grade.submission]?.digest == grade.digest { continue }
+        (merged[grade.submission], origins[grade.submission]) = (grade, (part, name))
+      }
     }
     for name in merged.keys { merged[name]?.assignmentPoints = options.points }
-    return merged.values.sorted { GradeReports.folder(of: $0.submission) < GradeReports.folder(of: $1.submission) }
+    return merged.map { (GradeReports.folder(of: $0), $1) }.sorted { $0.0 < $1.0 }.map { _, grade in
+      let origin = origins[grade.submission] ?? (folder: reports, name: grade.submission)
+      return (grade, origin.folder, origin.name)
+    }
+  }
+}
+
+extension GradeReports {
+  fileprivate func isSame(as other: GradeReports) -> Bool {
+    output.root.resolvingSymlinksInPath().path == other.output.root.resolvingSymlinksInPath().path
   }
 }

@@ -55,9 +55,9 @@ struct LabGrade: Codable, Equatable {
   let lesson: Int
   let title: String
   let stack: Stack
-  let state: State
+  var state: State
   /// All tests of the lab, also those that were not run.
-  let tests: [TestGrade]
+  var tests: [TestGrade]
   /// Remarks about this lab, a line each: what the instructor should look at.
   var remarks: [String] = []
   /// How long building and testing took.
@@ -75,12 +75,18 @@ struct LabGrade: Codable, Equatable {
   /// Why the self-reported results are implausible, if they are. The student's page does not show it.
   var doubt: String?
 
+  /// What replaces the tests in an abridged grade.
+  var storedTotals: LabTotals?
+
   /// The factor from the points of its tests to those of the lab.
   var scale: Double { Double(of) / Double(max(1, tests.reduce(0) { $0 + $1.of })) }
   /// Scaled points are rounded for display, but not for the mark.
-  var exactPoints: Double { mark.map { Double($0.value) } ?? Double(tests.reduce(0) { $0 + $1.points }) * scale }
+  var exactPoints: Double {
+    if let storedTotals { return storedTotals.exactPoints }
+    return mark.map { Double($0.value) } ?? Double(tests.reduce(0) { $0 + $1.points }) * scale
+  }
   var points: Int { Int(exactPoints.rounded()) }
-  var of: Int { rubric != nil ? 100 : scaledTo ?? tests.reduce(0) { $0 + $1.of } }
+  var of: Int { rubric != nil ? 100 : storedTotals?.of ?? scaledTo ?? tests.reduce(0) { $0 + $1.of } }
   var passed: Int { tests.filter(\.passed).count }
 
   /// Whether its points are in the total. On the submission's own labs they are not: what is wrong in one of these

@@ -11,8 +11,12 @@ struct FolderName {
   private static let longest = 60
 
   init(of submission: String) {
-    let isPlain = submission.wholeMatch(of: /[a-z0-9]([a-z0-9._-]*[a-z0-9])?/) != nil
-    let hasDigest = submission.contains(/-[0-9a-f]{16}$/)
+    // Regular expressions would be too slow: the name is needed several times for each student.
+    let bytes = Array(submission.utf8)
+    let isPlain =
+      bytes.first?.isSmallLetterOrDigit == true && bytes.last?.isSmallLetterOrDigit == true
+      && bytes.allSatisfy { $0.isSmallLetterOrDigit || "._-".utf8.contains($0) }
+    let hasDigest = submission.dropLast(16).last == "-" && submission.suffix(16).allSatisfy(\.isHexDigit)
     guard !isPlain || hasDigest || submission.count > Self.longest else {
       text = submission
       return
@@ -20,4 +24,8 @@ struct FolderName {
     let harmless = submission.replacing(/[^A-Za-z0-9]+/, with: "_").prefix(Self.longest)
     text = "\(harmless)-\(SHA256.hexadecimal(of: Array(submission.utf8)).prefix(16))"
   }
+}
+
+extension UInt8 {
+  fileprivate var isSmallLetterOrDigit: Bool { self >= 0x61 && self <= 0x7A || self >= 0x30 && self <= 0x39 }
 }

@@ -3,16 +3,32 @@ import Course
 
 /// A student's feedback page: the mark and its reasons, then each lab's tests and one failure report per cause.
 struct GradePage {
-  let grade: SubmissionGrade
+  var grade: SubmissionGrade
   /// The gradebook rows for which the submission counts; empty until the gradebook is written.
   var rows: [Gradebook.Row] = []
   var settings = GradeSettings()
+
+  /// The page for upload, without the labs' remarks, which are for the instructor, or anything about a single member
+  /// of a team. Nil if there is nothing to remove.
+  var redacted: GradePage? {
+    guard rows.count > 1 || grade.labs.contains(where: { !$0.remarks.isEmpty }) else { return nil }
+    var page = self
+    for index in grade.labs.indices { page.grade.labs[index].remarks = [] }
+    if !rows.haveSameFeedback {
+      page.rows = []
+      page.grade.remarks.append("this is the team's mark for the tests; your own mark is in the gradebook")
+    } else if rows.count > 1 {
+      page.rows = [rows[0]]
+      page.rows[0].student = grade.author.student
+    }
+    return page
+  }
 
   var html: String {
     let name = rows.isEmpty ? grade.submission : listed(rows.map(\.student))
     let summary = MarkSummary(grade: grade, rows: rows, settings: settings)
     return Page(
-      title: "\(name): \(grade.hasRubric ? summary.headline : grade.score)",
+      title: "\(name): \(summary.isPercentage ? summary.headline : grade.score)",
       content: """
         <h1>\(name)</h1>
         \(summary.markup)

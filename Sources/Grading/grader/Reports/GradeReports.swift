@@ -6,14 +6,14 @@ import Foundation
 struct GradeReports: Sendable {
   static let table = "grades.csv"
   static let bookOptions = "class.json"
+  static let document = "grade.json"
 
   private static let overview = "index.html"
   private static let roster = "roster.csv"
   private static let received = "received.json"
   private static let submissions = "submissions"
-  private static let document = "grade.json"
 
-  private let output: Checkout
+  let output: Checkout
 
   init(in folder: URL) { output = Checkout(root: folder) }
 
@@ -25,23 +25,21 @@ struct GradeReports: Sendable {
 
   /// Writes the four files of one submission.
   func write(_ grade: SubmissionGrade) throws {
+    precondition(!grade.isAbridged, "storing an abridged grade would lose its tests")
     let folder = Self.folder(of: grade.submission)
     try output.write(GradePage(grade: grade).html, to: "\(folder)/index.html")
     try output.write(GradescopeResults(grade).json() + "\n", to: "\(folder)/results.json")
     try output.write(JUnitReport(grade: grade).xml, to: "\(folder)/junit.xml")
     // Written last, so that its presence implies that the other files exist.
     try output.write(grade.json() + "\n", to: "\(folder)/\(Self.document)")
+    cacheGrade(in: "\(folder)/\(Self.document)")
   }
 
-  /// Writes the table and the page of the class, and adds each student's name and final mark to their page.
+  /// Writes the table and the page of the class, each student's final feedback, and the archives for upload.
   func writeOverview(_ book: Gradebook) throws {
     try output.write(GradeTable(book: book).csv, to: Self.table)
     try output.write(OverviewPage(book: book).html, to: Self.overview)
-    for rows in Dictionary(grouping: book.rows, by: \.grade?.submission).values {
-      guard let grade = rows[0].grade else { continue }
-      let page = GradePage(grade: grade, rows: rows, settings: book.settings)
-      try output.write(page.html, to: "\(Self.folder(of: grade.submission))/index.html")
-    }
+    try FeedbackWriter(book: book, reports: self).write()
   }
 
   /// Writes the import file, and returns its path.
@@ -57,7 +55,7 @@ struct GradeReports: Sendable {
   /// be mistaken for damaged grades and overwritten.
   func readPlan() throws -> GradingPlan? {
     let plan: GradingPlan? = try read(GradingPlan.file)
-    for path in gradeFiles {
+    for path in gradeFiles where cachedGrade(in: path) == nil {
       try CourseVersion.refuseNewer((try? Data(contentsOf: output.url(path))) ?? Data(), named: output.url(path).path)
     }
     return plan
@@ -110,8 +108,8 @@ struct GradeReports: Sendable {
     if let version: Version = try read(Self.received), version.format > Received.currentFormat {
       throw CommandError.usage("\(output.root.path)/\(Self.received) was written by a newer version of the course")
     }
-    guard let received: Received = try read(Self.received) else { return [] }
-    let grades = readGrades()
+    guard let received: Received = try read(Self.received), !received.submissions.isEmpty else { return [] }
+    let grades = readAbridgedGrades()
     return received.submissions.filter { !$0.isGraded(among: grades, counting: rule) }
   }
 
@@ -131,16 +129,16 @@ struct GradeReports: Sendable {
 
   /// Refuses a folder with a damaged grade, whose student would seem to have submitted nothing.
   func requireReadableGrades() throws {
-    guard let path = gradeFiles.first(where: { grade(in: $0) == nil }) else { return }
+    guard let path = gradeFiles.first(where: { cachedGrade(in: $0) == nil && grade(in: $0) == nil }) else { return }
     throw CommandError.usage(
       "\(output.url(path).relativePath) is damaged or misplaced; grade that submission again, or remove it")
   }
 
-  private var gradeFiles: [String] {
+  var gradeFiles: [String] {
     output.files(in: Self.submissions, endingIn: "/\(Self.document)").map { "\(Self.submissions)/\($0)" }
   }
 
-  private func grade(in path: String) -> SubmissionGrade? {
+  func grade(in path: String) -> SubmissionGrade? {
     guard var grade = try? JSONDecoder().decode(SubmissionGrade.self, from: Data(output.bytes(of: path))),
       path == "\(Self.folder(of: grade.submission))/\(Self.document)"
     else { return nil }
@@ -153,6 +151,6 @@ struct GradeReports: Sendable {
   func readGrades(with new: [SubmissionGrade]) -> [SubmissionGrade] {
     let names = Set(new.map(\.submission))
     let all = readGrades().filter { !names.contains($0.submission) } + new
-    return all.sorted { Self.folder(of: $0.submission) < Self.folder(of: $1.submission) }
+    return all.map { (Self.folder(of: $0.submission), $0) }.sorted { $0.0 < $1.0 }.map(\.1)
   }
 }

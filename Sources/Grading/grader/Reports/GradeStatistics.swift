@@ -46,12 +46,18 @@ struct GradeStatistics {
 
   private func failures(in lab: LabColumn) -> [FailedTest] {
     // An older test may have the name of a current one.
-    let tests = grades.compactMap(lab.lab).filter { $0.scaledTo == nil }.map(\.tests)
-    let names = tests.max { $0.count < $1.count }?.map(\.test) ?? []
-    let played = Dictionary(grouping: tests.joined().filter(\.wasRun), by: \.test)
-    return names.map { name in
-      let results = played[name] ?? []
-      return FailedTest(lab: lab, test: name, failed: results.count { !$0.passed }, played: results.count)
+    let labs = grades.compactMap(lab.lab).filter { $0.scaledTo == nil }.map(\.totals)
+    var counts: [Substring: (failed: Int, played: Int)] = [:]
+    var longest: [Substring] = []
+    for (list, labs) in Dictionary(grouping: labs, by: \.testNames).sorted(by: { $0.key < $1.key }) {
+      let names = list.split(separator: "\n")
+      if names.count > longest.count { longest = names }
+      for name in names { counts[name, default: (0, 0)].played += labs.count }
+      for index in labs.flatMap(\.notRun) where index < names.count { counts[names[index]]?.played -= 1 }
+      for index in labs.flatMap(\.failed) where index < names.count { counts[names[index]]?.failed += 1 }
+    }
+    return longest.compactMap { name in
+      counts[name].map { FailedTest(lab: lab, test: String(name), failed: $0.failed, played: $0.played) }
     }
   }
 }

@@ -6,19 +6,33 @@ import Console
 /// where a submission was not graded in that lab. Then follow the total, in which labs on a submission's own stack are
 /// not, and the result in percent by the instructor's settings. The result is empty if the student has no mark.
 struct GradeTable {
-  let book: Gradebook
+  private let book: Gradebook
+  private let columns: [LabColumn]
+  private let hasRubric: Bool
 
-  var csv: String { ValueTable(rows: ([heading] + book.rows.map(row)).map { $0.map(\.inSpreadsheet) }).text }
+  init(book: Gradebook) {
+    self.book = book
+    columns = LabColumn.columns(of: book.grades)
+    hasRubric = book.grades.contains(where: \.hasRubric)
+  }
 
-  private var columns: [LabColumn] { LabColumn.columns(of: book.grades) }
+  var csv: String {
+    ValueTable(rows: [heading] + book.rows.map { row($0).map(\.inSpreadsheet) + cells(of: $0.manual) }).text
+  }
 
-  private var hasRubric: Bool { book.rows.contains { $0.grade?.hasRubric == true } }
+  /// The adjustment is not escaped, so that a negative one stays a number.
+  private func cells(of manual: ManualPoints) -> [String] {
+    guard book.manual != nil else { return [] }
+    let adjustment = String(manual.adjustmentText?.trimmingPrefix("+") ?? "")
+    return [manual.answers?.compact ?? "", manual.maxAnswers?.compact ?? "", adjustment, manual.comment.inSpreadsheet]
+  }
 
   private var heading: [String] {
     var cells = ["student"]
     for column in columns { cells += ["\(column.name): points", "\(column.name): of"] }
     cells += ["points", "of", "result", "state", "submission", "remarks"]
     if hasRubric { cells += ["unforgeable points", "unforgeable of"] }
+    if book.manual != nil { cells += ["answers: points", "answers: of", "adjustment", "comment"] }
     return cells
   }
 
@@ -32,12 +46,14 @@ struct GradeTable {
       cells += ["", "", "", row.absence, "", row.remarks.joined(separator: "; ")]
       return hasRubric ? cells + ["", ""] : cells
     }
-    let judged = LabGrade.Subtotal(grade.labs.filter(\.counts).flatMap(\.tests).filter { !$0.isReported })
+    let judged = grade.labs.filter(\.counts).map(\.totals)
     let points = grade.isWithheld ? "" : "\(grade.points)"
     let remarks: [String] = row.remarks + grade.doubts + grade.allRemarks
     cells += [points, "\(grade.of)", row.result?.twoDecimals ?? ""]
     cells += [grade.outcome, grade.submission, remarks.joined(separator: "; ")]
-    if hasRubric { cells += ["\(judged.points)", "\(judged.of)"] }
+    if hasRubric {
+      cells += [judged.map(\.unforgeablePoints), judged.map(\.unforgeableOf)].map { "\($0.reduce(0, +))" }
+    }
     return cells
   }
 }

@@ -21,6 +21,7 @@ extension LabGrade {
 
   /// What limits the mark, apart from the failed tests themselves.
   var markNotices: [String] {
+    if let storedTotals { return storedTotals.markNotices }
     let holes = "\(counted(openHoles.count, "hole is", "holes are")) not filled: \(listed(openHoles))."
     return [
       openHoles.isEmpty ? nil : holes, mark?.capNotice,

@@ -1,16 +1,19 @@
 import Console
 
 extension GradescopeResults {
-  init(_ grade: SubmissionGrade) {
+  init(_ grade: SubmissionGrade, manual: ManualPoints = ManualPoints()) {
     let visibility = grade.visibility ?? .visible
     let hasScore = grade.assignmentPoints == nil ? !grade.isWithheld : !grade.isInconclusive
-    let scale = hasScore ? grade.assignmentPoints.map { $0 / Double(max(1, grade.of)) } ?? 1 : nil
-    score = scale.map { grade.exactPoints.scaled(by: $0) }
+    let maximum = Double(max(1, grade.of)) + (manual.maxAnswers ?? 0)
+    let scale = hasScore && !manual.isPending ? grade.assignmentPoints.map { $0 / maximum } ?? 1 : nil
+    let earned = grade.exactPoints + (manual.answers ?? 0)
+    let total = manual.adjustment == nil ? earned : manual.adjusting(100 * earned / maximum) * maximum / 100
+    score = scale.map(total.scaled)
     executionTime = Int(grade.seconds.rounded())
-    output = Self.output(of: grade, visibility)
+    output = Self.output(of: grade, maximum: maximum, visibility)
     extraData = SubmissionData(
       testsVersion: grade.testsVersion, submission: grade.submission, digest: grade.digest, isolation: grade.isolation)
-    tests = grade.labs.flatMap { lab in
+    let automatic: [Test] = grade.labs.flatMap { lab in
       let scale = lab.counts ? scale : nil
       // A mark is not a sum of points, so one entry carries it, and the tests only pass or fail.
       let mark = lab.rubric != nil && lab.wasRun ? [Test(markOf: lab, scale: scale, visibility: visibility)] : []
@@ -21,11 +24,12 @@ extension GradescopeResults {
           Test($1, of: lab, place: $0, scale: testScale, visibility: visibility)
         }
     }
+    tests = automatic + Test.entries(for: manual, adjustment: total - earned, scale: scale, visibility: visibility)
   }
 
   /// One line per lab, the compiler's output, and the remarks. Students see this text immediately, so it omits the
   /// results if those are published later.
-  private static func output(of grade: SubmissionGrade, _ visibility: Visibility) -> String {
+  private static func output(of grade: SubmissionGrade, maximum: Double, _ visibility: Visibility) -> String {
     let labs = grade.labs.map {
       visibility == .visible
         ? "\($0.name): \($0.total)\($0.aside), \($0.outcome)"
@@ -36,7 +40,8 @@ extension GradescopeResults {
     let compiler = grade.labs.compactMap { lab in
       lab.compilerOutput.map { "\(lab.name), compiler output:\n\n\($0)" }
     }
-    let scaling = grade.assignmentPoints.map { " The total of \(grade.of) is scaled to \($0.compact) points." } ?? ""
+    let scaling =
+      grade.assignmentPoints.map { " The total of \(maximum.compact) is scaled to \($0.compact) points." } ?? ""
     let notice =
       grade.isInconclusive ? "Grading did not finish, so this is not a mark; please tell the course staff." : ""
     return
@@ -70,6 +75,23 @@ extension GradescopeResults.Test {
       output: ([lab.total] + lab.markNotices + lab.causes.map(\.title)).joined(separator: "\n").readable,
       tags: [lab.name], visibility: visibility,
       extraData: .init(lab: lab.lesson, stack: lab.stack, seeds: 0, seconds: lab.seconds, failedRuns: []))
+  }
+
+  /// The instructor's points and comment. `adjustment` is in points, before scaling.
+  fileprivate static func entries(
+    for manual: ManualPoints, adjustment: Double, scale: Double?, visibility: GradescopeResults.Visibility
+  ) -> [Self] {
+    func entry(_ name: String, _ text: String, _ points: Double, of maximum: Double) -> Self {
+      Self(
+        score: scale.map(points.scaled), maxScore: scale.map(maximum.scaled),
+        status: points >= maximum ? .passed : .failed, name: name, number: "manual", output: text.readable,
+        tags: ["manual"], visibility: visibility, extraData: nil)
+    }
+    return [
+      manual.answersText.map { entry("Written answers", $0, manual.answers ?? 0, of: manual.maxAnswers ?? 0) },
+      manual.adjustmentText.map { entry("Adjustment", "\($0)% of the maximum", adjustment, of: 0) },
+      manual.comment.isEmpty ? nil : entry("Comment", manual.comment, 0, of: 0),
+    ].compactMap(\.self)
   }
 
   private static func number(_ place: Int, in lab: LabGrade) -> String {

@@ -30,7 +30,8 @@ struct GradescopeResults: Encodable {
     let outputFormat = Format.text
     let tags: [String]
     let visibility: Visibility
-    let extraData: TestData
+    /// Nil for manual points.
+    let extraData: TestData?
 
     enum CodingKeys: String, CodingKey {
       case score, status, name, number, output, tags, visibility

@@ -7,20 +7,26 @@ struct MarkSummary {
   let rows: [Gradebook.Row]
   let settings: GradeSettings
 
+  var isPercentage: Bool { grade.hasRubric || rows.contains(where: \.manual.affectsMark) }
+
   var headline: String {
     guard grade.reviewReason == nil else { return "no mark yet" }
-    guard grade.hasRubric else { return grade.total }
+    if rows.contains(where: \.manual.affectsMark), rows.allSatisfy({ $0.result == nil }) { return "no mark yet" }
+    guard isPercentage else { return grade.total }
     let results = Set(rows.compactMap(\.result))
+    if rows.contains(where: \.manual.affectsMark), Set(rows.map(\.result)).count > 1 { return "Individual marks" }
     return "Mark: \((results.count == 1 ? results.first ?? onTime : onTime).compact) of 100"
   }
 
   var markup: Markup {
     """
     <p class="total">\(headline)</p>
-    \((weights + rows.compactMap(penalty)).map { "<p class=\"remark\">\($0)</p>" } as [Markup])
+    \(remarks + rows.filter { !$0.manual.comment.isEmpty }.map(comment))
     \(grade.labs.filter(\.counts).map(reasons))
     """
   }
+
+  private var remarks: [Markup] { (weights + rows.flatMap(steps)).map { "<p class=\"remark\">\($0)</p>" } }
 
   private var onTime: Double { settings.result(of: grade, daysLate: 0) }
 
@@ -29,10 +35,34 @@ struct MarkSummary {
     return weights.isEmpty ? [] : ["The labs are weighted: \(listed(weights))."]
   }
 
-  private func penalty(of row: Gradebook.Row) -> String? {
-    guard let result = row.result, result < onTime else { return nil }
-    return "Late penalty\(rows.count > 1 ? " for \(row.student)" : ""): \((100 - 100 * result / onTime).compact)% for"
-      + " \(counted(row.daysLate, "day")), which lowers the mark from \(onTime.compact) to \(result.compact) of 100."
+  private func recipient(_ row: Gradebook.Row) -> String { rows.count > 1 ? " for \(row.student)" : "" }
+
+  private func comment(for row: Gradebook.Row) -> Markup {
+    "<p class=\"remark answers\"><b>Comment\(recipient(row)):</b> \(row.manual.comment)</p>"
+  }
+
+  /// The steps from the labs' mark to the student's.
+  private func steps(for row: Gradebook.Row) -> [String] {
+    let (manual, who) = (row.manual, recipient(row))
+    let answers = manual.answersText.map { "Written answers\(who): \($0)." }
+    guard let result = row.result else { return answers.map { [$0] } ?? [] }
+    let earned = settings.result(of: grade, with: manual, daysLate: 0)
+    let late = settings.result(of: grade, with: manual, daysLate: row.daysLate)
+    var steps: [String] = []
+    if let answers {
+      let labs = (onTime * Double(grade.of) / 100).compact
+      steps.append("\(answers) With \(labs) of \(grade.of) points for the code, that makes \(earned.compact) of 100.")
+    }
+    if late < earned {
+      steps.append(
+        "Late penalty\(who): \((100 - 100 * late / earned).compact)% for \(counted(row.daysLate, "day")), which lowers"
+          + " the mark from \(earned.compact) to \(late.compact) of 100.")
+    }
+    if let adjustment = manual.adjustmentText {
+      steps.append("Adjustment\(who): \(adjustment), from \(late.compact) to \(result.compact) of 100.")
+    }
+    let hasOwnMark = rows.count > 1 && rows.contains(where: \.manual.affectsMark)
+    return steps + (hasOwnMark ? ["Mark\(who): \(result.compact) of 100."] : [])
   }
 
   private func reasons(for lab: LabGrade) -> Markup {

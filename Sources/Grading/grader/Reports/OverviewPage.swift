@@ -2,9 +2,15 @@ import Console
 
 /// The overview web page of a class, with a link to each submission's page.
 struct OverviewPage {
-  let book: Gradebook
-  private var statistics: GradeStatistics { GradeStatistics(of: book.grades) }
-  private var columns: [LabColumn] { LabColumn.columns(of: book.grades) }
+  private let book: Gradebook
+  private let statistics: GradeStatistics
+  private let columns: [LabColumn]
+
+  init(book: Gradebook) {
+    self.book = book
+    statistics = GradeStatistics(of: book.grades)
+    columns = LabColumn.columns(of: book.grades)
+  }
 
   var html: String {
     Page(
@@ -40,7 +46,12 @@ struct OverviewPage {
     let labs: [Markup] = columns.map { column in
       "<td class=\"number\">\(column.lab(of: grade)?.score ?? "")</td>"
     }
-    let state = grade.outcome == "graded" ? [] : [grade.outcome]
+    let manual = [
+      row.manual.isPending ? nil : row.manual.answersText.map { "written answers: \($0)" },
+      row.manual.adjustmentText.map { "adjustment: \($0)" },
+      row.manual.comment.isEmpty ? nil : row.manual.comment.quoted,
+    ].compactMap(\.self)
+    let state = (grade.outcome == "graded" ? [] : [grade.outcome]) + manual
     let notices = grade.labs.filter(\.counts).flatMap(\.markNotices).map { String($0.dropLast()) }
     let remarks = (state + row.remarks + grade.doubts + notices + grade.allRemarks).joined(separator: "; ").excerpt(
       of: 400)

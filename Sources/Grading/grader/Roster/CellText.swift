@@ -53,5 +53,8 @@ extension StringProtocol {
 
 extension Double {
   /// The number with at most two decimals, and none if it is whole.
-  var compact: String { twoDecimals.replacing(/\.?0{1,2}$/, with: "") }
+  var compact: String {
+    let text = twoDecimals
+    return String(text.dropLast(text.hasSuffix(".00") ? 3 : text.hasSuffix("0") ? 1 : 0))
+  }
 }

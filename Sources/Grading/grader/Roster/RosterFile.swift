@@ -14,7 +14,7 @@ struct RosterFile {
   var headings: [String] { table.rows[0] }
 
   /// How many rows may be above the header.
-  private static let maxTitleRows = 30
+  static let maxTitleRows = 30
 
   init(reading file: URL, settings: GradeSettings) throws {
     guard let data = try? Data(contentsOf: file) else {

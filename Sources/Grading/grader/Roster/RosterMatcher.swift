@@ -156,11 +156,11 @@ struct RosterMatcher {
 
   static let notListed = "not on the roster"
 
-  private func match(name: String, isUsername: Bool = false) -> Match {
-    let gradescopeID = name.wholeMatch(of: /submission_(\d+)/)?.1
+  func match(name: String, isUsername: Bool = false) -> Match {
+    let gradescopeID = name.hasPrefix("submission_") ? name.wholeMatch(of: /submission_(\d+)/)?.1 : nil
     if let students = submissions[gradescopeID?.identifierKey ?? name.identifierKey] { return .students(students) }
     if gradescopeID != nil { return .unmatched("no row has this Submission ID; export the scores again") }
-    if UploadName.isAnonymous(name) {
+    if name.contains("anon_"), UploadName.isAnonymous(name) {
       return .unmatched("anonymous; download it again with anonymous grading turned off")
     }
     let found = isUsername ? students(withUsername: name) : students(named: name)

@@ -9,7 +9,7 @@ import Testing
 
 @Suite("The grade folder", .deadline)
 struct GradeReportsTests {
-  private func files(in folder: Checkout) -> [String] { folder.entries(in: ".") }
+  private func files(in folder: Checkout) -> [String] { folder.entries(in: ".").filter { !$0.hasSuffix(".cache") } }
 
   @Test("the folder has four files per submission and two for the class, and the grades can be read back")
   func writesAndReads() throws {

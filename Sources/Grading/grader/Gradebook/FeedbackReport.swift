@@ -1,0 +1,28 @@
+import Console
+import Course
+
+/// Tells the instructor which manual points were read, and whom the feedback archives reach.
+struct FeedbackReport {
+  let book: Gradebook
+  let folder: Checkout
+
+  var text: String {
+    let uploads = book.uploads
+    var lines = book.manual.map { ["Read \(counted($0.file.rows.count, "row")) from \($0.file.path)."] } ?? []
+    for service in FeedbackUpload.Service.allCases {
+      let count = uploads.values.count { $0.service == service }
+      guard count > 0 else { continue }
+      lines.append("Wrote \(counted(count, "feedback page")) to \(folder.url(service.archive).relativePath).")
+    }
+    let teams = Dictionary(grouping: book.rows, by: \.grade?.submission)
+    let others = book.rows.filter { row in
+      guard let name = row.grade?.submission, row.result != nil else { return false }
+      return uploads[name] == nil || teams[name]?.haveSameFeedback == false
+    }
+    if !uploads.isEmpty, !others.isEmpty {
+      lines.append("Marks that are not in the feedback archives:")
+      lines += others.map { "  \($0.student): \($0.grade?.submission ?? "")" }
+    }
+    return lines.map(\.inOneLine).joined(separator: "\n")
+  }
+}

@@ -1,0 +1,91 @@
+import Console
+
+/// The header of `manual.csv`. Unknown headings are refused, because a misspelled one would lose points silently.
+struct ManualColumns {
+  enum Role: String {
+    case student, answers, adjustment, comment, notes
+
+    init?(heading: String) {
+      let identities = [
+        RosterTerms.name, RosterTerms.account, RosterTerms.studentNumber, RosterTerms.login, RosterTerms.email,
+      ]
+      switch heading.key {
+      case "adjustment", "adjustments": self = .adjustment
+      case "comment", "comments": self = .comment
+      case "note", "notes": self = .notes
+      case let key where key.hasPrefix("answers") || key.hasPrefix("writtenanswers"): self = .answers
+      case let key where identities.contains { $0.contains(key) }: self = .student
+      default: return nil
+      }
+    }
+  }
+
+  static let example = "student,answers (max 10),adjustment,comment"
+
+  /// Nil for a column without a heading.
+  let roles: [Role?]
+  private(set) var maxAnswers: Double?
+
+  init(_ headings: [String]) throws(Unreadable) {
+    roles = headings.map(Role.init(heading:))
+    for (index, heading) in headings.enumerated() where !heading.trimmed.isEmpty {
+      guard let role = roles[index] else {
+        throw Unreadable("expected the headings \(Self.example), found \(heading.quoted); name other columns \"notes\"")
+      }
+      guard role == .notes || roles.firstIndex(of: role) == index else {
+        throw Unreadable("\(heading.quoted) is a second \(role.rawValue) column; remove one, or name it \"notes\"")
+      }
+      guard role == .answers else { continue }
+      guard let text = ResultHeading(heading).maximum, !text.mayGroupThousands, let max = text.number, max > 0 else {
+        throw Unreadable("\(heading.quoted) must state its maximum, as in \"answers (max 10)\"")
+      }
+      maxAnswers = max
+    }
+  }
+
+  func cell(_ role: Role, in row: [String]) -> String {
+    roles.firstIndex(of: role).flatMap { $0 < row.count ? row[$0].trimmed : nil } ?? ""
+  }
+
+  func points(in row: [String], separator: Unicode.Scalar) throws(Unreadable) -> ManualPoints {
+    if separator == "," { try checkDecimalCommas(in: row) }
+    for (index, cell) in row.enumerated() where (index >= roles.count || roles[index] == nil) && !cell.trimmed.isEmpty {
+      throw Unreadable("\(cell.quoted) has no heading; put quotes around a cell that contains the separator")
+    }
+    let points = ManualPoints(
+      answers: try number(.answers, in: row), maxAnswers: maxAnswers, adjustment: try number(.adjustment, in: row),
+      comment: cell(.comment, in: row).withLineFeeds)
+    if let answers = points.answers, let maxAnswers, !(0...maxAnswers).contains(answers) {
+      throw Unreadable("answers must be from 0 to \(maxAnswers.compact), not \(cell(.answers, in: row).quoted)")
+    }
+    guard abs(points.adjustment ?? 0) <= 100 else {
+      throw Unreadable("an adjustment must be from -100 to 100, not \(cell(.adjustment, in: row).quoted)")
+    }
+    return points
+  }
+
+  private func number(_ role: Role, in row: [String]) throws(Unreadable) -> Double? {
+    let text = String(cell(role, in: row).map { $0 == "−" ? "-" : $0 })
+    guard !text.isEmpty else { return nil }
+    guard text.allSatisfy({ $0.isASCII && !$0.isWhitespace }), text.count(where: ".,".contains) <= 1,
+      let number = text.number
+    else {
+      throw Unreadable("expected a number such as 7.5, or an empty cell, for \(role.rawValue); found \(text.quoted)")
+    }
+    guard text.count < 5 || !text.drop(while: "+-".contains).mayGroupThousands else {
+      throw Unreadable("\(text.quoted) may have a thousands separator; round it to two decimals")
+    }
+    return number
+  }
+
+  /// An unquoted `7,5` is two cells. It shows in the length of the row, or as a number in a column for text.
+  private func checkDecimalCommas(in row: [String]) throws(Unreadable) {
+    for index in roles.indices where [.answers, .adjustment].contains(roles[index]) && index + 1 < row.count {
+      guard row[index].trimmed.drop(while: "+-−".contains).isDigits, row[index + 1].isDigits,
+        row.count != roles.count || roles[index + 1] == .comment
+      else { continue }
+      throw Unreadable(
+        "\("\(row[index]),\(row[index + 1])".quoted) may be one number; use a decimal point, and one cell per heading")
+    }
+  }
+}

@@ -1,0 +1,71 @@
+import Console
+
+/// A grade folder's `manual.csv`, in which the instructor enters points. The grader never changes it.
+struct ManualFile {
+  struct Row {
+    let line: Int
+    let student: String
+    let points: ManualPoints
+  }
+
+  static let name = "manual.csv"
+  /// A file is in format 1 unless its first line, such as `# format 2`, names another.
+  static let currentFormat = 1
+
+  let path: String
+  let bytes: [UInt8]
+  private(set) var maxAnswers: Double?
+  /// The rows in which something is entered.
+  private(set) var rows: [Row] = []
+
+  init(_ bytes: [UInt8], at path: String, encoding: String? = nil) throws {
+    (self.path, self.bytes) = (path, bytes)
+    var line: Int?
+    do throws(Unreadable) {
+      guard !ZipReader.recognizes(bytes) else { throw Unreadable("it is a workbook; save it as CSV") }
+      let (table, header) = try Self.table(in: DecodedText(bytes, legacy: encoding).text)
+      line = table.lines[header]
+      let columns = try ManualColumns(table.rows[header])
+      maxAnswers = columns.maxAnswers
+      for (index, row) in table.rows.enumerated() where row != table.rows[header] {
+        line = table.lines[index]
+        // Titles are skipped, but sorting a sheet can also move students above the header.
+        if index < header, [.answers, .adjustment].allSatisfy({ columns.cell($0, in: row).number == nil }) { continue }
+        let student = columns.cell(.student, in: row)
+        guard !student.contains(where: ";\t".contains) else { throw Unreadable("use the header's separator") }
+        let points = try columns.points(in: row, separator: table.separator)
+        guard !points.isBlank || row.count == 1 else { continue }
+        guard !student.isEmpty else { throw Unreadable("the student is missing") }
+        rows.append(Row(line: table.lines[index], student: student, points: points))
+      }
+    } catch {
+      throw CommandError.usage("\(path)\(line.map { ", line \($0)" } ?? ""): \(error.reason)")
+    }
+  }
+
+  /// Finds the separator and the header row together, like `RosterFile`.
+  private static func table(in text: String) throws(Unreadable) -> (ValueTable, header: Int) {
+    if let format = text.prefixMatch(of: /(?i)\W*format (\d+)/)?.1, Int(format) != currentFormat {
+      throw Unreadable("it is in format \(format), but this version reads format \(currentFormat); update the course")
+    }
+    let candidates = ValueTable.readings(of: text).flatMap { table in
+      table.rows.prefix(RosterFile.maxTitleRows + 1).enumerated().map {
+        (table: table, header: $0, roles: $1.compactMap(ManualColumns.Role.init(heading:)))
+      }
+    }
+    guard let best = candidates.filter({ $0.roles.contains(.student) }).max(by: { $0.roles.count < $1.roles.count })
+    else { throw Unreadable("it needs a header row, such as \(ManualColumns.example)") }
+    if let defect = best.table.defect { throw Unreadable(defect) }
+    return (best.table, best.header)
+  }
+
+  /// Refuses to use this file instead of another one if that would lose anything.
+  func requireContents(of other: ManualFile) throws {
+    guard bytes != other.bytes else { return }
+    let lost = other.rows.first { row in !rows.contains { $0.student == row.student && $0.points == row.points } }
+    guard lost != nil || other.maxAnswers != nil && other.maxAnswers != maxAnswers else { return }
+    throw CommandError.usage(
+      "\(other.path)\(lost.map { ", line \($0.line)," } ?? "") differs from \(path); combine them in one of the"
+        + " files, and remove the other")
+  }
+}

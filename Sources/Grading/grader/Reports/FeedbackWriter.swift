@@ -1,0 +1,93 @@
+import Console
+import Course
+import Foundation
+
+/// Brings each submission's page and `results.json` up to date with the gradebook, and packs the pages for upload.
+/// It holds one full grade at a time, and skips submissions for which nothing has changed.
+struct FeedbackWriter {
+  /// Everything besides `grade.json` that determines a submission's feedback.
+  private struct Inputs: Encodable {
+    let author: Attempt
+    let students: [String]
+    let results: [Double?]
+    let daysLate: [Int]
+    let manual: [ManualPoints]
+    let weights: [Int: Double]
+    let lateRule: [Double?]
+    let upload: FeedbackUpload?
+  }
+
+  private struct Written: Codable {
+    let inputs: String
+    /// The CRC-32 of the file for upload.
+    let checksum: UInt32
+  }
+
+  private typealias Member = (path: String, source: String, checksum: UInt32)
+
+  private static let uploadFile = ".upload.cache"
+
+  let book: Gradebook
+  let reports: GradeReports
+
+  private var output: Checkout { reports.output }
+
+  func write() throws {
+    let (rows, uploads) = (Dictionary(grouping: book.rows, by: \.grade?.submission), book.uploads)
+    var members: [FeedbackUpload.Service: [Member]] = [:]
+    for grade in book.entries.compactMap(\.grade) {
+      let (folder, upload) = (GradeReports.folder(of: grade.submission), uploads[grade.submission])
+      let checksum = try update(grade, rows[grade.submission] ?? [], upload, in: folder).checksum
+      guard let upload else { continue }
+      members[upload.service, default: []].append((upload.path, "\(folder)/\(Self.uploadFile)", checksum))
+    }
+    for service in FeedbackUpload.Service.allCases { try pack(members[service] ?? [], as: service.archive) }
+  }
+
+  private func update(
+    _ grade: SubmissionGrade, _ rows: [Gradebook.Row], _ upload: FeedbackUpload?, in folder: String
+  ) throws -> Written {
+    let settings = book.settings
+    let inputs = try Inputs(
+      author: grade.author, students: rows.map(\.student), results: rows.map(\.result), daysLate: rows.map(\.daysLate),
+      manual: rows.map(\.manual), weights: settings.weights,
+      lateRule: [settings.late?.percentPerDay, settings.late?.atMost], upload: upload
+    ).jsonLine()
+    let cache = ReportCache<Written>(
+      folder: "\(output.root.path)/\(folder)", name: ".page.cache",
+      files: [GradeReports.document, "index.html", "results.json", Self.uploadFile])
+    if let written = cache.read(), written.inputs == inputs { return written }
+
+    let page = GradePage(grade: try reports.unabridged(grade), rows: rows, settings: settings)
+    let html = page.html
+    try output.write(html, to: "\(folder)/index.html")
+    // The file has one score, so it cannot include points that differ within a team.
+    let manual = rows.allSatisfy { $0.manual == rows[0].manual } ? rows.first?.manual : nil
+    let results = GradescopeResults(page.grade, manual: manual ?? ManualPoints())
+    try output.write(results.json() + "\n", to: "\(folder)/results.json")
+    let bytes = try upload?.contents(page: page.redacted?.html ?? html)
+    if let bytes { try Data(bytes).write(to: output.url("\(folder)/\(Self.uploadFile)"), options: .atomic) }
+    let written = Written(inputs: inputs, checksum: CRC32.of(bytes ?? []))
+    reports.cacheGrade(in: "\(folder)/\(GradeReports.document)")
+    cache.write(written)
+    return written
+  }
+
+  /// Replaces an archive. An outdated or partial one must never be left under its name.
+  private func pack(_ members: [Member], as name: String) throws {
+    if output.isFolder(name) { throw CommandError.environment("cannot write \(name), because it is a folder") }
+    if output.exists(name) { try FileManager.default.removeItem(at: output.url(name)) }
+    guard !members.isEmpty else { return }
+    let partial = ".\(name).partial"
+    try output.write("", to: partial)
+    let file = try FileHandle(forWritingTo: output.url(partial))
+    defer { try? file.close() }
+    var zip = ZipWriter()
+    for member in members {
+      try zip.add(member.path, output.bytes(of: member.source), checksum: member.checksum)
+      try file.write(contentsOf: zip.drain())
+    }
+    try file.write(contentsOf: zip.archive)
+    try FileManager.default.moveItem(at: output.url(partial), to: output.url(name))
+  }
+}

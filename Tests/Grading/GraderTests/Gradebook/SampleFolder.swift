@@ -1,0 +1,63 @@
+import Console
+import CourseTestSupport
+import Foundation
+
+@testable import Course
+@testable import grader
+
+/// A grade folder named `grades`, on which a test runs several commands.
+struct SampleFolder {
+  let files: Checkout
+
+  static func with(_ points: [String: Int], manual: String? = nil, _ body: (SampleFolder) throws -> Void) throws {
+    try withCheckout(of: []) { files in
+      let folder = SampleFolder(files: files)
+      try folder.add(points)
+      if let manual { try files.write(manual, to: "grades/manual.csv") }
+      try body(folder)
+    }
+  }
+
+  func add(_ points: [String: Int]) throws {
+    try SampleClass.write(points.map { SampleClass.grade($0, $1) }, to: files.url("grades"))
+  }
+
+  /// Runs `lab grade merge`, and returns its report or its error.
+  @discardableResult
+  func merge(
+    into output: String = "grades", roster: String? = nil, settings: String? = nil, options: [String] = []
+  ) throws -> String {
+    var words = [files.url("grades").path, "--output", files.url(output).path] + options
+    for case (let name, let text?) in [("roster", roster), ("settings", settings)] {
+      try files.write(text, to: name)
+      words += ["--\(name)", files.url(name).path]
+    }
+    let printed = Printed()
+    do {
+      try MergeCommand(parsing: words).run(in: Context(checkout: files, terminal: printed.terminal))
+    } catch let problem as CommandError {
+      return problem.message
+    }
+    return printed.results
+  }
+
+  func column(_ heading: String = "result", in path: String = "grades/grades.csv") throws -> [String] {
+    let rows = ValueTable(reading: try files.text(of: path)).rows
+    return rows[0].firstIndex(of: heading).map { column in rows.dropFirst().map { $0[column] } } ?? []
+  }
+
+  func text(_ file: String = "index.html", of submission: String) throws -> String {
+    try files.text(of: "grades/\(GradeReports.folder(of: submission))/\(file)")
+  }
+
+  /// The pages in a feedback archive, by their names in it.
+  func pages(for service: FeedbackUpload.Service) throws -> [String: String] {
+    func entries(_ bytes: [UInt8]) throws -> [Archive.Entry] {
+      try ZipReader(bytes: bytes, limits: ArchiveLimits()).entries()
+    }
+    return try entries(files.bytes(of: "grades/\(service.archive)")).reduce(into: [:]) { pages, entry in
+      let page = service == .canvas ? try entries(entry.contents())[0] : entry
+      pages[entry.path, default: ""] += String(decoding: try page.contents(), as: UTF8.self)
+    }
+  }
+}
