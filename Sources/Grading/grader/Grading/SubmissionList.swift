@@ -47,11 +47,14 @@ struct SubmissionList: Equatable {
     let ignored = ignoring.map { Self.place(of: URL(filePath: $0)) }
     found.removeAll { ignored.contains(Self.place(of: $0)) || $0.lastPathComponent == Self.gradescopeMetadata }
     let uploads = Self.withoutDownloads(try unpackingDownloads(found, into: scratch))
+    try Self.checkEncodings(of: uploads)
     try Self.checkCanvasIDs(of: uploads)
     places = Self.places(of: uploads)
     nameByFolders()
     nameByAncestors()
     findBlackboardUsernames()
+    try checkLayout()
+    try checkNamesakes()
     if rule == .latest { try keepLatest() }
     tellApart()
   }
@@ -108,21 +111,6 @@ extension SubmissionList {
     return found.flatMap { folders.contains($0) ? $0.visible : [$0] }
   }
 
-  /// Refuses names that only look like Canvas's, such as `lab_2026_101_ann` and `lab_2026_101_ben`, which would count
-  /// as one student's. Canvas gives each file its own ID.
-  private static func checkCanvasIDs(of uploads: [URL]) throws {
-    var names: [Attempt: String] = [:]
-    for name in uploads.filter({ $0.isArchive || $0.isFolder }).map(Submission.name) {
-      let attempt = Attempt(named: name)
-      guard attempt.system == .canvas, let other = names.updateValue(name, forKey: attempt), other != name else {
-        continue
-      }
-      throw CommandError.usage(
-        "\(other.quoted) and \(name.quoted) are named like the same Canvas upload, but may be from different students;"
-          + " remove the numbers that the names share, or remove the duplicate")
-    }
-  }
-
   private mutating func findBlackboardUsernames() {
     let stems = places.map { $0.attempt.blackboardStem(in: $0.name) }
     let usernames = BlackboardNames(stems: stems.compactMap(\.self)).usernames
@@ -164,7 +152,7 @@ extension SubmissionList.Place {
   fileprivate mutating func rename(_ new: String) { (name, attempt) = (new, attempt.renamed(new)) }
 
   /// The last components of the path.
-  fileprivate func tail(_ count: Int) -> String { url.pathComponents.suffix(count).joined(separator: "/") }
+  func tail(_ count: Int) -> String { url.pathComponents.suffix(count).joined(separator: "/") }
 }
 
 // MARK: Several submissions from one student
@@ -196,7 +184,7 @@ extension SubmissionList {
   }
 
   /// Whether a name describes the work instead of its author.
-  private static func isGeneric(_ name: String) -> Bool {
+  static func isGeneric(_ name: String) -> Bool {
     let word = /raft|labs?|submission|handin|solution|assignment|homework|hw|project|archive|work|code|src|repo|main/
     let rest = Lesson.all.reduce(name.key) { $0.replacing($1.name.key, with: "") }.replacing(word, with: "")
     return rest != name.key && rest.count <= 2 && rest.allSatisfy(\.isNumber) && UploadName(name) == nil
@@ -239,45 +227,5 @@ extension SubmissionList {
       }
       for index in indices { places[index].name = places[index].tail(length ?? 20) }
     }
-  }
-}
-
-extension URL {
-  fileprivate var isFolder: Bool {
-    var isFolder = ObjCBool(false)
-    return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) && isFolder.boolValue
-  }
-
-  fileprivate var isArchive: Bool { !isFolder && Submission.archiveEnding(of: self) != nil }
-
-  /// Whether every entry in the folder was named by a learning management system.
-  fileprivate var isDownload: Bool {
-    !visibleNames.isEmpty && visibleNames.allSatisfy { UploadName($0) != nil }
-  }
-
-  /// A key that is shared by exactly the files that a student uploaded together.
-  fileprivate var upload: String {
-    guard !isFolder, let name = UploadName(lastPathComponent) else { return path }
-    return deletingLastPathComponent().appending(path: name.upload).path
-  }
-
-  /// The only archive in a folder that has no Swift files.
-  fileprivate var onlyArchive: URL? {
-    let files = isFolder ? visible : []
-    let archives = files.count == 1 ? files.filter { !$0.isFolder } : files.filter(\.isArchive)
-    return archives.count == 1 && !holdsSwift ? archives[0] : nil
-  }
-
-  /// Whether this is a Swift file, or a folder that contains one at any depth.
-  private var holdsSwift: Bool {
-    FileStatus(of: self)?.kind == .folder ? visible.contains(where: \.holdsSwift) : pathExtension == "swift"
-  }
-
-  /// The folder's entries, without hidden files and metadata.
-  fileprivate var visible: [URL] { visibleNames.map { appending(path: $0) } }
-
-  fileprivate var visibleNames: [String] {
-    let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-    return ClassDownload.withoutMetadata(names).filter { !Archive.isOutOfSight($0) }.sorted()
   }
 }

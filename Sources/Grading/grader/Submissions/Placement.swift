@@ -30,7 +30,8 @@ struct Placement {
     return (place.lesson, ([place.lesson.labFolder] + rest).joined(separator: "/"))
   }
 
-  /// Finds the lesson's folder, ignoring case. A folder inside `Labs` is preferred, and then the outermost one.
+  /// Finds the lesson's folder, ignoring case. A folder inside `Labs` is preferred, and then the outermost one that
+  /// is not a backup.
   private mutating func find(_ lesson: Lesson, among paths: [SubmittedPath]) {
     let wanted = lesson.labFolder.lowercased().split(separator: "/").map(String.init)
     // In open form, the lab's files are in a subfolder.
@@ -40,10 +41,11 @@ struct Placement {
     let candidates = (inLabs.isEmpty ? found : inLabs).sorted {
       ($0.count, $0.joined(separator: "/")) < ($1.count, $1.joined(separator: "/"))
     }
-    guard let folder = candidates.first else { return }
+    let current = candidates.first { !$0.contains(where: LabCopies.isEarlier) }
+    guard let folder = current ?? candidates.first else { return }
     folders.append((lesson, folder))
     if inLabs.isEmpty { remark(folder, lesson) }
-    let copies = candidates.dropFirst().filter { !$0.starts(with: folder) }.map { $0.joined(separator: "/") }
+    let copies = candidates.filter { !$0.starts(with: folder) }.map { $0.joined(separator: "/") }
     if !copies.isEmpty {
       remarks.append("\(lesson.labFolder) was found more than once; skipped: \(shortList(copies))")
     }

@@ -20,14 +20,17 @@ struct Submission: Equatable {
 
 extension Submission {
   /// Reads an archive, a folder, or individually uploaded files. A damaged, malicious or empty submission has no files,
-  /// and its remarks explain why. Throws only if the path does not exist.
+  /// and its remarks explain why. The same holds if it may be the work of several students. Throws only if the path
+  /// does not exist.
   init(at url: URL, and others: [URL] = [], of course: Checkout, limits: ArchiveLimits = ArchiveLimits()) throws {
     guard FileStatus(of: url) != nil else {
       throw CommandError.environment("the submission \(url.path) does not exist")
     }
     name = Self.name(of: url)
     do throws(Unreadable) {
-      let filter = try SubmissionFilter(Archive(at: url, and: others, limits: limits), of: course, limits: limits)
+      let archive = try Archive(at: url, and: others, limits: limits)
+      if url.uploadName == nil, let doubt = LabCopies(among: archive.entries).doubt { throw Unreadable("it \(doubt)") }
+      let filter = try SubmissionFilter(archive, of: course, limits: limits)
       (files, answers) = (filter.files, filter.answers)
       remarks = filter.remarks
       newerVersion = filter.recordedVersion.flatMap { $0 > .current ? $0 : nil }

@@ -49,6 +49,9 @@ struct UploadName {
     }
   }
 
+  /// Whether nobody would choose such a name by accident, unlike `cs_101_2026_lab` or `submission_1`.
+  var isDistinctive: Bool { attempt.system != .canvas && !upload.hasPrefix("submission_") }
+
   /// User ID, assignment ID, name, date and, unless it is a folder, file name.
   private static var brightspace: Regex<(Substring, Substring, Substring, Substring, Substring, Substring?)> {
     /((\d+)-\d+ - (.+?) ?- ((?:(?!- ).)*\b20\d\d\b(?:(?!- ).)*\d\d.*?))(?: - (.+))?/.wordBoundaryKind(.simple)

@@ -75,8 +75,8 @@ struct SubmissionListTests {
       let all = try places(operands, among: ["week1/x.zip", "week2/x.tar.gz"], counting: .all)
       #expect(Set(all.map(\.name)) == ["x.zip", "x.tar.gz"])
     }
-    let alike = try places(["a/x.zip", "b/x.zip"], among: ["a/x.zip", "b/x.zip"], counting: .best)
-    #expect(alike.map(\.name) == ["a/x.zip", "b/x.zip"])
+    let alike = try places(["a/x.zip", "late/x.zip"], among: ["a/x.zip", "late/x.zip"], counting: .best)
+    #expect(alike.map(\.name) == ["a/x.zip", "late/x.zip"])
   }
 
   @Test("an archive with the default name from `lab submit` is named after its folder")
@@ -172,8 +172,8 @@ struct SubmissionListTests {
 
   @Test("attempts get unique names even if students call their archives the same")
   func namesAttempts() throws {
-    let files = ["1/ann/x.zip", "1/ben/x.zip", "2/ann/y.zip", "2/ben/y.zip"]
-    #expect(try Set(places(["1", "2"], among: files, counting: .best).map(\.name)).count == 4)
+    let files = ["1/ann/x.zip", "1/ben/x.zip", "late/ann/y.zip", "late/ben/y.zip"]
+    #expect(try Set(places(["1", "late"], among: files, counting: .best).map(\.name)).count == 4)
   }
 
   @Test(

@@ -1,0 +1,107 @@
+import Console
+import CourseTestSupport
+import Foundation
+import TestTraits
+import Testing
+
+@testable import Course
+@testable import grader
+
+/// In these layouts, `@` stands for the path of a lab file.
+@Suite("Layouts that could merge students", .deadline)
+struct ClassLayoutTests {
+  private static let lab = "Labs/1-LeaderElection/Election.swift"
+
+  /// Each file contains its own path, and each archive except `slides.zip` contains a lab.
+  private func files(_ layout: String) -> [ZipMaker.File] {
+    layout.split(separator: " ").map { path in
+      let inner = ZipMaker.archive([.init(path: path.hasSuffix("slides.zip") ? "a.pdf" : Self.lab, bytes: [65])])
+      return .init(
+        path: String(path).replacing("@", with: Self.lab), bytes: path.hasSuffix(".zip") ? inner : Array(path.utf8))
+    }
+  }
+
+  /// The graded text of each submission, or its remarks. The layout is both in the folder `all` and in `all.zip`.
+  private func read(_ layout: String, _ operands: [String]) throws -> [String] {
+    try withCheckout(of: [Self.lab]) { folder in
+      for file in files(layout) {
+        try folder.write("", to: "all/\(file.path)")
+        try Data(file.bytes).write(to: folder.url("all/\(file.path)"))
+      }
+      try Data(ZipMaker.archive(files(layout))).write(to: folder.url("all.zip"))
+      return try SubmissionList(operands.map { folder.url($0).path }, output: "", scratch: folder.url("new")).places.map
+      {
+        let submission = try Submission(at: $0.url, and: $0.others, of: folder)
+        return submission.files[Self.lab].map { String(decoding: $0, as: UTF8.self) } ?? submission.remarks.joined()
+      }
+    }
+  }
+
+  private func refusal(_ layout: String, _ operands: [String]) -> String {
+    #expect(throws: CommandError.self) { try read(layout, operands) }?.message ?? ""
+  }
+
+  @Test(
+    "a class with stray files or sections is refused",
+    arguments: [
+      "Notes.swift ann/@ ben/@", "Package.swift ann.zip ben.zip", "@ 4101/@ 4102/@", "@ ann.zip ben-old/raft/@",
+      "Election.swift ann/Election.swift ben/Election.swift", "Labs/ann/@ Labs/ben/@", "@ Sam/@ sam2/@",
+      "a/ann/@ a/ben/@ b/cy.zip b/dee/submission.zip notes.txt", "1-LeaderElection/ann.zip 1-LeaderElection/ben/@",
+      "Package.swift ann/@ ben/Labs/2-LogReplication/Log.swift", "@ lab-1-ann/@ lab-1-ben/@",
+      "A.swift B.swift ann_101_901_Election.swift ben_102_902_Election.swift",
+    ], ["all", "all.zip"])
+  func refusesClass(layout: String, operand: String) {
+    #expect(refusal(layout, [operand]).contains("several students"))
+  }
+
+  @Test("students' folders are read once they are unpacked, and sections once each is an operand")
+  func remedies() throws {
+    #expect(refusal("ann/@ ben/@", ["all.zip"]).contains("unpacked folder"))
+    #expect(try read("ann/@ ben/@", ["all"]) == ["ann/@", "ben/@"])
+    #expect(try read("a/ann/@ a/ben/@ b/cy/@ b/dee/@", ["all/a", "all/b"]).count == 4)
+  }
+
+  @Test(
+    "a student's backups and other files are skipped",
+    arguments: [
+      "@ before-refactoring/@", "@ backups/monday/@ backups/friday/@ old2/@", "raft/@ backup/@", "ann/@ ann-old/@",
+      "@ submission-1.zip submission-1-2.zip ann-lab1.zip ann-lab2.zip slides.zip", "@ v1/@ v2/@",
+      "@ scripts/main.swift tools/main.swift Sources/1-LeaderElection/Election.swift",
+    ])
+  func acceptsBackups(layout: String) throws {
+    #expect(try read(layout, ["all.zip"]) == [String(layout.prefix { $0 != " " })])
+  }
+
+  @Test("a whole checkout of the course has one author")
+  func acceptsCheckout() { #expect(LabCopies(at: Checkout.own.root).doubt == nil) }
+
+  @Test("one doubtful submission is left ungraded, unless a learning system attributes it to a student")
+  func isolatesDoubt() throws {
+    let found = try read("ann/@ ben/x/@ ben/y/@", ["all"])
+    #expect(found[0] == "ann/@" && found[1].contains("several students"))
+    let moodle = "Ben_1_assignsubmission_file"
+    #expect(try read("\(moodle)/x/@ \(moodle)/y/@", ["all"]) == ["\(moodle)/x/@"])
+  }
+
+  @Test(
+    "equal names are not assumed to be one student's",
+    arguments: [
+      "a/sam.zip b/sam.zip", "a/sam.zip b/sam.zip late/sam.zip", "ann/Election.swift ben/Election.swift",
+      "lab1.zip lab1.tar.gz", "cs_2026_101_ann.zip cs_2026_102_ben.zip", "lab_2026_101_a.zip lab_2026_102_a.zip",
+    ])
+  func refusesNamesakes(layout: String) {
+    #expect(refusal(layout, files(layout).map { "all/\($0.path)" }).contains("different students"))
+  }
+
+  @Test(
+    "resubmissions are attempts of one student",
+    arguments: ["a/sam.zip a-late/sam.zip", "sam.zip sam.tar.gz", "a/sam_101_901_x.zip b/sam_101_902_x-1.zip"])
+  func acceptsAttempts(layout: String) throws {
+    #expect(try read(layout, files(layout).map { "all/\($0.path)" }).count == 1)
+  }
+
+  #if os(Linux)
+    @Test("two encodings of one name are refused")
+    func refusesEncodings() { #expect(refusal("zo\u{E9}/@ zoe\u{301}/@", ["all"]).contains("different encodings")) }
+  #endif
+}
