@@ -21,7 +21,7 @@ cp -R "$handout/Labs" "$CI_WORK/work"
 expect 0 "^Updated .*, with lesson 4" lab handout "$handout" --update
 if grep -A 5 '^Kept' "$CI_WORK/output.txt"; then fail "untouched files were taken for edited ones"; fi
 (cd "$CI_WORK/work" && for file in [0-9]*/*.swift; do cmp "$file" "$handout/Labs/$file"; done)
-echo "{}" >"$CI_WORK/no-rubric.json"
+echo '{ "rubric": null }' >"$CI_WORK/no-rubric.json"
 lab handout "$CI_WORK/new" --labs 1-4 --settings "$CI_WORK/no-rubric.json" >/dev/null
 diff -r -x Labs -x .handout.json -x .replaced "$handout" "$CI_WORK/new"
 cd "$handout"

@@ -20,6 +20,9 @@ package struct Rubric: Codable, Equatable, Sendable {
     Double(test.points) * factor(for: test, inLab: lab)
   }
 
+  /// Whether the instructor gave a test the factor 0, so that its failure is not reported as a mistake.
+  package func withdraws(_ test: String, inLab lab: Int) -> Bool { factor(named: test, inLab: lab) == 0 }
+
   /// Whether a test affects the mark, through its weight or only through the cap.
   func counts(_ test: Mark.Test, inLab lab: Int) -> Bool {
     (test.points > 0 || PointsTable.isSafetyTest(test.name)) && factor(for: test, inLab: lab) > 0
@@ -27,39 +30,53 @@ package struct Rubric: Codable, Equatable, Sendable {
 
   private func factor(for test: Mark.Test, inLab lab: Int) -> Double {
     if onlyUnforgeable, test.traits.isForgeable { return 0 }
-    let factor = testWeights[lab]?[test.name] ?? testWeights[lab]?[String(test.name.prefix { $0 != "/" })] ?? 1
-    return factor * (test.traits.contains(.component) ? componentWeight : 1)
+    return factor(named: test.name, inLab: lab) * (test.traits.contains(.component) ? componentWeight : 1)
+  }
+
+  private func factor(named test: String, inLab lab: Int) -> Double {
+    testWeights[lab]?[test] ?? testWeights[lab]?[String(test.prefix { $0 != "/" })] ?? 1
   }
 }
 
 extension Rubric {
-  init(_ value: SettingsValue, in course: Checkout) throws {
-    try value.accept(["safetyCap", "maxConventionCost", "componentWeight", "onlyUnforgeable", "testWeights"])
+  private static let keys = ["safetyCap", "maxConventionCost", "componentWeight", "onlyUnforgeable", "testWeights"]
+
+  /// Reads a rubric. Unless it has every key, it changes only the keys and the test weights of `base` that it names.
+  init(_ value: SettingsValue, over base: Rubric, in course: Checkout) throws {
+    try value.accept(Self.keys)
+    self = try value.fields().count == Self.keys.count ? Rubric() : base
     safetyCap = try value["safetyCap"]?.percentage() ?? safetyCap
     maxConventionCost = try value["maxConventionCost"]?.percentage() ?? maxConventionCost
     componentWeight = try value["componentWeight"]?.number() ?? componentWeight
     onlyUnforgeable = try value["onlyUnforgeable"]?.flag() ?? onlyUnforgeable
+    if try value["testWeights"]?.fields().isEmpty == true { testWeights = [:] }
     for (lab, weights) in try value["testWeights"]?.fields() ?? [] {
       guard let lesson = Lesson.all.first(where: { "\($0.number)" == lab }) else {
         throw Unreadable("the keys of \"testWeights\" must be lab numbers, not \(lab.quoted)")
       }
-      for (name, weight) in try weights.fields() {
-        testWeights[lesson.number, default: [:]][name] = try weight.number()
-      }
+      let factors = try weights.fields().map { (name: $0.key, factor: try $0.value.number()) }
+      setWeights(factors, inLab: lesson.number)
       // A student repository may not have the lab yet.
-      if course.exists(lesson.testFolder) { try checkWeights(of: lesson, against: course.testNames(of: lesson)) }
+      guard course.exists(lesson.testFolder) else { continue }
+      try checkWeights(factors.map(\.name), of: lesson, against: course.testNames(of: lesson))
     }
   }
 
+  /// An empty list removes the lab's weights. Withdrawing a suite also removes the inherited weights of its tests.
+  private mutating func setWeights(_ factors: [(name: String, factor: Double)], inLab lab: Int) {
+    let withdrawn = factors.filter { $0.factor == 0 }.map { "\($0.name)/" }
+    let inherited = testWeights[lab, default: [:]].filter { !withdrawn.contains(where: $0.key.hasPrefix) }
+    testWeights[lab] = factors.isEmpty ? nil : inherited.merging(factors.map { ($0.name, $0.factor) }) { $1 }
+  }
+
   /// Refuses a misspelled name, which would have no effect, and weights that leave nothing to earn.
-  private func checkWeights(of lesson: Lesson, against table: PointsTable) throws(Unreadable) {
-    let visible = table.markedTests { _ in nil }.filter { !$0.traits.contains(.hidden) }
-    for name in testWeights[lesson.number, default: [:]].keys.sorted()
-    where Set(table.chosen(by: name)).isDisjoint(with: visible.map(\.name)) {
+  private func checkWeights(_ names: [String], of lesson: Lesson, against table: PointsTable) throws(Unreadable) {
+    let tests = table.markedTests { _ in nil }
+    for name in names where Set(table.chosen(by: name)).isDisjoint(with: table.names) {
       let meant = table.nearest(to: name).flatMap { $0 == name ? nil : "; did you mean \($0)?" } ?? ""
-      throw Unreadable("lab \(lesson.number) has no public graded test or suite named \(name.quoted)\(meant)")
+      throw Unreadable("lab \(lesson.number) has no graded test or suite named \(name.quoted)\(meant)")
     }
-    guard visible.contains(where: { $0.traits.isEmpty && weight(of: $0, inLab: lesson.number) > 0 }) else {
+    guard tests.contains(where: { $0.traits.isEmpty && weight(of: $0, inLab: lesson.number) > 0 }) else {
       throw Unreadable("the weights of lab \(lesson.number) must count some of the tests that run whole servers")
     }
   }

@@ -12,7 +12,7 @@ package struct SettingsValue: Decodable {
     case object([String: SettingsValue])
   }
 
-  private let content: Content
+  private var content: Content
   private let path: String
 
   package init(from decoder: any Decoder) throws {
@@ -74,6 +74,22 @@ package struct SettingsValue: Decodable {
     if case .object(let fields) = content { fields[key] } else { nil }
   }
 
+  package var isNull: Bool { if case .null = content { true } else { false } }
+
+  /// The object without its null fields.
+  package var withoutNulls: SettingsValue {
+    var value = self
+    if case .object(let fields) = content { value.content = .object(fields.filter { !$0.value.isNull }) }
+    return value
+  }
+
+  /// The paths of the settings in this value that its replacement omits. Null and `{}` clear a setting explicitly.
+  package func paths(missingFrom replacement: SettingsValue?) -> [String] {
+    guard let replacement else { return [path] }
+    guard let fields = try? fields(), (try? replacement.fields().isEmpty) == false else { return [] }
+    return fields.flatMap { $0.value.paths(missingFrom: replacement[$0.key]) }
+  }
+
   package func fields() throws(Unreadable) -> [(key: String, value: SettingsValue)] {
     guard case .object(let fields) = content else { throw Unreadable("\(path) must be an object in { }") }
     return fields.sorted { $0.key < $1.key }
@@ -113,7 +129,7 @@ package struct SettingsValue: Decodable {
     return text
   }
 
-  package func textOrNull() throws(Unreadable) -> String? { if case .null = content { nil } else { try text() } }
+  package func textOrNull() throws(Unreadable) -> String? { isNull ? nil : try text() }
 
   /// One text, or a list of them.
   package func texts() throws(Unreadable) -> [String] {

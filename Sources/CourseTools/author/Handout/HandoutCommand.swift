@@ -18,7 +18,7 @@ struct HandoutCommand: Equatable {
   var isUpdate = false
   /// Whether an update replaces edited code that the course has changed too.
   var force = false
-  /// The settings file. By default, a new repository gets the course's settings, and an existing one keeps its own.
+  /// A file with changes to the course's settings or, in an update, to the repository's own.
   var settings: URL?
   var format = OutputFormat.text
 
@@ -39,7 +39,7 @@ struct HandoutCommand: Equatable {
     try requireSolutions(in: course)
     let handout = try Handout(
       of: course, selection: labs.map(LabSelection.init(assigning:)) ?? LabSelection(through: through),
-      settings: requestedSettings(in: course) ?? course.settings, omitting: settings)
+      settings: publicSettings(over: course.settings, in: course), omitting: settings)
     let report = HandoutReport(
       handout: handout, folder: folder.root.path, leaks: try leaks(of: course, in: handout),
       spoilers: try spoilers(of: course, in: handout), isUnversioned: try course.trackedFiles() == nil)
@@ -56,23 +56,26 @@ struct HandoutCommand: Equatable {
     // Students may still be working on earlier lessons, so an update adds solutions only on request.
     let selection = existing.selection.adding((labs ?? existing.selection.next) + between, solutionsThrough: through)
     try requireSolutions(in: course)
+    let oldSettings = try? existing.settings(checkedAgainst: course)
+    // Unreadable settings are an error, unless a file replaces them.
+    let base = try oldSettings ?? (settings == nil ? existing.settings(checkedAgainst: course) : course.settings)
     let handout = try Handout(
       of: course, selection: selection, hidden: existing.hidden,
-      settings: requestedSettings(in: course) ?? existing.settings(checkedAgainst: course), omitting: settings)
+      settings: publicSettings(over: base, in: course), omitting: settings)
     if let leak = try leaks(of: course, in: handout).first { throw CommandError.failed(leak.message) }
     let plan = try UpdatePlan(from: existing, to: handout)
     guard force || plan.report.overwritten.isEmpty else { throw plan.report.refusal }
-    let oldSettings = try? existing.settings(checkedAgainst: course)
     try FileTransaction(in: repository).apply(plan.changes)
     var report = plan.report
     report.rescued = rescued
     report.changedRules = oldSettings.map(handout.settings.changes) ?? ["The unreadable settings are replaced."]
-    report.keepsOtherSettings = settings == nil && handout.settings != (try? course.settings)
+    report.keepsOtherSettings =
+      settings == nil && handout.settings != (try? course.settings.withoutHiddenTests(of: course))
     return report
   }
 
-  private func requestedSettings(in course: Checkout) throws -> CourseSettings? {
-    try settings.map { try CourseSettings(reading: $0, in: course) }
+  private func publicSettings(over base: CourseSettings, in course: Checkout) throws -> CourseSettings {
+    try (settings.map { try base.applying($0, in: course) } ?? base).withoutHiddenTests(of: course)
   }
 
   /// Throws unless the checkout has every reference solution, with valid hole markers.

@@ -69,17 +69,20 @@ extension LessonStatus {
     let form = checkout.form(of: lesson)
     let holes = form == .guided ? try checkout.holeCount(of: lesson) : nil
     let checksum = try checkout.checksum(of: lesson)
-    let tests = try checkout.currentResults(of: lesson)
+    let (table, rubric) = try (checkout.testNames(of: lesson, in: form), checkout.settings.rubric)
+    let withdrawn = table.names.filter { rubric?.withdraws($0, inLab: lesson.number) == true }
+    let current = try checkout.currentResults(of: lesson)
+    let tests = current.filter { !withdrawn.contains($0.test) }
     let isToCome = try !checkout.pagesToCome(of: lesson).isEmpty
     let hasBegun = !isToCome && (progress.hasBegun(lesson) || holes.map { open.count < $0 } ?? true)
     self.init(
       lesson: lesson, form: form, open: open, holes: holes, tests: tests, suite: try checkout.suiteSize(of: lesson),
       hasBegun: hasBegun,
       hasChanged: tests.contains { $0.files != nil && $0.files != checksum },
-      hasOutdatedResults: tests.count < progress.tests(of: lesson).count,
+      hasOutdatedResults: current.count < progress.tests(of: lesson).count,
       isBroken: progress.isBroken(lesson, files: checksum),
       missing: hasBegun ? try checkout.missingFiles(of: lesson) : [])
-    let marked = try checkout.testNames(of: lesson, in: form).markedTests(with: isBroken ? [] : tests)
-    mark = try checkout.settings.rubric.map { Mark(of: marked, inLab: lesson.number, by: $0) }
+    suite.tests -= withdrawn.count
+    mark = rubric.map { Mark(of: table.markedTests(with: isBroken ? [] : tests), inLab: lesson.number, by: $0) }
   }
 }

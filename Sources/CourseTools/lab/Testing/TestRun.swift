@@ -89,7 +89,7 @@ struct TestRun {
     try suite.requireMatch(outcome.results, expecting: outcome.cut == nil ? tests : [], of: lesson)
     var grade = Grade(
       lesson: lesson, source: command.source, own: runner.build.own.filter(lesson.stack.contains),
-      results: outcome.results, openHoles: try openHoles())
+      results: outcome.results.filter(isReported), openHoles: try openHoles())
     (grade.rubric, grade.mark) = (settings.rubric, mark(for: outcome.results))
     if !command.isLook, isAboutThisLesson(grade) {
       let suite = try context.checkout.suiteChecksum(of: lesson)
@@ -108,6 +108,11 @@ struct TestRun {
       missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count, isCut: outcome.cut != nil,
       next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
       terminal: context.terminal)
+  }
+
+  /// A test that the rubric withdraws is reported only if `--only` selects it.
+  private func isReported(_ result: TestResult) -> Bool {
+    command.only != nil || settings.rubric?.withdraws(result.test, inLab: lesson.number) != true
   }
 
   private func choice(only: String?) -> SuiteRunner.Choice {

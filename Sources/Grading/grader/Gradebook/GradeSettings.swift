@@ -73,14 +73,31 @@ extension GradeSettings {
   /// Reads the settings. Unknown keys are refused, because a misspelled one would change marks silently.
   init(_ bytes: [UInt8], named name: String) throws {
     do throws(Unreadable) {
-      try read(try SettingsValue(parsing: try DecodedText(bytes).text))
+      let settings = try SettingsValue(parsing: try DecodedText(bytes).text)
+      try settings.accept(CourseSettings.keys)
+      try read(settings.withoutNulls)
     } catch {
       throw CommandError.usage("\(name): \(error.reason)")
     }
   }
 
+  /// Refuses to replace a grade folder's settings file with one that omits some of its settings, such as the late rule.
+  static func checkReplacement(of stored: String, by new: String) throws {
+    // The new file's own errors are reported when it is read.
+    guard let before = document(at: stored), let after = document(at: new) else { return }
+    let lost = try before.withoutNulls.fields().filter { !CourseSettings.publicKeys.contains($0.key) }
+      .flatMap { $0.value.paths(missingFrom: after[$0.key]) }
+    guard !lost.isEmpty else { return }
+    throw CommandError.usage(
+      "the grades use \(lost.joined(separator: ", ")) from \(stored), which \(new) omits. Edit the first file instead,"
+        + " or copy these settings to the second. To turn off a top-level setting, set it to null")
+  }
+
+  private static func document(at path: String) -> SettingsValue? {
+    try? SettingsValue(parsing: DecodedText(Array(Data(contentsOf: URL(filePath: path)))).text)
+  }
+
   private mutating func read(_ settings: SettingsValue) throws(Unreadable) {
-    try settings.accept(CourseSettings.keys)
     for (lab, weight) in try settings["weights"]?.fields() ?? [] {
       guard let number = Int(lab) else {
         throw Unreadable("the keys of \"weights\" must be lab numbers, as in { \"1\": 40 }")

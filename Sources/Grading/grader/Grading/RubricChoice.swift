@@ -4,25 +4,26 @@ import Foundation
 
 /// Decides which rubric a command uses. A grade folder keeps its rules, even if its settings file is edited later.
 struct RubricChoice {
-  /// The rubric in the settings file, if there is one.
-  private let inSettings: Rubric?
+  /// The path of the settings file, if there is one.
+  private let file: String?
   /// Whether the command line names that file, as opposed to the folder's stored options.
   private let isRequested: Bool
-  private let terminal: Terminal
+  private let context: Context
 
-  init(given: BookOptions, inherited: BookOptions, in context: Context) throws {
-    inSettings = try inherited.settings.flatMap {
-      try CourseSettings(reading: URL(filePath: $0), in: context.checkout).rubric
-    }
-    (isRequested, terminal) = (given.settings != nil, context.terminal)
+  init(given: BookOptions, inherited: BookOptions, in context: Context) {
+    (file, isRequested, self.context) = (inherited.settings, given.settings != nil, context)
   }
 
-  /// The rubric for a folder with this plan, or for a new folder.
-  func rubric(for plan: GradingPlan?) -> Rubric? {
-    guard let plan else { return inSettings }
-    guard inSettings != nil, inSettings != plan.rubric else { return plan.rubric }
-    if isRequested { return inSettings }
-    terminal.note("The rubric in the settings has changed. The grades keep the rules in their \(GradingPlan.file).")
+  /// The rubric for a folder with this plan, or for a new folder. Whatever the file omits stays as it is in the plan.
+  func rubric(for plan: GradingPlan?) throws -> Rubric? {
+    guard let file else { return plan?.rubric }
+    var stored = CourseSettings()
+    stored.rubric = plan?.rubric
+    let rubric = try stored.applying(URL(filePath: file), in: context.checkout).rubric
+    guard let plan, !isRequested, rubric != plan.rubric else { return rubric }
+    context.terminal.note(
+      "The rubric in the settings has changed. The grades keep the rules in their \(GradingPlan.file); to apply the new"
+        + " ones, use `lab grade merge` with --settings and a new --output.")
     return plan.rubric
   }
 }

@@ -37,6 +37,23 @@ extension UpdateTests {
     }
   }
 
+  @Test("a partial settings file keeps the repository's other settings, and reveals no hidden test")
+  func keepsOmittedRules() throws {
+    try withHandout { course, handout in
+      try course.write("struct Votes { func late() {} }", to: "\(lesson.testFolder)/Votes.swift")
+      try course.write("Votes/late 5", to: "\(lesson.testFolder)/points.txt")
+      try course.write("Exam/nine 5", to: "\(lesson.testFolder)/Hidden/points.txt")
+      for json in [
+        "rubric: { safetyCap: 50 }", "withholdHints: true", #"rubric: { testWeights: { "1": { Exam: 0 } } }"#,
+      ] {
+        try course.write("{ \(json) }", to: "s.json")
+        _ = try update(handout, from: course, "--settings", course.url("s.json").path)
+      }
+      let settings = try handout.settings
+      #expect(settings.withholdHints && settings.rubric?.safetyCap == 50 && settings.rubric?.testWeights == [:])
+    }
+  }
+
   @Test("hidden tests are never handed out, and a public table must not list a private test")
   func hidesTests() throws {
     try withHandout { course, handout in

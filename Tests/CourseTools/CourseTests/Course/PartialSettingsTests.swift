@@ -1,0 +1,70 @@
+import Console
+import CourseTestSupport
+import TestTraits
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("Partial settings", .deadline)
+struct PartialSettingsTests {
+  private static let weights: [Int: [String: Double]] = [1: ["A": 2, "A/a": 3], 2: ["Logs": 2]]
+
+  private func withCourse<Value>(_ body: (Checkout) throws -> Value) throws -> Value {
+    let lesson = Lesson.all[0]
+    return try withCheckout(of: ["\(lesson.labFolder)/A.swift"]) { course in
+      try course.write("A/a 90\nB/b 10\n", to: "\(lesson.testFolder)/points.txt")
+      try course.write("Exam/nine 5\n", to: "\(lesson.testFolder)/Hidden/points.txt")
+      let rubric = #"{ safetyCap: 40, testWeights: { "1": { A: 2, "A/a": 3 }, "2": { Logs: 2 } } }"#
+      try course.write("{ rubric: \(rubric), withholdHints: true }", to: CourseSettings.file)
+      return try body(course)
+    }
+  }
+
+  private func applying(_ json: String) throws -> CourseSettings {
+    try withCourse { course in
+      try course.write("{ \(json) }", to: "s.json")
+      return try course.settings.applying(course.url("s.json"), in: course)
+    }
+  }
+
+  @Test(
+    "a file changes nothing that it omits",
+    arguments: ["", "late: { percentPerDay: 1 }", "withholdNotes: true", "rubric: { componentWeight: 1 }"])
+  func keepsOthers(json: String) throws {
+    let settings = try applying(json)
+    #expect(settings.withholdHints && settings.rubric?.safetyCap == 40 && settings.rubric?.testWeights == Self.weights)
+  }
+
+  @Test("test weights change individually, and are removed only explicitly")
+  func mergesWeights() throws {
+    func weights(_ lab: String, with others: String = "") throws -> [Int: [String: Double]]? {
+      try applying(#"rubric: { testWeights: { "1": { \#(lab) } }, \#(others) }"#).rubric?.testWeights
+    }
+    #expect(try weights("Exam: 0") == [1: ["A": 2, "A/a": 3, "Exam": 0], 2: ["Logs": 2]])
+    #expect(try weights("A: 0")?[1] == ["A": 0])
+    #expect(try weights("") == [2: ["Logs": 2]])
+    let all = "safetyCap: 1, maxConventionCost: 1, componentWeight: 1, onlyUnforgeable: false"
+    #expect(try weights("B: 2", with: all) == [1: ["B": 2]])
+    #expect(try applying("rubric: null").rubric == nil)
+    for refused in ["Exan: 0", "A: 0, B: 0"] { #expect(throws: CommandError.self) { try weights(refused) } }
+  }
+
+  @Test("a withdrawn test neither lowers the mark nor remains to be fixed")
+  func withdraws() throws {
+    try withCourse { course in
+      let lesson = Lesson.all[0]
+      let failure = Failure(property: "Votes", section: "", category: .safety, holes: [], headline: "", report: "")
+      let results = [("A/a", 90, []), ("B/b", 10, [failure]), ("Exam/nine", 5, [failure])].map {
+        TestResult(test: $0, title: "", points: $1, section: "", failures: $2)
+      }
+      var progress = Progress()
+      progress.record(results, of: lesson, areAll: true)
+      try course.save(progress)
+      #expect(try LessonStatus(of: lesson, in: course).mark?.value == 40)
+      try course.write(#"{ rubric: { testWeights: { "1": { B: 0, "Exam/nine": 0 } } } }"#, to: CourseSettings.file)
+      let status = try LessonStatus(of: lesson, in: course)
+      #expect(status.mark?.value == 100 && status.next == nil)
+    }
+  }
+}
