@@ -43,7 +43,10 @@ enum Gradescope {
     # The points for a perfect submission. If empty, the assignment's total is used. Set it if part of the assignment
     # is graded manually.
     points=
-    # The autograder's timeout in the assignment's settings.
+    # When students see their mark and the test results: visible, after_due_date or after_published. Until then, they
+    # see only whether the code compiled. With `visible`, they can probe the seeds and hidden tests by resubmitting.
+    visibility=after_due_date
+    # This must equal the autograder's timeout in the assignment's settings, whose default is only 10 minutes.
     minutes=40
 
     results=${RESULTS:-/autograder/results}
@@ -75,7 +78,7 @@ enum Gradescope {
     timeout --kill-after 20 $((minutes * 60 - 60 - SECONDS)) \
       .build/debug/grader "$submission" --labs "$labs" --seed-base "$seeds" --points "${points:-100}" \
       --settings \#(CourseSettings.file) \
-      --memory-limit 2048 --visibility after_due_date --output "$grades" || status=$?
+      --memory-limit 2048 --visibility "$visibility" --output "$grades" || status=$?
     case $status in
       0) cp "$grades"/submissions/*/results.json "$results/results.json" ;;
       124) explain "grading took longer than the limit of $minutes minutes" ;;

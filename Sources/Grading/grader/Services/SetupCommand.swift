@@ -95,13 +95,14 @@ enum GradingService: String, CaseIterable {
         zip -j autograder.zip setup.sh run_autograder \(Self.course)
       In the assignment's settings, give the container at least 3 GB of memory and 2 CPUs, and set the autograder
       timeout to 40 minutes. The tests alone may use 2 GB. Marks are scaled to the assignment's points.
+      Students see no mark until the due date, unless you change `visibility` in run_autograder.
       \(Self.course) contains your last commit, with the current rubric and hidden tests, but no other edits.
       """
     case .github, .gitlab:
       """
       Set LABS, SEED_BASE and POINTS in this file. Then add it to a private repository that contains the course, with
-      the submissions in submissions/. Every push grades them in four parallel jobs, and a fifth merges the results.
-      Commit your settings and any hidden tests to that repository too.
+      the submissions in submissions/. Commit your settings and any hidden tests too, and start the run from the
+      service's website. Four parallel jobs grade the class, and a fifth merges their results, even if some fail.
       """
     }
   }

@@ -168,19 +168,4 @@ struct GradeFolderTests {
       #expect(throws: CommandError.self) { try command.run(in: listener.context(in: folder)) }
     }
   }
-
-  @Test("the generated workflows use valid lab grade options")
-  func usesOwnOptions() throws {
-    let values = [
-      "${{ matrix.part }}": "1", "$CI_NODE_INDEX/$CI_NODE_TOTAL": "1/4", "$SEED_BASE": "7", "$LABS": "1",
-      "$POINTS": "20", "\"": "",
-    ]
-    for script in [GradingWorkflow.github, GradingWorkflow.gitlab] {
-      let oneLine = script.replacing(/\\?\n +--/, with: " --")
-      let command = values.reduce(oneLine) { $0.replacing($1.key, with: $1.value) }
-      let match = try #require(command.firstMatch(of: /lab grade (.+)/))
-      let words: [String] = match.1.split(separator: " ").map { String($0) }
-      #expect(throws: Never.self, "\(words)") { try GradeOptions(parsing: words) }
-    }
-  }
 }

@@ -41,6 +41,7 @@ struct AutograderTests {
       grader: #"mkdir -p "${@: -1}/submissions/a"; echo '{"score": 7}' >"$_/results.json""#)
     #expect(results["score"] as? Int == 7)
     #expect(try GradeOptions(parsing: words).book.points == 20)
+    #expect(try GradeOptions(parsing: words).visibility == .afterDueDate)
   }
 
   @Test(
