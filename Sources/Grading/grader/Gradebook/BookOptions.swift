@@ -35,6 +35,12 @@ struct BookOptions: Codable, Equatable, Sendable {
   /// Fills the options that were not given from the output folder, and then from the folders that are merged into it.
   /// Adding a late submission must not change the marks of the others.
   func inheriting(from output: GradeReports, parts: [GradeReports] = [], on terminal: Terminal) throws -> BookOptions {
+    if let settings {
+      let folders = try output.readBookOptions()?.settings == nil ? parts : [output]
+      for stored in try folders.compactMap({ try $0.readBookOptions()?.settings }) {
+        try GradeSettings.checkReplacement(of: stored, by: settings)
+      }
+    }
     var all = self
     for folders in [[output], parts] {
       let stored = try folders.compactMap { try $0.readBookOptions() }

@@ -151,7 +151,8 @@ extension GradingCheckout {
         "the tests of lesson \(lesson.number) take longer than \(plan.limits.seconds) s with the reference solution;"
           + " increase --time-limit")
     }
-    if let failing = outcome.results.first(where: { !$0.passed }) {
+    let active = outcome.results.filter { plan.rubric?.withdraws($0.test, inLab: lesson.number) != true }
+    if let failing = active.first(where: { !$0.passed }) {
       throw CommandError.failed(
         "the reference solution for lesson \(lesson.number) fails \(failing.test) with seed base \(plan.seedBase):"
           + " \(failing.headline ?? ""). Use a different --seed-base, and report this to the course's maintainers")

@@ -28,7 +28,7 @@ extension LabGrade {
   var publicMark: Int? { tests.contains { $0.traits.contains(.hidden) } ? mark?.withoutHiddenTests.value : nil }
 
   /// The tests whose verdicts come from the judge.
-  var unforgeable: Subtotal { Subtotal(tests.filter { !$0.isReported }) }
+  var unforgeable: Subtotal { Subtotal(activeTests.filter { !$0.isReported }) }
 
   /// Describes self-reported results that are much better than the judge's. Unfinished work is like that too, because
   /// the servers need every hole, so the results are also compared with the share of the lab's `holes` that is filled.

@@ -21,16 +21,22 @@ struct FailureCause {
 }
 
 extension LabGrade {
+  func isWithdrawn(_ test: TestGrade) -> Bool { rubric?.withdraws(test.test, inLab: lesson) == true }
+
+  /// The tests that the rubric has not withdrawn.
+  var activeTests: [TestGrade] { tests.filter { !isWithdrawn($0) } }
+
   /// The failed tests that an unfilled hole explains. A violation that caps the mark is always reported in full.
   var blockedTests: [TestGrade] {
     let isCapped = mark?.isCapped == true
-    return tests.filter { !$0.passed && !$0.holes.isEmpty && !(isCapped && $0.category == .safety) }
+    return activeTests.filter { !$0.passed && !$0.holes.isEmpty && !(isCapped && $0.category == .safety) }
   }
 
   /// The distinct causes of the other failures.
   var causes: [FailureCause] {
     let blocked = Set(blockedTests.map(\.test))
-    let failed = tests.filter { !$0.passed && $0.wasRun && !blocked.contains($0.test) }.sorted { $0.effort < $1.effort }
+    let failed = activeTests.filter { !$0.passed && $0.wasRun && !blocked.contains($0.test) }
+      .sorted { $0.effort < $1.effort }
     return Dictionary(grouping: failed) { [$0.rule ?? $0.test, $0.category?.rawValue] }
       .values.map(FailureCause.init).sorted { $0.rank < $1.rank }
   }

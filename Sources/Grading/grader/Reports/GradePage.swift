@@ -144,13 +144,13 @@ private struct LabTable {
     <td class="number">\(test.points) of \(test.of)</td><td class="number">\(test.seeds)</td>\
     <td class="number">\(test.seconds.twoDecimals) s</td><td>\(name(of: test))</td>\
     <td>\(test.title) <span class="faint">\(test.section)\(test.isReported ? ", self-reported" : "")\
-    \(test.traits.contains(.hidden) ? ", hidden" : "")</span></td></tr>
+    \(test.traits.contains(.hidden) ? ", hidden" : "")\(lab.isWithdrawn(test) ? ", withdrawn" : "")</span></td></tr>
     """
   }
 
   /// The test's name, linked to its failure report if it has one.
   private func name(of test: TestGrade) -> Markup {
-    test.passed || !test.wasRun || blocked.contains(test.test)
+    test.passed || !test.wasRun || blocked.contains(test.test) || lab.isWithdrawn(test)
       ? "\(test.test)" : "<a href=\"#\(lab.anchor(of: test))\">\(test.test)</a>"
   }
 }

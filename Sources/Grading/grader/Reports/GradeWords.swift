@@ -34,7 +34,7 @@ extension LabGrade {
 
   /// The tests to list in reports. If none was run, a single entry replaces them.
   var listedTests: [TestGrade] {
-    if wasRun { return tests }
+    if wasRun { return activeTests }
     return [TestGrade(test: name, title: outcome, section: title, passed: false, of: of, seeds: 0, seconds: seconds)]
   }
 
