@@ -35,8 +35,17 @@ struct Isolation: Codable, Equatable, Sendable {
     switch (landlock > 0, filtersSystemCalls) {
     case (true, true): nil
     case (true, false): "This system has no seccomp, so submitted code can open sockets and access other processes"
-    case (false, true): "This system has no Landlock, so submitted code can read files, including the solutions"
-    case (false, false): "This system has no sandbox, so submitted code can read and write files, and forge its grade"
+    case (false, true):
+      "This system has no Landlock, so submitted code can \(Self.reading). If the component tests count, it can also"
+        + " \(Self.writing)"
+    case (false, false):
+      "This system has no sandbox, so submitted code can use the network and \(Self.reading). It can also"
+        + " \(Self.writing)"
     }
   }
+
+  private static let reading =
+    "read all your files, including the solutions, hidden tests and other submissions, and copy them to its feedback"
+  private static let writing =
+    "write or delete your files, including every student's grade. Grade each submission in its own container"
 }

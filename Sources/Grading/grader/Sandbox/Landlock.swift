@@ -60,7 +60,8 @@ import Foundation
     }
 
     /// The folders with programs, libraries and system information. Submitted code can read any file in them that the
-    /// grader's user ID has permission to read, including those in /etc.
+    /// grader's user ID has permission to read. /etc may contain secrets, so only the loader's cache and the time zone
+    /// are included.
     ///
     /// Only parts of /usr are included, because the course itself may be in /usr/src. In /proc, the process's own
     /// folder is included because the threading library needs it. Those of other processes are not, because a command
@@ -68,7 +69,8 @@ import Foundation
     private static var systemFolders: [String] {
       let toolchain = (try? Toolchain.find())?.swift.resolvingSymlinksInPath().deletingLastPathComponent()
         .deletingLastPathComponent()
-      return ["/usr/bin", "/usr/lib", "/usr/lib64", "/lib", "/lib64", "/bin", "/etc", "/sys"]
+      return ["/usr/bin", "/usr/lib", "/usr/lib64", "/lib", "/lib64", "/bin", "/etc/ld.so.cache", "/etc/localtime"]
+        + ["/sys/devices/system/cpu"]
         + ["self", "sys", "cpuinfo", "meminfo", "stat"].map { "/proc/\($0)" }
         // `swiftly` keeps its toolchains in a `toolchains` folder.
         + (toolchain.map { folder in ["lib", "toolchains"].map { folder.appending(path: $0).path } } ?? [])

@@ -28,6 +28,15 @@
       SystemCall("kill", 62, 129), SystemCall("tgkill", 234, 131), SystemCall("prlimit64", 302, 261, takesZero: true),
     ]
 
+    /// The calls whose second argument is a command, each with the commands that are denied. They make the kernel
+    /// signal or block another process, report its activity, or type into its terminal.
+    static let withCommand: [(SystemCall, denied: [UInt32])] = [
+      // `F_SETOWN`, `F_SETSIG`, `F_SETOWN_EX`, `F_SETLEASE` and `F_NOTIFY`.
+      (SystemCall("fcntl", 72, 25), [8, 10, 15, 1024, 1026]),
+      // `FIOSETOWN`, `SIOCSPGRP`, `TIOCSPGRP` and `TIOCSTI`.
+      (SystemCall("ioctl", 16, 29), [0x8901, 0x8902, 0x5410, 0x5412]),
+    ]
+
     /// The calls that open a file, each with the index of its flags argument.
     static let opening: [(SystemCall, UInt32)] = [(SystemCall("open", 2, nil), 1), (SystemCall("openat", 257, 56), 2)]
 

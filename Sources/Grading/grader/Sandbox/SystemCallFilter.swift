@@ -6,8 +6,8 @@
   /// `execve`, and cannot be removed.
   ///
   /// The filter is a denylist, defined in SystemCall.swift, so it does little to reduce the kernel's attack surface. It
-  /// allows creating processes and namespaces, executing programs, and every `ioctl` and `fcntl`, including
-  /// signal-driven I/O. It sees only a call's number and raw arguments, so restrictions by path are left to `Landlock`.
+  /// allows creating processes and namespaces, executing programs, and most commands of `ioctl` and `fcntl`.
+  /// It sees only a call's number and raw arguments, so restrictions by path are left to `Landlock`.
   enum SystemCallFilter {
     /// A classic BPF instruction, with the layout of the kernel's `sock_filter`.
     private struct Instruction {
@@ -43,7 +43,7 @@
     ///   unavailable.
     static func install(forbiddingWrites: Bool) -> Bool {
       guard let processor else { return false }
-      return install(instructions(on: processor) + (forbiddingWrites ? writeRules : []) + [allow])
+      return install(instructions(on: processor) + commandRules + (forbiddingWrites ? writeRules : []) + [allow])
     }
 
     private static func install(_ program: [Instruction]) -> Bool {
@@ -74,6 +74,15 @@
           let checks = [load(firstArgument)] + own.flatMap { [skip(0, ifEqual: $0, else: 1), allow] } + [refuse]
           return [skip(0, ifEqual: number, else: checks.count)] + checks
         }
+    }
+
+    /// Denies some commands of the calls that have many. The kernel reads only the low 32 bits of a command.
+    private static var commandRules: [Instruction] {
+      SystemCall.withCommand.flatMap { call, denied -> [Instruction] in
+        guard let number = call.number else { return [] }
+        let checks = [load(16 + 8)] + denied.flatMap { [skip(0, ifEqual: $0, else: 1), refuse] } + [allow]
+        return [skip(0, ifEqual: number, else: checks.count)] + checks
+      }
     }
 
     /// Denies the calls that change a folder, and opening a file in any mode but read-only. File descriptors that are

@@ -32,6 +32,20 @@ import Testing
       }
     }
 
+    @Test("the filter denies the commands that direct a file's signals to a process, and allows the usual ones")
+    func signalDrivenIO() async {
+      let results: [Bool] = await withCheckedContinuation { continuation in
+        Thread.detachNewThread {
+          let file = open("/dev/null", O_RDONLY | O_CLOEXEC)
+          defer { close(file) }
+          let isFiltered = Kernel.control(38, 1) == 0 && SystemCallFilter.install(forbiddingWrites: false)
+          let commands = isFiltered ? [F_GETFL, F_SETOWN, __F_SETSIG, __F_SETOWN_EX] : []
+          continuation.resume(returning: commands.map { fcntl(file, $0, 0) < 0 && errno == EPERM })
+        }
+      }
+      #expect(results == [false, true, true, true])
+    }
+
     @Test("a confined process can read files, but has no capabilities and cannot write or send signals")
     func confines() async throws {
       let script = """
@@ -84,6 +98,12 @@ import Testing
           """)
       #expect(text.contains("own: ") && !text.contains("reached"), "\(text)")
       #expect(other.isRunning)
+    }
+
+    @Test("a confined process cannot list /etc")
+    func leavesConfigurationAlone() throws {
+      let text = try output(of: "ls /etc >/dev/null && echo reached; echo done")
+      #expect(text.hasSuffix("done\n") && !text.contains("reached"), "\(text)")
     }
 
     @Test("a confined process can read system libraries, but not the rest of /usr, which may contain the course")
