@@ -130,7 +130,7 @@ let folders: [String: [Target]] = [
     library("ShardProtocol", ["Vocabulary", "Bytes"], settings: Build.optimized),
     library("Format1", ["Vocabulary", "Bytes"]),
     library("Console", []),
-    library("Digest", []),
+    library("Digest", [], settings: Build.optimized),
     library("SuiteProtocol", []),
   ],
   "Sources/Simulation": [
@@ -354,7 +354,8 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
 @MainActor func selected(_ targets: [Target]) -> [Target] {
   guard let suites else { return targets }
   let roots = suites.map { environment.variant.contains("submission") ? "submission-\($0.number)" : "\($0.name)Lab" }
-  let others = environment.extraTargets + (edited == nil ? [] : ["lab"])
+  let hosts = environment.variant.contains("together") ? suites.map { "submission-\($0.number)" } : []
+  let others = hosts + environment.extraTargets + (edited == nil ? [] : ["lab"])
   let names = needed(by: (environment.variant.contains("search") ? ["Search"] : roots) + others, in: targets)
   return targets.filter { names.contains($0.name) }
 }

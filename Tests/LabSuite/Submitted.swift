@@ -35,8 +35,8 @@ enum TestedCode {
     /// Executes a run and returns a violation if the servers' process failed. A repetition uses a different process.
     static func play(isRepetition: Bool, _ run: () -> Void) -> Violation? {
       var limits = ServerProcess.Limits()
-      // Allow extra time for interprocess communication, which is slow on a busy machine.
-      limits.end = .now + .seconds(2 * SuiteOptions.current.timeLimit)
+      // Allow extra time for interprocess communication.
+      limits.run = .seconds(2 * SuiteOptions.current.timeLimit)
       limits.mebibytes = SuiteOptions.current.memoryLimit
       Submission.beginRun(within: limits, isRepetition: isRepetition)
       run()

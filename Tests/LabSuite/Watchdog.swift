@@ -14,12 +14,14 @@ package final class Watchdog: Sendable {
   private struct Watch: @unchecked Sendable {
     let test: String
     let seconds: Int
-    let end: ContinuousClock.Instant
+    /// The reading of the clock at which the time is up.
+    let end: Duration
     /// The thread that runs the test.
     let thread = pthread_self()
   }
 
   private let watches = Mutex<[Int: Watch]>([:])
+  private let clock = Mutex(ActivityClock())
   private let number = Atomic<Int>(0)
   private let queue = DispatchQueue(label: "watchdog", qos: .userInteractive)
 
@@ -34,7 +36,7 @@ package final class Watchdog: Sendable {
     let ticket = number.add(1, ordering: .relaxed).newValue
     // Remote code has its own, shorter limit and can be stopped without terminating this process.
     let seconds = SuiteOptions.current.timeLimit * times
-    let end = ContinuousClock.now + .seconds(seconds * (TestedCode.isRemote ? 3 : 1))
+    let end = clock.withLock { $0.elapsed } + .seconds(seconds * (TestedCode.isRemote ? 3 : 1))
     watches.withLock { $0[ticket] = Watch(test: test, seconds: seconds, end: end) }
     defer { watches.withLock { _ = $0.removeValue(forKey: ticket) } }
     return try body()
@@ -48,7 +50,11 @@ package final class Watchdog: Sendable {
   }
 
   private func look() {
-    let now = ContinuousClock.now
+    // The lock is not held during the sample, because a test that waits for it would appear to sleep.
+    var sampled = clock.withLock { $0 }
+    sampled.sample([ProcessStatus(of: getpid())], countsSleep: !TestedCode.isRemote)
+    clock.withLock { $0 = sampled }
+    let now = sampled.elapsed
     if let late = watches.withLock({ $0.values.first { $0.end < now } }) {
       stop(late, .endless, "did not finish within \(late.seconds) s")
     }

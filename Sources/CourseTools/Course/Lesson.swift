@@ -96,12 +96,12 @@ package struct Lesson: Hashable, Sendable {
   /// The suite that grades it.
   package var testFolder: String { "Tests/\(number)-\(name)" }
   /// The test target that grades it.
-  var testTarget: String { "\(name)Lab" }
+  package var testTarget: String { "\(name)Lab" }
   package var searchSuite: String { "Search\(number)" }
   /// The presets of `lab search`. Only lessons with the tool `search` have this file.
   package var searchPresets: String { "Tests/Search/\(searchSuite).swift" }
   /// The executable that runs a submission's servers during grading.
-  var submissionTarget: String { "submission-\(number)" }
+  package var submissionTarget: String { "submission-\(number)" }
   package var submissionFolder: String { "\(Layout.folder(of: "submissions"))/\(number)" }
 
   package static let all = [

@@ -1,6 +1,7 @@
 import Bytes
 import Foundation
 import ServerHost
+import SuiteProtocol
 import Synchronization
 import Wire
 
@@ -13,13 +14,13 @@ import Wire
 /// process's descendants, and sending a call has no timeout, so it blocks if the pipe is full and the process has
 /// stopped reading. The grader's `Supervisor` and `TestProcessMonitor` cover those cases from outside the judge.
 package final class ServerProcess: Sendable {
-  /// The limits on a process, which are checked only while waiting for a response.
+  /// The limits on a process, which are checked only while waiting for a response. An `ActivityClock` measures the times.
   package struct Limits: Sendable {
-    /// The deadline for all calls of the current run.
-    package var end = ContinuousClock.now + .seconds(10)
-    /// How long to wait for the next bytes of a response. It is far longer than an event takes, even on a busy machine.
+    /// The time for all calls of the current run.
+    package var run = Duration.seconds(10)
+    /// The time for the next bytes of a response. It is far longer than an event takes.
     package var answer = Duration.seconds(5)
-    /// The maximum resident memory, in MiB. It is polled only while a response is delayed by 50 ms or more.
+    /// The maximum resident memory, in MiB.
     package var mebibytes = 4096
 
     package init() {}
@@ -28,6 +29,7 @@ package final class ServerProcess: Sendable {
   private struct State {
     var pipe: FramePipe
     var limits = Limits()
+    var clock = ActivityClock()
     var failure: SubmissionFailure?
   }
 
@@ -88,8 +90,8 @@ package final class ServerProcess: Sendable {
   /// The reason why the process failed; nil if it has not.
   package var failure: SubmissionFailure? { state.withLock(\.failure) }
 
-  /// Sets the limits for subsequent calls.
-  package func setLimits(_ limits: Limits) { state.withLock { $0.limits = limits } }
+  /// Sets the limits for subsequent calls, and restarts the clock.
+  package func setLimits(_ limits: Limits) { state.withLock { ($0.limits, $0.clock) = (limits, ActivityClock()) } }
 
   /// Records a failure, unless there is an earlier one, and kills the process.
   package func fail(_ failure: SubmissionFailure) {
@@ -113,13 +115,15 @@ package final class ServerProcess: Sendable {
       if let failure = state.failure { return .failure(failure) }
       var late: SubmissionFailure?
       let limits = state.limits
+      var clock = state.clock
+      defer { state.clock = clock }
       guard state.pipe.send(fill) else { return .failure(self.ending) }
       do throws(Undecodable) {
         let answer = try state.pipe.receive {
-          late = self.wait(within: limits)
+          late = self.wait(within: limits, on: &clock)
           return late == nil
         }
-        return answer.map { .success(Array($0)) } ?? .failure(late ?? self.ending)
+        return answer.map { .success(Array(copying: $0)) } ?? .failure(late ?? self.ending)
       } catch {
         return .failure(.nonsense(error))
       }
@@ -148,23 +152,32 @@ package final class ServerProcess: Sendable {
   }
 
   /// Waits until the response pipe is readable. Returns a failure if the process exceeds a limit or exits first.
-  private func wait(within limits: Limits) -> SubmissionFailure? {
+  private func wait(within limits: Limits, on clock: inout ActivityClock) -> SubmissionFailure? {
     var file = pollfd(fd: pipes[1].fileHandleForReading.fileDescriptor, events: Int16(POLLIN), revents: 0)
-    let begin = ContinuousClock.now
-    if limits.end < begin { return .endless }
-    // `poll` returns 0 on timeout and -1 if a signal interrupts it. In both cases there is nothing to read yet.
-    while poll(&file, 1, 50) < 1 {
-      if min(limits.end, begin + limits.answer) < .now { return .endless }
-      if residentMebibytes(of: process.processIdentifier) > limits.mebibytes { return .memory(limits.mebibytes) }
+    let end = min(limits.run, clock.elapsed + limits.answer)
+    while true {
+      let wait = max(.zero, clock.nextSample - .now)
+      // `poll` returns 0 on timeout and -1 if a signal interrupts it. In both cases there is nothing to read yet.
+      let isReadable = poll(&file, 1, Int32(wait.components.attoseconds / 1_000_000_000_000_000) + 1) > 0
+      if isReadable, wait > .zero { return nil }
+      let status = ProcessStatus(of: process.processIdentifier)
+      // A process that has responded sleeps until the next call.
+      clock.sample([status], countsSleep: !isReadable)
+      if clock.elapsed > end { return .endless }
+      if status.residentBytes >> 20 > limits.mebibytes { return .memory(limits.mebibytes) }
+      if isReadable { return nil }
       // A descendant may keep the pipe open, so an exit does not always produce end-of-file.
       if !process.isRunning { return ending }
     }
-    return nil
   }
 
   /// The failure of a process that has exited or closed a pipe. Waits up to a second for its termination status.
   private var ending: SubmissionFailure {
-    for _ in 1...100 where process.isRunning { usleep(10_000) }
+    var clock = ActivityClock()
+    while process.isRunning, clock.elapsed < .seconds(1) {
+      usleep(2_000)
+      clock.sample([ProcessStatus(of: process.processIdentifier)])
+    }
     guard !process.isRunning else { return .silent }
     return .ended(signal: Self.lastSignal(of: process), lastWords: lastWords)
   }
@@ -226,17 +239,4 @@ package final class ServerProcess: Sendable {
     guard let answer = call(first.answered(as: copy.number)), answer != former else { return }
     fail(.changeable(call: "\(first)", first: Call.summary(of: former), second: Call.summary(of: answer)))
   }
-}
-
-/// The resident memory of a process, excluding its children, in MiB; zero if it cannot be determined.
-private func residentMebibytes(of process: pid_t) -> Int {
-  #if canImport(Darwin)
-    var info = proc_taskinfo()
-    let size = Int32(MemoryLayout<proc_taskinfo>.size)
-    return proc_pidinfo(process, PROC_PIDTASKINFO, 0, &info, size) == size ? Int(info.pti_resident_size >> 20) : 0
-  #else
-    guard let data = FileManager.default.contents(atPath: "/proc/\(process)/statm") else { return 0 }
-    let pages = String(decoding: data, as: UTF8.self).split(separator: " ").dropFirst().first.flatMap { Int($0) }
-    return ((pages ?? 0) * Int(getpagesize())) >> 20
-  #endif
 }

@@ -50,7 +50,7 @@ package enum Submission {
         state.processes[role] = process
         return process
       } catch {
-        fatalError("cannot start the submission with \(state.command): \(error)")
+        abandon("cannot start the submission with \(state.command): \(error)")
       }
     }
   }
@@ -75,6 +75,15 @@ package enum Submission {
       process.finishRehearsals()
       for name in process.takeHoles() where name.wholeMatch(of: /\d{1,3}\.\d{1,3}/) != nil { hole(name) }
     }
-    return processes.values.lazy.compactMap(\.failure).first
+    let failure = processes.values.lazy.compactMap(\.failure).first
+    if case .ended(let signal?, _) = failure, [SIGKILL, SIGTERM].contains(signal) { abandon("a server was killed") }
+    return failure
+  }
+
+  /// Ends the judge without a verdict, because the machine may be at fault. The exit code is that of a killed process,
+  /// whose tests the grader repeats.
+  private static func abandon(_ reason: String) -> Never {
+    FileHandle.standardError.write(Data("\(reason)\n".utf8))
+    _exit(128 + SIGKILL)
   }
 }

@@ -53,7 +53,6 @@ extension SubmissionFailure {
   private static func words(for signal: Int32) -> String {
     switch signal {
     case SIGSEGV, SIGBUS: "invalid memory access (possibly infinite recursion)"
-    case SIGKILL: "killed by the system (possibly out of memory)"
     case SIGXFSZ: "the output limit was exceeded"
     default: "signal \(signal) (such as an out-of-range index, an overflow, unwrapping nil or a failed precondition)"
     }

@@ -3,7 +3,7 @@
 //
 // The parent passes `SuiteOptions` in an environment variable. The test process appends one `SuiteEvent` per line to a
 // file, from which the parent reads the progress and the results, including each `Failure` and the `Run` that
-// reproduces it. Both sides use `PointsTable` to read the points for each test.
+// reproduces it. Both sides use `PointsTable` to read the points for each test, and `ActivityClock` for time limits.
 //
 // Start with `SuiteEvent` below, then read SuiteOptions.swift.
 

@@ -97,7 +97,7 @@ extension ByteReader {
 
   /// Reads a length-prefixed UTF-8 string.
   package mutating func text() throws(Undecodable) -> String {
-    guard let text = String(validating: try byteString(), as: UTF8.self) else {
+    guard let text = String(utf8: try byteString()[...]) else {
       throw Undecodable("a string is not valid UTF-8")
     }
     return text

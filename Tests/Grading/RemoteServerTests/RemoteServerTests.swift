@@ -79,7 +79,7 @@ struct RemoteServerTests {
   func failures(manner: String, words: String) throws {
     let process = try ServerProcess([Self.program("strange-submission"), manner], holding: "ElectingServer")
     var limits = ServerProcess.Limits()
-    limits.end = .now + .seconds(manner == "loops" ? 1 : 60)
+    limits.run = .seconds(manner == "loops" ? 1 : 60)
     process.setLimits(limits)
     #expect(process.takeHoles().isEmpty)
     let said = process.failure?.words ?? ""
@@ -87,13 +87,25 @@ struct RemoteServerTests {
     #expect(play(ElectingServer.self, of: [Self.program("submission-1")]).failure == nil)
   }
 
-  @Test("an unanswered event times out before the run's time limit")
-  func noAnswer() throws {
-    let process = try ServerProcess([Self.program("strange-submission"), "loops"], holding: "ElectingServer")
+  private func process(running script: String) throws -> ServerProcess {
+    let process = try ServerProcess(["/bin/sh", "-c", script], holding: "ElectingServer")
     var limits = ServerProcess.Limits()
-    (limits.end, limits.answer) = (.now + .seconds(20), .milliseconds(100))
+    (limits.run, limits.answer) = (.seconds(86_400), .seconds(1))
     process.setLimits(limits)
+    return process
+  }
+
+  @Test(
+    "an unanswered event times out before the run's time limit", arguments: ["while :; do :; done", "exec sleep 999"])
+  func noAnswer(script: String) throws {
+    let process = try process(running: script)
     #expect(process.takeHoles().isEmpty && process.failure == .endless)
-    #expect(.now < limits.end)
+  }
+
+  @Test("a process that is stopped for longer than the limit does not time out")
+  func stalled() throws {
+    let resume = "(sleep 2; while kill -CONT $$; do sleep 1; done) &"
+    let process = try process(running: "\(resume) kill -STOP $$; exec '\(Self.program("submission-1"))' $0")
+    #expect(process.takeHoles().isEmpty && process.failure == nil)
   }
 }

@@ -23,11 +23,11 @@ package struct BuildProgress {
   }
 
   /// Runs a child that writes to the log, and reports its progress until it ends.
-  package mutating func follow(_ child: Child, while mayGoOn: (pid_t) -> Bool = { _ in true }) throws -> Child.Ending {
+  package mutating func follow(_ child: Child) throws -> Child.Ending {
     defer { terminal.endProgress() }
-    return try child.run(while: { process in
+    return try child.run(while: { _ in
       update()
-      return mayGoOn(process)
+      return true
     })
   }
 

@@ -49,7 +49,7 @@ package struct CompilerOutput {
 
   /// Whether the system killed the compiler or the linker, as it does when memory runs out.
   package var saysToolWasKilled: Bool {
-    errors.isEmpty && text.contains(/due to signal 9\b|unable to execute command: Killed/)
+    errors.isEmpty && text.contains(/due to signal (9|15)\b|unable to execute command: (Killed|Terminated)/)
   }
 
   /// Whether the course's tests cannot import Swift Testing or expand its macros.

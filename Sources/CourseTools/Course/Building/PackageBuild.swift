@@ -35,17 +35,15 @@ package struct PackageBuild: Sendable {
   /// Runs `swift build`, and returns the compiler's output if it fails.
   ///
   /// - Throws: a `CommandError`, if the build fails because of the machine and not because of the code.
-  package func run(
-    _ arguments: [String], on terminal: Terminal, while mayGoOn: (pid_t) -> Bool = { _ in true }
-  ) throws -> CompilerOutput? {
+  package func run(_ arguments: [String], on terminal: Terminal) throws -> CompilerOutput? {
     _ = try Checkout(root: folder.log.deletingLastPathComponent()).makeFolder(".")
     let child = Child(
       program: toolchain.swift, arguments: ["build"] + arguments + options + tuning, environment: environment,
       output: .file(folder.log))
     var progress = BuildProgress(log: folder.log, on: terminal)
-    var ending = try progress.follow(child, while: mayGoOn)
+    var ending = try progress.follow(child)
     // SwiftPM 6.3 occasionally crashes while it plans a build. A compiler crash makes it exit normally instead.
-    if ending == .signalled(SIGSEGV) { ending = try progress.follow(child, while: mayGoOn) }
+    if ending == .signalled(SIGSEGV) { ending = try progress.follow(child) }
     guard ending != .signalled(SIGSEGV) else {
       throw CommandError.environment("`swift build` crashed twice; its output is in \(folder.log.path)")
     }

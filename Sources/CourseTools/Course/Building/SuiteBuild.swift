@@ -7,7 +7,7 @@ package enum GradingProgram: String, Sendable {
   case judge
   /// The servers of a submission, which receive events and return effects.
   case submission
-  /// The tests and the submission together, for tests that call the submission's functions.
+  /// The servers, and the tests that are linked with a submission because they call its functions.
   case together
 }
 
@@ -114,28 +114,18 @@ package struct SuiteBuild: Sendable {
 // MARK: Building
 
 extension SuiteBuild {
-  /// How much is built.
-  package enum Extent {
-    /// The lesson and its dependencies are compiled, and nothing is linked.
-    case lesson
-    case all
-  }
-
   /// Builds from the current sources, and returns the compiler's output if that fails.
-  package func build(
-    _ extent: Extent = .all, _ more: [String] = [], _ variables: [String: String] = [:], on terminal: Terminal,
-    while mayGoOn: (pid_t) -> Bool = { _ in true }
-  ) throws -> CompilerOutput? {
-    let build = try PackageBuild(of: package, in: folder, environment: environment.merging(variables) { $1 })
+  package func build(on terminal: Terminal) throws -> CompilerOutput? {
+    let build = try PackageBuild(of: package, in: folder, environment: environment)
     let proof = proof
     return try FolderLock.hold(folder.root, on: terminal) {
       if source == .latest { try Checkout(root: package).stageLatestServer(for: lesson) }
       for _ in 1...2 {
         let sources = try proof.sources()
         try proof.discardAll(but: sources)
-        let output = try build.run(arguments(extent) + more, on: terminal, while: mayGoOn)
+        let output = try build.run(arguments, on: terminal)
         guard try proof.confirm(sources) else { continue }
-        if output == nil, extent == .all { try finish(on: terminal) }
+        if output == nil { try finish(on: terminal) }
         return output
       }
       throw CommandError.failed(
@@ -144,12 +134,10 @@ extension SuiteBuild {
     }
   }
 
-  private func arguments(_ extent: Extent) -> [String] {
-    let all = program == .submission ? ["--product", lesson.submissionTarget] : ["--build-tests"]
-    // No editor or debugger reads the grader's programs.
-    let bare = program == .submission ? ["--disable-index-store"] : []
-    let stripped = program == .submission || program == .judge ? ["-debug-info-format", "none"] : []
-    return (extent == .lesson ? ["--target", lesson.name] : all) + bare + stripped
+  private var arguments: [String] {
+    // No editor or debugger reads the grader's programs, but SwiftPM needs the index to discover tests.
+    let bare = program == nil ? [] : ["-debug-info-format", "none"]
+    return (program == .submission ? ["--disable-index-store"] : ["--build-tests"]) + bare
   }
 
   /// The fingerprint of the code that users edit between builds: the lessons, and their own tests.
@@ -185,12 +173,6 @@ extension SuiteBuild {
 // MARK: Products
 
 extension SuiteBuild {
-  /// The object files of the lessons that are built from `Labs/`.
-  package var objectFiles: [URL] { own.flatMap { folder.objectFiles(of: $0.name) } }
-
-  /// The executable that runs a submission's servers.
-  package var submissionProgram: URL { folder.program(lesson.submissionTarget) }
-
   /// The executable of the tests; nil unless it is standalone.
   package var testProgram: URL? {
     guard folder.hasStandaloneTests else { return nil }

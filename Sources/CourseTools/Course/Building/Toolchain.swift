@@ -51,7 +51,7 @@ package struct Toolchain: Sendable {
   }
 
   /// Whether the toolchain includes LLVM's linker for this platform, which is faster than the default one.
-  var hasLLD: Bool {
+  package var hasLLD: Bool {
     #if os(Linux)
       FileManager.default.isExecutableFile(atPath: swift.deletingLastPathComponent().appending(path: "ld.lld").path)
     #else

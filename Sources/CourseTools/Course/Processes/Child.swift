@@ -58,7 +58,7 @@ package struct Child {
         _ = end(process)
         throw Interrupted()
       }
-      if !mayGoOn(process) { return end(process) }
+      if !Platform.withAutoreleasePool({ mayGoOn(process) }) { return end(process) }
       // Checking for the child's exit is much cheaper than `mayGoOn`, so it happens more often.
       for _ in 1...4 {
         usleep(milliseconds * 250)
@@ -70,12 +70,19 @@ package struct Child {
 
   /// Runs a program and returns its standard output; nil if it fails.
   package static func output(of program: URL, _ arguments: [String]) throws -> String? {
+    let (ending, output) = try result(of: program, arguments)
+    return ending == .exited(0) ? output : nil
+  }
+
+  /// Runs a program, and returns its termination status and its standard output.
+  static func result(of program: URL, _ arguments: [String]) throws -> (ending: Ending, output: String) {
     let file = FileManager.default.temporaryDirectory.appending(path: "output-\(UUID().uuidString).txt")
     defer { try? FileManager.default.removeItem(at: file) }
-    guard try Child(program: program, arguments: arguments, output: .result(file)).run() == .exited(0) else {
-      return nil
-    }
-    return try String(contentsOf: file, encoding: .utf8).withLineFeeds
+    let ending = try Child(program: program, arguments: arguments, output: .result(file)).run()
+    // Foundation's functions that read a whole file leak a buffer if it is empty.
+    let handle = try FileHandle(forReadingFrom: file)
+    defer { try? handle.close() }
+    return (ending, String(decoding: try handle.readToEnd() ?? Data(), as: UTF8.self).withLineFeeds)
   }
 
   /// The termination status of a process; nil while it is running.

@@ -10,7 +10,7 @@ package struct FolderTree {
 
   /// The tree's disk usage, in bytes.
   package var bytes: Int {
-    let kibibytes = output(of: "du", "-sk", root.path).split(whereSeparator: \.isWhitespace).first.flatMap { Int($0) }
+    let kibibytes = try? Int(output(of: "du", "-sk", root.path).prefix(while: \.isNumber))
     return (kibibytes ?? 0) << 10
   }
 
@@ -18,22 +18,19 @@ package struct FolderTree {
   package func remove() throws {
     guard FileManager.default.fileExists(atPath: root.path) else { return }
     // The code may have removed the permissions on a folder.
-    _ = output(of: "chmod", "-R", "u+rwx", root.path)
-    _ = output(of: "rm", "-rf", root.path)
+    _ = try output(of: "chmod", "-R", "u+rwx", root.path)
+    _ = try output(of: "rm", "-rf", root.path)
     guard !FileManager.default.fileExists(atPath: root.path) else {
       throw CommandError.environment(
         "cannot remove the files that the code under test wrote; delete \(root.path) manually")
     }
   }
 
-  private func output(of program: String, _ arguments: String...) -> String {
-    let process = Process()
-    let pipe = Pipe()
-    process.executableURL = Toolchain.onPath(program)
-    process.arguments = arguments
-    (process.standardOutput, process.standardError) = (pipe, FileHandle.nullDevice)
-    guard (try? process.run()) != nil, let data = try? pipe.fileHandleForReading.readToEnd() else { return "" }
-    process.waitUntilExit()
-    return String(decoding: data, as: UTF8.self)
+  /// The exit status is ignored, because `du` prints a total even if it cannot read every folder.
+  private func output(of name: String, _ arguments: String...) throws -> String {
+    guard let program = Toolchain.onPath(name) else {
+      throw CommandError.environment("cannot find `\(name)` on the PATH")
+    }
+    return try Child.result(of: program, arguments).output
   }
 }

@@ -12,14 +12,14 @@ package struct ProcessTree {
     var members = [root]
     var next = 0
     while next < members.count {
-      members += Platform.children(of: members[next])
+      members += ProcessStatus.children(of: members[next])
       next += 1
     }
     return members
   }
 
-  /// The total memory usage, in bytes.
-  package var memory: Int { members.reduce(0) { $0 + Platform.memory(of: $1) } }
+  /// The resource usage of each member.
+  package var statuses: [ProcessStatus] { members.map(ProcessStatus.init) }
 
   /// Suspends the processes and returns them. A running build could start a compiler after its children were listed.
   private func suspend() -> [pid_t] {

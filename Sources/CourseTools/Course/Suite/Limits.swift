@@ -1,6 +1,6 @@
 /// The resource limits for building and testing untrusted code. They include any child processes.
 package struct Limits: Codable, Equatable, Sendable {
-  /// The time limit for a lab's build, and separately for its tests, in seconds.
+  /// The time limit for a lab's build, and separately for its tests, in seconds on an `ActivityClock`.
   package var seconds = 300
   /// The maximum size of the compiler's output.
   package var buildOutputMebibytes = 64

@@ -12,8 +12,8 @@ package struct SuiteRunner: Sendable {
     package var options = SuiteOptions()
     /// The number of tests that may hang or exceed a resource limit before the remaining tests are skipped.
     package var maxHangs = Int.max
-    /// The deadline for all tests together.
-    package var deadline: ContinuousClock.Instant?
+    /// The time limit for all tests together, as measured by an `ActivityClock`.
+    package var budget: Duration?
     /// The tests to run; nil for all.
     package var among: [String]?
     /// The file in the build's scratch folder that receives the output of the tests.
@@ -39,9 +39,6 @@ package struct SuiteRunner: Sendable {
     package func ends(with results: [TestResult]) -> Bool {
       results.contains { result in !result.passed && isEnough?(result) == true }
     }
-
-    /// Whether the deadline has passed.
-    fileprivate var isOver: Bool { deadline.map { $0 <= .now } ?? false }
   }
 
   /// The results of all processes together.
@@ -53,7 +50,7 @@ package struct SuiteRunner: Sendable {
     package var cut: Cut?
 
     package enum Cut: Equatable, Sendable {
-      /// The deadline passed.
+      /// The time for all tests ran out.
       case time
       /// This many tests hung.
       case hangs(Int)
@@ -91,7 +88,8 @@ package struct SuiteRunner: Sendable {
     var choice = choice
     var outcome = Outcome()
     while true {
-      let round = try runProcess(choice, skipping: choice.skipped + outcome.results.map(\.test), of: total)
+      let round = try runUndisturbed(choice, skipping: choice.skipped + outcome.results.map(\.test), of: total)
+      choice.budget? -= round.elapsed
       let added = round.results.filter { new in !outcome.results.contains { $0.test == new.test } }
       outcome.results += added
       if choice.ends(with: added) { return outcome }
@@ -100,7 +98,7 @@ package struct SuiteRunner: Sendable {
         choice.options.timeLimit = max(2, choice.options.timeLimit / 4)
       }
       let left = total.map { $0 - choice.skipped.count - outcome.results.count } ?? 0
-      if round.stop == .deadline || choice.isOver && left > 0 { outcome.cut = .time }
+      if round.stop == .deadline { outcome.cut = .time }
       let hangs = outcome.results.count { $0.death?.kind == .endless || $0.death?.kind == .crowded }
       if outcome.cut == nil, hangs >= choice.maxHangs { outcome.cut = .hangs(hangs) }
       // A process may also exit between two tests, and leave the remaining ones unrun.
@@ -108,6 +106,18 @@ package struct SuiteRunner: Sendable {
       if round.ending != .exited(0) && outcome.results.allSatisfy(\.passed) { outcome.unexplained = round.lastWords }
       return outcome
     }
+  }
+
+  /// Runs one process, and repeats it if it was killed from outside. The tests are deterministic, so a fault of the code
+  /// under test recurs.
+  ///
+  /// - Throws: a `MachineFault`, if the tests of a submission remain stalled or are killed again.
+  private func runUndisturbed(_ choice: Choice, skipping done: [String], of total: Int?) throws -> TestProcessResult {
+    var round = try runProcess(choice, skipping: done, of: total)
+    if round.wasKilled { round = try runProcess(choice, skipping: done, of: total) }
+    if round.stop == .stalled { throw MachineFault.stall }
+    if round.wasKilled, round.isSupervised { throw MachineFault.killed }
+    return round
   }
 
   /// Runs the chosen tests in one process.
@@ -145,7 +155,7 @@ package struct SuiteRunner: Sendable {
     }
     return TestProcessResult(
       events: events, ending: ending, output: printed, stop: watch.stop,
-      isForged: text.isForged, isSupervised: sandbox != nil)
+      isForged: text.isForged, isSupervised: sandbox != nil, elapsed: watch.clock.elapsed)
   }
 
   /// Opens one of a test's runs in the interactive player: a failing run if `isFailing` is set, and otherwise any run.
@@ -163,10 +173,10 @@ package struct SuiteRunner: Sendable {
     // A student's own test may not use the harness, and then this is its only time limit.
     let patience = options.timeLimit + (options.isOwnTest == true ? 10 : sandbox == nil ? 60 : 15)
     var watch = TestProcessMonitor(ledger: ledger, patience: patience, count: count, terminal: terminal)
-    watch.deadline = choice.deadline
+    watch.budget = choice.budget
     watch.isEnough = choice.isEnough
     guard let sandbox else { return watch }
-    (watch.limits, watch.folder) = (sandbox.limits, sandbox.folder)
+    (watch.limits, watch.folder, watch.maxStall) = (sandbox.limits, sandbox.folder, MachineFault.maxStall)
     watch.check = { (try? SuiteEvent(line: $0)) != nil }
     return watch
   }
@@ -183,7 +193,7 @@ package struct SuiteRunner: Sendable {
     running tests: [String], with options: SuiteOptions, output: URL, in sandbox: (any TestSandbox)?
   ) throws -> Child {
     let environment = try environment(with: options)
-    if let sandbox { return try sandbox.child(running: tests, of: build, environment) }
+    if let sandbox { return try sandbox.child(running: tests, with: build.launcher(of: program), environment) }
     if let launcher = try? build.launcher(of: program) {
       return launcher.child(running: tests, environment: environment, output: .file(output))
     }

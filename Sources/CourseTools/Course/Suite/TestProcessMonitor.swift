@@ -41,8 +41,10 @@ struct TestProcessMonitor {
   let terminal: Terminal
   /// The resource limits of the process tree.
   var limits = Limits()
-  /// The deadline for all tests together.
-  var deadline: ContinuousClock.Instant?
+  /// The time that remains for all tests together.
+  var budget: Duration?
+  /// For how long the process may be stalled; nil to wait indefinitely, as for a debugger.
+  var maxStall: Duration?
   /// The folder that the process may write to, if its size is limited.
   var folder: URL?
   /// Detects lines that the suite cannot have written.
@@ -57,8 +59,8 @@ struct TestProcessMonitor {
   private var isForged = false
   private var hasEnough = false
   private var members: [pid_t] = []
-  private var processors = ProcessorWatch()
-  private var lastChange = ContinuousClock.now
+  private(set) var clock = ActivityClock()
+  private var lastChange = Duration.zero
   private var count: Count
 
   init(ledger: EventStreamFile, patience: Int, count: Count, terminal: Terminal) {
@@ -70,11 +72,13 @@ struct TestProcessMonitor {
 
   /// Polls the process, and returns whether it may continue.
   mutating func mayGoOn(_ process: pid_t) -> Bool {
-    looks += 1
     readLedger()
-    let tree = ProcessTree(root: process)
-    members = tree.members
-    stop = reasonToStop(tree)
+    guard isForged || hasEnough || clock.nextSample <= .now else { return true }
+    looks += 1
+    let statuses = ProcessTree(root: process).statuses
+    members = statuses.map(\.id)
+    clock.sample(statuses)
+    stop = reasonToStop(statuses)
     return stop == nil
   }
 
@@ -83,26 +87,24 @@ struct TestProcessMonitor {
     for process in members.dropFirst() where kill(process, 0) == 0 { kill(process, SIGKILL) }
   }
 
-  private mutating func reasonToStop(_ tree: ProcessTree) -> TestProcessResult.Stop? {
+  private mutating func reasonToStop(_ statuses: [ProcessStatus]) -> TestProcessResult.Stop? {
     if isForged { return .forged }
     if hasEnough { return .enough }
-    if ContinuousClock.now - lastChange > .seconds(patience) { return .silent(seconds: patience) }
-    if let deadline, deadline <= .now { return .deadline }
+    if let maxStall, clock.stalled > maxStall { return .stalled }
+    if clock.elapsed - lastChange > .seconds(patience) { return .silent(seconds: patience) }
+    if let budget, budget <= clock.elapsed { return .deadline }
     if members.count > limits.processes { return .crowd("\(limits.processes) processes") }
-    if members.contains(where: { Platform.threads(of: $0) > limits.threads }) {
-      return .crowd("\(limits.threads) threads")
-    }
-    if folder != nil, processors.findsTooMuch(in: members) { return .busy }
+    if statuses.contains(where: { $0.threads > limits.threads }) { return .crowd("\(limits.threads) threads") }
     if let folder, hasWrittenTooMuch(to: folder) { return .disk(mebibytes: limits.diskMebibytes) }
     // Leave a margin so that the suite's own watchdog, which can identify the run, triggers first.
     let mebibytes = limits.mebibytes + 1024
-    return tree.memory > mebibytes << 20 ? .memory(mebibytes: mebibytes) : nil
+    return statuses.reduce(0) { $0 + $1.residentBytes } > mebibytes << 20 ? .memory(mebibytes: mebibytes) : nil
   }
 
   /// Whether the folder and the processes' unlinked open files together exceed the disk limit. The check is slow, so it
-  /// runs only on every twentieth poll.
+  /// runs only on every seventh sample.
   private func hasWrittenTooMuch(to folder: URL) -> Bool {
-    guard looks % 20 == 0 else { return false }
+    guard looks % 7 == 0 else { return false }
     let unlisted = members.reduce(0) { $0 + Platform.unlistedBytes(of: $1) }
     return FolderTree(folder).bytes + unlisted > limits.diskMebibytes << 20
   }
@@ -114,7 +116,7 @@ struct TestProcessMonitor {
     guard let end = added.lastIndex(of: 0x0A) else { return }
     let whole = added[...end]
     size += whole.count
-    lastChange = .now
+    lastChange = clock.elapsed
     let new = String(decoding: whole, as: UTF8.self).lines
     for line in new {
       if !check(line) { isForged = true }

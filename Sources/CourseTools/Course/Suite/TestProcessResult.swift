@@ -11,8 +11,8 @@ package struct TestProcessResult {
     case memory(mebibytes: Int)
     /// It started too many processes or threads.
     case crowd(String)
-    /// It exceeded the CPU limit.
-    case busy
+    /// It was stalled for too long.
+    case stalled
     /// It exceeded the disk limit.
     case disk(mebibytes: Int)
     /// The code under test wrote to the event stream.
@@ -32,11 +32,16 @@ package struct TestProcessResult {
   var isForged = false
   /// Whether the process ran under a supervisor, not under `swift test`.
   var isSupervised = false
+  /// The running time, as measured by an `ActivityClock`.
+  var elapsed = Duration.zero
 
   package var results: [TestResult] { TestResult.results(from: events, cause: cause) }
 
   /// Whether the process terminated before its tests finished.
   package var died: Bool { stop != nil || isForged || signal != nil || results.contains { $0.death != nil } }
+
+  /// Whether something other than the monitor killed the process, such as the kernel for lack of memory.
+  var wasKilled: Bool { stop == nil && !isForged && [SIGKILL, SIGTERM].contains(signal) }
 
   /// The cause to report for a test that was running when the process terminated; nil if the test was not at fault.
   var cause: Termination? {
@@ -44,11 +49,10 @@ package struct TestProcessResult {
     case (.silent(let seconds), _): Termination(kind: .endless, words: "did not finish within \(seconds) s")
     case (.memory(let mebibytes), _): Termination(kind: .memory, words: "used more than \(mebibytes) MiB of memory")
     case (.crowd(let many), _): Termination(kind: .crowded, words: "started more than \(many)")
-    case (.busy, _): Termination(kind: .crowded, words: "used more than one CPU core")
     case (.disk(let mebibytes), _): Termination(kind: .crowded, words: "wrote more than \(mebibytes) MiB to disk")
     case (.deadline, _): Termination(kind: .endless, words: "was still running when the overall time limit expired")
     case (.forged, _): Self.forgery
-    case (.enough, _): nil
+    case (.enough, _), (.stalled, _): nil
     case (nil, _) where isForged: Self.forgery
     case (nil, let signal?): Termination(kind: .trapped, words: "trapped: \(fatalError ?? Self.words(for: signal))")
     case (nil, nil): Termination(kind: .exited, words: "called exit")

@@ -2,7 +2,7 @@
 @_exported import SuiteProtocol
 
 /// The result of one test.
-package struct TestResult: Equatable, Sendable {
+package struct TestResult: Codable, Equatable, Sendable {
   /// The name of the test, as in `FirstLeader/isElected`.
   package let test: String
   package let title: String

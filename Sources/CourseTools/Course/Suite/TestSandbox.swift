@@ -11,7 +11,8 @@ package protocol TestSandbox {
   /// The command that starts the submission's servers in the sandbox; nil if they run in the test process.
   func serverCommand() throws -> [String]?
   /// Creates the process that runs the given tests in the sandbox.
-  func child(running tests: [String], of build: SuiteBuild, _ environment: [String: String]) throws -> Child
+  func child(running tests: [String], with launcher: SuiteBuild.Launcher, _ environment: [String: String]) throws
+    -> Child
   /// Terminates the process and its descendants.
   func end(_ process: pid_t) -> Child.Ending
   /// Removes the folder.

@@ -11,19 +11,22 @@ struct Linker: Sendable {
 
   /// - Parameter keepsLines: whether backtraces need source locations, which make linking slower.
   init(of plan: CompilePlan, in folder: URL, keepsLines: Bool = false) throws {
+    guard let tests = plan.tests else {
+      throw CommandError.environment("the build plan has no command that links the tests")
+    }
     let log = folder.appending(path: "linker.txt")
     let options = ["-use-ld=lld", "-v"] + (keepsLines ? [] : ["-Xlinker", "--strip-debug"])
     // Use a separate output path, so that the build's own executable is not overwritten.
     let output = ["-o", folder.appending(path: "linked").path]
     let driver = Child(
-      program: URL(filePath: plan.linkCommand[0]), arguments: options + plan.linkCommand.dropFirst() + output,
+      program: URL(filePath: tests.command[0]), arguments: options + tests.command.dropFirst() + output,
       output: .file(log))
     // On a busy machine, the driver occasionally omits the libraries from the linker command, so retry.
     for _ in 1...3 where try driver.run() == .exited(0) {
       let lines = try String(contentsOf: log, encoding: .utf8).lines
       guard let words = Self.command(in: lines),
-        let first = words.firstIndex(where: plan.objects.contains),
-        let last = words.lastIndex(where: plan.objects.contains)
+        let first = words.firstIndex(where: tests.objects.contains),
+        let last = words.lastIndex(where: tests.objects.contains)
       else { break }
       (beginning, end) = (Array(words[..<first]), Array(words[(last + 1)...]))
       return

@@ -59,7 +59,7 @@ struct ModuleCompiler {
       for module in plan.modules where module.sources.contains(where: { replacements[$0] != nil }) {
         let sources = module.sources.map { replacements[$0] ?? $0 }
         try run(
-          [module.command[0]] + Self.settings(of: module.command) + [
+          [module.command[0]] + module.settings + [
             "-whole-module-optimization", "-emit-sil", "-o", "/dev/null",
           ] + sources)
       }
@@ -89,7 +89,7 @@ struct ModuleCompiler {
   }
 
   private mutating func compile(replacing replacements: [String: String]) throws -> [String] {
-    var objects = plan.objects
+    var objects = plan.tests?.objects ?? []
     var changed: Set<String> = []
     for module in plan.modules {
       let edited = module.sources.filter { replacements[$0] != nil }
@@ -148,7 +148,7 @@ extension ModuleCompiler {
   private mutating func command(for source: String, of module: CompilePlan.Module) throws -> [String] {
     if let known = commands[source] { return known }
     let list = folder.appending(path: "commands.txt")
-    let arguments = Self.settings(of: module.command) + ["-c", "-driver-print-jobs"] + module.sources
+    let arguments = module.settings + ["-c", "-driver-print-jobs"] + module.sources
     _ = try Child(program: URL(filePath: module.command[0]), arguments: arguments, output: .result(list)).run()
     for line in ((try? String(contentsOf: list, encoding: .utf8)) ?? "").lines {
       var words = line.shellWords
@@ -170,7 +170,7 @@ extension ModuleCompiler {
   private func compile(_ module: CompilePlan.Module, replacing replacements: [String: String]) throws -> String {
     let object = products.appending(path: "\(module.name).o").path
     try run(
-      [module.command[0], "-I", products.path] + Self.settings(of: module.command) + [
+      [module.command[0], "-I", products.path] + module.settings + [
         "-whole-module-optimization", "-no-emit-module-separately-wmo", "-c", "-emit-module", "-emit-module-path",
         products.appending(path: "\(module.name).swiftmodule").path, "-o", object,
       ] + module.sources.map { replacements[$0] ?? $0 })
@@ -187,34 +187,5 @@ extension ModuleCompiler {
       output: .file(log))
     guard try compiler.run() != .exited(0) else { return }
     throw Refusal(output: CompilerOutput((try? String(contentsOf: log, encoding: .utf8)) ?? "", of: edits.path))
-  }
-
-  /// Extracts the compiler settings from a command, dropping the arguments about files and incremental builds.
-  ///
-  /// Optimization is disabled, because the interface of optimized code changes with every edit, which would force all
-  /// other files to be recompiled.
-  static func settings(of command: [String]) -> [String] {
-    let withValue: Set = [
-      "-emit-module-path", "-output-file-map", "-index-store-path", "-emit-objc-header-path", "-o", "-num-threads",
-      "-assert-config",
-    ]
-    let alone: Set = [
-      "-emit-module", "-emit-dependencies", "-incremental", "-c", "-v", "-enable-batch-mode",
-      "-serialize-diagnostics", "-parseable-output", "-emit-objc-header", "-g", "-whole-module-optimization",
-      "-O",
-    ]
-    var settings: [String] = []
-    var words = command.dropFirst()
-    while let word = words.popFirst() {
-      if word.hasPrefix("-X"), let value = words.popFirst() {
-        // The compiler forwards this argument to another tool.
-        settings += [word, value]
-      } else if withValue.contains(word) {
-        words = words.dropFirst()
-      } else if !alone.contains(word), !word.hasPrefix("@"), !word.hasPrefix("-j") {
-        settings.append(word)
-      }
-    }
-    return settings
   }
 }

@@ -21,7 +21,8 @@ struct WatchCommand: Command {
     let checkout = context.checkout
     let lessons = checkout.ownLessons(for: test.lesson, test.source)
     var watch = FolderWatch(
-      look: { checkout.labState(of: lessons, andTestsOf: test.lesson) }, wait: { usleep(Self.interval) == 0 })
+      look: { Platform.withAutoreleasePool { checkout.labState(of: lessons, andTestsOf: test.lesson) } },
+      wait: { usleep(Self.interval) == 0 })
     var changes: [String]? = []
     var isGood = false
     var reported: String?
@@ -65,7 +66,7 @@ struct WatchCommand: Command {
   @discardableResult
   private func tolerate<Result>(on terminal: Terminal, _ action: () throws -> Result) throws -> Result? {
     do {
-      return try action()
+      return try Platform.withAutoreleasePool(action)
     } catch let problem as CommandError {
       terminal.note("lab: \(problem.message)")
       return nil

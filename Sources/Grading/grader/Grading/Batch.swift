@@ -15,7 +15,7 @@ final class Batch: Sendable {
     var begin = ContinuousClock.now
   }
 
-  private let places: [SubmissionList.Place]
+  let places: [SubmissionList.Place]
   private let options: GradeOptions
   private let course: Checkout
   private let reports: GradeReports
@@ -30,7 +30,7 @@ final class Batch: Sendable {
     terminal = context.terminal
   }
 
-  /// The grades so far, in the order of the submissions.
+  /// The abridged grades so far, in the order of the submissions.
   var grades: [SubmissionGrade] {
     state.withLock { state in places.indices.compactMap { state.grades[$0] } }
   }
@@ -39,23 +39,26 @@ final class Batch: Sendable {
   /// submission, and no new one starts.
   ///
   /// - Throws: the grader's error, or `Interrupted`.
-  func grade(at checkouts: [GradingCheckout], _ examiner: Examiner) throws {
+  func grade(with examiner: Examiner, jobs: Int) throws {
     state.withLock { $0.begin = .now }
     defer { terminal.endProgress() }
-    let earlier = Dictionary(reports.readGrades().map { ($0.submission, $0) }) { _, last in last }
-    try Parallel.forEach(checkouts) { checkout in
+    let earlier = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
+    try Parallel.forEach(Array(1...jobs)) { _ in
       do {
         while let (number, place) = self.takeNext() {
           do {
-            try self.grade(place, number, at: checkout, examiner, earlier)
+            try Platform.withAutoreleasePool { try self.grade(place, number, examiner, earlier) }
           } catch let interrupt as Interrupted {
             throw interrupt
+          } catch is Workspace.Modified {
+            throw CommandError.failed(
+              "the grader's own files changed while \(place.name.printable) was graded; check the submissions that were"
+                + " in progress, and rerun the command without the one that is responsible")
           } catch {
             // One submission must not block the class. The error is attributed to the grader only if several
-            // submissions fail, or if the course no longer builds.
+            // submissions fail.
             guard self.state.withLock({ $0.skipped.count }) < Self.maxSkipped else { throw error }
-            try checkout.restore()
-            self.skip(place, because: error)
+            self.skip(place.name, because: error)
           }
         }
       } catch {
@@ -67,6 +70,13 @@ final class Batch: Sendable {
 
   private static let maxSkipped = 3
 
+  /// Discards the grades that have changed since they were written. Without Landlock, submitted code can alter them.
+  func discardAlteredGrades() throws {
+    for grade in grades where try reports.discardIfAltered(grade) {
+      skip(grade.submission, because: CommandError.failed("its grade was altered during grading, and was discarded"))
+    }
+  }
+
   /// Throws an error that lists the submissions that could not be graded, if there are any.
   func expectAllGraded() throws {
     let skipped = state.withLock(\.skipped)
@@ -75,14 +85,14 @@ final class Batch: Sendable {
     }
   }
 
-  private func skip(_ place: SubmissionList.Place, because error: any Error) {
-    state.withLock { $0.skipped.append(place.name) }
+  private func skip(_ name: String, because error: any Error) {
+    state.withLock { $0.skipped.append(name) }
     terminal.endProgress()
-    terminal.note("\(place.name.printable): \((error as? CommandError)?.message ?? error.localizedDescription)")
+    terminal.note("\(name.printable): \((error as? CommandError)?.message ?? error.localizedDescription)")
   }
 
   private func grade(
-    _ place: SubmissionList.Place, _ number: Int, at checkout: GradingCheckout, _ examiner: Examiner,
+    _ place: SubmissionList.Place, _ number: Int, _ examiner: Examiner,
     _ earlier: [String: SubmissionGrade]
   ) throws {
     let submission = try Submission(at: place.url, and: place.others, of: course, limits: options.archives)
@@ -90,15 +100,16 @@ final class Batch: Sendable {
     let remarks = place.remarks + submission.remarks
     var place = place
     place.name = options.book.rule.name(for: place.name, digest, place.attempt, beside: earlier)
-    if var kept = earlier[place.name], kept.digest == digest, kept.remarks == remarks, !kept.isWithheld {
+    if var kept = earlier[place.name], kept.digest == digest, kept.remarks == remarks, !kept.isInconclusive {
       (kept.attempt, kept.visibility, kept.assignmentPoints) = (place.attempt, options.visibility, options.book.points)
+      if kept != earlier[place.name] { try reports.write(reports.unabridged(kept)) }
       return note(kept, number, isNew: false)
     }
     // With several submissions, progress is reported as one line per submission.
-    var grade = try examiner.grade(submission, at: place, in: checkout, on: places.count == 1 ? terminal : .silent)
+    var grade = try examiner.grade(submission, at: place, on: places.count == 1 ? terminal : .silent)
     (grade.visibility, grade.assignmentPoints) = (options.visibility, options.book.points)
     try reports.write(grade)
-    note(grade, number, isNew: true)
+    note(grade.abridged, number, isNew: true)
     if let former = earlier[place.name], former.digest != digest {
       terminal.endProgress()
       terminal.note("  This replaces an earlier submission with the same name (\(former.total)).")

@@ -1,21 +1,22 @@
 import Console
 import Course
 
-/// Grades one submission at a time in a `GradingCheckout`.
+/// Grades a submission, with a `LabTester` for each lab.
 struct Examiner: Sendable {
   let plan: GradingPlan
   /// The reference solution's results for each lesson.
   let references: [Lesson: ReferenceResults]
   let firstRelease: FirstRelease
+  var testers: [Exam: LabTester] = [:]
 
   /// Grades all labs of the plan.
   func grade(
-    _ submission: Submission, at place: SubmissionList.Place, in checkout: GradingCheckout, on terminal: Terminal
+    _ submission: Submission, at place: SubmissionList.Place, on terminal: Terminal
   ) throws -> SubmissionGrade {
     let seedBase = plan.seedBase(for: place.attempt)
     let labs = try gradeByVersion(submission, from: seedBase, on: terminal) { exam in
       terminal.note("Grading \(exam.title) …")
-      var lab = try grade(exam, of: submission, from: seedBase, at: checkout)
+      var lab = try grade(exam, of: submission, from: seedBase)
       (lab.rubric, lab.answers) = (plan.rubric, lab.counts ? submission.answers[lab.lesson] : nil)
       return lab
     }
@@ -25,35 +26,35 @@ struct Examiner: Sendable {
   }
 
   private func grade(
-    _ exam: Exam, of submission: Submission, from seedBase: UInt64, at checkout: GradingCheckout
+    _ exam: Exam, of submission: Submission, from seedBase: UInt64
   ) throws -> LabGrade {
     var reference = references[exam.lesson] ?? ReferenceResults()
     let missing = exam.own.filter { submission.files(of: $0).isEmpty }
     guard !missing.contains(exam.lesson) else { return LabGrade(missing: exam, reference: reference) }
+    guard let tester = testers[exam] else { preconditionFailure("\(exam.title) is not in the plan") }
     let own = exam.own.reduce(into: [:]) { $0.merge(submission.files(of: $1)) { $1 } }
     if plan.countsParts || plan.rubric != nil {
-      reference = try reference.fitting(exam.lesson.form(of: own), of: exam.lesson, at: checkout.package)
+      reference = try reference.fitting(exam.lesson.form(of: own), of: exam.lesson, at: tester.workspace.shared.package)
     }
     let begin = ContinuousClock.now
-    let finding = try checkout.examine(exam, with: own, from: seedBase, reference: reference)
+    let finding: LabTester.Finding
+    do {
+      finding = try tester.test(own, from: seedBase, reference: reference)
+    } catch let fault as MachineFault {
+      return LabGrade(withheld: exam, because: "\(fault.reason). Rerun the command to retry", reference: reference)
+    }
     var lab = LabGrade(
-      exam, finding, reference: reference, plan: plan, remarks: remarks(on: own, exam, checkout.course),
+      exam, finding, reference: reference, plan: plan, remarks: remarks(on: own, exam, tester.workspace.course),
       seconds: (ContinuousClock.now - begin) / .seconds(1))
-    let starter = checkout.course.untouched(exam.lesson, beside: own)
+    let starter = tester.workspace.course.untouched(exam.lesson, beside: own)
     let files = starter.merging(submission.files(of: exam.lesson)) { $1 }
     lab.openHoles = holes(in: starter).filter(holes(in: files).contains)
-    lab.doubt = lab.implausibility(holes: holes(in: starter).count, reachesSystem: reachesSystem(files))
+    if case .tested(_, let systemReferences) = finding { lab.doubt = systemReferences?.remark }
     return lab
   }
 
   private func holes(in files: [String: String]) -> [String] {
     files.flatMap { OpenHole.holes(in: $1, of: $0).map(\.number) }.sorted(by: OpenHole.precedes)
-  }
-
-  /// Whether the code has an obvious means of writing test results.
-  private func reachesSystem(_ files: [String: String]) -> Bool {
-    !needlessImports(in: files).isEmpty
-      || files.values.contains { ["@_", "unsafeBitCast"].contains(where: $0.containsBytes) }
   }
 
   /// Remarks about missing files, unchanged files and unexpected imports.
@@ -67,11 +68,28 @@ struct Examiner: Sendable {
   }
 }
 
+extension Examiner {
+  /// Prepares each lab of the plan with its reference solution, whose results define the tests.
+  init(plan: GradingPlan, in workspace: Workspace, limits: Limits, context: Context) throws {
+    var (testers, references) = ([Exam: LabTester](), [Lesson: ReferenceResults]())
+    for exam in plan.exams {
+      let tester = try LabTester(of: exam, in: workspace, plan: plan, limits: limits)
+      try tester.buildReference(on: context.terminal)
+      if exam.stack == .reference { references[exam.lesson] = try tester.referenceResults(on: context.terminal) }
+      testers[exam] = tester
+    }
+    let firstRelease = FirstRelease(in: context.checkout, on: context.terminal)
+    self.init(plan: plan, references: references, firstRelease: firstRelease, testers: testers)
+  }
+}
+
 /// Remarks about imports of system modules. A student may not know that no lesson needs them.
 private func needlessImports(in files: [String: String]) -> [String] {
   let course = Set(Lesson.all.flatMap { [$0.name] + $0.modules } + ["Vocabulary", "Bytes", "Holes"])
   return files.sorted { $0.key < $1.key }.compactMap { path, text in
-    let modules = text.lines.compactMap { $0.wholeMatch(of: /\s*import (\w+)\s*/).map { String($0.1) } }
+    let modules = text.lines.filter { $0.hasPrefix("import ") }.compactMap {
+      $0.prefixMatch(of: /import (?:[a-z]+ )?(\w+)/).map { String($0.1) }
+    }
     let needless = Set(modules).subtracting(course).sorted()
     return needless.isEmpty ? nil : "\(path) imports \(shortList(needless)), which no lesson needs"
   }

@@ -1,7 +1,6 @@
 import Console
 import Course
 import Foundation
-import Synchronization
 
 /// `lab grade`: builds and tests submissions, and writes their grades.
 struct GradeCommand {
@@ -35,29 +34,30 @@ struct GradeCommand {
     let all = try listSubmissions(options.book, unpackingInto: scratch)
     let places = options.shard?.part(of: all) ?? all
     try requireSolutions()
-    let course = try CourseCopy(of: context.checkout)
+    let course = try CourseCopy(of: context.checkout, for: options.labs)
     let names = Set(all.map(\.name))
     let received =
       try reports.readUngraded(counting: options.book.rule).filter { !names.contains($0.submission) }
       + all.map { ReceivedSubmission($0, isInThisShard: places.contains($0)) }
     // Refuse an unusable roster now, not after hours of grading.
-    try keeper.book(reports.readGrades(), received: received, isShard: options.shard != nil, on: terminal)
+    try keeper.book(reports.readAbridgedGrades(), received: received, isShard: options.shard != nil, on: terminal)
 
     try lock(reports.makeFolder())
-    try lock(context.checkout.makeFolder(".build/lab/grade"))
+    let folder = Checkout(root: try context.checkout.makeFolder(Workspace.path))
+    try lock(folder.root)
     try FolderAccess.require(toReach: context.checkout.root)
     noteIsolation()
     let plan = try GradingPlan(
-      for: options, course: try course.digest(with: context.checkout), tools: try .current(),
-      kept: try reports.readPlan())
+      for: options, course: try course.behaviorDigest(with: context.checkout, cache: folder), tools: try .current(),
+      kept: reports.gradeFiles.isEmpty ? nil : try reports.readPlan())
     try reports.write(plan)
     try reports.write(received)
     // With few submissions and many shards, some shards are empty.
-    guard !places.isEmpty else { return try conclude([], keeper, reports) }
+    guard !places.isEmpty else { return try conclude(after: 0, keeper, reports) }
 
     let batch = Batch(places: places, options: options, reports: reports, context: context)
-    let judge = try Judge(of: course, in: context.checkout)
-    try grade(batch, at: try checkouts(for: places.count, course, judge, plan), keeper, reports)
+    let workspace = try Workspace(at: folder, for: course, countsParts: plan.countsParts, on: terminal)
+    try grade(batch, by: plan, in: workspace, keeper, reports)
   }
 
   private func listSubmissions(_ book: BookOptions, unpackingInto scratch: URL) throws -> [SubmissionList.Place] {
@@ -95,19 +95,23 @@ struct GradeCommand {
   }
 
   private func grade(
-    _ batch: Batch, at checkouts: [GradingCheckout], _ keeper: BookKeeper, _ reports: GradeReports
+    _ batch: Batch, by plan: GradingPlan, in workspace: Workspace, _ keeper: BookKeeper, _ reports: GradeReports
   ) throws {
-    let examiner = Examiner(
-      plan: checkouts[0].plan, references: try prepare(checkouts),
-      firstRelease: FirstRelease(in: context.checkout, on: terminal))
-    do {
-      try batch.grade(at: checkouts, examiner)
-    } catch {
+    // The judge and a submission's servers alternate, so each job uses one CPU.
+    let machine = ProcessInfo.processInfo
+    let mebibytes = Int(machine.physicalMemory >> 20)
+    let capacity = min(machine.activeProcessorCount, max(1, mebibytes / Limits.enoughMebibytes))
+    let jobs = min(batch.places.count, options.jobs ?? capacity)
+    let examiner = try Examiner(
+      plan: plan, in: workspace, limits: options.limits.fitting(mebibytes: mebibytes / jobs), context: context)
+    let result = Result { try batch.grade(with: examiner, jobs: jobs) }
+    if Isolation.current.landlock == 0 { try batch.discardAlteredGrades() }
+    if case .failure(let error) = result {
       // The grades so far are useful, and the same command continues from here.
-      _ = try? keeper.write(book(with: batch.grades, keeper, reports))
+      _ = try? keeper.write(book(keeper, reports))
       throw error
     }
-    try conclude(batch.grades, keeper, reports)
+    try conclude(after: batch.grades.count, keeper, reports)
     try batch.expectAllGraded()
   }
 
@@ -126,49 +130,16 @@ struct GradeCommand {
     }
   }
 
-  private func checkouts(
-    for submissions: Int, _ course: CourseCopy, _ judge: Judge, _ plan: GradingPlan
-  ) throws -> [GradingCheckout] {
-    // The judge and a submission's servers alternate, so each job uses one CPU.
-    let machine = ProcessInfo.processInfo
-    let room = max(1, Int(machine.physicalMemory >> 20) / Limits.enoughMebibytes)
-    let count = min(submissions, options.jobs ?? min(machine.activeProcessorCount, room))
-    return try (1...count).map {
-      try GradingCheckout(number: $0, of: count, course: course, judge: judge, plan: plan, in: context.checkout)
-    }
-  }
-
-  /// Builds the code that all submissions share, and runs the reference solution to discover the tests.
-  private func prepare(_ checkouts: [GradingCheckout]) throws -> [Lesson: ReferenceResults] {
-    let plan = checkouts[0].plan
-    terminal.note("Building the tests …")
-    try checkouts[0].judge.prepare(plan.lessons, on: terminal)
-    let results = Mutex<[Lesson: ReferenceResults]>([:])
-    try Parallel.forEach(checkouts) { [terminal] checkout in
-      let terminal = checkout.isFirst ? terminal : .silent
-      for exam in plan.exams {
-        terminal.note("Preparing \(exam.title) with the reference solution …")
-        try checkout.prepare(exam, on: terminal)
-        guard checkout.isFirst, exam.stack == .reference else { continue }
-        let reference = try checkout.playReference(exam.lesson)
-        results.withLock { $0[exam.lesson] = reference }
-      }
-    }
-    return results.withLock { $0 }
-  }
-
-  private func conclude(_ grades: [SubmissionGrade], _ keeper: BookKeeper, _ reports: GradeReports) throws {
-    // Write the grades again: without a sandbox, a submission can alter the grades of earlier ones.
-    for grade in grades { try reports.write(grade) }
-    let earlier = reports.readGrades(with: grades).count - grades.count
+  private func conclude(after count: Int, _ keeper: BookKeeper, _ reports: GradeReports) throws {
+    let earlier = reports.gradeFiles.count - count
     if earlier > 0 { terminal.note("\(options.output) also contains \(counted(earlier, "earlier grade")).") }
-    try keeper.publish(book(with: grades, keeper, reports), options.format, in: context)
+    try keeper.publish(book(keeper, reports), options.format, in: context)
   }
 
-  private func book(with grades: [SubmissionGrade], _ keeper: BookKeeper, _ reports: GradeReports) throws -> Gradebook {
+  private func book(_ keeper: BookKeeper, _ reports: GradeReports) throws -> Gradebook {
     if keeper.options.missing == .zero { try reports.requireReadableGrades() }
     return try keeper.book(
-      reports.readGrades(with: grades), received: reports.readUngraded(counting: keeper.options.rule),
+      reports.readAbridgedGrades(), received: reports.readUngraded(counting: keeper.options.rule),
       isShard: options.shard != nil, on: terminal)
   }
 }

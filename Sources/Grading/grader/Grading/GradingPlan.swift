@@ -22,7 +22,7 @@ struct GradingPlan: Codable, Equatable {
   /// Whether each student is tested with different seeds.
   let hasOwnSeeds: Bool
   let limits: Limits
-  /// A digest of the course's tests and solutions, and of their dependencies.
+  /// The `behaviorDigest` of the labs' tests and solutions, and of their dependencies.
   let course: String
   /// The tools that build and test the submissions.
   let tools: Tools
@@ -78,7 +78,10 @@ extension GradingPlan {
     countsParts = rubric.map { !$0.onlyUnforgeable } ?? options.countsParts
     seeds = options.seeds
     hasOwnSeeds = options.hasOwnSeeds
-    limits = options.limits
+    // A higher --time-limit only lets submissions finish that have no mark yet, so the stored grades remain valid.
+    var limits = options.limits
+    limits.seconds = min(limits.seconds, kept?.limits.seconds ?? .max)
+    self.limits = limits
     self.course = course
     self.tools = tools
     seedBase = options.seedBase ?? kept?.seedBase ?? UInt64.random(in: 1_000_000..<1_000_000_000_000)
@@ -88,9 +91,10 @@ extension GradingPlan {
       canRemark
       ? "apply the new one with `lab grade merge`, using --settings and a new --output"
       : "grade into a new folder, and compare the two with `lab grade compare`"
+    let withdrawal = kept?.course == course ? "" : ". To only withdraw a test, restore it and give it 0 in the rubric"
     throw CommandError.usage(
       "\(options.output) contains grades that were produced with a different \(difference) (see its \(Self.file));"
-        + " \(remedy)")
+        + " \(remedy)\(withdrawal)")
   }
 
   /// The first difference between two plans, as a noun that follows "a different"; nil if they are equal.

@@ -9,7 +9,7 @@ extension LabGrade {
   ///   - reference: the reference solution's results, which list all tests that count and their points.
   ///   - remarks: the remarks so far.
   init(
-    _ exam: Exam, _ finding: GradingCheckout.Finding, reference: ReferenceResults, plan: GradingPlan, remarks: [String],
+    _ exam: Exam, _ finding: LabTester.Finding, reference: ReferenceResults, plan: GradingPlan, remarks: [String],
     seconds: Double
   ) {
     var remarks = remarks
@@ -18,7 +18,7 @@ extension LabGrade {
     switch finding {
     case .notCompiled(let output): state = .notCompiled(output.cut(to: 20_000))
     case .notTested(let why): state = .stopped(why)
-    case .tested(let outcome, let hasMeddled):
+    case .tested(let outcome, _):
       state = Self.state(of: outcome, tests: reference.all.count, plan)
       tests = zip(tests, reference.all).map { test, reference in
         guard var result = outcome.results.first(where: { $0.test == test.test }) else { return test }
@@ -26,8 +26,12 @@ extension LabGrade {
         if plan.rubric != nil { result.failures.removeAll(where: \.isUnjudged) }
         return TestGrade(test, result, reference, exam)
       }
-      if hasMeddled { remarks.append("modified the grader's files during the tests; they were restored") }
-      remarks += Self.remarks(on: outcome) + (plan.rubric == nil ? Self.remarks(on: tests) : [])
+      // A remark may contain text from the submission's process, which can read the hidden tests that it runs.
+      let visible = outcome.results.filter { reference.traits[$0.test]?.contains(.hidden) != true }
+      if tests.contains(where: { $0.rule == TestResult.interfaceRule }) {
+        remarks.append("the hidden component tests do not compile with these files, so they count as failed")
+      }
+      remarks += Self.remarks(on: visible) + (plan.rubric == nil ? Self.remarks(on: tests) : [])
     }
     self.init(
       lesson: exam.lesson.number, title: exam.lesson.title, stack: exam.stack, state: state, tests: tests,
@@ -49,16 +53,15 @@ extension LabGrade {
     case .hangs, nil: break
     }
     if outcome.results.isEmpty {
-      let words = outcome.unexplained.map { ": \($0)" } ?? ""
-      return .stopped("the test process exited before the first test, or its results were destroyed\(words)")
+      return .stopped("the test process exited before the first test, or its results were destroyed")
     }
     return outcome.results.count < count ? .stopped("the test process was terminated between two tests") : .graded
   }
 
-  private static func remarks(on outcome: SuiteRunner.Outcome) -> [String] {
-    let deaths = Dictionary(grouping: outcome.results.compactMap(\.death), by: \.summary)
+  private static func remarks(on results: [TestResult]) -> [String] {
+    let deaths = Dictionary(grouping: results.compactMap(\.death), by: \.summary)
     let counts = deaths.sorted { $0.key < $1.key }.map { "\(counted($1.count, "test")): \($0)" }
-    let changeable = outcome.results.count { $0.properties.contains("Determinism") }
+    let changeable = results.count { $0.properties.contains("Determinism") }
     return counts + (changeable == 0 ? [] : ["not deterministic in \(counted(changeable, "test"))"])
   }
 

@@ -11,9 +11,6 @@ extension LabGrade {
     init(_ tests: [TestGrade]) {
       (points, of) = (tests.reduce(0) { $0 + $1.points }, tests.reduce(0) { $0 + $1.of })
     }
-
-    var share: Double { Double(points) / Double(max(1, of)) }
-    var text: String { "\(points) of \(of)" }
   }
 
   var mark: Mark? {
@@ -29,17 +26,6 @@ extension LabGrade {
 
   /// The tests whose verdicts come from the judge.
   var unforgeable: Subtotal { Subtotal(activeTests.filter { !$0.isReported }) }
-
-  /// Describes self-reported results that are much better than the judge's. Unfinished work is like that too, because
-  /// the servers need every hole, so the results are also compared with the share of the lab's `holes` that is filled.
-  ///
-  /// - Parameter reachesSystem: whether the code uses system functions, which no lab needs.
-  func implausibility(holes: Int, reachesSystem: Bool) -> String? {
-    let reported = Subtotal(tests.filter(\.isReported))
-    let filled = openHoles.isEmpty || reachesSystem ? 0 : 1 - Double(openHoles.count) / Double(holes)
-    guard reported.share - max(unforgeable.share, filled) > (reachesSystem ? 0.1 : 0.5) else { return nil }
-    return "check for forgery: self-reported tests \(reported.text), unforgeable tests \(unforgeable.text)"
-  }
 }
 
 extension SubmissionGrade {
@@ -57,6 +43,6 @@ extension SubmissionGrade {
     return grade
   }
 
-  /// The implausible results, for the instructor.
+  /// The system functions that the labs refer to, for the instructor.
   var doubts: [String] { labs.compactMap { lab in lab.doubt.map { "\(lab.name): \($0)" } } }
 }

@@ -1,7 +1,7 @@
 import Course
 
 /// The reference solution's results for a lesson, which define the tests that count.
-struct ReferenceResults: Equatable {
+struct ReferenceResults: Codable, Equatable {
   /// The tests that the judge runs.
   var judged: [TestResult] = []
   /// The tests that run in the submission's own process, if they count.

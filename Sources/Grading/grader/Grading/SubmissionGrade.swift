@@ -72,7 +72,7 @@ struct LabGrade: Codable, Equatable {
   var openHoles: [String] = []
   /// The contents of `answers.md`.
   var answers: String?
-  /// Why the self-reported results are implausible, if they are. The student's page does not show it.
+  /// The remark about the `SystemReferences`, if there are any. The student's page does not show it.
   var doubt: String?
 
   /// What replaces the tests in an abridged grade.

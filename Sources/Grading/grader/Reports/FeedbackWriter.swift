@@ -58,7 +58,7 @@ struct FeedbackWriter {
       files: [GradeReports.document, "index.html", "results.json", Self.uploadFile])
     if let written = cache.read(), written.inputs == inputs { return written }
 
-    let page = GradePage(grade: try reports.unabridged(grade), rows: rows, settings: settings)
+    let page = GradePage(grade: try reports.unabridged(grade).withoutHiddenDetails, rows: rows, settings: settings)
     let html = page.html
     try output.write(html, to: "\(folder)/index.html")
     // The file has one score, so it cannot include points that differ within a team.

@@ -28,6 +28,15 @@ extension GradeReports {
     return full
   }
 
+  /// Removes a stored grade unless it matches its abridged form, and returns whether it did.
+  func discardIfAltered(_ abridged: SubmissionGrade) throws -> Bool {
+    let folder = Self.folder(of: abridged.submission)
+    let path = "\(folder)/\(Self.document)"
+    if grade(in: path)?.abridged == abridged, abridgedGrade(in: path) == abridged { return false }
+    try FolderTree(output.url(folder)).remove()
+    return true
+  }
+
   func abridgedGrade(in path: String) -> SubmissionGrade? { cachedGrade(in: path) ?? grade(in: path)?.abridged }
 
   func cachedGrade(in path: String) -> SubmissionGrade? {

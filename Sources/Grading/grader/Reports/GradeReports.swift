@@ -27,9 +27,10 @@ struct GradeReports: Sendable {
   func write(_ grade: SubmissionGrade) throws {
     precondition(!grade.isAbridged, "storing an abridged grade would lose its tests")
     let folder = Self.folder(of: grade.submission)
-    try output.write(GradePage(grade: grade).html, to: "\(folder)/index.html")
-    try output.write(GradescopeResults(grade).json() + "\n", to: "\(folder)/results.json")
-    try output.write(JUnitReport(grade: grade).xml, to: "\(folder)/junit.xml")
+    let shown = grade.withoutHiddenDetails
+    try output.write(GradePage(grade: shown).html, to: "\(folder)/index.html")
+    try output.write(GradescopeResults(shown).json() + "\n", to: "\(folder)/results.json")
+    try output.write(JUnitReport(grade: shown).xml, to: "\(folder)/junit.xml")
     // Written last, so that its presence implies that the other files exist.
     try output.write(grade.json() + "\n", to: "\(folder)/\(Self.document)")
     cacheGrade(in: "\(folder)/\(Self.document)")
@@ -145,12 +146,5 @@ struct GradeReports: Sendable {
     // Version 1 did not interpret the file names of learning systems.
     if grade.attempt == nil, grade.testsVersion == .first { grade.attempt = Attempt(named: grade.submission) }
     return grade
-  }
-
-  /// These grades, and the stored grades of all other submissions, in folder order.
-  func readGrades(with new: [SubmissionGrade]) -> [SubmissionGrade] {
-    let names = Set(new.map(\.submission))
-    let all = readGrades().filter { !names.contains($0.submission) } + new
-    return all.map { (Self.folder(of: $0.submission), $0) }.sorted { $0.0 < $1.0 }.map(\.1)
   }
 }

@@ -16,7 +16,10 @@ struct GradeSummary {
   /// The failed tests of a submission, and the labs without a grade.
   private func remainder(of grade: SubmissionGrade) -> String {
     let state = grade.outcome == "graded" ? [] : [grade.outcome]
-    let failed = grade.labs.flatMap(\.tests).filter { !$0.passed && $0.wasRun }.map(\.test)
+    let failed = grade.labs.map(\.totals).flatMap { totals in
+      let names = totals.failed.isEmpty ? [] : totals.testNames.lines
+      return totals.failed.filter(names.indices.contains).map { names[$0] }
+    }
     let tests = failed.isEmpty ? [] : ["\(counted(failed.count, "test")) failed: \(failed.joined(separator: ", "))"]
     return (state + tests).joined(separator: "; ")
   }

@@ -21,11 +21,9 @@ struct Sandbox: TestSandbox {
   /// The program that hosts the submission's servers; nil if the tests are linked with the submission.
   private let servers: URL?
 
-  private static let prefix = "sandbox-"
-
   /// Creates a sandbox in the folder that contains all sandboxes and the tests' output.
   init(in place: URL, servers: URL?, limits: Limits) throws {
-    folder = place.appending(path: "\(Self.prefix)\(UUID().uuidString)")
+    folder = place.appending(path: "sandbox-\(UUID().uuidString)")
     output = place.appending(path: "tests.txt")
     (self.limits, self.servers) = (limits, servers)
     try FolderAccess.require(toReach: servers ?? place)
@@ -42,15 +40,15 @@ struct Sandbox: TestSandbox {
   }
 
   /// Returns the supervisor process that runs the tests. They are confined only if they contain submitted code.
-  func child(running tests: [String], of build: SuiteBuild, _ variables: [String: String]) throws -> Child {
+  func child(running tests: [String], with launcher: SuiteBuild.Launcher, _ variables: [String: String]) throws -> Child
+  {
     let grader = try Self.ownProgram.path
-    let launcher = try build.launcher()
     let command = [launcher.program.path] + launcher.arguments + tests
     let environment = environment(variables).merging(launcher.environment) { $1 }
     guard servers != nil else {
       // Tests run on Dispatch, which traps if it cannot read its threads' status in /proc. Server processes may not
       // read /proc because it reveals the seeds, but this process already knows them.
-      let readable = [launcher.program.deletingLastPathComponent(), URL(filePath: "/proc")]
+      let readable = [launcher.program, URL(filePath: "/proc")]
       let policy = policy(writing: [folder], reading: readable)
       return Child(
         program: URL(filePath: grader),
@@ -75,6 +73,8 @@ struct Sandbox: TestSandbox {
 
   func end(_ process: pid_t) -> Child.Ending { ProcessTree.ask(process, within: 3) }
 
+  func remove() throws { try FolderTree(folder).remove() }
+
   /// The tests' environment. Only allowlisted variables are passed on, so that credentials elsewhere in the grader's
   /// environment do not reach submitted code.
   private func environment(_ variables: [String: String]) -> [String: String] {
@@ -94,17 +94,5 @@ struct Sandbox: TestSandbox {
       }
       return program
     }
-  }
-}
-
-// MARK: Cleanup
-
-extension Sandbox {
-  func remove() throws { try FolderTree(folder).remove() }
-
-  /// Removes the sandboxes that interrupted runs have left behind.
-  static func sweep(_ place: URL) throws {
-    let names = (try? FileManager.default.contentsOfDirectory(atPath: place.path)) ?? []
-    for name in names where name.hasPrefix(prefix) { try FolderTree(place.appending(path: name)).remove() }
   }
 }

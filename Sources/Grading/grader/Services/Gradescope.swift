@@ -26,8 +26,6 @@ enum Gradescope {
     cp -r Labs "$first/submission"
     SUBMISSION=$first/submission RESULTS=$first/results bash /autograder/source/run_autograder
     grep -q '"score"' "$first/results/results.json" || { cat "$first/results/results.json" && exit 1; }
-    # Docker rounds modification times to seconds, which would invalidate the builds. run_autograder restores them.
-    find .build/lab/grade -type f -printf '%T@ %p\0' >/autograder/file-times
 
     """#
 
@@ -66,9 +64,6 @@ enum Gradescope {
 
     export PATH="/autograder/swift/usr/bin:$PATH"
     cd /autograder/course
-    if [ -e /autograder/file-times ]; then
-      while read -r -d '' time file; do touch -c -d "@$time" "$file"; done </autograder/file-times
-    fi
     grades=$(mktemp -d)
     # A folder with a Moodle name is one submission, whatever it contains.
     submission=$(mktemp -d)/student_1_assignsubmission_file

@@ -37,8 +37,25 @@ final class FirstRelease: Sendable {
         ["--labs", lessons.map { "\($0.number)" }.joined(separator: ","), "--seed-base", "\(seedBase)"]
         + ["--time-limit", "\(plan.limits.seconds)", "--memory-limit", "\(plan.limits.mebibytes)"]
       let seeds = plan.seeds.map { ["--seeds", "\($0)"] } ?? []
-      return try run(lab, options + seeds + (plan.isCumulative ? ["--cumulative"] : []), on: submission, plan.limits)
+      return try Self.confirmingTimeouts {
+        try run(lab, options + seeds + (plan.isCumulative ? ["--cumulative"] : []), on: submission, plan.limits)
+      }
     }
+  }
+
+  /// That release measures wall time, so a timeout counts only if a second grading has the same ones.
+  static func confirmingTimeouts(_ grade: () throws -> [LabGrade]) throws -> [LabGrade] {
+    func timeouts(_ labs: [LabGrade]) -> [String] {
+      // Its grades record a timeout only in words, which can no longer change.
+      labs.flatMap(\.tests).filter { $0.headline?.contains("did not come to an end") == true }.map(\.test)
+    }
+    let first = try grade()
+    guard !timeouts(first).isEmpty else { return first }
+    let second = try grade()
+    guard timeouts(second).isEmpty || timeouts(second) == timeouts(first) else {
+      throw CommandError.environment("different tests timed out in two attempts. Rerun the command on an idle machine")
+    }
+    return second
   }
 
   private func run(_ lab: URL, _ options: [String], on submission: Submission, _ limits: Limits) throws -> [LabGrade] {

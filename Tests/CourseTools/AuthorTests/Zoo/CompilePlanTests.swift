@@ -38,8 +38,8 @@ struct CompilePlanTests {
     #expect(plan.modules[1].imports == ["A"])
     #expect(plan.modules[1].sources == ["/p/Sources/B/b.swift"])
     #expect(plan.modules[1].command == ["/usr/bin/swiftc", "-module-name", "B", "-j2", "-Onone"])
-    #expect(plan.linkCommand == ["/usr/bin/swiftc", "-o", "/s/T"])
-    #expect(plan.objects == ["/s/A.build/a.swift.o", "/s/B.build/b.swift.o"])
+    #expect(plan.tests?.command == ["/usr/bin/swiftc", "-o", "/s/T"])
+    #expect(plan.tests?.objects == ["/s/A.build/a.swift.o", "/s/B.build/b.swift.o"])
   }
 
   @Test("an invalid plan is rejected", arguments: ["", "  \"C.A.module\":\n    args: [\"-c\"]\n"])
@@ -55,7 +55,7 @@ struct CompilePlanTests {
       "-assert-config", "Debug",
     ]
     #expect(
-      ModuleCompiler.settings(of: command) == [
+      CompilePlan.Module(name: "A", sources: [], command: command, imports: []).settings == [
         "-module-name", "A", "-I", "/s/Modules", "-Xcc", "-g", "-Onone", "-package-name", "p",
       ])
   }

@@ -25,7 +25,8 @@ struct ModuleCompilerTests {
       }
       let plan = CompilePlan(
         modules: [module("A", importing: []), module("B", importing: ["A"])],
-        objects: ["/old/A.build/A.swift.o", "/old/A.build/Other.swift.o", "/old/B.build/B.swift.o"])
+        tests: CompilePlan.Link(
+          command: [], objects: ["/old/A.build/A.swift.o", "/old/A.build/Other.swift.o", "/old/B.build/B.swift.o"]))
       let ending = try Child(
         program: URL(filePath: swiftc),
         arguments: [

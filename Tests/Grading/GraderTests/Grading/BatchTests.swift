@@ -9,7 +9,7 @@ import Testing
 
 @Suite("A batch of submissions", .deadline)
 struct BatchTests {
-  @Test("a submission that cannot be graded is reported, and the rest are still graded")
+  @Test("a submission that cannot be graded, or whose grade is altered, is reported, and the rest are still graded")
   func goesOn() throws {
     try withCheckout(of: ["Package.swift", "all/ann/Labs/a.swift", "all/ben/Labs/a.swift", "all/cyd/Labs/a.swift"]) {
       folder in
@@ -18,9 +18,6 @@ struct BatchTests {
       options.labs = []
       let plan = try GradingPlan(
         for: options, course: "x", tools: GradingPlan.Tools(compiler: "Swift", sandbox: 7), kept: nil)
-      let course = try CourseCopy(of: folder)
-      let checkout = try GradingCheckout(
-        number: 1, of: 1, course: course, judge: Judge(of: course, in: folder), plan: plan, in: folder)
       // A file stands where the grade of one is to be written.
       try folder.write("", to: "grades/\(GradeReports.folder(of: "ben"))")
 
@@ -30,12 +27,17 @@ struct BatchTests {
         reports: GradeReports(in: URL(filePath: output)), context: Context(checkout: folder, terminal: printed.terminal)
       )
       let examiner = Examiner(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
-      try batch.grade(at: [checkout], examiner)
+      try batch.grade(with: examiner, jobs: 1)
       let problem = #expect(throws: CommandError.self) { try batch.expectAllGraded() }
       #expect(problem?.message.contains("ben") == true)
       #expect(printed.notes.contains("ben: cannot write"))
       #expect(batch.grades.map(\.submission) == ["ann", "cyd"])
       #expect(GradeReports(in: URL(filePath: output)).readGrades().map(\.isolation) == [.current, .current])
+
+      let path = "grades/\(GradeReports.folder(of: "cyd"))/grade.json"
+      try folder.write(folder.text(of: path).replacing("\"visible\"", with: "\"hidden\""), to: path)
+      try batch.discardAlteredGrades()
+      #expect(GradeReports(in: URL(filePath: output)).readGrades().map(\.submission) == ["ann"])
     }
   }
 }

@@ -11,19 +11,17 @@ struct CourseCopyTests {
   func formerNames() throws {
     let (component, server) = ("Labs/7-Availability/Tenure.swift", "Labs/7-Availability/AvailableServer.swift")
     let copy = try CourseCopy(of: .own)
-    try withCheckout(of: []) { package in
-      try copy.lay([component: "public struct Tenure {}"], in: package)
-      #expect(try package.text(of: server).contains("var tenure: Tenure?"))
-      try copy.lay([component: try #require(copy.files[component])], in: package)
-      #expect(try package.text(of: server) == copy.files[server])
-    }
+    let former = copy.completing([component: "public struct Tenure {}"], of: Lesson.all)
+    #expect(former[server]?.contains("var tenure: Tenure?") == true)
+    let current = copy.completing([component: try #require(copy.files[component])], of: Lesson.all)
+    #expect(current[server] == copy.files[server])
   }
 
   @Test("stray files in Labs/ are not copied")
   func takesNothingElse() throws {
     let files = [
       "Package.swift", "Sources/1-LeaderElection/Election.swift", "Sources/0-Vocabulary/Term.swift",
-      "Tests/1-LeaderElection/Votes.swift", "Labs/1-LeaderElection/README.md", "Labs/1-LeaderElection/Election.swift",
+      "Tests/1-LeaderElection/Votes.swift", "Labs/1-LeaderElection/Election.swift",
     ]
     let strays = [
       "Labs/1-LeaderElection/Attempt.swift", "Labs/1-LeaderElection/Old/Election.swift", "Labs/Notes.swift",
@@ -36,16 +34,31 @@ struct CourseCopyTests {
     }
   }
 
-  @Test("the previous submission's files are removed, even if names differ only in Unicode normalization")
-  func forgets() throws {
+  @Test(
+    "only a change that can affect a lab's results changes its digest",
+    arguments: [
+      (
+        "Tests/1-LeaderElection/Hidden/A.swift", #"@Test("New") func a() {  check(1, "x", "It has failed.") } // b"#,
+        true
+      ),
+      ("Tests/1-LeaderElection/Hidden/A.swift", #"@Test("Old") func a() { check(2, "x", "It is wrong.") }"#, false),
+      ("Tests/1-LeaderElection/Hidden/A.swift", #"@Test("Old") func a() { check(1, "y", "It is wrong.") }"#, false),
+      ("Tests/1-LeaderElection/points.txt", "# Votes\nA/a   1", true),
+      ("Tests/1-LeaderElection/points.txt", "A/a 2", false),
+      ("Tests/2-LogReplication/points.txt", "draft", true), ("Sources/2-LogReplication/A.swift", "struct {", true),
+      ("Labs/1-LeaderElection/README.md", "Text", true), ("Sources/1-LeaderElection/A.swift", "struct A {}", false),
+    ])
+  func digests(path: String, text: String, isSame: Bool) throws {
     try withCheckout(of: ["Package.swift"]) { checkout in
-      let copy = try CourseCopy(of: checkout)
-      let package = Checkout(root: try checkout.makeFolder("copy"))
-      let names = ["Wa\u{308}hler", "W\u{E4}hler"].map { "Labs/1-LeaderElection/\($0).swift" }
-      for name in names {
-        try copy.lay([name: "struct Voter {}"], in: package)
-        #expect(package.files(below: "Labs") == [name])
+      func digest() throws -> String {
+        try CourseCopy(of: checkout, for: [Lesson.all[0]]).behaviorDigest(with: checkout, cache: checkout)
       }
+      let test = #"@Test("Old") func a() { check(1, "x", "It is wrong.") }"#
+      try checkout.write(test, to: "Tests/1-LeaderElection/Hidden/A.swift")
+      try checkout.write("A/a 1", to: "Tests/1-LeaderElection/points.txt")
+      let before = try digest()
+      try checkout.write(text, to: path)
+      #expect(try (digest() == before) == isSame)
     }
   }
 

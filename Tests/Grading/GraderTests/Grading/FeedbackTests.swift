@@ -51,19 +51,21 @@ struct FeedbackTests {
     #expect(!results.output.contains("caps the mark"))
   }
 
-  @Test(
-    "self-reported results are doubted only if neither the servers nor the filled holes explain them",
-    arguments: [
-      (0, 0, false, true), (0, 16, false, true), (0, 3, false, false), (0, 3, true, true), (80, 0, false, false),
-      (100, 0, true, false),
-    ])
-  func doubts(judged: Int, openHoles: Int, reachesSystem: Bool, isDoubted: Bool) {
-    var reported = SampleGrades.test("Parts/a", of: 30)
-    reported.isReported = true
-    var lab = SampleGrades.lab(
-      1, .reference, [reported, SampleGrades.test("A/a", of: judged), SampleGrades.failed("A/b", of: 100 - judged, "")])
-    lab.openHoles = (0..<openHoles).map { "1.\($0 + 1)" }
-    #expect((lab.implausibility(holes: 16, reachesSystem: reachesSystem) != nil) == isDoubted)
+  @Test("the report of a hidden test is stored in grade.json, and in no file for the student")
+  func hiddenReports() throws {
+    var hidden = failed("Exam/a", "CANARY", .safety, holes: ["CANARY"])
+    (hidden.traits, hidden.headline, hidden.report) = ([.hidden], "CANARY", "CANARY")
+    let lab = SampleGrades.lab(1, .reference, [hidden, failed("A/b", "Pace", .convention)])
+    let grade = SubmissionGrade(submission: "doe", digest: "1", labs: [lab])
+    try withCheckout(of: []) { folder in
+      func files(with text: String) throws -> [String] {
+        try folder.files(below: "submissions").filter { try folder.text(of: $0).contains(text) }
+      }
+      try GradeReports(in: folder.root).write(grade)
+      try GradeReports(in: folder.root).writeOverview(Gradebook([grade]))
+      #expect(try files(with: "CANARY") == ["submissions/doe/grade.json"])
+      #expect(try files(with: "Expected").count == 4)
+    }
   }
 
   @Test("a submission's answers are kept, but are not compiled")

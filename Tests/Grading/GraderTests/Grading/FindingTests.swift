@@ -29,7 +29,7 @@ struct FindingTests {
 
   private func grade(_ results: [TestResult], cut: SuiteRunner.Outcome.Cut? = nil) throws -> LabGrade {
     LabGrade(
-      exam, .tested(SuiteRunner.Outcome(results: results, cut: cut), hasMeddled: false),
+      exam, .tested(SuiteRunner.Outcome(results: results, cut: cut)),
       reference: reference, plan: try plan(), remarks: [], seconds: 1)
   }
 
@@ -46,7 +46,7 @@ struct FindingTests {
     open.failures = [Failure(property: Failure.unjudged, section: "", holes: ["1.1"], headline: "", report: "")]
     let outcome = SuiteRunner.Outcome(results: [result("A/a"), open])
     let lab = LabGrade(
-      exam, .tested(outcome, hasMeddled: false), reference: reference, plan: plan, remarks: [], seconds: 1)
+      exam, .tested(outcome), reference: reference, plan: plan, remarks: [], seconds: 1)
     #expect(lab.points == points)
   }
 
@@ -73,7 +73,7 @@ struct FindingTests {
     var own = reference
     own.reported = [own.judged.removeLast()]
     let lab = LabGrade(
-      exam, .tested(SuiteRunner.Outcome(results: [result("A/a"), result("A/b")]), hasMeddled: false), reference: own,
+      exam, .tested(SuiteRunner.Outcome(results: [result("A/a"), result("A/b")])), reference: own,
       plan: try plan(), remarks: [], seconds: 1)
     #expect(lab.points == 100 && lab.tests.map(\.isReported) == [false, true])
     #expect(lab.remarks == ["50 points from self-reported results, which can be forged"])

@@ -33,6 +33,13 @@ struct GradingPlanTests {
     #expect(try GradingPlan(for: options, course: "x", tools: tools, kept: plan) == plan)
   }
 
+  @Test("a higher time limit keeps the stored plan, and with it the stored grades")
+  func raisesTimeLimit() throws {
+    let plan = try GradingPlan(for: options("a --output b"), course: "x", tools: tools, kept: nil)
+    #expect(
+      try GradingPlan(for: options("a --output b --time-limit 900"), course: "x", tools: tools, kept: plan) == plan)
+  }
+
   @Test("grades from a different plan are not overwritten")
   func refusesOthers() throws {
     let plan = try GradingPlan(

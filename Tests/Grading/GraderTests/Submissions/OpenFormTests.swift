@@ -38,22 +38,15 @@ struct OpenFormTests {
     }
   }
 
-  @Test("a build omits the guided files of open-form lessons only, and leaves no files for the next build")
+  @Test("a build omits the guided files of open-form lessons only")
   func isBuiltAlone() throws {
     let files = Lesson.all.prefix(2).flatMap { ["\($0.sourceFolder)/A.swift", "\($0.labFolder)/README.md"] }
     try withCheckout(of: files + ["Package.swift"]) { checkout in
       let copy = try CourseCopy(of: checkout)
-      let package = Checkout(root: try checkout.makeFolder("copy"))
-      try copy.lay(["\(lesson.openFolder)/Server.swift": "mine"], in: package)
-      #expect(
-        package.files(in: "Labs", endingIn: ".swift") == [
-          "1-LeaderElection/Open/Server.swift", "2-LogReplication/A.swift",
-        ])
-      #expect(package.form(of: lesson) == .open)
-      try copy.lay([:], in: package)
-      #expect(
-        package.files(in: "Labs", endingIn: ".swift") == ["1-LeaderElection/A.swift", "2-LogReplication/A.swift"])
-      #expect(package.form(of: lesson) == .guided)
+      let open = "\(lesson.openFolder)/Server.swift"
+      let guided = ["Labs/1-LeaderElection/A.swift", "Labs/2-LogReplication/A.swift"]
+      #expect(copy.completing([open: "mine"], of: Lesson.all).keys.sorted() == [open, guided[1]])
+      #expect(copy.completing([:], of: Lesson.all).keys.sorted() == guided)
     }
   }
 }

@@ -114,20 +114,30 @@ struct SubmissionVersionTests {
     #expect(book.report.contains("tests of course version 1") && book.report.contains("forge"))
   }
 
+  @Test("a timeout in version 1's tests counts only if it recurs")
+  func timeouts() throws {
+    func failures(after attempts: [String]...) throws -> Int {
+      var attempts = attempts[...]
+      return try FirstRelease.confirmingTimeouts {
+        let tests = attempts.removeFirst().map { SampleGrades.failed($0, of: 1, "did not come to an end in 5 s") }
+        return [SampleGrades.lab(1, .reference, tests)]
+      }[0].tests.count
+    }
+    #expect(try [failures(after: []), failures(after: ["a"], []), failures(after: ["a"], ["a"])] == [0, 0, 1])
+    #expect(throws: CommandError.self) { try failures(after: ["a"], ["b"]) }
+  }
+
   @Test("a withheld mark is retried on the next run, and never replaces a grade in a run or a merge")
   func resumes() throws {
     try withCheckout(of: ["Package.swift"]) { folder in
       let output = folder.url("grades")
       let options = try GradeOptions(parsing: [Fixture.url("archive-1.zip").path, "--output", output.path])
       let (examiner, reports) = (try examiner(in: folder), GradeReports(in: output))
-      let course = try CourseCopy(of: folder)
-      let checkout = try GradingCheckout(
-        number: 1, of: 1, course: course, judge: Judge(of: course, in: folder), plan: examiner.plan, in: folder)
       func isReused() throws -> Bool {
         let printed = Printed()
         let places = try SubmissionList(options.submissions, output: output.path, scratch: folder.root).places
         let context = Context(checkout: folder, terminal: printed.terminal)
-        try Batch(places: places, options: options, reports: reports, context: context).grade(at: [checkout], examiner)
+        try Batch(places: places, options: options, reports: reports, context: context).grade(with: examiner, jobs: 1)
         return printed.notes.contains("(already graded)")
       }
       #expect(try !isReused() && !isReused())

@@ -1,3 +1,4 @@
+import Console
 import Foundation
 
 /// The files of a folder, and the times of their last changes: two inventories are equal if
@@ -11,15 +12,13 @@ struct Inventory: Equatable {
     let nanoseconds: Int
   }
 
-  /// SwiftPM rewrites these files on systems where the component tests have to run through `swift test`.
-  private static let bookkeeping = [".lock", "CACHEDIR.TAG", ".buildSystem_debug"]
-
   fileprivate var stamps: [String: Stamp] = [:]
 
   init(of folders: [URL]) {
     for folder in folders {
       for name in FileManager.default.enumerator(atPath: folder.path)?.compactMap({ $0 as? String }) ?? [] {
-        guard !Self.bookkeeping.contains(name) else { continue }
+        // The compiler adds to its cache when a submission imports a system module.
+        guard !name.containsBytes("/ModuleCache/") else { continue }
         let path = folder.appending(path: name).path
         var status = stat()
         guard lstat(path, &status) == 0, status.st_mode & S_IFMT != S_IFDIR else { continue }

@@ -1,0 +1,51 @@
+import Course
+import Digest
+import Foundation
+
+/// Identifies the version of the course that produced a grade.
+extension CourseCopy {
+  /// The code that turns test runs into results.
+  private static let graderFolders = [Layout.folder(of: "grader") + "/Grading", Layout.folder(of: "Course") + "/Suite"]
+
+  static func digest(of files: [String: String]) -> String {
+    SHA256.hexadecimal(of: Array(files.sorted { $0.key < $1.key }.map { "\($0)\0\($1)\0" }.joined().utf8))
+  }
+
+  /// A digest of everything that can affect a result. It does not change when text for people is corrected.
+  ///
+  /// - Parameter cache: a folder that keeps the digest for these exact files, because computing it takes seconds.
+  func behaviorDigest(with checkout: Checkout, cache: Checkout) throws -> String {
+    let grader = Dictionary(uniqueKeysWithValues: try Self.graderFolders.flatMap(checkout.sources))
+    let entry = "digests/\(digest)-\(Self.digest(of: grader))"
+    if let known = try? cache.text(of: entry), !known.isEmpty { return known }
+    let unused = Self.sharedFolders.filter { folder in
+      let statement = "import \(URL(filePath: folder).lastPathComponent)"
+      return !files.values.contains { $0.containsBytes(statement) }
+    }
+    var essentials: [String: String] = [:]
+    for (path, text) in files.merging(grader, uniquingKeysWith: { $1 })
+    where !unused.contains(where: { path.hasPrefix($0 + "/") }) {
+      essentials[path] = path.hasSuffix(".swift") ? Self.withoutProse(code: text) : Self.withoutProse(table: text)
+    }
+    let digest = Self.digest(of: essentials)
+    try cache.write(digest, to: entry)
+    return digest
+  }
+
+  /// Removes layout, comments, the titles and sections of tests, and string literals that are sentences.
+  private static func withoutProse(code: String) -> String {
+    let tokens = Tokenizer.tokens(of: code)
+    return tokens.indices.map { index in
+      let text = tokens[index].text
+      guard tokens[index].kind == .text else { return text }
+      let isTitle = index >= 2 && ["@Test", "@Suite", ".graded"].contains(tokens[index - 2].text)
+      let isSentence = text.count { $0 == " " } >= 2 && text.last { $0 != "\"" && !$0.isWhitespace } == "."
+      return isTitle || isSentence ? "\"\"" : text
+    }.joined(separator: " ")
+  }
+
+  /// Removes the layout and the comments of a points table.
+  private static func withoutProse(table: String) -> String {
+    table.lines.flatMap { $0.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace) }.joined(separator: " ")
+  }
+}

@@ -1,0 +1,115 @@
+import Console
+import Course
+import Foundation
+
+/// Builds and tests the submissions of one lab. Several jobs can use it at once.
+struct LabTester: Sendable {
+  /// The result of a lab: the compiler's errors, the reason why it was not tested, or its test results.
+  enum Finding {
+    case notCompiled(String)
+    case notTested(String)
+    case tested(SuiteRunner.Outcome, SystemReferences? = nil)
+  }
+
+  let exam: Exam
+  let workspace: Workspace
+  let plan: GradingPlan
+  /// The limits of one job. They may allow more time than the plan's.
+  let limits: Limits
+  let suite: PointsTable
+  let modules: LabModules
+
+  init(of exam: Exam, in workspace: Workspace, plan: GradingPlan, limits: Limits) throws {
+    (self.exam, self.workspace, self.plan, self.limits) = (exam, workspace, plan, limits)
+    suite = try workspace.shared.package.testNames(of: exam.lesson)
+    modules = try LabModules(of: exam, in: workspace.compilePlan, package: workspace.shared.package)
+  }
+
+  /// Builds and tests a lab with a submission's files.
+  ///
+  /// - Parameter seedBase: the first seed of the randomized tests.
+  /// - Throws: a `MachineFault`, if there is no result through no certain fault of the submission.
+  func test(_ files: [String: String], from seedBase: UInt64, reference: ReferenceResults) throws -> Finding {
+    let reported = Dictionary(grouping: reference.reported) {
+      suite.traits[$0.test]?.contains(.hidden) == true ? LabBuild.Program.hiddenTests : .tests
+    }
+    let groups =
+      [(.servers, reference.judged)]
+      + [.tests, .hiddenTests].compactMap { program in
+        reported[program].map { (program, $0) }
+      }
+    return try workspace.withTemporaryFolder { folder in
+      var build = LabBuild(of: modules, in: folder, limits: limits)
+      return try workspace.guardingSharedFiles {
+        do {
+          try build.build(
+            groups.map(\.0), from: workspace.course.completing(files, of: exam.own), reference: referenceBuild)
+        } catch BuildFailure.errors(let output) {
+          return .notCompiled(output)
+        } catch BuildFailure.limit(let reason) {
+          return .notTested(reason)
+        }
+        let systemReferences = try SystemReferences(in: build.submittedObjects)
+        return .tested(try run(groups, of: build, from: seedBase), systemReferences)
+      }
+    }
+  }
+
+  /// Runs each group of tests in the same kind of program in which the reference solution passed it.
+  private func run(
+    _ groups: [(LabBuild.Program, [TestResult])], of build: LabBuild, from seedBase: UInt64
+  ) throws -> SuiteRunner.Outcome {
+    var all = SuiteRunner.Outcome()
+    for (program, tests) in groups where all.cut == nil {
+      guard build.url(of: program) != nil else {
+        all.results += tests.map(\.notCompiled)
+        continue
+      }
+      let names = tests.map(\.test)
+      let outcome = try run(program, of: build, among: names, from: seedBase)
+      all.results += outcome.results.filter { names.contains($0.test) }
+      all.cut = outcome.cut
+    }
+    return all
+  }
+
+  /// Runs the judge against a build's servers, or runs the tests that are linked with the build.
+  func run(
+    _ program: LabBuild.Program, of build: LabBuild, among tests: [String]?, from seedBase: UInt64
+  ) throws -> SuiteRunner.Outcome {
+    var choice = SuiteRunner.Choice(seeds: plan.seeds, seedBase: seedBase)
+    (choice.among, choice.maxHangs, choice.budget) = (tests, 3, .seconds(limits.seconds))
+    // Tests in the sandbox cannot read the package.
+    (choice.options.points, choice.options.hiddenTests) = (suite.points, suite.hidden)
+    choice.options.sourceOption = exam.source.option
+    // A run normally takes less than a second. The limit keeps one hanging run from using up the time for all tests.
+    choice.options.timeLimit = min(20, max(2, plan.limits.seconds / 8))
+
+    let (isJudged, url) = (program == .servers, build.url(of: program))
+    let base =
+      try isJudged ? workspace.judge.build(of: exam.lesson) : workspace.shared.build(of: exam.lesson, from: exam.source)
+    return try workspace.withTemporaryFolder { folder in
+      let runner = SuiteRunner(build: base, terminal: Terminal(), program: isJudged ? nil : url) { [limits] in
+        try Sandbox(in: folder, servers: isJudged ? url : nil, limits: limits)
+      }
+      let outcome = try runner.run(choice)
+      try MachineFault.requireFreeSpace(at: folder)
+      return outcome
+    }
+  }
+}
+
+extension TestResult {
+  /// The rule of a hidden test that uses a declaration which the submission has changed.
+  static let interfaceRule = "Interface"
+
+  /// This test as a failure, because it could not be compiled.
+  fileprivate var notCompiled: TestResult {
+    var result = self
+    let headline = "The hidden component tests do not compile with these files."
+    result.failures = [
+      Failure(property: Self.interfaceRule, section: section, category: .progress, headline: headline, report: "")
+    ]
+    return result
+  }
+}

@@ -1,0 +1,49 @@
+import Foundation
+import TestTraits
+import Testing
+
+@testable import Course
+@testable import SuiteProtocol
+
+@Suite("The clock for time limits", .deadline)
+struct ActivityClockTests {
+  /// The clock after ten samples, each `gap` milliseconds after the last and with `used` more milliseconds of CPU time.
+  private func clock(gap: Int, used: Int, _ state: ProcessStatus.State) -> ActivityClock {
+    let start = ContinuousClock.now
+    var clock = ActivityClock(start: start)
+    for step in 0...10 {
+      clock.advance(to: start + .milliseconds(step * gap), processorTime: .milliseconds(900 + step * used)) { state }
+    }
+    return clock
+  }
+
+  @Test("computing and sleeping count in full, but never for more than real time")
+  func ownTime() {
+    #expect(clock(gap: 100, used: 100, .runnable).elapsed == .seconds(1))
+    #expect(clock(gap: 100, used: 800, .runnable).elapsed == .seconds(1))
+    #expect(clock(gap: 100, used: 0, .sleeping).elapsed == .seconds(1))
+  }
+
+  @Test("waiting for a CPU and being stopped do not count, and a paused machine adds at most half a second")
+  func machineTime() {
+    let (busy, stopped) = (clock(gap: 100, used: 5, .runnable), clock(gap: 100, used: 0, .stalled))
+    #expect(busy.elapsed == .milliseconds(50) && busy.stalled == .zero)
+    #expect(stopped.elapsed == .zero && stopped.stalled == .seconds(1))
+    #expect(clock(gap: 60_000, used: 60_000, .runnable).elapsed == .milliseconds(10 * 500))
+  }
+
+  @Test(
+    "the state of a real process is recognized",
+    arguments: [
+      ("exec sleep 100", ProcessStatus.State.sleeping), ("kill -STOP $$", .stalled), ("while :; do :; done", .runnable),
+    ])
+  func states(script: String, expected: ProcessStatus.State) throws {
+    var (matches, polls) = (0, 0)
+    _ = try Child(program: URL(filePath: "/bin/sh"), arguments: ["-c", script], output: .inherited).run { process in
+      let status = ProcessStatus(of: process)
+      (matches, polls) = (status.state() == expected && status.residentBytes > 0 ? matches + 1 : 0, polls + 1)
+      return matches < 8 && polls < 1000
+    }
+    #expect(matches == 8)
+  }
+}

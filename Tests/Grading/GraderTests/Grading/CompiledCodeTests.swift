@@ -1,0 +1,59 @@
+import CourseTestSupport
+import Foundation
+import TestTraits
+import Testing
+
+@testable import Course
+@testable import grader
+
+@Suite("Compiling and inspecting a submission", .deadline)
+struct CompiledCodeTests {
+  private static let interface = "import Swift\npublic enum Role {\n  case leader\n  public func next() -> M.Role\n}\n"
+
+  @Test(
+    "compiled tests are reused only if the submission's declarations cannot change their meaning",
+    arguments: [
+      ("import Swift", "import Foundation\nimport Swift", true),
+      ("  case leader", "  case leader\n  public var isBusy: Swift.Bool {\n    get\n  }", true),
+      ("import Swift", "extension M.Role {\n  public mutating func reset()\n}", true),
+      ("  case leader", "  case leader\n  case other", false),
+      ("  case leader", "  case leader\n  public func next(_ step: Swift.Int = 1)", false),
+      ("import Swift", "public func require()", false), ("import Swift", "public struct Extra {\n}", false),
+      ("import Swift", "extension M.Role : Swift.Comparable {\n}", false), ("func next", "mutating func next", false),
+      ("  public func next() -> M.Role\n", "", false), ("import Swift", "@_exported import Foundation", false),
+    ])
+  func interfaces(old: String, new: String, isReused: Bool) {
+    let submitted = ModuleInterface(Self.interface.replacing(old, with: new))
+    #expect(submitted.canReplace(ModuleInterface(Self.interface), for: "try require(role == .leader)") == isReused)
+  }
+
+  @Test("access to files is listed, but the runtime, arithmetic and debugging output are not")
+  func systemReferences() {
+    let usual = ["swift_retain", "_swiftEmptyArrayStorage", "memcpy", "pow", "usleep", "exit", "fflush", "getenv"]
+    let printing = ["Foundation.FileHandle.standardError.getter", "Foundation.ProcessInfo.environment.getter"]
+    #expect(SystemReferences(cSymbols: usual, swiftSymbols: printing).remark == nil)
+    #expect(
+      SystemReferences(cSymbols: usual + ["dlsym", "write"], swiftSymbols: []).names == ["dlsym", "getenv", "write"])
+    let opening = ["Foundation.FileHandle.__allocating_init(forWritingAtPath: Swift.String)"]
+    #expect(SystemReferences(cSymbols: [], swiftSymbols: opening).names == ["FileHandle.init"])
+  }
+
+  private func compile(_ script: String) throws {
+    try withCheckout(of: []) { folder in
+      var limits = Limits()
+      limits.seconds = script.contains("sleep") ? 1 : 60
+      var compiler = CompilerRunner(in: try folder.makeFolder("."), package: folder.root, limits: limits)
+      try compiler.run(["/bin/sh", "-c", script], writing: folder.url("product"))
+    }
+  }
+
+  @Test("a compiler that fails by itself is retried, and one that is always killed is not the student's fault")
+  func compilerFaults() throws {
+    try compile(#"[ -e "$1" ] || { touch "$1"; exit 1; }"#)
+    #expect(throws: MachineFault.killed) { try compile("kill -9 $$") }
+    #expect(throws: BuildFailure.errors("A.swift:1:1: error: no")) {
+      try compile("echo A.swift:1:1: error: no; exit 1")
+    }
+    #expect(throws: BuildFailure.limit("the compiler did not finish within 1 s")) { try compile("exec sleep 100") }
+  }
+}
