@@ -117,7 +117,7 @@ def main(work: Path) -> None:
     graded = json.loads(lab(COURSE, "grade", archives, *options, "--output", grades, "--format", "json"))
     given = {grade["submission"]: grade["labs"][0]["publicMark"] for grade in graded}
     assert given == marks, f"the grader gave {given}"
-    assert "forgery" not in (grades / "submissions/unfinished/grade.json").read_text()
+    assert not any("doubt" in grade["labs"][0] for grade in graded)
     check_feedback(grades, student)
     check_own_stack()
 
