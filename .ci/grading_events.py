@@ -59,7 +59,7 @@ def check_feedback(work: Path) -> None:
 
 
 def check_machine_faults(work: Path) -> None:
-    """Stalls and single kills cost no points. Repeated kills leave no mark, until the command is rerun."""
+    """Stalls and single kills cost no points. Repeated kills and a damaged build leave no mark."""
     write(work / "stalled", solution())
     grader = Grader(work / "stalled", work / "grades")
     for program, seconds in [("swift-frontend", 1), ("servers", 7), ("tests", 22)]:
@@ -73,6 +73,12 @@ def check_machine_faults(work: Path) -> None:
         send(grader.wait_for("servers"), signal.SIGKILL)
     assert grader.finish()["killed"]["points"] is None and "killed repeatedly" in read(grader.log)
     assert Grader(work / "killed", work / "grades", "--time-limit", "900").finish()["killed"]["mark"] == 100
+
+    write(work / "unlucky", solution())
+    module = Path(".build/lab/grade/builds/together/debug/Modules/Vocabulary.swiftmodule")
+    moved = module.rename(module.with_suffix(".moved"))
+    assert Grader(work / "unlucky", work / "grades").finish()["unlucky"]["points"] is None
+    moved.rename(module)
 
 
 def check_course_changes(work: Path) -> None:

@@ -9,7 +9,7 @@ import Foundation
 /// matches the reference solution's, the submission is linked with the tests that were compiled for the reference.
 /// Otherwise, and after any error, everything is compiled as in `lab test`.
 struct LabBuild {
-  enum Program: String {
+  enum Program: String, CaseIterable {
     /// Hosts the servers for the judge.
     case servers
     /// The tests that call the submitted code, without the hidden ones: the code could print them from its memory.

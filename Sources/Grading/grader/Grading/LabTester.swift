@@ -11,6 +11,9 @@ struct LabTester: Sendable {
     case tested(SuiteRunner.Outcome, SystemReferences? = nil)
   }
 
+  /// Tests that run in the same process.
+  private typealias Group = (program: LabBuild.Program, tests: [TestResult])
+
   let exam: Exam
   let workspace: Workspace
   let plan: GradingPlan
@@ -30,21 +33,16 @@ struct LabTester: Sendable {
   /// - Parameter seedBase: the first seed of the randomized tests.
   /// - Throws: a `MachineFault`, if there is no result through no certain fault of the submission.
   func test(_ files: [String: String], from seedBase: UInt64, reference: ReferenceResults) throws -> Finding {
-    let reported = Dictionary(grouping: reference.reported) {
-      suite.traits[$0.test]?.contains(.hidden) == true ? LabBuild.Program.hiddenTests : .tests
-    }
-    let groups =
-      [(.servers, reference.judged)]
-      + [.tests, .hiddenTests].compactMap { program in
-        reported[program].map { (program, $0) }
-      }
+    let groups = groups(of: reference)
+    let programs = LabBuild.Program.allCases.filter(groups.map(\.program).contains)
     return try workspace.withTemporaryFolder { folder in
       var build = LabBuild(of: modules, in: folder, limits: limits)
       return try workspace.guardingSharedFiles {
         do {
           try build.build(
-            groups.map(\.0), from: workspace.course.completing(files, of: exam.own), reference: referenceBuild)
+            programs, from: workspace.course.completing(files, of: exam.own), reference: referenceBuild)
         } catch BuildFailure.errors(let output) {
+          try requireWorkingCompiler(for: programs)
           return .notCompiled(output)
         } catch BuildFailure.limit(let reason) {
           return .notTested(reason)
@@ -55,9 +53,30 @@ struct LabTester: Sendable {
     }
   }
 
-  /// Runs each group of tests in the same kind of program in which the reference solution passed it.
+  /// Throws unless the reference solution still builds, so that a broken toolchain gives nobody a zero.
+  private func requireWorkingCompiler(for programs: [LabBuild.Program]) throws {
+    try workspace.withTemporaryFolder { folder in
+      var build = LabBuild(of: modules, in: folder, limits: limits)
+      do {
+        try build.build(programs, from: workspace.course.solutions(of: exam.own), reference: referenceBuild)
+      } catch is BuildFailure {
+        throw MachineFault("even the reference solution no longer builds; check Swift, and delete \(Workspace.path)")
+      }
+    }
+  }
+
+  /// Assigns each test to the kind of program in which the reference solution passed it. Hidden tests get processes of
+  /// their own, so that submitted code cannot carry what it sees there into the report of a public test.
+  private func groups(of reference: ReferenceResults) -> [Group] {
+    let hidden = suite.hidden
+    return [false, true].flatMap { isHidden -> [Group] in
+      func chosen(_ tests: [TestResult]) -> [TestResult] { tests.filter { hidden.contains($0.test) == isHidden } }
+      return [(.servers, chosen(reference.judged)), (isHidden ? .hiddenTests : .tests, chosen(reference.reported))]
+    }.filter { !$0.tests.isEmpty }
+  }
+
   private func run(
-    _ groups: [(LabBuild.Program, [TestResult])], of build: LabBuild, from seedBase: UInt64
+    _ groups: [Group], of build: LabBuild, from seedBase: UInt64
   ) throws -> SuiteRunner.Outcome {
     var all = SuiteRunner.Outcome()
     for (program, tests) in groups where all.cut == nil {
