@@ -62,6 +62,7 @@ def check_machine_faults(work: Path) -> None:
     """Stalls and single kills cost no points. Repeated kills and a damaged build leave no mark."""
     write(work / "stalled", solution())
     grader = Grader(work / "stalled", work / "grades")
+    grader.wait_for("swiftc")
     for program, seconds in [("swift-frontend", 1), ("servers", 7), ("tests", 22)]:
         stall(grader.wait_for(program), seconds)
         send(grader.wait_for(program), signal.SIGKILL)
