@@ -22,6 +22,9 @@ package struct ProcessStatus: Sendable {
   private var observingThreads: Int { id == getpid() ? 1 : 0 }
 
   #if canImport(Darwin)
+    /// `SSTOP` in sys/proc.h.
+    private static let stopped: UInt32 = 4
+
     package init(of id: pid_t) {
       self.id = id
       guard let task = info?.ptinfo else { return }
@@ -34,7 +37,7 @@ package struct ProcessStatus: Sendable {
     /// Reads the current state.
     package func state() -> State {
       guard let info else { return .sleeping }
-      if info.pbsd.pbi_status == SSTOP { return .stalled }
+      if info.pbsd.pbi_status == Self.stopped { return .stalled }
       return info.ptinfo.pti_numrunning > observingThreads ? .runnable : .sleeping
     }
 

@@ -17,23 +17,24 @@ package enum Platform {
     return statvfs(folder.path, &status) == 0 ? (Int(status.f_bavail) * Int(status.f_frsize)) >> 20 : .max
   }
 
+  /// Runs one iteration of a long loop, and releases the temporary objects that Foundation creates on macOS.
+  package static func withAutoreleasePool<Result>(_ body: () throws -> Result) rethrows -> Result {
+    #if canImport(ObjectiveC)
+      try autoreleasepool(invoking: body)
+    #else
+      try body()
+    #endif
+  }
+
   #if canImport(Darwin)
     static func noActions() -> SpawnActions { nil }
     static func noAttributes() -> SpawnAttributes { nil }
-
-    /// Runs one iteration of a long loop, and releases the temporary objects that Foundation has created.
-    package static func withAutoreleasePool<Result>(_ body: () throws -> Result) rethrows -> Result {
-      try autoreleasepool(invoking: body)
-    }
 
     /// macOS does not report this.
     static func unlistedBytes(of process: pid_t) -> Int { 0 }
   #else
     static func noActions() -> SpawnActions { posix_spawn_file_actions_t() }
     static func noAttributes() -> SpawnAttributes { posix_spawnattr_t() }
-
-    /// Only macOS has autorelease pools.
-    package static func withAutoreleasePool<Result>(_ body: () throws -> Result) rethrows -> Result { try body() }
 
     /// The size of a process's open files that are unlinked or anonymous, in bytes.
     static func unlistedBytes(of process: pid_t) -> Int {
