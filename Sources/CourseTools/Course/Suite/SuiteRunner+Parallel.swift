@@ -58,8 +58,10 @@ extension SuiteRunner {
     defer { try? file.close() }
     try file.seekToEnd()
     for part in parts.map({ build.scratch.appending(path: $0) }) {
-      guard let output = try? Data(contentsOf: part, options: .mappedIfSafe) else { continue }
-      try file.write(contentsOf: output)
+      // `Data(contentsOf:)` leaks a buffer for each empty file.
+      guard let input = try? FileHandle(forReadingFrom: part) else { continue }
+      defer { try? input.close() }
+      while let chunk = try input.read(upToCount: 1 << 20), !chunk.isEmpty { try file.write(contentsOf: chunk) }
       try FileManager.default.removeItem(at: part)
     }
   }
