@@ -67,6 +67,9 @@ def check_machine_faults(work: Path) -> None:
         stall(grader.wait_for(program), seconds)
         send(grader.wait_for(program), signal.SIGKILL)
     assert grader.finish()["stalled"]["mark"] == 100
+    shared = [file for file in Path(".build/lab/grade/builds").rglob("*") if "ModuleCache" not in file.parts]
+    start = (work / "stalled").stat().st_mtime
+    assert not [file for file in shared if file.is_file() and file.stat().st_mtime > start], "a shared file changed"
 
     write(work / "killed", solution())
     grader = Grader(work / "killed", work / "grades")

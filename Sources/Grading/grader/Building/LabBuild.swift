@@ -136,9 +136,12 @@ struct LabBuild {
     let objects = linked.flatMap { module in
       replaced[module.name].map { [$0.appending(path: "\(module.name).o").path] } ?? link.objects.filter(module.owns)
     }
+    // The driver writes a list of libraries next to the first object, which must not be in a folder that jobs share.
+    let own = submittedObjects.map(\.path).filter(objects.contains)
+    let ordered = own + objects.filter { !own.contains($0) }
     let linker = try Toolchain.find().hasLLD ? ["-use-ld=lld"] : []
     try compiler.run(
-      link.command.filter { !$0.hasSuffix(".LinkFileList") } + linker + objects
+      link.command.filter { !$0.hasSuffix(".LinkFileList") } + linker + ordered
         + [(other ?? folder).appending(path: "\(program.rawValue).o").path],
       writing: folder.appending(path: program.rawValue))
   }
