@@ -14,7 +14,7 @@ import Wire
 /// process's descendants, and sending a call has no timeout, so it blocks if the pipe is full and the process has
 /// stopped reading. The grader's `Supervisor` and `TestProcessMonitor` cover those cases from outside the judge.
 package final class ServerProcess: Sendable {
-  /// The limits on a process, which are checked only while waiting for a response. An `ActivityClock` measures the times.
+  /// The limits on a process, checked only while waiting for a response. An `ActivityClock` measures the times.
   package struct Limits: Sendable {
     /// The time for all calls of the current run.
     package var run = Duration.seconds(10)

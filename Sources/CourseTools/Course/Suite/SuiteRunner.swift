@@ -108,7 +108,7 @@ package struct SuiteRunner: Sendable {
     }
   }
 
-  /// Runs one process, and repeats it if it was killed from outside. The tests are deterministic, so a fault of the code
+  /// Runs one process, and repeats it if it was killed from outside. Tests are deterministic, so a fault of the code
   /// under test recurs.
   ///
   /// - Throws: a `MachineFault`, if the tests of a submission remain stalled or are killed again.

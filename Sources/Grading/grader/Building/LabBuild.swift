@@ -5,7 +5,7 @@ import Foundation
 /// Builds the programs for one lab of one submission, in a folder that contains nothing of any other submission.
 ///
 /// It calls the compiler directly, with the commands of a `CourseBuild`. Compiling the tests takes longest, so the
-/// submission is first compiled with library evolution, under which clients depend only on a module's interface. If that
+/// submission is first compiled with library evolution, where clients depend only on a module's interface. If that
 /// matches the reference solution's, the submission is linked with the tests that were compiled for the reference.
 /// Otherwise, and after any error, everything is compiled as in `lab test`.
 struct LabBuild {
