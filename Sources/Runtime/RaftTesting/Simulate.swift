@@ -23,7 +23,8 @@ extension ReplicatedStateMachine {
   ///     command in any state.
   ///   - queries: generates a query for a state. `answer` must likewise handle any query in any state.
   ///   - queriesAreConstant: set it if no command should change any answer. Otherwise that counts as a wrong `answer`.
-  ///   - postcondition: returns whether the result of a command and the state after it are correct.
+  ///   - postcondition: returns whether the result of a command and the state after it are correct. It receives the
+  ///     command as a server decodes it, and the result as a client decodes it.
   /// - Throws: `SimulationFailure` for the first mistake.
   @discardableResult
   public static func simulate(

@@ -1,3 +1,4 @@
+import Bytes
 import RaftCluster
 
 /// Generates the calls for a `ReplicatedStateMachine`, and makes the checks that need their types.
@@ -25,21 +26,21 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
     try checkSnapshot(of: machine)
     while calls.count < count {
       if let queries, random.next() % 3 == 0 {
-        let query = queries(machine, &random)
-        calls.append(try encode(query, as: .queries))
+        let query = try send(queries(machine, &random), as: .queries, appendingTo: &calls)
         try observe(query, in: machine)
         continue
       }
-      let command = commands(machine, &random)
-      calls.append(try encode(command, as: .commands))
+      let generated = commands(machine, &random)
+      let command = try send(generated, as: .commands, appendingTo: &calls)
       position += 1
-      let output = machine.apply(command, at: position)
-      _ = try json(of: output)
+      let output = try transmit(machine.apply(command, at: position)).value
       try checkSnapshot(of: machine)
       guard postcondition(command, output, machine) else {
+        let changes = Difference.all(between: generated, command, at: "command").prefix(4)
         throw Mistake(
           .postcondition, "The postcondition is false after call \(calls.count), \(name(of: command)).",
-          [("result", name(of: output)), ("state", name(of: machine))])
+          [("result", name(of: output)), ("state", name(of: machine))]
+            + changes.flatMap { $0.evidence(("generated", "decoded")) })
       }
     }
     return calls
@@ -47,39 +48,46 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
 
   // MARK: Encodings
 
-  private mutating func encode(_ call: some Codable, as kind: CallBatch.Kind) throws(Mistake) -> [UInt8] {
-    let bytes = CallBatch(kind, [try json(of: call)]).bytes
-    names[bytes] = (kind == .queries ? "the query " : "") + name(of: call)
-    return bytes
+  /// Appends the encoding of a call to `calls`, and returns the call as a server receives it.
+  private mutating func send<Call: Codable>(
+    _ call: Call, as kind: CallBatch.Kind, appendingTo calls: inout [[UInt8]]
+  ) throws(Mistake) -> Call {
+    let (received, json) = try transmit(call, isCommand: kind == .commands)
+    let bytes = CallBatch(kind, [json]).bytes
+    names[bytes] = (kind == .queries ? "the query " : "") + name(of: received)
+    calls.append(bytes)
+    return received
   }
 
-  /// Encodes a call or a result, and checks that its receiver can decode it.
-  private func json<Value: Codable>(of value: Value) throws(Mistake) -> [UInt8] {
+  /// Encodes a call or a result, and decodes it as its receiver would.
+  private func transmit<Value: Codable>(
+    _ value: Value, isCommand: Bool = false
+  ) throws(Mistake) -> (value: Value, json: [UInt8]) {
     do {
-      let json = try CanonicalJSON.encode(value)
-      _ = try CanonicalJSON.decode(json) as Value
-      return json
+      let json = try isCommand ? CanonicalJSON.encodeCommand(value) : CanonicalJSON.encode(value)
+      return (try isCommand ? CanonicalJSON.decodeCommand(json) : CanonicalJSON.decode(json), json)
     } catch {
       throw Mistake(.workload, "\(name(of: value)) cannot be sent: \(CanonicalJSON.explanation(of: error)).")
     }
   }
 
-  /// A server would trap if this failed.
+  /// Makes the check that a server makes before it discards its log.
   private func checkSnapshot(of machine: Machine) throws(Mistake) {
-    do { _ = try machine.snapshot() } catch {
+    do throws(Undecodable) { _ = try SnapshotCheck(machine) } catch {
+      let restored = try? Machine(snapshot: machine.snapshot())
+      let changes = restored.map { Difference.all(between: machine, $0) } ?? []
       throw Mistake(
-        .snapshot, "The state cannot be encoded: \(CanonicalJSON.explanation(of: error)).",
-        [("state", name(of: machine))])
+        .snapshot, "A server would reject its snapshot, because \(error).",
+        [("state", name(of: machine))] + changes.prefix(4).flatMap { $0.evidence(("original", "restored")) })
     }
   }
 
   // MARK: Queries
 
   private mutating func observe(_ query: Machine.Query, in machine: Machine) throws(Mistake) {
-    let answer = machine.answer(query)
-    let encoded = try json(of: answer)
+    let (answer, encoded) = try transmit(machine.answer(query))
     guard !hasAnswerChanged else { return }
-    hasAnswerChanged = try encoded != json(of: Machine().answer(query))
+    hasAnswerChanged = try encoded != transmit(Machine().answer(query)).json
     constantQuery = [("last query", name(of: query)), ("answer", name(of: answer)), ("state", name(of: machine))]
   }
 

@@ -169,6 +169,53 @@ struct SimulateTests {
     #expect(failure?.description.contains(expected) == true)
   }
 
+  private struct Queue: ReplicatedStateMachine, Codable {
+    struct Job: Codable {
+      enum CodingKeys: CodingKey { case id }
+      var id = 0, priority = 0
+    }
+    var total = 0
+
+    mutating func apply(_ job: Job, at position: Int) -> Job {
+      total += job.id + job.priority
+      return Job(id: job.priority, priority: 9)
+    }
+
+    func answer(_ job: Job) -> Int { total * job.priority }
+  }
+
+  @Test("commands, results and queries are used as their receivers decode them")
+  func lossy() throws {
+    func run(asking: Bool = false, _ check: (Queue.Job) -> Bool) throws(SimulationFailure) {
+      let job = { (_: Queue, _: inout SeededRandom) in Queue.Job(id: 1, priority: 5) }
+      try Queue.simulate(
+        seeds: 1...1, calls: 20, commands: job, queries: asking ? job : nil,
+        postcondition: { _, result, _ in check(result) })
+    }
+    let failure = #expect(throws: SimulationFailure.self) { try run { $0.id == 5 } }
+    #expect(failure?.description.contains("command, generated: Job(id: 1, priority: 5)") == true)
+    let postcondition = #expect(throws: SimulationFailure.self) { try run { $0.priority == 9 } }
+    #expect(postcondition?.kind == .postcondition)
+    let query = #expect(throws: SimulationFailure.self) { try run(asking: true) { _ in true } }
+    #expect(query?.kind == .query)
+    try run { $0.id == 0 && $0.priority == 0 }
+  }
+
+  @Test("a Decimal NaN is accepted in a state and a result, but not in a command")
+  func decimalNaN() throws {
+    struct Price: ReplicatedStateMachine, Codable {
+      var price = Decimal(0)
+
+      mutating func apply(_ units: Decimal, at position: Int) -> Decimal {
+        price = 10 / units
+        return price
+      }
+    }
+    try Price.simulate(seeds: 1...1, calls: 40) { _, random in Decimal(random.next() % 4) }
+    let failure = #expect(throws: SimulationFailure.self) { try Price.simulate { _, _ in .nan } }
+    #expect(failure?.kind == .workload)
+  }
+
   @Test("a run without calls does not pass")
   func empty() {
     let failure = #expect(throws: SimulationFailure.self) { try Locks.simulate(calls: 0) { _, _ in .release("a") } }
