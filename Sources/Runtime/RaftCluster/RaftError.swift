@@ -4,7 +4,8 @@ import Foundation
 public enum RaftError: Error, Hashable {
   /// The call has had no effect and never will, so it is safe to repeat. Every failed query throws this case.
   case notExecuted(Cause)
-  /// The call may have taken effect, or may still do so, but at most once. Repeating it can execute it twice.
+  /// The call may have taken effect, or may still do so. A command does so at most once, but repeating the call can
+  /// execute it twice.
   case outcomeUnknown(Cause)
 
   /// What ended the call.

@@ -33,7 +33,13 @@ struct Administration {
 
   func run(on terminal: Terminal) throws {
     if words[0] == "reset", !isForced { try askTwice(terminal) }
-    try Self.report(try Administrator.execute(words, in: group, atOneOf: addresses, password: password), on: terminal)
+    // Most retries end within an election. Explain a longer wait, once for each reason.
+    let quietUntil = MonotonicInstant.now + .seconds(2)
+    var reasons: Set<String> = []
+    let result = try Administrator.execute(words, in: group, atOneOf: addresses, password: password, timeout: nil) {
+      if quietUntil < .now, reasons.insert($0).inserted { terminal.note("Retrying: \($0)") }
+    }
+    try Self.report(result, on: terminal)
   }
 
   /// Prints the result of an admin command. Each kind of result has its own exit code.

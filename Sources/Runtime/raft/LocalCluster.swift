@@ -111,10 +111,11 @@ struct LocalCluster {
       for number in joining {
         for group in 0..<groups {
           while true {
+            // An earlier attempt, even in an earlier run, may have succeeded without a reply.
             let outcome = try? Administrator.execute(
-              ["ADD", "\(number)"], in: group, atOneOf: addresses, password: password)
-            // An earlier attempt may have succeeded without a reply.
-            if outcome?.kind == .done || outcome?.text == "\(ChangeAnswer.Refusal.unchanged)" { break }
+              ["ADD", "\(number)"], in: group, atOneOf: addresses, password: password, timeout: nil,
+              mayHaveEffect: true)
+            if outcome?.kind == .done { break }
             Thread.sleep(forTimeInterval: 0.2)
           }
         }

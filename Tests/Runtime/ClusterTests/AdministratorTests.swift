@@ -29,7 +29,7 @@ struct AdministratorTests {
     #expect(try run("snapshot") == .problem(.environment("no response from \(places[0])")))
   }
 
-  @Test("a change without an active quorum is refused, and is worth retrying only if a follower has never replied")
+  @Test("a change without an active quorum is worth retrying")
   func activeQuorum() throws {
     let cluster = try TestCluster(of: 3)
     #expect(try cluster.ask(1, "SET a 1") == "+OK")
@@ -41,10 +41,62 @@ struct AdministratorTests {
     #expect(try cluster.ask(survivor, "RAFT REMOVE \(survivor.number)") == "-TRYAGAIN \(reason)")
     #expect(try cluster.order(survivor, "REMOVE \(first.number)").contains("done"))
     #expect(try cluster.ask(survivor, "SET a 3") == "+OK")
+  }
 
-    let follower = Status.Follower(id: 2, matchIndex: 1, nextIndex: 2)
-    let known = Status(term: 1, vote: 1, role: .leader, last: .origin, commitIndex: 1, followers: [follower])
-    #expect(!ChangeAnswer.Refusal.noVoterLeft.isTemporary(at: known))
+  @Test("a command that can never succeed is refused")
+  func permanentRefusals() throws {
+    let cluster = try TestCluster.onTestClock(of: 1)
+    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+    for command in ["ADD 1", "ADD 9", "REMOVE 1", "REMOVE 9", "LEARNERS 1", "TRANSFER", "TRANSFER 1", "TRANSFER 9"] {
+      #expect(try cluster.ask(1, "RAFT \(command)").hasPrefix("-ERR"), "\(command)")
+    }
+  }
+
+  @Test("`raft add` retries until the new server catches up, and can be resumed")
+  func slowNewcomer() throws {
+    let cluster = try TestCluster.onTestClock(of: 1)
+    try cluster.join(2)
+    try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "S2 to connect")
+    cluster.kill(2)
+    let address = try #require(cluster.plan(1).redis)
+    let command = Command(["add", "2", "--at", "\(address)"])
+    try cluster.awaitNote("did not catch up")
+    try cluster.join(2)
+    try cluster.run(until: { command.end != nil }, "the command to finish")
+    #expect(command.end == .done("done, the voters are {S1, S2}\n"))
+
+    var resumed = AdminCall(.change(.add(2)), mayHaveEffect: true)
+    #expect(resumed.receive(status: .done(try cluster.ask(1, "RAFT STATUS"))) == .send)
+    #expect(resumed.receive(result: .failed("no")) == .end(.done("done, the voters are {S1, S2}")))
+  }
+
+  @Test("a transfer to a paused server is unknown, whether it times out or the quorum is lost", arguments: [2, 3])
+  func pausedTarget(count: Int) throws {
+    let cluster = try TestCluster.onTestClock(of: count)
+    #expect(try cluster.ask(leader: 1, "SET a 1") == "+OK")
+    try cluster.awaitReplication()
+    for node in cluster.nodes.values { #expect(ClusterView(status: node.status.text)?.allowsTransfer(to: 2) == true) }
+    // A node that is retained keeps its connections open, but gets no turns.
+    try withExtendedLifetime(cluster.nodes[2]) {
+      cluster.kill(2)
+      var replies = [try cluster.ask(1, "RAFT TRANSFER 2")]
+      while count == 2, cluster.leader == 1 { replies.append(try cluster.ask(1, "RAFT TRANSFER 2")) }
+      // The quorum can also be lost between two transfers.
+      #expect(replies[0].hasPrefix("-UNKNOWN"))
+      #expect(replies.allSatisfy { $0.hasPrefix("-UNKNOWN") || $0.hasPrefix("-TRYAGAIN") })
+    }
+  }
+
+  @Test("a transfer to a stopped server does not start, and one to a running server ends when it leads")
+  func transferTargets() throws {
+    let cluster = try TestCluster.onTestClock(of: 3)
+    #expect(try cluster.ask(leader: 1, "SET a 1") == "+OK")
+    cluster.kill(2)
+    try cluster.run(until: { cluster.nodes[1]?.network.connected == [3] }, "S2 to disconnect")
+    #expect(try cluster.ask(1, "RAFT TRANSFER 2") == "-TRYAGAIN S2 is not connected to the leader")
+    let command = Command(["transfer", "3", "--at", "\(try #require(cluster.plan(1).redis))"])
+    try cluster.run(until: { command.end != nil }, "the transfer")
+    #expect(command.end == .done("the leader has stepped down for S3\n") && cluster.leader == 3)
   }
 
   @Test("each kind of outcome has its own exit code")
@@ -73,7 +125,7 @@ private final class Command: Sendable {
 
   init(_ words: [String]) {
     Thread.detachNewThread { [self] in
-      let terminal = Terminal { [self] text, _ in output.withLock { $0 += text } }
+      let terminal = Terminal { [self] text, _ in if !text.contains("Retrying: ") { output.withLock { $0 += text } } }
       let end: CommandEnd
       do {
         try Administration(words).run(on: terminal)

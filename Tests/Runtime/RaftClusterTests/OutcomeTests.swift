@@ -21,6 +21,10 @@ private final class ScriptedServer {
     Task { [client] in try await client.submit(.append(text), timeout: timeout) }
   }
 
+  func add(_ id: ServerID) -> Task<Void, any Error> {
+    Task { [client] in try await client.changeMembership(.add(id), timeout: TestService.timeout) }
+  }
+
   func send(_ frame: PeerFrame) {
     connection?.send(frame.bytes)
     connection?.flush()
@@ -36,20 +40,54 @@ private final class ScriptedServer {
   func next<Value>(_ select: (PeerFrame) throws -> Value?) async throws -> Value {
     var value: Value?
     try await until {
-      if let socket = listener.accepted() { connection = Connection(socket) }
-      connection?.receive(limit: 1 << 22)
-      while value == nil, let (frame, count) = try PeerFrame.first(in: connection?.input ?? []) {
-        connection?.remove(count)
-        if case .clientGreeting = frame { send(.addresses([])) }
-        if case .request(let request, _, _) = frame, request.call == .open {
-          sessions += 1
-          respond(.opened(Index(sessions)), to: request.number)
-        }
-        value = try select(frame)
-      }
+      value = try poll(select)
       return value != nil
     }
     return try #require(value)
+  }
+
+  private func poll<Value>(_ select: (PeerFrame) throws -> Value?) throws -> Value? {
+    var value: Value?
+    if let socket = listener.accepted() { connection = Connection(socket) }
+    connection?.receive(limit: 1 << 22)
+    while value == nil, let (frame, count) = try PeerFrame.first(in: connection?.input ?? []) {
+      connection?.remove(count)
+      if case .clientGreeting = frame { send(.addresses([])) }
+      if case .request(let request, _, _) = frame, request.call == .open {
+        sessions += 1
+        respond(.opened(Index(sessions)), to: request.number)
+      }
+      value = try select(frame)
+    }
+    return value
+  }
+
+  /// Waits for an admin command. If `voters` is given, it answers and skips status requests.
+  func nextCommand(voters: ServerSet?) async throws -> [String] {
+    try await next { frame in
+      guard case .order(let words, _, _) = frame else { return nil }
+      guard words == ["STATUS"], let voters else { return words }
+      sendStatus(voters: voters)
+      return nil
+    }
+  }
+
+  func sendStatus(voters: ServerSet) {
+    let numbers = "term last_term last_index commit_index snapshot_term snapshot_index configuration_index"
+    let fields = numbers.split(separator: " ").map { "\($0):1\n" }.joined()
+    send(.outcome(.done(fields + "leader:S1\nconfiguration:\(voters)"), to: 1))
+  }
+
+  /// Refuses every admin command until the client has no call left.
+  func refuseCommands(voters: ServerSet) async throws {
+    try await until {
+      _ = try poll { frame -> Never? in
+        guard case .order(let words, _, _) = frame else { return nil }
+        if words == ["STATUS"] { sendStatus(voters: voters) } else { send(.outcome(.failed("no"), to: 1)) }
+        return nil
+      }
+      return client.loop.pendingCalls == 0
+    }
   }
 
   /// Waits for a batch of commands with a number above `earlier`.
@@ -163,15 +201,45 @@ struct OutcomeTests {
     _ = try await complete(call, after: probe)
   }
 
-  @Test("a membership change is retried if it did not start, and is unknown if its connection breaks")
-  func administration() async throws {
+  @Test("a change whose result is lost is retried, and succeeds if it has completed", arguments: [true, false])
+  func lostResult(disconnects: Bool) async throws {
     let server = try ScriptedServer()
-    let change = Task { [client = server.client] in try await client.changeMembership(.add(2)) }
-    func words(_ frame: PeerFrame) -> [String]? { if case .order(let words, _, _) = frame { words } else { nil } }
-    #expect(try await server.next(words) == ["ADD", "2"])
-    server.send(.outcome(.tooEarly("no leader"), to: 1))
-    #expect(try await server.next(words) == ["ADD", "2"])
+    let change = server.add(2)
+    #expect(try await server.nextCommand(voters: [1]) == ["ADD", "2"])
+    if disconnects { server.disconnect() }
+    try await server.refuseCommands(voters: [1, 2])
+    try await change.value
+  }
+
+  @Test("a change stays unknown after one unknown attempt")
+  func staysUnknown() async throws {
+    let server = try ScriptedServer()
+    let change = server.add(2)
+    for result in [AdminResult.unknown("deposed"), .failed("no"), .tooEarly("no leader")] {
+      #expect(try await server.nextCommand(voters: [1]) == ["ADD", "2"])
+      server.send(.outcome(result, to: 1))
+    }
+    #expect(try await server.nextCommand(voters: nil) == ["STATUS"])
+    change.cancel()
+    await #expect(throws: RaftError.outcomeUnknown(.cancelled)) { try await change.value }
+  }
+
+  @Test("a change is not sent to a server that does not respond")
+  func pausedServer() async throws {
+    let server = try ScriptedServer()
+    let change = server.add(2)
+    for _ in 1...2 { #expect(try await server.nextCommand(voters: nil) == ["STATUS"]) }
+    change.cancel()
+    await #expect(throws: RaftError.notExecuted(.cancelled)) { try await change.value }
+  }
+
+  @Test("a status call is retried if its connection breaks")
+  func lostStatus() async throws {
+    let server = try ScriptedServer()
+    let status = Task { [client = server.client] in try await client.status(of: 1, timeout: TestService.timeout) }
+    _ = try await server.nextCommand(voters: nil)
     server.disconnect()
-    await #expect(throws: RaftError.outcomeUnknown(.other("the connection to S1 was lost"))) { try await change.value }
+    try await server.refuseCommands(voters: [1, 2])
+    #expect(try await status.value.voters == [1, 2])
   }
 }

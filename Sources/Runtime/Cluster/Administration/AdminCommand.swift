@@ -25,6 +25,9 @@ package enum AdminCommand: Hashable, Sendable {
     }
   }
 
+  /// How long `Administrator` retries the command. A new server can need a long time to catch up.
+  var timeout: Duration { if case .change = self { .seconds(60) } else { .seconds(10) } }
+
   /// The feature that a server needs to execute the command.
   var feature: ServerFeature {
     switch self {
@@ -42,7 +45,7 @@ package enum AdminCommand: Hashable, Sendable {
     """
 
   /// Parses the arguments of `RAFT`. Returns nil if they are invalid.
-  init?(_ words: [String]) {
+  package init?(_ words: [String]) {
     if words.count == 3, words[0].uppercased() == "SET", let value = Int(words[2]) {
       self = .set(words[1].lowercased(), to: value)
       return
@@ -87,9 +90,9 @@ public struct AdminResult: Hashable, Sendable {
   public enum Kind: String, Sendable {
     /// The command succeeded.
     case done = "OK"
-    /// The command was rejected or aborted, and changed nothing.
+    /// The command was rejected and changed nothing. Repeating it is unlikely to help.
     case failed = "ERR"
-    /// The cluster has no leader yet. The command changed nothing and can be retried.
+    /// The command changed nothing and can be retried. The obstacle is temporary, such as an election.
     case tooEarly = "TRYAGAIN"
     /// The command may have taken effect, or may still take effect later.
     case unknown = "UNKNOWN"
@@ -103,7 +106,7 @@ public struct AdminResult: Hashable, Sendable {
   package static func done(_ text: String = "OK") -> AdminResult { AdminResult(kind: .done, text: text) }
   package static func failed(_ text: String) -> AdminResult { AdminResult(kind: .failed, text: text) }
   package static func tooEarly(_ text: String) -> AdminResult { AdminResult(kind: .tooEarly, text: text) }
-  static func unknown(_ text: String) -> AdminResult { AdminResult(kind: .unknown, text: text) }
+  package static func unknown(_ text: String) -> AdminResult { AdminResult(kind: .unknown, text: text) }
 }
 
 /// The former name of `AdminResult`.

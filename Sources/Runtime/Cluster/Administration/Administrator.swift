@@ -3,13 +3,8 @@ public struct Administrator {
   private let connection: Connection
   private let address: Address
   private let password: Password?
-  /// The timeouts for the server's first reply and for the result of a command.
-  private let timeout: (reply: Duration, outcome: Duration)
-
-  /// Longer than the server's own timeout of one minute, after which it replies `UNKNOWN`.
-  private static let commandTimeout = Duration.seconds(90)
-  /// How long to wait for one server before trying the next, and how long to retry during an election.
-  private static let maxSilence = Duration.seconds(3), maxElectionTime = Duration.seconds(10)
+  /// The timeout for each reply.
+  private let timeout: Duration
 
   /// Connects to a server's Redis port. `timeout` is the timeout for each reply.
   ///
@@ -22,12 +17,6 @@ public struct Administrator {
   ///
   /// - Throws: `ClusterFailure` if the address cannot be resolved or the connection cannot be opened.
   public init(at address: Address, password: Password?, timeout: Duration = .seconds(90)) throws(ClusterFailure) {
-    try self.init(at: address, password: password, timeout: (timeout, timeout))
-  }
-
-  private init(
-    at address: Address, password: Password?, timeout: (reply: Duration, outcome: Duration)
-  ) throws(ClusterFailure) {
     (self.address, self.password, self.timeout) = (address, password, timeout)
     guard let socket = Socket.connecting(to: try address.resolved()) else {
       throw ClusterFailure("cannot open a connection to \(address)")
@@ -38,8 +27,8 @@ public struct Administrator {
   /// Executes an admin command on a cluster. `words` are the arguments of `RAFT`, such as `["ADD", "4"]`.
   ///
   /// Any server can forward a membership change or a leadership transfer to the leader, so for these commands the
-  /// method tries each address in turn and retries for up to ten seconds during an election. All other commands apply
-  /// to the server at the first address.
+  /// method tries each address in turn. All other commands apply to the server at the first address. After a temporary
+  /// failure, it retries a membership change for a minute, and any other command for ten seconds.
   ///
   /// - Throws: `ClusterFailure` if no server responds. In that case the command was not sent.
   public static func execute(
@@ -54,25 +43,60 @@ public struct Administrator {
   public static func execute(
     _ words: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
   ) throws(ClusterFailure) -> AdminResult {
-    guard AdminCommand(words)?.isForLeader == true else {
-      guard let first = addresses.first else { throw ClusterFailure("no server address was given") }
-      return try Administrator(at: first, password: password).execute(words, in: group)
+    try execute(words, in: group, atOneOf: addresses, password: password, timeout: nil)
+  }
+
+  /// Executes a command, and starts no attempt after `timeout` or, if that is nil, after the command's default.
+  ///
+  /// - Parameters:
+  ///   - mayHaveEffect: whether the command may have been executed before, so that finding it completed is a success.
+  ///   - onRetry: called with the reason for each retry.
+  package static func execute(
+    _ words: [String], in group: Int, atOneOf addresses: [Address], password: Password?, timeout: Duration?,
+    mayHaveEffect: Bool = false, onRetry: (String) -> Void = { _ in }
+  ) throws(ClusterFailure) -> AdminResult {
+    guard let first = addresses.first else { throw ClusterFailure("no server address was given") }
+    let command = AdminCommand(words)
+    let end = MonotonicInstant.now + (timeout ?? command?.timeout ?? .zero)
+    guard let command, command.isForLeader else {
+      return try Administrator(at: first, password: password).execute(words, in: group, until: end, onRetry)
     }
-    let end = MonotonicInstant.now + maxElectionTime
+    var call = AdminCall(command, mayHaveEffect: mayHaveEffect)
     while true {
-      var latest: AdminResult?
       for address in addresses {
-        let administrator = try? Administrator(
-          at: address, password: password, timeout: (maxSilence, commandTimeout))
-        guard let outcome = try? administrator?.execute(words, in: group) else { continue }
-        guard outcome.kind == .tooEarly else { return outcome }
-        latest = outcome
+        let server = try? Administrator(at: address, password: password, timeout: AdminCall.resultTimeout)
+        let step = try? server?.attempt(&call, words, in: group)
+        if case .end(let result)? = step { return result }
+        guard let obstacle = call.obstacle else { continue }
+        guard MonotonicInstant.now < end else { return call.resultAtDeadline }
+        onRetry(obstacle)
+        if case .retry(let delay)? = step { sleep(for: delay) } else { sleep(for: AdminCall.retryInterval) }
       }
-      guard let latest else {
+      // If no server has ever responded, the addresses are probably wrong.
+      guard call.obstacle != nil else {
         throw ClusterFailure("no response from \(addresses.map(\.description).joined(separator: ", "))")
       }
-      guard MonotonicInstant.now < end else { return latest }
-      sleep(for: .milliseconds(100))
+    }
+  }
+
+  /// Makes one attempt at a command for the leader. Throws only if the command was not sent.
+  private func attempt(
+    _ call: inout AdminCall, _ words: [String], in group: Int
+  ) throws(ClusterFailure) -> AdminCall.Step {
+    let step = call.receive(status: try execute(AdminCommand.status.words, in: group))
+    return step == .send ? call.receive(result: try execute(words, in: group)) : step
+  }
+
+  /// Repeats a command for this server while its obstacle is temporary.
+  private func execute(
+    _ words: [String], in group: Int, until end: MonotonicInstant, _ onRetry: (String) -> Void
+  ) throws(ClusterFailure) -> AdminResult {
+    while true {
+      let result = try execute(words, in: group)
+      guard result.kind == .tooEarly, MonotonicInstant.now < end else { return result }
+      onRetry(result.text)
+      // Each attempt at a snapshot serializes the whole state.
+      sleep(for: .seconds(1))
     }
   }
 
@@ -83,12 +107,12 @@ public struct Administrator {
     func request(_ words: [String]) -> RedisReply { .array(words.map(RedisReply.text)) }
     let authentication = password.map { RedisReply.array([.text("AUTH"), .bulk($0.bytes)]) }
     for preparation in [authentication, request(["SELECT", "\(group)"])].compactMap(\.self) {
-      guard let answer = reply(to: preparation, within: timeout.reply) else {
+      guard let answer = reply(to: preparation) else {
         throw ClusterFailure("no response from \(address)")
       }
       guard answer.kind == .done else { return answer }
     }
-    return reply(to: request(["RAFT"] + words), within: timeout.outcome)
+    return reply(to: request(["RAFT"] + words))
       ?? .unknown("the server at \(address) did not report a result; the command may still take effect")
   }
 
@@ -124,7 +148,7 @@ public struct Administrator {
   }
 
   /// Sends a command and waits for the reply. Returns nil on a timeout or a broken connection.
-  private func reply(to command: RedisReply, within timeout: Duration) -> AdminResult? {
+  private func reply(to command: RedisReply) -> AdminResult? {
     let end = MonotonicInstant.now + timeout
     connection.send { command.encode(version: 2, into: &$0) }
     while MonotonicInstant.now < end, connection.isOpen {
@@ -135,6 +159,8 @@ public struct Administrator {
       connection.receive(limit: 1 << 20)
       if let reply = takeReply() { return reply }
     }
+    // A late reply must not be mistaken for the next command's.
+    connection.close()
     return nil
   }
 

@@ -21,13 +21,7 @@ extension Node {
       servers[group].waiting.snapshot.append(client)
       servers[group].askForSnapshot()
     case .change(let change): begin(change, in: group, for: client)
-    case .transfer(let target):
-      let (answer, effects) = servers[group].server.transferLeadership(to: target)
-      servers[group].effects.add(effects)
-      switch answer {
-      case .accepted: servers[group].waiting.transfer = client
-      case .refused(let reason): report(.failed("\(reason)"), to: client)
-      }
+    case .transfer(let target): beginTransfer(to: target, in: group, for: client)
     case .reset(let voters): beginReset(of: group, to: voters, for: client)
     }
   }
@@ -47,13 +41,18 @@ extension Node {
     let outcome: AdminResult =
       switch compaction {
       case .done, .outdated: .done()
-      case .postponed, .beyondCommitted, .tooLarge: .failed("\(compaction)")
+      case .postponed: .tooEarly("\(compaction)")
+      case .beyondCommitted, .tooLarge: .failed("\(compaction)")
       }
     for client in servers[group].waiting.snapshot { report(outcome, to: client) }
     servers[group].waiting.snapshot = []
   }
 
   private func handOn(_ order: AdminCommand, in group: GroupID, from client: ClientID) {
+    // The command may have waited here during a pause, while its client completed it elsewhere and moved on.
+    guard ClientNames.server(of: client) == plan.id else {
+      return report(.tooEarly("\(plan.id) is no longer the leader"), to: client)
+    }
     // Followers keep following a crashed leader until their election timers expire, so check the connection too.
     guard let leader = servers[group].server.status.role.followed, network.connected.contains(leader) else {
       return report(.tooEarly("no leader is known; retry, or try another server"), to: client)
@@ -72,13 +71,32 @@ extension Node {
         plan.acceptsClientAdministration
           ? .tooEarly("\(reason) isJoining set") : .failed("\(reason) --join first, or check its log"), to: client)
     }
+    // A sole voter completes a change at once, but announces it only with the round's other effects.
+    guard servers[group].waiting.change == nil else {
+      return report(.tooEarly("\(ChangeAnswer.Refusal.anotherChange)"), to: client)
+    }
     let (answer, effects) = servers[group].server.change(change)
     servers[group].effects.add(effects)
     switch answer {
     case .accepted: servers[group].waiting.change = client
     case .refused(let reason):
-      let isTemporary = reason.isTemporary(at: servers[group].server.status)
+      let isTemporary = reason.isTemporary(for: change, voters: servers[group].server.configuration.voters)
       report(isTemporary ? .tooEarly("\(reason)") : .failed("\(reason)"), to: client)
+    }
+  }
+
+  private func beginTransfer(to target: ServerID?, in group: GroupID, for client: ClientID) {
+    let candidates = servers[group].server.configuration.voters.subtracting([plan.id])
+    // The attempt would block all writes for an election timeout, and leave its outcome unknown.
+    if let target, candidates.contains(target), !network.connected.contains(target) {
+      return report(.tooEarly("\(target) is not connected to the leader"), to: client)
+    }
+    let (answer, effects) = servers[group].server.transferLeadership(to: target)
+    servers[group].effects.add(effects)
+    switch answer {
+    case .accepted: servers[group].waiting.transfer = client
+    case .refused(let reason):
+      report(reason.isTemporary(candidates: candidates) ? .tooEarly("\(reason)") : .failed("\(reason)"), to: client)
     }
   }
 
@@ -89,7 +107,7 @@ extension Node {
     servers[group].waiting.change = nil
     switch outcome {
     case .done: report(.done("\(outcome)"), to: client)
-    case .notCaughtUp: report(.failed("\(outcome)"), to: client)
+    case .notCaughtUp: report(.tooEarly("\(outcome)"), to: client)
     case .undecided: report(.unknown("\(outcome)"), to: client)
     }
   }
@@ -99,9 +117,14 @@ extension Node {
     log("\(name(of: servers[group])): \(outcome)")
     guard let client = servers[group].waiting.transfer else { return }
     servers[group].waiting.transfer = nil
+    let status = servers[group].server.status
     switch outcome {
-    case .steppedDown: report(.done("\(outcome)"), to: client)
-    case .givenUp: report(.failed("\(outcome)"), to: client)
+    case .steppedDown(let target) where target == status.role.followed ?? status.vote:
+      report(.done("\(outcome)"), to: client)
+    // The server reports `steppedDown` for any reason, including a lost quorum.
+    case .steppedDown(let target): report(.unknown("the leader was deposed; \(target) may still take over"), to: client)
+    // TimeoutNow may be on its way, and stays valid until the term ends.
+    case .givenUp(let target): report(.unknown("\(target) did not take over in time, but may still do so"), to: client)
     }
   }
 
@@ -137,12 +160,36 @@ extension MembershipChange {
     case .replace(let servers), .setLearners(let servers): servers
     }
   }
+
+  fileprivate func removesAll(of voters: ServerSet) -> Bool {
+    switch self {
+    case .add: false
+    case .remove(let id): voters == [id]
+    case .replace(let servers): servers.isEmpty
+    case .setLearners(let learners): voters.subtracting(learners).isEmpty
+    }
+  }
 }
 
 extension ChangeAnswer.Refusal {
-  /// Returns whether the refusal may be due only to a recent election, so that the administrator should retry. A new
-  /// leader does not count a follower as active before its first reply.
-  func isTemporary(at leader: Status) -> Bool {
-    self == .tooEarly || self == .noVoterLeft && leader.followers.contains { $0.matchIndex == .zero }
+  /// Whether the same change may be accepted later, so that the administrator should retry.
+  fileprivate func isTemporary(for change: MembershipChange, voters: ServerSet) -> Bool {
+    switch self {
+    case .notLeader, .tooEarly, .anotherChange, .leadershipTransfer: true
+    // If voters would remain, too few of them have replied recently.
+    case .noVoterLeft: !change.removesAll(of: voters)
+    case .alreadyMember, .notMember, .unchanged, .moreThanOne, .leaderIsAlive: false
+    }
+  }
+}
+
+extension TransferAnswer.Refusal {
+  /// Whether the same transfer may be accepted later. `candidates` are the voters other than the leader.
+  fileprivate func isTemporary(candidates: ServerSet) -> Bool {
+    switch self {
+    case .notLeader, .anotherTransfer, .membershipChange: true
+    case .noCandidate: !candidates.isEmpty
+    case .leadsAlready, .notVoter: false
+    }
   }
 }

@@ -1,52 +1,104 @@
 import Cluster
 import Vocabulary
 
-/// Sends admin commands to one server, or to any server, which then forwards them to the leader.
+/// Asks one server for its status, or sends membership changes and transfers to the leader as `AdminCall` directs.
 ///
-/// They have no session, so one is sent again only after a server has replied that it did not start.
+/// Replies do not identify their requests, so abandoning a request replaces the connections.
 final class AdminChannel: Channel {
   let servers: ServerConnections
+  /// A call stays at the front until it ends.
   var waiting: [PendingCall] = []
+  /// When the outstanding request times out or, if there is none, when the next attempt is due.
   private(set) var retry: MonotonicInstant?
-  private(set) var timeoutReason: String?
-  /// The call that is waiting for a server's reply.
-  private var current: (call: PendingCall, server: ServerID)?
+  private var current: (call: PendingCall, attempts: AdminCall)?
+  /// The request that is waiting for a reply.
+  private var outstanding: (server: ServerID, isStatus: Bool)?
+  private var lastAsked: ServerID?
+  /// The server whose status the calls ask for, or nil if they are for the leader.
   private let target: ServerID?
-  private var attempts = 0
+  /// It grows with each lost reply, in case the servers are only slow.
+  private var statusTimeout = minStatusTimeout
 
-  private static let retryInterval = Duration.milliseconds(100)
+  private static let minStatusTimeout = Duration.seconds(1)
 
   init(_ servers: ServerConnections, target: ServerID?) { (self.servers, self.target) = (servers, target) }
 
+  var timeoutReason: String? {
+    current?.attempts.obstacle ?? (outstanding?.isStatus == false ? "it was still in progress" : nil)
+  }
+
   func advance() {
-    if let (call, server) = current {
-      if !servers.isConnected(to: server) { call.fail(.other("the connection to \(server) was lost")) }
-      guard call.hasEnded else { return }
-      // A late reply must not be mistaken for the next call's.
-      servers.reset()
-      (current, timeoutReason) = (nil, nil)
+    if current?.call.hasEnded == true {
+      if outstanding != nil { servers.reset() }
+      (current, outstanding, retry, statusTimeout) = (nil, nil, nil, Self.minStatusTimeout)
     }
-    if let retry, .now < retry { return }
+    abandonLostRequest()
+    guard outstanding == nil, retry.map({ $0 <= .now }) ?? true else { return }
     retry = nil
     waiting.removeAll { $0.hasEnded }
-    let connected = servers.ids.filter { servers.isConnected(to: $0) && $0 == target ?? $0 }
-    guard !waiting.isEmpty, !connected.isEmpty else { return }
-    let (call, server) = (waiting.removeFirst(), connected[attempts % connected.count])
-    let words = call.request.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
-    (call.isSent, current, timeoutReason) = (true, (call, server), "it was still in progress")
-    servers.send(.order(words, from: 1), to: server)
+    guard let call = waiting.first, let server = nextServer else { return }
+    if current == nil {
+      guard let command = AdminCommand(call.words) else { return call.fail(.refused("the command is invalid")) }
+      current = (call, AdminCall(command))
+    }
+    lastAsked = server
+    askForStatus(of: server)
   }
 
   func receive(_ frame: PeerFrame, from server: ServerID) {
-    guard case .outcome(let result, _) = frame, let (call, asked) = current, server == asked else { return }
-    (call.isSent, current, timeoutReason) = (result.kind == .unknown, nil, nil)
+    if case .outcome(let result, _) = frame, server == outstanding?.server { handle(result) }
+  }
+
+  /// The connected servers take turns.
+  private var nextServer: ServerID? {
+    let connected = servers.ids.filter { servers.isConnected(to: $0) && $0 == target ?? $0 }
+    return connected.first { $0.number > lastAsked?.number ?? 0 } ?? connected.first
+  }
+
+  private func askForStatus(of server: ServerID) {
+    (outstanding, retry) = ((server, isStatus: true), target == nil ? .now + statusTimeout : nil)
+    servers.send(.order(AdminCommand.status.words, from: 1), to: server)
+  }
+
+  private func abandonLostRequest() {
+    guard let server = outstanding?.server else { return }
+    guard servers.isConnected(to: server) else { return handle(.unknown("the connection to \(server) was lost")) }
+    guard let retry, retry <= .now else { return }
+    servers.reset()
+    statusTimeout += Self.minStatusTimeout
+    handle(.unknown("\(server) did not reply"))
+  }
+
+  private func handle(_ reply: AdminResult) {
+    guard let (server, isStatus) = outstanding, case (let call, var attempts)? = current, !call.hasEnded else { return }
+    (outstanding, retry) = (nil, nil)
+    if target != nil, reply.kind == .done { return end(call, with: reply) }
+    let step = isStatus ? attempts.receive(status: reply) : attempts.receive(result: reply)
+    (current, call.isSent) = ((call, attempts), attempts.mayHaveEffect)
+    switch step {
+    case .send:
+      // A follower would forward the command without checking that the leader still responds.
+      if let leader = attempts.leader, leader != server, servers.isConnected(to: leader) {
+        return askForStatus(of: leader)
+      }
+      (call.isSent, outstanding, retry) = (true, (server, isStatus: false), .now + AdminCall.resultTimeout)
+      servers.send(.order(call.words, from: 1), to: server)
+    case .retry(let delay): retry = .now + delay
+    case .end(let result): end(call, with: result)
+    }
+  }
+
+  private func end(_ call: PendingCall, with result: AdminResult) {
     switch result.kind {
     case .done: call.succeed(with: Array(result.text.utf8))
     case .failed: call.fail(.refused(result.text))
-    case .unknown: call.fail(.other(result.text))
-    case .tooEarly:
-      (attempts, retry, timeoutReason) = (attempts + 1, .now + Self.retryInterval, result.text)
-      waiting.insert(call, at: 0)
+    case .tooEarly, .unknown: call.fail(.other(result.text))
     }
+  }
+}
+
+extension PendingCall {
+  fileprivate var words: [String] {
+    request.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
   }
 }

@@ -1,0 +1,42 @@
+import Vocabulary
+
+/// What an admin client learns from the status of a server that knows a leader. It can be out of date.
+struct ClusterView {
+  let leader: ServerID
+  let report: PeerReport
+  let learners: ServerSet
+  /// Whether the server runs lesson 7 or later, which only its timers reveal.
+  private let supportsTransfers: Bool
+
+  /// Parses the reply to `RAFT STATUS`. Returns nil if the server knows no leader.
+  init?(status text: String) {
+    func field(_ name: String) -> Substring {
+      text.split(whereSeparator: \.isNewline).first { $0.hasPrefix(name + ":") } ?? ""
+    }
+    func servers(_ name: String) -> [ServerID] {
+      field(name).split { !$0.isNumber }.compactMap { Int($0).flatMap(ServerID.init(exactly:)) }
+    }
+    guard let report = PeerReport(status: text), let leader = servers("leader").first else { return nil }
+    (self.leader, self.report, learners) = (leader, report, ServerSet(servers("learners")))
+    supportsTransfers = ["stickiness", "quorum check"].contains { field("timers").contains($0) }
+  }
+
+  private var voters: ServerSet { report.configuration.voters }
+
+  /// Whether the configuration is final, committed, and what `change` asks for.
+  func hasCompleted(_ change: MembershipChange) -> Bool {
+    let isCommitted = report.configurationIndex <= report.committed.index
+    guard isCommitted, !voters.isEmpty, !report.configuration.isJoint else { return false }
+    return switch change {
+    case .add(let id): voters.contains(id)
+    case .remove(let id): !voters.contains(id)
+    case .replace(let servers): voters == servers
+    case .setLearners(let servers): learners == servers
+    }
+  }
+
+  /// Whether the leader could start a transfer to `target` or, if nil, to any voter.
+  func allowsTransfer(to target: ServerID?) -> Bool {
+    supportsTransfers && voters.contains { $0 != leader && $0 == target ?? $0 }
+  }
+}
