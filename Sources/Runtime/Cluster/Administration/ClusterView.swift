@@ -5,7 +5,7 @@ struct ClusterView {
   let leader: ServerID
   let report: PeerReport
   let learners: ServerSet
-  /// Whether the server runs lesson 7 or later, which only its timers reveal.
+  /// Whether the server may support transfers. One of course version 4 does not report its lesson, only its timers.
   private let supportsTransfers: Bool
 
   /// Parses the reply to `RAFT STATUS`. Returns nil if the server knows no leader.
@@ -18,7 +18,10 @@ struct ClusterView {
     }
     guard let report = PeerReport(status: text), let leader = servers("leader").first else { return nil }
     (self.leader, self.report, learners) = (leader, report, ServerSet(servers("learners")))
-    supportsTransfers = ["stickiness", "quorum check"].contains { field("timers").contains($0) }
+    let lesson = Int(field("lesson").drop { !$0.isNumber })
+    supportsTransfers =
+      lesson.map(ServerFeature.learners.isSupported)
+      ?? ["stickiness", "quorum check"].contains { field("timers").contains($0) }
   }
 
   private var voters: ServerSet { report.configuration.voters }

@@ -31,11 +31,12 @@ struct NodeStatus: Sendable {
     (self.process, self.settings) = (process, settings)
     let (server, quarantine, committed) = (hosted.server, hosted.quarantine, hosted.committedLog.committed)
     let status = server.status
-    let configuration = server.configuration
+    let (configuration, divergent) = (server.configuration, hosted.divergentPeers)
     let leader = status.isLeader ? plan.id : status.role.followed
     fields = [
       .text("cluster", "Cluster name", plan.cluster), .text("server", "Server ID", plan.id),
       .number("group", "Raft group shown here (0 to \(plan.groups - 1))", hosted.group),
+      .number("lesson", "Lesson whose server is running", plan.lesson),
       .text("role", "Current role", status.role.word),
       .text("leader", "Current leader, if known", leader?.description ?? "none"),
       .number("term", "Current term", Int(clamping: status.term.number)),
@@ -45,6 +46,10 @@ struct NodeStatus: Sendable {
       .number("snapshot_index", "Index of the last entry in the snapshot", server.base.index.intValue),
       .number("snapshot_term", "Term of the last entry in the snapshot", Int(clamping: server.base.term.number)),
       .text("snapshot_status", "Background snapshot activity: idle, saving or loading", hosted.snapshotStatus),
+      .number("snapshot_failed", "Whether the latest snapshot was unusable", hosted.snapshotFailure == nil ? 0 : 1),
+      .text("snapshot_failure", "Why that snapshot was unusable", hosted.snapshotFailure ?? ""),
+      .number("diverged", "Whether a peer's state differed in the latest comparison", divergent.isEmpty ? 0 : 1),
+      .text("divergent_peers", "Peers whose states differed", divergent),
       .number("last_index", "Index of the last log entry", status.last.index.intValue),
       .number("last_term", "Term of the last log entry", Int(clamping: status.last.term.number)),
       .number("commit_index", "Index of the last committed and applied entry", status.commitIndex.intValue),

@@ -10,7 +10,7 @@
 ///
 /// It uses the same clock as `ContinuousClock.Instant`. That type needs a runtime call for each copy or comparison,
 /// which is too slow for an event loop that checks every deadline in every round.
-package struct MonotonicInstant: Comparable, Sendable {
+package struct MonotonicInstant: Comparable, Hashable, Sendable {
   /// The time since boot.
   private let nanoseconds: Int64
 

@@ -25,6 +25,8 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     case postponed
     /// The copy has installed the leader's snapshot and synced its new journal. The remaining effects are attached.
     case installed(Server, [Effect])
+    /// The snapshot cannot be taken or restored, for this reason. Nothing has been written.
+    case unusable(String)
     /// No background work was needed.
     case none
     case failed(DiskFailure)
@@ -32,6 +34,8 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
 
   let event: Event
   private let outcome = Mutex<Outcome?>(nil)
+  /// The digest of the snapshot that was taken. It is set before the outcome.
+  let digest = Mutex<StateDigest?>(nil)
   /// The state and journal that will be replaced. Freeing them is also slow, so the background thread keeps the last
   /// reference.
   private let replaced: Mutex<(server: Server, journal: FileDisk.HeldFile?)?>
@@ -49,13 +53,15 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     let longEvent = BackgroundSnapshot(event, queue, replaced: (server, journal))
     queue.async { [disk = disk.forAnotherThread] in
       giveWay()
-      var disk = disk
-      let outcome =
-        switch event {
-        case .snapshotDue: takeSnapshot(of: server, in: group, on: &disk)
-        case .snapshotArrived(let chunk, let sender): install(chunk, from: sender, on: server, in: group, &disk)
-        }
-      longEvent.outcome.withLock { $0 = outcome }
+      LargeStack.run {
+        var disk = disk
+        let outcome =
+          switch event {
+          case .snapshotDue: longEvent.takeSnapshot(of: server, in: group, on: &disk)
+          case .snapshotArrived(let chunk, let sender): install(chunk, from: sender, on: server, in: group, &disk)
+          }
+        longEvent.outcome.withLock { $0 = outcome }
+      }
     }
     return longEvent
   }
@@ -66,14 +72,20 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     self.replaced = Mutex(replaced)
   }
 
-  private static func takeSnapshot(of server: Server, in group: GroupID, on disk: inout FileDisk) -> Outcome {
+  private func takeSnapshot(of server: Server, in group: GroupID, on disk: inout FileDisk) -> Outcome {
     var server = server
-    guard let (last, data) = server.stateMachineSnapshot else { return .none }
+    let checked: CheckedSnapshot?
+    do { checked = try (server as? any ChecksSnapshots)?.checkedSnapshot() } catch {
+      return .unusable(error.description)
+    }
+    guard let (last, data) = checked.map({ ($0.last, $0.data) }) ?? server.stateMachineSnapshot else { return .none }
+    digest.withLock { $0 = checked?.digest }
     let (answer, writes) = server.prepareCompaction(through: last, data)
     switch answer {
-    case .done: return perform(writes, in: group, on: &disk, then: .compacted(server))
+    case .done: return Self.perform(writes, in: group, on: &disk, then: .compacted(server))
     case .postponed: return .postponed
-    case .outdated, .beyondCommitted, .tooLarge: return .taken(last: last, data: data)
+    case .tooLarge: return .unusable("\(answer)")
+    case .outdated, .beyondCommitted: return .taken(last: last, data: data)
     }
   }
 
@@ -85,6 +97,7 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     guard let (writes, rest) = server.receive(.installSnapshot(chunk), from: sender).withPreparedFile else {
       return .none
     }
+    if let failure = server.stateMachineFailure { return .unusable(failure) }
     return perform(writes, in: group, on: &disk, then: .installed(server, rest))
   }
 
@@ -117,8 +130,10 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   /// Releases the copy and the replaced state on the background thread.
   func end() {
     queue.async {
-      self.outcome.withLock { $0 = nil }
-      self.replaced.withLock { $0 = nil }
+      LargeStack.run {
+        self.outcome.withLock { $0 = nil }
+        self.replaced.withLock { $0 = nil }
+      }
     }
   }
 }

@@ -14,6 +14,8 @@ final class HostedServer<Server: ProcessServer> {
   /// The events waiting to be handled.
   var messages: [(Message, from: ServerID)] = []
   var requests: [(Request, from: ClientID)] = []
+  /// Whether the server has armed `Timer.work`.
+  var hasWork = false
   /// The effects waiting for the next group commit.
   var effects: GroupCommit
   /// The administrators waiting for a result.
@@ -32,6 +34,13 @@ final class HostedServer<Server: ProcessServer> {
   private var arrivedSnapshot: (lastChunk: InstallSnapshot, sender: ServerID)?
   /// The work in progress on the background thread.
   private var longEvent: BackgroundSnapshot<Server>?
+  /// Why the server's latest snapshot was discarded, or nil if it was usable.
+  private(set) var snapshotFailure: String?
+  /// Why a leader's snapshot cannot be restored. The server must stop, and has kept its log.
+  private var installationFailure: String?
+  /// The digest of the latest snapshot, until it has been compared and sent to the peers.
+  var newDigest: StateDigest?
+  var digests = DigestComparison()
   /// Whether the server has written to disk since the background thread copied it, which makes the copy stale.
   private var hasWritten = false
   /// The server's status when its latest effects had been performed. This term and this log are durable.
@@ -121,7 +130,25 @@ final class HostedServer<Server: ProcessServer> {
     }
   }
 
+  /// Lets the server do its deferred work until the deadline, but at least one step.
+  ///
+  /// A request for a snapshot ends the work early, so that the snapshot is of exactly the requested state.
+  func work(until deadline: MonotonicInstant) {
+    var needsSnapshot = false
+    repeat {
+      var step = server.timerFired(.work)
+      let count = step.count
+      step.removeAll { if case .arm(.work, _) = $0 { true } else { false } }
+      hasWork = step.count < count
+      needsSnapshot = step.contains { if case .takeSnapshot = $0 { true } else { false } }
+      effects.add(step)
+    } while hasWork && !needsSnapshot && .now < deadline
+  }
+
   // MARK: Snapshots
+
+  /// The members whose states differed from this server's in the latest comparison.
+  var divergentPeers: ServerSet { digests.divergent.isEmpty ? [] : digests.divergent.intersection(members) }
 
   /// Whether the background thread is working for this server.
   var hasLongEvent: Bool { longEvent != nil }
@@ -173,6 +200,7 @@ final class HostedServer<Server: ProcessServer> {
       }
     }
     guard let end else { return nil }
+    newDigest = longEvent.digest.withLock { $0 }
     longEvent.end()
     self.longEvent = nil
     return try end.get()
@@ -180,10 +208,11 @@ final class HostedServer<Server: ProcessServer> {
 
   private func compact(_ outcome: BackgroundSnapshot<Server>.Outcome) throws(DiskFailure) -> Compaction {
     let (answer, effects): (Compaction, [Effect])
+    snapshotFailure = if case .unusable(let reason) = outcome { reason } else { nil }
     switch outcome {
     case .compacted(let copy): (answer, effects) = server.compact(like: copy)
     case .taken(let last, let data): (answer, effects) = server.compact(through: last, data)
-    case .postponed: return .postponed
+    case .postponed, .unusable: return .postponed
     case .none, .installed: return .outdated(by: server.base)
     case .failed(let failure): throw failure
     }
@@ -200,8 +229,9 @@ final class HostedServer<Server: ProcessServer> {
     switch outcome {
     case .installed where hasWritten || !effects.isEmpty: arrivedSnapshot = (chunk, sender)
     case .installed(let copy, let effects):
-      server = copy
+      (server, snapshotFailure) = (copy, nil)
       self.effects.add(effects)
+    case .unusable(let reason): installationFailure = reason
     case .failed(let failure): throw failure
     case .compacted, .taken, .postponed, .none: effects.add(server.receive(.installSnapshot(chunk), from: sender))
     }
@@ -232,7 +262,7 @@ final class HostedServer<Server: ProcessServer> {
   var members: ServerSet { server.configurationWithoutCopy().members }
 
   /// Why the server's state machine cannot continue, or nil if it is healthy.
-  var failure: String? { server.failureWithoutCopy() }
+  var failure: String? { installationFailure ?? server.failureWithoutCopy() }
 
   /// Recomputes the spare followers from their replication progress at the last sync.
   func chooseSpares(of leader: ServerID) {

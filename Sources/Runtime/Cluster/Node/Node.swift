@@ -143,10 +143,10 @@ public final class Node<Server: ProcessServer> {
     statusServer?.watch(&sockets)
     let hasWork =
       clients.haveWork || statusServer?.hasWork == true
-      || servers.contains { !$0.requests.isEmpty || !$0.effects.isEmpty }
+      || servers.contains { $0.hasWork || !$0.requests.isEmpty || !$0.effects.isEmpty }
     sockets.wait(atMost: hasWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit))
     // This can replace a server with its copy, so it must happen before new events are queued.
-    try finishLongEvents()
+    try stoppingAtFailure { () throws(DiskFailure) in for hosted in servers { try finishSnapshot(of: hosted) } }
     try receiveFromServers()
     clients.receive(sockets, naming: &names, atMost: running.maxClients)
     // Read the clock after the sockets, so that a timer that expired before a message arrived is handled first.
@@ -232,6 +232,7 @@ public final class Node<Server: ProcessServer> {
     case .response(let response, let client): clients.receive(response, from: sender, to: client)
     case .order(let words, let group, let client):
       if has(group), let order = AdminCommand(words) { execute(order, in: group, from: client) }
+      if has(group), let digest = StateDigest(words) { receive(digest, for: servers[group], from: sender) }
     case .outcome(let outcome, let client):
       if !receiveReport(outcome, from: sender, to: client) { deliver(outcome, to: client) }
     case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity: break
@@ -251,6 +252,7 @@ public final class Node<Server: ProcessServer> {
       for hosted in servers { hosted.handleMessages() }
       if .now >= end { fireHeartbeats() }
       try performEffects()
+      try runDeferredWork()
       clients.serve()
       takeFromClients()
       try saveRecord()
@@ -280,6 +282,13 @@ public final class Node<Server: ProcessServer> {
       guard let status = hosted.takeChangeOfRole() else { continue }
       log("\(name(of: hosted)) is \(status.role) in term \(status.term)")
     }
+  }
+
+  /// Gives the servers a limited time to apply entries and answer queries.
+  private func runDeferredWork() throws(ClusterFailure) {
+    let end = MonotonicInstant.now + Self.maxRoundDuration
+    for hosted in servers where hosted.hasWork { hosted.work(until: end) }
+    try performEffects()
   }
 
   /// Fires heartbeat timers that expired during a long round, so that the heartbeats are sent with the next effects.
@@ -321,15 +330,6 @@ public final class Node<Server: ProcessServer> {
     }
   }
 
-  /// Applies the results of finished background snapshots.
-  private func finishLongEvents() throws(ClusterFailure) {
-    try stoppingAtFailure { () throws(DiskFailure) in
-      for group in servers.indices {
-        if let answer = try servers[group].finishLongEvent() { snapshotEnded(answer, in: group) }
-      }
-    }
-  }
-
   /// Performs each group's first write, followed by one sync for all of them.
   private func writeTogether(_ round: [(write: DiskWrite, of: GroupID)]) throws(DiskFailure) {
     guard !round.isEmpty else { return }
@@ -351,6 +351,7 @@ public final class Node<Server: ProcessServer> {
     case .send(.installSnapshot(let chunk), let receiver): snapshotPace.add(chunk, of: group, to: receiver)
     case .send(let message, let receiver): send(message, of: group, to: receiver)
     case .respond(let response, let client): respond(response, to: client)
+    case .arm(.work, _): servers[group].hasWork = true
     case .arm(let timer, let range): servers[group].timers[timer] = plan.now() + chance.duration(in: range)
     case .disarm(let timer): servers[group].timers[timer] = nil
     case .takeSnapshot: servers[group].askForSnapshot()
