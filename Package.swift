@@ -152,7 +152,7 @@ let folders: [String: [Target]] = [
     library("FileDisk", ["Vocabulary"]),
     library(
       "Cluster", raftLessons + ["FileDisk", "Wire", "Digest", "Vocabulary", "Bytes"], settings: Build.cluster),
-    library("RaftCluster", ["Cluster", "Persistence", "Availability", "Reads", "Vocabulary", "Bytes"]),
+    library("RaftCluster", ["Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Vocabulary", "Bytes"]),
     library(
       "RaftTesting",
       simulation + ["RaftCluster", "Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Bytes"]),

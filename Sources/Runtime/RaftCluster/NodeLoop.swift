@@ -1,12 +1,12 @@
-import Availability
 import Cluster
 import Foundation
 import Persistence
-import Reads
 import Vocabulary
 
-/// Runs a `Node` on a thread of its own, and publishes its status.
-final class NodeLoop: Sendable {
+/// Runs a `Node` on a thread of its own, and publishes its status and its states.
+final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
+  private typealias TypedNode = Node<Durable<TypedServer<Machine>>>
+
   private struct State {
     var status: RaftStatus
     var observers: [UUID: AsyncStream<Leadership>.Continuation] = [:]
@@ -17,9 +17,10 @@ final class NodeLoop: Sendable {
   }
 
   private let state: Locked<State>
+  let stateObservers = StateObservers<Machine>()
 
-  /// How long the thread can take to notice `stop`.
-  private static let stopInterval = Duration.milliseconds(50)
+  /// How long the thread can take to notice `stop`, or a new observer.
+  private static var pollInterval: Duration { .milliseconds(50) }
 
   private init(_ status: RaftStatus) { state = Locked(State(status: status)) }
 
@@ -28,46 +29,62 @@ final class NodeLoop: Sendable {
   // MARK: Starting and stopping
 
   /// Starts a server, and returns once it has read its folder and opened its ports.
-  static func start<Machine: ReplicatedStateMachine>(
-    _ machine: Machine.Type, _ configuration: NodeConfiguration, log: @escaping @Sendable (String) -> Void
+  static func start(
+    _ configuration: NodeConfiguration, log: @escaping @Sendable (String) -> Void
   ) async throws -> NodeLoop {
-    guard !(machine is AnyClass) else { throw ClusterFailure("\(machine) must be a struct or an enum, not a class") }
+    guard !(Machine.self is AnyClass) else {
+      throw ClusterFailure("\(Machine.self) must be a struct or an enum, not a class")
+    }
     guard configuration.groups == 1, configuration.settings.reads.mode != .log else {
       throw ClusterFailure(
         "a RaftNode runs one group, and its queries bypass the log: keep the default settings for both")
     }
     return try await withCheckedThrowingContinuation { started in
       let thread = Thread {
-        guard let (loop, end) = serve(machine, configuration, log: log, started: started) else { return }
+        guard let (loop, end) = serve(configuration, log: log, started: started) else { return }
         loop.finish(end)
       }
-      // The default on macOS is 512 KiB, which a recursive state machine could overflow.
-      thread.stackSize = 8 << 20
+      thread.stackSize = LargeStack.size
       thread.start()
     }
   }
 
   /// Runs the event loop. The node is deallocated on return, which releases its ports and its folder.
-  private static func serve<Machine: ReplicatedStateMachine>(
-    _ machine: Machine.Type, _ configuration: NodeConfiguration, log: @escaping (String) -> Void,
+  private static func serve(
+    _ configuration: NodeConfiguration, log: @escaping (String) -> Void,
     started: CheckedContinuation<NodeLoop, any Error>
   ) -> (NodeLoop, Result<Void, ClusterFailure>)? {
     var configuration = configuration
     configuration.acceptsClientAdministration = true
-    let node: Node<Durable<ReadingServer<TypedMachine<Machine>, AvailableServer>>>
+    let node: TypedNode
     do { node = try Node(configuration, log: log) } catch {
       started.resume(throwing: error)
       return nil
     }
-    let loop = NodeLoop(RaftStatus(of: node.server(), configuration.id))
+    let loop = NodeLoop(RaftStatus(of: node.server(), configuration.id, in: node))
     started.resume(returning: loop)
-    let end = Result { () throws(ClusterFailure) in
-      while !loop.state.withLock({ $0.isStopping }) {
-        try node.turn(waitingAtMost: stopInterval)
-        loop.publish(RaftStatus(of: node.server(), configuration.id))
+    return (loop, Result { () throws(ClusterFailure) in try loop.run(node, configuration.id, log: log) })
+  }
+
+  private func run(_ node: TypedNode, _ id: ServerID, log: (String) -> Void) throws(ClusterFailure) {
+    var (pace, hasLoggedInitialState) = (ObservationPace(), false)
+    while !state.withLock({ $0.isStopping }) {
+      let start = pace.isObserved ? ObservationPace.threadTime : nil
+      try node.turn(waitingAtMost: min(Self.pollInterval, pace.delay(at: .now) ?? Self.pollInterval))
+      if let start { pace.recordRound(costing: ObservationPace.threadTime - start) }
+
+      let server = node.server()
+      publish(RaftStatus(of: server, id, in: node))
+      let executor = server.server.executor
+      if executor.hasReplacedInitialState, !hasLoggedInitialState {
+        hasLoggedInitialState = true
+        log("\(id) uses the initial state in its log, which differs from the one that `init()` now creates")
       }
+      guard pace.delay(at: .now) == nil, !executor.isReplaying else { continue }
+      let version = StateVersion(
+        position: executor.machine.position, hasReplacedInitialState: executor.hasReplacedInitialState)
+      if stateObservers.offer(executor.machine.machine, version) { pace.recordDelivery(at: .now) }
     }
-    return (loop, end)
   }
 
   /// Stops the server, and waits for it even if the task is cancelled.
@@ -88,6 +105,8 @@ final class NodeLoop: Sendable {
   }
 
   private func finish(_ end: Result<Void, ClusterFailure>) {
+    publish(status.stopped)
+    stateObservers.finish()
     let (handlers, observers) = state.withLock { state in
       defer { (state.end, state.endHandlers) = (end, []) }
       return (state.endHandlers, state.observers.values)

@@ -48,7 +48,7 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
     _ kind: PendingCall.Kind, _ request: some Encodable & Sendable, timeout: Duration
   ) async throws(RaftError) -> Value {
     let json: [UInt8]
-    do { json = try CanonicalJSON.encode(request) } catch {
+    do { json = try kind == .command ? CanonicalJSON.encodeCommand(request) : CanonicalJSON.encode(request) } catch {
       throw .notExecuted(.refused("cannot encode it: \(CanonicalJSON.explanation(of: error))"))
     }
     guard json.count <= CallBatch.maxCallSize else {
@@ -71,7 +71,7 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
     try await administer(.change(change), timeout: timeout)
   }
 
-  /// Transfers leadership to a voter or, if nil, to the most up-to-date one. Returns once the leader has stepped down.
+  /// Transfers leadership to a voter or, if nil, to the most up-to-date one. Returns once the new leader is elected.
   ///
   /// - Throws: `RaftError`.
   public func transferLeadership(to target: ServerID? = nil, timeout: Duration = .seconds(10)) async throws(RaftError) {

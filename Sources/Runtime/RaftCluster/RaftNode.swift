@@ -1,11 +1,12 @@
 // The RaftCluster module replicates a typed state machine on real servers, with an async API. A service needs no other
 // import; see Notes/guides/state-machine.md.
 //
-// A service conforms to `ReplicatedStateMachine`. `TypedMachine` adapts it to the bytes of lessons 6 and 8, and
+// A service conforms to `ReplicatedStateMachine`. `TypedServer` combines it with the lessons' servers, and
 // `RaftNode` runs that on the `Cluster` module's event loop. `RaftClient` sends calls over TCP, through one `Channel`
 // for each kind of call. A node's own calls use such a client too.
 //
-// Start with ReplicatedStateMachine.swift, then read this file and Client/BatchChannel.swift.
+// Start with ReplicatedStateMachine.swift, then read this file, Server/TypedServer.swift and
+// Client/BatchChannel.swift.
 
 import Cluster
 import Foundation
@@ -13,7 +14,7 @@ import Vocabulary
 
 /// A running server of a replicated service. Every node accepts all calls, whether or not it is the leader.
 public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
-  private let loop: NodeLoop
+  private let loop: NodeLoop<Machine>
   private let client: RaftClient<Machine>
 
   /// Runs a server for the duration of `body`, on a thread of its own.
@@ -32,7 +33,7 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
     servers[configuration.id] = configuration.listen ?? servers[configuration.id]
     let client = try RaftClient<Machine>(of: servers, in: configuration.cluster, password: configuration.password)
     defer { client.loop.stop() }
-    let loop = try await NodeLoop.start(Machine.self, configuration, log: log)
+    let loop = try await NodeLoop<Machine>.start(configuration, log: log)
     // A separate task lets a failure cancel `body` but not the caller. Capturing `isolation` keeps the caller's actor.
     let task = Task {
       _ = isolation
@@ -63,6 +64,12 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
   ///
   /// Each access creates an independent sequence. It keeps the latest 64 changes for a slow consumer.
   public var leadership: AsyncStream<Leadership> { loop.observeLeadership() }
+
+  /// This server's state, now and whenever commands have changed it. A slow observer skips states.
+  ///
+  /// A state reflects only committed commands, but it can lag behind the cluster, especially after a restart. Use it to
+  /// learn that there is work, and a command to claim that work.
+  public var states: AppliedStates<Machine> { AppliedStates(observers: loop.stateObservers) }
 
   /// Replicates a command and returns its result, like `RaftClient.submit`.
   @discardableResult

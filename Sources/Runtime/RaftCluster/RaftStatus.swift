@@ -1,11 +1,12 @@
+import Cluster
 import Vocabulary
 
 /// A server's view of its cluster.
 public struct RaftStatus: Hashable, Sendable {
   /// The server's own ID.
   public let id: ServerID
-  /// The term and its leader.
-  public let leadership: Leadership
+  /// The term and its leader. A node that has stopped knows no leader.
+  public private(set) var leadership: Leadership
   /// The voters in the server's latest configuration. During a change, these are both the old and the new voters.
   public let voters: ServerSet
   /// The members that receive the log but do not vote.
@@ -16,8 +17,13 @@ public struct RaftStatus: Hashable, Sendable {
   public let commitIndex: Int
   /// The index of the last entry in the server's snapshot, or 0 if it has none.
   public let snapshotIndex: Int
+  /// Why the server's latest snapshot was unusable, or nil if it was not. The server has kept its log, which grows
+  /// until a snapshot succeeds.
+  public let snapshotFailure: String?
+  /// The members whose states differed from this server's when their snapshots were last compared.
+  public let divergentPeers: ServerSet
 
-  init(of server: some Reconfigurable, _ id: ServerID) {
+  init<Server>(of server: Server, _ id: ServerID, in node: Node<Server>) {
     let (status, configuration) = (server.status, server.configuration)
     self.id = id
     leadership = Leadership(
@@ -26,6 +32,14 @@ public struct RaftStatus: Hashable, Sendable {
     (voters, learners) = (configuration.voters, configuration.learners)
     (lastIndex, commitIndex) = (status.last.index.intValue, status.commitIndex.intValue)
     snapshotIndex = server.base.index.intValue
+    (snapshotFailure, divergentPeers) = (node.snapshotFailure, node.divergentPeers)
+  }
+
+  /// The status after the node has stopped.
+  var stopped: RaftStatus {
+    var status = self
+    status.leadership = Leadership(term: leadership.term, leader: nil, isLeader: false)
+    return status
   }
 
   /// Parses the `name:value` lines of a server's status.
@@ -44,6 +58,8 @@ public struct RaftStatus: Hashable, Sendable {
     voters = ServerSet(servers(in: field("configuration").split(separator: "learners").first ?? ""))
     learners = ServerSet(servers(in: field("learners")))
     (lastIndex, commitIndex, snapshotIndex) = (last, commit, snapshot)
+    snapshotFailure = field("snapshot_failed") == "1" ? String(field("snapshot_failure")) : nil
+    divergentPeers = ServerSet(servers(in: field("divergent_peers")))
   }
 }
 

@@ -2,7 +2,7 @@
 ///
 /// Every server applies the same commands in the same order, and must reach the same state. `init()`, `apply` and
 /// `answer` may therefore depend only on the state and their arguments: never on a clock, a random number, a global
-/// variable, or the iteration order of a `Set` or `Dictionary`. They run on the server's event loop, so keep them fast.
+/// variable, or the iteration order of a `Set` or `Dictionary`. Each call must take much less than an election timeout.
 ///
 /// The state must have value semantics, because snapshots are taken from a copy on another thread. If it is `Codable`,
 /// the snapshot requirements have default implementations. If it has no queries, omit `answer`.
@@ -16,22 +16,25 @@ public protocol ReplicatedStateMachine: Sendable {
   /// The result of a query.
   associatedtype Answer: Codable & Sendable = Never
 
-  /// Creates the initial state.
+  /// Creates the initial state. A cluster records it once, so a later change affects only new clusters.
   init()
 
   /// Executes a committed command.
   ///
   /// - Parameter position: 1 for the cluster's first command, and one more for each later command. It is the same on
-  ///   every server, and survives restarts and changes of leader, so it can serve as a fencing token.
+  ///   every server, and survives restarts and changes of leader, so it can serve as a fencing token. Restoring a
+  ///   backup takes it back, unless `raft restore --min-position` moves it ahead.
   mutating func apply(_ command: Command, at position: Int) -> Output
 
   /// Answers a query from the current state.
   func answer(_ query: Query) -> Answer
 
-  /// Encodes the state. Equal states must have equal snapshots. If it throws, the process traps, and the log is kept.
+  /// Encodes the state. Equal states must have equal snapshots. If it throws, or the result cannot be restored, the
+  /// server keeps its log and reports `RaftStatus.snapshotFailure`.
   func snapshot() throws -> [UInt8]
 
-  /// Restores the state from a snapshot of this or an earlier version. If it throws, the server stops.
+  /// Restores the state from a snapshot of this or an earlier version. A server that cannot load its stored
+  /// state or its leader's stops.
   init(snapshot: [UInt8]) throws
 }
 

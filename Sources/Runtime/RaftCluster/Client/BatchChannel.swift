@@ -15,10 +15,12 @@ final class BatchChannel: Channel {
   private var unsent: StoreRequest?
   /// The calls in the current request, or nil until it is first sent.
   private var batch: [PendingCall]?
+  /// When the current batch was first sent.
+  private var batchStart = MonotonicInstant.now
+  private var limit = BatchLimit()
   /// When a leader last confirmed the session.
   private var lastConfirmation = MonotonicInstant.now
 
-  private static let maxBatchCount = 256
   /// After this idle time, an empty batch precedes the next commands. It finds the leader and tests the session, so a
   /// lost quorum or an expired session cannot leave their outcome unknown.
   static let maxIdleTime = Duration.seconds(1)
@@ -58,17 +60,21 @@ final class BatchChannel: Channel {
   /// Replaces a request's placeholder with the batch.
   private func filled(_ request: Request) -> Request {
     guard case .command(_, let session) = request.call else { return request }
+    let isRetry = batch != nil
+    if !isRetry { batchStart = .now }
     let batch = batch ?? (kind == .queries || .now - lastConfirmation < Self.maxIdleTime ? takeBatch() : [])
     self.batch = batch
+    // Queries that may have overloaded one server are not all sent to the next.
+    let count = isRetry && kind == .queries ? BatchLimit.range.lowerBound : batch.count
     // A retry omits the calls that have ended. The session executes only one copy, and all have the same layout.
-    let calls = CallBatch(kind, batch.map { $0.hasEnded ? [] : $0.request })
+    let calls = CallBatch(kind, batch.prefix(count).map { $0.hasEnded ? [] : $0.request })
     return Request(number: request.number, .command(calls.bytes, in: session))
   }
 
   private func takeBatch() -> [PendingCall] {
     waiting.removeAll { $0.hasEnded }
     var (count, size) = (0, 0)
-    for call in waiting.prefix(waiting.first?.needsOwnBatch == true ? 1 : Self.maxBatchCount) {
+    for call in waiting.prefix(waiting.first?.needsOwnBatch == true ? 1 : limit.count) {
       guard size < CallBatch.fullSize else { break }
       call.isSent = true
       (count, size) = (count + 1, size + call.request.count)
@@ -98,13 +104,14 @@ final class BatchChannel: Channel {
   private func deliver(_ response: [UInt8], to batch: [PendingCall]) {
     lastConfirmation = .now
     let results = (try? CallResult.all(in: response)) ?? []
+    limit.record(results.count, in: .now - batchStart)
     for (call, result) in zip(batch, results) {
       switch result {
       case .json(let json): call.succeed(with: json)
       case .unavailable(let reason): call.fail(.other(reason))
       }
     }
-    // A full response omits the remaining queries.
+    // A response that is full, or has taken long, omits the remaining queries.
     if kind == .queries, !results.isEmpty { return requeue(batch.dropFirst(results.count)) }
     for call in batch { call.fail(.other("the response is not from a RaftNode")) }
   }

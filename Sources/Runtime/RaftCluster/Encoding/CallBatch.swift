@@ -4,8 +4,8 @@ import Cluster
 /// Concurrent calls of one kind, which share a request and, if they are commands, a log entry.
 ///
 /// The format is in `Notes/reference/formats.md`. The response is a `Batch` with one `CallResult` per call.
-package struct CallBatch {
-  package enum Kind: UInt8 {
+package struct CallBatch: Hashable, Sendable {
+  package enum Kind: UInt8, Sendable {
     case commands = 0xC1
     case queries = 0xD1
   }

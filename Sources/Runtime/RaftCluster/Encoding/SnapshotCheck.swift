@@ -18,8 +18,8 @@ extension ReplicatedStateMachine {
 /// is never encoded. Snapshots may in turn differ in hash order, so only a reproducible difference counts.
 package struct SnapshotCheck<Machine: ReplicatedStateMachine> {
   let bytes: [UInt8]
-  /// Whether the snapshot equals the canonical JSON of the restored state.
-  private let matchesJSON: Bool
+  /// Whether the restored state has the same snapshot, in a format that is not known to depend on the process.
+  private var isReproducible = true
 
   /// A set of two elements keeps its order in half of all copies, so it takes many to rule out hash order. That is
   /// affordable only for a small snapshot.
@@ -30,9 +30,10 @@ package struct SnapshotCheck<Machine: ReplicatedStateMachine> {
     bytes = try Self.snapshot(of: original)
     let restored = try Self.restore(bytes)
     let json = (restored as? any Encodable).flatMap { try? CanonicalJSON.encode($0) }
-    matchesJSON = json == bytes
-    guard !matchesJSON else { return }
+    guard json != bytes else { return }
     let second = try Self.snapshot(of: restored)
+    // The order of the keys in other JSON can be stable in this process, yet differ in another.
+    isReproducible = second == bytes && bytes.first != UInt8(ascii: "{") && bytes.first != UInt8(ascii: "[")
     guard second != bytes, try differsReproducibly(second, from: original, isJSON: json == second) else { return }
     let names = zip(Mirror(reflecting: original).children, Mirror(reflecting: restored).children)
       .filter { $0.label != $1.label || fingerprint(of: $0.value) != fingerprint(of: $1.value) }.compactMap(\.0.label)
@@ -41,9 +42,8 @@ package struct SnapshotCheck<Machine: ReplicatedStateMachine> {
     throw Undecodable("the restored state differs from the original\(place); decode everything that is encoded")
   }
 
-  /// A custom format never counts as canonical: its order can be stable in this process, yet differ in another.
   fileprivate func isCanonical() throws(Undecodable) -> Bool {
-    guard matchesJSON, isSmall else { return matchesJSON }
+    guard isReproducible, isSmall else { return isReproducible }
     return try allRestoredSnapshots { $0 == bytes }
   }
 

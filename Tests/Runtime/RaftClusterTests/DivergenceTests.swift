@@ -1,0 +1,131 @@
+import Foundation
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import Cluster
+@testable import RaftCluster
+
+/// A version of a service that keeps a limited number of items.
+private protocol Bounded: ReplicatedStateMachine, Codable where Command == Int, Output == Int {
+  var capacity: Int { get }
+  var items: [Int] { get set }
+}
+
+extension Bounded {
+  mutating func apply(_ item: Int, at position: Int) -> Int {
+    if items.count < capacity { items.append(item) }
+    return position
+  }
+}
+
+private struct Three: Bounded { var capacity = 3, items: [Int] = [] }
+private struct One: Bounded { var capacity = 1, items: [Int] = [] }
+private struct WithOptional: Bounded { var capacity = 3, items: [Int] = [], note: String? }
+private struct WithRequired: Bounded { var capacity = 3, items: [Int] = [], note = "" }
+
+/// Differs from `Journal` only in what `apply` stores.
+private struct UppercaseJournal: ReplicatedStateMachine, Codable {
+  var texts: [String] = []
+
+  mutating func apply(_ command: Journal.Command, at position: Int) -> String {
+    if case .append(let text) = command { texts.append(text.uppercased()) }
+    return "\(position)"
+  }
+}
+
+private func fixture(_ name: String) throws -> [UInt8] {
+  try Array(Data(contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/\(name)")))
+}
+
+@Suite("Replicas do not diverge silently", .deadline)
+struct DivergenceTests {
+  private let timeout = TestService.timeout
+
+  @Test("a changed initial value affects neither a restarted server nor a new one")
+  func initialValue() async throws {
+    try await TestService.with(1, spares: 1) { service in
+      let first = try await service.start(1, as: Three.self)
+      for item in 1...4 { try await first.submit(item, timeout: timeout) }
+      try await service.stop(1)
+      let nodes = [try await service.start(1, as: One.self), try await service.start(2, as: One.self)]
+      try await nodes[0].changeMembership(.setLearners([2]), timeout: timeout)
+      try await until { nodes[1].status.learners == [2] && nodes[1].status.commitIndex == nodes[0].status.lastIndex }
+      for node in nodes { #expect(await node.states.first { _ in true }?.items == [1, 2, 3]) }
+    }
+  }
+
+  @Test("a log without an initial state gets one, which then also governs the commands before it")
+  func lateInitialState() throws {
+    let log = sessionLog([try batch(.commands, [1, 2]), try batch(.commands, [3, 4])])
+    var leader = try SteppedServer<Three>(log: log)
+    leader.lead()
+    leader.finishWork()
+    #expect(try leader.server.persistent.entries.last?.content == .command(fixture("initial-state-1")))
+    let ignored = ControlEntry.initialState(try One().snapshot()).bytes
+    var changed = try SteppedServer<One>(log: log + [log[1], fixture("initial-state-1"), log[2], ignored])
+    changed.commit(through: 7)
+    changed.finishWork()
+    #expect((changed.state.items, changed.server.executor.machine.position) == ([1, 2, 3], 4))
+  }
+
+  @Test("a version that cannot read the initial state does not start, and one with a new optional property does")
+  func changedProperties() throws {
+    let log = [try fixture("initial-state-1")]
+    _ = try SteppedServer<WithOptional>(log: log)
+    let failure = #expect(throws: BootFailure.self) { try SteppedServer<WithRequired>(log: log) }
+    #expect(failure?.description.contains("the property \"note\" is missing") == true)
+  }
+
+  @Test("a leader that cannot apply the log adds neither its initial state nor a command")
+  func wrongService() throws {
+    var node = try SteppedServer<Journal>(log: sessionLog([batch(.commands, [1])]))
+    node.lead()
+    let last = node.server.status.last
+    node.send(try batch(.commands, [Journal.Command.append("a")]), number: 3)
+    node.finishWork()
+    #expect(node.server.stateMachineFailure?.contains("at index 2") == true)
+    #expect(node.server.status.last == last)
+  }
+
+  @Test("a follower takes its snapshot where the leader says, or by itself after two intervals")
+  func snapshotPoints() throws {
+    func requests(_ log: [[UInt8]], interval: Int?) throws -> [Index] {
+      var node = try SteppedServer<Three>(log: log, snapshotInterval: interval)
+      for index in 1...log.count {
+        node.commit(through: Index(UInt64(index)))
+        node.finishWork()
+      }
+      return node.snapshotRequests
+    }
+    let (filler, point) = ([UInt8](repeating: 0xFF, count: 1000), try fixture("snapshot-point-1"))
+    #expect(try requests([filler, point, filler, point], interval: 1000) == [2, 4])
+    #expect(try requests([filler, filler, filler], interval: 1000) == [2, 3])
+    #expect(try requests([filler, point], interval: nil) == [])
+  }
+
+  @Test("every server reports the peers whose states differ, and no others")
+  func digests() async throws {
+    try await TestService.with(3, options: { $0.settings.snapshots.interval = 500 }) { service in
+      let nodes = [try await service.start(1), try await service.start(2)]
+      let (odd, client) = (try await service.start(3, as: UppercaseJournal.self), try service.client())
+      func reports() -> [ServerSet] { nodes.map(\.status.divergentPeers) + [odd.status.divergentPeers] }
+      try await until { try await client.append("A") > 30 && odd.status.snapshotIndex > 0 }
+      #expect(reports() == [[], [], []])
+      try await until { try await client.append("a") > 0 && reports() == [[3], [3], [1, 2]] }
+      #expect(try await client.status(of: 3, timeout: timeout).divergentPeers == [1, 2])
+    }
+  }
+
+  @Test("only digests of the same position are compared, and a later match clears a difference")
+  func comparison() {
+    var digests = DigestComparison()
+    #expect(digests.add(StateDigest(of: [1], at: 5), of: 2) == [])
+    #expect(digests.add(StateDigest(of: [2], at: 4)) == [])
+    #expect(digests.add(StateDigest(of: [2], at: 5)) == [2])
+    #expect(digests.add(StateDigest(of: [3], at: 6)) == [])
+    #expect(digests.divergent == [2])
+    #expect(digests.add(StateDigest(of: [3], at: 6), of: 2) == [])
+    #expect(digests.divergent == [])
+  }
+}
