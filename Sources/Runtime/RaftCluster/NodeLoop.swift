@@ -56,6 +56,7 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
   ) -> (NodeLoop, Result<Void, ClusterFailure>)? {
     var configuration = configuration
     configuration.acceptsClientAdministration = true
+    configuration.service = .typed
     let node: TypedNode
     do { node = try Node(configuration, log: log) } catch {
       started.resume(throwing: error)

@@ -35,6 +35,7 @@ struct NodeStatus: Sendable {
     let leader = status.isLeader ? plan.id : status.role.followed
     fields = [
       .text("cluster", "Cluster name", plan.cluster), .text("server", "Server ID", plan.id),
+      .text("service", "Kind of service: key-value, typed or byte-level", plan.service.rawValue),
       .number("group", "Raft group shown here (0 to \(plan.groups - 1))", hosted.group),
       .number("lesson", "Lesson whose server is running", plan.lesson),
       .text("role", "Current role", status.role.word),

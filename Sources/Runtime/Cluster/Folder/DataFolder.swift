@@ -13,6 +13,10 @@ struct DataFolder {
   let isNew: Bool
   /// Whether the folder is a copy, which may be older than the original.
   private(set) var isCopy = false
+  /// The new contents of the file `service`.
+  private(set) var service = ServiceRecord()
+  /// The kinds of service to which the data may belong.
+  private(set) var possibleServices = Set(ServiceKind.allCases)
 
   private let plan: NodeConfiguration
   /// Whether the folder is only being read as a backup, which changes the advice in error messages.
@@ -36,6 +40,7 @@ struct DataFolder {
     }
     sharedWrites = try SharedJournal.writes(in: found, of: plan.folder)
     for write in sharedWrites { write.apply(to: &files) }
+    if !record.hasOwnFormat { try checkService() }
     if !isNew { try readRecord(found) }
     samples = try Self.samples(replacing: isNew ? nil : found[OwnFormat.file], for: plan)
     try checkOptions()
@@ -99,6 +104,9 @@ struct DataFolder {
     }
     try disk.sync()
     if let samples, samples != files[OwnFormat.file] { try disk.replace(OwnFormat.file, with: samples) }
+    if service != ServiceRecord(), service.bytes != files[ServiceRecord.file] {
+      try disk.replace(ServiceRecord.file, with: service.bytes)
+    }
     try record.save(on: &disk)
     if files[FolderRecord.format1Others] != nil { try disk.perform(.remove(FolderRecord.format1Others)) }
   }
@@ -106,7 +114,8 @@ struct DataFolder {
   // MARK: Files
 
   private static let hostFiles: Set = [
-    FolderRecord.file, FolderRecord.file + ".new", FolderRecord.format1Others, SharedJournal.file,
+    FolderRecord.file, FolderRecord.file + ".new", FolderRecord.format1Others, SharedJournal.file, ServiceRecord.file,
+    ServiceRecord.file + ".new",
   ]
 
   private static func journal(of group: GroupID) -> String {
@@ -142,6 +151,45 @@ struct DataFolder {
       "\(rejection): \(what). The server may have lost votes and acknowledged writes. "
         + "\(Advice.replace(plan.id))."
         + (canTrust ? " If no other server has the data, use --trust-folder to start with what remains." : ""))
+  }
+
+  // MARK: The service
+
+  /// Throws if the folder belongs to another kind of service, even if the folder is trusted.
+  private mutating func checkService() throws(DiskFailure) {
+    let stored = isNew ? nil : files[ServiceRecord.file]
+    if let stored { service = try decodeService(stored) }
+    let groups = files.filter { !$0.value.isEmpty }.keys.compactMap(Self.group(ofJournal:))
+    // A server that has stored nothing may have been started with the wrong program, so its folder remains usable.
+    if isNew || (groups.isEmpty && !isBackup && isUnestablished) { service.kind = plan.service }
+    possibleServices = service.kind.map { [$0] } ?? inferServices(from: groups)
+    service.kind = possibleServices.only
+    guard !isBackup, !possibleServices.contains(plan.service) else { return }
+    throw DiskFailure(
+      "\(rejection): this program runs \(plan.service.name), but the folder belongs to \(possibleServices.names). "
+        + "Start the program that wrote the data, or use another folder")
+  }
+
+  private var isUnestablished: Bool {
+    (try? FolderRecord(decoding: files[FolderRecord.file] ?? []))?.identity.isEstablished == false
+  }
+
+  private func decodeService(_ bytes: [UInt8]) throws(DiskFailure) -> ServiceRecord {
+    if let record = ServiceRecord(decoding: bytes) { return record }
+    let problem = "\(rejection): the file \"\(ServiceRecord.file)\""
+    guard let format = ServiceRecord.format(of: bytes), format > ServiceRecord.format else {
+      throw DiskFailure("\(problem) is damaged: delete it, and the kind of service will be inferred from the log")
+    }
+    throw DiskFailure(
+      "\(problem) has format \(format), but this program supports only format \(ServiceRecord.format): use a newer "
+        + "release")
+  }
+
+  private func inferServices(from groups: [GroupID]) -> Set<ServiceKind> {
+    var evidence = ServiceEvidence()
+    // A damaged journal is reported when it is opened.
+    for group in groups { if let state = try? state(of: group) { evidence.add(state) } }
+    return evidence.kinds
   }
 
   // MARK: The record

@@ -23,6 +23,7 @@ final class PeerRegistry {
   /// For each group whose log has reached a new term, an index in that term that is not yet known to be committed.
   private var newTermIndexes: [GroupID: Index] = [:]
   private var identities: [ServerID: ClusterIdentity] = [:]
+  private var services: ServiceFilter
   /// Whether the record has changes that must be saved immediately, and changes that can be saved later.
   private var (mustSave, shouldSave) = (false, false)
   private var nextSave: MonotonicInstant
@@ -33,6 +34,7 @@ final class PeerRegistry {
   /// Creates a registry from a folder's record. Addresses in the startup options override the recorded ones.
   init(_ record: FolderRecord, for plan: NodeConfiguration, logs: [LogEnd]) {
     (self.record, self.plan, self.logs, initialLogs) = (record, plan, logs, logs)
+    services = ServiceFilter(for: plan.service)
     nextSave = plan.now() + Self.saveInterval
     let planned = Set(plan.addresses.values)
     self.record.addresses = record.addresses.filter { !planned.contains($0.value) }.merging(plan.addresses) { $1 }
@@ -48,7 +50,7 @@ final class PeerRegistry {
     var greeting = Greeting(
       cluster: nameForPeers, sender: plan.id, receiver: peer, address: plan.addresses[plan.id]?.description ?? "",
       identity: record.identity)
-    (greeting.lesson, greeting.logs) = (plan.lesson, logs)
+    (greeting.lesson, greeting.logs, greeting.service) = (plan.lesson, logs, plan.service)
     greeting.watermarks = logs.indices.map { record.watermarks[peer]?[$0] ?? .zero }
     return greeting
   }
@@ -78,6 +80,7 @@ final class PeerRegistry {
   func admit(_ greeting: Greeting, dialed: Bool) throws(Undecodable) {
     let peer = greeting.sender
     try checkAddressee(of: greeting)
+    if let kinds = services.mismatch(in: greeting) { throw refusal(of: peer, running: kinds) }
     guard ServerFeature(ofLesson: greeting.lesson) == ServerFeature(ofLesson: plan.lesson) else {
       throw refusal(of: peer, "\(peer) runs lesson \(greeting.lesson), but \(plan.id) runs lesson \(plan.lesson)")
     }
@@ -93,7 +96,22 @@ final class PeerRegistry {
       throw stop("its folder is out of date, possibly because an old backup was restored: \(claim)")
     }
     greeted.insert(peer)
+    if !record.hasOwnFormat { services.admit(greeting) }
     try update(peer, to: greeting.identity)
+  }
+
+  /// Throws if a message shows that an admitted peer runs another kind of service.
+  func checkService(of message: Message, in group: GroupID, from peer: ServerID) throws(Undecodable) {
+    guard let kinds = services.mismatch(in: message, of: group, from: peer) else { return }
+    expelled.insert(peer)
+    throw refusal(of: peer, running: kinds)
+  }
+
+  private func refusal(of peer: ServerID, running kinds: Set<ServiceKind>) -> Undecodable {
+    refusal(
+      of: peer,
+      "\(plan.id) runs \(plan.service.name), but \(peer) runs \(kinds.names): start all servers of a cluster with the "
+        + "same program")
   }
 
   /// Throws if a server without a log has a different number of groups than a server with one. Two servers with logs

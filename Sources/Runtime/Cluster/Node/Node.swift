@@ -69,6 +69,7 @@ public final class Node<Server: ProcessServer> {
     guard Server.writesToDisk else {
       throw ClusterFailure("\(Server.self) saves nothing, so a restart would lose its data; wrap it in `Durable`")
     }
+    let plan = plan.running(Server.self)
     self.plan = plan
     self.log = log
     running = try RunningSettings(plan)

@@ -34,6 +34,8 @@ public struct NodeConfiguration: Sendable {
   public var trustsFolder = false
   /// Whether clients of the server port may request the status, membership changes and transfers, as `RaftClient` does.
   package var acceptsClientAdministration = false
+  /// The kind of service. `RaftNode` declares its own, and `Node` derives the others from its server type.
+  package var service = ServiceKind.keyValue
   /// The storage format of a student's journal or service in open form; nil for the course's format.
   package var ownFormat: OwnFormat?
   /// The system calls for disk access. Tests replace them to inject failures.
@@ -57,6 +59,13 @@ public struct NodeConfiguration: Sendable {
     self.redis = redis
     self.folder = folder
     self.settings = settings
+  }
+
+  /// This configuration with the kind of service that a server type runs.
+  func running(_ server: Any.Type) -> NodeConfiguration {
+    var plan = self
+    if service != .typed { plan.service = server is any HasKeySpace.Type ? .keyValue : .byteLevel }
+    return plan
   }
 
   /// The address on which the server listens for peers.

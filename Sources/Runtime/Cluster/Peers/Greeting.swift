@@ -20,6 +20,8 @@ package struct Greeting: Hashable, Sendable {
   var logs: [LogEnd] = []
   /// The receiver's watermarks as the sender has recorded them, by group.
   var watermarks: [Watermark] = []
+  /// The kind of service that the sender runs, or nil if its release does not name it.
+  var service: ServiceKind?
 }
 
 extension Greeting {
@@ -61,6 +63,9 @@ extension ByteReader {
   }
 }
 
+// A new field would need a new protocol version, which would rule out rolling upgrades. The service is therefore encoded
+// as the number of zero watermarks after the last group's. Every log reaches those, so earlier releases ignore them.
+
 extension Greeting: WireValue {
   package func encode(into bytes: inout [UInt8]) {
     bytes.encode(text: cluster)
@@ -70,13 +75,18 @@ extension Greeting: WireValue {
     identity.encode(into: &bytes)
     bytes.encode(size: lesson)
     bytes.encode(list: logs)
-    bytes.encode(list: watermarks)
+    let padding = service.flatMap(ServiceKind.allCases.firstIndex).map { $0 + 1 } ?? 0
+    bytes.encode(list: watermarks + Array(repeating: .zero, count: padding))
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     self.init(
       cluster: try reader.text(), sender: try reader.value(), receiver: try reader.value(), address: try reader.text(),
       identity: try reader.value(), lesson: try reader.size(), logs: try reader.list(), watermarks: try reader.list())
+    let padding = watermarks.dropFirst(logs.count)
+    guard ServiceKind.allCases.indices.contains(padding.count - 1), padding.allSatisfy({ $0 == .zero }) else { return }
+    service = ServiceKind.allCases[padding.count - 1]
+    watermarks.removeLast(padding.count)
   }
 }
 

@@ -1,0 +1,30 @@
+import Bytes
+
+/// The parts of a `RaftNode`'s storage format that the host needs without having the service's types.
+enum TypedFormat {
+  /// The beginning of a snapshot in any version of the format, and of an entry that no client submitted.
+  static let snapshotSignature = "RaftApp", controlSignature = "RaftCtl1"
+  private static let commandsMark: UInt8 = 0xC1, minPositionMark: UInt8 = 0xC2
+
+  /// The command after which no command has a lower position than `position`.
+  static func command(minPosition position: Int) -> [UInt8] {
+    var bytes = [minPositionMark]
+    bytes.append(number: Int64(position))
+    return bytes
+  }
+
+  /// The service's calls in a command, or nil if the command is not in this format.
+  static func calls(in command: [UInt8]) -> [[UInt8]]? {
+    if command.first == minPositionMark, command.count == 9 { return [] }
+    return command.first == commandsMark ? try? Batch(decoding: Array(command.dropFirst())).items : nil
+  }
+
+  /// Whether a call is a JSON literal, or text within JSON's delimiters.
+  static func resemblesJSON(_ call: [UInt8]) -> Bool {
+    guard let first = call.first, let last = call.last, let text = String(validating: call, as: UTF8.self) else {
+      return false
+    }
+    return ["{}", "[]", "\"\""].contains { $0.utf8.elementsEqual([first, last]) }
+      || ["true", "false", "null"].contains(text) || Double(text) != nil
+  }
+}
