@@ -36,7 +36,9 @@ package struct ClusterIdentity: Hashable, Sendable {
   var reset = Reset()
 
   /// Decides whether `server`, which has this identity, can work with `peer`, which has `other`.
-  func verdict(of server: ServerID, on peer: ServerID, with other: ClusterIdentity) -> Verdict {
+  func verdict(of server: ServerID, on peer: ServerID, with other: ClusterIdentity, advice: Advice = Advice())
+    -> Verdict
+  {
     if isEstablished, other.isEstablished {
       guard hasSameFounding(as: other) else {
         return .refuse("the log of \(peer) belongs to another cluster; a joining server needs an empty data folder")
@@ -47,7 +49,7 @@ package struct ClusterIdentity: Hashable, Sendable {
     {
       return .refuse(
         "the initial members differ: \(peer) has \(other.founders), but \(server) has \(founders); "
-          + "start all initial members with the same --servers, and later servers with --join")
+          + "start all initial members with the same \(advice.servers), and later servers with \(advice.join)")
     }
     // If only one side is established, its folder numbers are authoritative.
     if other.isEstablished || !isEstablished, let known = other.folders[server], known != folders[server] {
@@ -56,7 +58,7 @@ package struct ClusterIdentity: Hashable, Sendable {
     }
     if isEstablished || !other.isEstablished, let known = folders[peer], known != other.folders[peer] {
       return .refuse(
-        "\(peer) has a different data folder than before, so it has lost its votes. \(Advice.replace(peer))")
+        "\(peer) has a different data folder than before, so it has lost its votes. \(advice.replace(peer))")
     }
     return .accept
   }
@@ -115,14 +117,5 @@ extension ClusterIdentity: WireValue {
     for id in try reader.value() as ServerSet { folders[id] = try reader.number() as UInt64 }
     isEstablished = try reader.value()
     reset = Reset(time: try reader.number(), survivors: try reader.value())
-  }
-}
-
-/// Instructions that several error messages share.
-enum Advice {
-  /// How to replace a server whose folder cannot be used.
-  static func replace(_ id: ServerID) -> String {
-    "To replace \(id), run `raft remove \(id.number)`, start a new server with --join, an unused --id and an empty "
-      + "folder, and add it with `raft add` (see Notes/guides/operations.md)"
   }
 }

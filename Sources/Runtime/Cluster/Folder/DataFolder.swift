@@ -138,6 +138,8 @@ struct DataFolder {
     return (0..<record.groups).map(Self.journal) + (record.groups > 1 ? [SharedJournal.file] : [])
   }
 
+  private var advice: Advice { plan.advice }
+
   private var rejection: String {
     isBackup ? "\(plan.folder) is not a valid backup" : "\(plan.id) cannot start from \(plan.folder)"
   }
@@ -149,8 +151,8 @@ struct DataFolder {
     }
     return DiskFailure(
       "\(rejection): \(what). The server may have lost votes and acknowledged writes. "
-        + "\(Advice.replace(plan.id))."
-        + (canTrust ? " If no other server has the data, use --trust-folder to start with what remains." : ""))
+        + "\(advice.replace(plan.id))."
+        + (canTrust ? " If no other server has the data, use \(advice.trust) to start with what remains." : ""))
   }
 
   // MARK: The service
@@ -221,7 +223,7 @@ struct DataFolder {
     guard record.server == plan.id, record.cluster == plan.cluster else {
       throw DiskFailure(
         "\(plan.folder) belongs to \(record.server) of cluster \(record.cluster.printable), not to \(plan.id) of "
-          + "cluster \(plan.cluster.printable): check --id, --cluster and --data")
+          + "cluster \(plan.cluster.printable): check \(advice.id), \(advice.cluster) and \(advice.folder)")
     }
     guard format >= FolderRecord.format else { return try inferRecord() }
     if let missing = requiredFiles.first(where: { found[$0] == nil }) {
@@ -246,13 +248,14 @@ struct DataFolder {
     let mayLackJournals = plan.isJoining || (known.count == 1 && plan.servers.count > 1 && journals.isEmpty)
     if mayLackJournals { record.groups = max(record.groups, plan.groups) }
     if !mayLackJournals, let missing = (0..<max(record.groups, plan.groups)).first(where: { journals[$0] == nil }) {
-      let hint = missing >= record.groups ? " (to add groups, first start once with --groups \(record.groups))" : ""
+      let hint =
+        missing >= record.groups ? " (to add groups, first start once with \(advice.groups(record.groups)))" : ""
       throw loss("the file \"\(Self.journal(of: missing))\" is missing or empty\(hint)")
     }
     if record.identity.isEstablished, !namesFounders, known != plan.servers, !plan.trustsFolder {
       throw DiskFailure(
-        "\(plan.folder) appears to belong to a cluster of \(known), but --servers lists \(plan.servers): "
-          + "list the original servers, or add --trust-folder if this list is already correct")
+        "\(plan.folder) appears to belong to a cluster of \(known), but \(advice.servers) lists \(plan.servers): "
+          + "list the original servers, or add \(advice.trust) if this list is already correct")
     }
   }
 
@@ -264,17 +267,17 @@ struct DataFolder {
     let isUnused = !identity.isEstablished && identity.folders.count == 1
     guard !(min(plan.groups, record.groups)..<record.groups).contains(where: hasState) else {
       throw refusal(
-        "contains \(record.groups) groups, not \(plan.groups): start the server with --groups \(record.groups)")
+        "contains \(record.groups) groups, not \(plan.groups): start the server with \(advice.groups(record.groups))")
     }
     let stored = ServerFeature(ofLesson: record.lesson)
     guard isUnused || stored.isSupported(byLesson: plan.lesson) else {
       throw refusal(
-        "contains a log that a lesson \(plan.lesson) server would misread: start the server with --lesson "
-          + "\(stored.lesson) or later")
+        "contains a log that a lesson \(plan.lesson) server would misread: start the server with "
+          + "\(advice.lesson(stored.lesson)) or later")
     }
     if plan.isJoining, identity.isEstablished, identity.founders == [plan.id], identity.folders.count == 1 {
       throw refusal(
-        "already contains a single-server cluster and cannot join another: use an empty folder, or omit --join")
+        "already contains a single-server cluster and cannot join another: use an empty folder, or omit \(advice.join)")
     }
     if isUnused {
       // The server has no log and has never connected to a peer, so nothing depends on its earlier options.
@@ -287,7 +290,7 @@ struct DataFolder {
       throw refusal(
         "belongs to a cluster of \(identity.founders), and membership changes require lesson "
           + "\(ServerFeature.membership.lesson): "
-          + "list exactly these servers in --servers")
+          + "list exactly these servers in \(advice.servers)")
     }
     previousGroups = record.groups
     (record.groups, record.lesson) = (plan.groups, plan.lesson)
@@ -306,6 +309,6 @@ struct DataFolder {
     else { return }
     throw DiskFailure(
       "\(plan.folder) contains \(previousGroups) groups, and groups cannot be added after a membership change: "
-        + "start the server with --groups \(previousGroups)")
+        + "start the server with \(advice.groups(previousGroups))")
   }
 }

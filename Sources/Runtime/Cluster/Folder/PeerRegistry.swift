@@ -122,8 +122,8 @@ final class PeerRegistry {
     let (newcomer, wrong, right) =
       isEmpty ? (plan.id, logs.count, greeting.logs.count) : (greeting.sender, greeting.logs.count, logs.count)
     let reason =
-      "\(newcomer) was started with --groups \(wrong), which does not match its cluster: "
-      + "restart \(newcomer) with --groups \(right)"
+      "\(newcomer) was started with \(plan.advice.groups(wrong)), which does not match its cluster: "
+      + "restart \(newcomer) with \(plan.advice.groups(right))"
     if isEmpty, mayStop { wrongOption = reason }
     throw refusal(of: greeting.sender, reason)
   }
@@ -141,7 +141,7 @@ final class PeerRegistry {
 
   private func judge(_ peer: ServerID, with other: ClusterIdentity, mayStop: Bool) throws(Undecodable) {
     guard other.folders[peer] != nil else { throw refusal(of: peer, "\(peer) did not send its folder number") }
-    switch record.identity.verdict(of: plan.id, on: peer, with: other) {
+    switch record.identity.verdict(of: plan.id, on: peer, with: other, advice: plan.advice) {
     case .accept: break
     case .refuse(let reason): throw refusal(of: peer, reason)
     case .stop(let reason): throw mayStop ? stop(reason) : refusal(of: peer, reason)

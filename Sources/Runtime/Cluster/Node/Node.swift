@@ -170,7 +170,7 @@ public final class Node<Server: ProcessServer> {
 
   private func stopIfRequired() throws(ClusterFailure) {
     if let reason = registry.record.reasonToStop {
-      throw ClusterFailure("\(plan.id) must stop: \(reason). \(Advice.replace(plan.id)).")
+      throw ClusterFailure("\(plan.id) must stop: \(reason). \(plan.advice.replace(plan.id)).")
     }
     if let reason = registry.wrongOption { throw ClusterFailure("\(plan.id) must stop: \(reason)") }
   }
@@ -183,7 +183,7 @@ public final class Node<Server: ProcessServer> {
 
   /// Restarts the servers without a configuration. Their logs are still empty.
   private func restartAsJoining() throws(ClusterFailure) {
-    log("\(plan.id) found an existing cluster and is waiting to be added, as if started with --join")
+    log("\(plan.id) found an existing cluster and is waiting to be added, as if started with \(plan.advice.join)")
     let earlier = servers
     try stoppingAtFailure { () throws(DiskFailure) in
       try shared.checkpoint(on: &disk)
@@ -196,7 +196,7 @@ public final class Node<Server: ProcessServer> {
   private func logUnreachableMembers(of hosted: HostedServer<Server>) {
     for id in hosted.members.subtracting(network.known).subtracting(unreachable) {
       unreachable.insert(id)
-      log("\(plan.id) has no address for \(id), a member of its cluster: add \(id.number)=HOST:PORT to --servers")
+      log("\(plan.id) has no address for \(id), a member of its cluster: \(plan.advice.addAddress(of: id))")
     }
   }
 

@@ -35,7 +35,7 @@ extension NodeConfiguration {
     guard password == nil, !exposed.isEmpty else { return nil }
     return
       "warning: \(id) is listening on \(exposed.map(\.description).joined(separator: ", ")) without a password, so "
-      + "anyone on that network can connect; use --password-file, and note that there is no TLS"
+      + "anyone on that network can connect; use \(advice.password), and note that there is no TLS"
   }
 
   /// The listening addresses and their purposes.

@@ -30,7 +30,8 @@ extension Node {
   func beginQuarantine() {
     log(
       "\(plan.id)'s data folder is a copy and may be out of date, so \(plan.id) is in quarantine: it will not take "
-        + "part in elections until it has compared its log with the other voters (--trust-folder skips this check)")
+        + "part in elections until it has compared its log with the other voters "
+        + "(\(plan.advice.trust) skips this check)")
     quarantineAwaits = []
     for hosted in servers {
       (hosted.quarantine, hosted.survey) = (Quarantine(plan.settings), PeerSurvey(names.take(), at: plan.now()))
