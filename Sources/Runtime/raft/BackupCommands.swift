@@ -10,20 +10,41 @@ enum BackupCommands {
     let arguments = try Arguments(words, of: "cluster verify", help: CommandName.raft.helpCommand)
     let backup = try read(arguments, usage: "verify BACKUP")
     try terminal.say("\(arguments.operands[0]) is a valid backup of \(backup.server)")
+    try describe(backup, on: terminal)
+    try terminal.say(
+      """
+      Not checked: that the service can decode the snapshot and apply the commands.
+      To check that, run `\(CommandName.raft.command) restore`, start the service on the new folder at an unused address,
+      and query it.
+      """)
+  }
+
+  private static func describe(_ backup: Backup, on terminal: Terminal) throws {
+    try terminal.say("  service: \(backup.services.only?.name ?? "unknown (\(backup.services.names))")")
     for line in backup.summary { try terminal.say("  \(line)") }
   }
 
   /// Creates the data folder of a new single-server cluster from a backup.
   static func restore(_ words: [String], on terminal: Terminal) throws {
     let arguments = try Arguments(
-      words, of: "cluster restore", flags: ["--trust-folder"], values: ["--data", "--id", "--cluster"],
+      words, of: "cluster restore", flags: ["--trust-folder"],
+      values: ["--data", "--id", "--cluster", "--min-position"],
       help: CommandName.raft.helpCommand)
     let usage = "restore BACKUP --data FOLDER"
     guard let folder = arguments.text("--data") else {
       throw CommandError.usage("expected \(CommandName.raft.command) \(usage)")
     }
     let number: Int? = try arguments.number("--id", atLeast: 1, atMost: 64)
-    let backup = try read(arguments, usage: usage)
+    let minPosition: Int? = try arguments.number("--min-position", atLeast: 1, atMost: 1 << 62)
+    var backup = try read(arguments, usage: usage)
+    if let minPosition {
+      guard backup.services.contains(.typed) else {
+        throw CommandError.usage(
+          "--min-position is for \(ServiceKind.typed.name), but the backup belongs to \(backup.services.names): omit it"
+        )
+      }
+      backup.raisePosition(to: minPosition)
+    }
     guard (try? FileManager.default.contentsOfDirectory(atPath: folder))?.allSatisfy({ $0 == "lost+found" }) ?? true
     else { throw CommandError.failed("\(folder) is not empty: choose a new folder") }
     let source = URL(filePath: arguments.operands[0]).resolvingSymlinksInPath().pathComponents
@@ -33,14 +54,37 @@ enum BackupCommands {
     let (id, cluster) = (number.map { ServerID($0) } ?? backup.server, arguments.text("--cluster") ?? backup.cluster)
     try backup.restore(to: folder, as: id, of: cluster)
 
+    try terminal.say("Created a new cluster in \(folder), with \(id) as its only server")
+    try describe(backup, on: terminal)
+    try terminal.say(startAdvice(for: backup, in: folder, as: id, of: cluster))
+    guard backup.services.contains(.typed), minPosition == nil else { return }
+    terminal.note(
+      """
+      warning: a RaftNode service will use the positions of lost commands again. If they serve as fencing tokens,
+      restore with --min-position N instead, where N exceeds every position that was used.
+      """)
+  }
+
+  /// How to start the restored server.
+  private static func startAdvice(for backup: Backup, in folder: String, as id: ServerID, of cluster: String) -> String
+  {
+    let groups = backup.groups == 1 ? "" : ", \(backup.groups) groups"
+    let program =
+      "run your service's program as server \(id.number) of cluster \(quoted(cluster)), with the folder "
+      + "\(quoted(folder))\(groups) and only its own address"
+    guard backup.services.contains(.keyValue) else { return "To start it, \(program)" }
     var options = ["--id", "\(id.number)", "--servers", "\(id.number)=HOST:PORT", "--redis", "HOST:PORT"]
     options += ["--data", folder]
     if cluster != "raft" { options += ["--cluster", cluster] }
     if backup.groups != 1 { options += ["--groups", "\(backup.groups)"] }
     if backup.lesson != LessonServers.last { options += ["--lesson", "\(backup.lesson)"] }
-    try terminal.say("Created a new cluster in \(folder), with \(id) as its only server")
-    for line in backup.summary { try terminal.say("  \(line)") }
-    try terminal.say("To start it: \(CommandName.raft.command) serve \(options.map(quoted).joined(separator: " "))")
+    let command = "\(CommandName.raft.command) serve \(options.map(quoted).joined(separator: " "))"
+    guard backup.services != [.keyValue] else { return "To start it: \(command)" }
+    return """
+      The kind of service cannot be determined from this backup, and the wrong program can destroy the restored data.
+      If it is your own service, \(program)
+      Only if it is the built-in key-value store: \(command)
+      """
   }
 
   /// Quotes a word for the shell if necessary.

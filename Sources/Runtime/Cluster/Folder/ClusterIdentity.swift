@@ -63,7 +63,8 @@ package struct ClusterIdentity: Hashable, Sendable {
     return .accept
   }
 
-  private func hasSameFounding(as other: ClusterIdentity) -> Bool {
+  /// Whether two identities agree on the founders' folders.
+  func hasSameFounding(as other: ClusterIdentity) -> Bool {
     let knownToBoth = founders.union(other.founders).filter { folders[$0] != nil && other.folders[$0] != nil }
     return !knownToBoth.isEmpty && knownToBoth.allSatisfy { folders[$0] == other.folders[$0] }
   }

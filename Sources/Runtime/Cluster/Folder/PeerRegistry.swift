@@ -15,6 +15,7 @@ final class PeerRegistry {
   var hasNewIdentity = false
 
   private let plan: NodeConfiguration
+  private let isRestored: Bool
   /// This server's logs by group, at startup and now.
   private let initialLogs: [LogEnd]
   private var logs: [LogEnd]
@@ -32,14 +33,19 @@ final class PeerRegistry {
   private static let saveInterval = Duration.seconds(1)
 
   /// Creates a registry from a folder's record. Addresses in the startup options override the recorded ones.
-  init(_ record: FolderRecord, for plan: NodeConfiguration, logs: [LogEnd]) {
+  init(_ record: FolderRecord, for plan: NodeConfiguration, logs: [LogEnd], isRestored: Bool = false) {
     (self.record, self.plan, self.logs, initialLogs) = (record, plan, logs, logs)
-    services = ServiceFilter(for: plan.service)
+    (services, self.isRestored) = (ServiceFilter(for: plan.service), isRestored)
     nextSave = plan.now() + Self.saveInterval
     let planned = Set(plan.addresses.values)
     self.record.addresses = record.addresses.filter { !planned.contains($0.value) }.merging(plan.addresses) { $1 }
     if logs.contains(where: { $0.last != .origin }) { self.record.identity.isEstablished = true }
+    // The addresses from a mistaken first start would lead clients to the other cluster.
+    if isFreshlyRestored { self.record.addresses = plan.addresses }
   }
+
+  /// Whether `raft restore` created this cluster, and no other server has joined it.
+  var isFreshlyRestored: Bool { isRestored && record.identity.folders.count == 1 }
 
   // MARK: Admitting peers
 
@@ -84,6 +90,7 @@ final class PeerRegistry {
     guard ServerFeature(ofLesson: greeting.lesson) == ServerFeature(ofLesson: plan.lesson) else {
       throw refusal(of: peer, "\(peer) runs lesson \(greeting.lesson), but \(plan.id) runs lesson \(plan.lesson)")
     }
+    if dialed { checkRestore(against: greeting) }
     try judge(peer, with: greeting.identity, mayStop: dialed)
     try compareGroups(with: greeting, mayStop: dialed)
     // Nothing is sent to a peer before its first greeting, so the watermarks in that greeting predate this process.
@@ -112,6 +119,18 @@ final class PeerRegistry {
       of: peer,
       "\(plan.id) runs \(plan.service.name), but \(peer) runs \(kinds.names): start all servers of a cluster with the "
         + "same program")
+  }
+
+  /// Stops a freshly restored server whose list names a server of another cluster. Its clients probably have the same
+  /// list, and Redis clients cannot tell the two clusters apart.
+  private func checkRestore(against greeting: Greeting) {
+    guard isFreshlyRestored, let address = plan.addresses[greeting.sender], greeting.identity.isEstablished,
+      !record.identity.hasSameFounding(as: greeting.identity)
+    else { return }
+    wrongOption =
+      "it was restored from a backup as a new cluster, but \(greeting.sender) at \(address) belongs to another "
+      + "cluster. Restore a backup on one server only, and start the others with \(plan.advice.join) and empty "
+      + "folders. To try out a backup, list only \(plan.id) in \(plan.advice.servers), at an unused address"
   }
 
   /// Throws if a server without a log has a different number of groups than a server with one. Two servers with logs

@@ -82,7 +82,7 @@ public final class Node<Server: ProcessServer> {
       servers = try Self.boot(from: folder, plan)
       let logs = servers.map { LogEnd(recovered: $0.server.status) }
       try folder.checkNewGroups(members: servers[0].server.configuration.voters)
-      registry = PeerRegistry(folder.record, for: plan, logs: logs)
+      registry = PeerRegistry(folder.record, for: plan, logs: logs, isRestored: folder.service.isRestored)
     } catch {
       throw ClusterFailure(error.description)
     }
@@ -256,6 +256,7 @@ public final class Node<Server: ProcessServer> {
       try runDeferredWork()
       clients.serve()
       takeFromClients()
+      if network.isCheckingRestore { for hosted in servers { hosted.requests = [] } }
       try saveRecord()
       for hosted in servers { hosted.handleRequests() }
       if .now >= end { fireHeartbeats() }

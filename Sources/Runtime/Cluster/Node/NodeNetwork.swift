@@ -86,6 +86,10 @@ final class NodeNetwork {
   /// The connected peers.
   var connected: ServerSet { ServerSet(peers.filter { $0.value.hasAnswered }.keys.sorted()) }
 
+  /// Whether a freshly restored server has yet to try a server in its list, which may belong to another cluster. Until
+  /// then it drops requests, and the clients retry.
+  var isCheckingRestore: Bool { registry.isFreshlyRestored && !peers.values.allSatisfy(\.wasTried) }
+
   /// The earliest time at which a connection needs attention even without input.
   var deadline: MonotonicInstant? { peers.values.reduce(nil) { earlier($0, $1.deadline) } }
 

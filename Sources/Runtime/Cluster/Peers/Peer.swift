@@ -31,6 +31,8 @@ final class Peer {
   private(set) var isConnected = false
   /// Whether the server has answered the greeting and been admitted.
   private(set) var hasAnswered = false
+  /// Whether any connection has been answered or has failed.
+  private(set) var wasTried = false
   /// The frames held until the server answers.
   private var held: [UInt8] = []
   /// Whether the other side closed the latest connection without answering, as a server of an older version does.
@@ -127,7 +129,7 @@ final class Peer {
         if !hasAnswered {
           try admit(frame)
           connection.send(held)
-          (hasAnswered, held) = (true, [])
+          (hasAnswered, wasTried, held) = (true, true, [])
         }
         deliver(frame)
       }
@@ -173,7 +175,7 @@ final class Peer {
   private func fail(at now: MonotonicInstant) {
     connection = nil
     (isConnected, hasAnswered, departure) = (false, false, nil)
-    held = []
+    (wasTried, held) = (true, [])
     if now - latestAttempt > Self.maxPause { pause = Self.shortestPause }
     nextAttempt = now + pause
     pause = min(pause * 2, Self.maxPause)

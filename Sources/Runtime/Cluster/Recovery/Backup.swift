@@ -1,4 +1,5 @@
 import FileDisk
+import KeyValue
 import Vocabulary
 
 /// A validated copy of a data folder, from which a new cluster can be created.
@@ -7,7 +8,9 @@ import Vocabulary
 package struct Backup {
   private let record: FolderRecord
   /// The state of each group.
-  private let states: [PersistentState]
+  private var states: [PersistentState]
+  /// The kinds of service to which the data may belong. There can be several if an earlier release wrote it.
+  package private(set) var services: Set<ServiceKind>
 
   /// Validates the files that were read from `folder`. If `trusting`, it accepts what `--trust-folder` accepts.
   package init(_ files: [String: [UInt8]], in folder: String, trusting: Bool) throws(ClusterFailure) {
@@ -21,7 +24,7 @@ package struct Backup {
         try data.check(state, endingAt: LogEnd(term: state.term, last: state.last), of: group)
         states.append(state)
       }
-      (record, self.states) = (data.record, states)
+      (record, self.states, services) = (data.record, states, data.possibleServices)
     } catch {
       throw ClusterFailure(error.description)
     }
@@ -60,6 +63,23 @@ package struct Backup {
     }
   }
 
+  /// Appends the entries that give a typed service's next command at least this position.
+  ///
+  /// They are an ordinary session and command, so a release that does not know the command stops instead of skipping it.
+  package mutating func raisePosition(to position: Int) {
+    services = [.typed]
+    #if !OPEN_LESSON_6
+      let last = states[0].last
+      let term = max(last.term, Term(1))
+      let command = Request.Call.command(TypedFormat.command(minPosition: position), in: last.index.next)
+      for request in [Request(number: 0, .open), Request(number: 1, command)] {
+        let entry = LogCommand(request, at: .zero, limits: NodeConfiguration.settings.service.sessions)
+        states[0].entries.append(Entry(term: term, .command(entry.bytes)))
+      }
+      states[0].term = max(states[0].term, term)
+    #endif
+  }
+
   /// Writes the data to an empty folder, as that of a new cluster whose only member is `id`.
   ///
   /// The new cluster has its own identity and knows no address of the old one, so neither can affect the other. Every
@@ -79,6 +99,7 @@ package struct Backup {
       }
       if groups > 1 { try disk.perform(.bytes([], of: SharedJournal.file, at: 0)) }
       try disk.sync()
+      try disk.replace(ServiceRecord.file, with: ServiceRecord(kind: services.only, isRestored: true).bytes)
       // The record is written last, so that a server refuses the folder of an interrupted restore.
       record.lockTime = DataFolder.lockTime(in: folder)
       try record.save(on: &disk)

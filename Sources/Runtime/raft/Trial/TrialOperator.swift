@@ -85,7 +85,8 @@ final class TrialOperator {
       try load.ask("PING", at: outsider.redisPort) != "" || outsider.hasEnded
     }
     if !isRestored { _ = try load.ask("RAFT RESET \(copy.number)", at: outsider.redisPort) }
-    if isRestored || !knowsMembers { try ledger.require(keys, at: outsider.redisPort, of: "the backup") }
+    if isRestored, knowsMembers { try ledger.wait(for: "the restored server to stop") { outsider.hasEnded } }
+    if !knowsMembers { try ledger.require(keys, at: outsider.redisPort, of: "the backup") }
     try load.run(for: .milliseconds(500))
     try cluster.kill(places[1])
     try cluster.start(places[1])
