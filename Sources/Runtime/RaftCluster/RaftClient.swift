@@ -7,6 +7,8 @@ import Vocabulary
 /// Create one per process, and share it between tasks. It finds the leader, retries each call until its deadline, and
 /// combines concurrent calls into batches. The cluster executes each command at most once. The client has one thread,
 /// which ends with the connections when the client is deallocated.
+///
+/// A client stays with the cluster that it first uses. A restored backup is another cluster, and needs a new client.
 public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
   let loop: ClientLoop
 
@@ -19,7 +21,15 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
   ) throws(ClusterFailure) {
     guard !servers.isEmpty else { throw ClusterFailure("a client needs the address of at least one server") }
     guard maxPendingCalls > 0 else { throw ClusterFailure("maxPendingCalls must be positive, not \(maxPendingCalls)") }
-    loop = try ClientLoop(servers: servers, cluster: cluster, password: password, maxCalls: maxPendingCalls)
+    loop = try ClientLoop(servers: servers, cluster: cluster, password: password, home: nil, maxCalls: maxPendingCalls)
+  }
+
+  /// Creates a node's own client, which belongs to that node's cluster whichever servers answer first.
+  init(of node: NodeConfiguration) throws(ClusterFailure) {
+    var servers = node.addresses
+    servers[node.id] = node.listen ?? servers[node.id]
+    loop = try ClientLoop(
+      servers: servers, cluster: node.cluster, password: node.password, home: node.id, maxCalls: 4096)
   }
 
   deinit { loop.stop() }

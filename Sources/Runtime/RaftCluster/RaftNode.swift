@@ -29,9 +29,7 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
     isolation: isolated (any Actor)? = #isolation, body: @escaping (RaftNode) async throws -> Value
   ) async throws -> Value {
     let log = log ?? { try? FileHandle.standardError.write(contentsOf: Data("\($0)\n".utf8)) }
-    var servers = configuration.addresses
-    servers[configuration.id] = configuration.listen ?? servers[configuration.id]
-    let client = try RaftClient<Machine>(of: servers, in: configuration.cluster, password: configuration.password)
+    let client = try RaftClient<Machine>(of: configuration)
     defer { client.loop.stop() }
     let loop = try await NodeLoop<Machine>.start(configuration, log: log)
     // A separate task lets a failure cancel `body` but not the caller. Capturing `isolation` keeps the caller's actor.

@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// A blocking client for a cluster that runs any state machine. Commands and results are bytes.
+/// A blocking client for a cluster that runs a byte-level state machine. Commands and results are bytes.
 ///
 /// It runs lesson 6's `Client` over TCP. That client finds the leader with a route table, retries requests, and numbers
 /// its calls within a session so that the cluster executes each command at most once.
@@ -21,13 +21,18 @@ public final class ClusterClient {
   /// Creates a client for the servers at the given addresses. It connects on the first call.
   ///
   /// - Throws: `ClusterFailure` if `addresses` is empty.
-  public init(
+  public convenience init(
     of addresses: [ServerID: Address], in cluster: String, group: Int = 0, password: Password? = nil,
     settings: ServiceSettings = NodeConfiguration.settings.service
   ) throws(ClusterFailure) {
-    guard !addresses.isEmpty else { throw ClusterFailure("a client needs the address of at least one server") }
+    let known = KnownCluster(cluster, running: .byteLevel, at: addresses, password: password)
+    try self.init(of: known, group: group, settings: settings)
+  }
+
+  init(of cluster: KnownCluster, group: Int, settings: ServiceSettings) throws(ClusterFailure) {
+    guard !cluster.ids.isEmpty else { throw ClusterFailure("a client needs the address of at least one server") }
     self.settings = settings
-    servers = ServerConnections(to: addresses, in: cluster, password: password)
+    servers = ServerConnections(to: cluster)
     caller = StoreCaller(1, of: group, at: servers.ids, settings)
   }
 
@@ -45,6 +50,8 @@ public final class ClusterClient {
 
   func execute(_ command: [UInt8], isBatched: Bool) throws(StoreFailure) -> [UInt8] {
     if caller.isSpent { beginAnew() }
+    // A request on a connection that closed while the client was idle would leave the outcome needlessly unknown.
+    _ = receive(until: .now)
     (hasSent, unsent) = (false, nil)
     caller.call(command, isBatched: isBatched)
     var mayRepeat = true
@@ -56,7 +63,7 @@ public final class ClusterClient {
       case .unknown? where mayRepeat && !caller.hasSession && servers.isRejectionConclusive:
         (mayRepeat, unsent) = (false, nil)
         caller.call(command, isBatched: isBatched)
-      case .unknown?: throw .unknown
+      case .unknown?: throw hasSent ? .unknown : .refused(servers.refusal ?? StoreFailure.noLeader)
       case nil:
         guard !hasSent, servers.isRefusedByAll, let reason = servers.refusal else { continue }
         beginAnew()
@@ -81,13 +88,17 @@ public final class ClusterClient {
       servers.send(.request(request, in: group, from: client), to: id)
       (unsent, hasSent) = (nil, true)
     }
-    var sockets = WatchedSockets()
-    servers.watch(&sockets)
-    sockets.wait(until: earlier(servers.deadline, caller.retry) ?? .now + .seconds(1))
-    for case (.response(let response, _), let id) in servers.receive(sockets) {
+    for case (.response(let response, _), let id) in receive(until: caller.retry) {
       if let outcome = caller.receive(response, from: id) { return outcome }
     }
     guard let retry = caller.retry, retry <= .now else { return nil }
     return caller.retryTimerFired()
+  }
+
+  private func receive(until deadline: MonotonicInstant?) -> [(frame: PeerFrame, from: ServerID)] {
+    var sockets = WatchedSockets()
+    servers.watch(&sockets)
+    sockets.wait(until: earlier(servers.deadline, deadline) ?? .now + .seconds(1))
+    return servers.receive(sockets)
   }
 }

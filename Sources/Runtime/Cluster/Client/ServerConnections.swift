@@ -4,8 +4,15 @@ import Vocabulary
 /// A client's connections to the servers of a cluster, including the servers that those announce.
 package final class ServerConnections {
   private var servers: [ServerID: Peer] = [:]
-  private let cluster: String
-  private let password: Password?
+  private let cluster: KnownCluster
+  /// The latest introduction on each connection. Servers of earlier releases send none, and are always accepted.
+  private var introductions: [ServerID: ServerIntroduction] = [:]
+  /// The servers that cannot be used until the client has chosen its cluster, with the addresses that they announced.
+  private var undecided: [ServerID: [ServerAddress]] = [:]
+  /// When the client stops waiting for silent servers to choose its cluster.
+  private var choiceDeadline: MonotonicInstant?
+  private var isChoiceDue = false
+  private static let maxChoiceDelay = Duration.milliseconds(500)
   /// The latest connection error for each server. It is cleared when the server accepts the client.
   private var refusals: [ServerID: String] = [:]
 
@@ -18,30 +25,36 @@ package final class ServerConnections {
   package private(set) var isRejectionConclusive = false
 
   /// Prepares the connections. `watch` opens them.
-  package init(to addresses: [ServerID: Address], in cluster: String, password: Password?) {
-    (self.cluster, self.password) = (cluster, password)
-    for (id, address) in addresses { add(id, at: address) }
+  package init(to cluster: KnownCluster) {
+    self.cluster = cluster
+    addNewServers()
+  }
+
+  private func addNewServers() {
+    guard servers.count < cluster.ids.count else { return }
+    for id in cluster.ids where servers[id] == nil {
+      if let address = cluster.addresses(of: id).first { add(id, at: address) }
+    }
   }
 
   private func add(_ id: ServerID, at address: Address) {
-    let greeting = PeerFrame.clientGreeting(ClientGreeting(cluster: cluster))
-    servers[id] = Peer(id, at: address, password: password, from: .now) { greeting }
+    let greeting = PeerFrame.clientGreeting(ClientGreeting(cluster: cluster.name))
+    servers[id] = Peer(id, at: address, password: cluster.password, from: .now) { greeting }
+    servers[id]?.nextAddress = { [cluster] in cluster.address(of: id, after: $0) }
   }
 
   /// Replaces all connections, so that no response to an earlier request can arrive.
   package func reset() {
     for (id, server) in servers { add(id, at: server.address) }
-    (refusals, latest) = ([:], nil)
+    (refusals, latest, introductions, undecided) = ([:], nil, [:], [:])
+    (choiceDeadline, isChoiceDue) = (nil, false)
   }
-
-  /// The addresses that were given or announced.
-  package var addresses: [ServerID: Address] { servers.mapValues(\.address) }
 
   /// The servers whose addresses are known.
   package var ids: ServerSet { ServerSet(servers.keys) }
 
   /// Whether a server has accepted the client, and its connection is not known to be broken.
-  package func isConnected(to id: ServerID) -> Bool { servers[id]?.hasAnswered == true }
+  package func isConnected(to id: ServerID) -> Bool { servers[id]?.hasAnswered == true && undecided[id] == nil }
 
   /// Why a server rejected the client, if any did.
   package var refusal: String? { refusals.min { $0.key < $1.key }?.value }
@@ -53,7 +66,11 @@ package final class ServerConnections {
   package var hasBacklog: Bool { servers.values.contains { $0.hasBacklog } }
 
   /// The earliest time at which a connection needs attention even without input.
-  package var deadline: MonotonicInstant? { servers.values.reduce(nil) { earlier($0, $1.deadline) } }
+  package var deadline: MonotonicInstant? {
+    // Other connections of the same client may have made the choice.
+    if !undecided.isEmpty, cluster.identity != nil { return .now }
+    return servers.values.reduce(isChoiceDue ? nil : choiceDeadline) { earlier($0, $1.deadline) }
+  }
 
   /// Sends a frame to a connected server, without blocking.
   package func send(_ frame: PeerFrame, to id: ServerID) {
@@ -67,6 +84,7 @@ package final class ServerConnections {
 
   /// Opens the connections that are due, and adds all open ones to `sockets`.
   package func watch(_ sockets: inout WatchedSockets) {
+    addNewServers()
     let now = MonotonicInstant.now
     for (id, server) in servers {
       if server.connect(at: now) == .begun, id == latest?.server { latest?.server = nil }
@@ -75,34 +93,101 @@ package final class ServerConnections {
     }
   }
 
-  /// Returns the frames that have arrived.
+  /// Returns the frames that have arrived from the servers of the client's cluster.
   package func receive(_ sockets: WatchedSockets) -> [(frame: PeerFrame, from: ServerID)] {
     var frames: [(frame: PeerFrame, from: ServerID)] = []
     let now = MonotonicInstant.now
     for (id, server) in servers {
+      var objection: String?
       do throws(Undecodable) {
         try server.receive(sockets, at: now) { frame in
+          guard objection == nil else { return }
           refusals[id] = nil
-          frames.append((frame, id))
+          if let introduction = ServerIntroduction(frame) { return objection = meet(introduction, as: id) }
+          observe(frame, from: id)
+          if undecided[id] == nil { frames.append((frame, id)) }
         }
       } catch {
         refusals[id] = "the connection to \(server.address) failed: \(error)"
       }
+      if let objection { reject(id, because: objection, at: now) }
+      if !server.hasAnswered { (introductions[id], undecided[id]) = (nil, nil) }
     }
-    for (frame, _) in frames { observe(frame) }
+    decide(at: now)
+    for (id, other) in introductions where other.server != id {
+      guard let address = servers[id]?.address, cluster.hasMoved(id, from: address, nowOf: other.server) else {
+        continue
+      }
+      reject(id, because: "expected \(id), but reached \(other.server)", at: now)
+    }
+    addNewServers()
     return frames
   }
 
-  private func observe(_ frame: PeerFrame) {
+  private func observe(_ frame: PeerFrame, from id: ServerID) {
     switch frame {
-    case .addresses(let addresses):
-      for other in addresses where servers[other.id] == nil {
-        if let address = try? Address(other.address) { add(other.id, at: address) }
-      }
+    case .addresses(let addresses) where undecided[id] != nil: undecided[id] = addresses
+    case .addresses(let addresses): cluster.learn(addresses, from: id)
     case .response(let response, _) where response.number == latest?.request.number:
       if case .redirected = response.answer { isRejectionConclusive = false }
       if response.answer == .busy { isRejectionConclusive = false }
     default: break
     }
+  }
+
+  // MARK: The cluster's identity
+
+  /// Records a server's introduction, or returns why the server must be rejected.
+  private func meet(_ introduction: ServerIntroduction, as id: ServerID) -> String? {
+    if let objection = cluster.objection(to: introduction) { return objection }
+    let isInUse = introductions.updateValue(introduction, forKey: id) != nil && undecided.isEmpty
+    // The client connected before the first election, and a call to this server may be in progress.
+    if isInUse { cluster.choose(among: introductions, awaiting: 0) }
+    guard cluster.identity == nil, introduction.identity.isEstablished else {
+      return cluster.objection(to: introduction)
+    }
+    undecided[id] = undecided[id] ?? []
+    // A response that is dropped meanwhile could have shown that the request was accepted.
+    if id == latest?.server { isRejectionConclusive = false }
+    return nil
+  }
+
+  /// Chooses the cluster if possible, and then accepts or rejects the servers that were waiting for the choice.
+  private func decide(at now: MonotonicInstant) {
+    choiceDeadline = undecided.isEmpty ? nil : choiceDeadline ?? now + Self.maxChoiceDelay
+    isChoiceDue = choiceDeadline.map { $0 <= now } ?? false
+    guard !undecided.isEmpty else { return }
+    let awaited = isChoiceDue ? 0 : servers.values.count { !$0.wasTried }
+    cluster.choose(among: introductions, awaiting: awaited)
+    guard cluster.identity != nil else {
+      if awaited == 0, cluster.home == nil { reportTie() }
+      return
+    }
+    for (id, addresses) in undecided {
+      if let objection = introductions[id].flatMap(cluster.objection) {
+        reject(id, because: objection, at: now)
+      } else {
+        refusals[id] = nil
+        cluster.learn(addresses, from: id)
+      }
+    }
+    (undecided, choiceDeadline) = ([:], nil)
+  }
+
+  private func reportTie() {
+    let ids = ServerSet(undecided.keys)
+    let clusters = ids.compactMap { id in introductions[id].map { "\(id) to (\($0.identity))" } }
+    for id in ids {
+      refusals[id] =
+        "the servers belong to different clusters named \(cluster.name.printable): "
+        + "\(clusters.joined(separator: ", ")); list only the servers of one"
+    }
+  }
+
+  private func reject(_ id: ServerID, because reason: String, at now: MonotonicInstant) {
+    guard let server = servers[id] else { return }
+    refusals[id] = "the connection to \(server.address) failed: \(reason)"
+    (introductions[id], undecided[id]) = (nil, nil)
+    server.reject(at: now)
   }
 }

@@ -28,7 +28,8 @@ public final class StoreClient {
     of addresses: [ServerID: Address], in cluster: String = "raft", group: Int = 0, password: Password?,
     settings: ServiceSettings = NodeConfiguration.settings.service
   ) throws(ClusterFailure) {
-    client = try ClusterClient(of: addresses, in: cluster, group: group, password: password, settings: settings)
+    let known = KnownCluster(cluster, running: .keyValue, at: addresses, password: password)
+    client = try ClusterClient(of: known, group: group, settings: settings)
   }
 
   // MARK: Calls

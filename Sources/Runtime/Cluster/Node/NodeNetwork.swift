@@ -130,16 +130,24 @@ final class NodeNetwork {
     if !registry.expelled.contains(id) { peers[id]?.send(request, by: plan.now() + delay) }
   }
 
-  /// Sends a changed identity to all servers, ahead of any entry that depends on it.
+  /// Sends a changed identity to all servers and clients, ahead of any entry or response that depends on it.
   private func announceIdentity() {
     guard registry.hasNewIdentity else { return }
     registry.hasNewIdentity = false
     for peer in peers.values { peer.send(.identity(registry.record.identity)) }
+    for client in clients.values { introduceSelf(to: client) }
+  }
+
+  private func introduceSelf(to client: Connection) {
+    let identity = registry.record.identity
+    let own = ServerIntroduction(server: plan.id, service: plan.service, takesBatches: takesBatches, identity: identity)
+    client.send(own.frame.bytes)
   }
 
   /// Sends a reply to a client of the server port. Returns false if that client is not connected to this process.
   func reply(_ frame: PeerFrame, to client: ClientID) -> Bool {
     guard let connection = clients[client] else { return false }
+    announceIdentity()
     if connection.backlog < Self.maxBacklog { frame.send(on: connection) }
     return true
   }
@@ -322,6 +330,7 @@ final class NodeNetwork {
     // Half of the inbound connections are reserved for servers.
     guard clients.count < Self.maxArrivals / 2 else { throw Undecodable("too many clients are connected") }
     (arrivals[place].sender, clients[name]) = (.client(name), arrivals[place].connection)
+    introduceSelf(to: arrivals[place].connection)
     arrivals[place].connection.send(introduction.bytes)
   }
 }

@@ -18,7 +18,10 @@ final class Peer {
   }
 
   /// The server's address.
-  let address: Address
+  private(set) var address: Address
+  /// Returns the address to try after the server did not answer at one.
+  var nextAddress: (Address) -> Address = { $0 }
+  private var isAddressSuspect = false
   /// The host is resolved again for each connection, because its IP address may have changed.
   private var lookup: HostLookup?
   /// Creates the greeting for a new connection.
@@ -82,6 +85,7 @@ final class Peer {
   @discardableResult
   func connect(at now: MonotonicInstant) -> Attempt? {
     guard connection == nil, nextAttempt <= now else { return nil }
+    if isAddressSuspect { (address, isAddressSuspect) = (nextAddress(address), false) }
     let lookup = lookup ?? HostLookup(address)
     guard let outcome = lookup.outcome else {
       (self.lookup, nextAttempt) = (lookup, now + Self.lookupCheck)
@@ -171,9 +175,15 @@ final class Peer {
     if !connection.isOpen { fail(at: now) }
   }
 
+  /// Drops a connection that has reached the wrong server.
+  func reject(at now: MonotonicInstant) {
+    fail(at: now)
+    isAddressSuspect = true
+  }
+
   /// Drops the connection and schedules the next attempt.
   private func fail(at now: MonotonicInstant) {
-    connection = nil
+    (connection, isAddressSuspect) = (nil, !hasAnswered)
     (isConnected, hasAnswered, departure) = (false, false, nil)
     (wasTried, held) = (true, [])
     if now - latestAttempt > Self.maxPause { pause = Self.shortestPause }

@@ -11,7 +11,7 @@ package enum PeerFrame: Hashable, Sendable {
   case refusal(String)
   /// The first frame in each direction between two servers.
   case greeting(Greeting)
-  /// The first frame of a client's connection. The server replies with the addresses that it knows.
+  /// The first frame of a client's connection. The server replies with a `ServerIntroduction` and its known addresses.
   case clientGreeting(ClientGreeting)
   case addresses([ServerAddress])
   /// The sender's identity, whenever it has changed.

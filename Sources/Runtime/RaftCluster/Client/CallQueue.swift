@@ -3,8 +3,7 @@ import Vocabulary
 
 /// A client's pending calls and its channels. It is not thread-safe; `ClientLoop` guards it with a lock.
 final class CallQueue {
-  /// Creates connections to the initial servers, and to others that have been discovered.
-  private let connect: ([ServerID: Address]) -> ServerConnections
+  private let cluster: KnownCluster
   private let maxCalls: Int
   /// A channel is created for the first call of its kind.
   private var channels: [PendingCall.Kind: any Channel] = [:]
@@ -15,9 +14,7 @@ final class CallQueue {
   private var nextExpiry: MonotonicInstant?
   private(set) var isStopped = false
 
-  init(maxCalls: Int, connect: @escaping ([ServerID: Address]) -> ServerConnections) {
-    (self.maxCalls, self.connect) = (maxCalls, connect)
-  }
+  init(for cluster: KnownCluster, maxCalls: Int) { (self.cluster, self.maxCalls) = (cluster, maxCalls) }
 
   // MARK: Calls
 
@@ -45,8 +42,7 @@ final class CallQueue {
 
   private func channel(for kind: PendingCall.Kind) -> any Channel {
     if let channel = channels[kind] { return channel }
-    // The initial servers may all have been replaced since another channel connected.
-    let servers = connect(channels.values.reduce(into: [:]) { $0.merge($1.servers.addresses) { first, _ in first } })
+    let servers = ServerConnections(to: cluster)
     let channel: any Channel =
       switch kind {
       case .command: BatchChannel(.commands, servers)

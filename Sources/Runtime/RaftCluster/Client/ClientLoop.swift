@@ -28,13 +28,14 @@ final class ClientLoop: Sendable {
   /// After a call ends, the thread sleeps no longer than this. The next request's retry is then never due earlier.
   private static let maxWaitAfterCall = ServiceSettings().retry.lowerBound
 
-  init(servers: [ServerID: Address], cluster: String, password: Password?, maxCalls: Int) throws(ClusterFailure) {
+  init(servers: [ServerID: Address], cluster: String, password: Password?, home: ServerID?, maxCalls: Int)
+    throws(ClusterFailure)
+  {
     guard let (wakeWriter, wakeReader) = Socket.pair() else {
       throw ClusterFailure("cannot create a client: too many open files")
     }
-    let queue = CallQueue(maxCalls: maxCalls) { discovered in
-      ServerConnections(to: servers.merging(discovered) { given, _ in given }, in: cluster, password: password)
-    }
+    let known = KnownCluster(cluster, running: .typed, at: servers, password: password, home: home)
+    let queue = CallQueue(for: known, maxCalls: maxCalls)
     state = Locked(State(queue: queue, wakeWriter: Connection(wakeWriter), wakeReader: Connection(wakeReader)))
     Thread.detachNewThread { self.run() }
   }
