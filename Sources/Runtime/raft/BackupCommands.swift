@@ -14,8 +14,8 @@ enum BackupCommands {
     try terminal.say(
       """
       Not checked: that the service can decode the snapshot and apply the commands.
-      To check that, run `\(CommandName.raft.command) restore`, start the service on the new folder at an unused address,
-      and query it.
+      To check that, run `\(CommandName.raft.command) restore`, start the service on the new folder
+      at an unused address, and query it.
       """)
   }
 

@@ -63,7 +63,7 @@ extension ByteReader {
   }
 }
 
-// A new field would need a new protocol version, which would rule out rolling upgrades. The service is therefore encoded
+// A new field would need a new protocol version, which would rule out rolling upgrades. The service is instead encoded
 // as the number of zero watermarks after the last group's. Every log reaches those, so earlier releases ignore them.
 
 extension Greeting: WireValue {

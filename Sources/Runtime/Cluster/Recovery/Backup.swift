@@ -65,7 +65,7 @@ package struct Backup {
 
   /// Appends the entries that give a typed service's next command at least this position.
   ///
-  /// They are an ordinary session and command, so a release that does not know the command stops instead of skipping it.
+  /// They are an ordinary session and command, so a release that does not know the command stops at it.
   package mutating func raisePosition(to position: Int) {
     services = [.typed]
     #if !OPEN_LESSON_6
