@@ -189,11 +189,16 @@ struct CopiedFolderTests {
       #expect(try new.order(1, "ADD \(id.number)").hasPrefix("done"))
     }
     #expect(try new.ask(leader: 3, "GET k") == "saved")
-    // Even at the old servers' addresses, it is not mistaken for one of them.
+    // Beside the live cluster, it serves only if it does not list that cluster's servers.
     try read(live.backup(of: 3)).restore(to: live.folder(of: 9).path, as: 3, of: "test")
     try live.startStray(3, at: 9, naming: [1, 2], from: live.folder(of: 9))
     try live.start(2)
-    try live.awaitNote("the log of S3 belongs to another cluster")
+    let failure = #expect(throws: ClusterFailure.self) { try live.ask(9, "SET k early") }
+    #expect(failure?.description.hasPrefix("S3 must stop: it was restored from a backup") == true)
+    live.kill(9)
+    try live.startStray(3, at: 9, naming: [], from: live.folder(of: 9))
+    #expect(live.nodes[9]?.network.known == [3])
+    #expect(try live.ask(9, "GET k") == "saved")
     #expect(try live.ask(9, "SET k other") == "+OK")
     #expect(try live.ask(2, "GET k") == "saved")
   }

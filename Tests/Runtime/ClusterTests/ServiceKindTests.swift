@@ -1,0 +1,121 @@
+import Foundation
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+@Suite("Kinds of service", .deadline, .serialized, .blocking)
+struct ServiceKindTests {
+  private let cluster: TestCluster
+
+  init() throws { cluster = try TestCluster.onTestClock(of: 1, starts: false) }
+
+  private func open(_ files: [String: [UInt8]], as kind: ServiceKind) throws -> DataFolder {
+    var plan = try cluster.plan(1)
+    (plan.service, plan.trustsFolder) = (kind, true)
+    return try DataFolder(files, for: plan)
+  }
+
+  // MARK: Folders
+
+  @Test("another kind of service leaves a folder unchanged, with or without a record", arguments: [true, false])
+  func folder(hasRecord: Bool) throws {
+    try cluster.start(1)
+    if !hasRecord { #expect(try cluster.ask(1, "SET k v") == "+OK") }
+    cluster.kill(1)
+    if !hasRecord { try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "service")) }
+    let before = try cluster.files(of: 1)
+    let failure = #expect(throws: ClusterFailure.self) {
+      try cluster.start(1) { ($0.service, $0.trustsFolder) = (.typed, true) }
+    }
+    #expect(failure?.description.contains("RaftNode service, but the folder belongs to the built-in") == true)
+    #expect(throws: DiskFailure.self) { try open(before, as: .byteLevel) }
+    #expect(try cluster.files(of: 1) == before)
+    try cluster.start(1)
+    #expect(try cluster.files(of: 1)["service"] == ServiceRecord(kind: .keyValue).bytes)
+  }
+
+  @Test("an older folder is judged by its data", arguments: ServiceKind.allCases, ServiceKind.allCases)
+  func inference(writer: ServiceKind, reader: ServiceKind) throws {
+    for files in [try cluster.oldFiles([writer.sampleEntry]), try cluster.oldFiles([], after: writer.sampleSnapshot)] {
+      let expected = writer.inferred.contains(reader) ? ServiceRecord(kind: writer.inferred.only) : nil
+      #expect((try? open(files, as: reader))?.service == expected)
+    }
+  }
+
+  @Test("no kind is recorded without conclusive data")
+  func inconclusive() throws {
+    for entries in [[], [.logging([0xC1])], [ServiceKind.typed.sampleEntry, ServiceKind.byteLevel.sampleEntry]] {
+      for kind in [ServiceKind.typed, .byteLevel] {
+        #expect(try open(cluster.oldFiles(entries), as: kind).service.kind == nil)
+      }
+    }
+    let control = Entry(term: 1, .command(Array("RaftCtl1".utf8)))
+    #expect(try open(cluster.oldFiles([control]), as: .typed).service.kind == .typed)
+  }
+
+  @Test("format 1 of the record is read, and a damaged or newer record is refused")
+  func format() throws {
+    let url = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/service-1")
+    var (files, text) = (try cluster.oldFiles([]), try String(contentsOf: url, encoding: .utf8))
+    files["service"] = Array(text.utf8)
+    #expect(try open(files, as: .typed).service == ServiceRecord(kind: .typed, isRestored: true))
+    for (old, new, reason) in [("typed", "type", "is damaged"), ("1", "2", "newer release")] {
+      text.replace(old, with: new)
+      files["service"] = Array(text.utf8)
+      let failure = #expect(throws: DiskFailure.self) { try open(files, as: .typed) }
+      #expect(failure?.description.contains(reason) == true)
+    }
+  }
+
+  @Test("a library node's errors name its own options")
+  func advice() throws {
+    var plan = try NodeConfiguration(1, of: "test", at: cluster.addresses, redis: nil, folder: "a --join b")
+    plan.service = .typed
+    let files = try cluster.oldFiles([]).filter { $0.key != "owner" }
+    let text = try #require(throws: DiskFailure.self) { try DataFolder(files, for: plan) }.description
+    for word in [plan.folder, "isJoining", "trustsFolder", "changeMembership"] { #expect(text.contains(word)) }
+    #expect(!text.replacing(plan.folder, with: "").contains("--"))
+  }
+
+  // MARK: Peers
+
+  @Test("a server of another kind cannot be added until it is restarted with the right program")
+  func joining() throws {
+    try cluster.start(1)
+    try cluster.start(2) { ($0.service, $0.isJoining) = (.typed, true) }
+    try #require(try cluster.order(1, "ADD 2").contains("key-value store, but S2 runs a RaftNode service"))
+    cluster.kill(2)
+    try cluster.join(2)
+    try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "S2 to connect")
+    #expect(try cluster.order(1, "ADD 2").hasPrefix("done"))
+  }
+
+  @Test("an older leader's data is stored only if it fits the service", arguments: ServiceKind.allCases, [false, true])
+  func olderLeader(kind: ServiceKind, sendsSnapshot: Bool) throws {
+    try cluster.join(2)
+    let (node, snapshot) = (try #require(cluster.nodes[2]), kind.sampleSnapshot)
+    let chunks = [0..<8, 8..<snapshot.data.count].map { range in
+      InstallSnapshot(
+        term: 1, snapshot: snapshot.metadata, offset: range.lowerBound, data: Array(snapshot.data[range]),
+        isLast: range.lowerBound > 0)
+    }
+    let append = AppendEntries(term: 1, previous: .origin, entries: [kind.sampleEntry], commitIndex: .zero)
+    let address = try #require(cluster.addresses[2]).resolved()
+    let connection = Connection(try #require(Socket.connecting(to: address)))
+    var greeting = Greeting(cluster: "test", sender: 1, receiver: 2, address: "", incarnation: 1)
+    greeting.logs = [LogEnd()]
+    connection.send(PeerFrame.greeting(greeting).bytes)
+    for message in sendsSnapshot ? chunks.map(Message.installSnapshot) : [.appendEntries(append)] {
+      connection.send(PeerFrame.message(message).bytes)
+    }
+    try cluster.run(
+      until: {
+        connection.flush()
+        return node.network.refusals > 0 || node.server.status.last != .origin
+      }, "the data to arrive")
+    #expect((node.server.status.last != .origin) == (kind == .keyValue))
+    #expect(((try? node.registry.admit(greeting, dialed: false)) != nil) == (kind == .keyValue))
+  }
+}
