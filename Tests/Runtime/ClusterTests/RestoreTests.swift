@@ -61,10 +61,10 @@ struct RestoreTests {
     for id in [1, 2] as ServerSet { try restore(.keyValue, as: id) }
     try cluster.start(1, naming: [1])
     try cluster.start(2)
-    let (second, client) = (try #require(cluster.nodes[2]), try cluster.connect(to: 2))
+    let second = try #require(cluster.nodes[2])
     let last = second.server.status.last
-    client.send("SET k v")
-    for _ in 0..<50 where client.receive() == 0 { try second.turn(waitingAtMost: .milliseconds(1)) }
+    second.servers[0].requests.append((Request(number: 1, .open), from: second.names.take()))
+    try second.turn(waitingAtMost: .zero)
     #expect(try cluster.reasonToStop(of: 2).contains("on one server only"))
     #expect(second.server.status.last == last)
     #expect(try cluster.ask(1, "SET k v") == "+OK")
