@@ -81,14 +81,16 @@ private struct SnapshotClassifier: StateMachine {
   init() {}
 
   init(serialized bytes: [UInt8]) {
-    var reader = ByteReader(bytes[...])
     if bytes.starts(with: TypedFormat.snapshotSignature.utf8) {
       kind = .typed
-    } else if (0..<KeySpace.partitionCount).allSatisfy({ _ in (try? reader.slice(Int(reader.number() as UInt32))) != nil
-      })
-    {
+    } else if Self.hasPartitions(bytes) {
       kind = .keyValue
     }
+  }
+
+  private static func hasPartitions(_ bytes: [UInt8]) -> Bool {
+    var reader = ByteReader(bytes[...])
+    return (0..<KeySpace.partitionCount).allSatisfy { _ in (try? reader.slice(Int(reader.number() as UInt32))) != nil }
   }
 
   var serialized: [UInt8] { [] }
