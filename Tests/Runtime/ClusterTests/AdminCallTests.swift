@@ -73,6 +73,8 @@ struct AdminCallTests {
     #expect(call.attempt(status("{S1, S3}"), .failed("not a voter")) == .unknown)
     var unsupported = AdminCall(.transfer(to: 2))
     #expect(unsupported.attempt(status(timers: "election"), .failed("requires lesson 7")) == .failed)
+    var sticky = AdminCall(.transfer(to: 2))
+    #expect(sticky.attempt(status(timers: "stickiness\nlesson:5"), .failed("requires lesson 7")) == .failed)
   }
 }
 

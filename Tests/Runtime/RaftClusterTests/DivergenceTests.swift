@@ -88,6 +88,18 @@ struct DivergenceTests {
     #expect(node.server.status.last == last)
   }
 
+  @Test("a restore's minimum position only raises the position", arguments: [(1000, 1000), (2, 3)])
+  func minPosition(minimum: Int, next: Int) throws {
+    let raise = TypedFormat.command(minPosition: minimum)
+    var node = try SteppedServer<Three>(log: sessionLog([batch(.commands, [1, 2]), raise]))
+    node.lead()
+    node.send(raise, number: 4)
+    node.send(try batch(.commands, [3]), number: 5)
+    node.finishWork()
+    guard case .refused? = node.answers.first?.0 else { throw ClusterFailure("a client raised the position") }
+    #expect(try node.answers.last?.0.results() == [next])
+  }
+
   @Test("a follower takes its snapshot where the leader says, or by itself after two intervals")
   func snapshotPoints() throws {
     func requests(_ log: [[UInt8]], interval: Int?) throws -> [Index] {

@@ -51,7 +51,21 @@ private struct Inventory: ReplicatedStateMachine, Codable {
 
 @Suite("Checking a snapshot", .deadline)
 struct SnapshotCheckTests {
-  @Test("a cache and hash order are accepted, and only sorted JSON is canonical", arguments: Inventory.Format.allCases)
+  @Test("a custom format with a fixed order is canonical")
+  func customFormat() throws {
+    struct Raw: ReplicatedStateMachine {
+      var bytes: [UInt8] = [1, 2, 3]
+      init() {}
+      init(snapshot: [UInt8]) { bytes = snapshot }
+      func snapshot() -> [UInt8] { bytes }
+      func apply(_ command: Int, at position: Int) -> Int { 0 }
+    }
+    #expect(try Raw().checkedSnapshot().isCanonical)
+  }
+
+  @Test(
+    "a cache and hash order are accepted, and an unsorted format is not canonical", arguments: Inventory.Format.allCases
+  )
   private func working(format: Inventory.Format) throws {
     try Inventory.$format.withValue(format) {
       for size in Array(repeating: 2, count: 10) + [50, 5000] {

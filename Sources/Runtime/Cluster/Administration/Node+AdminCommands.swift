@@ -66,10 +66,10 @@ extension Node {
     let unknown = change.servers.filter { !network.knows($0) }
     guard unknown.isEmpty else {
       // A program may add a server as soon as it has started it, so `RaftClient` retries.
-      let reason = "\(ServerSet(unknown)) has not connected to this server: start it with"
-      return report(
-        plan.acceptsClientAdministration
-          ? .tooEarly("\(reason) isJoining set") : .failed("\(reason) --join first, or check its log"), to: client)
+      let reason =
+        "\(ServerSet(unknown)) has not connected to this server: start it with \(plan.advice.join) first, or "
+        + "check its log"
+      return report(plan.acceptsClientAdministration ? .tooEarly(reason) : .failed(reason), to: client)
     }
     // A sole voter completes a change at once, but announces it only with the round's other effects.
     guard servers[group].waiting.change == nil else {

@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// A blocking client for a cluster that runs a byte-level state machine. Commands and results are bytes.
+/// A blocking client for a cluster that runs any state machine. Commands and results are bytes.
 ///
 /// It runs lesson 6's `Client` over TCP. That client finds the leader with a route table, retries requests, and numbers
 /// its calls within a session so that the cluster executes each command at most once.
@@ -17,6 +17,10 @@ public final class ClusterClient {
   private var hasSent = false
   /// The latest request, held until its server is connected.
   private var unsent: StoreRequest?
+  /// When the previous call ended.
+  private var lastCall = MonotonicInstant.now
+
+  private static let maxUncheckedIdleTime = Duration.milliseconds(1)
 
   /// Creates a client for the servers at the given addresses. It connects on the first call.
   ///
@@ -45,19 +49,23 @@ public final class ClusterClient {
     guard command.count <= Self.maxCommandSize else {
       throw .refused("a command can have at most \(Self.maxCommandSize) bytes, but this one has \(command.count)")
     }
+    servers.cluster.prepare(for: command)
     return try execute(command, isBatched: false)
   }
 
   func execute(_ command: [UInt8], isBatched: Bool) throws(StoreFailure) -> [UInt8] {
     if caller.isSpent { beginAnew() }
     // A request on a connection that closed while the client was idle would leave the outcome needlessly unknown.
-    _ = receive(until: .now)
+    if .now - lastCall > Self.maxUncheckedIdleTime { _ = receive(until: .now) }
+    defer { lastCall = .now }
     (hasSent, unsent) = (false, nil)
     caller.call(command, isBatched: isBatched)
     var mayRepeat = true
     while true {
       switch turn() {
       case .done(let result)?: return result
+      // An earlier copy may have reached a leader with another version of the service, which accepted it.
+      case .refused? where hasSent && caller.hasSession && !servers.isRejectionConclusive: throw .unknown
       case .refused(let reason)?: throw .refused(hasSent ? reason : servers.refusal ?? reason)
       // The session had expired before the command arrived, so it is safe to repeat it in a new one.
       case .unknown? where mayRepeat && !caller.hasSession && servers.isRejectionConclusive:

@@ -7,6 +7,8 @@ package final class KnownCluster {
   let name: String
   let password: Password?
   private let service: ServiceKind
+  /// The other kinds of service whose encodings a byte-level client's commands have had.
+  private var compatibleServices: Set<ServiceKind> = []
   /// For a node's own client, that node. It alone determines the cluster.
   let home: ServerID?
   private(set) var identity: ClusterIdentity?
@@ -27,9 +29,18 @@ package final class KnownCluster {
 
   // MARK: Identity
 
+  /// Lets a byte-level client use another kind of service if it encodes that service's commands itself.
+  func prepare(for command: [UInt8]) {
+    if Request(number: 0, .command(command, in: .zero)).hasOneCommand { compatibleServices.insert(.keyValue) }
+    if command.first == TypedFormat.commandsMark || command.first == TypedFormat.queriesMark {
+      compatibleServices.insert(.typed)
+    }
+  }
+
   /// Why the client must not use a server, or nil if nothing is known against it.
   func objection(to server: ServerIntroduction) -> String? {
-    guard server.service == service || (service == .keyValue && server.takesBatches) else {
+    let isCompatible = compatibleServices.contains(server.service) || (service == .keyValue && server.takesBatches)
+    guard server.service == service || isCompatible else {
       return "this client is for \(service.name), but \(server.server) runs \(server.service.name)"
     }
     guard let identity, server.identity.isEstablished, !identity.hasSameFounding(as: server.identity) else {

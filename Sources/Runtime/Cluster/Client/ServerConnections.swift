@@ -4,7 +4,7 @@ import Vocabulary
 /// A client's connections to the servers of a cluster, including the servers that those announce.
 package final class ServerConnections {
   private var servers: [ServerID: Peer] = [:]
-  private let cluster: KnownCluster
+  let cluster: KnownCluster
   /// The latest introduction on each connection. Servers of earlier releases send none, and are always accepted.
   private var introductions: [ServerID: ServerIntroduction] = [:]
   /// The servers that cannot be used until the client has chosen its cluster, with the addresses that they announced.

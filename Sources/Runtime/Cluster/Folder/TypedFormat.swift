@@ -1,10 +1,11 @@
 import Bytes
 
 /// The parts of a `RaftNode`'s storage format that the host needs without having the service's types.
-enum TypedFormat {
+package enum TypedFormat {
   /// The beginning of a snapshot in any version of the format, and of an entry that no client submitted.
-  static let snapshotSignature = "RaftApp", controlSignature = "RaftCtl1"
-  private static let commandsMark: UInt8 = 0xC1, minPositionMark: UInt8 = 0xC2
+  package static let snapshotSignature = "RaftApp", controlSignature = "RaftCtl1"
+  /// The first byte of each kind of command.
+  package static let commandsMark: UInt8 = 0xC1, queriesMark: UInt8 = 0xD1, minPositionMark: UInt8 = 0xC2
 
   /// The command after which no command has a lower position than `position`.
   static func command(minPosition position: Int) -> [UInt8] {

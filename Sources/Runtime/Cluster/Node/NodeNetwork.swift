@@ -337,7 +337,7 @@ final class NodeNetwork {
 
 extension Request {
   /// Whether the request contains at most one `Batch` item. A longer batch could demand unbounded work.
-  fileprivate var hasOneCommand: Bool {
+  var hasOneCommand: Bool {
     guard case .command(let batch, _) = call else { return true }
     var reader = ByteReader(batch[...])
     return (try? reader.number() as UInt32).map { Int($0) + 4 == batch.count } ?? false

@@ -1,3 +1,4 @@
+import Cluster
 import Vocabulary
 
 /// A log entry that a leader appends for the replicas themselves. The format is in `Notes/reference/formats.md`.
@@ -11,7 +12,7 @@ enum ControlEntry: Equatable {
 
   /// The maximum size of a recorded initial state, which a server may have to decode on its event loop.
   static let maxStateSize = CallBatch.maxCallSize
-  private static let signature = Array("RaftCtl1".utf8)
+  private static let signature = Array(TypedFormat.controlSignature.utf8)
 
   init?(_ entry: Entry) {
     guard case .command(let bytes) = entry.content, bytes.starts(with: Self.signature) else { return nil }
