@@ -62,7 +62,7 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
       started.resume(throwing: error)
       return nil
     }
-    let loop = NodeLoop(RaftStatus(of: node.server(), configuration.id, in: node))
+    let loop = NodeLoop(RaftStatus(of: node, configuration.id))
     started.resume(returning: loop)
     return (loop, Result { () throws(ClusterFailure) in try loop.run(node, configuration.id, log: log) })
   }
@@ -74,17 +74,15 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
       try node.turn(waitingAtMost: min(Self.pollInterval, pace.delay(at: .now) ?? Self.pollInterval))
       if let start { pace.recordRound(costing: ObservationPace.threadTime - start) }
 
-      let server = node.server()
-      publish(RaftStatus(of: server, id, in: node))
-      let executor = server.server.executor
-      if executor.hasReplacedInitialState, !hasLoggedInitialState {
+      publish(RaftStatus(of: node, id))
+      guard let version = node.withServer({ $0.server.stateVersion }) else { continue }
+      if version.hasReplacedInitialState, !hasLoggedInitialState {
         hasLoggedInitialState = true
         log("\(id) uses the initial state in its log, which differs from the one that `init()` now creates")
       }
-      guard pace.delay(at: .now) == nil, !executor.isReplaying else { continue }
-      let version = StateVersion(
-        position: executor.machine.position, hasReplacedInitialState: executor.hasReplacedInitialState)
-      if stateObservers.offer(executor.machine.machine, version) { pace.recordDelivery(at: .now) }
+      guard pace.delay(at: .now) == nil, stateObservers.isWaiting(for: version) else { continue }
+      stateObservers.deliver(node.server().server.executor.machine.machine, version)
+      pace.recordDelivery(at: .now)
     }
   }
 

@@ -23,15 +23,15 @@ public struct RaftStatus: Hashable, Sendable {
   /// The members whose states differed from this server's when their snapshots were last compared.
   public let divergentPeers: ServerSet
 
-  init<Server>(of server: Server, _ id: ServerID, in node: Node<Server>) {
-    let (status, configuration) = (server.status, server.configuration)
+  init<Server>(of node: Node<Server>, _ id: ServerID) {
+    let (status, configuration, base) = node.withServer { ($0.status, $0.configuration, $0.base) }
     self.id = id
     leadership = Leadership(
       term: Int(clamping: status.term.number), leader: status.isLeader ? id : status.role.followed,
       isLeader: status.isLeader)
     (voters, learners) = (configuration.voters, configuration.learners)
     (lastIndex, commitIndex) = (status.last.index.intValue, status.commitIndex.intValue)
-    snapshotIndex = server.base.index.intValue
+    snapshotIndex = base.index.intValue
     (snapshotFailure, divergentPeers) = (node.snapshotFailure, node.divergentPeers)
   }
 

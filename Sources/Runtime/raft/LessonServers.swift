@@ -33,6 +33,7 @@ enum LessonServers {
 
   /// Adds lesson 6's service and lesson 3's persistence to a server of lessons 1 to 7.
   private typealias WithStore<Server: LeadershipTransferring> = Stored<ServiceServer<Batched<RedisStore>, Server>>
+  private typealias Paced<Server: LeadershipTransferring> = PacedServer<WholeEntries, Server>
   private typealias Fixed<Server: ReplicatedLog> = WithStore<WithoutTransfers<WithoutChanges<Server>>>
 
   /// The last lesson that has a server, which is the default for `--lesson`.
@@ -55,7 +56,7 @@ enum LessonServers {
       case 7: return { try $0.serve(WithStore<AvailableServer>.self) }
     #endif
     #if !WITHOUT_LESSON_8
-      case 8: return { try $0.serve(Stored<ReadingServer<Batched<RedisStore>, AvailableServer>>.self) }
+      case 8: return { try $0.serve(Stored<ReadingServer<Batched<RedisStore>, Paced<AvailableServer>>>.self) }
     #endif
     default: return nil
     }

@@ -36,6 +36,15 @@ struct ClientIdentityTests {
     #expect(client.refusal?.hasSuffix("for \(kind.name), but S1 runs the built-in key-value store") == true)
   }
 
+  @Test("a byte-level client may use the store only if it encodes batches", arguments: [true, false])
+  func ownEncoding(isBatch: Bool) throws {
+    try cluster.start(1)
+    let client = ServerConnections(to: known([1], as: .byteLevel))
+    client.cluster.prepare(for: isBatch ? Batch([[1]]).bytes : Array("increment".utf8))
+    try run(client) { client.isRefusedByAll || client.isConnected(to: 1) }
+    #expect(client.isConnected(to: 1) == isBatch)
+  }
+
   @Test("a client from before the first election accepts a late founder and a reset, but not a stray")
   func lifetime() throws {
     let known = known()

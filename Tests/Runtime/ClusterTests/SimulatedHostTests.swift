@@ -36,10 +36,10 @@ struct SimulatedHostTests {
   @Test("without group commit, the server satisfies the lessons' rules")
   func lessonRules() throws {
     for seed in 1...TestSize.choose(quick: 2, full: 30) {
-      var cluster = CheckedCluster<TestCluster.Server>(
+      var cluster = CheckedCluster<TestCluster.UnpacedServer>(
         of: 3, settings: HostRun.settings(.readIndex), seed: UInt64(seed))
       try cluster.startAll()
-      cluster.add((1...3).map { _ in TestCluster.Server.Client(of: cluster.servers, ServiceSettings()) })
+      cluster.add((1...3).map { _ in TestCluster.UnpacedServer.Client(of: cluster.servers, ServiceSettings()) })
       cluster.setWorkload(RedisModel.plan)
       try cluster.run(for: .seconds(2), under: cluster.simulation.world.drawFaults())
       try cluster.heal()
@@ -112,7 +112,7 @@ private struct HostRun {
     }
   }
 
-  private var simulation: Simulation<TestCluster.Server>
+  private var simulation: Simulation<TestCluster.UnpacedServer>
   private var rules = HostRules()
   private var counts = Counts()
   private let usesLeases: Bool
@@ -133,7 +133,7 @@ private struct HostRun {
       seed: seed)
     simulation.world.groupCommit = true
     simulation.world.groupSchedule = schedule
-    simulation.add((1...5).map { _ in TestCluster.Server.Client(of: voters, ServiceSettings()) })
+    simulation.add((1...5).map { _ in TestCluster.UnpacedServer.Client(of: voters, ServiceSettings()) })
   }
 
   mutating func play() throws {
@@ -231,7 +231,7 @@ private enum RedisModel {
   }
 
   /// Throws unless the clients' history is linearizable.
-  static func check(_ simulation: Simulation<TestCluster.Server>) throws {
+  static func check(_ simulation: Simulation<TestCluster.UnpacedServer>) throws {
     var (history, operations) = (History<KeyValueModel>(), [Int: Int]())
     for moment in simulation.clients.moments {
       switch moment {

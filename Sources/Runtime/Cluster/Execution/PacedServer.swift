@@ -8,6 +8,13 @@ extension Timer {
 extension Effect {
   /// The effect with which a server reports that it has deferred work.
   package static let requestWork = Effect.arm(.work, .zero ... .zero)
+
+  fileprivate var isForStateMachine: Bool {
+    switch self {
+    case .apply, .takeSnapshot, .restore: true
+    default: false
+    }
+  }
 }
 
 /// Executes committed entries for a `PacedServer`, in as many short steps as each needs.
@@ -62,6 +69,13 @@ package struct PacedServer<Executor: EntryExecutor, Inner: LeadershipTransferrin
     return status
   }
 
+  // These are read in every event, and the default implementations would copy the wrapped server.
+  package var persistent: PersistentState { inner.persistent }
+  package var base: LogPosition { inner.base }
+  package var membership: MembershipStatus? { inner.membership }
+  package var configuration: Configuration { inner.configuration }
+  package var configurationIndex: Index { inner.configurationIndex }
+
   package mutating func timerFired(_ timer: Timer) -> [Effect] {
     guard timer == .work else { return process(inner.timerFired(timer)) }
     guard var effect = backlog.first else { return [] }
@@ -77,6 +91,7 @@ package struct PacedServer<Executor: EntryExecutor, Inner: LeadershipTransferrin
   }
 
   package mutating func process(_ requested: [Effect]) -> [Effect] {
+    guard requested.contains(where: { $0.isForStateMachine }) else { return requested }
     var effects: [Effect] = []
     let hadBacklog = hasBacklog
     for effect in requested {

@@ -8,6 +8,9 @@ extension Node {
   /// - Precondition: the process hosts the group.
   public func server(inGroup group: Int = 0) -> Server { servers[group].server }
 
+  /// Gives `body` read access to the first group's server. The parameter is `inout` only to avoid a copy.
+  package func withServer<Result>(_ body: (inout Server) -> Result) -> Result { body(&servers[0].server) }
+
   /// Appends a command to a group's log if the local server is the leader of `term`. The next `turn` writes and
   /// replicates the entry.
   ///

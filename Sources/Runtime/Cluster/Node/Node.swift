@@ -288,6 +288,7 @@ public final class Node<Server: ProcessServer> {
 
   /// Gives the servers a limited time to apply entries and answer queries.
   private func runDeferredWork() throws(ClusterFailure) {
+    guard servers.contains(where: { $0.hasWork }) else { return }
     let end = MonotonicInstant.now + Self.maxRoundDuration
     for hosted in servers where hosted.hasWork { hosted.work(until: end) }
     try performEffects()

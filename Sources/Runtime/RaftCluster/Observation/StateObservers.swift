@@ -32,15 +32,19 @@ final class StateObservers<Machine: Sendable>: Sendable {
     }
   }
 
-  /// Passes a state to the waiting tasks that have not seen it. Returns whether there were any.
-  func offer(_ state: Machine, _ version: StateVersion) -> Bool {
+  /// Whether a waiting task has yet to see a state.
+  func isWaiting(for version: StateVersion) -> Bool {
+    waiters.withLock { $0?.isEmpty == false && $0?.values.contains { $0.seen != version } == true }
+  }
+
+  /// Passes a state to the waiting tasks that have not seen it.
+  func deliver(_ state: Machine, _ version: StateVersion) {
     let ready = waiters.withLock { waiters in
       let ready = waiters?.filter { $0.value.seen != version } ?? [:]
       for id in ready.keys { waiters?[id] = nil }
       return ready
     }
     for waiter in ready.values { waiter.continuation.resume(returning: (state, version)) }
-    return !ready.isEmpty
   }
 
   /// Ends all sequences, now and later.

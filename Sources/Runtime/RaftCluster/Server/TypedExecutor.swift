@@ -14,7 +14,7 @@ struct TypedExecutor<Machine: ReplicatedStateMachine>: EntryExecutor {
   /// Whether the state no longer depends on this version's `init()`.
   private(set) var isInitialStateRecorded = false
   /// Whether the log's initial state differed from this version's, and has replaced it.
-  private(set) var hasReplacedInitialState = false
+  private var hasReplacedInitialState = false
   /// The snapshot of this version's initial state, or nil if it is unusable or too large for a log entry.
   let initialState: [UInt8]?
   /// The same sessions as the service's, without results. They identify the commands that must not be executed.
@@ -30,6 +30,10 @@ struct TypedExecutor<Machine: ReplicatedStateMachine>: EntryExecutor {
 
   /// Whether the state is older than the last finished entry.
   var isReplaying: Bool { !replay.isEmpty }
+
+  var stateVersion: StateVersion? {
+    isReplaying ? nil : StateVersion(position: machine.position, hasReplacedInitialState: hasReplacedInitialState)
+  }
 
   /// Whether an entry has been started and not finished.
   var hasUnfinishedEntry: Bool { progress != nil || isReplaying }

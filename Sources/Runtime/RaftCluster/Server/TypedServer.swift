@@ -44,6 +44,15 @@ struct TypedServer<Machine: ReplicatedStateMachine>: EffectFilter {
   var stateMachineFailure: String? { inner.service.server.executor.failure }
   private var applied: LogPosition { inner.service.server.applied }
 
+  // These are read in every event, and the default implementations would copy the wrapped server.
+  var persistent: PersistentState { inner.service.server.inner.persistent }
+  var status: Status { inner.service.server.status }
+  var base: LogPosition { inner.service.server.inner.base }
+  var configuration: Configuration { inner.service.server.inner.configuration }
+
+  /// Identifies the current state, or is nil while it is being rebuilt.
+  var stateVersion: StateVersion? { inner.service.server.executor.stateVersion }
+
   /// Whether this server leads, but has yet to show that it can apply the log. Until then, it appends no command.
   private var isPreparing: Bool { inner.service.ledTerm != nil && inner.service.ledTerm != preparedTerm }
 
@@ -136,7 +145,7 @@ struct TypedServer<Machine: ReplicatedStateMachine>: EffectFilter {
   }
 
   private func response(_ answer: Response.Answer, to request: Request, from client: ClientID) -> Effect {
-    let voters = inner.configuration.voters
+    let voters = configuration.voters
     return .respond(Response(to: request.number, answer, members: voters, asOf: inner.configurationIndex), to: client)
   }
 
