@@ -23,10 +23,11 @@ block 1 >./Sources/locks/main.swift
 block 2 >Package.swift
 block 3 >./Tests/LockTests/LockTests.swift
 [ "$(block 1 | wc -l)" -le 40 ] || fail "the guide's program has more than 40 lines"
-[ -z "$(block 6)" ] || fail "the guide has Swift code that this script does not compile"
+[ -z "$(block 7)" ] || fail "the guide has Swift code that this script does not compile"
 cat >>./Tests/LockTests/LockTests.swift <<SWIFT
 func schedule(_ configuration: NodeConfiguration) async throws { $(block 4) }
-@Test func postcondition() throws { $(block 5) }
+func observe(_ configuration: NodeConfiguration) async throws { $(block 5) }
+@Test func postcondition() throws { $(block 6) }
 SWIFT
 swift_test
 swift build --product locks

@@ -18,7 +18,8 @@ extension Handout {
     private static let notes: Set = [
       "architecture.md", "development.md", "systems.md", "grading.md", "operations.md", "cluster.svg",
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
-      "website.md", "state-machine.md", "byte-api.md", "cluster-internals.md", "grader.md", "README.md",
+      "website.md", "state-machine.md", "service-failures.md", "byte-api.md", "cluster-internals.md", "grader.md",
+      "README.md",
     ]
     /// The folders in `Tests/` that all lessons share.
     private static let harness: Set = ["LabSuite", "SafetyScenarios", "CoverageHook", "Search"]
