@@ -78,12 +78,26 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
       guard let version = node.withServer({ $0.server.stateVersion }) else { continue }
       if version.hasReplacedInitialState, !hasLoggedInitialState {
         hasLoggedInitialState = true
-        log("\(id) uses the initial state in its log, which differs from the one that `init()` now creates")
+        log(Self.initialStateNotice(of: id, node.withServer { $0.server.executor.unrestoredProperty }))
       }
       guard pace.delay(at: .now) == nil, stateObservers.isWaiting(for: version) else { continue }
       stateObservers.deliver(node.server().server.executor.machine.machine, version)
       pace.recordDelivery(at: .now)
     }
+  }
+
+  /// The log line for an initial state that `init()` no longer creates. A property that is not restored is no reason to
+  /// stop, because `apply` may not depend on it, as with a version number.
+  private static func initialStateNotice(of id: ServerID, _ unrestored: PropertyChange?) -> String {
+    guard let unrestored else {
+      return "\(id) uses the initial state in its log, which differs from the one that `init()` now creates"
+    }
+    let words = [unrestored.path.debugDescription, unrestored.before, unrestored.after].map { $0.truncated(to: 100) }
+    return """
+      warning: the property \(words[0]) is \(words[1]) in the cluster's initial state, but \(id) restores it as \
+      \(words[2]). If `apply` depends on it, the replicas will diverge: stop \(id), and declare the property with \
+      `var` so that it is decoded (see "Changing your types" in Notes/guides/state-machine.md)
+      """
   }
 
   /// Stops the server, and waits for it even if the task is cancelled.

@@ -24,6 +24,12 @@ private struct One: Bounded { var capacity = 1, items: [Int] = [] }
 private struct WithOptional: Bounded { var capacity = 3, items: [Int] = [], note: String? }
 private struct WithRequired: Bounded { var capacity = 3, items: [Int] = [], note = "" }
 
+private struct Constant: Bounded {
+  enum CodingKeys: CodingKey { case capacity, items }
+  let capacity = 1
+  var items: [Int] = []
+}
+
 /// Differs from `Journal` only in what `apply` stores.
 private struct UppercaseJournal: ReplicatedStateMachine, Codable {
   var texts: [String] = []
@@ -52,7 +58,28 @@ struct DivergenceTests {
       try await nodes[0].changeMembership(.setLearners([2]), timeout: timeout)
       try await until { nodes[1].status.learners == [2] && nodes[1].status.commitIndex == nodes[0].status.lastIndex }
       for node in nodes { #expect(await node.states.first { _ in true }?.items == [1, 2, 3]) }
+      #expect(service.log.withLock { $0.filter { $0.hasPrefix("warning:") } } == [])
     }
+  }
+
+  @Test("a changed constant, which decoding cannot restore, is reported by name")
+  func changedConstant() async throws {
+    try await TestService.with(1) { service in
+      try await service.start(1, as: Three.self).submit(1, timeout: timeout)
+      try await service.stop(1)
+      try await service.start(1, as: Constant.self).submit(2, timeout: timeout)
+      let warning = "warning: the property \"capacity\" is 3 in the cluster's initial state, but S1 restores it as 1."
+      #expect(service.log.withLock { $0.count { $0.hasPrefix(warning) } } == 1)
+    }
+  }
+
+  @Test("nested values count as changed, but added, removed and reordered ones do not")
+  func propertyChanges() {
+    let before = #"{"gone":1,"limits":{"max":9007199254740993,"on":true,"rate":1.50},"name":"a","set":[1,2]}"#
+    let after = #"{"limits":{"max":9007199254740992,"on":false,"rate":1.5},"name":"b","new":1,"set":[2,1]}"#
+    let changes = PropertyChange.all(from: Array(before.utf8), to: Array(after.utf8))
+    #expect(changes.map(\.path) == ["limits.max", "limits.on", "name"])
+    #expect(PropertyChange.all(from: [1], to: [2]) == [])
   }
 
   @Test("a log without an initial state gets one, which then also governs the commands before it")

@@ -51,6 +51,8 @@ final class TestService: Sendable {
 
   let addresses: [ServerID: Address]
   let folder = FileManager.default.temporaryDirectory.appending(path: "service-\(UUID())")
+  /// The log lines of all nodes.
+  let log = Locked<[String]>([])
   private let founders: Int
   private let options: @Sendable (inout NodeConfiguration) -> Void
   private let tasks = Locked<[ServerID: Task<Void, any Error>]>([:])
@@ -92,7 +94,8 @@ final class TestService: Sendable {
     let (nodes, started) = AsyncStream.makeStream(of: RaftNode<Machine>.self)
     let task = Task {
       defer { started.finish() }
-      try await RaftNode<Machine>.run(configuration, log: { _ in }) { node in
+      let record: @Sendable (String) -> Void = { [log] line in log.withLock { $0.append(line) } }
+      try await RaftNode<Machine>.run(configuration, log: record) { node in
         started.yield(node)
         for await _ in node.leadership {}
       }

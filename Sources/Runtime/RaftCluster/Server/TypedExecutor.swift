@@ -15,6 +15,8 @@ struct TypedExecutor<Machine: ReplicatedStateMachine>: EntryExecutor {
   private(set) var isInitialStateRecorded = false
   /// Whether the log's initial state differed from this version's, and has replaced it.
   private var hasReplacedInitialState = false
+  /// A property of the log's initial state that this version restores with another value, such as a changed `let`.
+  private(set) var unrestoredProperty: PropertyChange?
   /// The snapshot of this version's initial state, or nil if it is unusable or too large for a log entry.
   let initialState: [UInt8]?
   /// The same sessions as the service's, without results. They identify the commands that must not be executed.
@@ -84,6 +86,7 @@ struct TypedExecutor<Machine: ReplicatedStateMachine>: EntryExecutor {
     isInitialStateRecorded = true
     guard state != initialState, log.snapshot == nil else { return }
     do { machine = try Self.machine(startingFrom: state) } catch { return failure = error.description }
+    unrestoredProperty = (try? machine.machine.snapshot()).flatMap { PropertyChange.all(from: state, to: $0).first }
     (sessions, replay, hasReplacedInitialState) = (Sessions(), log.entries.prefix(index.intValue - 1), true)
   }
 
