@@ -132,6 +132,29 @@ struct OutcomeTests {
     server.disconnect()
   }
 
+  @Test("a timeout names the backlog as its cause only while the leader keeps replying")
+  func backlog() async throws {
+    let server = try ScriptedServer()
+    func timesOut(_ reason: String) async -> Bool {
+      guard case .failure(let error) = await server.append("late", timeout: .milliseconds(20)).result else {
+        return false
+      }
+      return error as? RaftError == .notExecuted(.timedOut(reason))
+    }
+    let calls = (0..<1000).map { server.append("\($0)") }
+    defer { for call in calls { call.cancel() } }
+    try await until { server.client.loop.pendingCalls == calls.count }
+
+    var (number, limit) = (UInt64(0), LoopLimit(6))
+    repeat {
+      try limit.check()
+      let batch = try await server.nextBatch(after: number)
+      number = batch.number
+      server.respond(.done(Batch(batch.calls.map { _ in Array(#""ok""#.utf8) }).bytes), to: number)
+    } while await !timesOut("the leader is busy with earlier calls")
+    try await until { await timesOut("no leader replied") }
+  }
+
   /// What comes between a command's first copy and the rejection of another.
   enum Interruption: CaseIterable { case redirect, busy, reconnection }
 

@@ -20,6 +20,8 @@ final class BatchChannel: Channel {
   private var limit = BatchLimit()
   /// When a leader last confirmed the session.
   private var lastConfirmation = MonotonicInstant.now
+  /// Whether the latest response had results, and left other calls waiting.
+  private var hasBacklog = false
 
   /// After this idle time, an empty batch precedes the next commands. It finds the leader and tests the session, so a
   /// lost quorum or an expired session cannot leave their outcome unknown.
@@ -32,7 +34,11 @@ final class BatchChannel: Channel {
   }
 
   var retry: MonotonicInstant? { caller.retry }
-  var timeoutReason: String? { "no leader replied" }
+
+  var timeoutReason: String? {
+    let isLeaderBusy = hasBacklog && .now - lastConfirmation < Self.maxIdleTime
+    return isLeaderBusy ? "the leader is busy with earlier calls" : "no leader replied"
+  }
 
   // MARK: Requests
 
@@ -105,6 +111,7 @@ final class BatchChannel: Channel {
     lastConfirmation = .now
     let results = (try? CallResult.all(in: response)) ?? []
     limit.record(results.count, in: .now - batchStart)
+    hasBacklog = !results.isEmpty && (results.count < batch.count || !waiting.isEmpty)
     for (call, result) in zip(batch, results) {
       switch result {
       case .json(let json): call.succeed(with: json)
