@@ -56,21 +56,23 @@ await '^count 3, billed 3$' counter get
 expect_outdated_server_to_stop 'S3 must stop: the state machine failed at index [0-9]+: unknown command "bill [1-3]"'
 expect_outdated_server_to_stop "$(grep -E 'S3 must stop' "$CI_WORK/output.txt")"
 
-step "A server stops at a snapshot that it cannot read, and does not start from it"
+step "A server stops at a snapshot that it cannot read"
 expect 0 '^203$' counter increment 200
 for id in 1 2; do await "S$id has a snapshot through" cat "$work/S$id.log"; done
 expect_outdated_server_to_stop 'S3 must stop: the snapshot through .* cannot be read: expected the format counter-0'
-expect_outdated_server_to_stop 'S3 cannot start from .* cannot be read: expected the format counter-0'
 
-step "The current version recovers from that snapshot, and completes a quorum"
+step "The current version finds the log intact, catches up, and completes a quorum"
 start 3
-await 'S3 started in term [0-9]+ with a snapshot through' cat "$work/S3.log"
+await 'S3 started in term [0-9]+ with no snapshot and a log that ends at [1-9]' cat "$work/S3.log"
 stop 1
 await '^count 203, billed 203$' counter get
 expect 0 '^204$' counter increment
 
-step "The count survives the death of all processes"
+step "A server does not start from a stored snapshot that it cannot read"
 for id in 2 3; do stop $id; done
+expect_outdated_server_to_stop 'S3 cannot start from .* cannot be read: expected the format counter-0'
+
+step "The count survives the death of all processes"
 for id in 1 2 3; do start $id; done
 for id in 1 2 3; do await "S$id started in term [0-9]+ with a snapshot through" cat "$work/S$id.log"; done
 await '^count 204, billed 204$' counter get
