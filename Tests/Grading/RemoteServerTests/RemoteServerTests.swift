@@ -104,8 +104,10 @@ struct RemoteServerTests {
 
   @Test("a process that is stopped for longer than the limit does not time out")
   func stalled() throws {
-    let resume = "(sleep 2; while kill -CONT $$; do sleep 1; done) &"
-    let process = try process(running: "\(resume) kill -STOP $$; exec '\(Self.program("submission-1"))' $0")
+    // The subshell must be killed. It would keep signaling the process's zombie, which `Process` does not reap while a
+    // descendant is alive.
+    let pause = "(sleep 2; while kill -CONT $$; do sleep 1; done) & kill -STOP $$; kill -KILL $!"
+    let process = try process(running: "\(pause); exec '\(Self.program("submission-1"))' $0")
     #expect(process.takeHoles().isEmpty && process.failure == nil)
   }
 }
