@@ -1,6 +1,7 @@
 """Chooses the stages for the arguments of `.ci/run`.
 
-Each line of the output has "run" or "omit", a stage, its deadline in seconds, its lessons, and its command.
+Each line of the output has "run", "omit" or the last second at which the stage may start, then the stage, its
+deadline in seconds, its lessons, and its command.
 """
 
 import json
@@ -51,6 +52,11 @@ def named(names: list[str], stages: list[Stage]) -> list[Stage]:
     return [known[name] for name in names]
 
 
+def has_budget(words: list[str]) -> bool:
+    """GitHub runs the stages as parallel jobs, so it needs no budget."""
+    return not words and not os.environ.get("GITHUB_ACTIONS")
+
+
 def choose(words: list[str]) -> tuple[list[Stage], list[Stage]]:
     """Returns the stages to run, and the affected stages that do not fit."""
     stages = read_stages()
@@ -59,8 +65,7 @@ def choose(words: list[str]) -> tuple[list[Stage], list[Stage]]:
     if words not in [[], ["affected"]]:
         return named(words, stages), []
     gate, slow = [stage for stage in stages if stage.tier == "gate"], affected(stages, changed_paths())
-    # GitHub runs the stages as parallel jobs, so it needs no budget.
-    if words or os.environ.get("GITHUB_ACTIONS"):
+    if not has_budget(words):
         return gate + slow, []
     chosen = within_budget(slow, changed_paths() or [], BUDGET - sum(map(minutes, gate)))
     return gate + chosen, [stage for stage in slow if stage not in chosen]
@@ -70,10 +75,13 @@ def main(words: list[str]) -> None:
     if words[:1] == ["list"]:
         print(json.dumps([stage.name for stage in choose(words[1:])[0]], separators=(",", ":")))
         return
-    for action, stages in zip(["run", "omit"], choose(words)):
-        for stage in stages:
-            print(action, stage.name, deadline_seconds(stage), ",".join(map(str, lessons(stage))) or "-",
-                  *stage.command)
+    chosen, omitted = choose(words)
+    for stage in chosen + omitted:
+        action = "run" if stage in chosen else "omit"
+        # The listed minutes are estimates, and on a slow machine the earlier stages use up the budget.
+        if action == "run" and stage.tier == "slow" and has_budget(words):
+            action = str(60 * (BUDGET - minutes(stage)))
+        print(action, stage.name, deadline_seconds(stage), ",".join(map(str, lessons(stage))) or "-", *stage.command)
 
 
 if __name__ == "__main__":

@@ -60,6 +60,14 @@ class Runner(unittest.TestCase):
         self.assertRegex(self.ci(), r"first +passed.*\n +short +passed.*\n.*did not fit.*\n  .ci/run longer\n$")
         self.assertRegex(self.ci("affected"), r"short +passed.*\n +longer +passed.*\n$")
 
+    def test_default_run_omits_what_no_longer_fits(self):
+        self.write(".ci/stages.txt", "first gate 0\nshort slow 30 code/*")
+        self.write(".ci/stages/first.sh", "sleep 2")
+        self.write("code/file")
+        self.assertEqual(json.loads(self.ci("list")), ["first", "short"])
+        self.assertRegex(self.ci(), r"first +passed.*\n.*did not fit.*\n  .ci/run short\n$")
+        self.assertRegex(self.ci("affected"), r"first +passed.*\n +short +passed.*\n$")
+
     def test_moved_file_affects_both_places(self):
         self.write("code/file", "text")
         self.commit()
