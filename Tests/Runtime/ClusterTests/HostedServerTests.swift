@@ -74,6 +74,34 @@ struct HostedServerTests {
     #expect(follower.server.status.term == 9)
   }
 
+  @Test("a server that is reset just as its election timer expires is elected once, and commits")
+  func resetAtTimeout() throws {
+    let survivor = try start(1, in: Configuration(voters: [1, 2, 3]))
+    survivor.timers = [.election: .now]
+    survivor.effects.add(survivor.server.resetPeers(to: [1]).1)
+    let term = survivor.server.status.term
+    survivor.fireTimers(at: .now)
+    _ = survivor.server.propose([])
+    survivor.work(until: .now + .seconds(60))
+    let status = survivor.server.status
+    #expect(status.isLeader && status.term == term)
+    #expect(status.commitIndex == status.last.index)
+  }
+
+  @Test(
+    "an expired timer fires unless a pending effect restarts or cancels that timer",
+    arguments: [
+      (Effect.disarm(.election), false), (.arm(.election, .seconds(1) ... .seconds(1)), false),
+      (.disarm(.heartbeat), true), (.arm(.stickiness, .seconds(1) ... .seconds(1)), true),
+    ])
+  func pendingTimerEffect(effect: Effect, fires: Bool) throws {
+    let follower = try start(1, in: Configuration(voters: [1, 2, 3]))
+    follower.timers = [.election: .now]
+    follower.effects.add([effect])
+    follower.fireTimers(at: .now)
+    #expect((follower.effects.effects != [effect]) == fires)
+  }
+
   @Test("a request that follows the start of a lease is not sent before the lease starts")
   func leases() throws {
     let leader = try start(1, in: Configuration(groups: [[1]], learners: [2]))
