@@ -80,7 +80,8 @@ struct StrainTests {
         return server.base.index != .zero
       }, "S3 to install the snapshot")
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "2")
-    #expect(cluster.nodes[3]?.status.text.contains("snapshot_status:idle") == true)
+    // A retransmission of the last chunk may occupy the background thread once more.
+    try cluster.run(until: { cluster.nodes[3]?.status.text.contains("snapshot_status:idle") == true }, "S3 to be idle")
     cluster.kill(3)
     try cluster.start(3)
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "2")
