@@ -36,6 +36,16 @@ public struct GroupCommit: Hashable, Sendable {
     if others.isEmpty { others = effects } else { others += effects }
   }
 
+  /// Whether an effect restarts or cancels a timer. The host must then not fire the timer at its old deadline.
+  package func supersedes(_ timer: Timer) -> Bool {
+    others.contains { effect in
+      switch effect {
+      case .arm(timer, _), .disarm(timer): true
+      default: false
+      }
+    }
+  }
+
   /// The merged write, if any.
   private var sharedWrite: DiskWrite? { write.map { .bytes($0.bytes, of: $0.file, at: $0.offset) } }
 

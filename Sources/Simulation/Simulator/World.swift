@@ -151,7 +151,9 @@ public struct World: Sendable {
     case .postponed(let due):
       queue.plan(.alarm(slot, of: id), at: due)
       return nil
-    case .fired: return .server(.timer(machines[id.position].alarms.timer(in: slot)), id)
+    case .fired:
+      let timer = machines[id.position].alarms.timer(in: slot)
+      return groupCommit && machines[id.position].group.supersedes(timer) ? nil : .server(.timer(timer), id)
     }
   }
 

@@ -1,3 +1,4 @@
+import HostConformance
 import KeyValue
 import Persistence
 import Simulator
@@ -69,6 +70,31 @@ struct GroupCommitTests {
     while simulation.step(until: .start + .seconds(5)) != nil {}
     let states = simulation.world.servers.map { simulation.server($0)?.stateMachineSnapshot?.data }
     #expect(states[0] != nil && Set(states).count == 1 && simulation.clients.ended > 0)
+  }
+
+  /// Four timers expire at the same instant. The first saves something, cancels the second and restarts the third.
+  private struct SimultaneousTimers: ProbeScript {
+    static let timers = (1...4).map { Timer("\($0)") }
+    static var writesToDisk: Bool { true }
+
+    static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] {
+      let second = Duration.seconds(1) ... .seconds(1)
+      if case .boot = event { return timers.map { .arm($0, second) } }
+      guard event == .timer(timers[0]) else { return [] }
+      return [.write(.bytes([1], of: "f", at: 0)), .sync, .disarm(timers[1]), .arm(timers[2], second)]
+    }
+  }
+
+  @Test("a timer does not fire while an effect that cancels or restarts it waits for a sync", arguments: [false, true])
+  func pendingTimerEffects(groupCommit: Bool) throws {
+    var simulation = Simulation<Probe<SimultaneousTimers>>(servers: 1, seed: 1)
+    simulation.world.groupCommit = groupCommit
+    _ = try simulation.boot(1)
+    let counts = [1500, 2500].map { milliseconds in
+      while simulation.step(until: .start + .milliseconds(milliseconds)) != nil {}
+      return SimultaneousTimers.timers.map { simulation.server(1)?.count(of: $0) }
+    }
+    #expect(counts == [[1, 0, 0, 1], [1, 0, 1, 1]])
   }
 
   @Test("contiguous writes are merged, and all other effects wait for their sync")

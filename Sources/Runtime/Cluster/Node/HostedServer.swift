@@ -63,23 +63,13 @@ final class HostedServer<Server: ProcessServer> {
   func fireTimers(at now: MonotonicInstant) {
     guard let first = timers.values.min(), first <= now else { return }
     let due = timers.filter { $0.value <= now }.sorted { ($0.value, $0.key.name) < ($1.value, $1.key.name) }
-    for (timer, _) in due where !isSuperseded(timer) {
+    for (timer, _) in due where !effects.supersedes(timer) {
       timers[timer] = nil
       if timer == .heartbeat, let durable { spares.reconsider(after: durable.last.index) }
       if timer == .election, let quarantine {
         effects.add([.arm(.election, quarantine.timeout)])
       } else {
         effects.add(server.timerFired(timer))
-      }
-    }
-  }
-
-  /// Whether a pending effect restarts or cancels a timer. The server no longer expects the deadline in `timers`.
-  private func isSuperseded(_ timer: Timer) -> Bool {
-    effects.effects.contains { effect in
-      switch effect {
-      case .arm(timer, _), .disarm(timer): true
-      default: false
       }
     }
   }
