@@ -1,3 +1,5 @@
+import Bytes
+
 /// A CRC-32C (Castagnoli) checksum. It detects every single-bit error and every error burst of up to 32 bits.
 ///
 /// iSCSI, ext4 and etcd's write-ahead log use the same polynomial. This implementation processes eight bytes at a time,
@@ -24,6 +26,8 @@ package struct Checksum {
 
   /// Adds bytes to the input.
   package mutating func add(_ bytes: ArraySlice<UInt8>) {
+    // For speed, a long input is replaced with a short one that has the same checksum.
+    let bytes = CRCFolding.shorten(bytes, remainder: &remainder)
     bytes.withUnsafeBytes { buffer in
       let whole = buffer.count & ~7
       for place in stride(from: 0, to: whole, by: 8) {

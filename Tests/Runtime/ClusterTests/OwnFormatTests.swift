@@ -98,13 +98,14 @@ struct OwnFormatTests {
     #expect(throws: (any Error).self) { try registries[0].admit(registries[2].greeting(for: 1), dialed: true) }
   }
 
-  @Test("the host's checksum is the same in both forms")
-  func checksum() {
+  @Test("the host's checksum is the same in both forms", arguments: [0, 255, 6687, 6688, 6689, 7441, 65_536, 100_003])
+  func checksum(length: Int) {
+    let bytes = (0..<length + 3).map { UInt8(truncatingIfNeeded: $0 * $0 / 7 + $0 >> 8) }.dropFirst(3)
     var (guided, open) = (Checksum(), BytewiseChecksum())
     guided.add(0x0102_0304_0506)
     open.add(0x0102_0304_0506)
-    guided.add(ArraySlice(1...255))
-    open.add(1...255)
+    guided.add(bytes)
+    open.add(bytes)
     #expect(guided.value == open.value)
   }
 }
