@@ -104,11 +104,11 @@ public struct GroupCommit: Hashable, Sendable {
 
   /// Appends `next` to the shared write. Returns false if the two are not contiguous.
   private mutating func share(_ next: Write) -> Bool {
-    guard let last = write else {
+    guard let (file, end) = write.map({ ($0.file, $0.offset + $0.bytes.count) }) else {
       write = next
       return true
     }
-    guard next.file == last.file, next.offset == last.offset + last.bytes.count else { return false }
+    guard next.file == file, next.offset == end else { return false }
     write?.bytes += next.bytes
     return true
   }

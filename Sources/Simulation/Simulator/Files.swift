@@ -10,6 +10,8 @@ struct Files: Hashable, Sendable {
   }
 
   private var list: [File]
+  /// The empty storage of a large file that was replaced. The next new file reuses it instead of growing step by step.
+  private var spare: [UInt8] = []
 
   /// Creates the files from their names and contents.
   init(_ files: [String: [UInt8]]) {
@@ -37,7 +39,10 @@ struct Files: Hashable, Sendable {
       guard name != other, let place = place(of: name) else { return }
       var file = list.remove(at: place)
       file.name = other
-      list.removeAll { $0.name == other }
+      if let old = self.place(of: other) {
+        spare = list.remove(at: old).bytes
+        spare.removeAll(keepingCapacity: spare.count >= 1 << 20)
+      }
       list.append(file)
     case .remove(let name): list.removeAll { $0.name == name }
     }
@@ -47,7 +52,8 @@ struct Files: Hashable, Sendable {
 
   private mutating func place(for name: String) -> Int {
     if let place = place(of: name) { return place }
-    list.append(File(name: name))
+    list.append(File(name: name, bytes: spare))
+    spare = []
     return list.count - 1
   }
 }
