@@ -45,6 +45,14 @@ need() {
   command -v "$1" >/dev/null || missing "$1"
 }
 
+# Installs Go with etcd's libraries, which Debian provides in a GOPATH.
+need_go() {
+  export GO111MODULE=off GOPATH=/usr/share/gocode
+  need go golang-go || return
+  [ -d "$GOPATH/src/go.etcd.io/etcd" ] || install_package golang-etcd-server-dev
+  [ -d "$GOPATH/src/go.etcd.io/etcd" ] || missing "etcd's Go libraries"
+}
+
 need_browser() {
   local browser
   for browser in chromium chromium-browser google-chrome; do

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints Swift, shell scripts, Python and JavaScript, and type-checks Python and JavaScript sources.
+# Lints Swift, shell scripts, Python, Go and JavaScript, and type-checks Python and JavaScript sources.
 source .ci/common.sh
 
 # Prints the files that are read from standard input, without those that predate the checks.
@@ -34,6 +34,14 @@ if need flake8 flake8; then git ls-files -z '*.py' | xargs -0 flake8 --max-line-
 
 step "mypy"
 if need mypy mypy; then mypy --strict --cache-dir "$CI_WORK/mypy" .ci/*.py; fi
+
+step "gofmt and go vet"
+if need_go; then
+  for file in $(git ls-files '*.go'); do
+    gofmt "$file" | diff "$file" -
+    go vet "$file"
+  done
+fi
 
 step "ESLint and tsc"
 if need_javascript_tools; then
