@@ -112,7 +112,7 @@ public struct Sessions: Hashable, Sendable {
 
 extension Sessions {
   /// Appends the serialized sessions.
-  func encode(into bytes: inout [UInt8]) {
+  package func encode(into bytes: inout [UInt8]) {
     bytes.append(limits: limits)
     bytes.append(number: time.milliseconds)
     bytes.append(number: UInt64(sessions.count))

@@ -41,6 +41,7 @@ final class Descriptor: Sendable {
   func readAll() throws(DiskFailure) -> [UInt8] {
     let size = try size()
     var bytes: [UInt8] = []
+    bytes.reserveCapacity(size)
     while true {
       let part = try attempt(to: "read", path) { () throws(SystemError) in
         try calls.read(number, 1 << 16, bytes.count)
@@ -59,6 +60,16 @@ final class Descriptor: Sendable {
   func cut(to length: Int) throws(DiskFailure) {
     guard try size() > length else { return }
     try attempt(to: "truncate", path) { () throws(SystemError) in try calls.resize(number, length) }
+  }
+
+  /// Frees most of a deleted file in small steps, unless a hard link or a reader, such as a backup, still needs it.
+  func shrinkIfUnused() throws(DiskFailure) {
+    guard calls.isLastReference?(number) == true else { return }
+    let step = 1 << 22
+    for length in stride(from: try size() - step, to: 0, by: -step) {
+      try cut(to: length)
+      try sync()
+    }
   }
 
   /// Flushes the file to stable storage.

@@ -31,6 +31,10 @@ public struct FileDisk: Disk, Sendable {
   /// Keeps a file open for as long as this value exists.
   package struct HeldFile: Sendable {
     fileprivate let file: Descriptor
+
+    /// Frees the file gradually if it has been replaced, because freeing it at once delays every sync on its file
+    /// system. The replacement must be durable. After an error, closing the file frees the rest.
+    package func shrinkIfReplaced() { try? file.shrinkIfUnused() }
   }
 
   /// The path of the folder.
@@ -67,10 +71,13 @@ public struct FileDisk: Disk, Sendable {
   }
 
   /// Returns the contents of the server's files, by name.
-  public func files() throws(DiskFailure) -> [String: [UInt8]] {
+  public func files() throws(DiskFailure) -> [String: [UInt8]] { try files { _ in true } }
+
+  /// Returns the contents of the files whose names satisfy a condition.
+  package func files(where isNeeded: (String) -> Bool) throws(DiskFailure) -> [String: [UInt8]] {
     if let failure { throw failure }
     var files: [String: [UInt8]] = [:]
-    for name in try place.namesOfFiles() { files[name] = try place.open(name, O_RDONLY).readAll() }
+    for name in try place.namesOfFiles() where isNeeded(name) { files[name] = try place.open(name, O_RDONLY).readAll() }
     return files
   }
 
@@ -78,7 +85,7 @@ public struct FileDisk: Disk, Sendable {
   ///
   /// Freeing a large file is slow and blocks the thread that closes it last, so this lets the caller choose that
   /// thread.
-  package func hold(_ name: String) throws(DiskFailure) -> HeldFile { HeldFile(file: try place.open(name, O_RDONLY)) }
+  package func hold(_ name: String) throws(DiskFailure) -> HeldFile { HeldFile(file: try place.open(name, O_WRONLY)) }
 
   /// A disk for the same folder, for use on another thread. It does not share this value's open files.
   package var forAnotherThread: FileDisk {

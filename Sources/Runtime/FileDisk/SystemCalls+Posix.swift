@@ -35,6 +35,7 @@ extension SystemCalls {
     sync: { number throws(SystemError) in try check(fsync(number)) },
     syncDevice: syncDeviceIfSeparate,
     dropCache: dropCacheIfPossible,
+    isLastReference: isLastReferenceIfKnown,
     rename: { name, other, folder throws(SystemError) in try check(renameat(folder, name, folder, other)) },
     remove: { name, folder throws(SystemError) in try check(unlinkat(folder, name, 0)) },
     lock: { number throws(SystemError) in try check(flock(number, LOCK_EX | LOCK_NB)) },
@@ -53,10 +54,18 @@ private func check<Result: SignedInteger>(_ result: Result) throws(SystemError) 
     try check(fcntl(number, F_FULLFSYNC))
   }
   private let dropCacheIfPossible: (@Sendable (Int32) -> Void)? = nil
+  private let isLastReferenceIfKnown: (@Sendable (Int32) -> Bool)? = nil
 #else
   private let syncDeviceIfSeparate: (@Sendable (Int32) throws(SystemError) -> Void)? = nil
   private let dropCacheIfPossible: (@Sendable (Int32) -> Void)? = { number in
     _ = posix_fadvise(number, 0, 0, POSIX_FADV_DONTNEED)
+  }
+  private let isLastReferenceIfKnown: (@Sendable (Int32) -> Bool)? = { number in
+    // Linux grants a write lease only if no one else has the file open. Swift does not import F_SETLEASE.
+    let setLease: Int32 = 1024
+    var status = stat()
+    return fstat(number, &status) == 0 && status.st_nlink == 0 && fcntl(number, setLease, F_WRLCK) == 0
+      && fcntl(number, setLease, F_UNLCK) == 0
   }
 #endif
 

@@ -27,6 +27,8 @@ package struct SystemCalls: Sendable {
   package var syncDevice: (@Sendable (Int32) throws(SystemError) -> Void)?
   /// Evicts a file from the page cache where possible (`posix_fadvise`). Nil on systems without that call.
   package var dropCache: (@Sendable (Int32) -> Void)?
+  /// Whether a file has no name and no other descriptor (`fstat`, `F_SETLEASE`). Nil on systems that cannot tell.
+  package var isLastReference: (@Sendable (Int32) -> Bool)?
   /// Renames a file within a folder (`renameat`).
   package var rename: @Sendable (_ name: String, _ other: String, _ folder: Int32) throws(SystemError) -> Void
   /// Removes a file's name from a folder (`unlinkat`).

@@ -32,7 +32,9 @@ enum LessonServers {
   #endif
 
   /// Adds lesson 6's service and lesson 3's persistence to a server of lessons 1 to 7.
-  private typealias WithStore<Server: LeadershipTransferring> = Stored<ServiceServer<Batched<RedisStore>, Server>>
+  private typealias WithStore<Server: LeadershipTransferring> = Stored<
+    ServiceServer<Batched<RedisStore>, Paced<Server>>
+  >
   private typealias Paced<Server: LeadershipTransferring> = PacedServer<WholeEntries, Server>
   private typealias Fixed<Server: ReplicatedLog> = WithStore<WithoutTransfers<WithoutChanges<Server>>>
 

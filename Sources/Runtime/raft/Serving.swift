@@ -64,6 +64,7 @@ struct Serving {
   }
 
   func run() throws {
+    configureAllocator()
     if endsWithParent { Thread.detachNewThread(endWithInput) }
     try LessonServers.eventLoop(of: plan.lesson)?(self)
   }

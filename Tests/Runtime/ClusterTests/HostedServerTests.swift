@@ -30,11 +30,13 @@ struct HostedServerTests {
   }
 
   /// Has another thread handle what takes long, and waits until it has. The server has not seen the outcome yet.
-  private func handleLongEvent(of hosted: inout Hosted) throws {
+  private func runSnapshotJob(of hosted: inout Hosted) throws -> FileDisk {
     let folder = FileManager.default.temporaryDirectory.appending(path: "hosted-\(UUID())")
-    hosted.beginLongEvent(on: try FileDisk(folder: folder.path), by: queue)
+    let disk = try FileDisk(folder: folder.path)
+    hosted.beginSnapshot(on: disk, by: queue)
     queue.sync {}
     try FileManager.default.removeItem(at: folder)
+    return disk
   }
 
   @Test("a leader postpones compaction that began while a follower was receiving a snapshot")
@@ -45,16 +47,17 @@ struct HostedServerTests {
     leader.messages = [(.installSnapshotReply(reply), from: 2)]
     leader.handleMessages()
     settle(&leader)
-    leader.askForSnapshot()
-    try handleLongEvent(of: &leader)
+    leader.snapshots.request()
+    var disk = try runSnapshotJob(of: &leader)
     // The follower sends nothing more. So by now the server itself would agree to a compaction.
     for _ in 1...20 {
       leader.timers = [.heartbeat: .now]
       leader.fireTimers(at: .now)
     }
     settle(&leader)
-    #expect(try leader.finishLongEvent() == .postponed)
+    #expect(try leader.advanceSnapshot(on: &disk, at: .now) == .postponed)
     #expect(leader.effects.isEmpty)
+    #expect(leader.updateSnapshotWork(at: .now + .seconds(1)), "Expected another attempt.")
   }
 
   @Test("a follower keeps a term that it learns while installing a snapshot in the background")
@@ -67,11 +70,33 @@ struct HostedServerTests {
     follower.messages = [(.installSnapshot(chunk), from: 1)]
     follower.handleMessages()
     settle(&follower)
-    try handleLongEvent(of: &follower)
+    var disk = try runSnapshotJob(of: &follower)
     follower.messages = [(.appendEntries(AppendEntries(term: 9, previous: .origin, commitIndex: .zero)), from: 3)]
     follower.handleMessages()
-    _ = try follower.finishLongEvent()
+    while follower.snapshots.job != nil {
+      _ = try follower.advanceSnapshot(on: &disk, at: .now)
+      settle(&follower)
+    }
     #expect(follower.server.status.term == 9)
+  }
+
+  @Test("a log of a million small entries is compacted, unless snapshots are disabled", arguments: [true, false])
+  func manyEntries(isEnabled: Bool) throws {
+    let configuration = Configuration(voters: [1, 2])
+    let settings = Settings(snapshots: SnapshotSettings(interval: isEnabled ? 1 << 30 : nil))
+    let last = LogPosition(term: 1, index: Index(1 << 20))
+    let data = try #require(try start(1, in: configuration).server.stateMachineSnapshot).data
+    let state = PersistentState(
+      term: 1, snapshot: Snapshot(SnapshotMetadata(last: last, configuration: configuration), data: data))
+    var files: [String: [UInt8]] = [:]
+    try CourseJournal.write(of: state)?.apply(to: &files)
+    let (server, effects) = try TestCluster.Server.boot(
+      1, in: configuration, settings: settings, from: DiskImage(files: files))
+    var hosted = Hosted(of: 0, server, effects, settings: settings)
+    settle(&hosted)
+    #expect(!hosted.updateSnapshotWork(at: .now))
+    hosted.snapshots.lastStart = .zero
+    #expect(hosted.updateSnapshotWork(at: .now) == isEnabled)
   }
 
   @Test("a server that is reset just as its election timer expires is elected once, and commits")

@@ -46,7 +46,7 @@ private final class Processes<Server: ProcessServer, Tested: RaftServer>: Runnin
     while clock.now() < end {
       for id in nodes.keys.sorted() { try nodes[id]?.turn(waitingAtMost: .milliseconds(1)) }
       // What another thread does takes none of the test's time.
-      if !nodes.values.contains(where: { $0.servers[0].hasLongEvent }) { clock.advance(by: .milliseconds(5)) }
+      if !nodes.values.contains(where: { $0.servers[0].snapshots.job != nil }) { clock.advance(by: .milliseconds(5)) }
     }
   }
 }

@@ -11,7 +11,7 @@ struct StoreTests {
   func parts() throws {
     var store = KeySpace()
     store.set(Array("a".utf8), to: [1])
-    let parts = try Batch(decoding: store.serialized).items
+    let parts = try Batch(decoding: store.serialized()).items
     // The remainder of FNV-1a's hash of "a", 0xAF63DC4C8601EC8C.
     #expect(parts.indices.filter { !parts[$0].isEmpty } == [0x8C])
   }

@@ -1,7 +1,5 @@
-import Dispatch
 import FileDisk
 import Foundation
-import Synchronization
 import TestTraits
 import Testing
 import Vocabulary
@@ -80,7 +78,6 @@ struct StrainTests {
         return server.base.index != .zero
       }, "S3 to install the snapshot")
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "2")
-    // A retransmission of the last chunk may occupy the background thread once more.
     try cluster.run(until: { cluster.nodes[3]?.status.text.contains("snapshot_status:idle") == true }, "S3 to be idle")
     cluster.kill(3)
     try cluster.start(3)
@@ -210,30 +207,5 @@ struct StrainTests {
     let status = try #require(cluster.nodes[1]?.status)
     #expect(status.settingsText.contains("snapshot_rate:1000 "))
     #expect(status.settingsText.contains("heartbeat_interval:100 "))
-  }
-}
-
-/// The system's disk, on which no snapshot is written before it is released.
-private final class HeldDisk: Sendable {
-  private let held = Atomic(false)
-  private let gate = DispatchSemaphore(value: 0)
-
-  /// Whether a server waits.
-  var isHeld: Bool { held.load(ordering: .relaxed) }
-
-  /// Lets this write go on, and all later ones.
-  func release() { gate.signal() }
-
-  var calls: SystemCalls {
-    var calls = SystemCalls.posix
-    calls.open = { [self] name, folder, flags throws(SystemError) in
-      if name == "journal.prepared", flags != O_RDONLY {
-        held.store(true, ordering: .relaxed)
-        gate.wait()
-        gate.signal()
-      }
-      return try SystemCalls.posix.open(name, folder, flags)
-    }
-    return calls
   }
 }

@@ -205,6 +205,16 @@ struct OutcomeTests {
     await #expect(throws: RaftError.outcomeUnknown(.refused("the leader refused it: no"))) { try await kept.value }
   }
 
+  @Test("a channel resends its request when a server announces a new leader")
+  func newLeader() throws {
+    let cluster = KnownCluster("test", running: .typed, at: [1: Address(host: "127.0.0.1", port: 1)], password: nil)
+    let channel = BatchChannel(.commands, ServerConnections(to: cluster))
+    channel.caller.call([], isBatched: false)
+    #expect(channel.caller.takeRequest()?.to == 1)
+    channel.receive(.order(["LEADER", "2", "7"], from: 1), from: 1)
+    #expect(channel.caller.takeRequest()?.to == 2)
+  }
+
   @Test("an idle client tests its session first, so it recovers even if that takes retries")
   func idle() async throws {
     let server = try ScriptedServer()

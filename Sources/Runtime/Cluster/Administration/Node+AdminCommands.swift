@@ -19,7 +19,7 @@ extension Node {
     case .set(let name, let value): report(set(name, to: value), to: client)
     case .snapshot:
       servers[group].waiting.snapshot.append(client)
-      servers[group].askForSnapshot()
+      servers[group].snapshots.request()
     case .change(let change): begin(change, in: group, for: client)
     case .transfer(let target): beginTransfer(to: target, in: group, for: client)
     case .reset(let voters): beginReset(of: group, to: voters, for: client)
@@ -41,7 +41,7 @@ extension Node {
     let outcome: AdminResult =
       switch compaction {
       case .done, .outdated: .done()
-      case .postponed: .tooEarly("\(compaction)")
+      case .postponed: .tooEarly("postponed, a follower is receiving a snapshot or catching up")
       case .beyondCommitted, .tooLarge: .failed("\(compaction)")
       }
     for client in servers[group].waiting.snapshot { report(outcome, to: client) }

@@ -3,7 +3,7 @@ import Vocabulary
 /// The settings that can be changed at runtime, like braft's flags. They are local: no other server depends on them.
 struct RunningSettings {
   /// The maximum rate at which a leader sends snapshots, in bytes per second.
-  private(set) var snapshotRate = 1 << 26
+  private(set) var snapshotRate = 1 << 30
   /// The maximum number of connected Redis clients. Further clients wait until a connection closes.
   private(set) var maxClients = Self.maxSockets
   /// How long entries for a spare follower are held for batching. Zero sends them to all followers immediately.

@@ -107,6 +107,8 @@ public final class ClusterClient {
     var sockets = WatchedSockets()
     servers.watch(&sockets)
     sockets.wait(until: earlier(servers.deadline, deadline) ?? .now + .seconds(1))
-    return servers.receive(sockets)
+    let frames = servers.receive(sockets)
+    for (frame, _) in frames { if let notice = ClientNotice(frame, in: caller.group) { caller.receive(notice) } }
+    return frames
   }
 }

@@ -46,7 +46,7 @@ package struct PacedServer<Executor: EntryExecutor, Inner: LeadershipTransferrin
   package private(set) var applied = LogPosition.origin
   /// The last entry that Raft has committed.
   package private(set) var commitIndex = Index.zero
-  /// The `apply` and `takeSnapshot` effects that have not been passed on.
+  /// The state machine's effects that have not been passed on.
   private var backlog: ArraySlice<Effect> = []
 
   package init(_ inner: Inner, in configuration: Configuration) { self.inner = inner }
@@ -93,7 +93,7 @@ package struct PacedServer<Executor: EntryExecutor, Inner: LeadershipTransferrin
   package mutating func process(_ requested: [Effect]) -> [Effect] {
     guard requested.contains(where: { $0.isForStateMachine }) else { return requested }
     var effects: [Effect] = []
-    let hadBacklog = hasBacklog
+    var isWorkRequested = hasBacklog
     for effect in requested {
       switch effect {
       case .apply(_, let index):
@@ -101,13 +101,14 @@ package struct PacedServer<Executor: EntryExecutor, Inner: LeadershipTransferrin
         commitIndex = index
       case .takeSnapshot: backlog.append(effect)
       case .restore(let snapshot):
-        (backlog, applied, commitIndex) = ([], snapshot.last, snapshot.last.index)
+        // This is a step of its own, so that the host can first free the journal's bytes, or write them in parallel.
+        (backlog, applied, commitIndex) = ([effect], snapshot.last, snapshot.last.index)
         executor.restore(snapshot)
-        effects.append(effect)
+        isWorkRequested = false
       default: effects.append(effect)
       }
     }
-    if hasBacklog, !hadBacklog { effects.append(.requestWork) }
+    if hasBacklog, !isWorkRequested { effects.append(.requestWork) }
     return effects
   }
 }

@@ -6,6 +6,8 @@ import Vocabulary
 /// A lab 3 in open form has its own format and none of the components. `DataFolder` refuses those features for it.
 struct CourseJournal {
   static let file = "journal"
+  /// The name of a journal that is being written from a copy of the server.
+  static let preparedFile = "journal.prepared"
 
   #if OPEN_LESSON_3
     private static let absence = DiskFailure("this program was built without the course's journal format")
@@ -30,7 +32,12 @@ struct CourseJournal {
     /// Returns the write that creates a journal with this state.
     static func write(of state: PersistentState) throws(DiskFailure) -> DiskWrite? {
       var journal = Journal()
-      return journal.append(SavedState.allRecords(of: state))
+      // A record has less than 4 GiB, and the log may be longer.
+      let records = SavedState.allRecords(of: state).flatMap { record -> [Record] in
+        guard case .append(let entries, let index) = record else { return [record] }
+        return entries.enumerated().map { .append([$1], after: index.advanced(by: $0)) }
+      }
+      return journal.append(records)
     }
 
     /// Returns the write that appends entries.

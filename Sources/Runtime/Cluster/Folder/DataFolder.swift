@@ -51,6 +51,17 @@ struct DataFolder {
     if let reason = record.reasonToStop { throw loss(reason, canTrust: true) }
   }
 
+  /// Reads and validates a server's own folder. An unfinished journal can be as large as the state, and is skipped.
+  init(on disk: FileDisk, for plan: NodeConfiguration) throws(DiskFailure) {
+    let found = try disk.files { $0.hasPrefix(OwnFormat.prefix) || !$0.hasSuffix(CourseJournal.preparedFile) }
+    try self.init(found, for: plan)
+  }
+
+  /// Frees the contents of the journals, once the servers have recovered their state.
+  mutating func releaseJournals() {
+    for name in files.keys where Self.group(ofJournal: name) != nil { files[name] = [] }
+  }
+
   /// When a folder's lock file was created, or nil if the file system does not record that.
   static func lockTime(in folder: String) -> Int? { birthTime(of: "\(folder)/\(DiskWrite.lockFile)") }
 

@@ -1,11 +1,11 @@
-/// A FIFO byte buffer that reuses its storage for short messages.
+/// A FIFO byte buffer that reuses its storage.
 struct ByteQueue {
   private var storage: [UInt8] = []
   /// The number of bytes at the front of the storage that have been removed.
   private var start = 0
 
   /// The maximum capacity that an empty queue retains.
-  private static let reserve = 1 << 12
+  var reserve = 1 << 12
 
   var bytes: ArraySlice<UInt8> { storage[start...] }
   var count: Int { storage.count - start }
@@ -13,14 +13,17 @@ struct ByteQueue {
   /// Calls `add` to append bytes.
   mutating func append(_ add: (inout [UInt8]) -> Void) {
     // Compaction moves fewer bytes than were removed, so the amortized cost per byte is constant.
-    if start > count { (storage, start) = (Array(bytes), 0) }
+    if start > count {
+      if storage.capacity <= reserve { storage.removeFirst(start) } else { storage = Array(bytes) }
+      start = 0
+    }
     add(&storage)
   }
 
   mutating func removeFirst(_ count: Int) {
     start += count
     guard start >= storage.count else { return }
-    storage.removeAll(keepingCapacity: storage.capacity <= Self.reserve)
+    storage.removeAll(keepingCapacity: storage.capacity <= reserve)
     start = 0
   }
 }

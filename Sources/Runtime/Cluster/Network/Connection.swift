@@ -16,6 +16,10 @@ package final class Connection {
     self.socket = socket
   }
 
+  /// Keeps large buffers between frames, so that they need not grow again for each. That suits the few connections
+  /// between servers.
+  func retainBuffers() { (arrived.reserve, output.reserve) = (1 << 23, 1 << 23) }
+
   /// The received bytes that have not been consumed.
   package var input: ArraySlice<UInt8> { arrived.bytes }
 

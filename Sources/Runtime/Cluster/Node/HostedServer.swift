@@ -1,5 +1,3 @@
-import Dispatch
-import FileDisk
 import Vocabulary
 
 /// A server together with the state that its host keeps for it: timers, queued events and pending effects.
@@ -29,31 +27,34 @@ final class HostedServer<Server: ProcessServer> {
   private(set) var conflict: String?
   /// The commit index that the folder recorded before this start. Raft itself does not persist it.
   private let savedCommitIndex: Index
-  /// The work waiting for the background thread.
-  private var isSnapshotDue = false
-  private var arrivedSnapshot: (lastChunk: InstallSnapshot, sender: ServerID)?
-  /// The work in progress on the background thread.
-  private var longEvent: BackgroundSnapshot<Server>?
-  /// Why the server's latest snapshot was discarded, or nil if it was usable.
-  private(set) var snapshotFailure: String?
-  /// Why a leader's snapshot cannot be restored. The server must stop, and has kept its log.
-  private var installationFailure: String?
-  /// The digest of the latest snapshot, until it has been compared and sent to the peers.
-  var newDigest: StateDigest?
-  var digests = DigestComparison()
-  /// Whether the server has written to disk since the background thread copied it, which makes the copy stale.
-  private var hasWritten = false
+  var snapshots = SnapshotState<Server>()
+  /// The followers that the server, as leader, waits for, and the clients' writes that are delayed for their sake.
+  var catchUp: CatchUpMonitor
+  var heldWrites = HeldWrites()
+  var storeLimit = StoreLimit()
+  /// How long the election timer has been extended since the server last armed it.
+  var electionDelay = Duration.zero
   /// The server's status when its latest effects had been performed. This term and this log are durable.
-  private var durable: Status?
+  private(set) var durable: Status?
   private var role: Role?
+  /// The latest term whose leader has been reported.
+  private var reportedTerm: Term?
   /// The followers that the server, as leader, does not need for a quorum.
   private(set) var spares = SpareFollowers()
 
+  /// The bytes of commands after which the other requests wait for the next round.
+  private static var maxRequestBytes: Int { 1 << 21 }
+
   /// Hosts a newly started server with its startup effects.
-  init(of group: GroupID, _ server: Server, _ effects: [Effect], committedThrough index: Index = .zero) {
+  init(
+    of group: GroupID, _ server: Server, _ effects: [Effect], committedThrough index: Index = .zero,
+    settings: Settings = NodeConfiguration.settings
+  ) {
     self.group = group
     self.server = server
     savedCommitIndex = index
+    catchUp = CatchUpMonitor(settings.snapshots)
+    snapshots.isAutomatic = Server.compactsLog && settings.snapshots.interval != nil
     self.effects = GroupCommit()
     self.effects.add(effects)
   }
@@ -80,9 +81,9 @@ final class HostedServer<Server: ProcessServer> {
     for (message, sender) in messages where quarantine?.admits(message) ?? true {
       conflict = conflict ?? contradiction(in: message, from: sender)
       guard conflict == nil else { return }
-      if case .installSnapshot(let chunk) = message, chunk.isLast {
-        // The leader retransmits the chunk, so it can be dropped while the background thread is busy.
-        if longEvent == nil { arrivedSnapshot = (chunk, sender) }
+      catchUp.observe(message, from: sender)
+      if case .installSnapshot(let chunk) = message, !(Server.self is any HasOwnFiles.Type) {
+        collect(chunk, from: sender)
       } else {
         effects.add(server.receive(message, from: sender))
       }
@@ -116,10 +117,14 @@ final class HostedServer<Server: ProcessServer> {
     var (handled, bytes) = (0, 0)
     repeat {
       let (request, client) = requests[handled]
-      effects.add(server.receive(request, from: client))
+      if catchUp.isThrottling, server.isWrite(request) {
+        heldWrites.add(request, from: client)
+      } else {
+        effects.add(storeLimit.deliver(request, from: client, to: &server))
+      }
       if case .command(let command, _) = request.call { bytes += command.count }
       handled += 1
-    } while handled < requests.count && bytes < 1 << 21 && .now < end
+    } while handled < requests.count && bytes < Self.maxRequestBytes && .now < end
     requests.removeFirst(handled)
     guard !requests.isEmpty else { return }
     // A client makes one call at a time and retries it while waiting, so keep only its latest request.
@@ -127,6 +132,18 @@ final class HostedServer<Server: ProcessServer> {
     var seen: Set<ClientID> = []
     requests = requests.compactMap { _, client in
       seen.insert(client).inserted ? latest[client].map { ($0, from: client) } : nil
+    }
+  }
+
+  /// Handles as many held writes as the followers' progress allows.
+  func releaseWrites() {
+    guard !heldWrites.isEmpty else { return }
+    guard catchUp.isThrottling else { return requests.insert(contentsOf: heldWrites.removeAll(), at: 0) }
+    var bytes = 0
+    while catchUp.allowance > 0, bytes < Self.maxRequestBytes, let (request, client) = heldWrites.popFirst() {
+      effects.add(storeLimit.deliver(request, from: client, to: &server))
+      catchUp.allowance -= request.size
+      bytes += request.size
     }
   }
 
@@ -145,99 +162,6 @@ final class HostedServer<Server: ProcessServer> {
     } while hasWork && !needsSnapshot && .now < deadline
   }
 
-  // MARK: Snapshots
-
-  /// The members whose states differed from this server's in the latest comparison.
-  var divergentPeers: ServerSet { digests.divergent.isEmpty ? [] : digests.divergent.intersection(members) }
-
-  /// Whether the background thread is working for this server.
-  var hasLongEvent: Bool { longEvent != nil }
-
-  /// Whether work is waiting for the background thread.
-  var needsLongEvent: Bool { isSnapshotDue || arrivedSnapshot != nil }
-
-  /// The background thread's activity, using braft's names.
-  var snapshotStatus: String {
-    switch longEvent?.event {
-    case .snapshotDue?: "saving"
-    case .snapshotArrived?: "loading"
-    case nil: "idle"
-    }
-  }
-
-  /// Requests a snapshot, unless one is already being taken.
-  func askForSnapshot() {
-    if case .snapshotDue? = longEvent?.event { return }
-    isSnapshotDue = true
-  }
-
-  /// Starts any waiting background work. All effects must have been performed.
-  func beginLongEvent(on disk: FileDisk, by queue: DispatchQueue) {
-    guard longEvent == nil else { return }
-    let event: BackgroundSnapshot<Server>.Event
-    if let (chunk, sender) = arrivedSnapshot {
-      event = .snapshotArrived(chunk, from: sender)
-      arrivedSnapshot = nil
-    } else if isSnapshotDue {
-      event = .snapshotDue
-      isSnapshotDue = false
-    } else {
-      return
-    }
-    hasWritten = false
-    longEvent = .begin(event, of: server, in: group, on: disk, by: queue)
-  }
-
-  /// Applies the result of the background work if it has finished. Returns the result of a compaction, if any.
-  func finishLongEvent() throws(DiskFailure) -> Compaction? {
-    guard let longEvent else { return nil }
-    let end = longEvent.use { outcome in
-      Result { () throws(DiskFailure) in
-        switch longEvent.event {
-        case .snapshotDue: try compact(outcome)
-        case .snapshotArrived(let chunk, let sender): try install(outcome, chunk, from: sender)
-        }
-      }
-    }
-    guard let end else { return nil }
-    newDigest = longEvent.digest.withLock { $0 }
-    longEvent.end()
-    self.longEvent = nil
-    return try end.get()
-  }
-
-  private func compact(_ outcome: BackgroundSnapshot<Server>.Outcome) throws(DiskFailure) -> Compaction {
-    let (answer, effects): (Compaction, [Effect])
-    snapshotFailure = if case .unusable(let reason) = outcome { reason } else { nil }
-    switch outcome {
-    case .compacted(let copy): (answer, effects) = server.compact(like: copy)
-    case .taken(let last, let data): (answer, effects) = server.compact(through: last, data)
-    case .postponed, .unusable: return .postponed
-    case .none, .installed: return .outdated(by: server.base)
-    case .failed(let failure): throw failure
-    }
-    self.effects.add(effects)
-    return answer
-  }
-
-  /// Replaces the server with the copy that installed the snapshot, discarding the events handled since the copy was
-  /// made. That is safe only if they caused no writes, as with heartbeats and requests that clients retry. Otherwise
-  /// the installation starts over.
-  private func install(
-    _ outcome: BackgroundSnapshot<Server>.Outcome, _ chunk: InstallSnapshot, from sender: ServerID
-  ) throws(DiskFailure) -> Compaction? {
-    switch outcome {
-    case .installed where hasWritten || !effects.isEmpty: arrivedSnapshot = (chunk, sender)
-    case .installed(let copy, let effects):
-      (server, snapshotFailure) = (copy, nil)
-      self.effects.add(effects)
-    case .unusable(let reason): installationFailure = reason
-    case .failed(let failure): throw failure
-    case .compacted, .taken, .postponed, .none: effects.add(server.receive(.installSnapshot(chunk), from: sender))
-    }
-    return nil
-  }
-
   // MARK: Effects
 
   /// Removes the pending effects and returns them in execution order.
@@ -245,8 +169,9 @@ final class HostedServer<Server: ProcessServer> {
     var group = GroupCommit()
     swap(&group, &effects)
     let schedule = group.schedule(after: durable)
-    hasWritten =
-      hasWritten || schedule.write != nil || schedule.rest.contains { if case .write = $0 { true } else { false } }
+    snapshots.hasWritten =
+      snapshots.hasWritten || schedule.write != nil
+      || schedule.rest.contains { if case .write = $0 { true } else { false } }
     return schedule
   }
 
@@ -262,11 +187,19 @@ final class HostedServer<Server: ProcessServer> {
   var members: ServerSet { server.configurationWithoutCopy().members }
 
   /// Why the server's state machine cannot continue, or nil if it is healthy.
-  var failure: String? { installationFailure ?? server.failureWithoutCopy() }
+  var failure: String? { snapshots.installationFailure ?? server.failureWithoutCopy() }
 
   /// Recomputes the spare followers from their replication progress at the last sync.
   func chooseSpares(of leader: ServerID) {
     if let durable { spares.choose(of: leader, durable, in: server.configurationWithoutCopy()) }
+  }
+
+  /// Returns a notice if the server, whose ID is `id`, has learned of a new leader since the last call.
+  func takeNewLeader(as id: ServerID) -> ClientNotice? {
+    guard durable?.term != reportedTerm, let status = durable, let leader = status.isLeader ? id : status.role.followed
+    else { return nil }
+    reportedTerm = status.term
+    return .leader(leader, status.term)
   }
 
   /// Returns the server's status if it has gained or lost leadership since the last call.

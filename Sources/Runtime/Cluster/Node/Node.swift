@@ -35,7 +35,7 @@ public final class Node<Server: ProcessServer> {
   let log: (String) -> Void
   /// The servers, indexed by group.
   var servers: [HostedServer<Server>] = []
-  private var disk: FileDisk
+  var disk: FileDisk
   private var shared = SharedJournal()
   let registry: PeerRegistry
   let network: NodeNetwork
@@ -49,15 +49,13 @@ public final class Node<Server: ProcessServer> {
   /// The members whose missing address has been logged.
   private var unreachable: ServerSet = []
   private var chance = FastRandom()
-  private var snapshotPace = SnapshotPace()
+  var snapshotPace: SnapshotPace
   /// The serial queue that takes and installs snapshots.
-  private let snapshots = DispatchQueue(label: "snapshots", qos: .utility)
+  let snapshotQueue = DispatchQueue(label: "snapshots")
 
-  /// The polling interval for finished snapshots.
-  private static var snapshotCheck: Duration { .milliseconds(10) }
+  /// The polling interval for finished snapshots and held writes.
+  private static var pollInterval: Duration { CatchUpMonitor.interval }
 
-  /// The maximum number of groups with background work, each of which keeps an old journal open.
-  private static var maxLongEvents: Int { 4 }
   /// The maximum time spent serving clients before the process checks its timers and peers again.
   private static var maxRoundDuration: Duration { .milliseconds(10) }
 
@@ -73,13 +71,14 @@ public final class Node<Server: ProcessServer> {
     self.plan = plan
     self.log = log
     running = try RunningSettings(plan)
-    let folder: DataFolder
+    snapshotPace = SnapshotPace(heartbeatInterval: plan.settings.election.heartbeatInterval)
+    var folder: DataFolder
     do throws(DiskFailure) {
       disk = try FileDisk(folder: plan.folder, calls: plan.calls)
       log("\(plan.id) locked its data folder")
       log("\(plan.id) is reading \(plan.folder)")
-      folder = try DataFolder(try disk.files(), for: plan)
-      servers = try Self.boot(from: folder, plan)
+      folder = try DataFolder(on: disk, for: plan)
+      servers = try Self.boot(from: &folder, plan)
       let logs = servers.map { LogEnd(recovered: $0.server.status) }
       try folder.checkNewGroups(members: servers[0].server.configuration.voters)
       registry = PeerRegistry(folder.record, for: plan, logs: logs, isRestored: folder.service.isRestored)
@@ -101,28 +100,7 @@ public final class Node<Server: ProcessServer> {
   }
 
   /// Waits for the snapshot thread, which must stop using the folder before another process can lock it.
-  deinit { snapshots.sync {} }
-
-  private static func boot(from folder: DataFolder, _ plan: NodeConfiguration) throws(DiskFailure) -> [HostedServer<
-    Server
-  >] {
-    var servers: [HostedServer<Server>] = []
-    for group in 0..<plan.groups {
-      do throws(BootFailure) {
-        let image = folder.image(of: group)
-        let (server, effects) = try Server.boot(
-          plan.id, in: folder.record.initialConfiguration, settings: plan.settings, from: image)
-        let committed = folder.record.watermarks[plan.id]?[group]?.index ?? .zero
-        servers.append(HostedServer(of: group, server, effects, committedThrough: committed))
-      } catch {
-        throw DiskFailure("\(plan.id) cannot start from \(plan.folder): \(error.description)")
-      }
-    }
-    for hosted in servers {
-      try folder.check(hosted.server.persistent, endingAt: LogEnd(recovered: hosted.server.status), of: hosted.group)
-    }
-    return servers
-  }
+  deinit { snapshotQueue.sync {} }
 
   /// A server's name in log lines, including its group if there are several.
   func name(of hosted: HostedServer<Server>) -> String {
@@ -147,12 +125,15 @@ public final class Node<Server: ProcessServer> {
       || servers.contains { $0.hasWork || !$0.requests.isEmpty || !$0.effects.isEmpty }
     sockets.wait(atMost: hasWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit))
     // This can replace a server with its copy, so it must happen before new events are queued.
-    try stoppingAtFailure { () throws(DiskFailure) in for hosted in servers { try finishSnapshot(of: hosted) } }
+    for hosted in servers { try advanceSnapshot(of: hosted) }
     try receiveFromServers()
     clients.receive(sockets, naming: &names, atMost: running.maxClients)
     // Read the clock after the sockets, so that a timer that expired before a message arrived is handled first.
     let arrival = plan.now()
-    for hosted in servers { hosted.fireTimers(at: arrival) }
+    for hosted in servers {
+      extendElectionTimer(of: hosted, at: arrival)
+      hosted.fireTimers(at: arrival)
+    }
     clients.fireTimers(at: arrival)
     try drain()
     statusServer?.receive(sockets, describing: status)
@@ -187,7 +168,8 @@ public final class Node<Server: ProcessServer> {
     let earlier = servers
     try stoppingAtFailure { () throws(DiskFailure) in
       try shared.checkpoint(on: &disk)
-      servers = try Self.boot(from: try DataFolder(try disk.files(), for: plan), plan)
+      var folder = try DataFolder(on: disk, for: plan)
+      servers = try Self.boot(from: &folder, plan)
     }
     for (hosted, old) in zip(servers, earlier) { (hosted.quarantine, hosted.survey) = (old.quarantine, old.survey) }
   }
@@ -201,7 +183,7 @@ public final class Node<Server: ProcessServer> {
   }
 
   /// Runs a disk operation and turns a failure into a fatal error for the process.
-  private func stoppingAtFailure(_ action: () throws(DiskFailure) -> Void) throws(ClusterFailure) {
+  func stoppingAtFailure(_ action: () throws(DiskFailure) -> Void) throws(ClusterFailure) {
     do throws(DiskFailure) { try action() } catch { throw ClusterFailure("stopping after a disk error: \(error)") }
   }
 
@@ -218,8 +200,9 @@ public final class Node<Server: ProcessServer> {
   private var deadline: MonotonicInstant? {
     let timers = servers.reduce(nil) { earlier(earlier($0, $1.timers.values.min()), $1.survey?.nextPoll) }
     let chunk = snapshotPace.deadline(bytesPerSecond: running.snapshotRate)
-    let snapshot = servers.contains { $0.hasLongEvent } ? plan.now() + Self.snapshotCheck : nil
-    return [network.deadline, clients.deadline, registry.deadline, chunk, snapshot].reduce(timers, earlier)
+    let isPolling = servers.contains { $0.snapshots.job != nil || !$0.heldWrites.isEmpty }
+    let poll = isPolling ? plan.now() + Self.pollInterval : nil
+    return [network.deadline, clients.deadline, registry.deadline, chunk, poll].reduce(timers, earlier)
   }
 
   private func dispatch(_ frame: PeerFrame, from sender: ServerID) {
@@ -234,6 +217,7 @@ public final class Node<Server: ProcessServer> {
     case .order(let words, let group, let client):
       if has(group), let order = AdminCommand(words) { execute(order, in: group, from: client) }
       if has(group), let digest = StateDigest(words) { receive(digest, for: servers[group], from: sender) }
+      if has(group), ClientNotice(frame, in: group) == .held { reportHold(to: client, in: group) }
     case .outcome(let outcome, let client):
       if !receiveReport(outcome, from: sender, to: client) { deliver(outcome, to: client) }
     case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity: break
@@ -258,7 +242,8 @@ public final class Node<Server: ProcessServer> {
       takeFromClients()
       if network.isCheckingRestore { for hosted in servers { hosted.requests = [] } }
       try saveRecord()
-      for hosted in servers { hosted.handleRequests() }
+      let now = plan.now()
+      for hosted in servers { admitRequests(of: hosted, at: now) }
       if .now >= end { fireHeartbeats() }
       try performEffects()
     } while (clients.haveWork && .now < end) || servers.contains { !$0.effects.isEmpty }
@@ -269,14 +254,7 @@ public final class Node<Server: ProcessServer> {
       try saveRecord()
       try stopIfRequired()
     }
-    // A key path here would prevent the compiler from specializing this function, which lowers throughput.
-    for hosted in servers where hosted.needsLongEvent && servers.count(where: { $0.hasLongEvent }) < Self.maxLongEvents
-    {
-      hosted.beginLongEvent(on: disk, by: snapshots)
-    }
-    for (chunk, group, receiver) in snapshotPace.takeDue(at: plan.now(), bytesPerSecond: running.snapshotRate) {
-      network.send(.message(.installSnapshot(chunk), in: group), to: receiver)
-    }
+    beginSnapshotWork()
     network.flush()
     clients.serve()
     try saveRecord()
@@ -315,7 +293,7 @@ public final class Node<Server: ProcessServer> {
   // MARK: Effects
 
   /// Performs the pending effects. The writes of all groups share a sync.
-  private func performEffects() throws(ClusterFailure) {
+  func performEffects() throws(ClusterFailure) {
     var all: [(schedule: GroupCommit.Schedule, of: GroupID)] = []
     for hosted in servers where !hosted.effects.isEmpty { all.append((hosted.takeEffects(), of: hosted.group)) }
     guard !all.isEmpty else { return }
@@ -330,7 +308,16 @@ public final class Node<Server: ProcessServer> {
       registry.observe(durable: servers[group].synced(), in: group)
       if running.spareDelay > .zero { servers[group].chooseSpares(of: plan.id) }
       logUnreachableMembers(of: servers[group])
+      announceLeader(of: servers[group])
     }
+  }
+
+  /// Tells the clients of a new leader, so that they resend their waiting calls without a timeout.
+  private func announceLeader(of hosted: HostedServer<Server>) {
+    guard let notice = hosted.takeNewLeader(as: plan.id) else { return }
+    hosted.storeLimit.invalidate()
+    clients.receive(notice, in: hosted.group)
+    network.broadcast(notice.frame(in: hosted.group))
   }
 
   /// Performs each group's first write, followed by one sync for all of them.
@@ -351,13 +338,16 @@ public final class Node<Server: ProcessServer> {
       try shared.checkpoint(on: &disk)
       try disk.perform(write.inFiles(of: group))
     case .sync: try sync()
-    case .send(.installSnapshot(let chunk), let receiver): snapshotPace.add(chunk, of: group, to: receiver)
+    case .send(.installSnapshot(let chunk), let receiver):
+      snapshotPace.add(chunk, of: group, to: receiver, at: plan.now())
     case .send(let message, let receiver): send(message, of: group, to: receiver)
     case .respond(let response, let client): respond(response, to: client)
     case .arm(.work, _): servers[group].hasWork = true
-    case .arm(let timer, let range): servers[group].timers[timer] = plan.now() + chance.duration(in: range)
+    case .arm(let timer, let range):
+      if timer == .election { servers[group].electionDelay = .zero }
+      servers[group].timers[timer] = plan.now() + chance.duration(in: range)
     case .disarm(let timer): servers[group].timers[timer] = nil
-    case .takeSnapshot: servers[group].askForSnapshot()
+    case .takeSnapshot: servers[group].snapshots.request()
     case .announce(let outcome): changeEnded(outcome, in: group)
     case .reportTransfer(let outcome): transferEnded(outcome, in: group)
     // The state machine is part of the server.

@@ -40,6 +40,8 @@ public struct NodeConfiguration: Sendable {
   package var ownFormat: OwnFormat?
   /// The system calls for disk access. Tests replace them to inject failures.
   package var calls = SystemCalls.posix
+  /// The size at which a group's key-value store is full. Tests lower it.
+  package var maxStoreSize = StoreLimit.defaultSize
   /// The clock. Tests replace it.
   package var now: @Sendable () -> MonotonicInstant = { MonotonicInstant.now }
   /// The settings of the server and its clients.
@@ -75,14 +77,14 @@ public struct NodeConfiguration: Sendable {
   var servers: ServerSet { ServerSet(addresses.keys.sorted()) }
 
   /// The default settings. They are chosen for real disks and networks, where a sync occasionally takes 100 ms and a
-  /// busy log grows by 10 MB per second.
+  /// busy log grows by 10 MB per second. On a slow link, the host sends smaller chunks of a snapshot than these allow.
   ///
   /// A client gives up after `attempts` timeouts, which takes a few seconds (`StoreCaller`). The result size limit lets
   /// a session store the results of a batch from many clients, unless the batch mixes writes with large reads.
   public static let settings = Settings(
     election: ElectionSettings(
       timeout: .milliseconds(500) ... .milliseconds(1000), heartbeatInterval: .milliseconds(100)),
-    snapshots: SnapshotSettings(interval: 1 << 26),
+    snapshots: SnapshotSettings(interval: 1 << 26, chunkSize: 1 << 21),
     service: ServiceSettings(
       sessions: SessionLimits(resultSize: 1 << 18), retry: .milliseconds(100) ... .milliseconds(200),
       maxRetryTimeout: .seconds(1), attempts: 8))

@@ -53,6 +53,8 @@ final class NodeNetwork {
   private(set) var known: ServerSet
   /// The servers for which a failure to connect has been logged.
   private var (unknownHosts, rejecting) = (ServerSet(), ServerSet())
+  /// When part of a frame last arrived from each server.
+  private(set) var partialFrames: [ServerID: MonotonicInstant] = [:]
   /// The number of connections closed because of invalid or rejected input.
   private(set) var refusals = 0
   /// When each rejection was last logged. The peer retries every second, so the log lines are rate-limited.
@@ -152,6 +154,11 @@ final class NodeNetwork {
     return true
   }
 
+  /// Sends a frame to all clients of the server port.
+  func broadcast(_ frame: PeerFrame) {
+    for client in clients.keys { _ = reply(frame, to: client) }
+  }
+
   func flush() {
     announceIdentity()
     for peer in peers.values where peer.hasBacklog { peer.flush(at: plan.now()) }
@@ -173,6 +180,7 @@ final class NodeNetwork {
       connection.receive(limit: 2 * arrivals[place].maxFrameLength)
       do throws(Undecodable) {
         try readFrames(at: place, &introduced, &names, deliver)
+        if case .server(let id)? = arrivals[place].sender, !connection.input.isEmpty { partialFrames[id] = now }
       } catch {
         refuse("a connection from \(arrivals[place].sender?.name ?? "an unidentified process")", error)
         connection.send(PeerFrame.refusal(error.description).bytes)
@@ -221,6 +229,7 @@ final class NodeNetwork {
     }
     if peer.hasAnswered, !hadAnswered {
       rejecting.remove(id)
+      peer.watched?.connection.retainBuffers()
       for frame in [.identity(registry.record.identity), introduction] { peer.send(frame) }
     } else if peer.wasRejected, rejecting.insert(id).inserted {
       log("\(id) closed the connection from \(plan.id) without replying; it may run another version, so check its log")
@@ -265,7 +274,7 @@ final class NodeNetwork {
     unknownHosts.remove(server.id)
     addPeer(server.id, at: address)
     for id in peers.keys { send(introduction, to: id) }
-    for client in clients.keys { _ = reply(introduction, to: client) }
+    broadcast(introduction)
   }
 
   private func readFrames(
@@ -322,6 +331,7 @@ final class NodeNetwork {
     // The peer has reconnected, so its old connection is dead even if no error has been reported yet.
     servers[sender]?.close()
     (arrivals[place].sender, servers[sender]) = (.server(sender), connection)
+    connection.retainBuffers()
     connection.socket.breakAfterSilence(of: Peer.maxSilence)
   }
 

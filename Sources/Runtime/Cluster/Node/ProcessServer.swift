@@ -30,5 +30,17 @@ extension ProcessServer {
   }
 }
 
+/// A server with the course's journal, which the host can write in bounded steps and without copying a snapshot.
+protocol PreparesJournal {
+  /// Delivers a snapshot's last chunk to a copy of the server. Returns the writes that create its new journal and the
+  /// effects that must follow them, or nil if it did not install the snapshot.
+  mutating func prepareInstallation(
+    _ chunk: InstallSnapshot, from sender: ServerID
+  ) -> (writes: [DiskWrite], rest: [Effect])?
+
+  /// Returns the write that makes a compacted copy's journal match the original's state through `index`.
+  mutating func extendJournal(through index: Index, of original: PersistentState) -> DiskWrite?
+}
+
 extension WithoutTransfers: ProcessServer {}
 extension ServiceServer: ProcessServer where Server: LeadershipTransferring {}

@@ -6,15 +6,6 @@
   import Glibc
 #endif
 
-/// Lowers the calling thread's priority. On macOS, the queue's quality of service already does this.
-func giveWay() {
-  #if canImport(Glibc)
-    setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 10)
-  #elseif canImport(Musl)
-    setpriority(PRIO_PROCESS, 0, 10)
-  #endif
-}
-
 /// Blocks the calling thread.
 func sleep(for duration: Duration) { usleep(useconds_t(clamping: duration.nanoseconds / 1000)) }
 

@@ -195,6 +195,11 @@ final class RedisClients {
     }
   }
 
+  /// Handles a notice for one of a group's callers, or for all of them.
+  func receive(_ notice: ClientNotice, in group: GroupID, for caller: ClientID? = nil) {
+    for calls in [reads, writes] { calls[group].receive(notice, for: caller) }
+  }
+
   /// Handles timeouts of calls, admin commands and stalled clients.
   func fireTimers(at now: MonotonicInstant) {
     guard let deadline, deadline <= now else { return }

@@ -11,7 +11,7 @@ import Vocabulary
 ///
 /// A batch uses one log entry and one response, and takes effect atomically.
 public struct Batched<Machine: ReadableMachine>: ReadableMachine {
-  private var machine: Machine
+  private(set) var machine: Machine
 
   /// Creates the initial state.
   public init() { machine = Machine() }

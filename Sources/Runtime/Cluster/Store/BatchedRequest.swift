@@ -40,9 +40,12 @@ struct BatchedRequest: Hashable {
         guard (callCost + cost < Self.callBudget && cost < Self.pipelineBudget) || keys.isCheap(command) else { break }
         var budget = CommandBudget()
         let reply = keys.execute(command, within: &budget)
-        // Reserve space, so that a long reply is not reallocated repeatedly.
+        // Reserve space for a long reply, and for similar ones after it, so that they are not copied repeatedly.
         let size = CommandBudget.maxReplySize - budget.bytes
-        if size > bytes.capacity { bytes.reserveCapacity(bytes.count + size + size / 8) }
+        if size > bytes.capacity {
+          let expected = size + min(size * (pipelines.count - 1), Self.callBudget)
+          bytes.reserveCapacity(bytes.count + expected + expected / 8)
+        }
         reply.encode(version: pipeline.version, into: &bytes)
         (executed, cost) = (executed + 1, cost + budget.cost)
       }

@@ -135,11 +135,11 @@ extension KeySpace {
   /// Replies are part of the replicated state, so neither the order of the keys nor the remaining budget may depend on
   /// dictionary order.
   private func collect(
-    _ partition: Partition, matching pattern: [UInt8], into found: inout KeyList, _ budget: inout CommandBudget
+    _ partition: KeyPartition, matching pattern: [UInt8], into found: inout KeyList, _ budget: inout CommandBudget
   ) -> Bool {
     var matches: [Key] = []
     budget.steps -= 1
-    for key in partition.keys where budget.steps >= 0 {
+    for key in partition.buckets.lazy.flatMap({ $0.keys }) where budget.steps >= 0 {
       budget.steps -= CommandBudget.stepsPerKey
       if Glob(pattern: pattern).matches(key, steps: &budget.steps) { matches.append(key) }
     }

@@ -1,23 +1,20 @@
 import Bytes
-import Dispatch
-import Synchronization
 
 /// The keys and values of a group, partitioned by a hash of the key.
 ///
-/// Snapshots are taken from a copy of the state, and Swift copies a whole dictionary on the first write after it is
-/// shared. With partitions, a write copies only about a thousandth of the keys. The `SCAN` cursor is a partition
-/// number.
+/// A snapshot lists the keys by partition, and the `SCAN` cursor is a partition number.
 struct KeySpace: Hashable, Sendable {
   typealias Key = [UInt8]
-  typealias Partition = [Key: [UInt8]]
 
   static let partitionCount = 1024
   /// Beyond this limit, all watches are dropped and their transactions fail.
   static let maxWatchedKeys = 1 << 14
 
-  private(set) var partitions = [Partition](repeating: [:], count: partitionCount)
+  private(set) var partitions = [KeyPartition](repeating: KeyPartition(), count: partitionCount)
   /// The number of keys.
   private(set) var count = 0
+  /// The bytes that the keys and values take in a snapshot, including their two lengths.
+  private(set) var size = 0
   /// The watched keys that have not been written since, each with the number of the first `WATCH` that named it.
   private var watched: [Key: Int64] = [:]
   private var lastWatch: Int64 = 0
@@ -34,36 +31,39 @@ struct KeySpace: Hashable, Sendable {
   // MARK: Writes
 
   mutating func set(_ key: Key, to value: [UInt8]) {
-    if partitions[Self.partition(of: key)].updateValue(value, forKey: key) == nil { count += 1 }
+    if let old = partitions[Self.partition(of: key)].updateValue(value, forKey: key) {
+      size += value.count - old.count
+    } else {
+      (count, size) = (count + 1, size + 8 + key.count + value.count)
+    }
     touch(key)
   }
 
   /// Appends to a value in place.
   mutating func append(_ value: [UInt8], to key: Key) {
     guard self[key] != nil else { return set(key, to: value) }
-    partitions[Self.partition(of: key)][key, default: []] += value
+    partitions[Self.partition(of: key)].append(value, to: key)
+    size += value.count
     touch(key)
   }
 
   /// Removes a key, and returns whether it existed.
   @discardableResult
   mutating func remove(_ key: Key) -> Bool {
-    guard partitions[Self.partition(of: key)].removeValue(forKey: key) != nil else { return false }
-    count -= 1
+    guard let old = partitions[Self.partition(of: key)].removeValue(forKey: key) else { return false }
+    (count, size) = (count - 1, size - 8 - key.count - old.count)
     touch(key)
     return true
   }
 
   mutating func removeAll() {
     guard count > 0 else { return }
-    for key in count < watched.count ? partitions.flatMap(\.keys) : watched.keys.filter({ self[$0] != nil }) {
-      touch(key)
-    }
-    let removed = Mutex(partitions)
-    partitions = [Partition](repeating: [:], count: Self.partitionCount)
-    // Freeing a million keys takes longer than a heartbeat interval.
-    if count > 1000 { DispatchQueue.global().async { removed.withLock { $0 = [] } } }
-    count = 0
+    let candidates = count < watched.count ? partitions.flatMap { $0.elements.map(\.key) } : Array(watched.keys)
+    for key in candidates where self[key] != nil { touch(key) }
+    var removed = [KeyPartition](repeating: KeyPartition(), count: Self.partitionCount)
+    swap(&removed, &partitions)
+    if count > 1000 || size > 1 << 24 { freeInBackground(consume removed) }
+    (count, size) = (0, 0)
   }
 
   // MARK: Watches
@@ -87,12 +87,16 @@ struct KeySpace: Hashable, Sendable {
 
   /// A `Batch` of the partitions, each a `Batch` of keys and values in the order of the keys. Once a key has been
   /// watched, the number of the last watch follows, and then each watched key with its number.
-  var serialized: [UInt8] {
-    var bytes: [UInt8] = []
+  ///
+  /// The result starts with `prefix`, and is allocated only once.
+  func serialized(after prefix: [UInt8] = []) -> [UInt8] {
+    var bytes = prefix
+    let watchesSize = watched.keys.reduce(8) { $0 + 12 + $1.count }
+    bytes.reserveLargeCapacity(prefix.count + 4 * Self.partitionCount + size + watchesSize)
     for partition in partitions {
       let start = bytes.count
       bytes.append(number: 0 as UInt32)
-      for (key, value) in partition.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
+      for (key, value) in partition.elements.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
         Batch.append(key, to: &bytes)
         Batch.append(value, to: &bytes)
       }

@@ -14,7 +14,7 @@ public struct RedisStore: ReadableMachine {
   /// The opcodes of two commands that earlier releases wrote to the log. `StoreCommand` uses only low opcodes.
   private static let oldAddition: UInt8 = 0xFF, oldMeasurement: UInt8 = 0xFE
 
-  private var keys = KeySpace()
+  private(set) var keys = KeySpace()
 
   /// Creates an empty store.
   public init() {}
@@ -23,7 +23,7 @@ public struct RedisStore: ReadableMachine {
   public init(serialized bytes: [UInt8]) throws(Undecodable) { keys = try KeySpace(serialized: bytes) }
 
   /// A snapshot of the store.
-  public var serialized: [UInt8] { keys.serialized }
+  public var serialized: [UInt8] { keys.serialized() }
 
   /// Executes commands and returns their results. A malformed command changes nothing.
   public mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {

@@ -31,6 +31,8 @@ final class RequestBatcher {
   /// Each caller, with the work in its current call.
   private var calls: [(caller: StoreCaller, work: [StoreWork], listsKeys: Bool)] = []
   private var waiting: [StoreWork] = []
+  /// The latest notice of a leader, for new callers.
+  private var leader: ClientNotice?
 
   /// The maximum number of calls in flight. With two, one can be written to disk while the other is on the network.
   private static let maxCalls = 2
@@ -52,8 +54,11 @@ final class RequestBatcher {
   /// Drops the unsent work of a closed connection.
   func cancelWork(of client: ClientID) { waiting.removeAll { $0.client == client } }
 
-  /// Whether there is work to start and a caller to start it.
-  var canBegin: Bool { hasReadyWork && (calls.count < Self.maxCalls || calls.contains { $0.caller.isFree }) }
+  /// Whether there is a request to send, or work to start and a caller to start it.
+  var canBegin: Bool {
+    calls.contains { $0.caller.hasRequest }
+      || (hasReadyWork && (calls.count < Self.maxCalls || calls.contains { $0.caller.isFree }))
+  }
 
   /// Whether any queued work may start. Only one call at a time may list keys, because a leader can execute all pending
   /// reads in a single event.
@@ -76,6 +81,7 @@ final class RequestBatcher {
     if let place = calls.firstIndex(where: { $0.caller.isFree }) { return place }
     guard calls.count < Self.maxCalls else { return nil }
     calls.append((StoreCaller(names.take(), of: group, at: servers, settings), [], false))
+    if let leader { calls.last?.caller.receive(leader) }
     return calls.count - 1
   }
 
@@ -101,6 +107,12 @@ final class RequestBatcher {
   func receive(_ response: Response, from server: ServerID, to caller: ClientID) -> [(ClientID, StoreOutcome)] {
     guard let place = calls.firstIndex(where: { $0.caller.name == caller }) else { return [] }
     return divide(calls[place].caller.receive(response, from: server), ofCallAt: place)
+  }
+
+  /// Passes a notice to one caller, or to all if `name` is nil.
+  func receive(_ notice: ClientNotice, for name: ClientID?) {
+    if case .leader = notice { leader = notice }
+    for (caller, _, _) in calls where caller.name == name ?? caller.name { caller.receive(notice) }
   }
 
   /// Handles expired retry timers. Returns the outcomes of the calls that timed out.

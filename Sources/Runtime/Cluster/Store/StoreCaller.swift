@@ -32,6 +32,11 @@ package final class StoreCaller {
   private var hasGivenUp = false
   /// Whether the current call is a batch.
   private var isBatched = true
+  /// The latest request of the current call, and its timeout.
+  private var latest: Request?
+  private var timeout: ClosedRange<Duration>
+  /// The latest term whose leader was announced, and that leader if no request has been sent to it yet.
+  private var announced: (term: Term, untried: ServerID?) = (.zero, nil)
 
   package init(_ name: ClientID, of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
     self.group = group
@@ -39,6 +44,7 @@ package final class StoreCaller {
     // Without a leader, the client tries every server before it waits, so the number of attempts depends on the cluster
     // size. Count timeouts instead.
     patience = settings.attempts
+    timeout = settings.retry
     var settings = settings
     settings.attempts = nil
     client = Client(of: servers, settings)
@@ -65,6 +71,9 @@ package final class StoreCaller {
     _ = perform(effects)
   }
 
+  /// Whether a request is waiting to be sent.
+  var hasRequest: Bool { !requests.isEmpty }
+
   /// Removes and returns the next request to send.
   package func takeRequest() -> StoreRequest? { requests.isEmpty ? nil : requests.removeFirst() }
 
@@ -72,10 +81,23 @@ package final class StoreCaller {
   package func receive(_ response: Response, from server: ServerID) -> CallOutcome? {
     // A late response must not resume a call that was already reported as refused.
     guard !hasGivenUp else { return nil }
+    // A redirect from an earlier attempt must not replace the request for the new leader before it has been sent.
+    if case .redirected = response.answer, hasRequest { return nil }
     let effects = client.receive(response, from: server)
     let outcome = perform(effects)
     if outcome != nil, case .expired = response.answer { hasSession = false }
     return outcome
+  }
+
+  /// Handles a server's notice. The lesson's client is not involved: to it, a resent request is a duplicated message.
+  package func receive(_ notice: ClientNotice) {
+    switch notice {
+    case .leader(let leader, let term):
+      guard term > announced.term else { return }
+      announced = (term, leader)
+      if let latest { _ = perform([.armRetry(timeout), .send(latest, to: leader)]) }
+    case .held: retry = retry.map { max($0, .now + ClientNotice.holdTime) }
+    }
   }
 
   /// Handles an expired retry timer. If no session was opened, the command was never sent.
@@ -96,8 +118,9 @@ package final class StoreCaller {
       switch effect {
       case .send(let request, let server):
         if case .command = request.call { hasSession = true }
-        requests.append((request, in: group, to: server, from: name))
-      case .armRetry(let range): retry = .now + chance.duration(in: range)
+        latest = request
+        requests.append((request, in: group, to: announced.untried.take() ?? server, from: name))
+      case .armRetry(let range): (timeout, retry) = (range, .now + chance.duration(in: range))
       case .disarmRetry: retry = nil
       case .report(let outcome): result = end(with: outcome)
       }
@@ -106,7 +129,7 @@ package final class StoreCaller {
   }
 
   private func end(with outcome: CallOutcome) -> CallOutcome {
-    isFree = true
+    (isFree, latest, requests) = (true, nil, [])
     guard isBatched, case .done(let bytes) = outcome else { return outcome }
     return (try? Batch(decoding: bytes))?.items.first.map { .done($0) } ?? .unknown
   }

@@ -8,13 +8,6 @@ import Vocabulary
 /// Serializing or loading a large state, writing it and syncing it can take seconds, and the server must keep handling
 /// messages meanwhile. Because the server is a value type, the copy is cheap and is unaffected by later changes.
 final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
-  enum Event: Sendable {
-    /// The server needs a new snapshot.
-    case snapshotDue
-    /// The last chunk of a leader's snapshot has arrived.
-    case snapshotArrived(InstallSnapshot, from: ServerID)
-  }
-
   enum Outcome: Sendable {
     /// The copy has compacted its log and synced its new journal.
     case compacted(Server)
@@ -25,15 +18,19 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     case postponed
     /// The copy has installed the leader's snapshot and synced its new journal. The remaining effects are attached.
     case installed(Server, [Effect])
-    /// The snapshot cannot be taken or restored, for this reason. Nothing has been written.
+    /// The snapshot cannot be taken or restored, for this reason. The journal is unchanged.
     case unusable(String)
     /// No background work was needed.
     case none
     case failed(DiskFailure)
   }
 
-  let event: Event
-  private let outcome = Mutex<Outcome?>(nil)
+  /// Whether the work installs a leader's snapshot, instead of taking the server's own.
+  let isInstalling: Bool
+  /// That snapshot, until the background thread takes it.
+  private let arrived: Mutex<ArrivingSnapshot?>
+  /// The outcome, or nil until the work has finished.
+  let outcome = Mutex<Outcome?>(nil)
   /// The digest of the snapshot that was taken. It is set before the outcome.
   let digest = Mutex<StateDigest?>(nil)
   /// The state and journal that will be replaced. Freeing them is also slow, so the background thread keeps the last
@@ -43,42 +40,39 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   private let queue: DispatchQueue
 
   /// The number of bytes written between syncs. This bounds how long the server's own syncs are delayed.
-  private static var partSize: Int { 1 << 20 }
+  private static var partSize: Int { 1 << 21 }
 
-  /// Queues the work with a copy of the server. All earlier writes to the disk must have been synced.
-  static func begin(
-    _ event: Event, of server: Server, in group: GroupID, on disk: FileDisk, by queue: DispatchQueue
-  ) -> BackgroundSnapshot {
-    let journal = try? disk.hold(DiskWrite.remove(CourseJournal.file).inFiles(of: group).file)
-    let longEvent = BackgroundSnapshot(event, queue, replaced: (server, journal))
+  /// Queues the work with a copy of the server: installing `arrived`, or taking a snapshot if that is nil. All earlier
+  /// writes to the disk must have been synced.
+  init(
+    installing arrived: ArrivingSnapshot?, of server: Server, in group: GroupID, on disk: FileDisk,
+    by queue: DispatchQueue
+  ) {
+    self.queue = queue
+    isInstalling = arrived != nil
+    self.arrived = Mutex(arrived)
+    replaced = Mutex((server, try? disk.hold(DiskWrite.remove(CourseJournal.file).inFiles(of: group).file)))
     queue.async { [disk = disk.forAnotherThread] in
-      giveWay()
       LargeStack.run {
         var disk = disk
         let outcome =
-          switch event {
-          case .snapshotDue: longEvent.takeSnapshot(of: server, in: group, on: &disk)
-          case .snapshotArrived(let chunk, let sender): install(chunk, from: sender, on: server, in: group, &disk)
-          }
-        longEvent.outcome.withLock { $0 = outcome }
+          self.isInstalling
+          ? self.install(on: server, in: group, disk) : self.takeSnapshot(of: server, in: group, on: &disk)
+        self.outcome.withLock { $0 = outcome }
       }
     }
-    return longEvent
-  }
-
-  private init(_ event: Event, _ queue: DispatchQueue, replaced: (server: Server, journal: FileDisk.HeldFile?)) {
-    self.event = event
-    self.queue = queue
-    self.replaced = Mutex(replaced)
   }
 
   private func takeSnapshot(of server: Server, in group: GroupID, on disk: inout FileDisk) -> Outcome {
     var server = server
+    // An outdated snapshot changes nothing, but shows whether a real one would be wasted.
+    if server.compact(through: server.base.index, []).0 == .postponed { return .postponed }
     let checked: CheckedSnapshot?
     do { checked = try (server as? any ChecksSnapshots)?.checkedSnapshot() } catch {
       return .unusable(error.description)
     }
-    guard let (last, data) = checked.map({ ($0.last, $0.data) }) ?? server.stateMachineSnapshot else { return .none }
+    guard let (last, data) = checked.map({ ($0.last, $0.data) }) ?? server.storeSnapshot ?? server.stateMachineSnapshot
+    else { return .none }
     digest.withLock { $0 = checked?.digest }
     let (answer, writes) = server.prepareCompaction(through: last, data)
     switch answer {
@@ -89,16 +83,32 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     }
   }
 
-  private static func install(
-    _ chunk: InstallSnapshot, from sender: ServerID, on server: Server, in group: GroupID, _ disk: inout FileDisk
-  ) -> Outcome {
-    guard !(Server.self is any HasOwnFiles.Type) else { return .none }
-    var server = server
-    guard let (writes, rest) = server.receive(.installSnapshot(chunk), from: sender).withPreparedFile else {
-      return .none
+  private func install(on server: Server, in group: GroupID, _ disk: FileDisk) -> Outcome {
+    var copy = server
+    guard case (let writes, var rest)? = deliverSnapshot(to: &copy) else { return .none }
+    // A `PacedServer` restores its state machine in its next step, which can run while the journal is written.
+    let written = Mutex(Outcome.none)
+    let writer = DispatchQueue(label: "snapshot writer")
+    writer.async {
+      var disk = disk
+      written.withLock { $0 = Self.perform(writes, in: group, on: &disk, then: .none) }
     }
-    if let failure = server.stateMachineFailure { return .unusable(failure) }
-    return perform(writes, in: group, on: &disk, then: .installed(server, rest))
+    if rest.contains(.requestWork) { rest += copy.timerFired(.work) }
+    if case .failed(let failure) = writer.sync(execute: { written.withLock { $0 } }) { return .failed(failure) }
+    return copy.stateMachineFailure.map { .unusable($0) } ?? .installed(copy, rest)
+  }
+
+  /// Delivers the snapshot as one chunk. Returns the writes for this thread, and the effects for the event loop.
+  private func deliverSnapshot(to copy: inout Server) -> (writes: [DiskWrite], rest: [Effect])? {
+    guard case (let whole?, let sender)? = arrived.withLock({ $0.take().map { ($0.joined, $0.sender) } }) else {
+      return nil
+    }
+    guard var preparing = copy as? any PreparesJournal else {
+      let effects = copy.receive(.installSnapshot(whole), from: sender)
+      return effects.withPreparedFile ?? ([], effects)
+    }
+    defer { copy = preparing as? Server ?? copy }
+    return preparing.prepareInstallation(whole, from: sender)
   }
 
   private static func perform(
@@ -118,21 +128,17 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     for start in stride(from: 0, to: bytes.count, by: partSize) {
       let part = Array(bytes[start..<min(start + partSize, bytes.count)])
       try disk.perform(.bytes(part, of: file, at: offset + start))
-      try disk.sync()
+      if part.count == partSize { try disk.sync() }
     }
   }
 
-  /// Calls `body` with the outcome. Returns nil if the work has not finished.
-  func use<Result: Sendable>(_ body: (Outcome) -> Result) -> Result? {
-    outcome.withLock { $0.map(body) }
-  }
-
-  /// Releases the copy and the replaced state on the background thread.
+  /// Releases the copy and the replaced state on the background thread. The server's effects must have been performed.
   func end() {
     queue.async {
       LargeStack.run {
         self.outcome.withLock { $0 = nil }
-        self.replaced.withLock { $0 = nil }
+        let journal = self.replaced.withLock { $0.take()?.journal }
+        journal?.shrinkIfReplaced()
       }
     }
   }

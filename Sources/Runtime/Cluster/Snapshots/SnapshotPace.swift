@@ -10,6 +10,11 @@ struct SnapshotPace {
   private var waiting: [(chunk: InstallSnapshot, of: GroupID, to: ServerID)] = []
   /// The size and send time of the last chunk.
   private var last = (bytes: 0, departure: MonotonicInstant.now)
+  private var sizers: [GroupID: [ServerID: ChunkSizer]] = [:]
+  /// How long a chunk should occupy its link.
+  private let chunkTime: Duration
+
+  init(heartbeatInterval: Duration) { chunkTime = max(heartbeatInterval / 2, .milliseconds(1)) }
 
   /// When the next chunk may be sent at this rate, or nil if none is queued.
   func deadline(bytesPerSecond: Int) -> MonotonicInstant? {
@@ -17,7 +22,9 @@ struct SnapshotPace {
   }
 
   /// Queues a chunk.
-  mutating func add(_ chunk: InstallSnapshot, of group: GroupID, to follower: ServerID) {
+  mutating func add(_ chunk: InstallSnapshot, of group: GroupID, to follower: ServerID, at now: MonotonicInstant) {
+    if chunk.offset == 0 { sizers[group]?[follower] = nil }
+    sizers[group]?[follower]?.observe(chunk, at: now, target: chunkTime)
     if let place = waiting.firstIndex(where: { $0.to == follower && $0.of == group }) {
       waiting[place].chunk = chunk
     } else {
@@ -31,7 +38,10 @@ struct SnapshotPace {
   ) -> [(chunk: InstallSnapshot, of: GroupID, to: ServerID)] {
     var due: [(chunk: InstallSnapshot, of: GroupID, to: ServerID)] = []
     while let deadline = deadline(bytesPerSecond: bytesPerSecond), deadline <= now {
-      let first = waiting.removeFirst()
+      var first = waiting.removeFirst()
+      let limit = Int(Double(bytesPerSecond) * (chunkTime / .seconds(1)))
+      first.chunk = sizers[first.of, default: [:]][first.to, default: ChunkSizer()]
+        .shorten(first.chunk, toAtMost: limit, at: now)
       due.append(first)
       last = (first.chunk.data.count, now)
     }

@@ -1,0 +1,139 @@
+import Dispatch
+import FileDisk
+import Vocabulary
+
+// The event loop's share of taking and installing snapshots. `BackgroundSnapshot` does the rest.
+
+extension HostedServer {
+  /// The members whose states differed from this server's in the latest comparison.
+  var divergentPeers: ServerSet {
+    snapshots.digests.divergent.isEmpty ? [] : snapshots.digests.divergent.intersection(members)
+  }
+
+  /// Handles a chunk of a leader's snapshot. The last one is answered when the snapshot has been installed.
+  func collect(_ chunk: InstallSnapshot, from sender: ServerID) {
+    var step = server.receive(.installSnapshot(chunk.standIn), from: sender)
+    defer { effects.add(step) }
+    guard let place = step.firstIndex(where: { $0.asksForChunk }) else { return }
+    step.remove(at: place)
+    guard let bytes = keep(chunk, from: sender) else { return }
+    let reply = chunk.reply(.received(last: chunk.snapshot.last, bytes: bytes), in: chunk.term)
+    step.append(.send(.installSnapshotReply(reply), to: sender))
+  }
+
+  /// Keeps a chunk if it is needed. Returns the number of bytes to acknowledge, or nil to let the leader wait.
+  private func keep(_ chunk: InstallSnapshot, from sender: ServerID) -> Int? {
+    if snapshots.job?.isInstalling == true || snapshots.arriving?.isComplete == true {
+      return snapshots.progress?.acknowledgment(of: chunk)
+    }
+    if snapshots.arriving?.includes(chunk) != true {
+      discardArrivingSnapshot()
+      snapshots.arriving = ArrivingSnapshot(like: chunk, from: sender)
+    }
+    snapshots.arriving?.add(chunk)
+    guard snapshots.arriving?.isComplete == true else { return snapshots.arriving?.count }
+    snapshots.progress = InstallationProgress(lastChunk: chunk)
+    return nil
+  }
+
+  private func discardArrivingSnapshot() {
+    if let arriving = snapshots.arriving.take() { freeInBackground(consume arriving) }
+  }
+
+  // MARK: Starting
+
+  /// Returns whether work is ready for the background thread. All effects must have been performed.
+  func updateSnapshotWork(at now: MonotonicInstant) -> Bool {
+    guard let status = durable, snapshots.job == nil else { return false }
+    if snapshots.arriving?.isUseful(to: status) == false { discardArrivingSnapshot() }
+    let start = snapshots.lastStart ?? server.base.index
+    snapshots.lastStart = start
+    if snapshots.isAutomatic, start.distance(to: status.commitIndex) >= SnapshotState<Server>.maxEntries {
+      snapshots.isDue = true
+    }
+    return snapshots.arriving?.isComplete == true
+      || (snapshots.isDue && snapshots.retry ?? now <= now && !catchUp.postponesCompaction)
+  }
+
+  /// Starts installing the snapshot that has arrived, or else taking one. All effects must have been performed.
+  func beginSnapshot(on disk: FileDisk, by queue: DispatchQueue) {
+    let arrived = snapshots.arriving?.isComplete == true ? snapshots.arriving.take() : nil
+    if arrived == nil { (snapshots.isDue, snapshots.lastStart) = (false, server.status.commitIndex) }
+    (snapshots.hasWritten, snapshots.tail) = (false, nil)
+    snapshots.job = BackgroundSnapshot(installing: arrived, of: server, in: group, on: disk, by: queue)
+  }
+
+  // MARK: Finishing
+
+  /// Takes the next step once the background thread has finished, and removes the job after the last one.
+  ///
+  /// - Returns: the result of a compaction, if one has ended.
+  func advanceSnapshot(on disk: inout FileDisk, at now: MonotonicInstant) throws(DiskFailure) -> Compaction? {
+    guard let job = snapshots.job, let outcome = job.outcome.withLock({ $0 }) else { return nil }
+    if case .failed(let failure) = outcome { throw failure }
+    if job.isInstalling {
+      install(outcome)
+      return nil
+    }
+    guard let (answer, effects) = try compact(outcome, on: &disk) else { return nil }
+    self.effects.add(effects)
+    snapshots.job = nil
+    if case .unusable(let reason) = outcome {
+      snapshots.failure = reason
+    } else if answer == .postponed {
+      // The server would ask again only after another whole interval, which would double its log.
+      (snapshots.isDue, snapshots.retry) = (true, now + .seconds(1))
+    } else {
+      snapshots.failure = nil
+    }
+    return answer
+  }
+
+  /// Compacts the log, or returns nil if it is too early.
+  private func compact(
+    _ outcome: BackgroundSnapshot<Server>.Outcome, on disk: inout FileDisk
+  ) throws(DiskFailure) -> (Compaction, [Effect])? {
+    switch outcome {
+    case .compacted(let copy) where !catchUp.postponesCompaction:
+      if try extendJournal(of: copy, on: &disk) || catchUp.awaitsEntries(through: copy.base.index) { return nil }
+      return server.compact(like: copy)
+    case .taken(let last, let data): return server.compact(through: last, data)
+    case .compacted, .postponed, .unusable: return (.postponed, [])
+    case .none, .installed, .failed: return (.outdated(by: server.base), [])
+    }
+  }
+
+  /// Adds some of the missing entries to a copy's journal. Returns false if few enough remain to finish in one step.
+  private func extendJournal(of copy: Server, on disk: inout FileDisk) throws(DiskFailure) -> Bool {
+    guard var preparing = copy as? any PreparesJournal else { return false }
+    let state = server.persistent
+    snapshots.tail = snapshots.tail ?? JournalTail(after: copy.base.index)
+    guard let index = snapshots.tail?.nextStep(in: state) else { return false }
+    // This bypasses the shared journal, whose writes could otherwise reach the file of a later attempt.
+    if let write = preparing.extendJournal(through: index, of: state) { try disk.perform(write.inFiles(of: group)) }
+    try disk.sync()
+    let extended = preparing as? Server
+    snapshots.job?.outcome.withLock { $0 = extended.map { .compacted($0) } }
+    return true
+  }
+
+  /// Replaces the server with the copy that installed the snapshot, discarding the events handled since the copy was
+  /// made. That is safe only if they caused no writes, as with heartbeats and requests that clients retry. Otherwise
+  /// the leader sends its snapshot again.
+  private func install(_ outcome: BackgroundSnapshot<Server>.Outcome) {
+    // A pending effect may be a write.
+    guard effects.isEmpty else { return }
+    snapshots.job = nil
+    if case .unusable(let reason) = outcome { snapshots.installationFailure = reason }
+    guard case .installed(let copy, let remaining) = outcome, !snapshots.hasWritten else { return }
+    (server, snapshots.failure, snapshots.lastStart) = (copy, nil, copy.base.index)
+    effects.add(remaining)
+  }
+}
+
+extension Effect {
+  /// Whether the effect is the reply of a server that needs more of a snapshot.
+  fileprivate var asksForChunk: Bool {
+    if case .send(.installSnapshotReply(let reply), _) = self, case .received = reply.outcome { true } else { false }
+  }
+}

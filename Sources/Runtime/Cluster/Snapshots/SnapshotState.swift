@@ -1,0 +1,37 @@
+import Vocabulary
+
+/// What the host keeps about one server's snapshots.
+struct SnapshotState<Server: ProcessServer> {
+  /// Whether the server needs a new snapshot, and when to try again if compaction was postponed.
+  var isDue = false
+  var retry: MonotonicInstant?
+  /// Whether the server takes snapshots without being asked.
+  var isAutomatic = false
+  /// The commit index when the latest snapshot began, or the base of the log at startup.
+  var lastStart: Index?
+  var arriving: ArrivingSnapshot?
+  var progress: InstallationProgress?
+  /// The work in progress on the background thread.
+  var job: BackgroundSnapshot<Server>?
+  /// The progress of that job's journal, once the event loop is adding the entries.
+  var tail: JournalTail?
+  /// Whether the server has written to disk since the background thread copied it, which makes the copy stale.
+  var hasWritten = false
+  /// Why the server's latest snapshot was discarded, or nil if it was usable.
+  var failure: String?
+  /// Why a leader's snapshot cannot be restored. The server must stop, and has kept its log.
+  var installationFailure: String?
+  var digests = DigestComparison()
+
+  /// The number of entries that triggers a snapshot even if they are small. The log is one array, which is copied when
+  /// it outgrows its storage or a snapshot begins, so its length must not grow with the state.
+  static var maxEntries: Int { 1 << 20 }
+
+  /// The background activity, using braft's names.
+  var status: String { job.map { $0.isInstalling ? "loading" : "saving" } ?? "idle" }
+
+  /// Requests a snapshot, unless one is already being taken.
+  mutating func request() {
+    if job?.isInstalling ?? true { (isDue, retry) = (true, nil) }
+  }
+}

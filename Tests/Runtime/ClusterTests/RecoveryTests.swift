@@ -1,0 +1,151 @@
+import FileDisk
+import Foundation
+import Synchronization
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+@Suite("Recovery under load", .deadline, .serialized, .blocking)
+struct RecoveryTests {
+  private static let value = String(repeating: "x", count: 1 << 19)
+
+  private func write(_ count: Int, to cluster: TestCluster) throws {
+    for key in 0..<count { try #require(try cluster.ask(1, .array("SET", "\(key)", Self.value)) == "+OK") }
+  }
+
+  private func connectToServerPort(of cluster: TestCluster) throws -> Connection {
+    let address = try #require(cluster.addresses[1]).resolved()
+    return Connection(try #require(Socket.connecting(to: address)))
+  }
+
+  @Test("a follower on a slow link catches up from one snapshot, while writes wait and reads do not")
+  func catchUp() throws {
+    let cluster = try TestCluster(of: 3, clock: TestClock(), tick: .milliseconds(10)) {
+      $0.settings.snapshots.maxLogSize = 0
+    }
+    cluster.kill(3)
+    try write(36, to: cluster)
+    let id = try #require(cluster.leader)
+    for command in ["SNAPSHOT", "SET snapshot_rate 4000000"] { #expect(try cluster.order(id, command) == "OK") }
+    let leader = try #require(cluster.nodes[id]).servers[0]
+    let (term, base) = (leader.server.status.term, leader.server.base)
+    try cluster.start(3)
+    try cluster.awaitNote("is limiting writes until S3")
+    #expect(try cluster.ask(id, "RAFT SNAPSHOT").hasPrefix("-TRYAGAIN"))
+
+    let writer = try cluster.connect(to: id == 1 ? 2 : 1)
+    leader.catchUp.allowance = -1 << 40
+    writer.send("SET a 1")
+    try cluster.run(until: { writer.receive() > 0 || !leader.heldWrites.isEmpty }, "a held write")
+    #expect(try cluster.ask(id, "DBSIZE") == ":36")
+    leader.catchUp.allowance = 0
+    var written = 0
+    try cluster.run(
+      until: {
+        if writer.receive() > 0 {
+          written += 1
+          try #require(writer.takeReply() == "+OK" && written < 36)
+          writer.send(.array("SET", "a", Self.value))
+        }
+        return !leader.catchUp.isThrottling
+      }, "S3 to catch up")
+    #expect(cluster.nodes[3]?.server.base == base && leader.server.status.term == term && written > 1)
+    try cluster.run(until: { leader.server.base > base }, "the postponed compaction")
+    #expect(try cluster.ask(leader: 3, "DBSIZE") == ":37")
+  }
+
+  @Test("the entries that arrive during a snapshot are copied in bounded writes, and survive a restart")
+  func longSnapshot() throws {
+    let disk = HeldDisk()
+    let largest = Atomic(0)
+    var calls = disk.calls
+    calls.write = { file, bytes, offset throws(SystemError) in
+      largest.max(bytes.count, ordering: .relaxed)
+      return try SystemCalls.posix.write(file, bytes, offset)
+    }
+    let cluster = try TestCluster(of: 1, on: [calls])
+    let administrator = try cluster.connect(to: 1)
+    administrator.send("RAFT SNAPSHOT")
+    try cluster.run(until: { administrator.receive() > 0 || disk.isHeld }, "the snapshot to begin")
+    do {
+      defer { disk.release() }
+      try write(16, to: cluster)
+    }
+    try cluster.run(until: { administrator.receive() > 0 }, "the snapshot to end")
+    let size = largest.load(ordering: .relaxed)
+    #expect(administrator.takeReply() == "OK" && size < 2 << 20)
+    cluster.kill(1)
+    try cluster.start(1)
+    #expect(try cluster.ask(1, "DBSIZE") == ":16")
+  }
+
+  @Test("waiting calls reach a new leader without a retry timeout", arguments: [true, false])
+  func newLeader(afterCrash: Bool) throws {
+    let cluster = try TestCluster(of: 3, clock: TestClock(), tick: .milliseconds(10)) {
+      $0.settings.service.retry = .seconds(100_000) ... .seconds(100_000)
+    }
+    #expect(try cluster.ask(leader: 1, "INCR n") == ":1")
+    #expect(try cluster.ask(2, "INCR n") == ":2")
+    if afterCrash {
+      cluster.kill(1)
+    } else {
+      cluster.nodes[1]?.execute(.transfer(to: 3), in: 0, from: 1)
+    }
+    let (writer, reader) = (try cluster.connect(to: afterCrash ? 2 : 1), try cluster.connect(to: 3))
+    writer.send("INCR n")
+    reader.send("EXISTS n")
+    try cluster.run(until: { writer.receive() + reader.receive() == 2 }, "both replies")
+    #expect([writer.takeReply(), reader.takeReply()] == [":3", ":1"])
+  }
+
+  @Test("a client of the server port is told of a new leader")
+  func notice() throws {
+    let cluster = try TestCluster.onTestClock(of: 3)
+    let connection = try connectToServerPort(of: cluster)
+    connection.send(PeerFrame.clientGreeting(ClientGreeting(cluster: "test")).bytes)
+    var notice: ClientNotice?
+    try cluster.run(
+      until: {
+        connection.flush()
+        connection.receive(limit: 1 << 20)
+        notice = try PeerFrame.take(from: connection).flatMap { ClientNotice($0, in: 0) }
+        return notice != nil
+      }, "a notice")
+    #expect(notice == .leader(try #require(cluster.leader), try #require(cluster.nodes[1]).server.status.term))
+  }
+
+  @Test("a caller resends once per new term, and waits while its request is held")
+  func caller() throws {
+    let caller = StoreCaller(1, of: 0, at: [1, 2, 3], ServiceSettings())
+    caller.call([1])
+    let (first, start) = (try #require(caller.takeRequest()), MonotonicInstant.now)
+    for notice in [ClientNotice.leader(3, 5), .leader(3, 5), .leader(2, 4), .held] { caller.receive(notice) }
+    let second = try #require(caller.takeRequest())
+    #expect(second.request == first.request && second.to == 3 && !caller.hasRequest)
+    #expect(try #require(caller.retry) >= start + ClientNotice.holdTime)
+  }
+
+  @Test("a follower waits for a slow frame from its leader, but not forever")
+  func slowFrame() throws {
+    let cluster = try TestCluster.onTestClock(of: 3, starts: false)
+    try cluster.start(1)
+    let connection = try connectToServerPort(of: cluster)
+    let greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "x:1", incarnation: 2)
+    connection.send(PeerFrame.greeting(greeting).bytes)
+    connection.send(PeerFrame.message(.appendEntries(AppendEntries(term: 1, previous: .origin, commitIndex: 0))).bytes)
+    var frame = PeerFrame.framed(Array(repeating: 0, count: 1000))[...]
+    for leader in [2, nil] as [ServerID?] {
+      try cluster.run(
+        until: {
+          try #require(!frame.isEmpty)
+          connection.send([frame.removeFirst()])
+          connection.flush()
+          return cluster.nodes[1]?.server.status.role.followed == leader
+        }, "S1 to change its leader")
+    }
+    // One byte arrived every 10 ms.
+    #expect((300...500).contains(frame.startIndex))
+  }
+}
