@@ -8,13 +8,11 @@ func configureAllocator() {
     // Swift does not import malloc.h.
     guard let symbol = dlsym(nil, "mallopt") else { return }
     let mallopt = unsafeBitCast(symbol, to: (@convention(c) (Int32, Int32) -> Int32).self)
-    let (maxFastSize, trimThreshold, mmapThreshold, maxArenas): (Int32, Int32, Int32, Int32) = (1, -1, -3, -8)
+    let (trimThreshold, mmapThreshold, maxArenas): (Int32, Int32, Int32) = (-1, -3, -8)
     // By default, the buffers of a large batch go back to the kernel, and the next batch faults them in again.
     _ = mallopt(mmapThreshold, 32 << 20)
     _ = mallopt(trimThreshold, 64 << 20)
     // With an arena per thread, the event loop could not reuse the memory of values that the snapshot thread restored.
     _ = mallopt(maxArenas, 1)
-    // Fast bins postpone the cost of freeing a log or a store, and one later allocation pays all of it.
-    _ = mallopt(maxFastSize, 0)
   #endif
 }

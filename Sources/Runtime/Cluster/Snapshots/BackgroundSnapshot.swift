@@ -40,7 +40,9 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   private let queue: DispatchQueue
 
   /// The number of bytes written between syncs. This bounds how long the server's own syncs are delayed.
-  private static var partSize: Int { 1 << 21 }
+  private static var syncInterval: Int { 1 << 21 }
+  /// The size of one write, which is copied from the snapshot first, and so should fit in the processor's cache.
+  private static var partSize: Int { 1 << 17 }
 
   /// Queues the work with a copy of the server: installing `arrived`, or taking a snapshot if that is nil. All earlier
   /// writes to the disk must have been synced.
@@ -128,7 +130,7 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     for start in stride(from: 0, to: bytes.count, by: partSize) {
       let part = Array(bytes[start..<min(start + partSize, bytes.count)])
       try disk.perform(.bytes(part, of: file, at: offset + start))
-      if part.count == partSize { try disk.sync() }
+      if (start + part.count).isMultiple(of: syncInterval) { try disk.sync() }
     }
   }
 

@@ -6,29 +6,36 @@
 struct KeyPartition: Sendable {
   typealias Key = [UInt8]
 
-  private(set) var buckets: [[Key: [UInt8]]] = [[:]]
+  /// A key that is hashed in one step, whereas an array is hashed byte by byte.
+  struct BucketKey: Hashable {
+    let bytes: Key
+
+    func hash(into hasher: inout Hasher) { bytes.withUnsafeBytes { hasher.combine(bytes: $0) } }
+  }
+
+  private(set) var buckets: [[BucketKey: [UInt8]]] = [[:]]
   private(set) var count = 0
 
-  static let keysPerBucket = 64
+  static let keysPerBucket = 256
 
   /// The keys and values, in no particular order.
-  var elements: some Sequence<(key: Key, value: [UInt8])> { buckets.joined() }
+  var elements: some Sequence<(key: Key, value: [UInt8])> { buckets.joined().lazy.map { ($0.key.bytes, $0.value) } }
 
-  subscript(key: Key) -> [UInt8]? { buckets[bucket(of: key)][key] }
+  subscript(key: Key) -> [UInt8]? { buckets[bucket(of: key)][BucketKey(bytes: key)] }
 
   /// Sets a key's value, and returns its old one.
   mutating func updateValue(_ value: [UInt8], forKey key: Key) -> [UInt8]? {
-    if let old = buckets[bucket(of: key)].updateValue(value, forKey: key) { return old }
+    if let old = buckets[bucket(of: key)].updateValue(value, forKey: BucketKey(bytes: key)) { return old }
     count += 1
     if count > buckets.count * Self.keysPerBucket { split() }
     return nil
   }
 
   /// Appends to the value of an existing key, in place.
-  mutating func append(_ value: [UInt8], to key: Key) { buckets[bucket(of: key)][key]? += value }
+  mutating func append(_ value: [UInt8], to key: Key) { buckets[bucket(of: key)][BucketKey(bytes: key)]? += value }
 
   mutating func removeValue(forKey key: Key) -> [UInt8]? {
-    guard let old = buckets[bucket(of: key)].removeValue(forKey: key) else { return nil }
+    guard let old = buckets[bucket(of: key)].removeValue(forKey: BucketKey(bytes: key)) else { return nil }
     count -= 1
     return old
   }
@@ -48,7 +55,7 @@ struct KeyPartition: Sendable {
     let old = buckets[next]
     buckets[next] = Dictionary(minimumCapacity: Self.keysPerBucket)
     buckets.append(Dictionary(minimumCapacity: Self.keysPerBucket))
-    for (key, value) in old { buckets[bucket(of: key)][key] = value }
+    for (key, value) in old { buckets[bucket(of: key.bytes)][key] = value }
   }
 }
 

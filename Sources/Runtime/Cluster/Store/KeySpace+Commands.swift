@@ -139,7 +139,7 @@ extension KeySpace {
   ) -> Bool {
     var matches: [Key] = []
     budget.steps -= 1
-    for key in partition.buckets.lazy.flatMap({ $0.keys }) where budget.steps >= 0 {
+    for key in partition.buckets.lazy.flatMap({ $0.keys }).map({ $0.bytes }) where budget.steps >= 0 {
       budget.steps -= CommandBudget.stepsPerKey
       if Glob(pattern: pattern).matches(key, steps: &budget.steps) { matches.append(key) }
     }
