@@ -4,14 +4,20 @@
 /// multiple of CRC-32C's divisor has only six terms: x^209 + x^144 + x^54 + x^39 + x^14 + 1. Squaring it seven times
 /// replaces x with x^128, which is a shift by a 16-byte block. A block can therefore be removed from the front of the
 /// input by XORing it into the blocks that are 65, 155, 170, 195 and 209 places later.
+@usableFromInline
 package enum CRCFolding {
   private typealias Block = SIMD4<UInt32>
-  private static var blockSize: Int { 16 }
-  private static var degree: Int { 209 }
+  @inlinable static var blockSize: Int { 16 }
+  @inlinable static var degree: Int { 209 }
 
   /// Returns the bytes to process in place of `bytes`, and adjusts the CRC's current `remainder` to match.
+  @inlinable
   package static func shorten(_ bytes: ArraySlice<UInt8>, remainder: inout UInt32) -> ArraySlice<UInt8> {
-    guard bytes.count >= 2 * degree * blockSize else { return bytes }
+    bytes.count < 2 * degree * blockSize ? bytes : folded(bytes, remainder: &remainder)
+  }
+
+  @usableFromInline
+  static func folded(_ bytes: ArraySlice<UInt8>, remainder: inout UInt32) -> ArraySlice<UInt8> {
     let removed = bytes.count / blockSize - degree
     var rest = Array(copying: bytes.dropFirst(removed * blockSize))
     // A ring of the last 256 removed blocks. It is stored twice in a row, so that looking back never wraps around.
