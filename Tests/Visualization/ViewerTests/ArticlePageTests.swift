@@ -17,6 +17,7 @@ struct ArticlePageTests {
       <h2 id="many">Many</h2>\((1...30).map { number -> Markup in "<p>Heartbeat \(number)</p>" })
       <h2 id="reads">Reads</h2><p>A lease expires.</p><h2 id="code">Code</h2><p class="warning">A lease.</p>
       <iframe></iframe><iframe srcdoc="<script>parent.postMessage({ viewerHeight: 345 }, '*')</script>"></iframe>
+      <details class="section"><summary><h2 id="folded">Folded</h2></summary></details>
       """)
 
   private static let steps = """
@@ -66,9 +67,13 @@ struct ArticlePageTests {
     addEventListener("keydown", event => { throw new Error(`the page received ${event.key}`); });
     for (const key of ["ArrowDown", "ArrowDown", "ArrowUp", "Enter"]) hit(key);
     expect(opened, "a.html#vote", "the result that Enter opens");
+
+    location.hash = "#folded-p9";
+    dispatchEvent(new Event("hashchange"));
+    expect(count(".section[open]"), 1, "the sections that a link to a removed paragraph opens");
     """
 
-  @Test("a frame gets the height that it reports, and the search finds text and works with the keyboard")
+  @Test("a frame gets the height that it reports, the search works with the keyboard, and old links open")
   func scripts() throws {
     try withCheckout(of: []) { site in
       let link = SiteLink(address: Self.article.name, title: Self.article.title)

@@ -1,12 +1,17 @@
 // The behavior of the folds that `Fold.swift` renders: a link opens those around its target, and a button opens many.
 {
-  /** Opens the folds around the element that the address names, and scrolls to it if it was folded. */
+  /** @param {string} hash */
+  const elementAt = hash => [...document.querySelectorAll("[id]")].find(({ id }) => `#${encodeURI(id)}` === hash);
+
+  /** Opens the folds around the element that the address names, and scrolls to it if the browser could not. */
   const revealTarget = () => {
-    const target = [...document.querySelectorAll("[id]")].find(({ id }) => `#${encodeURI(id)}` === location.hash);
+    const exact = elementAt(location.hash);
+    // Paragraphs are numbered within their section, so an edit can remove a paragraph's ID. Its section stands in.
+    const target = exact ?? elementAt(location.hash.replace(/-p\d+$/, ""));
     if (!target) return;
     const folds = [...document.querySelectorAll("details")].filter(fold => !fold.open && fold.contains(target));
     for (const fold of folds) fold.open = true;
-    if (folds.length > 0) target.scrollIntoView();
+    if (folds.length > 0 || !exact) target.scrollIntoView();
   };
 
   /** @param {HTMLButtonElement} button */
