@@ -1,7 +1,8 @@
 import Console
 import Course
 
-/// A lesson's page. The idea, the scenarios, the lab and the common mistakes come first, and the solution comes last.
+/// A lesson's page: its note in the note's own order, with the scenarios and the lab inserted before the common
+/// mistakes. The solution comes last.
 struct LessonPage {
   let lesson: Lesson
   /// All lessons of the site.
@@ -16,34 +17,36 @@ struct LessonPage {
   let checkout: Checkout
   let repository: Repository?
 
-  private static let (ideaTitle, mistakesTitle) = ("The idea", "Common mistakes")
+  private static let mistakesTitle = "Common mistakes"
+  /// The sections of the handout that replace a withheld note.
+  private static let handoutTitles = ["The problem", "The idea"]
 
   private var markdown: Markdown { code.markdown }
   private var hasKnownBugs: Bool { code.breakages?.isEmpty == false }
 
   var article: Article {
     let title = "Lesson \(lesson.number): \(lesson.title.lowercased())"
-    let others = (note?.parts ?? []).filter {
-      ![Self.ideaTitle, Self.mistakesTitle, Note.codeTitle].contains($0.title)
-    }
+    let parts =
+      note?.parts.filter { $0.title != Note.codeTitle }
+      ?? handout.parts.filter { Self.handoutTitles.contains($0.title) }
+    let explanation = parts.prefix { $0.title != Self.mistakesTitle }
     let setup = LabSetup(lesson: lesson, lessons: lessons, checkout: checkout, repository: repository)
     let content: Markup = """
       \(opening(title))
       \(markdown.markup(of: note?.introduction ?? ""))
-      \(section(Self.ideaTitle, of: note ?? handout))
+      \(explanation.map(section))
       \(scenarios)
       <h2 id="lab">Start the lab</h2>
       \(Layers(lessons: lessons, lit: lesson).markup(beside: setup.markup))
-      \(note.map { section(Self.mistakesTitle, of: $0) } ?? "")
-      \(others.map { markdown.markup(of: $0.whole(level: 2)) })
+      \(parts.dropFirst(explanation.count).map(section))
       \(solution)
       \(step ?? "")
       """
     return Article(name: lesson.page, title: title, content: content)
   }
 
-  private func section(_ title: String, of note: Note) -> Markup {
-    markdown.at(note.path).markup(of: note.parts.first { $0.title == title }?.whole(level: 2) ?? "")
+  private func section(_ part: Note.Part) -> Markup {
+    markdown.at((note ?? handout).path).markup(of: part.whole(level: 2))
   }
 
   private func opening(_ title: String) -> Markup {
@@ -60,14 +63,13 @@ struct LessonPage {
 
   /// Only the first scenario is unfolded, because each frame fills a screen.
   private var scenarios: Markup {
-    let quiz = "Each scenario has a Quiz button, which asks you to predict what happens next. "
     let fallback: Markup = """
        This copy of the site lacks those servers, but <code>swift run lab play \(lesson.number)</code> runs your own.
       """
     return """
       <h2 id="watch">Scenarios</h2>
       \(stories.enumerated().map { markup(of: $1, isOpen: $0 == 0) })
-      <p>\(lesson.tools.contains(.quiz) ? quiz : "")To inject your own faults, open
+      <p>To inject your own faults, open
       <a href="\(SiteBar.playground.address)#lesson=\(lesson.number)">free play with this lesson’s servers</a>.\
       \(isLive ? "" : fallback)</p>
       """

@@ -138,8 +138,9 @@ struct BookTests {
     }
     #expect(!page.contains("// hole \(lesson.number)."), "marks are not for readers")
     let landmarks = [
-      "id=\"the-idea\"", "id=\"watch\"", "playground.html#lesson=\(lesson.number)", "lab start \(lesson.number)",
-      "id=\"common-mistakes\"", "class=\"warning\"", "class=\"passage\"", "class=\"solution\"",
+      "id=\"the-problem\"", "id=\"the-idea\"", "id=\"watch\"", "playground.html#lesson=\(lesson.number)",
+      "lab start \(lesson.number)", "id=\"common-mistakes\"", "id=\"questions\"", "class=\"warning\"",
+      "class=\"passage\"", "class=\"solution\"",
     ]
     let places = try landmarks.map { text in try #require(page.byteRanges(of: text).first, "\(text)").lowerBound }
     #expect(places == places.sorted())

@@ -9,13 +9,16 @@ import Testing
 struct LessonPageTests {
   private static let github = ["GITHUB_SERVER_URL": "https://github.com", "GITHUB_REPOSITORY": "a-school/raft.labs"]
 
-  /// The lesson's page, without its note, code and scenarios.
-  private func html(of lesson: Lesson, in repository: Repository? = nil) throws -> String {
+  /// The lesson's page, without its code and scenarios.
+  private func html(
+    of lesson: Lesson, note: String? = nil, handout: String = "", in repository: Repository? = nil
+  ) throws -> String {
     let source = try SourcePage(name: lesson.page, title: "", folder: "Missing", lesson: lesson, in: .own)
     let code = SourcePageMarkup(source: source, markdown: Markdown(references: References()), level: 3)
     let page = LessonPage(
-      lesson: lesson, lessons: Lesson.all, note: nil, handout: Note(path: lesson.handout, text: ""), code: code,
-      stories: [], isLive: false, checkout: .own, repository: repository)
+      lesson: lesson, lessons: Lesson.all, note: note.map { Note(path: lesson.note, text: $0) },
+      handout: Note(path: lesson.handout, text: handout), code: code, stories: [], isLive: false, checkout: .own,
+      repository: repository)
     return page.article.content.text
   }
 
@@ -37,12 +40,23 @@ struct LessonPageTests {
     #expect(Repository(in: environment) == nil)
   }
 
-  @Test("the quiz is mentioned only if the lesson has one")
-  func quiz() throws {
-    var lesson = Lesson.all[0]
-    #expect(try html(of: lesson).contains("Quiz button"))
-    lesson.tools.remove(.quiz)
-    #expect(try !html(of: lesson).contains("Quiz button"))
+  private func document(withSections titles: [String]) -> String { titles.map { "## \($0)\n\nText.\n\n" }.joined() }
+
+  private func sections(of html: String) -> [String] { html.matches(of: /<h2[^>]*>([^<]+)/).map { String($0.1) } }
+
+  @Test(
+    "the page follows the note, with the scenarios and the lab after the explanation",
+    arguments: [["Common mistakes", "Other systems", "The code"], ["The code"], []])
+  func order(ending: [String]) throws {
+    let explanation = ["The problem", "The idea", "Why it works"]
+    let page = try html(of: Lesson.all[0], note: document(withSections: explanation + ending))
+    #expect(sections(of: page) == explanation + ["Scenarios", "Start the lab"] + ending)
+  }
+
+  @Test("the handout's problem and idea replace a withheld note", arguments: Lesson.all)
+  func withheldNote(lesson: Lesson) throws {
+    let page = try html(of: lesson, handout: Checkout.own.text(of: lesson.handout))
+    #expect(sections(of: page).prefix(4) == ["The problem", "The idea", "Scenarios", "Start the lab"])
   }
 
   @Test("the table of contents lets a file name wrap between its words")
