@@ -142,7 +142,7 @@ let folders: [String: [Target]] = [
     library("ShardRules", simulation + ["ShardProtocol"], settings: Build.optimized),
     library("Schedules", simulation, settings: Build.optimized),
     library("ScheduleSearch", simulation + ["Schedules"], settings: Build.optimized),
-    library("StoreHistory", ["KeyValue", "Linearizability"]),
+    library("StoreHistory", simulation + ["KeyValue", "Linearizability", "Bytes"]),
     library("Playground", simulation + ["Holes"]),
     library(
       "LessonPlaygrounds", playgrounds.flatMap(\.checkedModules) + simulation + ["Playground", "Holes", "Console"],

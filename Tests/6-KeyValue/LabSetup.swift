@@ -12,10 +12,12 @@ import Vocabulary
 typealias StoreServer = ServiceServer<Store, ReconfigurableServer>
 
 /// The test harness for this lesson.
-let lab = Lab<Submitted<StoreServer>>(lesson: 6).checkingHistory { try $0.expectLinearizable(within: $1) }
+let lab = Lab<Submitted<StoreServer>>(lesson: 6).describing(with: Wording().forStore)
+  .checkingHistory { try $0.expectLinearizable(within: $1) }
 
 /// The test harness for servers that write their persistent state to disk.
-let durableLab = Lab<Submitted<KeyValueServer>>(lesson: 6).checkingHistory { try $0.expectLinearizable(within: $1) }
+let durableLab = Lab<Submitted<KeyValueServer>>(lesson: 6).describing(with: Wording().forStore)
+  .checkingHistory { try $0.expectLinearizable(within: $1) }
 
 /// The client under test.
 typealias SubmittedClient = Submitted<StoreServer>.Client

@@ -13,12 +13,12 @@ import Vocabulary
 typealias StoreServer = ReadingServer<Store, AvailableServer>
 
 /// The test harness for this lesson.
-let lab = Lab<Submitted<StoreServer>>(lesson: 8).checkingHistory { try $0.expectLinearizable(within: $1) }
+let lab = Lab<Submitted<StoreServer>>(lesson: 8).describing(with: Wording().forStore)
+  .checkingHistory { try $0.expectLinearizable(within: $1) }
 
 /// The test harness for servers that write their persistent state to disk.
-let durableLab = Lab<Submitted<Durable<StoreServer>>>(lesson: 8).checkingHistory {
-  try $0.expectLinearizable(within: $1)
-}
+let durableLab = Lab<Submitted<Durable<StoreServer>>>(lesson: 8).describing(with: Wording().forStore)
+  .checkingHistory { try $0.expectLinearizable(within: $1) }
 
 /// A cluster of this lesson's servers.
 typealias Cluster = CheckedCluster<Submitted<StoreServer>>

@@ -28,6 +28,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   package private(set) var schedules: ScheduleSupport<Server>
   /// Creates the cluster of a run, if the servers do not follow Raft's rules.
   private var makeCluster: ClusterFactory?
+  private var wording = Wording()
   /// The conventions that end a run. The reference solution is held to all of them.
   package private(set) var conventions = CodeOrigin.isReference ? Conventions.all : .ignored
   /// The seeds that a randomized scenario runs whatever the seed base is.
@@ -50,7 +51,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// Creates the harness for a lesson.
   public init(lesson: Int) { self.init(lesson, [], RequestHandlers()) }
 
-  private init(_ lesson: Int, _ abilities: [Ability<Server>], _ requests: RequestHandlers<Server>) {
+  init(_ lesson: Int, _ abilities: [Ability<Server>], _ requests: RequestHandlers<Server>) {
     self.lesson = lesson
     self.abilities = abilities
     schedules = ScheduleSupport(requests: requests)
@@ -61,6 +62,13 @@ public struct Lab<Server: RaftServer>: Sendable {
   package func checkingHistory(with check: @escaping @Sendable (CheckedCluster<Server>, Bounds) throws -> Void) -> Lab {
     var lab = self
     lab.schedules.checkHistory = { try check($0, Bounds(steps: 20_000)) }
+    return lab
+  }
+
+  /// Returns a harness whose traces and recordings describe the clients' messages in this way.
+  package func describing(with wording: Wording) -> Lab {
+    var lab = self
+    lab.wording = wording
     return lab
   }
 
@@ -123,8 +131,9 @@ public struct Lab<Server: RaftServer>: Sendable {
     for run: Run, voters: ServerSet?, settings: Settings, link: Link, trace: Trace?
   ) -> CheckedCluster<Server> {
     let initial = voters.map { Configuration(voters: $0, learners: hasLearners ? ServerSet(first: run.servers) : []) }
+    let group = RaftGroup(ServerSet(first: run.servers), configuration: initial)
     return makeCluster?(run.servers, settings, link, run.seed, trace)
-      ?? CheckedCluster(of: run.servers, in: initial, settings: settings, link: link, seed: run.seed, trace: trace)
+      ?? CheckedCluster(groups: [group], wording: wording, settings: settings, link: link, seed: run.seed, trace: trace)
   }
 
   /// Runs a scenario once for each seed.
@@ -369,26 +378,4 @@ public struct Lab<Server: RaftServer>: Sendable {
     let name = "\(lesson)-\(test.replacing("/", with: "-"))-\(run.servers)-\(run.seed)"
     return "\(folder)/\(name)\(FailureFiles.suffix(for: test)).jsonl"
   }
-}
-
-// The servers of later lessons support additional playground commands.
-
-extension Lab where Server: ReplicatedLog {
-  /// Creates the harness for a lesson.
-  public init(lesson: Int) { self.init(lesson, [.propose], .replicating) }
-}
-
-extension Lab where Server: CompactedLog {
-  /// Creates the harness for a lesson.
-  public init(lesson: Int) { self.init(lesson, [.propose, .compact], .compacting) }
-}
-
-extension Lab where Server: Reconfigurable {
-  /// Creates the harness for a lesson.
-  public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove], .reconfiguring) }
-}
-
-extension Lab where Server: LeadershipTransferring {
-  /// Creates the harness for a lesson.
-  public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove, .lead], .transferring) }
 }

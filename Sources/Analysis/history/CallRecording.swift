@@ -10,28 +10,48 @@ struct CallRecording {
     var format: Int?
     var servers: Int?
     var order: Bool?
+    var structured: Bool?
     var by: String?
     var at: Int?
     var cause: Int?
     var property: String?
     var text: String?
     var drawing: String?
+    var kind: String?
+    var fields: [String: String]?
+    var calls: [Bar]?
+  }
+
+  /// A call on the violation's timeline.
+  private struct Bar: Encodable {
+    let by: String
+    let text: String
+    let start: Int
+    let end: Int
+    let pending: Bool
+    let conflict: Bool
   }
 
   private let lines: [Line]
 
   init<Model>(of found: Counterexample<Model>) {
     let moments = found.moments()
-    let beginning = Line(is: "run", format: 1, servers: 0, order: true)
+    let beginning = Line(is: "run", format: 1, servers: 0, order: true, structured: true)
     let calls = zip(1..., moments).map { place, moment in
       let name = "C\(moment.client)"
       let text = moment.isResponse ? "\(name): \(moment.words)" : "\(name) calls: \(moment.words)"
-      return Line(is: moment.isResponse ? "return" : "call", by: name, at: place, text: text)
+      let (type, kind, field) = moment.isResponse ? ("return", "done", "answer") : ("call", "command", "command")
+      return Line(is: type, by: name, at: place, text: text, kind: kind, fields: [field: moment.words])
+    }
+    let bars = found.bars(last: 4).map { bar in
+      Bar(
+        by: "C\(bar.operation.client)", text: bar.text, start: bar.span.lowerBound, end: bar.span.upperBound,
+        pending: bar.operation.response == nil, conflict: bar.isInConflict)
     }
     // So wide is the panel beside the diagram.
     let end = Line(
       is: "violation", cause: moments.count, property: "Linearizability", text: found.description,
-      drawing: found.timeline(width: 66))
+      drawing: found.timeline(width: 66), calls: bars)
     lines = [beginning] + calls + [end]
   }
 

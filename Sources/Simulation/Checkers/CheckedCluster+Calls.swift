@@ -64,22 +64,7 @@ extension CheckedCluster where Server: Service {
     of model: Model.Type = Model.self, including isIncluded: ([UInt8]) -> Bool, input: ([UInt8]) -> Model.Input,
     output: ([UInt8]) -> Model.Output
   ) -> History<Model> {
-    var history = History<Model>()
-    var operations: [Int: Int] = [:]
-    for moment in moments(including: isIncluded) {
-      switch moment {
-      case .began(let place):
-        operations[place] = history.call(input(calls[place].command), by: calls[place].client.number)
-      case .ended(let place):
-        guard let operation = operations[place] else { continue }
-        switch calls[place].outcome {
-        case .done(let result): history.finish(operation, with: output(result))
-        case .refused: history.withdraw(operation)
-        case .unknown, nil: break
-        }
-      }
-    }
-    return history
+    simulation.clients.history(including: { isIncluded($0.command) }, input: input, output: output)
   }
 
   /// Throws unless the history is linearizable. An inconclusive check also fails.
@@ -94,37 +79,6 @@ extension CheckedCluster where Server: Service {
     _ history: History<Model>, _ model: Model, including isIncluded: ([UInt8]) -> Bool,
     bounds: Bounds = Bounds(steps: 3_000_000)
   ) throws(Violation) {
-    switch LinearizabilityChecker(model, bounds: bounds).check(history) {
-    case .linearizable: break
-    case .unknown(let reason):
-      throw Violation(
-        .progress(.coverage), "The checker could not decide whether the calls are linearizable: \(reason).",
-        advice: "Calls without a result make the check expensive. Find out why so many calls get no response.")
-    case .notLinearizable(let found):
-      throw Violation(
-        .safety(.linearizability), "\(found)", drawing: found.timeline(last: 16),
-        at: end(of: found, including: isIncluded))
-    }
-  }
-
-  /// Returns when the offending call ended. The history's logical clock ticks when a call begins or returns a result.
-  private func end<Model: SequentialModel>(of found: Counterexample<Model>, including isIncluded: ([UInt8]) -> Bool)
-    -> Instant?
-  {
-    let ticks = moments(including: isIncluded).filter { moment in
-      guard case .ended(let place) = moment else { return true }
-      guard case .done = calls[place].outcome else { return false }
-      return true
-    }
-    guard case .ended(let place)? = ticks.dropFirst(found.moment).first else { return nil }
-    return calls[place].end
-  }
-
-  private func moments(including isIncluded: ([UInt8]) -> Bool) -> [CallMoment] {
-    simulation.clients.moments.filter { moment in
-      switch moment {
-      case .began(let place), .ended(let place): isIncluded(calls[place].command)
-      }
-    }
+    try simulation.clients.expectLinearizable(history, model, including: { isIncluded($0.command) }, bounds: bounds)
   }
 }

@@ -53,15 +53,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     of count: Int, voters: ServerSet? = nil, settings: Settings = Settings(), link: Link = Link(), seed: UInt64,
     trace: Trace? = nil
   ) {
-    let configuration = voters.map { Configuration(voters: $0) }
-    self.init(of: count, in: configuration, settings: settings, link: link, seed: seed, trace: trace)
-  }
-
-  /// Creates a cluster with any initial configuration. If it is nil, all servers are voters.
-  package init(
-    of count: Int, in configuration: Configuration?, settings: Settings, link: Link, seed: UInt64, trace: Trace?
-  ) {
-    let group = RaftGroup(ServerSet(first: count), configuration: configuration)
+    let group = RaftGroup(ServerSet(first: count), configuration: voters.map { Configuration(voters: $0) })
     self.init(groups: [group], settings: settings, link: link, seed: seed, trace: trace)
   }
 
@@ -112,6 +104,12 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     let (wording, groups) = (wording, groups)
     simulation.world.trace = trace
     simulation.world.trace?.use(wording, groups: groups)
+  }
+
+  /// Adds rules to check. No server may have started yet.
+  package mutating func add(_ rules: RuleGroup<Server>) {
+    ruleSets.append(rules)
+    hasRuleSets = true
   }
 
   /// Replaces the initial configuration and the settings of a single Raft group. No server may have started yet.

@@ -13,6 +13,8 @@ public struct Violation: Error, Hashable {
   public var advice: String { advice(replacingDefault: property.advice) }
   /// A text diagram of the violation, if any.
   public let drawing: String?
+  /// The calls that show that a history is not linearizable.
+  package var calls: [TimelineCall] = []
   /// The time of the offending event, or nil if no single event caused the violation.
   public package(set) var moment: Instant?
   /// The earlier event that the offending one conflicts with, if the rule is about two events.
@@ -119,6 +121,6 @@ extension Recording {
     fail(
       property: violation.property.name, section: violation.property.section, category: violation.category.description,
       explanation: violation.explanation,
-      drawing: violation.drawing, causedAt: violation.moment)
+      drawing: violation.drawing, calls: violation.calls, causedAt: violation.moment)
   }
 }

@@ -37,6 +37,9 @@ extension Wording {
     wording.outcome = { outcome in
       JournalResult(outcome)?.description ?? (outcome == .unknown ? "outcome unknown" : "\(outcome)")
     }
+    wording.decoder.request = { JournalRequest($0)?.data }
+    wording.decoder.response = { JournalReply($0)?.data }
+    wording.decoder.command = { JournalCommand($0)?.description }
     return wording
   }
 }
@@ -58,20 +61,6 @@ extension Presentation {
     ]
     (presentation.hasPeerLinks, presentation.hasTimers, presentation.persistsCommitIndex) = (false, false, true)
     presentation.subjects = []
-    presentation.messageFormats = [
-      MessageFormat("LastPromise", "#{request} LastPromise", label: "LastPromise"),
-      MessageFormat("NewEpoch", "#{request} NewEpoch {epoch}", label: "NewEpoch {epoch}"),
-      MessageFormat("Read", "#{request} Read", label: "Read"),
-      MessageFormat("Start", "#{request} Start segment {segment}, epoch {epoch}", label: "Start"),
-      MessageFormat(
-        "Append", "#{request} Append {edits} at {index} to segment {segment}, epoch {epoch}", label: "Append {edits}"),
-      MessageFormat(
-        "Finalize", "#{request} Finalize segment {segment} before {first index after it}, epoch {epoch}",
-        label: "Finalize"),
-      MessageFormat("Prepare", "#{request} Prepare segment {segment}, epoch {epoch}", label: "Prepare"),
-      MessageFormat("Prepare reply", "#{request} prepared, segment {segment} {edits}, {state}( in epoch {epoch})"),
-      MessageFormat("Accept", "#{request} Accept {edits} as segment {segment}, epoch {epoch}", label: "Accept {edits}"),
-    ]
     presentation.clientRole = { outcome in
       if case .started(_, let epoch)? = JournalResult(outcome) { return ("writer", epoch) }
       return outcome == .unknown ? ("", .zero) : nil

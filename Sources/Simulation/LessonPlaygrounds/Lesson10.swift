@@ -6,6 +6,7 @@ import ShardProtocol
 import ShardRules
 import Shards
 import Simulator
+import StoreHistory
 import Vocabulary
 
 /// The server type that hosts run for lesson 10.
@@ -28,8 +29,16 @@ extension Playground where Server == Lesson10Server {
     let others = count - 1
     let size = others <= maxDataGroups ? 1 : max(3, (others + maxDataGroups - 1) / maxDataGroups)
     let sizes = stride(from: 0, to: others, by: size).map { min(size, others - $0) }
-    let cluster = CheckedCluster<Server>(
+    var cluster = CheckedCluster<Server>(
       shardGroups: [1] + sizes, wording: wording(dataGroups: sizes.count), seed: seed, trace: trace)
+    let history = HistoryRules(
+      command: { if case .store(let command)? = ShardCommand(bytes: $0) { command } else { nil } },
+      result: { if case .result(let result)? = ShardReply(bytes: $0) { result } else { [] } })
+    cluster.add(RuleGroup(history, for: cluster.servers))
+    let cells = cluster.simulation.marks
+    cluster.simulation.marks = { server, id, world in
+      (cells?(server, id, world) ?? []) + (id == directory ? [] : Holes.ignoring { server.marks(ofShard: keyShard) })
+    }
     return Playground(
       on: cluster, clients: Array(repeating: ShardClient(of: [directory]), count: 4),
       abilities: Ability.storeCommands + Ability.adminCommands(for: cluster.shardGroups) + [
@@ -38,7 +47,9 @@ extension Playground where Server == Lesson10Server {
   }
 
   private static func wording(dataGroups count: Int) -> Wording {
-    var wording = ShardWording(command: { StoreCommand.describe($0) }, result: { StoreResult.describe($0) }).wording
+    var words = ShardWording(command: { StoreCommand.describe($0) }, result: { StoreResult.describe($0) })
+    (words.resultLabel, words.focus) = ({ StoreText.label(ofResult: $0) }, keyShard)
+    var wording = words.wording
     let invitation =
       count < 2
       ? "A shard can move only between two data groups, and S1 is the directory. Choose at least 3 servers."

@@ -1,7 +1,9 @@
+import Checkers
 import Holes
 import KeyValue
 import Playground
 import Simulator
+import StoreHistory
 import Vocabulary
 
 /// The server type that hosts run for lesson 6.
@@ -13,6 +15,7 @@ extension Playground where Server == Lesson6Server {
     let invitation = "Have C1 append a value, and drop the response or crash the leader."
     var playground = Playground(
       servers: count, seed: seed, trace: trace, wording: Wording(showing: [], invitation: invitation).forStore,
+      rules: [RuleGroup(HistoryRules(), for: ServerSet(first: count))],
       clients: [Client(of: ServerSet(first: count))], abilities: Ability.store)
     playground.cluster.simulation.marks = { server, _, _ in
       Holes.ignoring { [server.server.machine.mark] + server.sessionMarks(store: server.server.machine) }

@@ -6,6 +6,7 @@ import Persistence
 import Playground
 import Reads
 import Simulator
+import StoreHistory
 import Vocabulary
 
 /// The server type that hosts run for lesson 8.
@@ -18,6 +19,7 @@ extension Playground where Server == Lesson8Server {
     var playground = Playground(
       servers: count, seed: seed, trace: trace,
       wording: Wording(showing: [.reads], invitation: invitation, setup: ["set reads lease"]).forStore,
+      rules: [RuleGroup(HistoryRules(), for: ServerSet(first: count))],
       clients: [ReadingClient<Store>(of: ServerSet(first: count))],
       abilities: Ability.store + [
         .read("read", .linearizable).presented(as: "C2 reads at {target}", button: "Read here"),

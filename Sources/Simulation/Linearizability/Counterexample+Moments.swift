@@ -22,6 +22,6 @@ extension Counterexample {
         (response, Moment(client: operations[index].client, words: words(of: index), isResponse: true))
       }
     }
-    return (invocations + responses).sorted { $0.0 < $1.0 }.map(\.1)
+    return (invocations + responses).sorted { $0.0 < $1.0 }.map { $0.1 }
   }
 }

@@ -9,9 +9,9 @@ struct Excerpt<Model: SequentialModel> {
   private let ranks: [Int: Int]
 
   /// Selects at most `count` operations.
-  init(of found: Counterexample<Model>, last count: Int) {
+  init(of found: Counterexample<Model>, last count: Int, including included: Set<Int> = []) {
     self.found = found
-    let needed = Set([found.responding, found.stuck])
+    let needed = included.union([found.responding, found.stuck])
     let others = found.operations.indices.filter { !needed.contains($0) }.suffix(max(0, count - needed.count))
     shown = (Array(needed) + others).sorted()
     numbers = Dictionary(uniqueKeysWithValues: zip(found.order, 1...))

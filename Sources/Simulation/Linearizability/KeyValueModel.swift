@@ -150,7 +150,7 @@ extension String {
   /// each stays a separate character.
   fileprivate var inOneLine: String {
     let text = String(validating: unicodeScalars.map { UInt8(truncatingIfNeeded: $0.value) }, as: UTF8.self) ?? self
-    return text.unicodeScalars.contains(where: \.breaksLines)
+    return text.unicodeScalars.contains(where: { $0.breaksLines })
       ? text.unicodeScalars.map { $0.breaksLines ? $0.escaped(asASCII: true) : "\($0)" }.joined() : text
   }
 }

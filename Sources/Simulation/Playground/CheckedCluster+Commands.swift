@@ -31,7 +31,9 @@ extension CheckedCluster {
     var answer: String?
     switch command {
     // A client may retry forever, so with all servers down, waiting for a server's event would never end.
-    case .step where running.isEmpty: _ = simulation.turn(until: .distantFuture)
+    case .step where running.isEmpty:
+      _ = simulation.turn(until: .distantFuture)
+      try checkCalls()
     case .step: try step(until: .distantFuture)
     case .run(let duration): try run(for: duration)
     case .deliver(.all): try deliverAll()
@@ -62,6 +64,7 @@ extension CheckedCluster {
       for ability in abilities where ability.verb == verb {
         if case .request(let request) = ability.action { answer = try request(&self, id, value) }
       }
+      try checkCalls()
     case .call(let verb, let id, let values):
       if let command = abilities.command(verb, values) { simulation.call(command, by: id) }
       try checkCalls()

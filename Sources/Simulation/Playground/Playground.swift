@@ -12,7 +12,7 @@ import Holes
 import Simulator
 import Vocabulary
 
-/// An interactive cluster. It executes one command at a time and checks all rules after every event.
+/// An interactive cluster. It executes one command at a time and checks the cluster's rules after every event.
 ///
 /// The same seed and commands produce the same run, whether in a browser or in a test.
 public struct Playground<Server: RaftServer>: Sendable {
@@ -38,14 +38,15 @@ public struct Playground<Server: RaftServer>: Sendable {
     self.init(on: cluster, clients: clients, abilities: abilities)
   }
 
-  /// Creates a playground whose servers the viewer displays as `wording` says.
+  /// Creates a playground whose servers the viewer displays as `wording` says. It checks `rules` as well as Raft's.
   package init(
-    servers count: Int, seed: UInt64, trace: Trace, wording: Wording, clients: [Server.Client] = [],
+    servers count: Int, seed: UInt64, trace: Trace, wording: Wording, rules: [RuleGroup<Server>] = [],
+    clients: [Server.Client] = [],
     abilities: [Ability<Server>] = []
   ) {
     let group = RaftGroup(ServerSet(first: count))
     let cluster = CheckedCluster<Server>(
-      groups: [group], wording: wording, settings: .forPlay, seed: seed, trace: trace)
+      groups: [group], rules: rules, wording: wording, settings: .forPlay, seed: seed, trace: trace)
     self.init(on: cluster, clients: clients, abilities: abilities)
   }
 
@@ -55,7 +56,7 @@ public struct Playground<Server: RaftServer>: Sendable {
     cluster.trace?.recording?.add(orders: verbs)
     cluster.trace?.recording?.add(
       actions: abilities.flatMap { $0.buttons },
-      commands: abilities.compactMap { ability in ability.sentence.map { (ability.verb, $0) } })
+      commands: abilities.compactMap { ability in ability.sentence.map { (ability.verb, $0) } }, clients: clients.count)
     self.cluster.simulation.add(clients)
   }
 

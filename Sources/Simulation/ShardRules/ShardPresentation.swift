@@ -12,40 +12,16 @@ extension Presentation {
     var presentation = Presentation()
     presentation.subjects = []
     presentation.legend = [
-      (.filledCell, "serving (v2: since map 2), or a map’s owner (G1: group 1)"), (.stripedCell, "frozen"),
-      (.emptyCell, "absent, or unchanged in the pending map"),
+      (.filledCell, "shard, with its owner (G1) or version (v2)"), (.stripedCell, "frozen"),
+      (.emptyCell, "absent, or not moving"),
       (.message, "request"), (.reply, "reply (hollow)"), (.refusal, "refusal"), (.lostMessage, "lost message"),
       (.cutLink, "cut link"), (.timer, "election timer"), (.heartbeat, "heartbeat"), (.entries, "log entry"),
     ]
     presentation.captions = [(.logs, "Each group has a log of its own.")]
-    presentation.messageFormats = shardFormats
     presentation.entryLabel = { entry in
       if case .command(let bytes) = entry.content { label(ofLogCommand: bytes, command) } else { nil }
     }
     return presentation
-  }
-
-  private static var shardFormats: [MessageFormat] {
-    let steps = ["Freeze", "Install", "Delete"].map {
-      MessageFormat($0, "#{request} \($0) shard {shard} for map {version}", label: "\($0) {shard}")
-    }
-    let requests = ["Register", "Query", "Status"].map { MessageFormat($0, "#{request} \($0)", label: $0) }
-    let replies = ["ok", "moved", "done"].map { MessageFormat("Reply: \($0)", "#{request} \($0)", label: $0) }
-    let refusals = ["wrong group", "stale", "conflict", "rejected"].map {
-      MessageFormat("Refusal: \($0)", "#{request} \($0)", label: $0)
-    }
-    let others = [
-      MessageFormat("Begin", "#{request} Begin map {version}, call {call}", label: "Begin map {version}"),
-      MessageFormat("Finish", "#{request} Finish map {version}", label: "Finish map {version}"),
-      MessageFormat("Get or write", "#{request} {command} in shard {shard}(, call {call})", label: "{command}"),
-      MessageFormat("Reply: map", "#{request} map {current} is current", label: "map {current}"),
-      MessageFormat(
-        "Reply: maps", "#{request} map {current} is current, map {pending} is pending",
-        label: "maps {current}, {pending}"),
-      MessageFormat("Reply: contents", "#{request} frozen, contents of {size}", label: "contents"),
-      MessageFormat("Reply: value", "#{request} the value {value}", label: "{value}"),
-    ]
-    return steps + requests + replies + refusals + others
   }
 
   /// Describes an entry in the format of lesson 6's `LogCommand`. Returns nil if a design has a format of its own.

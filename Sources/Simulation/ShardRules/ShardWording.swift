@@ -4,19 +4,26 @@ import Vocabulary
 
 /// Describes the messages of a sharded store.
 public struct ShardWording: Sendable {
-  private let command: @Sendable ([UInt8]) -> String
+  let command: @Sendable ([UInt8]) -> String
   private let result: @Sendable ([UInt8]) -> String
+  /// Describes one of the store's results in a few characters.
+  package var resultLabel: @Sendable ([UInt8]) -> String
+  /// The shard that the viewer emphasizes, if any.
+  package var focus: Int?
 
   /// Creates the wording from functions that describe the key-value store's encoded commands and results.
   public init(command: @escaping @Sendable ([UInt8]) -> String, result: @escaping @Sendable ([UInt8]) -> String) {
     self.command = command
     self.result = result
+    resultLabel = result
   }
 
   /// The wording for traces, reports and the viewer.
   public var wording: Wording {
     var wording = Wording()
     wording.presentation = .shards(command: command)
+    wording.presentation?.focusedCell = focus.map { ($0, "shard \($0)") }
+    configure(&wording.decoder)
     wording.request = { message in
       guard case .command(let bytes, _) = message.call, let request = ShardRequest(bytes: bytes) else {
         return message.description

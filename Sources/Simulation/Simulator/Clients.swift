@@ -16,6 +16,8 @@ public struct Clients<Client: ServiceClient>: Sendable {
     var count = 0
     /// The responses that a scripted client has received.
     var responses: [(response: Response, server: ServerID)] = []
+    /// A scripted client's pending reads as indices into `calls`, by request number.
+    var reads: [UInt64: Int] = [:]
   }
 
   /// All calls, in the order in which they began.
@@ -62,9 +64,14 @@ public struct Clients<Client: ServiceClient>: Sendable {
   // MARK: Events
 
   /// Delivers a response to a client, or stores it if the client is scripted.
-  mutating func receive(_ response: Response, from server: ServerID, at id: ClientID) -> [ClientEffect] {
+  mutating func receive(_ response: Response, from server: ServerID, at id: ClientID, now: Instant) -> [ClientEffect] {
     if let effects = slots[id.position].client?.receive(response, from: server) { return effects }
     slots[id.position].responses.append((response, server))
+    if case .done(let result) = response.answer,
+      let place = slots[id.position].reads.removeValue(forKey: response.number)
+    {
+      end(place, with: .done(result), at: now)
+    }
     return []
   }
 
@@ -82,15 +89,25 @@ public struct Clients<Client: ServiceClient>: Sendable {
     return slots[id.position].client?.call(command) ?? []
   }
 
+  /// Adds a scripted client's read to the history. It ends with the first result for its request.
+  mutating func beginRead(_ command: [UInt8], numbered number: UInt64, by id: ClientID, at now: Instant) {
+    slots[id.position].reads[number] = calls.count
+    moments.append(.began(calls.count))
+    calls.append(Call(client: id, command: command, start: now))
+  }
+
   /// Completes a client's oldest pending call. Returns false if it has none.
   mutating func end(_ outcome: CallOutcome, of id: ClientID, at now: Instant) -> Bool {
     guard !slots[id.position].open.isEmpty else { return false }
-    let place = slots[id.position].open.removeFirst()
+    end(slots[id.position].open.removeFirst(), with: outcome, at: now)
+    return true
+  }
+
+  private mutating func end(_ place: Int, with outcome: CallOutcome, at now: Instant) {
     calls[place].outcome = outcome
     calls[place].end = now
     moments.append(.ended(place))
     ended += 1
-    return true
   }
 
   /// Returns the client's next command from the workload, or nil if the client is busy or there is no workload.

@@ -33,20 +33,24 @@ extension Simulation {
   }
 
   /// Sends a scripted client's read over the network. The read needs no session, and is never retried.
+  /// It becomes part of the history unless it is allowed to be stale.
   package mutating func read(_ command: [UInt8], _ consistency: ReadConsistency, from client: ClientID, at id: ServerID)
   {
-    post(.command(command, in: .zero), consistency, from: client, to: id)
+    let number = post(.command(command, in: .zero), consistency, from: client, to: id)
+    if consistency == .linearizable { clients.beginRead(command, numbered: number, by: client, at: world.now) }
   }
 
-  /// Sends a scripted client's next request over the network, once.
+  /// Sends a scripted client's next request over the network, once, and returns its number.
+  @discardableResult
   package mutating func post(
     _ call: Request.Call, _ consistency: ReadConsistency? = nil, from client: ClientID, to id: ServerID
-  ) {
+  ) -> UInt64 {
     clients.make(client)
     world.makeClients(clients.count)
     let sent = world.servers.reduce(0) { $0 + world.traffic(ofRequestsFrom: client, to: $1).messages }
     let request = Request(number: UInt64(sent + 1), call, consistency: consistency)
     world.send(.request(request), between: client, and: id)
+    return request.number
   }
 
   /// Immediately delivers a copy of a request or response that was sent earlier. Returns nil if the receiver is a
@@ -71,7 +75,7 @@ extension Simulation {
   @usableFromInline
   mutating func deliver(_ response: Response, from server: ServerID, to id: ClientID) {
     world.begin(response, from: server, at: id)
-    perform(clients.receive(response, from: server, at: id), of: id)
+    perform(clients.receive(response, from: server, at: id, now: world.now), of: id)
   }
 
   @usableFromInline

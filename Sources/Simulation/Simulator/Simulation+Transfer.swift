@@ -9,7 +9,7 @@ extension Simulation where Server: LeadershipTransferring {
     guard world.handlesEvents(id) else { return nil }
     world.begin(.transfer(to: target), at: id)
     guard let (answer, effects) = servers[id.position]?.transferLeadership(to: target) else { return nil }
-    world.note("\(id) replies to the administrator: \(answer)")
+    world.note("\(id) replies to the administrator: \(answer)", RecordData(answer, by: id))
     return (answer, conclude(.transfer(to: target), at: id, asked: effects))
   }
 }

@@ -144,10 +144,10 @@ public struct Trace: Sendable {
     recorder?.arriving = number
   }
 
-  mutating func add(_ activity: Activity, at time: Instant) {
+  mutating func add(_ activity: Activity, noteData: RecordData? = nil, at time: Instant) {
     addOutput(before: activity)
     recorder?.add(activity, at: time)
-    append(activity, at: time)
+    append(activity, noteData: noteData, at: time)
   }
 
   /// Adds what the code under test has printed since the last record. `next` is nil at the end of the run.
@@ -158,8 +158,8 @@ public struct Trace: Sendable {
     recording?.arriving = arriving
   }
 
-  private mutating func append(_ activity: Activity, at time: Instant) {
-    recording?.add(activity, at: time, in: chart)
+  private mutating func append(_ activity: Activity, noteData: RecordData? = nil, at time: Instant) {
+    recording?.add(activity, noteData: noteData, at: time, in: chart)
     guard !isOnlyRecorded else { return }
     let record = Record(time: time, activity: activity)
     records.append(record)

@@ -17,6 +17,7 @@ public struct Wording: Sendable {
   public var command: @Sendable ([UInt8]) -> String = { Entry.Content.command($0).description }
   /// Describes an outcome that a client reports to its user.
   public var outcome: @Sendable (CallOutcome) -> String = { $0.description }
+  package var decoder = ServiceDecoder()
 
   /// Creates the default wording.
   public init() {}

@@ -68,7 +68,8 @@ extension World {
       trace?.add(.announced(outcome, id), at: now)
       outcomes.append(outcome)
     case .reportTransfer(let outcome):
-      trace?.add(.noted("\(id) reports to the administrator: \(outcome)"), at: now)
+      trace?.add(
+        .noted("\(id) reports to the administrator: \(outcome)"), noteData: RecordData(outcome, by: id), at: now)
       transferOutcomes.append(outcome)
     }
     return true

@@ -56,7 +56,7 @@ extension World {
   /// Makes a server crash between its next write and the sync.
   package mutating func crashBeforeSync(_ id: ServerID) {
     machines[id.position].crashesBeforeSync = true
-    note("\(id) will crash before its next sync")
+    note("\(id) will crash before its next sync", RecordData("willCrash", [.text("server", id.description)]))
   }
 
   /// Pauses a server. It handles no events, but its clock keeps running.
@@ -104,6 +104,6 @@ extension World {
       machines[place].effectsBeforeCrash = nil
       machines[place].crashesBeforeSync = false
     }
-    note("all faults are healed")
+    note("all faults are healed", RecordData("healed"))
   }
 }

@@ -52,9 +52,12 @@ extension World {
   }
 
   /// Adds a note to the trace.
-  public mutating func note(_ words: @autoclosure () -> String) {
+  public mutating func note(_ words: @autoclosure () -> String) { note(words(), nil) }
+
+  /// Adds a note with the data that the viewer needs to draw it.
+  mutating func note(_ words: @autoclosure () -> String, _ data: @autoclosure () -> RecordData?) {
     guard trace != nil else { return }
-    trace?.add(.noted(words()), at: now)
+    trace?.add(.noted(words()), noteData: data(), at: now)
     let (network, servers) = (network, servers)
     trace?.recording?.add(network, of: servers)
   }

@@ -1,6 +1,6 @@
-// The StoreHistory module connects lesson 6's key-value store to the linearizability checker. The simulator records
-// commands and results as bytes, and the initializers in this file decode them into the inputs and outputs of
-// `KeyValueModel`. As a separate module, it keeps the checker from depending on a lesson.
+// The StoreHistory module connects lesson 6's key-value store to the simulator and the linearizability checker, so
+// that neither depends on a lesson. The simulator records commands and results as bytes. The initializers in this file
+// decode them for `KeyValueModel`, `HistoryRules` checks them during a run, and `Wording.forStore` describes them.
 
 import KeyValue
 import Linearizability

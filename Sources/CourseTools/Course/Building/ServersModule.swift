@@ -20,7 +20,9 @@ package struct ServersModule {
 
   private static let exports = "begin order obey recorded recorded_length"
   /// The modules that do not depend on a lesson, in dependency order.
-  private static let surroundings = ["Vocabulary", "Bytes", "Holes", "Simulator", "Checkers", "Playground"]
+  private static let surroundings = [
+    "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Checkers", "Playground",
+  ]
   private static let playgrounds = Layout.folder(of: "LessonPlaygrounds")
   private static let script = "\(Layout.folder(of: "WebAssembly"))/build"
   /// The build script's exit status if the toolchain cannot target WebAssembly.
@@ -63,10 +65,12 @@ package struct ServersModule {
       "\($0.name)=\(own.contains($0) ? $0.labFolder : $0.sourceFolder)"
     }
     let entries = lessons.map { ",\(Self.playgrounds)/Lesson\($0.number).swift,-DLESSON_\($0.number)" }
-    let shared = ["WebAssembly/Exports", "LessonPlayground", "StorePresentation"].map {
+    let shared = ["WebAssembly/Exports", "LessonPlayground", "StorePresentation", "SlotPresentation"].map {
       "\(Self.playgrounds)/\($0).swift"
     }
     let servers = "Servers=\(shared.joined(separator: ","))\(entries.joined())\(isOptimized ? ",-Osize" : "")"
-    return (Self.surroundings + needed.flatMap(\.modules)).map { "\($0)=\(Layout.folder(of: $0))" } + stack + [servers]
+    func provided(_ names: [String]) -> [String] { names.map { "\($0)=\(Layout.folder(of: $0))" } }
+    let history = needed.contains { $0.name == "KeyValue" } ? ["StoreHistory"] : []
+    return provided(Self.surroundings + needed.flatMap(\.modules)) + stack + provided(history) + [servers]
   }
 }

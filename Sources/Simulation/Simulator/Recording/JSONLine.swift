@@ -90,7 +90,41 @@ struct JSONLine {
     return self
   }
 
+  /// Adds the members `kind`, `fields`, `label` and `refusal`, as far as they are not empty.
+  consuming func with(_ data: RecordData?) -> JSONLine {
+    guard let data else { return self }
+    var line = with("kind", data.kind)
+    if !data.fields.isEmpty {
+      line.key("fields")
+      line.object(data.fields)
+    }
+    if !data.label.isEmpty { line = line.with("label", data.label) }
+    return data.isRefusal ? line.with("refusal", true) : line
+  }
+
   // MARK: Values
+
+  /// Adds an object.
+  mutating func object(_ fields: [RecordData.Field]) {
+    separate()
+    bytes.append(UInt8(ascii: "{"))
+    for field in fields {
+      string(field.name)
+      bytes.append(UInt8(ascii: ":"))
+      switch field.value {
+      case .number(let value): number(value)
+      case .text(let text): string(text)
+      case .flag(let flag): bytes += (flag ? "true" : "false").utf8
+      case .servers(let servers): list { $0.names(of: servers) }
+      }
+    }
+    bytes.append(UInt8(ascii: "}"))
+  }
+
+  /// Adds the name of each server.
+  mutating func names(of servers: ServerSet) {
+    for id in servers { name(.server(id)) }
+  }
 
   /// Adds an array. `write` adds the elements.
   mutating func list(_ write: (inout JSONLine) -> Void) {

@@ -162,6 +162,8 @@ public struct Presentation: Sendable {
   /// Returns the role that a client has after an outcome and the term in which it has it, or nil if its role is
   /// unchanged. An empty name ends the role. A client is fenced once a majority of the servers is in a later term.
   public var clientRole: @Sendable (CallOutcome) -> (name: String, term: Term)? = { _ in nil }
+  /// The one cell of each `Mark.cells` that scenarios show outside the expert view. Nil shows all.
+  package var focusedCell: (position: Int, title: String)?
 
   /// Creates the presentation of Raft servers.
   public init() {}

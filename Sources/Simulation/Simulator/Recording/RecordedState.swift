@@ -30,7 +30,10 @@ struct RecordedState: Hashable, Sendable {
     }
     if view.configuration != before?.configuration, let configuration = view.configuration {
       line = line.with("configuration", configuration.description)
+        .with("voters") { line in for group in configuration.groups { line.list { $0.names(of: group) } } }
+        .with("learners") { $0.names(of: configuration.learners) }
     }
+    if view.isSticky != before?.isSticky ?? false { line = line.with("sticky", view.isSticky) }
     if view.base != before?.base {
       line = line.with("base") {
         $0.number(view.base.index.number)
@@ -48,7 +51,7 @@ struct RecordedState: Hashable, Sendable {
     switch role {
     case .follower(let leader): line.with("role", "follower").with("leader", leader)
     case .candidate(let votes):
-      line.with("role", "candidate").with("votes") { for voter in votes { $0.name(.server(voter)) } }
+      line.with("role", "candidate").with("votes") { $0.names(of: votes) }
     case .leader: line.with("role", "leader")
     }
   }
@@ -58,14 +61,28 @@ struct RecordedState: Hashable, Sendable {
     -> JSONLine
   {
     let kept = lastCommonIndex(with: earlier)
-    return line.with("kept", kept).with("added") { line in
-      for entry in entries[(kept + 1 - firstIndex)...] {
+    let added = entries[(kept + 1 - firstIndex)...]
+    let contents = zip(added, (kept + 1)...).map { Self.contents(of: $0, at: $1) }
+    return line.with("kept", kept).with("contents", contents).with("added") { line in
+      for entry in added {
         line.list {
           $0.number(entry.term.number)
           $0.string(entry.content.description)
           if let label = presentation?.entryLabel(entry) { $0.string(label) }
         }
       }
+    }
+  }
+
+  /// The entry's kind, followed by its command if that is short text.
+  private static func contents(of entry: Entry, at index: Int) -> [String] {
+    switch entry.content {
+    case .noop: return ["noop"]
+    case .configuration(let configuration): return [configuration.isJoint ? "joint" : "configuration"]
+    case .command(let bytes):
+      // An entry of a prepared log contains its own position, which its cell already shows.
+      guard let label = bytes.label, label != "\(entry.term).\(index)" else { return ["command"] }
+      return ["command", label]
     }
   }
 

@@ -8,7 +8,7 @@ extension Recording {
       write(JSONLine("names").with("server", names.server).with("term", names.term).finished())
     }
     if let presentation = wording.presentation {
-      let line = JSONLine("presentation")
+      var line = JSONLine("presentation")
         .with("legend", presentation.legend.map { [$0.symbol.rawValue, $0.text] })
         .with("captions", presentation.captions.map { [$0.caption.rawValue, $0.text] })
         .with("hasPeerLinks", presentation.hasPeerLinks).with("hasTimers", presentation.hasTimers)
@@ -16,6 +16,12 @@ extension Recording {
         .with("subjects") { for subject in presentation.subjects { $0.string(subject.rawValue) } }
         .with("messages", presentation.messageFormats.map { [$0.name, $0.pattern, $0.label] })
         .with("setup") { for command in presentation.setup { $0.string(command) } }
+      if let cell = presentation.focusedCell {
+        line = line.with("focusedCell") {
+          $0.number(cell.position)
+          $0.string(cell.title)
+        }
+      }
       write(line.finished())
     }
     guard groups.count > 1 else { return }
@@ -23,13 +29,13 @@ extension Recording {
     write(JSONLine("presentation").with("groups", rows).finished())
   }
 
-  /// Records the buttons for a playground's commands, and the sentence that describes each command.
-  package func add(actions: [Presentation.Action], commands: [(verb: String, sentence: String)]) {
+  /// Records the buttons for a playground's commands, the sentence that describes each command, and its clients.
+  package func add(actions: [Presentation.Action], commands: [(verb: String, sentence: String)], clients: Int) {
     guard !actions.isEmpty || !commands.isEmpty else { return }
     let line = JSONLine("presentation")
       .with("actions", actions.filter { !$0.isExpert }.map { [$0.label, $0.command, $0.target.rawValue] })
       .with("expertActions", actions.filter { $0.isExpert }.map { [$0.label, $0.command, $0.target.rawValue] })
-      .with("commands", commands.map { [$0.verb, $0.sentence] })
+      .with("commands", commands.map { [$0.verb, $0.sentence] }).with("clients", clients)
     write(line.finished())
   }
 }

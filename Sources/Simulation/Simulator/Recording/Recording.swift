@@ -13,8 +13,8 @@ public struct Recording: Sendable {
   private var moment: Instant?
   /// The subject of the previous line.
   private var actor: JSONLine.Actor?
-  /// The description of the last sent message. It is omitted from the next line if it is the same.
-  private var lastWords = ""
+  /// The description and the data of the last sent message. They are omitted from the next line if they are the same.
+  private var lastSent: (words: String, data: RecordData)?
   private var states: [RecordedState?]
   private var marks: [[Presentation.Mark]?]
   private var cutLinks: [[String]] = []
@@ -24,7 +24,7 @@ public struct Recording: Sendable {
     self.write = write
     states = Array(repeating: nil, count: count)
     marks = Array(repeating: nil, count: count)
-    write(JSONLine("run").with("format", 1).with("servers", count).finished())
+    write(JSONLine("run").with("format", 1).with("servers", count).with("structured", true).finished())
   }
 
   /// Records the verbs of the additional playground commands that these servers support.
@@ -47,23 +47,29 @@ public struct Recording: Sendable {
   /// Records a violation together with the category of the check that failed.
   package func fail(
     property: String, section: String, category: String?, explanation: String, drawing: String?,
-    causedAt moment: Instant?
+    calls: [TimelineCall] = [], causedAt moment: Instant?
   ) {
     var line = JSONLine("violation").with("property", property).with("section", section).with("text", explanation)
     if let category { line = line.with("category", category) }
     if let drawing { line = line.with("drawing", drawing) }
+    if !calls.isEmpty { line = line.with("calls") { for call in calls { $0.object(call.fields) } } }
     if let moment { line = line.with("cause", moment.nanoseconds) }
     write(line.finished())
   }
 
   /// Records an event or effect, using the chart's description. Records that the next state line implies are skipped.
-  mutating func add(_ activity: Trace.Activity, at time: Instant, in chart: Chart) {
+  ///
+  /// - Parameter noteData: the data of a note, which the activity has only as text.
+  mutating func add(_ activity: Trace.Activity, noteData: RecordData?, at time: Instant, in chart: Chart) {
     if case .crashed(let id) = activity { (states[id.position], marks[id.position]) = (nil, nil) }
-    if let (line, words) = activity.sending(chart.wording) {
-      add(words == lastWords ? line : line.with("text", words), at: time)
-      lastWords = words
+    if let (line, words, data) = activity.sending(chart.wording) {
+      let isRepeated = lastSent?.words == words && lastSent?.data == data
+      add(isRepeated ? line : line.with("text", words).with(data), at: time)
+      lastSent = (words, data)
     } else if let line = activity.line(arriving: arriving, in: chart) {
-      add(line, at: time)
+      // The data of a numbered message is in the line that sent it.
+      let data = noteData ?? (arriving != nil && activity.isReceipt ? nil : RecordData(activity, chart.wording))
+      add(line.with(data), at: time)
     }
     arriving = nil
   }

@@ -26,13 +26,21 @@ extension Trace.Activity {
     }
   }
 
-  /// Returns the line and description for a sent message, or nil for any other record.
-  func sending(_ wording: Wording) -> (line: JSONLine, words: String)? {
+  /// Whether a server or a client receives a message.
+  var isReceipt: Bool {
+    switch self {
+    case .met(.message, _), .met(.request, _), .responded: true
+    default: false
+    }
+  }
+
+  /// Returns the line, description and data for a sent message, or nil for any other record.
+  func sending(_ wording: Wording) -> (line: JSONLine, words: String, data: RecordData)? {
     switch self {
     case .sent(let envelope):
       let (message, receiver) = (envelope.message, envelope.receiver)
       let line = JSONLine("send", by: envelope.sender).with("to", receiver).with("n", envelope.number)
-      return (line.with("term", message.term.number), message.description)
+      return (line.with("term", message.term.number), message.description, RecordData(message))
     case .clientMessageSent(let envelope):
       switch envelope.content {
       case .request(let request):
@@ -43,10 +51,10 @@ extension Trace.Activity {
             $0.string(label)
           }
         }
-        return (line, wording.request(request))
+        return (line, wording.request(request), RecordData(request, wording))
       case .response(let response):
         let line = JSONLine("send", by: envelope.server).with("to", envelope.client).with("n", envelope.number)
-        return (line, wording.response(response))
+        return (line, wording.response(response), RecordData(response, wording))
       }
     default: return nil
     }
@@ -57,8 +65,9 @@ extension Trace.Activity {
     var words: String { chart.words(for: self) }
     return switch self {
     case .called(_, let id): JSONLine("call", by: id).with("text", words)
-    case .responded(_, let server, let id):
+    case .responded(let response, let server, let id):
       JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", server).with("text", words) }
+        .with(clientState: chart.wording.decoder.clientState(response))
     case .retried(let id): JSONLine("timeout", by: id).with("timer", "retry")
     case .reported(let outcome, let id):
       JSONLine("return", by: id).with("text", words).with(role: chart.wording.presentation?.clientRole(outcome))
@@ -98,6 +107,15 @@ extension JSONLine {
     return with("clientRole") {
       $0.string(role.name)
       $0.number(role.term.number)
+    }
+  }
+
+  /// Adds what a client has learned, if anything.
+  fileprivate consuming func with(clientState state: (text: String, version: Int)?) -> JSONLine {
+    guard let state else { return self }
+    return with("clientState") {
+      $0.string(state.text)
+      $0.number(state.version)
     }
   }
 

@@ -1,0 +1,70 @@
+import Linearizability
+import Simulator
+import Vocabulary
+
+/// The linearizability check of the clients' calls. `CheckedCluster` documents both methods.
+extension Clients {
+  package func history<Model: SequentialModel>(
+    including isIncluded: (Call) -> Bool, input: ([UInt8]) -> Model.Input, output: ([UInt8]) -> Model.Output
+  ) -> History<Model> {
+    var history = History<Model>()
+    var operations: [Int: Int] = [:]
+    for moment in moments(including: isIncluded) {
+      switch moment {
+      case .began(let place):
+        operations[place] = history.call(input(calls[place].command), by: calls[place].client.number)
+      case .ended(let place):
+        guard let operation = operations[place] else { continue }
+        switch calls[place].outcome {
+        case .done(let result): history.finish(operation, with: output(result))
+        case .refused: history.withdraw(operation)
+        case .unknown, nil: break
+        }
+      }
+    }
+    return history
+  }
+
+  package func expectLinearizable<Model: SequentialModel>(
+    _ history: History<Model>, _ model: Model, including isIncluded: (Call) -> Bool, bounds: Bounds
+  ) throws(Violation) {
+    switch LinearizabilityChecker(model, bounds: bounds).check(history) {
+    case .linearizable: break
+    case .unknown(let reason):
+      throw Violation(
+        .progress(.coverage), "The checker could not decide whether the calls are linearizable: \(reason).",
+        advice: "Calls without a result make the check expensive. Find out why so many calls get no response.")
+    case .notLinearizable(let found):
+      var violation = Violation(
+        .safety(.linearizability), "\(found)", drawing: found.timeline(last: 16),
+        at: end(of: found, including: isIncluded))
+      violation.calls = found.bars(last: 4).map { bar in
+        TimelineCall(
+          client: bar.operation.client, text: bar.text, span: bar.span,
+          isPending: bar.operation.response == nil, isInConflict: bar.isInConflict)
+      }
+      throw violation
+    }
+  }
+
+  /// Returns when the offending call ended. The history's logical clock ticks when a call begins or returns a result.
+  private func end<Model: SequentialModel>(of found: Counterexample<Model>, including isIncluded: (Call) -> Bool)
+    -> Instant?
+  {
+    let ticks = moments(including: isIncluded).filter { moment in
+      guard case .ended(let place) = moment else { return true }
+      guard case .done = calls[place].outcome else { return false }
+      return true
+    }
+    guard case .ended(let place)? = ticks.dropFirst(found.moment).first else { return nil }
+    return calls[place].end
+  }
+
+  private func moments(including isIncluded: (Call) -> Bool) -> [CallMoment] {
+    moments.filter { moment in
+      switch moment {
+      case .began(let place), .ended(let place): isIncluded(calls[place])
+      }
+    }
+  }
+}

@@ -1,0 +1,30 @@
+extension Counterexample {
+  /// An operation on a timeline.
+  package struct Bar {
+    package let operation: History<Model>.Operation
+    package let text: String
+    /// The ranks of the invocation and the response among those on the timeline.
+    package let span: ClosedRange<Int>
+    package let isInConflict: Bool
+  }
+
+  /// Returns the operations that conflict, and the latest others up to a total of `count`.
+  package func bars(last count: Int) -> [Bar] {
+    let conflict = conflict
+    let excerpt = Excerpt(of: self, last: count, including: conflict)
+    return excerpt.shown.map { index in
+      let (start, end) = excerpt.span(of: index)
+      return Bar(
+        operation: operations[index], text: words(of: index), span: start...end, isInConflict: conflict.contains(index))
+    }
+  }
+
+  /// The operations without a valid position, and those that fixed the state which contradicts them.
+  private var conflict: Set<Int> {
+    func precedes(_ index: Int) -> Bool { operations[index].response ?? .max < operations[stuck].invocation }
+    let write = order.last { !model.isRead(operations[$0].input, answering: operations[$0].output) }
+    // A concurrent write could have come later, unless an earlier operation has already observed it.
+    let witness = write.map(precedes) == false ? order.last(where: precedes) : nil
+    return Set([responding, stuck, write, witness].compactMap { $0 })
+  }
+}

@@ -1,0 +1,25 @@
+// The servers of later lessons support additional playground commands.
+
+import Playground
+import Schedules
+import Vocabulary
+
+extension Lab where Server: ReplicatedLog {
+  /// Creates the harness for a lesson.
+  public init(lesson: Int) { self.init(lesson, [.propose], .replicating) }
+}
+
+extension Lab where Server: CompactedLog {
+  /// Creates the harness for a lesson.
+  public init(lesson: Int) { self.init(lesson, [.propose, .compact], .compacting) }
+}
+
+extension Lab where Server: Reconfigurable {
+  /// Creates the harness for a lesson.
+  public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove], .reconfiguring) }
+}
+
+extension Lab where Server: LeadershipTransferring {
+  /// Creates the harness for a lesson.
+  public init(lesson: Int) { self.init(lesson, [.propose, .compact, .add, .remove, .lead], .transferring) }
+}
