@@ -53,6 +53,9 @@ package struct StoryFile: Encodable {
       }
   }
 
+  /// The text without the comments that direct the viewer, such as `<!-- setup -->`.
+  package var readableText: String { text.replacing(/(?ms)^ *<!--.*?-->\n*/, with: "") }
+
   package static func recordingPath(of path: String) -> String {
     "\(recordingFolder)\(path.dropFirst(folder.count).dropLast(".md".count)).txt"
   }

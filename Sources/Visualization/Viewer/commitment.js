@@ -6,13 +6,13 @@
 // Servers that are not Raft's have no leader. If their lesson asks for it, an entry counts once a majority stores it in
 // the same term, and its copies keep counting if a recovery gives them a new term.
 
-import { isMajority, parseConfiguration } from "./configuration.js";
+import { configurationOf, isMajority } from "./configuration.js";
 
 /** @import { Line, Server } from "./types.js" */
 
 /**
  * What a leader could know if every reply reached it at once.
- * @typedef {{ leader: string, configuration?: string, acknowledged: Map<string, number> }} Leadership
+ * @typedef {{ leader: string, groups: string[][], acknowledged: Map<string, number> }} Leadership
  */
 
 export class Commitment {
@@ -41,7 +41,7 @@ export class Commitment {
    * @param {Line} line
    * @param {number} event
    */
-  note({ is, by = "", text = "", index: applied }, event) {
+  note({ is, by = "", kind, fields, index: applied }, event) {
     /** @type {Server | undefined} */
     const server = this.run.latest?.servers.get(by);
     if (!server) return;
@@ -50,13 +50,14 @@ export class Commitment {
     if (is === "state" && server.role === "leader") {
       const key = this.key(server, server.term);
       const acknowledged = this.leaderships.get(key)?.acknowledged ?? new Map();
-      this.leaderships.set(key, { leader: by, configuration: server.configuration, acknowledged });
+      const { groups } = configurationOf(server, this.run.presentation.peers(by, this.run.servers));
+      this.leaderships.set(key, { leader: by, groups, acknowledged });
     }
     // An entry that a faulty server applies counts too, so that the picture shows when it is lost. A commit index does
     // not count, because a sole voter advances it before it syncs the entry.
     if (is === "apply") this.add(server, applied ?? 0, event);
-    const index = is === "send" && text.match(/^AppendEntries matched through (\d+)/)?.[1];
-    if (index) this.acknowledge(server, Number(index), event);
+    const index = is === "send" && kind === "AppendEntriesReply" && fields?.matchIndex;
+    if (index) this.acknowledge(server, index, event);
   }
 
   /**
@@ -67,9 +68,8 @@ export class Commitment {
   acknowledge(follower, index, event) {
     const leadership = this.leaderships.get(this.key(follower, follower.term));
     if (!leadership || index <= (leadership.acknowledged.get(follower.name) ?? 0)) return;
-    const { leader, configuration, acknowledged } = leadership;
+    const { leader, groups, acknowledged } = leadership;
     acknowledged.set(follower.name, index);
-    const { groups } = parseConfiguration(configuration, this.run.presentation.peers(leader, this.run.servers));
     for (const last of acknowledged.values()) {
       const hasIt = (/** @type {string} */ name) => name === leader || (acknowledged.get(name) ?? 0) >= last;
       const isOfTerm = last <= index && follower.termAt(last) === follower.term;

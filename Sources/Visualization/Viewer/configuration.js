@@ -1,6 +1,6 @@
 // The voters and learners of a Raft group.
 
-/** @import { Server } from "./types.js" */
+/** @import { Entry, Server } from "./types.js" */
 
 /**
  * `groups` has the old and the new voters during joint consensus, and otherwise a single list.
@@ -8,15 +8,13 @@
  */
 
 /**
- * @param {string | undefined} text As recorded: `{S1, S2} and {S2, S3}, learners {S4}`.
- * @param {string[]} peers The voters if the servers have no configuration.
+ * @param {Server | undefined} server
+ * @param {string[]} peers The voters if the server has no configuration.
  * @returns {Configuration}
  */
-export function parseConfiguration(text, peers) {
-  if (text === undefined) return { groups: [peers], voters: peers, learners: [] };
-  const names = (/** @type {string} */ part) => [...part.match(/S\d+/g) ?? []];
-  const [voters, learners = ""] = text.split("learners");
-  return { groups: voters.split(" and ").map(names), voters: [...new Set(names(voters))], learners: names(learners) };
+export function configurationOf(server, peers) {
+  const { voters: groups = [peers], learners = [] } = server ?? {};
+  return { groups, voters: [...new Set(groups.flat())], learners };
 }
 
 /**
@@ -26,9 +24,9 @@ export function parseConfiguration(text, peers) {
  */
 export function latestConfiguration(servers) {
   const lastTerm = (/** @type {Server} */ server) => server.termAt(server.lastIndex) ?? 0;
-  const [latest] = servers.filter(server => server.isUp && server.configuration !== "no voters")
+  const [latest] = servers.filter(server => server.isUp && server.voters?.length !== 0)
     .sort((one, other) => lastTerm(other) - lastTerm(one) || other.lastIndex - one.lastIndex);
-  return parseConfiguration((latestIn("leader", servers) ?? latest)?.configuration, servers.map(({ name }) => name));
+  return configurationOf(latestIn("leader", servers) ?? latest, servers.map(({ name }) => name));
 }
 
 /**
@@ -48,4 +46,12 @@ export function latestIn(role, servers) {
  */
 export function isMajority(group, counts) {
   return 2 * group.filter(counts).length > group.length;
+}
+
+/**
+ * @param {Entry} entry
+ * @returns {boolean}
+ */
+export function isConfiguration([, , , kind]) {
+  return kind === "configuration" || kind === "joint";
 }

@@ -51,6 +51,15 @@ export function svg(tag, attributes = {}, ...children) {
   return element;
 }
 
+/**
+ * Unlike `checkVisibility`, this also notices a hidden SVG group.
+ * @param {Element | null} element
+ * @returns {boolean}
+ */
+export function isDisplayed(element) {
+  return !element || (getComputedStyle(element).display !== "none" && isDisplayed(element.parentElement));
+}
+
 /** @returns {boolean} */
 export function prefersReducedMotion() {
   return matchMedia("(prefers-reduced-motion: reduce)").matches;

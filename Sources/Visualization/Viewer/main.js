@@ -4,6 +4,7 @@ import { linkEvents, readAddress } from "./address.js";
 import "./cluster/stage.js";
 import "./commitment.js";
 import { find, isEmbedded, prefersReducedMotion } from "./dom.js";
+import "./legacy.js";
 import "./requests.js";
 import { openAddress } from "./scenarios/links.js";
 import { Playground } from "./scenarios/playground.js";
@@ -28,6 +29,12 @@ function listenToKeys(viewer, playground) {
     const { key } = event;
     const target = /** @type {Element} */ (event.target);
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+    // A presentation remote sends these keys, whichever control has the focus.
+    const page = { PageUp: -1, PageDown: 1 }[key];
+    if (page && playground?.scenario && !viewer.quizNow) {
+      event.preventDefault();
+      return playground.move(page);
+    }
     if (target.closest("input:not([name=time]), select, .site-bar")) return;
     if (key === " " && target.closest("button")) return;
     // These keys scroll the page, unless the sequence diagram is shown.
@@ -51,7 +58,7 @@ function showRecording(lines) {
   const isHistory = run.servers.length === 0;
   viewer.element.classList.toggle("history", isHistory);
   if (isHistory) stage.setView("sequence");
-  stage.setExpert(isHistory || run.violation?.drawing !== undefined);
+  stage.setExpert(isHistory || (run.violation?.drawing !== undefined && !run.violation.calls));
   viewer.announcesViolation = true;
   if (linkEvents(viewer)) return;
   const { timeline } = stage.playback;

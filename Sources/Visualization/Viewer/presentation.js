@@ -25,6 +25,10 @@ class Presentation {
     this.messageFormats = [];
     /** @type {string[]} The commands that free play executes before it starts the servers. */
     this.setup = [];
+    /** @type {string[]} A playground's clients, whether or not they have appeared. */
+    this.clients = [];
+    /** @type {[position: number, title: string] | undefined} The one cell of each row that a scenario shows. */
+    this.focusedCell = undefined;
     this.hasPeerLinks = true;
     this.hasTimers = true;
     this.persistsCommitIndex = false;
@@ -62,6 +66,8 @@ class Presentation {
     this.subjects = traits.subjects ?? this.subjects;
     this.messageFormats = traits.messages ?? this.messageFormats;
     this.setup = traits.setup ?? this.setup;
+    this.focusedCell = traits.focusedCell ?? this.focusedCell;
+    if (traits.clients) this.clients = Array.from({ length: traits.clients }, (_, place) => `C${place + 1}`);
     for (const action of [...actions, ...expertActions]) {
       const [label, command, target = "running"] = action;
       this.actions.push({ label, command, target, isExpert: expertActions.includes(action) });

@@ -8,12 +8,23 @@ const [questionsOfQuiz, eventsOfQuiz] = [8, 600];
 class Question {
   constructor(event, text, answers, right, why) { Object.assign(this, { event, text, answers, right, why }); }
 
+  /**
+   * Whether a run is about elections or replication, which is all that the questions cover. The answers are what the
+   * servers did, so faulty servers would teach wrong ones.
+   * @param {Run} run
+   * @returns {boolean}
+   */
+  static suits({ presentation, violation, latest }) {
+    const isOfLaterLesson = server => server.voters || server.base[0] > 0 || server.hasWritten;
+    return !violation && !presentation.serverName && presentation.groups.length < 2
+      && (presentation.shows("votes") || presentation.shows("progress"))
+      && ![...latest.servers.values()].some(isOfLaterLesson);
+  }
+
   /** A few questions that the events of a run lead to, with as many different answers as there are. */
   static some(run) {
-    // The answers are what the servers did, so faulty servers would teach wrong ones.
-    if (run.violation) return [];
-    const telling = /^(RequestVote,|AppendEntries[, ]|vote granted)/;
-    const events = run.events.filter(event => telling.test(Question.message(event, run)?.text));
+    const isTelling = message => message && message.fields.entries !== 0;
+    const events = run.events.filter(event => isTelling(Question.message(event, run)));
     const stride = Math.ceil(events.length / eventsOfQuiz);
     const questions = events.filter((_, place) => place % stride === 0)
       .map(event => Question.about(event, run)).filter(Boolean);
@@ -39,24 +50,24 @@ class Question {
   /** The question about an event, or null if there is nothing to predict. */
   static about(event, run) {
     const message = Question.message(event, run);
-    const reply = event.lines.find(line => line.is === "send" && line.to === message.by)?.text ?? "";
+    const reply = event.lines.find(line => line.is === "send" && line.to === message.by);
     const [before, after] = [event.number - 1, event.number]
       .map(number => run.worldAfter(number).servers.get(event.by));
-    if (message.text.startsWith("RequestVote") && reply.startsWith("vote"))
+    if (message.kind === "RequestVote" && reply?.kind === "RequestVoteReply")
       return Question.vote(event, message, reply, before);
-    if (message.text === "vote granted" && before.role === "candidate")
+    if (message.kind === "RequestVoteReply" && !message.refusal && before.role === "candidate")
       return Question.election(event, message, before, after, run.servers.length);
-    if (message.text.startsWith("AppendEntries,") && /matched|conflict/.test(reply))
+    if (message.kind === "AppendEntries" && reply?.kind === "AppendEntriesReply" && reply.term === message.term)
       return Question.consistency(event, message, reply, before);
     const breaksRule = after.commit > before.commit && after.termAt(after.commit) !== after.term;
     const isOpen = before.role === "leader" && before.commit < before.lastIndex && !breaksRule;
-    if (message.text.startsWith("AppendEntries matched") && isOpen)
+    if (message.kind === "AppendEntriesReply" && !message.refusal && isOpen)
       return Question.commitment(event, message, before, after, run.servers);
     return null;
   }
 
-  static vote(event, { by, term, text }, reply, voter) {
-    const [candidateTerm, candidateIndex] = text.match(/(\d+)\.(\d+)/).slice(1).map(Number);
+  static vote(event, { by, term, fields }, reply, voter) {
+    const { lastLogTerm: candidateTerm, lastLogIndex: candidateIndex } = fields;
     const [lastTerm, lastIndex] = voter.lastPosition;
     const isBehind = candidateTerm < lastTerm || (candidateTerm === lastTerm && candidateIndex < lastIndex);
     const vote = term === voter.term && voter.vote ? `has already voted for ${voter.vote}` : "has not voted";
@@ -66,53 +77,50 @@ class Question {
         + `${voter.name}’s ends at ${lastTerm}.${lastIndex}, so ${by}’s log is ${isBehind ? "less" : "at least as"} `
         + "up-to-date (§5.4.1).";
     return new Question(event, `${by} asks ${voter.name} for its vote in term ${term}. What does ${voter.name} reply?`,
-      ["vote granted", "vote refused"], reply, why);
+      ["vote granted", "vote refused"], reply.refusal ? "vote refused" : "vote granted", why);
   }
 
   static election(event, { by, term }, before, after, count) {
     const votes = term === before.term ? new Set([...before.votes, by]) : before.votes;
-    const voters = before.configuration?.replace(/, learners .*/, "") ?? `${count} servers`;
     return new Question(event,
       `${before.name} is a candidate in term ${before.term} and receives ${by}’s vote for term ${term}. What is `
       + `${before.name}’s role now?`,
       ["candidate", "leader"], after.role,
-      `It has votes from ${[...votes].join(", ")} and needs a majority of ${voters} (§5.2).`);
+      `It has received votes from ${[...votes].join(", ")} and needs a majority of ${count} servers (§5.2).`);
   }
 
-  static consistency(event, { by, text }, reply, follower) {
-    const [term, index] = (text.match(/after (\d+)\.(\d+)/) ?? [0, 0, 0]).slice(1).map(Number);
+  static consistency(event, { by, fields }, reply, follower) {
+    const { prevLogTerm: term, prevLogIndex: index } = fields;
     const holds = index === 0 ? "Every log matches at its start" : follower.termAt(index) === term
       ? `${follower.name}’s log contains that entry` : `${follower.name}’s log does not contain that entry`;
     const answers = ["it passes", "it fails"];
     const place = index === 0 ? "at the start of the log" : `after entry ${index} from term ${term}`;
     return new Question(event,
       `${by} sends ${follower.name} an entry to append ${place}. Does ${follower.name}’s consistency check pass?`,
-      answers, answers[reply.includes("matched") ? 0 : 1], `${holds} (§5.3).`);
+      answers, answers[reply.refusal ? 1 : 0], `${holds} (§5.3).`);
   }
 
   /** The highest index from an earlier term that a leader knows a quorum to store and has not committed, if any. */
-  static olderOnQuorum({ name, followers, commit, term, configuration, entries, base }, servers) {
+  static olderOnQuorum({ name, followers, commit, term, entries, base }, servers) {
     const matches = new Map([[name, Infinity], ...followers.map(([follower, match]) => [follower, match])]);
-    const { groups } = parseConfiguration(configuration, servers);
     return [...matches.values()].sort((one, other) => other - one).find(index =>
       index > commit && entries[index - base[0] - 1]?.[0] < term
-      && groups.every(group => isMajority(group, voter => matches.get(voter) >= index)));
+      && isMajority(servers, voter => matches.get(voter) >= index));
   }
 
-  static commitment(event, { by, text }, before, after, servers) {
+  static commitment(event, { by, fields }, before, after, servers) {
     const older = Question.olderOnQuorum(after, servers);
     const copies = after.followers.map(([name, matchIndex]) => `${name} = ${matchIndex}`).join(", ");
     const answers = new Set([before.commit, before.commit + 1, after.commit, before.lastIndex, older ?? after.commit]);
     const question = new Question(event,
       `${by} replies to ${before.name}, the leader of term ${before.term}, that its log matches through index `
-      + `${text.split(" ").at(-1)}. What is ${before.name}’s commit index now?`,
+      + `${fields.matchIndex}. What is ${before.name}’s commit index now?`,
       [...answers].sort((one, other) => one - other).map(String), String(after.commit),
       `${before.name}’s log ends at index ${before.lastIndex}, and its matchIndex values are ${copies}. `
-      + (older ? `A majority stores index ${older}, but that entry is from term ${after.termAt(older)}, `
-        + "so a later leader could still overwrite it. " : "")
-      + (before.configuration?.includes(" and ") ? `It needs majorities of both ${before.configuration} (§6). ` : "")
-      + "A leader commits an entry from its own term once a majority stores it, which also commits all earlier "
-      + "entries (§5.3, §5.4.2).");
+      + (older ? `${before.name} knows that a majority stores index ${older}, but that entry is from term `
+        + `${after.termAt(older)}, so ${before.name} cannot tell from counting whether it is committed. ` : "")
+      + "A leader advances its commit index once it knows that a majority stores an entry from its own term. That "
+      + "covers all earlier entries too (§5.3, §5.4.2).");
     return Object.assign(question, { leaderOfOlderEntry: older && `${after.name} ${after.term}` });
   }
 }
@@ -143,7 +151,6 @@ class Quiz {
     if (!question) {
       const [title, words] = questions.length
         ? [`${right} of ${questions.length} correct`, "There are no more questions about this run."]
-        : this.run.violation ? ["No quiz for this run", "These servers violate a rule, so their behavior may not be the right answer."]
         : ["Nothing to predict yet", "Go on until a leader has been elected, then try again."];
       const end = Quiz.button("end", "Back to the run");
       return `<section class="story"><h2>${title}</h2><p>${words}</p>${end}</section>`;

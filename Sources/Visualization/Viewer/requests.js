@@ -3,13 +3,15 @@
 // Before lesson 6, a command is proposed directly to a server, and no client is simulated. The proposer is shown the
 // answer that a host gives: it comes when that server applies the entry, not when it appends it.
 
-/** @import { Line, Message, RunEvent, Server } from "./types.js" */
+import { latestIn } from "./configuration.js";
+
+/** @import { Fields, Line, Message, RunEvent, Server } from "./types.js" */
 
 /** The names for the source of proposals and of membership changes, which a recording does not identify. */
 export const [proposer, administrator] = ["client", "admin"];
 
 /**
- * @typedef {{ event: number, text: string, stage: "waiting" | "answered" | "failed" }} Status
+ * @typedef {{ event: number, text: string, stage: "waiting" | "answered" | "stale" | "failed" }} Status
  */
 
 /**
@@ -19,12 +21,11 @@ export const [proposer, administrator] = ["client", "admin"];
  * @property {string} [to] The server, unless a client chooses one and may retry at others.
  * @property {Status[]} statuses The oldest first.
  * @property {[term: number, index: number]} [position] The entry of a proposal.
- * @property {string} [number] The request number of a scripted client, such as `#3`.
+ * @property {string} [kind] That of the event, if the request was made directly to a server.
+ * @property {Fields} [fields] Those of an administrator's or a scripted client's request.
  */
 
 const maxRecentCalls = 50;
-
-const unquoted = (/** @type {string} */ text) => text.replace(/^"(.*)"$/, "$1");
 
 export class Requests {
   /** @param {Run} run */
@@ -38,6 +39,8 @@ export class Requests {
     this.answers = [];
     /** @type {{ event: number, by: string, name: string, term: number }[]} The changes of the clients' roles. */
     this.roles = [];
+    /** @type {{ event: number, by: string, text: string, version: number }[]} What the clients have learned. */
+    this.clientStates = [];
     /** @type {{ message: Message, since: number, until: number }[]} When each linearizable read was at a server. */
     this.reads = [];
   }
@@ -62,11 +65,13 @@ export class Requests {
    * @param {RunEvent} event
    */
   note(line, { number: event, lines }) {
-    const { is, by = "", text = "" } = line;
-    if (is === "event") this.beginAtServer(text, event);
-    else if (is === "call") this.begin({ by, text: unquoted(text.replace(/^\S+ user submits /, "")) }, event);
+    const { is, by = "", fields = {}, clientState } = line;
+    if (clientState) this.learn(by, clientState, event);
+    if (is === "event") this.beginAtServer(line, event);
+    else if (is === "call") this.begin({ by, text: fields.command ?? "" }, event);
     else if (is === "return") this.report(line, event);
-    else if (is === "effect" || is === "note") this.answer(text, event);
+    else if (is === "effect" || is === "note") this.answer(line, event);
+    else if (is === "violation") this.discredit(event);
     else if (is === "state") this.checkEntries(by, event);
     else if (is === "apply") this.apply(by, line.index ?? 0, event);
     else if (is === "crash") this.crash(by, event);
@@ -85,14 +90,22 @@ export class Requests {
   }
 
   /**
-   * @param {string} text
+   * @param {Line} line
    * @param {number} event
    */
-  beginAtServer(text, event) {
-    const [, command, leader] = text.match(/^a client proposes (.*) to (S\d+)$/) ?? [];
-    if (command) this.begin({ by: proposer, to: leader, text: unquoted(command) }, event);
-    const [, to, change] = text.match(/^an administrator asks (S\d+) to (.*)/) ?? [];
-    if (change) this.begin({ by: administrator, to, text: change }, event);
+  beginAtServer({ by: to, kind, fields }, event) {
+    const by = kind === "proposal" ? proposer : administrator;
+    if (fields?.command !== undefined) this.begin({ by, to, kind, text: fields.command, fields }, event);
+  }
+
+  /**
+   * @param {string} by
+   * @param {[text: string, version: number]} state
+   * @param {number} event
+   */
+  learn(by, [text, version], event) {
+    const isKnown = this.clientStates.some(known => known.by === by && known.version >= version);
+    if (!isKnown) this.clientStates.push({ event, by, text, version });
   }
 
   /**
@@ -106,32 +119,50 @@ export class Requests {
 
   /**
    * Handles what a server says to a proposer or an administrator.
-   * @param {string} line
+   * @param {Line} line
    * @param {number} event
    */
-  answer(line, event) {
-    const [, server, term, index] = line.match(/^(S\d+) appends the command at (\d+)\.(\d+)$/) ?? [];
+  answer({ by, kind, refusal, fields: { server, answer: text = "", term = 0, index = 0 } = {} }, event) {
     const last = this.calls.at(-1);
-    if (server && last) {
-      last.position = [Number(term), Number(index)];
-      this.update(last, { event, text: `${server} has appended it; no answer yet`, stage: "waiting" });
+    if (kind === "appended" && last) {
+      last.position = [term, index];
+      this.update(last, { event, text: `${by} has appended it; no answer yet`, stage: "waiting" });
+    } else if (kind === "reply" && last && this.open.has(last)) {
+      // A reset takes effect at once, so no outcome follows.
+      const stage = refusal ? "failed" : last.kind === "reset" ? "answered" : "waiting";
+      this.update(last, { event, text: stage === "waiting" ? "in progress" : text, stage });
+    } else if (kind === "outcome") {
+      const call = [...this.open].find(other => other.by === administrator && other.to === server);
+      this.update(call, { event, text, stage: refusal ? "failed" : "answered" });
     }
-    const [, from, verb, text] = line.match(/^(S\d+) (replies|reports) to the \w+: (.*)/) ?? [];
-    if (!text) return;
-    const call = verb === "replies" ? last : [...this.open].find(({ by, to }) => by === administrator && to === from);
-    if (text.startsWith("accepted")) this.update(call, { event, text: "in progress", stage: "waiting" });
-    else if (/^(done|the leader has)/.test(text)) this.update(call, { event, text, stage: "answered" });
-    else this.update(call, { event, text: text.replace(/^postponed,/, "refused for now:"), stage: "failed" });
+  }
+
+  /**
+   * Marks the answers that a violation shows to be wrong: the one that caused it, and those whose entries are lost.
+   * @param {number} event
+   */
+  discredit(event) {
+    const { latest, presentation, servers, departure } = this.run;
+    for (const call of this.calls) {
+      const [status] = call.statuses.slice(-1);
+      if (status.stage !== "answered") continue;
+      const peers = presentation.peers(call.to ?? "", servers).flatMap(name => latest?.servers.get(name) ?? []);
+      const [leader, [term, index]] = [latestIn("leader", peers), call.position ?? [0, 0]];
+      if (leader && leader.term >= term && index > leader.base[0] && leader.termAt(index) !== term) {
+        this.update(call, { event, text: `answered as done, but the leader ${leader.name} lacks it`, stage: "failed" });
+      } else if (status.event === departure) {
+        this.update(call, { event, text: `${status.text} ✗`, stage: "failed" });
+      }
+    }
   }
 
   /**
    * @param {Line} line A `return`, which ends the client's oldest call.
    * @param {number} event
    */
-  report({ by = "", text: line = "", clientRole }, event) {
-    const text = line.replace(/^\S+ reports to its user: /, "");
+  report({ by = "", kind, fields, clientRole }, event) {
     const call = [...this.open].find(other => other.by === by);
-    this.update(call, { event, text, stage: /^(refused|unknown|outcome unknown)/.test(text) ? "failed" : "answered" });
+    this.update(call, { event, text: fields?.answer ?? "", stage: kind === "done" ? "answered" : "failed" });
     if (clientRole) this.roles.push({ event, by, name: clientRole[0], term: clientRole[1] });
   }
 
@@ -196,24 +227,24 @@ export class Requests {
     /** @type {Message | undefined} */
     const message = this.run.messages.get(n);
     if (!message || message.term !== undefined) return;
-    const { by, to } = message;
-    const [, number, text] = message.text.match(/^(#\d+),? (.*)/) ?? [];
+    const { by, to, fields, refusal } = message;
     const waiting = (/** @type {string} */ client, /** @type {string} */ server) => this.reads.find(read =>
       read.until === Infinity && read.message.by === client && read.message.to === server
-      && read.message.text.split(/[ ,]/, 1)[0] === number);
-    if (!number) return;
+      && read.message.fields.request === fields.request);
     if (by.startsWith("C") && is === "send") {
       // Only a scripted client sends without having been called.
-      if (beginsEvent) this.begin({ by, to, number, text: `${text}, at ${to}` }, event);
+      const text = [`${fields.command ?? message.text} at ${to}`, fields.consistency].filter(Boolean).join(", ");
+      if (beginsEvent && fields.request) this.begin({ by, to, fields, text }, event);
     } else if (by.startsWith("C")) {
-      const isNewRead = text.endsWith(", linearizable") && !waiting(by, to);
+      const isNewRead = fields.consistency === "linearizable" && !waiting(by, to);
       if (isNewRead) this.reads.push({ message, since: event, until: Infinity });
     } else if (is === "send") {
       const read = waiting(to, by);
       if (read) read.until = event;
     } else {
-      const call = [...this.open].find(other => other.by === to && other.number === number);
-      this.update(call, { event, text, stage: /^(redirect|busy|refused)/.test(text) ? "failed" : "answered" });
+      const call = [...this.open].find(other => other.by === to && other.fields?.request === fields.request);
+      const stage = refusal ? "failed" : call?.fields?.consistency === "stale" ? "stale" : "answered";
+      this.update(call, { event, text: `${fields.answer}${stage === "stale" ? " (allowed to be stale)" : ""}`, stage });
     }
   }
 }

@@ -13,9 +13,10 @@ const milliseconds = nanoseconds => (nanoseconds / 1e6).toFixed(3);
 
 /** A message that was sent in an event. A page may have a hundred thousand, so they are all of the same shape. */
 class SentMessage {
-  constructor({ n, by, to, term, text, entries }, event, inReplyTo) {
+  constructor({ n, by, to, term, text, entries, kind, name, fields = {}, label = "", refusal = false }, event, inReplyTo) {
     [this.n, this.by, this.to, this.term, this.text, this.sentIn] = [n, by, to, term, text, event];
     [this.entries, this.arrivals, this.copies, this.loss, this.lostIn] = [entries, [], 0, null, undefined];
+    [this.kind, this.name, this.fields, this.label, this.refusal] = [kind, name, fields, label, refusal];
     this.inReplyTo = inReplyTo;
   }
 }
@@ -24,10 +25,11 @@ class Run {
   constructor(text) {
     this.events = [];
     this.messages = new Map();
-    // The first words of the messages between servers: RequestVote, vote, AppendEntries …
+    // The kinds of the messages between servers.
     this.kinds = new Set();
     this.servers = [];
     this.clients = [];
+    /** @type {import("./types.js").Violation | null} */
     this.violation = null;
     this.presentation = new Presentation();
     /** @type {import("./commitment.js").Commitment} */
@@ -46,6 +48,8 @@ class Run {
     this.isScripted = undefined;
     /** The number of messages that arrived without delay, minus the number of those that took time. */
     this.instantSurplus = 0;
+    /** The number of events that set up a scenario. Calls that ended during them are not listed. */
+    this.setupEvents = 0;
     if (text) this.add(text);
   }
 
@@ -60,6 +64,7 @@ class Run {
       this.latest = new World(this.servers);
       // Of a history of calls only the order is known. Its places stand for the time.
       this.isTimed = !line.order;
+      this.isStructured = line.structured;
       return;
     }
     if (line.is === "orders") {
@@ -70,6 +75,7 @@ class Run {
     if (line.is === "presentation") return this.presentation.add(line);
     if (line.at !== undefined) this.now = line.at;
     if (!impersonal.has(line.is)) this.actor = line.by ??= this.actor;
+    this.complete(line);
     const client = line.clientsCut?.find(([name]) => !this.clients.includes(name))?.[0] ?? line.by;
     if (client?.startsWith("C") && !this.clients.includes(client)) {
       this.clients.push(client);
@@ -85,6 +91,21 @@ class Run {
     if (line.is === "links") this.servers.forEach(name => this.turn(name, event));
     else if (line.role || line.is === "crash") this.turn(line.by, event);
     else if (line.is === "call" || line.is === "return") this.callTurn(line, event);
+  }
+
+  /**
+   * Adds what a line leaves out, because it repeats the previous message or is from an old recording.
+   * @param {import("./types.js").Line} line
+   */
+  complete(line) {
+    if (!this.isStructured) upgradeLine(line);
+    // An entry keeps its kind and its command after its optional label.
+    line.added?.forEach((entry, place) => { [entry[3], entry[4]] = line.contents[place]; });
+    if (line.is !== "send") return;
+    if (line.text === undefined) {
+      for (const name of ["text", "kind", "name", "fields", "label", "refusal"]) line[name] = this.lastSent[name];
+    } else applyMessageFormats(line, this.presentation.messageFormats);
+    this.lastSent = line;
   }
 
   /** A client's line is another one while it waits for the result of a call. */
@@ -126,8 +147,7 @@ class Run {
     const timer = `${line.by} ${line.timer}`;
     switch (line.is) {
       case "send":
-        this.latestWords = line.text ??= this.latestWords;
-        if (line.term !== undefined) this.kinds.add(line.text.split(/[ ,]/, 1)[0]);
+        if (line.term !== undefined) this.kinds.add(line.kind);
         this.messages.set(line.n, new SentMessage(line, event.number, event.lines[0].message?.n));
         break;
       case "receive":
@@ -142,10 +162,6 @@ class Run {
         if (message && message.sentIn !== event.number) event.cause = message.sentIn;
         break;
       }
-      // Older recordings call an appended command accepted.
-      case "effect":
-        line.text = line.text.replace("replies to the client: accepted at", "appends the command at");
-        break;
       case "arm": this.armed.set(timer, event.number); break;
       case "timeout": event.cause = this.armed.get(timer) ?? null; break;
       case "call": this.calls.set(line.by, event.number); break;
@@ -189,7 +205,7 @@ class Run {
     const run = new Run();
     run.isScripted = this.showsSteps;
     run.presentation = this.presentation;
-    run.take({ is: "run", servers: this.servers.length, order: !this.isTimed });
+    run.take({ is: "run", servers: this.servers.length, order: !this.isTimed, structured: true });
     for (const event of this.events.slice(0, number)) event.lines.forEach(line => run.take(line));
     run.verbs = this.verbs;
     for (const [n, message] of run.messages)

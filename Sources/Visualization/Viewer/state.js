@@ -17,7 +17,7 @@ class ServerState {
   crash() {
     this.commitAtCrash = this.commit ?? 0;
     Object.assign(this, { isUp: false, role: "down", leader: null, votes: [], commit: 0, followers: [] });
-    Object.assign(this, { timers: {}, unsynced: 0, applied: 0, preVote: null, incoming: null, willCrash: false });
+    Object.assign(this, { timers: {}, unsynced: 0, applied: 0, preVote: null, incoming: null, willCrash: false, sticky: false });
     this.marks = this.marks?.filter(([kind]) => kind === "span" || kind === "cells") ?? [];
   }
 
@@ -51,6 +51,7 @@ class ServerState {
       case "disarm": case "timeout": delete this.timers[line.timer]; break;
       case "write":
         this.unsynced += 1;
+        this.hasWritten = true;
         Object.assign(this.disk, { written: this.lastIndex, ballot: this.ballot });
         break;
       case "sync":
@@ -65,24 +66,24 @@ class ServerState {
   }
 
   /** PreVote rounds and incoming snapshots are not recorded as state, but every design reveals them in its messages. */
-  send({ n, to, text }) {
-    if (text.startsWith("PreVote for") && (this.preVote?.asked.includes(to) ?? true))
+  send({ n, to, kind, fields }) {
+    if (kind === "PreVote" && (this.preVote?.asked.includes(to) ?? true))
       this.preVote = { firstMessage: n, asked: [to], supporters: [this.name] };
-    else if (text.startsWith("PreVote for")) this.preVote = { ...this.preVote, asked: [...this.preVote.asked, to] };
-    const [, index, bytes] = text.match(/^InstallSnapshot \d+\.(\d+) received up to byte (\d+)/) ?? [];
-    if (index) this.incoming = [Number(index), Number(bytes)];
+    else if (kind === "PreVote") this.preVote = { ...this.preVote, asked: [...this.preVote.asked, to] };
+    if (kind === "InstallSnapshotReply" && fields?.bytesReceived !== undefined)
+      this.incoming = [fields.lastIncludedIndex, fields.bytesReceived];
     else if (this.incoming?.[0] <= this.commit) this.incoming = null;
   }
 
-  receiveAsPreCandidate({ by, text, term, inReplyTo }) {
+  receiveAsPreCandidate({ by, kind, refusal, term, inReplyTo }) {
     const { firstMessage, supporters } = this.preVote;
-    if (/^(heartbeat|AppendEntries,)/.test(text) && term >= this.term) this.preVote = null;
-    else if (text === "PreVote granted" && inReplyTo >= firstMessage)
+    if (kind === "AppendEntries" && term >= this.term) this.preVote = null;
+    else if (kind === "PreVoteReply" && !refusal && inReplyTo >= firstMessage)
       this.preVote = { ...this.preVote, supporters: [...new Set([...supporters, by])] };
   }
 
   become(line) {
-    const { is, by, at, kept, added, base, ...changes } = line;
+    const { is, by, at, kept, added, contents, base, ...changes } = line;
     const [former, formerBase] = [this.isBooting ? this.entries.slice() : [], this.base[0]];
     Object.assign(this, changes, { isUp: true });
     if ("term" in line || "vote" in line || line.role) this.preVote = null;
@@ -123,15 +124,15 @@ class World {
 
   change(line) {
     if (line.is === "links") [this.cut, this.clientsCut] = [line.cut, line.clientsCut ?? []];
-    else if (line.is === "note") this.note(line.text);
+    else if (line.is === "note") this.note(line);
     else this.servers.get(line.by)?.change(line);
   }
 
   /** Follows the faults that have been scheduled and have not happened yet. */
-  note(text) {
+  note({ kind, fields }) {
     for (const server of this.servers.values()) {
-      if (text.startsWith(`${server.name} will crash`)) server.willCrash = true;
-      else if (text === "all faults are healed") server.willCrash = false;
+      if (kind === "willCrash" && fields.server === server.name) server.willCrash = true;
+      else if (kind === "healed") server.willCrash = false;
     }
   }
 }

@@ -1,6 +1,13 @@
 // The shapes of the data that `run.js` and `state.js` produce, and of the data that a page embeds.
 
 /**
+ * The fields of a message, event or effect. Only those that the viewer reads by name are listed.
+ * @typedef {Record<string, unknown> & { command?: string, answer?: string, server?: string, target?: string,
+ *   consistency?: string, newVoters?: string[], request?: number, term?: number, index?: number, matchIndex?: number,
+ *   prevLogIndex?: number, entries?: number }} Fields
+ */
+
+/**
  * A line of a recording. `Notes/reference/pages.md` lists the fields of each type.
  * @typedef {object} Line
  * @property {string} is
@@ -14,7 +21,22 @@
  * @property {number} [term]
  * @property {string} [to]
  * @property {[name: string, term: number]} [clientRole]
+ * @property {[text: string, version: number]} [clientState]
+ * @property {string} [kind]
+ * @property {Fields} [fields]
+ * @property {string} [name] What to call a message instead of its kind.
+ * @property {string} [label]
+ * @property {boolean} [refusal]
+ * @property {Entry[]} [added]
+ * @property {string[][]} [contents]
+ * @property {string} [configuration]
+ * @property {string[][]} [voters]
+ * @property {string[]} [learners]
  */
+
+/** @typedef {{ by: string, text: string, start: number, end: number, pending: boolean, conflict: boolean }} Bar */
+
+/** @typedef {{ event: number, property: string, text: string, drawing?: string, calls?: Bar[] }} Violation */
 
 /**
  * An event and its effects. `at` is the simulated time in nanoseconds.
@@ -27,6 +49,11 @@
  * @property {string} by
  * @property {string} to
  * @property {string} text
+ * @property {string} kind
+ * @property {string} [name]
+ * @property {Fields} fields
+ * @property {string} label
+ * @property {boolean} refusal
  * @property {number} [term]
  * @property {[term: number, label: string]} [entries] What a client's request carries.
  * @property {number} sentIn The number of the event that sent it.
@@ -36,7 +63,7 @@
  * @property {number} [lostIn] The event in which it was lost.
  */
 
-/** @typedef {[term: number, content: string, label?: string]} Entry */
+/** @typedef {[term: number, content: string, label?: string, kind?: string, command?: string]} Entry */
 
 /**
  * What a lesson draws for a server: see `Presentation.Mark`.
@@ -70,6 +97,8 @@
  * @property {string[]} [subjects]
  * @property {string[][]} [messages]
  * @property {string[]} [setup]
+ * @property {number} [clients]
+ * @property {[position: number, title: string]} [focusedCell]
  * @property {boolean} [hasPeerLinks]
  * @property {boolean} [hasTimers]
  * @property {boolean} [persistsCommitIndex]
@@ -92,7 +121,9 @@
  * @property {(index: number) => Entry | undefined} entry
  * @property {(index: number) => number | undefined} termAt
  * @property {[name: string, matchIndex: number, nextIndex: number][]} followers
- * @property {string} [configuration]
+ * @property {string[][]} [voters] The groups of voters in its configuration, if it has one.
+ * @property {string[]} [learners]
+ * @property {boolean} sticky
  * @property {string} ballot The term and the vote.
  * @property {Disk} disk
  * @property {{ firstMessage: number, supporters: string[] } | null} preVote The round of PreVotes in progress.

@@ -171,9 +171,11 @@ class Viewer {
   }
 
   show(choice) {
-    const isMessage = (event, words) => this.run.messages.get(event?.lines[0].n)?.text.startsWith(words) ?? false;
-    const isHeartbeat = event => isMessage(event, "heartbeat");
-    const isReply = event => isMessage(event, "AppendEntries matched") && isHeartbeat(this.run.events[event.cause]);
+    const message = event => this.run.messages.get(event?.lines[0].n);
+    const isMessage = (event, kind) => message(event)?.kind === kind;
+    const isHeartbeat = event => isMessage(event, "AppendEntries") && message(event).fields.entries === 0;
+    const isReply = event =>
+      isMessage(event, "AppendEntriesReply") && !message(event).refusal && isHeartbeat(this.run.events[event.cause]);
     const [, kind] = choice.match(/^messages (.*)/) ?? [];
     this.diagram.isShown = {
       all: () => true,

@@ -69,7 +69,7 @@ class Words {
       case "sync": return "syncs its disk";
       case "apply": return `applies entry ${line.index}`;
       case "write": return line.text;
-      case "effect": case "return": return line.text.replace(`${line.by} `, "");
+      case "effect": case "return": return line.text;
       case "state": return this.change(line);
       default: return null;
     }

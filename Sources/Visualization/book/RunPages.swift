@@ -56,7 +56,7 @@ struct RunPages {
 
   /// Reads the stories in `Notes/stories`, sorted by path.
   static func readStories(in checkout: Checkout) throws -> [(note: Note, story: StoryFile)] {
-    try StoryFile.all(of: checkout).map { (Note(path: $0.path, text: $0.text), $0) }
+    try StoryFile.all(of: checkout).map { (Note(path: $0.path, text: $0.readableText), $0) }
   }
 
   var pages: [SitePage] { stories.map(\.page) + others }

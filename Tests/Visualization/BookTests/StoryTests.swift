@@ -18,6 +18,8 @@ struct StoryTests {
   private static let withoutRule = "\(StoryFile.folder)/2-figure-8-without-the-rule.md"
   /// The story that leaves the failure model, and so makes the reference solution violate a rule.
   private static let lyingServer = "\(StoryFile.folder)/2-lying-server.md"
+  /// The stories in which a client gets a wrong result.
+  private static let wrongResults = ["8-unequal-clocks", "10-copy-and-switch"].map { "\(StoryFile.folder)/\($0).md" }
 
   private static func run(_ path: String) throws -> StoryRun {
     let text = try Checkout.own.text(of: path)
@@ -37,7 +39,8 @@ struct StoryTests {
     let text = try Checkout.own.text(of: path)
     let run = try Self.run(path)
     let recording = StoryFile.heading(for: text) + run.recording
-    #expect(run.succeeded == ![Self.withoutRule, Self.lyingServer].contains(path))
+    #expect(run.succeeded == !([Self.withoutRule, Self.lyingServer] + Self.wrongResults).contains(path))
+    #expect(run.text.contains("\nLinearizability (") == Self.wrongResults.contains(path))
     if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
       try Checkout.own.write(run.text, to: path)
       try Checkout.own.write(recording, to: StoryFile.recordingPath(of: path))

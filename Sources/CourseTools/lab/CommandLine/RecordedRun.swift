@@ -39,7 +39,7 @@ struct RecordedRun {
     let story = try StoryFile.all(of: context.checkout).first { story in words.contains { $0.hasSuffix(story.path) } }
     guard let story, story.lesson == lesson.number, story.recording != nil else { return false }
     explain(reason)
-    try context.terminal.say(story.text.lines.filter { !$0.hasPrefix("```") }.joined(separator: "\n").trimmed)
+    try context.terminal.say(story.readableText.lines.filter { !$0.hasPrefix("```") }.joined(separator: "\n").trimmed)
     return true
   }
 

@@ -1,5 +1,6 @@
 // The cells of one server's log: its snapshot and its entries.
 
+import { isConfiguration } from "../configuration.js";
 import { html } from "../dom.js";
 import { commandIn } from "./symbols.js";
 
@@ -32,13 +33,16 @@ export function entryCells(server, indexes, isWide, moment) {
   const cells = indexes.filter(index => index > base).map(index => {
     const entry = server.entry(index);
     // A gap in a log is recorded as an entry of term 0.
-    if (!entry?.[0]) return html("td");
+    if (!entry?.[0]) return html("td", { "data-part": `${server.name}:${index}` });
     const content = isWide ? commandIn(entry) ?? kindOf(server, index) : undefined;
     return entryCell(server, index, entry, moment, String(entry[0]), ...(content ? [html("small", {}, content)] : []));
   });
   if (cells.length === indexes.length) return cells;
   const extent = `through index ${base}, term ${term}`;
-  const attributes = { class: "snapshot", colspan: indexes.length - cells.length, title: `snapshot ${extent}` };
+  const attributes = {
+    class: "snapshot", colspan: indexes.length - cells.length, title: `snapshot ${extent}`,
+    "data-part": `${server.name}:snapshot`,
+  };
   return [html("td", attributes, "snapshot", html("small", {}, extent)), ...cells];
 }
 
@@ -49,10 +53,13 @@ export function entryCells(server, indexes, isWide, moment) {
  * @returns {string | undefined}
  */
 function kindOf({ entries, base }, index) {
-  const contents = entries.slice(0, index - base[0]).map(entry => entry[1]);
-  if (!contents.at(-1)?.startsWith("configuration")) return contents.at(-1)?.match(/^no-op/)?.[0];
-  const [current, previous = ""] = contents.filter(content => content.startsWith("configuration")).reverse();
-  return current.includes(" and ") ? "old+new" : previous.includes(" and ") ? "new" : "config";
+  const upToIt = entries.slice(0, index - base[0]);
+  switch (upToIt.at(-1)?.[3]) {
+    case "noop": return "no-op";
+    case "joint": return "old+new";
+    case "configuration": return upToIt.filter(isConfiguration).at(-2)?.[3] === "joint" ? "new" : "config";
+    default: return undefined;
+  }
 }
 
 /**
@@ -63,10 +70,11 @@ function kindOf({ entries, base }, index) {
  * @param {...(Node | string)} children
  * @returns {HTMLElement}
  */
-function entryCell(server, index, [term, content, label], moment, ...children) {
+function entryCell(server, index, [term, content, label, kind], moment, ...children) {
   const [look, stage] = stageOf(server, index, moment);
   const title = `${label ?? content}, ${moment.run.presentation.termName} ${term}, ${stage}`;
-  return html("td", { class: `entry term${term % 6} ${look}`, title }, ...children);
+  const classes = `entry term${term % 6} ${look}${kind === "noop" ? " noop" : ""}`;
+  return html("td", { class: classes, title, "data-part": `${server.name}:${index}` }, ...children);
 }
 
 /**

@@ -1,6 +1,6 @@
 // What each server has on its disk, below the log in its memory.
 
-import { html } from "../dom.js";
+import { html, setAttributes } from "../dom.js";
 import { commandIn } from "./symbols.js";
 
 /** @import { Server } from "../types.js" */
@@ -21,15 +21,19 @@ export function diskRow(server, indexes) {
     const isLost = index > server.lastIndex;
     const entry = isLost ? lost[index - server.lastIndex - 1] : server.entry(index);
     if (!entry || (!isLost && index > written)) return html("td");
-    const content = commandIn(entry) ?? (entry[1] === "no-op" ? "no-op" : "");
+    const content = commandIn(entry) ?? (entry[3] === "noop" ? "no-op" : "");
     return cell(isLost ? "lost" : index <= synced ? "synced" : "unsynced", indexes.length <= 8 ? content : "");
-  });
+  }).map((element, place) => setAttributes(element, { "data-part": `${server.name}:disk ${indexes[place]}` }));
   return html("tr", { class: "disk" }, html("th", { scope: "row", "aria-label": `${server.name}’s disk` }, "disk"),
     ...cells, ballot ? cell(ballot === syncedBallot ? "synced" : "unsynced", ballot) : html("td"));
 }
 
-/** @returns {HTMLElement} */
-export function diskKey() {
+/**
+ * @param {HTMLElement} table The logs.
+ * @returns {HTMLElement} A key to the states that the table has.
+ */
+export function diskKey(table) {
   return html("p", { class: "key disk" }, "Below each server’s memory is its disk: ",
-    ...Object.entries(diskStates).map(([state, text]) => html("span", { class: state }, text)));
+    ...Object.entries(diskStates).filter(([state]) => table.querySelector(`.disk .${state}`))
+      .map(([state, text]) => html("span", { class: state }, text)));
 }

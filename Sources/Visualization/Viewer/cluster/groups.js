@@ -47,25 +47,56 @@ export class GroupLayout extends Ring {
         y: seats.y + seats.height * (0.42 - 0.24 * extent * Math.cos(angle)),
       });
     });
-    clients.forEach((name, place) => this.points.set(name, { x: 520 * (place + 0.5) / clients.length, y: 198 }));
+    clients.forEach((name, place) => this.points.set(name, { x: 520 * (place + 0.5) / clients.length, y: 194 }));
   }
 
   isLabelAbove() { return false; }
 
+  clientLabelPlace() { return { y: 36 }; }
+
   /**
    * Returns the panels. Each shows the cells of its most advanced server, which are faded if that server is down.
    * @param {ClusterState} state
+   * @param {Presentation["focusedCell"]} focus
    * @returns {SVGElement[]}
    */
-  panelShapes(state) {
-    const progress = (/** @type {Server} */ server) => server.isUp ? server.commit : server.commitAtCrash - 0.5;
+  panelShapes(state, focus) {
     return this.panels.map(({ name, servers, frame, title, rows }) => {
-      const [server] = servers.flatMap(member => state.servers.get(member) ?? [])
-        .sort((one, other) => progress(other) - progress(one));
-      return svg("g", { class: server?.isUp ? "raft-group" : "raft-group down" }, svg("rect", { ...frame, rx: 10 }),
-        svg("text", { class: "raft-group-name", ...title }, name), ...server ? cellRows(server, rows) : []);
+      const server = mostAdvanced(servers, state);
+      return svg("g", { class: server.isUp ? "raft-group" : "raft-group down", "data-part": name },
+        svg("rect", { ...frame, rx: 10 }), svg("text", { class: "raft-group-name", ...title }, name),
+        svg("g", { class: focus ? "debugging" : "" }, ...cellRows(server, rows)),
+        ...focus ? focusedCells(server, rows, focus) : []);
     });
   }
+}
+
+/**
+ * @param {string[]} names The servers of a group.
+ * @param {ClusterState} state
+ * @returns {Server} The one with the highest commit index.
+ */
+export function mostAdvanced(names, state) {
+  const progress = (/** @type {Server} */ server) => server.isUp ? server.commit : server.commitAtCrash - 0.5;
+  return names.flatMap(name => state.servers.get(name) ?? []).sort((one, other) => progress(other) - progress(one))[0];
+}
+
+/**
+ * Returns one large cell of each row, side by side.
+ * @param {Server} server
+ * @param {Box} box
+ * @param {[position: number, title: string]} focus
+ * @returns {SVGElement[]}
+ */
+function focusedCells({ marks }, box, [position, title]) {
+  const [width, height] = [110, 52];
+  const rows = marks.filter(mark => mark[0] === "cells").filter(row => row.length > position + 2);
+  return rows.map(([, label, ...cells], row) => {
+    const [x, y] = [box.x + box.width * (row + 0.5) / rows.length, box.y + (box.height - height + rowLabelHeight) / 2];
+    const [, ...rest] = cells[position];
+    return svg("g", { class: "cells focused" }, svg("text", { class: "cells-label", x, y: y - 8 }, label),
+      cellShape([title, ...rest], { x: x - width / 2, y, width, height }));
+  });
 }
 
 /**

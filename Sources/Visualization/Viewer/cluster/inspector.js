@@ -1,7 +1,6 @@
 // The menu that opens when the user selects a server or a message in the picture.
 
 import { find, html } from "../dom.js";
-import { parseMessage } from "./formats.js";
 import { commandIn } from "./symbols.js";
 
 /** @import { ClusterState, Entry, Message, Server } from "../types.js" */
@@ -105,7 +104,7 @@ export class Inspector {
     }
     /** @type {Message} */
     const message = run.messages.get(Number(number));
-    const title = `${message.by} → ${message.to}: ${parseMessage(message, run.presentation).name}`;
+    const title = `${message.by} → ${message.to}: ${messageName(message)}`;
     return { title, fields: messageFields(message, run), actions: live?.forMessage(message, state, event) ?? [] };
   }
 
@@ -162,11 +161,22 @@ export class Inspector {
  * @param {Presentation} presentation
  * @returns {Field[]}
  */
-function serverFields({ term, vote, lastIndex, commit, applied, isUp, details = [] }, { serverName, termName }) {
+function serverFields(server, { serverName, termName }) {
+  const { term, vote, lastIndex, commit, applied, isUp, sticky, details = [] } = server;
   if (serverName) return [[termName, term], ["last index", lastIndex], ...details];
   /** @type {Field[]} */
   const volatile = isUp ? [["commitIndex", commit], ["lastApplied", applied]] : [];
+  if (sticky) volatile.push(["sticky", "ignores candidates"]);
   return [["currentTerm", term], ["votedFor", vote ?? "none"], ["last index", lastIndex], ...volatile, ...details];
+}
+
+/**
+ * @param {Message} message
+ * @returns {string}
+ */
+function messageName({ name, kind, fields, refusal }) {
+  const remark = refusal ? " (refusal)" : fields.entries === 0 ? " (heartbeat)" : "";
+  return name ?? kind.replace(/Reply$/, " reply") + remark;
 }
 
 /**
@@ -175,18 +185,17 @@ function serverFields({ term, vote, lastIndex, commit, applied, isUp, details = 
  * @returns {Field[]}
  */
 function messageFields(message, run) {
-  const { fields } = parseMessage(message, run.presentation);
-  if (fields.entries && fields.prevLogIndex) {
+  const { entries: count, prevLogIndex = 0 } = message.fields;
+  const fields = Object.fromEntries(Object.entries(message.fields).map(([name, value]) => [name, String(value)]));
+  if (message.kind === "AppendEntries" && count) {
     // A recording has only the number of entries. They are in the sender's log.
     const sender = run.worldAfter(message.sentIn).servers.get(message.by);
-    const count = Number(fields.entries);
     /** @type {(Entry | undefined)[]} */
-    const entries = Array.from({ length: Math.min(count, 4) }, (_, place) =>
-      sender?.entry(Number(fields.prevLogIndex) + 1 + place));
+    const entries = Array.from({ length: Math.min(count, 4) }, (_, place) => sender?.entry(prevLogIndex + 1 + place));
     const texts = entries.map(entry => entry ? `${commandIn(entry) ?? entry[1]} (term ${entry[0]})` : "?");
     fields.entries = texts.join(", ") + (count > texts.length ? `, and ${count - texts.length} more` : "");
   }
   // A PreVote carries only the term that it proposes, and a client's message none.
-  const hasTerm = message.term !== undefined && !("proposed term" in fields);
+  const hasTerm = message.term !== undefined && message.kind !== "PreVote";
   return Object.entries(hasTerm ? { term: String(message.term), ...fields } : fields);
 }

@@ -1,6 +1,6 @@
 // The words next to each server and client in the picture.
 
-import { isMajority, latestConfiguration, parseConfiguration } from "../configuration.js";
+import { configurationOf, isMajority, latestConfiguration } from "../configuration.js";
 import { administrator } from "../requests.js";
 
 /** @import { Moment, Server } from "../types.js" */
@@ -30,11 +30,9 @@ export function serverLabel(server, moment) {
   if (preVote) return label(`pre-candidate ${preVote.supporters.length}/${voters.length}`, "pre-candidate");
   if (voters.includes(name)) return label(presentation.shows("votes") && vote ? `voted for ${vote}` : role);
   if (learners.includes(name)) return label("learner", "learner");
-  const [verb, ...words] = waitingChange(moment)?.text.split(/\W/) ?? [];
-  const isJoining = ["add", "replace"].includes(verb) && words.includes(name);
-  if (isJoining) return label("catching up", "learner");
+  if (waitingChange(moment)?.fields?.newVoters?.includes(name)) return label("catching up", "learner");
   // A server learns of its removal only from its own log.
-  const isUnaware = parseConfiguration(server.configuration, []).voters.includes(name);
+  const isUnaware = configurationOf(server, []).voters.includes(name);
   return label(isUnaware ? "no longer counted" : "not a member", "outsider");
 }
 
@@ -50,7 +48,8 @@ export function clientLabel(name, { run, event, state }) {
   if (term && isMajority(run.servers, server => (state.servers.get(server)?.term ?? 0) > term)) {
     return { text: `fenced, ${words}`, look: "fenced" };
   }
-  return current ? { text: `${current}, ${words}`, look: "current" } : { text: "", look: "" };
+  const known = run.requests.clientStates.filter(other => other.by === name && other.event <= event).at(-1);
+  return current ? { text: `${current}, ${words}`, look: "current" } : { text: known?.text ?? "", look: "" };
 }
 
 /**
@@ -60,7 +59,7 @@ export function clientLabel(name, { run, event, state }) {
  */
 export function transferAt(moment) {
   const change = waitingChange(moment);
-  const to = change?.text.match(/leadership to (S\d+)/)?.[1];
+  const to = change?.fields?.target;
   return to && change?.to ? { from: change.to, to } : undefined;
 }
 

@@ -1,85 +1,94 @@
-// The legend that explains the picture and the logs.
+// The legend, which explains the symbols that are on the screen.
 
-import { html, svg } from "../dom.js";
-import { cellShape, crossShape, lookOf, messageSymbol } from "./symbols.js";
-
-/** @import { Message } from "../types.js" */
+import { find, html, isDisplayed, svg } from "../dom.js";
+import { cellShape, crossShape, lockShape, messageSymbol } from "./symbols.js";
 
 const sample = (/** @type {string} */ classes) =>
   svg("rect", { class: `sample ${classes}`, x: -8, y: -8, width: 16, height: 16, rx: 3 });
 const sampleCell = (/** @type {string} */ style) =>
   cellShape(["", "", style, 1], { x: -9, y: -10, width: 18, height: 20 });
-
-/** @type {Map<string, () => SVGElement>} The symbols, by the names that a recording's legend uses. */
-const legendSymbols = new Map([
-  ["timer", () => svg("path", { class: "timer", d: "M0 -8A8 8 0 1 1 -8 0" })],
-  ["vote", () => messageSymbol({ kind: "vote" })],
-  ["heartbeat", () => messageSymbol({ kind: "heartbeat" })],
-  ["entries", () => messageSymbol({ kind: "entries" })],
-  ["message", () => messageSymbol({ kind: "other" })],
-  ["reply", () => messageSymbol({ kind: "other", isReply: true })],
-  ["refusal", () => messageSymbol({ kind: "other", isReply: true, isRefusal: true })],
-  ["voteReply", () => messageSymbol({ kind: "vote", isReply: true })],
-  ["voteRefusal", () => messageSymbol({ kind: "vote", isReply: true, isRefusal: true })],
-  ["uncommitted", () => sample("")],
-  ["replicated", () => sample("elsewhere")],
-  ["committed", () => sample("committed")],
-  ["applied", () => svg("g", {}, sample("committed"), svg("path", { class: "check", d: "M-4 0l3 3l5 -6" }))],
-  ["filledCell", () => sampleCell("filled")],
-  ["stripedCell", () => sampleCell("striped")],
-  ["emptyCell", () => sampleCell("empty")],
-  ["countdown", () => svg("path", { class: "timer countdown", d: "M0 -8A8 8 0 1 1 -8 0" })],
-  ["lostMessage", () => svg("path", { class: "cross", d: crossShape })],
-  ["cutLink", () => svg("path", { class: "broken link", d: "M-11 0H11" })],
-]);
+const sampleTimer = (/** @type {string} */ classes) => svg("path", { class: classes, d: "M0 -8A8 8 0 1 1 -8 0" });
+const runningTimer = '.timer:not([stroke-dasharray^="0.000"])';
 
 /**
- * @param {Run} run
- * @param {boolean} isSimple Whether Raft's legend lists only the symbols that the run has used so far.
- * @returns {HTMLElement[]}
+ * The symbols, by the names that a recording's legend uses. The selector finds a symbol's uses. A message with a label
+ * has no `path`, and needs no explanation.
+ * @type {Record<string, [selector: string, shape: () => SVGElement] | undefined>}
  */
-export function legendItems(run, isSimple) {
-  const { legend } = run.presentation;
-  return (legend.length ? legend : raftLegend(run, isSimple)).map(([symbol, text]) => {
-    const shape = legendSymbols.get(symbol)?.() ?? svg("g");
-    return html("li", {}, svg("svg", { viewBox: "-11 -11 22 22", "aria-hidden": "true" }, shape), text);
-  });
-}
+const legendSymbols = {
+  timer: [`${runningTimer}:not(.countdown)`, () => sampleTimer("timer")],
+  countdown: [`${runningTimer}.countdown`, () => sampleTimer("timer countdown")],
+  sticky: [".sticky .lock", () => svg("path", { class: "lock", d: lockShape })],
+  vote: [".token.vote:not(.reply) path", () => messageSymbol({ kind: "vote" })],
+  heartbeat: [".token.heartbeat:not(.reply)", () => messageSymbol({ kind: "heartbeat" })],
+  entries: [".token.entries:not(.reply)", () => messageSymbol({ kind: "entries" })],
+  message: [".token.other:not(.reply) path", () => messageSymbol({ kind: "other" })],
+  reply: [".token.reply:not(.refusal) path", () => messageSymbol({ kind: "other", isReply: true })],
+  refusal: [".token.refusal path", () => messageSymbol({ kind: "other", isReply: true, isRefusal: true })],
+  uncommitted: [".entry:not(.elsewhere, .committed)", () => sample("")],
+  replicated: [".entry.elsewhere", () => sample("elsewhere")],
+  committed: [".entry.committed:not(.applied)", () => sample("committed")],
+  applied: [".entry.applied",
+    () => svg("g", {}, sample("committed"), svg("path", { class: "check", d: "M-4 0l3 3l5 -6" }))],
+  noop: [".entry.noop small", () => svg("g")],
+  filledCell: [".cell.filled", () => sampleCell("filled")],
+  stripedCell: [".cell.striped", () => sampleCell("striped")],
+  emptyCell: [".cell.empty", () => sampleCell("empty")],
+  lostMessage: [".lost .cross", () => svg("path", { class: "cross", d: crossShape })],
+  cutLink: [".broken.link", () => svg("path", { class: "broken link", d: "M-11 0H11" })],
+};
 
-/**
- * @param {Run} run
- * @param {boolean} isSimple
- * @returns {string[][]} Each symbol's name and text.
- */
-function raftLegend(run, isSimple) {
-  /** @type {Message[]} */
-  const messages = isSimple ? [...run.messages.values()] : [];
-  const looks = messages.map(message => lookOf(message, run, true));
-  const has = (/** @type {string} */ kind) => looks.some(look => look.kind === kind);
-  const { presentation } = run;
-  /** @type {[symbol: string, text: string, isUsed: boolean][]} */
-  const logItems = [
-    ["entries", "entry, colored by term", has("entries")],
-    ["uncommitted", isSimple ? "appended" : presentation.captions.uncommitted, has("entries")],
-    ["replicated", presentation.captions.replicated, has("entries")],
-    ["committed", presentation.captions.committed, has("entries")],
-    ["applied", "applied", has("entries")],
-    ["", "no-op: the empty entry with which a leader begins", false],
-  ];
-  /** @type {typeof logItems} */
-  const leaseItems = [["countdown", "a leader’s lease, if it uses leases", false]];
-  /** @type {typeof logItems} */
-  const items = [
-    ...(presentation.shows("votes") ? [] : logItems),
-    ["timer", "election timer", has("vote")],
-    ...(presentation.shows("reads") ? leaseItems : []),
-    ["vote", "vote request", has("vote")],
-    ["voteReply", "reply (hollow)", looks.some(look => look.isReply)],
-    ["heartbeat", "heartbeat", has("heartbeat")],
-    ["lostMessage", "lost message", messages.some(message => message.lostIn)],
-    ["voteRefusal", "refusal", looks.some(look => look.isRefusal)],
-    ["cutLink", "cut link", (run.latest?.cut.length ?? 0) > 0],
-    ["message", "other message", has("other")],
-  ];
-  return items.filter(([, , isUsed]) => isUsed || !isSimple).map(([symbol, text]) => [symbol, text]);
+export class Legend {
+  /**
+   * @param {HTMLElement} viewer
+   * @param {boolean} isSimple
+   */
+  constructor(viewer, isSimple) {
+    this.viewer = viewer;
+    this.isSimple = isSimple;
+    /** @type {Set<string>} */
+    this.listed = new Set();
+  }
+
+  /**
+   * @param {Presentation} presentation
+   * @param {boolean} isPlaying Messages come and go quickly, so no symbol is removed until playback stops.
+   */
+  update(presentation, isPlaying) {
+    if (!isPlaying) this.listed.clear();
+    const items = (presentation.legend.length ? presentation.legend : this.raftLegend(presentation))
+      .concat([["sticky", "sticky: ignores candidates"]]).flatMap(([name, text]) => {
+        const [selector, shape] = legendSymbols[name] ?? [];
+        const use = selector && this.firstUse(selector);
+        if (!shape || !(use || this.listed.has(name))) return [];
+        this.listed.add(name);
+        // A reply has the shape of its request.
+        const symbol = (use && !isPlaying && use.closest(".reply")?.cloneNode(true)) || shape();
+        return [html("li", {}, svg("svg", { viewBox: "-11 -11 22 22", "aria-hidden": "true" }, symbol), text)];
+      });
+    find(this.viewer, ".legend").replaceChildren(...items);
+  }
+
+  /**
+   * @param {string} selector
+   * @returns {Element | undefined}
+   */
+  firstUse(selector) {
+    return [...this.viewer.querySelectorAll(`:is(.cluster, .log-table) ${selector}`)].find(isDisplayed);
+  }
+
+  /**
+   * @param {Presentation} presentation
+   * @returns {string[][]} Each symbol's name and text.
+   */
+  raftLegend({ captions }) {
+    return [
+      ["uncommitted", this.isSimple ? "appended" : captions.uncommitted], ["replicated", captions.replicated],
+      ["committed", captions.committed], ["applied", "committed and applied"],
+      ["noop", "no-op: a leader’s first entry"],
+      ["timer", "election timer"], ["countdown", "lease"], ["cutLink", "cut link"], ["vote", "vote request"],
+      ["entries", "entry"], ["heartbeat", "heartbeat"], ["message", "other message"], ["reply", "reply (hollow)"],
+      ["refusal", "refusal"], ["lostMessage", "lost message"],
+    ];
+  }
 }

@@ -1,11 +1,11 @@
 // The table of the servers' logs, with one column per index and one color per term.
 
 import { latestIn } from "../configuration.js";
-import { html } from "../dom.js";
+import { html, setAttributes } from "../dom.js";
 import { commandCells, entryCells } from "./cells.js";
 import { diskKey, diskRow } from "./disks.js";
 import { quorumTable } from "./quorums.js";
-import { serverTable } from "./summaries.js";
+import { groupTable, serverTable } from "./summaries.js";
 
 /** @import { Moment, Server, Span } from "../types.js" */
 
@@ -30,21 +30,24 @@ export function logTables(moment, isSimple) {
     return blocks.map(({ title, servers }) => html("table", { class: "logs" }, html("caption", {}, title),
       ...servers.map(server => logRow(server, commandCells(server, moment)))));
   }
-  return blocks.flatMap(({ title, servers }, place) => {
+  const summary = groupTable(moment);
+  const tables = blocks.flatMap(({ title, servers }, place) => {
     const caption = html("caption", {}, `${title} `, html("span", {}, place === 0 ? captions.logs : ""));
     const leader = presentation.shows("progress") ? latestIn("leader", servers) : undefined;
     // If a lesson draws marks, its details are left to the server's menu.
     const details = servers.filter(server => !server.marks.length).flatMap(({ name, details = [] }) =>
       details.map(([label, text]) => html("p", { class: "details" }, html("b", {}, `${name} ${label}`), ` ${text}`)));
+    const table = logTable(servers, leader, caption, moment);
     return [
-      logTable(servers, leader, caption, moment),
+      table,
       ...(leader?.followers.length ? [progressKey(leader)] : []),
-      ...(presentation.shows("disks") ? [diskKey()] : []),
+      ...(presentation.shows("disks") ? [diskKey(table)] : []),
       ...(presentation.shows("quorums") ? quorumTable(servers, moment.state.cut) : []),
-      ...serverTable(servers, moment),
+      ...(summary.length ? [] : serverTable(servers, moment)),
       ...details,
     ];
   });
+  return summary.length ? [...summary, html("div", { class: "debugging" }, ...tables)] : tables;
 }
 
 /**
@@ -69,14 +72,14 @@ function logTable(servers, leader, caption, moment) {
       : entryCells(server, indexes, indexes.length <= maxWideColumns, moment);
     const row = logRow(server, [
       ...cells, ...(showsDisks ? [side("td", server.isUp ? server.ballot : "–")] : []),
-      side("td", server.isUp ? String(server.commit) : "–"),
+      setAttributes(side("td", server.isUp ? String(server.commit) : "–"), { "data-part": `${server.name}:commit` }),
     ]);
     const progress = leader?.followers.find(([name]) => name === server.name);
     if (progress) markProgress(row, indexes, progress);
     return [row, ...(showsDisks ? [diskRow(server, indexes)] : []), ...spanRow(server, indexes)];
   });
   const classes = ["logs", indexes[0] > 90 ? "long" : "", ...presentation.subjects.map(name => `with-${name}`)];
-  return html("table", { class: classes.join(" ") }, caption, head, ...rows);
+  return html("table", { class: classes.join(" "), style: `--servers: ${servers.length}` }, caption, head, ...rows);
 }
 
 /**
@@ -151,7 +154,8 @@ function spanRow(server, indexes) {
     const [start, last] = [Math.max(first, next), Math.min(end, (spans[place + 1]?.[3] ?? Infinity) - 1)];
     if (last < start) return;
     if (start > next) cells.push(html("td", { colspan: start - next }));
-    cells.push(html("td", { class: "span", colspan: last - start + 1 }, label, html("br"), text));
+    const attributes = { class: "span", colspan: last - start + 1, "data-part": `${server.name}:${label}` };
+    cells.push(html("td", attributes, label, html("br"), text));
     next = last + 1;
   });
   return spans.length ? [html("tr", { class: "spans" }, html("td"), ...cells)] : [];

@@ -6,14 +6,15 @@
 import { setAttributes, svg } from "../dom.js";
 import { proposer } from "../requests.js";
 import { translation } from "./ring.js";
-import { crossShape, lookOf, messageSymbol } from "./symbols.js";
+import { crossShape, lookOf, messageSymbol, symbolSize } from "./symbols.js";
 import { clamped, flightTime } from "./timeline.js";
 
 /** @import { Message, RunEvent } from "../types.js" */
 /** @import { Ring } from "./ring.js" */
+/** @import { Look } from "./symbols.js" */
 /** @import { Timeline } from "./timeline.js" */
 
-/** @typedef {{ message: Message, element: SVGElement, waitsAt: number, isCopy: boolean }} Token */
+/** @typedef {{ message: Message, element: SVGElement, trail: SVGElement, waitsAt: number, isCopy: boolean }} Token */
 
 const maxTokens = 150;
 /** How long a cross marks a lost message. */
@@ -25,8 +26,8 @@ const crossTime = flightTime / 2;
  * @returns {{ label: string, to: string } | null}
  */
 export function proposalIn(event) {
-  const match = event?.lines[0].is === "event" && event.lines[0].text?.match(/^a client proposes (.*) to (S\d+)$/);
-  return match ? { label: match[1].match(/^"(.{1,8})"$/)?.[1] ?? "", to: match[2] } : null;
+  const { kind, label = "", by = "" } = event?.lines[0] ?? {};
+  return kind === "proposal" ? { label, to: by } : null;
 }
 
 export class MessageLayer {
@@ -74,7 +75,9 @@ export class MessageLayer {
         this.tokens.set(key, former.get(key) ?? this.tokens.get(key) ?? this.makeToken(message, isCopy));
       }
     }
-    for (const [key, { element }] of former) if (!this.tokens.has(key)) element.remove();
+    for (const [key, { element, trail }] of former) {
+      if (!this.tokens.has(key)) for (const part of [element, trail]) part.remove();
+    }
     this.showProposal(proposalIn(run.events[event + 1]));
     this.showAnswers(run.requests.answers.filter(answer =>
       answer.event <= event && times[answer.event] > times[event] - flightTime));
@@ -95,17 +98,34 @@ export class MessageLayer {
    */
   makeToken(message, isCopy) {
     const title = `${message.by} → ${message.to}: ${message.text}`;
-    const element = svg("g", { class: "flight" }, svg("circle", { class: "target", r: 16 }),
-      messageSymbol(lookOf(message, this.timeline.run, this.isSimple)), svg("path", { class: "cross", d: crossShape }));
+    const look = lookOf(message, this.timeline.run, this.isSimple);
+    const element = svg("g", { class: "flight", "data-part": `${message.by}>${message.to}` },
+      svg("circle", { class: "target", r: 18 }), this.arrowhead(message, look), messageSymbol(look),
+      svg("path", { class: "cross", d: crossShape }));
+    const trail = svg("path", { class: "trail" });
     if (!this.isSimple && !isCopy) {
       setAttributes(element, { "data-message": message.n, role: "button", tabindex: 0 });
       element.prepend(svg("title", {}, title));
     }
+    this.element.prepend(trail);
     this.element.append(element);
     // Messages on the same link wait behind each other.
     const ahead = [...this.tokens.values()].filter(({ message: other }) =>
       other.by === message.by && other.to === message.to && other.n !== message.n).length;
-    return { message, element, isCopy, waitsAt: 0.56 - 0.12 * Math.min(ahead, 3) };
+    return { message, element, trail, isCopy, waitsAt: 0.56 - 0.15 * Math.min(ahead, 3) };
+  }
+
+  /**
+   * @param {Message} message
+   * @param {Look} look
+   * @returns {SVGElement} An arrowhead in front of the message's symbol, which points to the receiver.
+   */
+  arrowhead({ by, to }, look) {
+    const [start, end, { width, height }] = [this.ring.point(by), this.ring.point(to), symbolSize(look)];
+    const angle = Math.atan2(end.y - start.y, end.x - start.x);
+    const edge = Math.min(width / Math.abs(Math.cos(angle)), height / Math.abs(Math.sin(angle))) / 2;
+    const transform = `rotate(${angle * 180 / Math.PI})`;
+    return svg("path", { class: "arrowhead", d: `M0 0H${edge + 13}m-6 -5l6 5l-6 5`, transform });
   }
 
   /** @param {{ label: string, to: string } | null} proposal */
@@ -137,7 +157,7 @@ export class MessageLayer {
    * @param {Token} token
    * @param {number | null} time
    */
-  move({ message, element, waitsAt, isCopy }, time) {
+  move({ message, element, trail, waitsAt, isCopy }, time) {
     const { times } = this.timeline;
     const { by, to, sentIn, lostIn = Infinity, arrivals, copies } = message;
     const half = flightTime / 2;
@@ -150,8 +170,9 @@ export class MessageLayer {
       [isLost, isGone] = [time >= lostAt, time >= lostAt + crossTime];
     }
     element.classList.toggle("lost", isLost);
-    setAttributes(element, {
-      transform: translation(this.ring.along(by, to, fraction)), display: isGone ? "none" : "inline",
-    });
+    const [start, point] = [0, fraction].map(part => this.ring.along(by, to, part));
+    const display = isGone ? "none" : "inline";
+    setAttributes(element, { transform: translation(point), display });
+    setAttributes(trail, { d: `M${start.x} ${start.y}L${point.x} ${point.y}`, display });
   }
 }

@@ -10,17 +10,21 @@ import { svg } from "../dom.js";
  * @param {ClusterState} state
  * @param {Ring} ring
  * @param {Presentation} presentation
+ * @param {string[]} clients Those in the picture.
  * @returns {SVGElement[]}
  */
-export function networkShapes({ servers, cut, clientsCut }, ring, presentation) {
+export function networkShapes({ servers, cut, clientsCut }, ring, presentation, clients) {
   const names = [...servers.keys()];
   const cutLinks = new Set(cut.flatMap(([from, to]) => [`${from} ${to}`, `${to} ${from}`]));
   const isCut = (/** @type {string} */ one, /** @type {string} */ other) => cutLinks.has(`${one} ${other}`);
   const path = (/** @type {string[]} */ nodes) =>
     `M${nodes.map(name => `${ring.point(name).x} ${ring.point(name).y}`).join("L")}`;
-  // A client's links are drawn only while they are cut.
-  const clientLinks = clientsCut.filter(([client]) => ring.points.has(client))
-    .map(link => svg("path", { class: "broken link", d: path(link) }));
+  // If the servers have links of their own, a client's are drawn only while they are cut.
+  const clientLinks = clients.flatMap(client => names.flatMap(name => {
+    const isBroken = clientsCut.some(([from, to]) => from === client && to === name);
+    if (!isBroken && presentation.hasPeerLinks) return [];
+    return [svg("path", { class: isBroken ? "broken link" : "link", d: path([client, name]) })];
+  }));
   if (!presentation.hasPeerLinks) return clientLinks;
   const groups = connectedGroups(names, isCut).sort((one, other) => other.length - one.length);
   // Sides may overlap, so each has its own color and a margin.

@@ -6,13 +6,27 @@ import { GroupLayout } from "./groups.js";
 import { clientLabel, serverLabel, transferAt } from "./labels.js";
 import { MessageLayer, proposalIn } from "./messages.js";
 import { networkShapes } from "./network.js";
-import { Ring, translation } from "./ring.js";
+import { Columns, Ring, translation } from "./ring.js";
+import { lockShape } from "./symbols.js";
 import { clamped } from "./timeline.js";
 
 /** @import { ClusterState, Moment, RunEvent } from "../types.js" */
 /** @import { Timeline } from "./timeline.js" */
 
 /** @typedef {{ element: SVGElement, timer: SVGElement, term: SVGElement, role: SVGElement }} ServerNode */
+
+/**
+ * @param {Run} run
+ * @param {string[]} clients
+ * @returns {Ring}
+ */
+function layoutOf({ servers, presentation }, clients) {
+  // Places are reserved for the clients that have not appeared yet, so that the others do not move.
+  const seats = [...new Set([...presentation.clients, ...clients])];
+  if (presentation.groups.length > 1) return new GroupLayout(presentation.groups, seats);
+  const fitsColumns = !presentation.hasPeerLinks && Math.max(servers.length, seats.length) <= Columns.maxLength;
+  return fitsColumns ? new Columns(servers, seats) : new Ring(servers, clients);
+}
 
 export class ClusterPicture {
   /**
@@ -30,8 +44,7 @@ export class ClusterPicture {
     this.clientCount = run.clients.length;
     /** @type {string[]} */
     const clients = [...(hasProposals ? [proposer] : []), ...run.clients].slice(0, 8);
-    const { groups } = run.presentation;
-    this.ring = groups.length > 1 ? new GroupLayout(groups, clients) : new Ring(run.servers, clients);
+    this.ring = layoutOf(run, clients);
     this.network = svg("g");
     const flights = svg("g");
     this.messages = new MessageLayer(flights, this.ring, timeline, isSimple);
@@ -53,9 +66,11 @@ export class ClusterPicture {
   makeServer(name) {
     const timer = svg("circle", { class: "timer", r: 41, pathLength: 1, transform: "rotate(-90)" });
     const term = svg("text", { class: "term", y: 16 });
-    const role = svg("text", { class: "label", y: this.ring.isLabelAbove(name) ? -50 : 60 });
-    const element = svg("g", { transform: `${translation(this.ring.point(name))} scale(${this.ring.scale})` },
-      svg("circle", { class: "body", r: 32 }), timer, svg("text", { class: "name", y: -1 }, name), term, role);
+    const role = svg("text", { class: "label", y: this.ring.isLabelAbove(name) ? -54 : 64 });
+    const transform = `${translation(this.ring.point(name))} scale(${this.ring.scale})`;
+    const element = svg("g", { transform, "data-part": name }, svg("ellipse", { class: "halo", rx: 50, ry: 50 }),
+      svg("circle", { class: "body", r: 33 }), timer, svg("text", { class: "name", y: -2 }, name), term, role,
+      svg("path", { class: "lock", d: lockShape, transform: "translate(34 -26) scale(1.25)" }));
     if (!this.isSimple) setAttributes(element, { "data-server": name, role: "button", tabindex: 0 });
     return { element, timer, term, role };
   }
@@ -65,13 +80,10 @@ export class ClusterPicture {
    * @returns {{ element: SVGElement, role: SVGElement }}
    */
   makeClient(name) {
-    const { x, y } = this.ring.point(name);
-    // Clients are in the corners, so their labels extend inward.
-    const [isLeft, isTop] = [x < 260, y < 240];
-    const role = svg("text",
-      { class: "label", x: isLeft ? -27 : 27, y: isTop ? 36 : -25, "text-anchor": isLeft ? "start" : "end" });
-    const element = svg("g", { "data-client": name, transform: translation({ x, y }) },
-      svg("rect", { x: -27, y: -17, width: 54, height: 34, rx: 6 }), svg("text", { y: 5 }, name), role);
+    const role = svg("text", { class: "label", ...this.ring.clientLabelPlace(name) });
+    const element = svg("g", { "data-client": name, "data-part": name, transform: translation(this.ring.point(name)) },
+      svg("rect", { class: "halo", x: -33, y: -23, width: 66, height: 46, rx: 11 }),
+      svg("rect", { class: "body", x: -27, y: -17, width: 54, height: 34, rx: 6 }), svg("text", { y: 5 }, name), role);
     return { element, role };
   }
 
@@ -79,8 +91,8 @@ export class ClusterPicture {
   show(moment) {
     const { run: { presentation }, event, state } = moment;
     [this.event, this.state] = [event, state];
-    this.network.replaceChildren(...networkShapes(state, this.ring, presentation));
-    if (this.ring instanceof GroupLayout) this.network.append(...this.ring.panelShapes(state));
+    this.network.replaceChildren(...networkShapes(state, this.ring, presentation, [...this.clients.keys()]));
+    if (this.ring instanceof GroupLayout) this.network.append(...this.ring.panelShapes(state, presentation.focusedCell));
     const transfer = transferAt(moment);
     if (transfer) this.network.append(this.arrow(transfer.from, transfer.to));
     // Roles and terms mean nothing to a beginner who sees a single server.
@@ -91,10 +103,11 @@ export class ClusterPicture {
       const { text, look } = isPlain && server.isUp ? { text: "server", look: "" } : serverLabel(server, moment);
       const isUnexplained = this.isSimple && server.term === 0;
       const term = `${presentation.termName} ${server.term}`;
-      node.element.setAttribute("class", `server ${look}`);
+      const sticky = server.sticky && server.role !== "leader" ? " sticky" : "";
+      node.element.setAttribute("class", `server ${look}${sticky}`);
       node.term.textContent = isPlain || isUnexplained ? "" : term;
       node.role.textContent = isUnexplained && server.isUp ? "" : text;
-      if (!this.isSimple) node.element.setAttribute("aria-label", `${server.name} ${term} ${text}`);
+      if (!this.isSimple) node.element.setAttribute("aria-label", `${server.name} ${term} ${text}${sticky}`);
     }
     for (const [name, node] of this.clients) {
       const { text, look } = clientLabel(name, moment);
@@ -102,6 +115,10 @@ export class ClusterPicture {
       node.role.textContent = text;
     }
     this.messages.show(event);
+    for (const { message, element, trail } of this.messages.tokens.values()) {
+      const isStranded = state.servers.get(message.to)?.isUp === false;
+      for (const part of [element, trail]) part.classList.toggle("stranded", isStranded);
+    }
   }
 
   /**

@@ -1,6 +1,6 @@
 // The groups of voters, and whether each has a majority for what its leader or candidate needs next.
 
-import { isMajority, latestConfiguration, latestIn } from "../configuration.js";
+import { isConfiguration, isMajority, latestConfiguration, latestIn } from "../configuration.js";
 import { html } from "../dom.js";
 
 /** @import { ClusterState, Server } from "../types.js" */
@@ -12,8 +12,8 @@ import { html } from "../dom.js";
  */
 export function quorumTable(servers, cut) {
   const { groups, voters, learners } = latestConfiguration(servers);
-  const contents = new Set(servers.flatMap(server => server.entries.map(entry => entry[1])));
-  const hasChanged = [...contents].filter(content => content.startsWith("configuration")).length > 1;
+  const changes = servers.flatMap(server => server.entries.filter(isConfiguration));
+  const hasChanged = new Set(changes.map(entry => entry[1])).size > 1;
   if (voters.length === servers.length && groups.length === 1 && !hasChanged) return [];
   const { question, counts } = tallyOf(servers, cut);
   const chips = (/** @type {string[]} */ names) => html("td", {}, ...names.map(name => {
@@ -23,11 +23,12 @@ export function quorumTable(servers, cut) {
   const rows = groups.map((group, place) => {
     const title = groups.length === 1 ? "voters" : place === 0 ? "old voters" : "new voters";
     const [look, verdict] = isMajority(group, counts) ? ["answered", "a majority"] : ["failed", "no majority"];
-    return html("tr", {}, html("th", { scope: "row" }, title), chips(group),
+    return html("tr", { "data-part": title }, html("th", { scope: "row" }, title), chips(group),
       html("td", { class: look }, `${group.filter(counts).length} of ${group.length}: ${verdict}`));
   });
   if (learners.length) {
-    rows.push(html("tr", {}, html("th", { scope: "row" }, "learners"), chips(learners), html("td", {}, "never count")));
+    rows.push(html("tr", { "data-part": "learners" }, html("th", { scope: "row" }, "learners"), chips(learners),
+      html("td", {}, "never count")));
   }
   const caption = html("caption", {}, "Quorum ", html("span", {}, question));
   return [html("table", { class: "summary quorums" }, caption, ...rows)];

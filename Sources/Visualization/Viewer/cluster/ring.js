@@ -41,6 +41,16 @@ export class Ring {
   isLabelAbove(name) { return this.point(name).y < ringCenter.y - 1; }
 
   /**
+   * Clients are in the corners, so their labels extend inward.
+   * @param {string} name
+   * @returns {Record<string, string | number>} The attributes that place a client's label.
+   */
+  clientLabelPlace(name) {
+    const { x, y } = this.point(name);
+    return { x: x < 260 ? -27 : 27, y: y < 240 ? 36 : -25, "text-anchor": x < 260 ? "start" : "end" };
+  }
+
+  /**
    * Returns a point on the path between the edges of two nodes. The two directions of a link use separate lanes.
    * @param {string} from
    * @param {string} to
@@ -55,6 +65,28 @@ export class Ring {
     const distance = margin + (length - 2 * margin) * fraction;
     return { x: start.x + dx * distance - dy * lane, y: start.y + dy * distance + dx * lane };
   }
+}
+
+/** The layout for servers that talk only to clients: the clients are on the left, and the servers on the right. */
+export class Columns extends Ring {
+  /** More nodes than this would be too small in a column. */
+  static maxLength = 5;
+
+  /**
+   * @param {string[]} servers
+   * @param {string[]} clients
+   */
+  constructor(servers, clients) {
+    super([], []);
+    this.scale = Math.min(1, 4.4 / servers.length);
+    for (const { names, x } of [{ names: clients, x: 76 }, { names: servers, x: 436 }]) {
+      names.forEach((name, place) => this.points.set(name, { x, y: 480 * (place + 0.4) / names.length }));
+    }
+  }
+
+  isLabelAbove() { return false; }
+
+  clientLabelPlace() { return { y: 38 }; }
 }
 
 /**

@@ -1,12 +1,14 @@
 // The animated part of a viewer: the picture, the logs, the caption and the playback controls.
 
 import { find, prefersReducedMotion } from "../dom.js";
+import { requestTable } from "./calls.js";
+import { captionOf } from "./caption.js";
+import { highlight } from "./highlights.js";
 import { Inspector } from "./inspector.js";
-import { legendItems } from "./legend.js";
+import { Legend } from "./legend.js";
 import { logTables } from "./logs.js";
 import { ClusterPicture } from "./picture.js";
 import { Playback } from "./playback.js";
-import { requestTable } from "./summaries.js";
 
 /** @import { RunEvent } from "../types.js" */
 
@@ -24,6 +26,11 @@ export class Stage {
     this.isSimple = document.body.classList.contains("simple");
     this.playback = new Playback(run, () => this.draw());
     this.inspector = new Inspector(find(element, ".cluster"), this.playback);
+    this.legend = new Legend(element, this.isSimple);
+    /** @type {string[]} The names of the parts to highlight. */
+    this.highlights = [];
+    /** Whether the page permits a quiz, provided that the run suits one. */
+    this.allowsQuiz = true;
     /** @type {ClusterPicture | null} */
     this.picture = null;
     /** The event that is displayed, and the length of the run at that time. */
@@ -41,6 +48,7 @@ export class Stage {
     this.inspector.close();
     this.playback.open(run);
     this.picture = null;
+    this.legend.listed.clear();
   }
 
   /**
@@ -67,13 +75,17 @@ export class Stage {
     for (const name of ["cluster", "sequence"]) {
       find(this.element, `[name=${name}]`).setAttribute("aria-pressed", String(name === view));
     }
+    this.updateLegend();
   }
 
   /** @param {boolean} isOn */
   setExpert(isOn) {
     this.element.classList.toggle("for-experts", isOn);
     find(this.element, "[name=expert]").setAttribute("aria-pressed", String(isOn));
+    this.updateLegend();
   }
+
+  updateLegend() { this.legend.update(this.playback.timeline.run.presentation, this.playback.isPlaying); }
 
   get isExpert() { return this.element.classList.contains("for-experts"); }
 
@@ -84,16 +96,14 @@ export class Stage {
       const focused = /** @type {SVGElement | null} */ (this.element.querySelector(".cluster > svg :focus"));
       this.picture = new ClusterPicture(find(this.element, ".cluster > svg"), timeline, this.isSimple);
       if (focused) this.picture.nodes.get(focused.dataset.server ?? "S1")?.element.focus({ preventScroll: true });
-      find(this.element, ".legend").replaceChildren(...legendItems(run, this.isSimple));
-      // The quiz asks only about a single group of Raft servers.
-      const { serverName, groups } = run.presentation;
-      find(this.element, "[name=quiz]").hidden = serverName !== null || groups.length > 1;
       this.displayed = "";
     }
     const displayed = `${event} ${run.events.length}`;
-    if (this.displayed !== displayed) this.show(this.picture, run, event);
+    const isNew = this.displayed !== displayed;
+    if (isNew) this.show(this.picture, run, event);
     this.displayed = displayed;
     this.picture.draw(prefersReducedMotion() ? null : time);
+    if (isNew || !isPlaying) this.updateLegend();
     if (this.wasPlaying !== isPlaying) {
       this.element.classList.toggle("playing", isPlaying);
       find(this.element, "[name=play]").textContent = isPlaying ? "Pause" : "Play";
@@ -112,12 +122,11 @@ export class Stage {
     picture.show(moment);
     find(this.element, ".log-table").replaceChildren(...logTables(moment, this.isSimple));
     find(this.element, ".request-table").replaceChildren(...requestTable(moment));
+    highlight(this.element, this.element.classList.contains("quizzing") ? [] : this.highlights);
+    find(this.element, "[name=quiz]").hidden = !this.allowsQuiz || !Question.suits(run);
+    find(this.element, ".caption").textContent = captionOf(moment);
     /** @type {RunEvent | undefined} */
     const event = run.events[number];
-    const kinds = ["effect", "return", ...(run.presentation.shows("disks") ? ["write", "sync"] : [])];
-    const effects = event?.lines.slice(1).filter(line => kinds.includes(line.is)).map(({ is, by, text }) =>
-      is === "sync" ? `${by} syncs` : is === "write" ? `${by} ${text}` : text) ?? [];
-    find(this.element, ".caption").textContent = event ? [new Words(run).event(event), ...effects].join("; ") : "";
     find(this.element, ".clock").textContent =
       !event ? "" : run.showsSteps ? `event ${run.label(event)}` : `${Math.round(event.at / 1e6)} ms`;
     this.shows(number);

@@ -1,11 +1,9 @@
-// The small tables below the logs: what a lesson shows of each server, and the latest requests.
+// The small table below the logs, with what a lesson shows of each server or group.
 
 import { html } from "../dom.js";
-import { parseMessage } from "./formats.js";
+import { mostAdvanced } from "./groups.js";
 
 /** @import { Moment, Server } from "../types.js" */
-
-const maxRequests = 3;
 
 /**
  * @param {Server[]} servers
@@ -13,12 +11,32 @@ const maxRequests = 3;
  * @returns {HTMLElement[]} A table with a row for each server, if the lesson has any fields.
  */
 export function serverTable(servers, moment) {
-  const fields = servers.map(server => fieldsOf(server, moment));
+  return fieldTable(servers.map(server => [server.name, server]), moment);
+}
+
+/**
+ * @param {Moment} moment
+ * @returns {HTMLElement[]} A table with a row for each group after the first, if the lesson follows one of their cells.
+ */
+export function groupTable(moment) {
+  const { groups, focusedCell } = moment.run.presentation;
+  if (!focusedCell) return [];
+  return fieldTable(groups.slice(1).map(({ name, servers }) => [name, mostAdvanced(servers, moment.state)]), moment);
+}
+
+/**
+ * @param {[name: string, server: Server][]} owners
+ * @param {Moment} moment
+ * @returns {HTMLElement[]}
+ */
+function fieldTable(owners, moment) {
+  const fields = owners.map(([, server]) => fieldsOf(server, moment));
   const labels = [...new Set(fields.flatMap(row => [...row.keys()]))];
   if (!labels.length) return [];
   const head = html("tr", {}, html("td"), ...labels.map(label => html("th", { scope: "col" }, label)));
-  const rows = servers.map(({ name, isUp }, place) => html("tr", {}, html("th", { scope: "row" }, name),
-    ...labels.map((label, column) => html("td", {}, isUp ? fields[place].get(label) || "–" : column ? "" : "down"))));
+  const rows = owners.map(([name, { isUp }], place) => html("tr", {}, html("th", { scope: "row" }, name),
+    ...labels.map((label, column) => html("td", { "data-part": `${name}:${label}` },
+      isUp ? fields[place].get(label) || "–" : column ? "" : "down"))));
   return [html("table", { class: "summary states" }, head, ...rows)];
 }
 
@@ -27,28 +45,25 @@ export function serverTable(servers, moment) {
  * @param {Moment} moment
  * @returns {Map<string, string>}
  */
-function fieldsOf({ name, marks }, { run, event }) {
+function fieldsOf({ name, role, marks, sticky, timers }, { run, event, state }) {
+  const timeLeft = (/** @type {number} */ until) => Math.ceil((until - run.events[event].at) / 1e6);
   const fields = new Map(marks.flatMap(mark => mark[0] === "field" ? [[mark[1], mark[2]]] : []));
-  if (run.presentation.shows("reads")) {
+  const showsReads = run.presentation.shows("reads");
+  if (showsReads) {
     const reads = run.requests.reads.filter(({ message, since, until }) =>
       message.to === name && since <= event && event < until);
-    fields.set("waiting reads", reads.map(({ message }) =>
-      `${message.by}’s #${parseMessage(message, run.presentation).fields.request}`).join(", "));
+    fields.set("waiting reads", reads.map(({ message }) => `${message.by}’s #${message.fields.request}`).join(", "));
   }
+  // Every row gets these columns, so that their order does not depend on which server has a countdown.
+  const countdowns = [...state.servers.values()].flatMap(other => other.marks.filter(mark => mark[0] === "countdown"));
+  for (const [, label] of countdowns) fields.set(label, "");
   for (const [kind, label, until] of marks) {
-    if (kind !== "countdown") continue;
-    const left = Math.ceil((until - run.events[event].at) / 1e6);
-    fields.set(label, left > 0 ? `${left} ms left` : "none");
+    if (kind === "countdown") fields.set(label, timeLeft(until) > 0 ? `${timeLeft(until)} ms left` : "none");
+  }
+  // A lease rests on the followers' stickiness.
+  if (showsReads && countdowns.length && role !== "leader") {
+    const duration = timers.stickiness === undefined ? "yet" : `for ${timeLeft(timers.stickiness)} ms`;
+    fields.set("promise", sticky ? `no vote ${duration}` : "none");
   }
   return fields;
-}
-
-/**
- * @param {Moment} moment
- * @returns {HTMLElement[]} A table of the latest requests, if there are any.
- */
-export function requestTable({ run, event }) {
-  const rows = run.requests.latest(event, maxRequests).map(({ by, text, status }) => html("tr", {},
-    html("th", { scope: "row" }, by), html("td", {}, text), html("td", { class: status.stage }, status.text)));
-  return rows.length ? [html("table", { class: "summary requests" }, html("caption", {}, "Requests"), ...rows)] : [];
 }

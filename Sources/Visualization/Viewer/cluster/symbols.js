@@ -1,7 +1,6 @@
 // The symbols of messages and of a lesson's cells.
 
 import { svg } from "../dom.js";
-import { parseMessage } from "./formats.js";
 
 /** @import { Cell, Entry, Message } from "../types.js" */
 
@@ -16,6 +15,13 @@ const messageShapes = {
   other: "M0 -8L8 6h-16z",
 };
 export const crossShape = "M-6 -6l12 12m0 -12l-12 12";
+export const lockShape = "M-7 -2h2v-2a5 5 0 0 1 10 0v2h2v11h-14zM-2.5 -2h5v-2a2.5 2.5 0 0 0 -5 0z";
+
+/** @type {Record<string, string | undefined>} The labels of the messages between servers that have one. */
+const raftLabels = {
+  PreVote: "PreVote", TimeoutNow: "TimeoutNow", ConfirmLeadership: "confirm", ReadIndex: "ReadIndex",
+};
+const maxLabelLength = 14;
 
 /**
  * Returns the label that the lesson gave an entry, or else its command if that is short enough to display.
@@ -23,8 +29,7 @@ export const crossShape = "M-6 -6l12 12m0 -12l-12 12";
  * @returns {string | undefined}
  */
 export function commandIn(entry) {
-  // The entries of a prepared log contain their own position, such as "1.3".
-  return entry?.[2] ?? entry?.[1].match(/^"(?!\d+\.\d+")(.{1,8})"$/)?.[1];
+  return entry?.[2] ?? entry?.[4];
 }
 
 /**
@@ -34,26 +39,37 @@ export function commandIn(entry) {
  * @returns {Look}
  */
 export function lookOf(message, run, isSimple) {
-  const { text, by, to, sentIn, term, entries } = message;
-  const { name, fields, label } = parseMessage(message, run.presentation);
-  if (entries) return { kind: "entries", term: entries[0], label: label || entries[1] };
-  const isRefusal = /refused|conflict|redirect/.test(text) || name.startsWith("Refusal");
-  if (/^(RequestVote|PreVote for)/.test(text)) return { kind: "vote", label };
-  if (/^(vote|PreVote) /.test(text)) return { kind: "vote", isReply: true, isRefusal };
-  if (text.startsWith("heartbeat")) return { kind: "heartbeat" };
-  if (text.startsWith("AppendEntries,")) {
-    /** @type {Entry | undefined} */
-    const entry = run.worldAfter(sentIn).servers.get(by)?.entry(Number(fields.prevLogIndex) + 1);
-    if (isSimple && entry?.[1] === "no-op") return { kind: "heartbeat" };
-    return { kind: "entries", label: commandIn(entry), term: entry?.[0] };
+  const { kind, fields, refusal: isRefusal, by, to, sentIn, term, entries } = message;
+  if (entries) return { kind: "entries", term: entries[0], label: message.label || entries[1] };
+  if (term === undefined) return { kind: "other", isReply: to.startsWith("C"), isRefusal, label: message.label };
+  const label = message.label || raftLabels[kind];
+  switch (kind) {
+    case "RequestVote": case "PreVote": return { kind: "vote", label };
+    case "RequestVoteReply": case "PreVoteReply": return { kind: "vote", isReply: true, isRefusal };
+    case "InstallSnapshot": return { kind: "other", label: label ?? `bytes ${fields.offset}–${fields.end}` };
+    case "AppendEntries": {
+      if (fields.entries === 0) return { kind: "heartbeat" };
+      /** @type {Entry | undefined} */
+      const entry = run.worldAfter(sentIn).servers.get(by)?.entry((fields.prevLogIndex ?? 0) + 1);
+      if (isSimple && entry?.[3] === "noop") return { kind: "heartbeat" };
+      return { kind: "entries", label: commandIn(entry), term: entry?.[0] };
+    }
+    case "AppendEntriesReply": {
+      /** @type {Message | undefined} The message that the sender was handling. */
+      const request = run.messages.get(run.events[sentIn].lines[0].n);
+      const isHeartbeat = request && request.sentIn < sentIn && lookOf(request, run, isSimple).kind === "heartbeat";
+      return { kind: isHeartbeat ? "heartbeat" : "entries", isReply: true, isRefusal, term };
+    }
+    default: return { kind: "other", isReply: kind.endsWith("Reply"), isRefusal, label };
   }
-  /** @type {Message | undefined} The message that the sender was handling. */
-  const request = run.messages.get(run.events[sentIn].lines[0].n);
-  if (text.startsWith("AppendEntries ")) {
-    const isHeartbeat = request && request.sentIn < sentIn && lookOf(request, run, isSimple).kind === "heartbeat";
-    return { kind: isHeartbeat ? "heartbeat" : "entries", isReply: true, isRefusal, term };
-  }
-  return { kind: "other", isReply: to.startsWith("C") || name.includes("reply"), isRefusal, label };
+}
+
+/**
+ * @param {Look} look
+ * @returns {{ width: number, height: number }}
+ */
+export function symbolSize({ label }) {
+  return label ? { width: 12 + 9.5 * Math.min(label.length, maxLabelLength), height: 22 } : { width: 16, height: 16 };
 }
 
 /**
@@ -65,9 +81,10 @@ export function messageSymbol({ kind, isReply, isRefusal, label, term = 1 }) {
   if (!label) {
     return svg("g", { class: classes }, svg("path", { d: messageShapes[kind] + (isRefusal ? "M-9 9L9 -9" : "") }));
   }
-  const width = 12 + 9 * label.length;
-  const box = svg("rect", { x: -width / 2, y: -10, width, height: 20, rx: 3 });
-  return svg("g", { class: classes }, box, svg("text", { y: 4.5 }, label));
+  const { width, height } = symbolSize({ kind, label });
+  const box = svg("rect", { x: -width / 2, y: -height / 2, width, height, rx: 3 });
+  const text = label.length <= maxLabelLength ? label : `${label.slice(0, maxLabelLength - 1)}…`;
+  return svg("g", { class: classes }, box, svg("text", { y: 5 }, text));
 }
 
 /**
@@ -78,6 +95,6 @@ export function messageSymbol({ kind, isReply, isRefusal, label, term = 1 }) {
 export function cellShape([text, note, style, color], box) {
   const x = box.x + box.width / 2;
   return svg("g", { class: `cell ${style} term${color % 6}` }, svg("rect", { ...box, rx: 3 }),
-    svg("text", { x, y: box.y + 16, "font-size": Math.min(15, 0.7 * box.width) }, text),
-    svg("text", { class: "note", x, y: box.y + 29 }, note));
+    svg("text", { x, y: box.y + 0.45 * box.height, "font-size": Math.min(15, 0.7 * box.width) }, text),
+    svg("text", { class: "note", x, y: box.y + 0.86 * box.height }, note));
 }

@@ -14,11 +14,9 @@ import { latestConfiguration, latestIn } from "../configuration.js";
 export function serverActions(name, { servers, cut, clientsCut }, run) {
   const { isUp = false, timers = {} } = servers.get(name) ?? {};
   const cutLinks = cut.filter(link => link.includes(name)).length;
-  const { actions, hasPeerLinks, hasTimers } = run.presentation;
+  const { actions, clients, hasPeerLinks, hasTimers } = run.presentation;
   const peers = run.presentation.peers(name, run.servers);
   const targets = targetsOf(name, peers.flatMap(peer => servers.get(peer) ?? []));
-  // The lesson's buttons name its clients, which may not have appeared yet.
-  const clients = [...new Set(actions.flatMap(({ label }) => label.match(/^C\d+/) ?? []))];
   const links = [
     { label: "Isolate", command: `isolate ${name}`, isPossible: cutLinks < 2 * (servers.size - 1) },
     { label: "Reconnect", command: `connect ${name}`, isPossible: cutLinks > 0 },

@@ -76,8 +76,8 @@ export class Narration {
  * @param {Step} step
  * @returns {HTMLElement[]}
  */
-function stepText({ heading, paragraphs }) {
+function stepText({ paragraphs }) {
   const inline = (/** @type {string} */ text) => text.split(/(`[^`]+`|\*[^* ][^*]*\*)/).map((part, place) =>
     place % 2 === 0 ? part : html(part.startsWith("`") ? "code" : "em", {}, part.slice(1, -1)));
-  return [html("h2", {}, ...inline(heading)), ...paragraphs.map(text => html("p", {}, ...inline(text)))];
+  return paragraphs.map(text => html("p", {}, ...inline(text)));
 }

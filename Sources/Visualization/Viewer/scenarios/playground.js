@@ -1,6 +1,7 @@
 // A page with scenarios and live servers. It shows a step of a scenario, or a run that the user controls.
 
 import { addHistoryEntry, readAddress, writeAddress } from "../address.js";
+import { isInPicture, partsNamed } from "../cluster/highlights.js";
 import { flightTime } from "../cluster/timeline.js";
 import { find, prefersReducedMotion } from "../dom.js";
 import { messageActions, serverActions } from "./actions.js";
@@ -136,16 +137,32 @@ export class Playground {
    * @param {number} place
    */
   async openStep(scenario, place) {
-    const { story, before, commands } = scenario.steps[place];
+    const { story, before, commands, highlights, isSetup } = scenario.steps[place];
     const play = await this.catalog.start(story.settings, before.map(once), story);
     const first = play.run.events.length;
     const failed = commands.find(command => !play.give(command));
     this.show(play, scenario, place, true);
+    if (isSetup) this.viewer.last();
+    // A recorded story has been checked, and a student's correct servers may well lack a part that it names.
+    if (!this.isLive || !story.recording) this.checkHighlights(highlights);
     if (failed && !play.run.violation) {
       const command = Words.command(failed, play.run.presentation);
       this.report(`These servers depart from the scenario. This is not possible now: ${command}.`);
     }
-    this.playback.present(first, { maxDuration: maxStepDuration, elapsed: flightTime });
+    if (!isSetup) this.playback.present(first, { maxDuration: maxStepDuration, elapsed: flightTime });
+  }
+
+  /**
+   * Reports the names that match nothing at the end of the step.
+   * @param {string[]} names
+   */
+  checkHighlights(names) {
+    if (!names.length) return;
+    const { viewer, seen } = this;
+    viewer.last();
+    this.seen = seen;
+    const missing = names.filter(name => !partsNamed(viewer.element, name).length);
+    if (missing.length) this.report(`This step highlights something that is not shown: ${missing.join(", ")}.`);
   }
 
   /**
@@ -162,6 +179,7 @@ export class Playground {
     play.run.isScripted = isScripted;
     this.playback.supply = isScripted || !this.isLive ? null : () => this.computeEvent();
     viewer.element.classList.toggle("live", this.isLive);
+    this.arrange(play, scenario?.steps ?? []);
     find(document, ".invitation").textContent = play.run.presentation.captions.invitation;
     narration.open(scenario?.steps ?? []);
     if (scenario) narration.show(step, isScripted ? "" : "You have taken over. Replay returns to the scenario.");
@@ -175,6 +193,25 @@ export class Playground {
     [this.sizeMenu.hidden, this.sizeMenu.value] = [scenario !== null, String(play.run.servers.length)];
     viewer.open(play.run);
     this.toolbar.update();
+  }
+
+  /**
+   * Adapts the display to the current scenario and step.
+   * @param {Play} play
+   * @param {Scenario["steps"]} steps Empty in free play.
+   */
+  arrange({ run, orders = [] }, steps) {
+    const { viewer: { element, stage }, isScripted } = this;
+    const step = isScripted ? steps[this.step] : undefined;
+    const named = steps.flatMap(({ highlights }) => highlights);
+    const isAboutPicture = run.presentation.shows("votes") || run.presentation.groups.length > 1
+      || (named.length > 0 && named.every(isInPicture));
+    element.classList.toggle("narrated", steps.length > 0 && !stage.isSimple);
+    element.classList.toggle("scripted", isScripted);
+    element.classList.toggle("about-picture", isAboutPicture);
+    stage.highlights = step?.highlights ?? [];
+    stage.allowsQuiz = !step || (!step.story.isOnlyRecorded && Question.suits(run) && Question.some(run).length > 0);
+    run.setupEvents = step && steps[0].isSetup ? orders[steps[0].commands.length - 1]?.end ?? 0 : 0;
   }
 
   updateAddress() {

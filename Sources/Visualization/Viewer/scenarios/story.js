@@ -9,6 +9,8 @@
  * @property {string[]} paragraphs
  * @property {string[]} before The commands that lead to the state in which the step starts.
  * @property {string[]} commands
+ * @property {string[]} highlights The names of the parts that the prose is about.
+ * @property {boolean} isSetup Whether the step shows only the state that its commands lead to.
  */
 
 export class Story {
@@ -39,12 +41,17 @@ export class Story {
     const paths = [[]];
     /** @type {string[]} */
     let paragraphs = [];
+    /** @type {string[]} */
+    let comments = [];
     let heading = this.title;
     const addStep = (/** @type {string[]} */ commands) => {
       const before = paths[paths.length - 1];
-      this.steps.push({ story: this, heading, paragraphs, before, commands });
+      const highlights = comments.flatMap(comment => comment.match(/^highlight:(.*)/)?.[1].split(",") ?? [])
+        .map(name => name.trim()).filter(Boolean);
+      const isSetup = comments.includes("setup");
+      this.steps.push({ story: this, heading, paragraphs, before, commands, highlights, isSetup });
       paths.push([...before, ...commands]);
-      paragraphs = [];
+      [paragraphs, comments] = [[], []];
     };
     text.split(/^```.*$/m).forEach((part, place) => {
       if (place % 2 === 1) {
@@ -54,7 +61,11 @@ export class Story {
         if (commands.length) addStep(commands.slice(isRewind ? 1 : 0));
         return;
       }
-      for (const paragraph of part.split(/\n\s*\n/).map(lines => lines.trim())) {
+      const prose = part.replace(/^ *<!--(.*?)-->/gms, (_, comment) => {
+        comments.push(comment.trim().replace(/\s+/g, " "));
+        return "";
+      });
+      for (const paragraph of prose.split(/\n\s*\n/).map(lines => lines.trim())) {
         if (paragraph.startsWith("## ")) heading = paragraph.slice(3);
         else if (paragraph && !paragraph.includes(settingsLine.trim())) paragraphs.push(paragraph.replace(/\s+/g, " "));
       }

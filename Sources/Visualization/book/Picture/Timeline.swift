@@ -96,8 +96,8 @@ struct Timeline {
       advance(to: now.time + Self.eventPause)
     case "send":
       guard let number = record.n, let receiver = record.to.flatMap(Self.position) else { return }
-      // A record omits the text if it equals the previous message's.
-      let isAboutVotes = record.text?.lowercased().contains("vote") ?? flights.last?.isAboutVotes ?? false
+      // A record omits the kind if it equals the previous message's.
+      let isAboutVotes = record.kind?.hasPrefix("RequestVote") ?? flights.last?.isAboutVotes ?? false
       sent[number] = flights.count
       flights.append(Flight(sender: actor, receiver: receiver, departure: now.time, isAboutVotes: isAboutVotes))
     case "receive":
@@ -117,7 +117,7 @@ struct Timeline {
 /// The fields of a record that the picture uses. `Notes/reference/pages.md` describes the format.
 private struct Record: Decodable {
   let `is`: String
-  let by, to, text, role: String?
+  let by, to, kind, role: String?
   let servers, n, term, commit, kept: Int?
   let added: [Timeline.Entry]?
 }
