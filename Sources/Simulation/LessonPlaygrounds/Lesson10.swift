@@ -207,8 +207,6 @@ extension CheckedCluster where Server == Lesson10Server {
   }
 
   private mutating func exchange(_ call: Request.Call, with id: ServerID) throws(Violation) {
-    // The viewer takes a request that is sent at the instant of a response for a part of the same call.
-    try run(for: .microseconds(1))
     simulation.post(call, from: operatorID, to: id)
     while let envelope = simulation.world.inFlightOfClients.first(where: { $0.client == operatorID }) {
       simulation.world.withhold(envelope)

@@ -13,7 +13,8 @@ const milliseconds = nanoseconds => (nanoseconds / 1e6).toFixed(3);
 
 /** A message that was sent in an event. A page may have a hundred thousand, so they are all of the same shape. */
 class SentMessage {
-  constructor({ n, by, to, term, text, entries, kind, name, fields = {}, label = "", refusal = false }, event, inReplyTo) {
+  constructor(line, event, inReplyTo) {
+    const { n, by, to, term, text, entries, kind, name, fields = {}, label = "", refusal = false } = line;
     [this.n, this.by, this.to, this.term, this.text, this.sentIn] = [n, by, to, term, text, event];
     [this.entries, this.arrivals, this.copies, this.loss, this.lostIn] = [entries, [], 0, null, undefined];
     [this.kind, this.name, this.fields, this.label, this.refusal] = [kind, name, fields, label, refusal];
@@ -127,7 +128,7 @@ class Run {
     const last = this.events.at(-1);
     if (!last || causes.has(line.is) || last.at !== this.now) return false;
     // A scripted client sends without a cause.
-    if (line.is === "send" && line.by.startsWith("C") && last.lines[0].is === "send") return false;
+    if (line.is === "send" && line.by.startsWith("C") && !this.calls.has(line.by)) return false;
     if (line.is === "lose") return last.lines[0].is === "lose" || this.messages.get(line.n)?.sentIn === last.number;
     return line.is === "links" || line.by === last.by;
   }

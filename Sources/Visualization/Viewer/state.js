@@ -17,7 +17,8 @@ class ServerState {
   crash() {
     this.commitAtCrash = this.commit ?? 0;
     Object.assign(this, { isUp: false, role: "down", leader: null, votes: [], commit: 0, followers: [] });
-    Object.assign(this, { timers: {}, unsynced: 0, applied: 0, preVote: null, incoming: null, willCrash: false, sticky: false });
+    Object.assign(this, { timers: {}, unsynced: 0, applied: 0, preVote: null, incoming: null, willCrash: false });
+    this.sticky = false;
     this.marks = this.marks?.filter(([kind]) => kind === "span" || kind === "cells") ?? [];
   }
 

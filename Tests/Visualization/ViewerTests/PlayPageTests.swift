@@ -201,7 +201,7 @@ struct PlayPageTests {
       expect(text(".text p").startsWith("You have taken over"), true, "the narration");
       await order("[name=again]");
       expect(count(".server.down"), 0, "crashed servers after the return");
-      for (const step of [2, 3, 4]) await order("[name=goOn]");
+      for (const step of [2, 3, 4, 5, 6, 7]) await order("[name=goOn]");
       expect(`${count("[data-server=S1].down")} ${count("[data-server=S2].leader")}`, "1 1", "the end");
       expect(text(".notice"), "", "problems");
       """

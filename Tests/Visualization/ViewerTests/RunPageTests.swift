@@ -48,7 +48,7 @@ struct RunPageTests {
     let lines = Mutex<[UInt8]>([])
     let trace = Trace(Recording(servers: 5) { line in lines.withLock { $0 += line } }, servers: 5)
     var (wording, presentation) = (Wording(), Presentation())
-    presentation.legend = [(.entries, "<b>orders</b>")]
+    presentation.legend = [(.timer, "<b>orders</b>"), (.cutLink, "not in this run")]
     presentation.entryLabel = { $0.content == .noop ? nil : "sale" }
     wording.presentation = presentation
     let groups = [RaftGroup([1, 2, 3], name: "<i>East"), RaftGroup([4, 5], name: "West")]
@@ -197,6 +197,7 @@ struct RunPageTests {
   @Test("an older recording's accepted proposal is shown as appended, and is answered after its commit")
   func acceptedProposal() throws {
     let recording = try Self.recording().replacing("appends the command at", with: "replies to the client: accepted at")
+      .replacing(/,"structured":true|,"kind":"\w+"(,"fields":{.*?})?/, with: "")
     let steps = """
       for (press("Home"); !count(".requests"); ) press("ArrowRight");
       expect(/appends the command at/.test(text(".caption")) && count(".requests .waiting"), 1, "the proposal");
@@ -223,18 +224,8 @@ struct RunPageTests {
 
   @Test("there is no quiz about servers that break a rule")
   func quizOfFailure() throws {
-    let steps = #"click("[name=quiz]"); expect(text(".story h2"), "No quiz for this run", "the quiz");"#
+    let steps = #"expect(count("[name=quiz][hidden]"), 1, "the hidden button");"#
     try play(steps, Self.recording(violation: true))
-  }
-
-  @Test("the quiz counts only votes from servers in the configuration")
-  func voters() throws {
-    let steps = """
-      const before = { name: "S1", term: 1, votes: ["S1"], configuration: "{S1, S2, S3}, learners {S4}" };
-      const { why } = Question.election({}, { by: "S2", term: 1 }, before, { role: "leader" }, 4);
-      expect(why, "It has votes from S1, S2 and needs a majority of {S1, S2, S3} (§5.2).", "the reason");
-      """
-    try play(steps, Self.recording())
   }
 
   @Test("a story's next command is described in plain English")

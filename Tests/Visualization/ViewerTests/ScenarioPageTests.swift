@@ -33,7 +33,7 @@ struct ScenarioPageTests {
     let steps = """
       const panels = [
         "1 2 2 / 1 2 2 / 1 / 1 / 1", "1 2 2 / 1 2 2 / 1 / 1 / 1 3", "1 2 2 4 / 1 2 2 / 1 2 2 / 1 / 1 3",
-        Array(5).fill("1* 3* 5*").join(" / "), `${"1+ 2+ 2+ 4+ / ".repeat(3)}1+ / 1+ 3`,
+        Array(5).fill("1* 3* 5*").join(" / "), "1* 2* 2* 4* / 1+ 2+ 2+ 4+ / 1+ 2+ 2+ 4+ / 1+ / 1+ 3",
       ];
       const place = () => JSON.stringify([...document.querySelectorAll("[name=goOn], [name=play], .logs")]
         .map(control => control.getBoundingClientRect().top));
@@ -49,6 +49,7 @@ struct ScenarioPageTests {
       history.forward();
       await ready(() => text(".text p").startsWith("(e)"));
       await next();
+      await next();
       expect(isOver() && text(".text p").startsWith("A leader therefore"), true, "the point");
       """
     try play(steps, .story, stories("2-figure-8"))
@@ -61,7 +62,7 @@ struct ScenarioPageTests {
       expect(logs(), "1+ / 1+ 1+ / 1+ 1+ 1", "the copies after the fenced write");
       const labels = [...document.querySelectorAll("[data-server]")].map(node => node.getAttribute("aria-label"));
       expect(labels.slice(1).join(), "S2 epoch 2 promised epoch 2,S3 epoch 1 promised epoch 1", "the nodes");
-      for (let step = 0; step < 2; step += 1) await next();
+      for (let step = 0; step < 3; step += 1) await next();
       expect(logs(), "2* 2* / 2* 2* / 2* 2*", "the copies after the recovery");
       expect(/follower|term|vote request/.test(text(".legend") + text(".logs caption")), false, "Raft's words");
       """
@@ -77,7 +78,7 @@ struct ScenarioPageTests {
     try play(steps, .story, stories("9-two-recoveries"))
   }
 
-  @Test("every story plays to its end, and only Figure 8 without the rule ends in a violation")
+  @Test("every story plays to its end, finds what it highlights, and has a violation only if it is about one")
   func allStories() throws {
     let stories = try StoryFile.all(of: .own)
     let steps = """
@@ -92,12 +93,14 @@ struct ScenarioPageTests {
           click("[name=goOn]");
           expect(text(".notice"), "", value);
         }
-        const hasElections = text(".legend").includes("vote request") && !value.includes("disruptive");
-        expect(count(".server.leader, .server.candidate") > 0 || !hasElections, true, value);
+        const hasLeader = !value.includes("=9-");
+        expect(count(".server.leader, .server.candidate") > 0, hasLeader, value);
+        expect(text(".notice"), "", value);
+        expect(!count("[name=quiz][hidden]"), /=[12]-(?!lying|.*without)/.test(value), `a quiz in ${value}`);
         if (value.includes("joint")) expect(text("[data-server=S4] .label"), "not a member", "the removed server");
-        if (document.querySelector(".verdict").checkVisibility()) violations.push(value);
+        if (document.querySelector(".verdict").checkVisibility()) violations.push(value.split("=")[1]);
       }
-      const unsafe = "scenario=2-figure-8-without-the-rule,scenario=2-lying-server";
+      const unsafe = "2-figure-8-without-the-rule,2-lying-server,8-unequal-clocks,10-copy-and-switch";
       expect(violations.join(), unsafe, "stories with a violation");
       """
     try play(steps, .playground, stories)
@@ -109,7 +112,7 @@ struct ScenarioPageTests {
       expect(text(".caption"), "S1 → S2: RequestVote, log ends at 0.0, term 1", "the linked event");
       const open = async hash => { location.hash = hash; await wait(100); await finished(); };
       await open("#run=1.4.1%3Bstart%20all%3Bfire%20S1%20election");
-      expect(`${count(".server.candidate")}, ${text(".count")}`, "1, Step 1 of 4", "a run within the story");
+      expect(`${count(".server.candidate")}, ${text(".count")}`, "1, Step 2 of 7", "a run within the story");
       await open("#run=1.4.1;start all;crash S1");
       expect(text(".notice").includes("needs live servers for lesson 1"), true, "a run without a recording");
       await open("#run=one");
@@ -141,7 +144,7 @@ struct ScenarioPageTests {
         explanations += text(".panel .story");
         click("[data-answer=next]");
       }
-      expect(explanations.includes("stores index 3, but that entry is from term 2"), true, "the older entry");
+      expect(explanations.includes("index 3, but that entry is from term 2, so S1 cannot tell"), true, "the reason");
       click("[data-answer=end]");
       expect(isVisible(".text") && text(".text p").slice(0, 3), "(d)", "the narration afterward");
       """

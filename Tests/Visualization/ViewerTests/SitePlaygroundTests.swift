@@ -41,6 +41,25 @@ struct SitePlaygroundTests {
       """)
   }
 
+  @Test("the history check keeps up with many queued calls, and then finds a lost write")
+  func longHistory() throws {
+    try play(
+      """
+      await inRealTime(async () => {
+        const servers = await Servers.load(JSON.parse(text("#servers")).module);
+        const play = new Play(servers, { lesson: 10, count: 3, seed: 1 });
+        await play.begin([{ order: "bootstrap S1", times: 1 }]);
+        for (let call = 0; call < 120; call += 1) play.give(call % 3 ? `append C${call % 3} a x${call}` : "get C1 a");
+        play.give("deliver all");
+        expect(play.run.violation?.text ?? play.run.requests.open.size, 0, "pending calls");
+        for (const command of ["clone S3", "publish S3", "append C1 a y", "deliver all", "get C4 a", "deliver all"]) {
+          play.give(command);
+        }
+        expect(play.run.violation?.property, "Linearizability", "the verdict");
+      });
+      """)
+  }
+
   @Test("free play in lesson 5 replaces a crashed server with a spare, and makes partitions")
   func freePlay() throws {
     let steps = """

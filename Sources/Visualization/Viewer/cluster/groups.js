@@ -52,7 +52,7 @@ export class GroupLayout extends Ring {
 
   isLabelAbove() { return false; }
 
-  clientLabelPlace() { return { y: 36 }; }
+  clientLabelPlace() { return { y: -28 }; }
 
   /**
    * Returns the panels. Each shows the cells of its most advanced server, which are faded if that server is down.

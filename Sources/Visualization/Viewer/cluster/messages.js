@@ -123,9 +123,9 @@ export class MessageLayer {
   arrowhead({ by, to }, look) {
     const [start, end, { width, height }] = [this.ring.point(by), this.ring.point(to), symbolSize(look)];
     const angle = Math.atan2(end.y - start.y, end.x - start.x);
-    const edge = Math.min(width / Math.abs(Math.cos(angle)), height / Math.abs(Math.sin(angle))) / 2;
+    const edge = Math.min(width / Math.abs(Math.cos(angle)), (height + 10) / Math.abs(Math.sin(angle))) / 2;
     const transform = `rotate(${angle * 180 / Math.PI})`;
-    return svg("path", { class: "arrowhead", d: `M0 0H${edge + 13}m-6 -5l6 5l-6 5`, transform });
+    return svg("path", { class: "arrowhead", d: `M0 0H${edge + 11}m-6 -5l6 5l-6 5`, transform });
   }
 
   /** @param {{ label: string, to: string } | null} proposal */

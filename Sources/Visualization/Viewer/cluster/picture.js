@@ -92,7 +92,9 @@ export class ClusterPicture {
     const { run: { presentation }, event, state } = moment;
     [this.event, this.state] = [event, state];
     this.network.replaceChildren(...networkShapes(state, this.ring, presentation, [...this.clients.keys()]));
-    if (this.ring instanceof GroupLayout) this.network.append(...this.ring.panelShapes(state, presentation.focusedCell));
+    if (this.ring instanceof GroupLayout) {
+      this.network.append(...this.ring.panelShapes(state, presentation.focusedCell));
+    }
     const transfer = transferAt(moment);
     if (transfer) this.network.append(this.arrow(transfer.from, transfer.to));
     // Roles and terms mean nothing to a beginner who sees a single server.

@@ -1,0 +1,70 @@
+import Course
+import CourseTestSupport
+import TestTraits
+import Testing
+
+/// What a lecturer needs from a scenario.
+@Suite("Scenarios on a projector", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+struct LecturePageTests {
+  /// The browser's bars take about 140 px of the height, which leaves the page less than it has below a site's bar.
+  @Test("every step fits in the window, and its text grows with it", arguments: [("1024,870", 0), ("1920,1100", 18)])
+  func sizes(window: String, minFontSize: Int) throws {
+    try playScenarios(
+      """
+      document.querySelector(".without-servers").remove();
+      const size = node => parseFloat(getComputedStyle(node).fontSize) * (node.getScreenCTM?.().a ?? 1);
+      const hasText = node => [...node.childNodes].some(child => child.nodeValue?.trim());
+      for (const { name, steps } of JSON.parse(text("#servers")).stories.map(file => new Story(file))) {
+        location.hash = `#scenario=${name}`;
+        dispatchEvent(new Event("hashchange"));
+        for (let step = 1; step <= steps.length; step += 1, press("PageDown")) {
+          // Waiting only for promises keeps the browser from painting each step, which is slow.
+          for (let turn = 0; turn < 50; turn += 1) await null;
+          expect(text(".count"), `Step ${step} of ${steps.length}`, name);
+          const { scrollWidth, scrollHeight } = document.documentElement;
+          expect(`${scrollWidth} ${scrollHeight}`, `${innerWidth} ${innerHeight}`, `the size of ${name}, step ${step}`);
+          const small = [...document.querySelectorAll("main :not(title, .panel *, .diagram *)")]
+            .find(node => hasText(node) && size(node) < \(minFontSize) && isDisplayed(node));
+          expect(small?.textContent, undefined, `small text in ${name}, step ${step}`);
+        }
+      }
+      """, options: ["--window-size=\(window)"])
+  }
+
+  @Test("a step highlights what it names, and the legend and the controls are limited to what it needs")
+  func focus() throws {
+    try playScenarios(
+      """
+      await at("1-split-vote", 2);
+      expect(shown(".legend li"), "election timer | vote request", "the legend during an election");
+      press("PageUp");
+      await ready(() => text(".count").startsWith("Step 1 "));
+      expect(shown(".legend li, .highlighted"), "election timer", "the legend before it");
+      await at("6-lost-response", 7);
+      expect(shown(".highlighted"), "1 #3 a+=y | 2 #3 a+=y | xy", "the highlights");
+      expect(shown(".controls button"), "Play | Expert", "the controls");
+      click("[name=expert]");
+      expect(shown(".controls button").includes("Sequence"), true, "an expert's controls");
+      """)
+  }
+
+  @Test("a setup step is not animated, and a highlight that names nothing is reported")
+  func directives() throws {
+    let steps = """
+      await wait(1);
+      expect(`${count(".playing")} ${count(".server.leader")} ${count(".requests")}`, "0 3 0", "the first picture");
+      expect(text(".notice"), "This step highlights something that is not shown: S9:<b>.", "the notice");
+      expect(text(".text").includes("--"), false, "a comment in the narration");
+      press("PageDown");
+      await ready(() => count(".playing"));
+      """
+    try withCheckout(of: []) { checkout in
+      let story = try #require(try StoryFile(at: "\(StoryFile.folder)/10-move.md", in: .own))
+      #expect(!story.readableText.contains("<!--"))
+      try checkout.write(story.text.replacing("highlight:", with: "highlight: S9:<b>,\n"), to: story.path)
+      try checkout.write(story.recording ?? "", to: StoryFile.recordingPath(of: story.path))
+      let content = try Playgrounds(.story, stories: StoryFile.all(of: checkout)).content
+      #expect(try #require(Browser.installed).play(steps, content) == "passed")
+    }
+  }
+}
