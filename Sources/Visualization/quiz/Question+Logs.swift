@@ -67,8 +67,8 @@ extension Question {
       .commitment, "\(follower) replies that its log matches through index \(index). What is \(id)'s commit index now?",
       answers: answers.sorted().map { "\($0)" }, right: "\(after.commitIndex)",
       why: """
-        \(id)'s log ends at index \(before.last.index), and its matchIndex values are \(copies). A leader commits an \
-        entry from its own term once a majority stores it, which also commits all earlier entries (§5.3, §5.4.2).
+        \(id)'s log ends at index \(before.last.index), and its matchIndex values are \(copies). A leader advances \
+        its commit index once it knows that a majority stores an entry from its own term (§5.3, §5.4.2).
         """)
   }
 

@@ -57,7 +57,7 @@ struct RecordedDataTests {
   @Test("a value that reads like a refusal is not drawn as one", arguments: [(8, "S1"), (10, "C1 a")])
   func values(lesson: Int, target: String) throws {
     let start = lesson == 10 ? ["bootstrap S1"] : ["start all", "fire S1 election", "deliver all"]
-    let calls = ["conflict", "refused", "redirect"].flatMap { ["put \(target) \($0)", "get \(target)", "deliver all"] }
+    let calls = ["conflict", "refused", "redirect"].flatMap { ["put \(target) \($0)", "get \(target)", "run 200"] }
     let script = "Lesson \(lesson), 3 servers, seed 1.\n```\n\((start + calls).map { "> \($0)\n" }.joined())```"
     let lines = try #require(Story(script)).run().recording.split(separator: "\n").filter { $0.hasPrefix("{") }
     let steps = """

@@ -38,7 +38,7 @@ export class GroupLayout extends Ring {
       }),
     ];
     this.scale = Math.min(...this.panels.map(({ servers, seats }) =>
-      servers.length === 1 ? 0.85 : Math.min(0.62, seats.width / 80 / servers.length)));
+      servers.length === 1 ? 0.92 : Math.min(0.62, seats.width / 80 / servers.length)));
     for (const { servers, seats } of this.panels) servers.forEach((name, place) => {
       // The servers are on an ellipse, which leaves room for their labels below it.
       const [angle, extent] = [2 * Math.PI * (place + 0.5) / servers.length, servers.length > 1 ? 1 : 0];

@@ -47,7 +47,7 @@ export function logTables(moment, isSimple) {
       ...details,
     ];
   });
-  return summary.length ? [...summary, html("div", { class: "debugging" }, ...tables)] : tables;
+  return summary.length ? [...summary, html("div", { class: "expert" }, ...tables)] : tables;
 }
 
 /**

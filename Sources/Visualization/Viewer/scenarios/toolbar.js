@@ -1,6 +1,6 @@
-// The controls below the picture for actions that concern no single server: the clients' calls, and partitions.
+// The controls for actions that concern no single server: the clients' calls, and partitions.
 
-import { html } from "../dom.js";
+import { find, html } from "../dom.js";
 import { filledCommand } from "./actions.js";
 
 export class Toolbar {
@@ -19,10 +19,12 @@ export class Toolbar {
 
   /** Offers the actions of the current run. */
   update() {
-    const { presentation: { actions, hasPeerLinks }, servers } = this.run();
+    const { presentation: { actions, groups, hasPeerLinks }, servers } = this.run();
     const purpose = JSON.stringify([actions, servers]);
     if (purpose === this.purpose) return;
     this.purpose = purpose;
+    // The picture of several groups needs the whole height of its column.
+    find(document, groups.length > 1 ? ".invitation" : ".controls").after(this.element);
     const calls = actions.filter(({ command }) => !command.includes("{server}")).map(({ label, command, isExpert }) => {
       const button = this.button(label, () => filledCommand(command, this.run()));
       button.classList.toggle("expert", isExpert);
