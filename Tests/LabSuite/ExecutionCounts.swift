@@ -45,7 +45,10 @@ struct ExecutionCounts: Sendable {
   }
 
   /// Resets the counters to this reading.
-  func restore() { _ = Self.counters.update(fromContentsOf: values) }
+  func restore() {
+    // Without counters the buffer has no address, and `update` traps in a debug build.
+    if Self.areAvailable { _ = Self.counters.update(fromContentsOf: values) }
+  }
 
   /// Returns a function of the CoverageHook module, if that is linked.
   private static func hook<Function>(_ name: String) -> Function? {
