@@ -4,7 +4,7 @@ import KnownBugs
 
 extension BrokenRun {
   /// Longer recordings are too long to illustrate a single bug.
-  private static let maxBytes = 30_000
+  private static let maxBytes = 100_000
 
   /// The shortest recorded run in which a test reports one of the bug's rules; nil if there is none.
   init?(of bug: Bug, in results: [TestResult]) {
