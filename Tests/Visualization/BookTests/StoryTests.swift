@@ -55,7 +55,7 @@ struct StoryTests {
   @Test("Figure 8 loses a committed entry without the rule, and the same schedule is safe with it")
   func figure8() throws {
     let broken = try Self.run(Self.withoutRule).blocks
-    #expect(broken[broken.count - 2].contains("  S1 leader     term 4   1 2 2|4"))
+    #expect(broken[broken.count - 3].contains("  S1 leader     term 4   1 2 2|4"))
     #expect(broken[broken.count - 1].contains("  S2 follower   term 5  |1 3 5"))
     #expect(broken[broken.count - 1].contains { $0.hasPrefix("State Machine Safety") })
     #expect(try #require(Story(Checkout.own.text(of: Self.withoutRule))).run().succeeded)
