@@ -57,9 +57,16 @@ package enum StoreText {
     }
   }
 
+  /// A solution from course version 1 has no `StoreResult.description`, so this cannot use it.
   package static func result(_ bytes: [UInt8]) -> String {
-    if case .value(let found?)? = try? StoreResult(bytes) { return "the value \"\(value(found))\"" }
-    return (try? StoreResult(bytes))?.description ?? bytes.contentInWords
+    switch try? StoreResult(bytes) {
+    case .value(let found)?: found.map { "the value \"\(value($0))\"" } ?? "no value"
+    case .done?: "done"
+    case .swapped(let isDone)?: isDone ? "swapped" : "not swapped"
+    case .tooLong?: "refused (value too long)"
+    case .notUnderstood?: "refused (malformed command)"
+    case nil: bytes.contentInWords
+    }
   }
 
   /// A result without the words around its value.
