@@ -33,6 +33,8 @@ for lesson in $(seq "$last_lesson"); do
   read -ra command < <(grep -m 1 '^swift run lab ' Labs/"$lesson"-*/README.md)
   if [ "${command[3]}" = replay ]; then
     expect 1 '^The run with .* failed: ' "${command[@]}"
+  elif [ "$lesson" = 10 ]; then
+    expect 1 '^Linearizability .* is violated: ' "${command[@]}"
   else
     expect 0 '^  S1 ' "${command[@]}"
   fi
