@@ -147,6 +147,7 @@ let folders: [String: [Target]] = [
     library(
       "LessonPlaygrounds", playgrounds.flatMap(\.checkedModules) + simulation + ["Playground", "Holes", "Console"],
       exclude: ["WebAssembly"] + files("Lesson", of: course, except: playgrounds), settings: Build.withPlaygrounds),
+    library("Challenges", raftLessons + simulation + ["Playground", "StoreHistory"], settings: Build.withPlaygrounds),
   ],
   "Sources/Runtime": [
     library("FileDisk", ["Vocabulary"]),
@@ -259,7 +260,7 @@ let folders: [String: [Target]] = [
     tests("QuizTests", toolTests + ["quiz"]),
     tests(
       "BookTests",
-      simulation + toolTests + ["book", "author", "LessonPlaygrounds", "Playground", "LogReplication", "KnownBugs"]),
+      simulation + toolTests + ["book", "author", "LessonPlaygrounds", "Playground", "Challenges", "KnownBugs"]),
     tests(
       "ViewerTests",
       simulation + toolTests + ["lab", "book", "LessonPlaygrounds", "Playground", "KeyValue", "LogReplication"],
@@ -344,9 +345,9 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
 /// Drops the targets that need a folder that a student repository omits. Elsewhere, a missing folder is an error.
 @MainActor func available(_ targets: [Target]) -> [Target] {
   guard handout != nil else { return targets }
-  // The cluster does not compile with placeholders, so only `lab cluster` builds it.
-  let present = Set(
-    targets.filter { exists($0.path ?? "") && ($0.name != "Cluster" || environment.isCluster) }.map(\.name))
+  // These modules do not compile with placeholders, so only `lab book` and `lab cluster` build them.
+  let unbuilt = ["Challenges"] + (environment.isCluster ? [] : ["Cluster"])
+  let present = Set(targets.filter { exists($0.path ?? "") }.map(\.name)).subtracting(unbuilt)
   return targets.filter { needed(by: [$0.name], in: targets).isSubset(of: present) }
 }
 

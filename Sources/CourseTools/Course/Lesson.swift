@@ -77,6 +77,14 @@ package struct Lesson: Hashable, Sendable {
   package static let answerKeyFolder = "Notes/Answers"
   /// The SVG files that the notes and handouts show. Each name begins with a lesson's number, or with 0.
   package static let figureFolder = "Notes/figures"
+  /// The scenarios of the website's challenges. Each name begins with a lesson's number.
+  package static let challengeFolder = "Notes/challenges"
+
+  /// Returns whether a file is the scenario or the flaw of one of this lesson's challenges.
+  package func isChallengeFile(_ path: String) -> Bool {
+    let flaws = "\(Layout.folder(of: "Challenges"))/Lesson\(number)"
+    return ["\(Self.challengeFolder)/\(number)-", flaws + ".", flaws + "+"].contains(where: path.hasPrefix)
+  }
 
   /// The annotated solution.
   package var sourceFolder: String { "Sources/\(number)-\(name)" }

@@ -8,6 +8,8 @@ import Playground
 import TestTraits
 import Testing
 
+@testable import Challenges
+
 /// Checks that the output and the recording of each story in `Notes/stories` match what the servers do.
 ///
 /// RAFTLABS_TELL=1 regenerates both.
@@ -26,7 +28,7 @@ struct StoryTests {
     let story = try #require(Story(text), "the story needs a line such as: Lesson 1, 3 servers, seed 1.")
     guard path == withoutRule else { return try story.run() }
     return story.run { trace in
-      var playground = Playground<ReplicaCountingServer>(
+      var playground = Playground<ReplicaCounting>(
         servers: story.servers, seed: story.seed, trace: trace, abilities: [.propose])
       playground.cluster.tolerateOldTermCommits()
       playground.cluster.tolerateIncompleteLeaders()

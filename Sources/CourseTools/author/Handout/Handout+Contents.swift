@@ -44,7 +44,8 @@ extension Handout {
 
     private func isWithheld(_ path: String, of lesson: Lesson) -> Bool {
       lesson.isHiddenTest(path) || settings.withholdHints && path == lesson.hints
-        || settings.withholdNotes && path == lesson.note && !selection.solutions.contains(lesson)
+        || (settings.withholdNotes && path == lesson.note || lesson.isChallengeFile(path))
+          && !selection.solutions.contains(lesson)
     }
 
     private func isHandedOut(_ module: String) -> Bool {
