@@ -12,7 +12,9 @@ if need_browser; then RAFTLABS_PLAY_PAGE=$CI_WORK/play.html test_targets ViewerT
 step "The website's playground has live servers"
 swift run lab book "$CI_WORK/site"
 grep -q '"liveLessons":\[1,2,' "$CI_WORK/site/playground.html" || fail "the playground plays only recordings"
-if need_browser; then RAFTLABS_SITE=$CI_WORK/site test_targets ViewerTests --filter SitePlaygroundTests; fi
+if need_browser; then
+  RAFTLABS_SITE=$CI_WORK/site test_targets ViewerTests --filter 'SitePlaygroundTests|ChallengePageTests'
+fi
 
 step "The lessons and the simulator stay within Embedded Swift"
 Tests/Analysis/Embedded/check | tee "$CI_WORK/embedded.txt"

@@ -15,6 +15,26 @@ package struct Playgrounds: Encodable {
     case loop
   }
 
+  /// A challenge, as `Viewer/challenges/page.js` presents it.
+  package struct Challenge: Encodable, Sendable {
+    package let name: String
+    package let title: String
+    package let lesson: Int
+    package var count = 0
+    package var seed = ""
+    /// The kinds of moves that the player has, besides delivering a message.
+    package var controls: [String] = []
+    /// The commands that lead to the starting state, and those that win from there.
+    package var setup: [String] = []
+    package var solution: [String] = []
+    /// The HTML of each section, by its heading.
+    package var sections: [String: String] = [:]
+
+    package init(name: String, title: String, lesson: Int) {
+      (self.name, self.title, self.lesson) = (name, title, lesson)
+    }
+  }
+
   private struct Title: Encodable {
     let number: Int
     let title: String
@@ -29,6 +49,8 @@ package struct Playgrounds: Encodable {
   /// The cluster size and the seed of free play. The seed is text, because JavaScript numbers have only 53 bits.
   package var count = 5
   package var seed = "1"
+  /// The challenges whose flaws are in the module.
+  package var challenges: [Challenge] = []
 
   package init(_ presentation: Presentation, stories: [StoryFile], lessons: [Lesson] = []) {
     self.presentation = presentation

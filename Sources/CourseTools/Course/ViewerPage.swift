@@ -51,8 +51,10 @@ package struct ViewerPage {
   }
 
   private static func style(in checkout: Checkout) throws -> String {
-    try ["page.css", "cluster/cluster.css", "scenarios/scenario.css"].map { try checkout.text(of: "\(folder)/\($0)") }
-      .joined(separator: "\n")
+    try ["page.css", "cluster/cluster.css", "scenarios/scenario.css", "challenges/challenge.css"].map {
+      try checkout.text(of: "\(folder)/\($0)")
+    }
+    .joined(separator: "\n")
   }
 
   /// Joins the scripts into one, because browsers do not load modules from `file:` URLs. Each `import` line is replaced

@@ -1,6 +1,7 @@
-// Starts the page. It shows a recording, two recordings side by side, or scenarios and live servers.
+// Starts the page. It shows a recording, two recordings side by side, scenarios and live servers, or a challenge.
 
 import { linkEvents, readAddress } from "./address.js";
+import { openChallenge } from "./challenges/page.js";
 import "./cluster/stage.js";
 import "./commitment.js";
 import { find, isEmbedded, prefersReducedMotion } from "./dom.js";
@@ -84,11 +85,22 @@ function showPlayground(json) {
   document.body.classList.toggle("simple", presentation === "tour" || presentation === "loop");
   find(document, ".without-servers").hidden = presentation !== "playground" || module !== undefined;
   const viewer = new Viewer(new Run('{"is":"run","servers":0}'), find(document, ".viewer"));
+  const challenge = readAddress().get("challenge");
+  // A challenge rearranges the page, so entering or leaving one starts afresh.
+  addEventListener("hashchange", event => {
+    if (readAddress().get("challenge") === challenge) return;
+    event.stopImmediatePropagation();
+    location.reload();
+  });
+  if (challenge !== null) return openChallenge(content, viewer);
   const playground = new Playground(content, viewer);
   if (presentation === "loop") playground.loop();
   else listenToKeys(viewer, playground);
   if (presentation === "tour") {
-    playground.narration.offer([["Break a cluster yourself", "playground.html"], ["Start lesson 1", "lesson-1.html"]]);
+    playground.narration.offer([
+      ["Break a cluster yourself", "playground.html"], ["Solve a challenge", "challenges.html"],
+      ["Start lesson 1", "lesson-1.html"],
+    ]);
   }
   playground.enqueue(() => openAddress(playground, readAddress()));
   return playground.queue;

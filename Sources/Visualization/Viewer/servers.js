@@ -25,11 +25,17 @@ class Servers {
     return Object.assign(new Servers(), { module: await WebAssembly.compile(withFuel(binary)) });
   }
 
-  /** Begins a run, and returns its first lines. */
-  async begin(seed, count, lesson) {
+  /** @returns {Promise<Record<string, any>>} The exports of a new instance of the module. */
+  async instantiate() {
     // After a trap nothing is left to rely on. So each run gets a memory of its own.
     this.instance = (await WebAssembly.instantiate(this.module, {})).exports;
     this.instance.fuel.value = fuelFor(1);
+    return this.instance;
+  }
+
+  /** Begins a run, and returns its first lines. */
+  async begin(seed, count, lesson) {
+    await this.instantiate();
     if (!this.instance.begin(BigInt(seed), count, lesson)) throw new Error(`A run cannot have ${count} servers.`);
     return this.recorded();
   }

@@ -36,7 +36,10 @@
 
 /** @typedef {{ by: string, text: string, start: number, end: number, pending: boolean, conflict: boolean }} Bar */
 
-/** @typedef {{ event: number, property: string, text: string, drawing?: string, calls?: Bar[] }} Violation */
+/**
+ * @typedef {{ event: number, property: string, category?: string, text: string, drawing?: string, calls?: Bar[] }}
+ *   Violation
+ */
 
 /**
  * An event and its effects. `at` is the simulated time in nanoseconds.
@@ -163,6 +166,13 @@
  * @property {number[]} liveLessons
  * @property {number} count
  * @property {string} seed
+ * @property {Challenge[]} challenges
+ */
+
+/**
+ * The JSON of `Playgrounds.Challenge`.
+ * @typedef {Settings & { name: string, title: string, controls: string[], setup: string[], solution: string[],
+ *   sections: Record<string, string> }} Challenge
  */
 
 export {};

@@ -17,6 +17,7 @@ struct Book {
   private let handouts: [Note]
   private let figures: [SitePage]
   private let markdown: Markdown
+  let challengeFiles: [ChallengeFile]
   /// The repository that readers are told to clone, if its address is known.
   var repository: Repository?
 
@@ -46,10 +47,12 @@ struct Book {
     others = try Self.surroundings.filter { checkout.exists(Layout.folder(of: $0.0)) }.map { folder, title in
       try SourcePage(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
     }
-    // Hints and answer keys are not published, and `RunPages` publishes the stories.
+    // Hints and answer keys are not published, and stories and challenges have pages of their own.
     let paths = checkout.files(in: "Notes", endingIn: ".md")
       .filter { $0 != "README.md" && !$0.hasPrefix("Hints/") && !$0.hasPrefix("stories/") }
-      .map { "Notes/\($0)" }.filter { !$0.hasPrefix(Lesson.answerKeyFolder + "/") }
+      .map { "Notes/\($0)" }.filter {
+        !$0.hasPrefix(Lesson.answerKeyFolder + "/") && !$0.hasPrefix(Lesson.challengeFolder + "/")
+      }
     notes = try paths.filter { $0 != Self.rulesNote }
       .map { Note(path: $0, text: try checkout.text(of: $0)) }.sorted { $0.page < $1.page }
     handouts = try lessons.map { Note(path: $0.handout, text: try checkout.text(of: $0.handout)) }
@@ -71,6 +74,7 @@ struct Book {
       return SitePage(name: page, html: try checkout.text(of: path))
     }
     markdown = Markdown(references: References(of: solutions + others + tests, documents: documents))
+    challengeFiles = try ChallengeFile.all(in: checkout, markdown: markdown)
   }
 
   /// The modules whose source code the book shows.
@@ -81,12 +85,14 @@ struct Book {
   /// Returns all files of the site, starting with the front page. Without servers, the playground plays recordings.
   func pages(with servers: LiveServers? = nil) throws -> [SitePage] {
     let breakages = try lessons.map { try Breakages(of: $0, in: checkout) }
-    let runs = try RunPages(in: checkout, lessons: lessons, breakages: breakages, servers: servers)
+    let challenges = ChallengesPage(files: challengeFiles, liveLessons: servers?.lessons.map(\.number) ?? [])
+    let runs = try RunPages(
+      in: checkout, lessons: lessons, breakages: breakages, servers: servers, challenges: challenges.playable)
     let hunts = try zip(lessons, breakages).filter { !$1.isEmpty }.map { lesson, breakages in
       try HuntPage(lesson: lesson, breakages: breakages, markdown: markdown, in: checkout)
     }
     let chapters = lessons.enumerated().flatMap { index, lesson in
-      chapter(at: index, breakages: breakages[index], runs: runs, isLive: servers?.lessons.contains(lesson) == true)
+      chapter(at: index, breakages: breakages[index], runs: runs, challenges: challenges)
         + hunts.filter { $0.lesson == lesson }.map(\.article)
     }
     let rules = RulePage(rules: Rule.all, markdown: markdown, places: Array(zip(solutions, breakages))).article
@@ -95,7 +101,7 @@ struct Book {
       .article
     var guides = groups.flatMap(\.articles)
     let opening = guides.firstIndex { $0.name == FrontPage.foundations }.map { [guides.remove(at: $0)] } ?? []
-    let rest = opening + chapters + guides + others.map(article)
+    let rest = opening + chapters + [challenges.article] + guides + others.map(article)
     let order = [SiteBar.home, SiteBar.tour] + rest.map { SiteLink(address: $0.name, title: $0.title) }
     let layout = ArticleLayout(bar: SiteBar(lessons: lessons), order: order)
     let narration = runs.tour.map { markdown.markup(of: $0.text) }
@@ -108,13 +114,14 @@ struct Book {
   }
 
   /// A lesson's page, its handout and its tests.
-  private func chapter(at index: Int, breakages: Breakages, runs: RunPages, isLive: Bool) -> [Article] {
+  private func chapter(at index: Int, breakages: Breakages, runs: RunPages, challenges: ChallengesPage) -> [Article] {
     let (lesson, handout) = (lessons[index], handouts[index])
     let code = SourcePageMarkup(
       source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, breakages: breakages)
     let page = LessonPage(
       lesson: lesson, lessons: lessons, note: notes.first { $0.path == lesson.note }, handout: handout, code: code,
-      stories: runs.stories(of: lesson), isLive: isLive, checkout: checkout, repository: repository)
+      stories: runs.stories(of: lesson), isLive: challenges.liveLessons.contains(lesson.number),
+      challenges: challenges.invitation(for: lesson), checkout: checkout, repository: repository)
     return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index])]
   }
 

@@ -38,7 +38,8 @@ struct FrontPage {
       <h1>Learn Raft by watching it, then building it</h1>
       <p class="lead">Raft lets a group of computers keep the same data, even when some of them fail.</p>
       <p class="actions"><a class="button primary" href="tour.html">Take the three-minute tour</a>
-      <a class="button" href="playground.html">Break a cluster yourself</a></p>
+      <a class="button" href="playground.html">Break a cluster yourself</a>
+      <a class="button" href="\(ChallengesPage.name)">Solve a challenge</a></p>
       <iframe src="overview.html" title="Five servers elect a leader and survive its crash"></iframe>
       </section>
       \(Layers(lessons: lessons).markup(beside: course))

@@ -14,6 +14,8 @@ struct LessonPage {
   let stories: [RunPages.StoryPage]
   /// Whether the playground has the lesson's servers.
   let isLive: Bool
+  /// The links to the challenges.
+  let challenges: Markup
   let checkout: Checkout
   let repository: Repository?
 
@@ -72,6 +74,7 @@ struct LessonPage {
       <p>To inject your own faults, open
       <a href="\(SiteBar.playground.address)#lesson=\(lesson.number)">free play with this lesson’s servers</a>.\
       \(isLive ? "" : fallback)</p>
+      \(challenges)
       """
   }
 

@@ -23,6 +23,7 @@ extension LiveServers {
       var servers = try ServersModule(of: lessons, from: .reference, in: checkout)
       // Every reader downloads this module.
       servers.isOptimized = true
+      servers.includesChallenges = true
       switch try servers.build(on: terminal) {
       case .built(let module):
         self.init(module: module, lessons: lessons)

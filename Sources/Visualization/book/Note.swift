@@ -27,7 +27,7 @@ struct Note {
   var parts: [Part] { Self.split(text, at: "## ").parts }
 
   /// The file name without its extension.
-  private var name: String { String((path.split(separator: "/").last ?? "").dropLast(".md".count)) }
+  var name: String { String((path.split(separator: "/").last ?? "").dropLast(".md".count)) }
 
   /// Maps each heading's Markdown anchor to its element ID in the book.
   ///

@@ -19,7 +19,10 @@ struct RunPages {
   private let stories: [StoryPage]
   private let others: [SitePage]
 
-  init(in checkout: Checkout, lessons: [Lesson], breakages: [Breakages], servers: LiveServers?) throws {
+  init(
+    in checkout: Checkout, lessons: [Lesson], breakages: [Breakages], servers: LiveServers?,
+    challenges: [Playgrounds.Challenge] = []
+  ) throws {
     func page(_ name: String, _ title: String, _ content: ViewerPage.Content) throws -> SitePage {
       let page = ViewerPage(title: title, content: content, banner: SiteBar(lessons: lessons, current: name).markup)
       return SitePage(name: name, html: try page.html(in: checkout, viewer: .beside))
@@ -45,6 +48,7 @@ struct RunPages {
     var playground = Playgrounds(.playground, stories: files.map(\.story), lessons: lessons)
     // With the tour's seed, the first election has a single candidate.
     playground.seed = "10"
+    playground.challenges = challenges
     if let servers { playground.add(servers.module, for: servers.lessons) }
     others =
       try [

@@ -12,6 +12,7 @@ import Testing
 /// The tests are serialized, because concurrent ones would block their threads until the pages are generated.
 @Suite("The book", .deadline, .serialized)
 struct BookTests {
+  static let challenges = Result { try Book(of: .own).challengeFiles.map(\.challenge) }
   private static let pages = Result { try Book(of: .own).pages() }
 
   @Test("every link points to an existing page and anchor")
@@ -19,6 +20,19 @@ struct BookTests {
     let pages = try Self.pages.get()
     #expect(SiteLinks(of: pages).broken == [])
     #expect(pages.first?.name == "index.html")
+  }
+
+  @Test("the home page and the lessons link to the challenges, and those to their rules and their code")
+  func challengeLinks() throws {
+    for name in ["index.html"] + Lesson.all.map(\.page) {
+      #expect(try html(of: name).containsBytes("\"challenges.html\""))
+    }
+    #expect(try html(of: "lesson-2.html").containsBytes("challenges.html#2-figure-8"))
+    let list = try html(of: "challenges.html")
+    #expect(list.containsBytes("need live servers") && !list.containsBytes("#challenge="))
+    let texts = try Self.challenges.get().map { SitePage(name: $0.name, html: $0.sections.values.joined()) }
+    #expect(texts.allSatisfy { $0.html.containsBytes("rules.html#") && $0.html.containsBytes("href=\"lesson-") })
+    #expect(try SiteLinks(of: Self.pages.get() + texts).broken == [])
   }
 
   @Test("the index and the answer keys are not published, and the rules are published once")

@@ -42,6 +42,10 @@ struct HandoutSiteTests {
     #expect(starts.allSatisfy { $0.html.containsBytes("lab start 2") })
     for secret in ["StudentsOwn", "HiddenExam"] { #expect(pageNames(containing: secret).isEmpty) }
     #expect(!handout.files.contains { $0.path.hasPrefix("\(StoryFile.recordingFolder)/3-") })
+    let challenges = handout.files.compactMap { $0.path.firstMatch(of: /hallenges\/((?:Lesson)?\d.*)/)?.1 }
+    #expect(challenges == ["1-forgotten-vote.md", "1-old-vote.md", "Lesson1.swift"])
+    #expect(pageNames(containing: "The forgotten vote").contains("challenges.html"))
+    #expect(pageNames(containing: "The longest log wins").isEmpty)
 
     // Supporting code is large, and `HandoutTests` checks the files that its pages show.
     let check = LeakCheck(of: solution.map(\.text), given: handout.labs)

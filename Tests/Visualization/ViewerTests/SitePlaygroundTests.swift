@@ -1,30 +1,15 @@
-import Foundation
 import TestTraits
 import Testing
-
-/// The site's servers take minutes to build, so RAFTLABS_SITE has to name a site that `lab book` has generated.
-private let site = ProcessInfo.processInfo.environment["RAFTLABS_SITE"].map { URL(filePath: $0) }
 
 /// The website's playground, which has the servers of all lessons in an optimized module.
 @Suite(
   "The website's playground", .deadline,
   .enabled(if: Browser.installed != nil, "no Chromium is installed"),
-  .enabled(if: site != nil, "RAFTLABS_SITE names no site"))
+  .enabled(if: GeneratedSite.folder != nil, "RAFTLABS_SITE names no site"))
 struct SitePlaygroundTests {
-  private func play(_ steps: String, link: String = "") throws {
-    let folder = try #require(site)
-    let page = FileManager.default.temporaryDirectory.appending(path: "playground-\(UUID().uuidString).html")
-    defer { try? FileManager.default.removeItem(at: page) }
-    // The browser opens a copy of the page, so the page's scripts need their full addresses.
-    try String(contentsOf: folder.appending(path: "playground.html"), encoding: .utf8)
-      .replacing(/(src|href)="(?=[\w-]+\.(js|css)")/) { "\($0.1)=\"file://\(folder.path)/" }
-      .write(to: page, atomically: true, encoding: .utf8)
-    #expect(try #require(Browser.installed).play(steps, in: page, link: link) == "passed")
-  }
-
   @Test("the optimized servers reproduce every recording")
   func recordings() throws {
-    try play(
+    try GeneratedSite.play(
       """
       await inRealTime(async () => {
         const { module, stories } = JSON.parse(text("#servers"));
@@ -43,7 +28,7 @@ struct SitePlaygroundTests {
 
   @Test("the history check keeps up with many queued calls, and then finds a lost write")
   func longHistory() throws {
-    try play(
+    try GeneratedSite.play(
       """
       await inRealTime(async () => {
         const servers = await Servers.load(JSON.parse(text("#servers")).module);
@@ -88,6 +73,6 @@ struct SitePlaygroundTests {
       await until(".group", "a partition");
       expect(count(".cluster .broken.link"), 6, "cut links");
       """
-    try play(steps, link: "#lesson=5")
+    try GeneratedSite.play(steps, link: "#lesson=5")
   }
 }

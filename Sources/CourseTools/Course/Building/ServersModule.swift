@@ -17,8 +17,12 @@ package struct ServersModule {
   private let folder: URL
   /// Whether to optimize for size. The module shrinks to a quarter, but takes about three times as long to build.
   package var isOptimized = false
+  /// Whether to include the faulty servers of the lessons' challenges, which need the reference solutions.
+  package var includesChallenges = false
 
-  private static let exports = "begin order obey recorded recorded_length"
+  private var exports: String {
+    "begin order obey recorded recorded_length\(includesChallenges ? " begin_challenge" : "")"
+  }
   /// The modules that do not depend on a lesson, in dependency order.
   private static let surroundings = [
     "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Checkers", "Playground",
@@ -47,7 +51,7 @@ package struct ServersModule {
       // Run the script through bash, because an archive may not have preserved its executable bit.
       let script = Child(
         program: URL(filePath: "/usr/bin/env"),
-        arguments: ["bash", checkout.url(Self.script).path, folder.path, Self.exports] + modules,
+        arguments: ["bash", checkout.url(Self.script).path, folder.path, exports] + modules,
         output: .file(log))
       var progress = BuildProgress(log: log, on: terminal)
       let ending = try progress.follow(script)
@@ -68,9 +72,18 @@ package struct ServersModule {
     let shared = ["WebAssembly/Exports", "LessonPlayground", "StorePresentation", "SlotPresentation"].map {
       "\(Self.playgrounds)/\($0).swift"
     }
-    let servers = "Servers=\(shared.joined(separator: ","))\(entries.joined())\(isOptimized ? ",-Osize" : "")"
+    let flags = (isOptimized ? ",-Osize" : "") + (includesChallenges ? ",-DCHALLENGES" : "")
+    let servers = "Servers=\(shared.joined(separator: ","))\(entries.joined())\(flags)"
     func provided(_ names: [String]) -> [String] { names.map { "\($0)=\(Layout.folder(of: $0))" } }
     let history = needed.contains { $0.name == "KeyValue" } ? ["StoreHistory"] : []
-    return provided(Self.surroundings + needed.flatMap(\.modules)) + stack + provided(history) + [servers]
+    return provided(Self.surroundings + needed.flatMap(\.modules)) + stack + provided(history) + challenges + [servers]
+  }
+
+  private var challenges: [String] {
+    guard includesChallenges else { return [] }
+    let files = checkout.files(below: Layout.folder(of: "Challenges")).filter { path in
+      path.hasSuffix(".swift") && Lesson.all.filter { $0.isChallengeFile(path) }.allSatisfy(lessons.contains)
+    }
+    return ["Challenges=" + (files + lessons.map { "-DLESSON_\($0.number)" }).joined(separator: ",")]
   }
 }

@@ -174,7 +174,7 @@ function serverFields(server, { serverName, termName }) {
  * @param {Message} message
  * @returns {string}
  */
-function messageName({ name, kind, fields, refusal }) {
+export function messageName({ name, kind, fields, refusal }) {
   const remark = refusal ? " (refusal)" : fields.entries === 0 ? " (heartbeat)" : "";
   return name ?? kind.replace(/Reply$/, " reply") + remark;
 }
@@ -184,7 +184,7 @@ function messageName({ name, kind, fields, refusal }) {
  * @param {Run} run
  * @returns {Field[]}
  */
-function messageFields(message, run) {
+export function messageFields(message, run) {
   const { entries: count, prevLogIndex = 0 } = message.fields;
   const fields = Object.fromEntries(Object.entries(message.fields).map(([name, value]) => [name, String(value)]));
   if (message.kind === "AppendEntries" && count) {

@@ -1,0 +1,111 @@
+import Course
+import CourseTestSupport
+import TestTraits
+import Testing
+
+@Suite(
+  "The website's challenges", .deadline, .serialized,
+  .enabled(if: Browser.installed != nil, "no Chromium is installed"),
+  .enabled(if: GeneratedSite.folder != nil, "RAFTLABS_SITE names no site"))
+struct ChallengePageTests {
+  private static let names = Checkout.own.files(in: Lesson.challengeFolder, endingIn: ".md").map {
+    String($0.dropLast(3))
+  }
+
+  private func play(_ steps: String, _ name: String = "1-forgotten-vote", window: String = "1280,800") throws {
+    let script = """
+      const isShown = selector => document.querySelector(selector).checkVisibility();
+      const changing = async (selector, action) => {
+        const before = text(selector);
+        action();
+        await ready(() => text(selector) !== before);
+      };
+      // Clicks whatever is on the screen at a button's center.
+      const tap = (selector, changed = ".progress") => changing(changed, () => {
+        const button = document.querySelector(selector);
+        button.scrollIntoView({ block: "center" });
+        const { x, y, width, height } = button.getBoundingClientRect();
+        expect(document.elementFromPoint(x + width / 2, y + height / 2), button, selector);
+        button.focus();
+        button.click();
+      });
+      const follow = fields => changing(".challenge-panel", () => location.hash = `challenge=\(name)&${fields}`);
+      const stored = () => localStorage.getItem("raftlabs.challenge.\(name)");
+      await ready(() => !count(".loading"));
+      const { module, challenges } = JSON.parse(text("#servers"));
+      const challenge = challenges.find(({ name }) => name === "\(name)");
+      let solution;
+      await inRealTime(async () => solution = await Attempt.start((await Servers.load(module)).module, challenge));
+      for (const command of challenge.solution) expect(solution.make(command), true, command);
+      const link = solution.commands.join(".").replaceAll(" ", "-");
+      \(steps)
+      """
+    try GeneratedSite.play(
+      script, link: "#challenge=\(name)", options: ["--window-size=\(window)", "--force-prefers-reduced-motion"])
+  }
+
+  @Test("clicking the solution wins, and the replay stops before the harm", arguments: names, ["1280,800", "390,664"])
+  func clicking(name: String, window: String) throws {
+    try play(
+      """
+      for (const command of solution.commands) {
+        expect(isShown(".win"), false, `won before ${command}`);
+        await tap(`[data-move="${command}"]`);
+        expect(document.activeElement.matches(".board button, .win h2"), true, "the focus is kept");
+        expect(document.documentElement.scrollWidth <= innerWidth, true, "the page fits");
+      }
+      expect(isShown(".win") && !text(".win").includes("cannot print"), true, "won");
+      expect(stored(), `challenge=${challenge.name}&v=1&moves=${link}`, "the stored link");
+      const events = () => Number(document.querySelector("[name=time]").max);
+      const harm = events() - 1;
+      await tap("[data-action=replay]", ".whose-run");
+      expect(events() < harm, true, "the replay is shorter");
+      """, name, window: window)
+  }
+
+  @Test("a link shows its verdict and the first difference, and can be stepped through without solving the challenge")
+  func link() throws {
+    try play(
+      """
+      await follow(`v=1&moves=${link}.`);
+      expect(text(".harm"), "Election Safety is violated. S1 and S3 were both elected in term 1.", "the verdict");
+      expect(text(".difference").includes("move 4"), true, "the restart differs");
+      expect(text(".correct"), "The correct S2 has voted for S1.", "the difference");
+      await tap("[data-action=undo]");
+      expect(!isShown(".win") && text(".progress").startsWith("Not solved"), true, "undone");
+      await tap("[data-action=redo]");
+      expect(isShown(".win"), true, "redone");
+      expect(stored(), null, "the stored link");
+      """)
+  }
+
+  @Test("a link cannot use moves that the challenge does not offer, and its text stays text")
+  func forgedLink() throws {
+    try play(
+      """
+      for (const move of ["start-S2-1-1", "fire-S1-election", "run-100", "deliver-99", "<img>"]) {
+        await follow(`v=1&moves=crash-S2.${move}.start-S2.${link}`);
+        expect(text(".notice").includes(`move 2: “${move.replaceAll("-", " ")}”`), true, move);
+        expect(isShown(".win"), false, move);
+      }
+      await follow(`v=1&moves=${link}`);
+      await follow(`v=2&moves=${link}`);
+      expect(text(".notice").includes("format 2") && !isShown(".win"), true, "a later format");
+      """)
+  }
+
+  @Test("the solution comes after two hints, and Redo plays it")
+  func hints() throws {
+    try play(
+      """
+      await tap("[data-move='crash S1']");
+      for (const summary of document.querySelectorAll(".hints summary")) {
+        expect(isShown(".solution-moves"), false, summary.textContent);
+        summary.click();
+      }
+      await tap("[data-action=solution]");
+      for (const _ of solution.commands) await tap("[data-action=redo]");
+      expect(isShown(".win") && stored() === null, true, "won, but not solved");
+      """)
+  }
+}
