@@ -57,8 +57,8 @@ struct ChallengeFile {
     let hole = code.wholeMatch(of: /hole (\d+)\.\d+/).map { "lesson-\($0.1).html#\(code.anchor)" }
     let address = try required(hole ?? markdown.references.types[code], "a hole or a type as its code, not \"\(code)\"")
     let links: Markup = """
-      <p>Read the rule, <a href="\(rule.address)">\(ruleName)</a>, and <a href="\(address)">its code</a>, which is part
-      of a lab’s solution.</p>
+      <p>See the rule “<a href="\(rule.address)">\(ruleName)</a>” and <a href="\(address)">its code</a>, which can
+      reveal part of a lab’s solution.</p>
       """
     challenge.sections["Explanation"]? += links.text
   }

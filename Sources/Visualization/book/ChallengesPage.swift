@@ -17,7 +17,8 @@ struct ChallengesPage {
       <p class="lead">Each of these clusters has one flaw. You control the network, the timers and the crashes. Can you
       make the flaw do real harm?</p>
       <p>You win by causing two leaders in one term, the loss of a committed entry, or a wrong result for a client. Any
-      schedule that does it counts. If Raft is new to you, take <a href="\(SiteBar.tour.address)">the tour</a> first.</p>
+      schedule that does it counts. If Raft is new to you, take
+      <a href="\(SiteBar.tour.address)">the tour</a> first.</p>
       \(warning)
       \(files.map(entry))
       <script src="challenges.js"></script>
@@ -37,8 +38,8 @@ struct ChallengesPage {
   private var warning: Markup {
     if files.isEmpty {
       return """
-        <p class="warning">There are no challenges here yet. Each runs on a lesson’s reference solution, and appears once
-        that solution has been handed out.</p>
+        <p class="warning">There are no challenges here yet. Each runs on a lesson’s reference solution, and appears
+        once that solution has been handed out.</p>
         """
     }
     guard playable.isEmpty else { return "" }

@@ -92,11 +92,11 @@ struct ChallengeTests {
     }
   }
 
-  @Test("links of format 1 still win")
+  @Test("links of format 1 still win, including other schedules than the stored solutions")
   func links() throws {
     let fixture = try Checkout.own.text(of: "Tests/Visualization/ViewerTests/Fixtures/challenge-links-1.txt")
     let links = fixture.matches(of: /challenge=(.+)&v=1&moves=(.+)/)
-    #expect(links.count == 8)
+    #expect(links.count == 12)
     for link in links {
       let moves = link.2.split(separator: ".").map { String($0).replacing("-", with: " ") }
       #expect(try play(String(link.1), moves).violation?.category == .safety)

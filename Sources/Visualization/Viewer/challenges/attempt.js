@@ -30,6 +30,8 @@ export class Attempt {
     this.run = play.run;
     /** @type {string[]} The moves so far. */
     this.commands = [];
+    /** The first event of the last move. */
+    this.moveStart = 0;
   }
 
   get offered() { return offeredMoves(this.run, this.challenge.controls); }
@@ -46,8 +48,10 @@ export class Attempt {
     const message = waitingMessages(this.run).find(({ by, to }) => `${by} ${to}` === ends.join(" "));
     const command = message ? `${verb} ${message.n}` : text;
     const isOffered = this.offered.some(move => move.isPossible && move.command === command);
+    const first = this.run.events.length;
     if (!isOffered || !this.play.give(command)) return false;
     this.commands.push(command);
+    this.moveStart = first;
     return true;
   }
 }

@@ -11,26 +11,28 @@ import { isClientWaiting, waitingMessages } from "./moves.js";
  * @param {HTMLElement} element
  * @param {Attempt} attempt
  */
-export function drawBoard(element, { run, offered, challenge }) {
+export function drawBoard(element, { run, offered, challenge, commands }) {
   const row = (/** @type {string} */ subject, /** @type {string} */ title, details = "") =>
     html("div", { class: "move-row", role: "group", "aria-label": `${title}, ${details}`, "data-subject": subject },
       html("div", {}, html("b", {}, title), " ", html("small", {}, details)),
       ...offered.filter(move => move.subject === subject).map(({ label, command, isPossible }) =>
         html("button", { "data-move": command, "aria-disabled": String(!isPossible) }, label)));
-  const showsStickiness = challenge.controls.includes("stickiness");
   const state = run.worldAfter(run.events.length - 1);
-  const servers = [...state.servers.values()].map(({ name, isUp, role, term, timers }) =>
-    row(name, name, isUp ? `${showsStickiness && "stickiness" in timers ? "sticky " : ""}${role}, term ${term}` : "crashed"));
+  const servers = [...state.servers.values()].map(({ name, isUp, role, term, timers }) => {
+    const isSticky = challenge.controls.includes("stickiness") && "stickiness" in timers;
+    return row(name, name, isUp ? `${isSticky ? "sticky " : ""}${role}, term ${term}` : "crashed");
+  });
   const clients = offered.some(move => move.subject === "C1")
     ? [row("C1", "C1", isClientWaiting(run) ? "waiting for a result" : "idle")] : [];
   const messages = waitingMessages(run).map(message => {
     const { name, details } = describeMessage(message, run);
     return row(String(message.n), `${message.by} → ${message.to}: ${name}`, details);
   });
-  const remark = challenge.controls.includes("all") ? "Deliver all goes on, oldest first, until none is left." : "";
+  const remark = challenge.controls.includes("all") ? "Deliver all includes the messages that follow from these." : "";
+  const advice = html("p", {}, "Stuck? Some moves make a win impossible, so you may need Undo or Start over.");
   const focused = [...element.querySelectorAll("button")].findIndex(button => button === document.activeElement);
   element.replaceChildren(...servers, ...clients, row("all", `Messages in flight: ${messages.length}`, remark),
-    html("div", { class: "waiting-messages" }, ...messages));
+    html("div", { class: "waiting-messages" }, ...(messages.length || !commands.length ? messages : [advice])));
   const buttons = element.querySelectorAll("button");
   buttons[Math.min(focused, buttons.length - 1)]?.focus({ preventScroll: true });
 }

@@ -2,7 +2,7 @@
 
 import { messageFields, messageName } from "../cluster/inspector.js";
 
-/** @import { Line, Message } from "../types.js" */
+/** @import { Line, Message, Violation } from "../types.js" */
 
 /**
  * @param {Message} message
@@ -13,7 +13,10 @@ export function describeMessage(message, run) {
   if (message.term === undefined) {
     return { name: run.servers.includes(message.by) ? "response" : "request", details: message.text };
   }
-  return { name: messageName(message), details: messageFields(message, run).map(field => field.join(" ")).join(", ") };
+  const fields = messageFields(message, run);
+  const entries = message.fields.entries ? ` with ${Object.fromEntries(fields).entries}` : "";
+  const details = fields.filter(([label]) => label !== "entries").map(field => field.join(" ")).join(", ");
+  return { name: messageName(message) + entries, details };
 }
 
 /**
@@ -35,24 +38,64 @@ export function describeMove(command, run) {
 }
 
 /**
- * Describes what a server did in an event, and its state afterwards. Timers are left out, because they are random.
+ * Describes a server after an event. Timers are left out, because they are random.
  * @param {Run} run
- * @param {number} number
+ * @param {number} event
+ * @param {string} name
  * @returns {string[]} Phrases that follow the server's name.
  */
-export function describeOutcome(run, number) {
-  const { by, lines } = run.events[number];
-  const server = run.worldAfter(number).servers.get(by);
+function describeState(run, event, name) {
+  const server = run.worldAfter(event).servers.get(name);
   if (!server?.isUp) return [];
   const { role, term, vote, lastIndex, commit, disk, marks } = server;
-  /** @type {Message[]} */
-  const sent = lines.filter((/** @type {Line} */ line) => line.is === "send");
+  const log = [`has ${lastIndex} ${lastIndex === 1 ? "entry" : "entries"}`, `has commit index ${commit}`];
   return [
     `is ${role === "leader" ? "the" : "a"} ${role} in term ${term}`,
-    vote ? `has voted for ${vote}` : "has no vote on record",
-    `has a log that ends at index ${lastIndex}`, `has commit index ${commit}`,
-    ...(run.presentation.shows("disks") ? [`has synced its log up to index ${disk.synced}`] : []),
-    ...marks.map((/** @type {string[]} */ [, label, text]) => `has ${text} as the ${label}`),
-    ...sent.map(message => `sends ${message.to} “${message.text}”`),
+    vote ? `has voted for ${vote}` : "has no vote on record", ...(lastIndex ? log : []),
+    ...(run.presentation.shows("disks") ? [`has synced up to index ${disk.synced}`] : []),
+    ...marks.map((/** @type {string[]} */ [, , value]) => `stores the value “${value}”`),
   ];
+}
+
+/**
+ * @param {Run} run
+ * @param {number} event
+ * @returns {string[]} Phrases for the state of the event's server afterwards, and for what it sent.
+ */
+export function describeOutcome(run, event) {
+  const { by, lines } = run.events[event];
+  /** @type {Message[]} */
+  const sent = lines.filter((/** @type {Line} */ line) => line.is === "send");
+  return [...describeState(run, event, by),
+    ...sent.map(({ to, text }) => run.servers.includes(to) ? `sends ${to} “${text}”` : `answers ${to} (${text})`)];
+}
+
+/**
+ * @param {string[]} phrases
+ * @param {string[]} others
+ * @returns {string} The phrases that are not among the others, as a list.
+ */
+export function phrasesNotIn(phrases, others) {
+  return new Intl.ListFormat("en").format(phrases.filter(phrase => !others.includes(phrase)));
+}
+
+/**
+ * @param {Run} run
+ * @param {number} first The first event of the last move.
+ * @returns {string} How the move changed a server, if it had only one event.
+ */
+export function describeEffect(run, first) {
+  if (first !== run.events.length - 1) return "";
+  const { by } = run.events[first];
+  const changes = phrasesNotIn(describeState(run, first, by), describeState(run, first - 1, by));
+  return changes && `Now ${by} ${changes}.`;
+}
+
+/**
+ * @param {Violation} violation
+ * @returns {string}
+ */
+export function describeHarm({ property, text, calls = [] }) {
+  const conflict = calls.filter(call => call.conflict).map(call => `${call.by}’s ${call.text}`).join(" and ");
+  return `${property} is violated. ${conflict ? `These results contradict each other: ${conflict}.` : text}`;
 }

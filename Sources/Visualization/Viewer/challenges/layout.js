@@ -18,6 +18,15 @@ export function challengeLayout(element, { challenge: { title, sections }, comma
   // The sections are HTML that the site generated. Nothing here comes from the address.
   panel.innerHTML = `
     <dl class="brief">${["Flaw", "Start", "Goal"].map(name => `<dt>${name}<dd>${sections[name]}`).join("")}</dl>
+    <details class="manual"><summary>How to play</summary><ul>
+      <li>Use the buttons below, or select a server or a message in the picture. Messages may arrive in any order.
+      <li>A follower or candidate that times out starts an election. A leader must first step down, which it does when
+        any message shows it a later term.
+      <li>AppendEntries carries log entries that belong after <code>prevLogIndex</code>. A log cell shows its entry’s
+        term and command, and is filled once its server knows that the entry is committed.
+      <li>The <a href="note-glossary.html">glossary</a> explains other terms, and
+        <a href="note-challenges.html">the rules</a> say exactly what wins.
+    </ul></details>
     <details class="hints"><summary>Hint 1</summary>${sections["Hint 1"]}
       <details><summary>Hint 2</summary>${sections["Hint 2"]}
         <details><summary>Solution</summary>${sections.Solution}<ol class="solution-moves"></ol>
@@ -43,12 +52,14 @@ export function challengeLayout(element, { challenge: { title, sections }, comma
   /** @type {HTMLInputElement} */
   const link = find(panel, ".win input");
   link.addEventListener("focus", () => link.select());
-  if (next) find(panel, ".win").append(html("a", { href: `#challenge=${next.name}` }, `Next: ${next.title}`));
+  const [href, label] = next ? [`#challenge=${next.name}`, next.title] : ["lesson-1.html", "Build Raft yourself"];
+  find(panel, ".win").append(html("a", { href }, `Next: ${label}`));
 
   document.title = find(document, "h1").textContent = `Challenge: ${title}`;
   element.classList.add("challenge");
   element.prepend(panel);
   find(element, ".stage").before(html("h2", { class: "whose-run" }));
   find(element, ".stage").after(find(element, ".log-table"), find(element, ".request-table"));
+  find(element, ".whose-run").after(find(element, ".controls"));
   return panel;
 }

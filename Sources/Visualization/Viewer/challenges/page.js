@@ -4,7 +4,7 @@ import { addHistoryEntry, readAddress, writeAddress } from "../address.js";
 import { find, html } from "../dom.js";
 import { Attempt } from "./attempt.js";
 import { drawBoard } from "./board.js";
-import { describeMove } from "./descriptions.js";
+import { describeEffect, describeHarm, describeMove } from "./descriptions.js";
 import { challengeLayout } from "./layout.js";
 import { replayCorrectly } from "./replay.js";
 
@@ -15,7 +15,7 @@ import { replayCorrectly } from "./replay.js";
 const linkFormat = "1";
 
 /** The longest that the animation of a move, and that of a replay, may take, in milliseconds. */
-const [maxMoveDuration, maxReplayDuration] = [1500, 6000];
+const [maxMoveDuration, maxReplayDuration] = [1000, 12_000];
 
 /**
  * Opens the challenge that the address names.
@@ -32,6 +32,8 @@ export async function openChallenge({ challenges, module: encoded }, viewer) {
     const { module } = await Servers.load(encoded);
     const solution = await Attempt.start(module, challenge);
     for (const command of challenge.solution) solution.make(command);
+    // The legend lists only what is visible, and the viewer is hidden while the page loads.
+    document.querySelector(".loading")?.remove();
     await new ChallengePage(viewer, module, solution, challenges[challenges.indexOf(challenge) + 1]).followAddress();
   } catch (error) {
     viewer.element.hidden = true;
@@ -116,12 +118,13 @@ class ChallengePage {
 
   /** @param {string} [command] */
   async move(command) {
-    const first = this.attempt.run.events.length;
     if (!command || !this.attempt.make(command)) return;
     this.future = command === this.future[0] ? this.future.slice(1) : [];
     this.updateAddress();
     await this.show();
-    this.viewer.stage.playback.present(first, { maxDuration: maxMoveDuration });
+    // The verdict describes the final state, so a winning move shows that at once.
+    const { isWon, moveStart } = this.attempt;
+    if (!isWon) this.viewer.stage.playback.present(moveStart, { maxDuration: maxMoveDuration });
   }
 
   /**
@@ -159,10 +162,10 @@ class ChallengePage {
   showRun(run, highlights = []) {
     const { viewer } = this;
     const isOwn = run === this.attempt.run;
-    find(viewer.element, ".whose-run").textContent = isOwn
-      ? "Faulty servers" : "Correct servers, up to the first difference";
+    find(viewer.element, ".whose-run").textContent = isOwn ? "Faulty servers" : "Correct servers";
     find(this.panel, "[data-action=replay]").textContent = isOwn
       ? "Replay on correct servers" : "Back to the faulty servers";
+    viewer.element.classList.toggle("replaying", !isOwn);
     viewer.stage.highlights = highlights;
     viewer.open(run);
     viewer.last();
@@ -177,8 +180,8 @@ class ChallengePage {
     drawBoard(find(panel, ".board"), attempt);
     const moves = commands.map(command => describeMove(command, run));
     find(panel, ".own-moves").replaceChildren(...moves.map(text => html("li", {}, text)));
-    find(panel, ".progress").textContent = moves.length
-      ? `${isWon ? "" : "Not solved yet. "}Move ${moves.length}: ${moves.at(-1)}.`
+    find(panel, ".progress").textContent = isWon ? "Solved." : moves.length
+      ? `Not solved. Move ${moves.length}: ${moves.at(-1)}. ${describeEffect(run, attempt.moveStart)}`
       : "Time stands still: a message arrives only when you deliver it.";
     for (const [action, list] of Object.entries({ undo: moves, restart: moves, redo: future })) {
       find(panel, `[data-action=${action}]`).ariaDisabled = String(list.length === 0);
@@ -189,11 +192,11 @@ class ChallengePage {
 
   async describeWin() {
     const { run, commands } = this.attempt;
-    const { move, server, faulty, correct } = await replayCorrectly(this.module, this.attempt);
+    const { moment, server, faulty, correct } = await replayCorrectly(this.module, this.attempt);
     const texts = {
       "h2": `Solved in ${commands.length} moves`,
-      ".harm": `${run.violation?.property} is violated. ${run.violation?.text}`,
-      ".difference": `Correct servers first differ at move ${move} (${describeMove(commands[move - 1], run)}).`,
+      ".harm": run.violation && describeHarm(run.violation),
+      ".difference": `Correct servers first differ at ${moment}. At that point:`,
       ".faulty": `The faulty ${server} ${faulty}.`, ".correct": `The correct ${server} ${correct}.`,
     };
     for (const [selector, text] of Object.entries(texts)) find(this.panel, `.win ${selector}`).textContent = text;

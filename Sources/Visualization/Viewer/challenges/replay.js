@@ -1,12 +1,12 @@
 // Replays an attempt on the correct servers, up to the first event that they handle differently.
 
 import { Attempt } from "./attempt.js";
-import { describeOutcome } from "./descriptions.js";
+import { describeMessage, describeOutcome, phrasesNotIn } from "./descriptions.js";
 
 /**
  * @typedef {object} Replay
  * @property {Run} run The correct servers' run. It ends with the event that differs.
- * @property {number} move The number of the move that caused the event, from 1.
+ * @property {string} moment The number of the move, and the event in words.
  * @property {string} server
  * @property {string} faulty What only the faulty server did.
  * @property {string} correct What only the correct server did.
@@ -24,13 +24,17 @@ export async function replayCorrectly(module, { challenge, run, commands }) {
   for (const [place, command] of commands.entries()) {
     const first = other.run.events.length;
     other.make(command);
-    for (const { number, by: server } of other.run.events.slice(first)) {
+    for (const event of other.run.events.slice(first)) {
+      const { number, by: server, lines: [{ message }] } = event;
       const outcomes = [describeOutcome(run, number + offset), describeOutcome(other.run, number)];
-      const [faulty, correct] = outcomes.map((phrases, side) =>
-        new Intl.ListFormat("en").format(phrases.filter(phrase => !outcomes[1 - side].includes(phrase))));
+      const [faulty, correct] = outcomes.map((phrases, side) => phrasesNotIn(phrases, outcomes[1 - side]));
       if (!faulty && !correct) continue;
       const shortened = Object.assign(other.run.until(number + 1), { setupEvents: other.run.setupEvents });
-      return { run: shortened, move: place + 1, server, faulty: faulty || "does not", correct: correct || "does not" };
+      const cause = message
+        ? `${server} receives ${message.by}’s ${describeMessage(message, other.run).name}`
+        : new Words(other.run).event(event);
+      const moment = `move ${place + 1}, when ${cause}`;
+      return { run: shortened, moment, server, faulty: faulty || "does not", correct: correct || "does not" };
     }
   }
   throw new Error("The correct servers behave the same in this run.");

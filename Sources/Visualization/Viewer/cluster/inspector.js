@@ -166,6 +166,8 @@ function serverFields(server, { serverName, termName }) {
   if (serverName) return [[termName, term], ["last index", lastIndex], ...details];
   /** @type {Field[]} */
   const volatile = isUp ? [["commitIndex", commit], ["lastApplied", applied]] : [];
+  // A faulty server may not have saved all of this.
+  if (!isUp && term > 0) volatile.push(["as of", "just before the crash"]);
   if (sticky) volatile.push(["sticky", "ignores candidates"]);
   return [["currentTerm", term], ["votedFor", vote ?? "none"], ["last index", lastIndex], ...volatile, ...details];
 }
