@@ -79,6 +79,16 @@ struct ChallengePageTests {
       """)
   }
 
+  @Test("dropping several messages in a row is not a difference")
+  func drops() throws {
+    try play(
+      """
+      await follow(`v=1&moves=lose-13.lose-15.${link}`);
+      expect(text(".difference").includes("move 7,"), true, text(".difference"));
+      expect(text(".faulty") + text(".correct"), "The faulty S2 has 2 entries.The correct S2 has 3 entries.", "states");
+      """, "2-truncation")
+  }
+
   @Test("a link cannot use moves that the challenge does not offer, and its text stays text")
   func forgedLink() throws {
     try play(

@@ -25,7 +25,9 @@ export async function replayCorrectly(module, { challenge, run, commands }) {
     const first = other.run.events.length;
     other.make(command);
     for (const event of other.run.events.slice(first)) {
-      const { number, by: server, lines: [{ message }] } = event;
+      const { number, by: server, lines: [{ is, message }] } = event;
+      // No server handles a loss, and the finished run has merged consecutive ones into one event.
+      if (is === "lose") continue;
       const outcomes = [describeOutcome(run, number + offset), describeOutcome(other.run, number)];
       const [faulty, correct] = outcomes.map((phrases, side) => phrasesNotIn(phrases, outcomes[1 - side]));
       if (!faulty && !correct) continue;
