@@ -98,7 +98,7 @@ function showPlayground(json) {
   else listenToKeys(viewer, playground);
   if (presentation === "tour") {
     playground.narration.offer([
-      ["Break a cluster yourself", "playground.html"], ["Solve a challenge", "challenges.html"],
+      ["Break a cluster", "playground.html"], ["Solve a challenge", "challenges.html"],
       ["Start lesson 1", "lesson-1.html"],
     ]);
   }
