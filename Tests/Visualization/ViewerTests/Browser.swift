@@ -31,6 +31,8 @@ struct Browser {
     let options = [
       "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir=\(folder.path)/profile", "--dump-dom",
       "--virtual-time-budget=600000", "--window-size=1200,800",
+      // Chromium otherwise ignores changes of the URL beyond 200 in ten seconds, which a script can reach.
+      "--disable-ipc-flooding-protection",
       // Chromium spends a third of its startup on rendering an address bar that is never shown.
       "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",
     ]
