@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// A challenge's scenario, in the format of `Notes/reference/challenges.md`.
+/// A challenge's scenario, from a Markdown file with a list of settings and fixed sections.
 struct ChallengeFile {
   enum Difficulty: Comparable, CaseIterable {
     case easy, medium, hard
