@@ -51,7 +51,7 @@ struct Book {
     let paths = checkout.files(in: "Notes", endingIn: ".md")
       .filter { $0 != "README.md" && !$0.hasPrefix("Hints/") && !$0.hasPrefix("stories/") }
       .map { "Notes/\($0)" }.filter {
-        !$0.hasPrefix(Lesson.answerKeyFolder + "/") && !$0.hasPrefix(Lesson.challengeFolder + "/")
+        !$0.hasPrefix(Lesson.answerKeyFolder + "/") && !ChallengeFile.isScenario($0)
       }
     notes = try paths.filter { $0 != Self.rulesNote }
       .map { Note(path: $0, text: try checkout.text(of: $0)) }.sorted { $0.page < $1.page }

@@ -12,9 +12,14 @@ struct ChallengeFile {
   private(set) var challenge: Playgrounds.Challenge
   let difficulty: Difficulty
 
+  /// Returns whether a file is named like a challenge. Other Markdown files in the folder are ordinary notes.
+  static func isScenario(_ path: String) -> Bool {
+    path.hasSuffix(".md") && Lesson.all.contains { $0.isChallengeFile(path) }
+  }
+
   /// Reads the checkout's challenges, easiest first.
   static func all(in checkout: Checkout, markdown: Markdown) throws -> [ChallengeFile] {
-    try checkout.files(below: Lesson.challengeFolder).filter { $0.hasSuffix(".md") }
+    try checkout.files(below: Lesson.challengeFolder).filter(isScenario)
       .map { try ChallengeFile(path: $0, text: checkout.text(of: $0), markdown: markdown) }
       .sorted { ($0.difficulty, $0.challenge.name) < ($1.difficulty, $1.challenge.name) }
   }

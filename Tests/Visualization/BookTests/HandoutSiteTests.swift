@@ -22,6 +22,7 @@ struct HandoutSiteTests {
         try checkout.write(text + "struct StudentsOwn {}\n", to: labPath)
       }
       try checkout.write("struct HiddenExam {}\n", to: "\(withheld.testFolder)/Hidden/Exam.swift")
+      try checkout.write("# Extra credit\n", to: "\(Lesson.challengeFolder)/extra-credit.md")
       return try Book(of: checkout).pages()
     }
 
@@ -45,6 +46,7 @@ struct HandoutSiteTests {
     let challenges = handout.files.compactMap { $0.path.firstMatch(of: /hallenges\/((?:Lesson)?\d.*)/)?.1 }
     #expect(challenges == ["1-forgotten-vote.md", "1-old-vote.md", "Lesson1.swift"])
     #expect(pageNames(containing: "The forgotten vote").contains("challenges.html"))
+    #expect(names.contains("note-extra-credit.html"), "a note without a lesson's number is not a challenge")
     #expect(pageNames(containing: "The longest log wins").isEmpty)
 
     // Supporting code is large, and `HandoutTests` checks the files that its pages show.
