@@ -88,12 +88,17 @@ package struct Zoo: Sendable {
       for path in copy.files(below: folder) where !checkout.exists(path) || own.contains(path) {
         try? FileManager.default.removeItem(at: copy.url(path))
       }
-      // The suites read no fixtures, and some of these are not text.
-      for path in checkout.files(below: folder) where !path.contains("/Fixtures/") && !own.contains(path) {
+      for path in checkout.files(below: folder) where try !own.contains(path) && belongsInCopy(path) {
         try copy.bring(try checkout.text(of: path), to: path)
       }
     }
     try copy.bring(try checkout.text(of: "Package.swift"), to: "Package.swift")
     return copy
+  }
+
+  /// The suites need no fixtures, hidden files or binary files, such as the build products of the example package.
+  private func belongsInCopy(_ path: String) throws -> Bool {
+    guard !path.contains("/Fixtures/"), !path.contains("/.") else { return false }
+    return try path.hasSuffix(".swift") || String(bytes: checkout.bytes(of: path), encoding: .utf8) != nil
   }
 }

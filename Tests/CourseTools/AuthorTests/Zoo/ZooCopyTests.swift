@@ -1,0 +1,34 @@
+import Console
+import Course
+import CourseTestSupport
+import Foundation
+import KnownBugs
+import TestTraits
+import Testing
+
+@Suite("The copy of the package in which bugs are tested", .deadline)
+struct ZooCopyTests {
+  private func copiedFiles(text: [String], binary: [String]) throws -> [String] {
+    try withCheckout(of: []) { checkout in
+      for path in ["Package.swift"] + text + binary { try checkout.write("// Café\n", to: path) }
+      for path in binary { try Data([0x80, 0x00, 0xC0]).write(to: checkout.url(path)) }
+      let copy = try Zoo(lesson: Lesson.all[0], checkout: checkout).copy()
+      return (text + binary).filter(copy.exists)
+    }
+  }
+
+  @Test("build products are left out, and sources and resources are copied")
+  func buildProducts() throws {
+    let needed = ["Sources/A/A.swift", "Sources/A/help.txt", "Tests/B/Package.swift"]
+    let copied = try copiedFiles(
+      text: needed + ["Tests/B/.build/runner.swift", "Tests/B/B.swift~"],
+      binary: ["Tests/B/.build/build.db", "Tests/B/__pycache__/compare.pyc", "Tests/B/client", "Sources/Thumbs.db"])
+    #expect(copied == needed)
+  }
+
+  @Test("a Swift file that is not UTF-8 is an error")
+  func unreadableSource() {
+    let error = #expect(throws: CommandError.self) { try copiedFiles(text: [], binary: ["Sources/A/A.swift"]) }
+    #expect(String(describing: error).contains("cannot read Sources/A/A.swift"))
+  }
+}
