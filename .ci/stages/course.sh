@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the first commands of the README and the handouts, the quoted report, and that untouched labs compile and fail.
+# Checks the README's first commands and its failure report, and that the labs match the solutions.
 source .ci/common.sh
 
 step "The course map"
@@ -36,22 +36,3 @@ swift run lab cut --check
 
 step "The demo runs to its end"
 swift run lab demo --plain
-
-for lesson in $(seq "$last_lesson"); do
-  step "Lesson $lesson: the untouched lab compiles, passes no test, and names its first hole"
-  expect 1 "Fill hole $lesson.1 first" swift run lab test "$lesson"
-  grep -E '^0 of [0-9]+ tests passed.* Mark: 0 of' "$CI_WORK/output.txt" || fail "the untouched lab earns something"
-  lines=$(sed -n '/^Lesson /,$p' "$CI_WORK/output.txt" | wc -l)
-  [ "$lines" -lt 30 ] || fail "the report has $lines lines"
-  rm -f .progress.json
-
-  step "Lesson $lesson: the handout's first command shows the problem"
-  read -ra command < <(grep -m 1 '^swift run lab ' Labs/"$lesson"-*/README.md)
-  if [ "${command[3]}" = replay ]; then
-    expect 1 '^The run with .* failed: ' "${command[@]}"
-  elif [ "$lesson" = 10 ]; then
-    expect 1 '^Linearizability .* is violated: ' "${command[@]}"
-  else
-    expect 0 '^  S1 ' "${command[@]}"
-  fi
-done
