@@ -9,6 +9,8 @@ CLAIM = re.compile(r"Known bug `(\w+)`.*?`swift run (lab [^`]+)`.*?\*([^*]+)\*")
 EDIT = re.compile(
     r"(?:^file: *(\S+)\n.*?)?^---- find\n(.*?)\n---- replace\n(.*?)\n?(?=^---- find|^file:|\Z)", re.M | re.S
 )
+# Known bugs are matched without comments, other than hole markers.
+COMMENT = re.compile(r"^ *//(?! (end of )?hole \d).*\n|(?<=\S)  //.*", re.M)
 
 
 def plant(bug: str, lab: Path) -> None:
@@ -19,8 +21,9 @@ def plant(bug: str, lab: Path) -> None:
     file = lab
     for name, find, replacement in EDIT.findall(text):
         file = lab / name if name else file
-        assert file.read_text().count(find) == 1, f"{bug} does not apply to {file}"
-        file.write_text(file.read_text().replace(find, replacement))
+        code = COMMENT.sub("", file.read_text())
+        assert code.count(find) == 1, f"{bug} does not apply to {file}"
+        file.write_text(code.replace(find, replacement))
 
 
 def check(lab: Path) -> None:

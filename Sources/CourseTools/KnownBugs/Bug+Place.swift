@@ -23,13 +23,5 @@ extension Bug.Edit {
   }
 
   /// The 1-based line of the edit's first change.
-  package func line(in text: String) -> Int? {
-    change(in: text).map { change in 1 + String(text[..<change]).byteRanges(of: "\n").count }
-  }
-
-  private func change(in text: String) -> String.Index? {
-    guard let range = text.byteRanges(of: find).first else { return nil }
-    let same = zip(find, replacement).prefix { $0 == $1 }.count
-    return text.index(range.lowerBound, offsetBy: min(same, max(0, find.count - 1)))
-  }
+  package func line(in text: String) -> Int? { try? AppliedEdit(self, in: text).originalLine }
 }

@@ -8,9 +8,9 @@ import Course
 ///     category: progress
 ///     file: ElectingServer.swift
 ///     ---- find
-///     …text that occurs once in the file…
+///     …code that occurs once in the file…
 ///     ---- replace
-///     …other text…
+///     …other code…
 package struct Bug: Equatable, Sendable {
   /// One replacement.
   package struct Edit: Equatable, Sendable {
@@ -50,20 +50,6 @@ package struct Bug: Equatable, Sendable {
 }
 
 extension Bug.Edit {
-  /// Applies the edit. Throws unless `find` occurs exactly once.
-  package func applied(to text: String) throws -> String {
-    let places = text.byteRanges(of: find)
-    guard places.count == 1 else {
-      let line = find.lines.first.map { $0.trimmed } ?? ""
-      throw CommandError.failed(
-        "\"\(line)\" … occurs \(counted(places.count, "time")) in \(file); it must occur exactly once")
-    }
-    return text.replacingCharacters(at: places[0], with: replacement)
-  }
-}
-
-extension String {
-  fileprivate func replacingCharacters(at range: Range<Index>, with text: String) -> String {
-    String(self[..<range.lowerBound]) + text + String(self[range.upperBound...])
-  }
+  /// Applies the edit. Throws unless `find` occurs exactly once, apart from comments.
+  package func applied(to text: String) throws -> String { try AppliedEdit(self, in: text).text }
 }

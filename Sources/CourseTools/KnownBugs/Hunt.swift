@@ -26,17 +26,13 @@ package struct Hunt: Equatable {
   /// Creates a hunt for a bug that consists of a single edit; nil if the edit does not apply to this text.
   package init?(_ bug: Bug, in original: String) {
     guard bug.equivalence == nil, bug.edits.count == 1, let edit = bug.edits.first, !edit.file.contains("/"),
-      let range = original.firstRange(of: edit.find), let text = try? edit.applied(to: original)
+      let applied = try? AppliedEdit(edit, in: original)
     else { return nil }
     self.bug = bug
     file = edit.file
-    function = edit.function(in: original)
-    self.text = text
-    let (before, after) = (edit.find.lines.map { String($0) }, edit.replacement.lines.map { String($0) })
-    let same = zip(before, after).prefix { $0 == $1 }.count
-    let rest = zip(before.dropFirst(same).reversed(), after.dropFirst(same).reversed()).prefix { $0 == $1 }.count
-    let first = original[..<range.lowerBound].count { $0 == "\n" } + 1 + same
-    lines = first...max(first, first + after.count - same - rest - 1)
+    function = FunctionName.at(line: applied.originalLine, in: original)
+    text = applied.text
+    lines = applied.changedLines
   }
 
   /// Evaluates a guess such as `Election.swift:45`; nil if it is malformed.

@@ -102,7 +102,7 @@ struct SourcePageMarkup {
     let label = "Show \(counted(bugs.count, "known bug"))"
     let content: Markup = "\(bugs.map { markup(of: $0, of: lesson, beside: file) })"
     // An edit that reaches beyond its passage can quote another passage's solution.
-    let code = passage.code.joined(separator: "\n")
+    let code = UncommentedCode(passage.code.joined(separator: "\n")).text
     guard !passage.holes.isEmpty || bugs.flatMap(\.edits).allSatisfy({ code.containsBytes($0.find.trimmed) }) else {
       return Fold.solution("\(label), which may quote a solution", content)
     }

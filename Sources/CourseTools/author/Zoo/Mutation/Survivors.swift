@@ -1,5 +1,6 @@
 import Console
 import Course
+import KnownBugs
 
 /// The mutations in a lesson that no test catches, each with an explanation of why that is acceptable.
 ///
@@ -18,7 +19,9 @@ struct Survivors: Equatable {
     let why: String
 
     func explains(_ mutation: Mutation, in file: String) -> Bool {
-      self.file == file && (before == ["*"] || (before == mutation.before && after == mutation.after))
+      func code(_ lines: [String]) -> String { UncommentedCode(lines.joined(separator: "\n")).text }
+      guard self.file == file else { return false }
+      return before == ["*"] || (code(before) == code(mutation.before) && code(after) == code(mutation.after))
     }
   }
 
