@@ -17,7 +17,13 @@ package struct FolderLock {
       throw CommandError.environment("cannot write \(file.path): \(String(cString: strerror(errno)))")
     }
     if flock(descriptor, LOCK_EX | LOCK_NB) == 0 { return }
+    let error = errno
     close(descriptor)
+    guard error == EWOULDBLOCK else {
+      throw CommandError.environment(
+        "cannot lock \(file.path): \(String(cString: strerror(error))). Use a folder on a file system that supports"
+          + " locks, such as a local disk")
+    }
     return nil
   }
 

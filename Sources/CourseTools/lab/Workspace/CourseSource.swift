@@ -11,6 +11,9 @@ struct CourseSource {
   /// Top-level entries that belong to the person who worked in a folder, and not to the course.
   private static let personalFiles: Set = [".git", ".build", ".swiftpm", ".progress.json", ".replaced", ".hunt"]
 
+  /// Lets git read another user's repository. Whoever names a course is about to run its code, and so trusts it.
+  private static let trust = ["-c", "safe.directory=*"]
+
   /// The source as the user typed it.
   private let name: String
   /// A git URL, or an absolute path.
@@ -36,7 +39,7 @@ struct CourseSource {
   private static func hasCommits(_ folder: Checkout) throws -> Bool {
     guard folder.exists(".git") || folder.exists("HEAD") && folder.isFolder("objects") else { return false }
     guard let git = Git(of: folder) else { return false }
-    return try git.text(answering: ["rev-list", "--all", "--max-count=1"])?.isEmpty != true
+    return try git.text(answering: trust + ["rev-list", "--all", "--max-count=1"])?.isEmpty != true
   }
 
   private static func kind(ofArchive name: String) throws -> Kind {
@@ -68,10 +71,14 @@ extension CourseSource {
 
   private func clone(to folder: URL, log: URL, on terminal: Terminal) throws {
     terminal.note("Cloning \(name) …")
+    // Git does not pass its own settings to the process that reads the source.
+    let isLocal = location.hasPrefix("/") || location.hasPrefix("file://")
+    let options = isLocal ? ["--no-local", "--upload-pack", "git -c 'safe.directory=*' upload-pack"] : []
     // On a terminal, git can ask for a password.
-    try run("git", ["clone", "--quiet", "--", location, folder.path], log: terminal.showsProgress ? nil : log)
+    try run(
+      "git", ["clone", "--quiet"] + options + ["--", location, folder.path], log: terminal.showsProgress ? nil : log)
     guard location.hasPrefix("/"), let git = Git(of: Checkout(root: URL(filePath: location))),
-      try git.text(answering: ["--no-optional-locks", "status", "--porcelain"])?.isEmpty == false
+      try git.text(answering: Self.trust + ["--no-optional-locks", "status", "--porcelain"])?.isEmpty == false
     else { return }
     terminal.note("\(name) has uncommitted changes. The workspace contains only its last commit.")
   }
@@ -80,7 +87,7 @@ extension CourseSource {
     let source = try requireCourse(unwrapped(URL(filePath: location)))
     for name in try FileManager.default.contentsOfDirectory(atPath: source.root.path)
     where !Self.personalFiles.contains(name) {
-      try FileManager.default.copyItem(at: source.url(name), to: folder.appending(path: name))
+      try FileManager.default.copyContents(at: source.url(name), to: folder.appending(path: name))
     }
   }
 
