@@ -15,6 +15,10 @@ struct APIReference {
     let work = FileManager.default.temporaryDirectory.appending(path: "reference-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: work) }
     let symbols = try Checkout(root: work).makeFolder("symbols")
+    // Unlike `swift package`, this build discards stale products. The next step reports any compile error.
+    let environment = ProcessInfo.processInfo.environment
+    _ = try PackageBuild(of: checkout.root, in: BuildFolder(checkout.url(".build")), environment: environment)
+      .run(["--target", "Vocabulary"], on: terminal)
     let words = try run(
       "swift",
       [

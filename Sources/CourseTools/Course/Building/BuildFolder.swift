@@ -68,23 +68,32 @@ extension BuildFolder {
   private static let nativeTestBundle = "RaftLabsPackageTests"
 
   /// The folder that holds the linked programs.
-  private var products: URL { stateFile("products").resolvingSymlinksInPath() }
+  private var products: URL { (recordedProducts ?? root).resolvingSymlinksInPath() }
+
+  /// The file with that folder's path. The path is relative, so that a copied checkout runs its own programs.
+  private var productsRecord: URL { stateFile("products.txt") }
+
+  private var recordedProducts: URL? {
+    guard let path = try? String(contentsOf: productsRecord, encoding: .utf8) else { return nil }
+    return Checkout(root: root).isFolder(path) ? root.appending(path: path) : nil
+  }
 
   /// Records the folder that holds the products, unless it is already known for this toolchain.
   ///
   /// SwiftPM's own `debug` and `release` links are no help: they follow whichever build system ran last, and Swift
   /// Build in Swift 6.3 does not create them.
   func recordProducts(of toolchain: String, at find: () throws -> URL) throws {
-    let link = stateFile("products")
-    let files = FileManager.default
-    if files.fileExists(atPath: link.path), wasBuilt(by: toolchain) { return }
-    try? files.removeItem(at: link)
-    try files.createSymbolicLink(at: link, withDestinationURL: try find())
+    if recordedProducts != nil, wasBuilt(by: toolchain) { return }
+    let base = root.resolvingSymlinksInPath().pathComponents
+    let target = try find().resolvingSymlinksInPath().pathComponents
+    let shared = zip(base, target).prefix { $0 == $1 }.count
+    let path = base.dropFirst(shared).map { _ in ".." } + target.dropFirst(shared)
+    try Data(path.joined(separator: "/").utf8).write(to: productsRecord, options: .atomic)
     try Data(toolchain.utf8).write(to: toolchainStamp)
   }
 
   /// The file that identifies the toolchain of the last successful build.
-  var toolchainStamp: URL { stateFile("toolchain.txt") }
+  private var toolchainStamp: URL { stateFile("toolchain.txt") }
 
   private func wasBuilt(by toolchain: String) -> Bool {
     FileManager.default.contents(atPath: toolchainStamp.path) == Data(toolchain.utf8)
@@ -133,6 +142,19 @@ extension BuildFolder {
 
   /// The object files of a module.
   package func objectFiles(of module: String) -> [URL] { intermediateFiles(of: module, endingIn: ".o") }
+
+  /// Removes everything that SwiftPM has built. The locks, which are hidden files, and `lab`'s own folder stay.
+  func discardAll() throws {
+    for entry in Self.contents(of: root) {
+      let name = entry.lastPathComponent
+      guard name != "lab", !name.hasPrefix(".") else { continue }
+      do {
+        try FileManager.default.removeItem(at: entry)
+      } catch {
+        throw CommandError.environment("cannot delete the stale \(entry.path): \(error.localizedDescription)")
+      }
+    }
+  }
 
   /// Removes a module's compiled files and incremental state, so that the next build compiles all its sources.
   func discard(_ module: String) {

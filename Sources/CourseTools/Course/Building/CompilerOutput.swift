@@ -1,11 +1,14 @@
 import Console
+import Foundation
 
 /// The output of a failed build, with duplicate errors removed and errors in the student's files listed first.
 package struct CompilerOutput {
   /// The output, with paths made relative to the package.
   private let text: String
   /// The distinct errors, starting with those in the student's files.
-  private let errors: [String]
+  let errors: [String]
+  /// The errors without a line and column, such as those of SwiftPM and the linker.
+  let toolErrors: [Substring]
 
   /// The maximum number of bytes to read. Source code can make the compiler print unbounded output.
   private static let most = 512 << 10
@@ -13,8 +16,16 @@ package struct CompilerOutput {
   package init(_ output: String, of package: String) {
     let beginning = String(decoding: output.utf8.prefix(Self.most), as: UTF8.self)
     text = beginning.replacing(package.hasSuffix("/") ? package : package + "/", with: "")
+    toolErrors = Self.toolErrors(in: text)
     let errors = Self.errors(in: text)
     self.errors = errors.filter { $0.hasPrefix("Labs/") } + errors.filter { !$0.hasPrefix("Labs/") }
+  }
+
+  /// Reads a build's log, which may quote a source file that is not valid UTF-8.
+  package init(contentsOf log: URL, of package: String) {
+    let lines = String(decoding: FileManager.default.contents(atPath: log.path) ?? Data(), as: UTF8.self).lines
+    // In a copied folder, Swift Build first warns about every product of the original.
+    self.init(lines.filter { !$0.hasPrefix("warning: Stale file") }.joined(separator: "\n"), of: package)
   }
 
   /// The number of lines in a screenful.
@@ -27,10 +38,11 @@ package struct CompilerOutput {
     return files
   }
 
-  /// All errors. If none can be parsed, the last lines of the output, excluding progress lines.
+  /// All errors with a source location. If there are none, the other errors, or else the last lines of the output.
   package var summary: String {
     guard errors.isEmpty else { return errors.joined(separator: "\n\n") }
-    return text.lines.filter { !$0.starts(with: #/\[\d+/\d+\]|Building for/#) }.suffix(30).joined(separator: "\n")
+    let lines = text.lines.filter { !$0.starts(with: #/\[\d+/\d+\]|Building for/#) }
+    return (toolErrors.isEmpty ? lines.suffix(30) : toolErrors.prefix(30)).joined(separator: "\n")
   }
 
   /// As many errors as fit on a screen, and the number of remaining ones.
@@ -44,20 +56,19 @@ package struct CompilerOutput {
     return shown.joined(separator: "\n\n") + "\n\n… and \(counted(errors.count - shown.count, "more error"))"
   }
 
-  /// Whether the build reported a full disk.
-  var saysDiskIsFull: Bool { text.contains("No space left on device") }
-
-  /// Whether the system killed the compiler or the linker, as it does when memory runs out.
-  package var saysToolWasKilled: Bool {
-    errors.isEmpty && text.contains(/due to signal (9|15)\b|unable to execute command: (Killed|Terminated)/)
-  }
-
-  /// Whether the course's tests cannot import Swift Testing or expand its macros.
-  var saysTestingIsMissing: Bool {
-    errors.contains { error in
-      let heading = error.prefix { !$0.isNewline }
-      return heading.hasPrefix("Tests/")
-        && (heading.contains("no such module 'Testing'") || heading.contains("'TestingMacros' not found"))
+  /// Extracts the distinct `toolErrors`. Source excerpts are left out, because they can contain any text.
+  private static func toolErrors(in text: String) -> [Substring] {
+    let excerpt = /\s*\d*\s*\|/
+    let diagnostic = #/\S[^:]*:\d+:\d+: |warning: /#
+    let error = #/(\S[^"]*: )?(fatal error|[Ee]rror|LLVM ERROR): /#
+    // The linkers' details, and what a compiler that crashed was working on.
+    let detail = #/>>> |\S*ld(\.\w+)?: |Undefined symbols|duplicate symbol|  ".*", referenced from|\d+\.\tWhile /#
+    var known: Set<Substring> = []
+    return text.lines.map { $0.prefix(1000) }.filter { line in
+      guard known.insert(line).inserted, !line.starts(with: excerpt), !line.starts(with: diagnostic) else {
+        return false
+      }
+      return line.starts(with: error) || line.starts(with: detail) || line.containsBytes("): undefined reference to")
     }
   }
 

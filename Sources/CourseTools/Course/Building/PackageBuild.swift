@@ -32,10 +32,25 @@ package struct PackageBuild: Sendable {
     return jobs + (toolchain.hasLLD ? ["-Xswiftc", "-use-ld=lld"] : [])
   }
 
-  /// Runs `swift build`, and returns the compiler's output if it fails.
+  /// Runs `swift build`, and returns the compiler's output if the code does not compile or link.
   ///
-  /// - Throws: a `CommandError`, if the build fails because of the machine and not because of the code.
+  /// - Throws: a `CommandError`, if the build fails for any other reason.
   package func run(_ arguments: [String], on terminal: Terminal) throws -> CompilerOutput? {
+    guard let output = try runDiscardingStaleProducts(arguments, on: terminal) else { return nil }
+    guard output.concernsCode else { throw output.environmentError }
+    return output
+  }
+
+  /// SwiftPM never recovers from products that are damaged, or that were built at another path.
+  private func runDiscardingStaleProducts(_ arguments: [String], on terminal: Terminal) throws -> CompilerOutput? {
+    let output = try attempt(arguments, on: terminal)
+    guard output?.suggestsStaleProducts == true else { return output }
+    terminal.note("The build products may be stale, as after a copy or a move. Building from scratch …")
+    try folder.discardAll()
+    return try attempt(arguments, on: terminal)
+  }
+
+  private func attempt(_ arguments: [String], on terminal: Terminal) throws -> CompilerOutput? {
     _ = try Checkout(root: folder.log.deletingLastPathComponent()).makeFolder(".")
     let child = Child(
       program: toolchain.swift, arguments: ["build"] + arguments + options + tuning, environment: environment,
@@ -51,17 +66,17 @@ package struct PackageBuild: Sendable {
       try folder.recordProducts(of: toolchain.identity, at: findProducts)
       return nil
     }
-    let output = CompilerOutput((try? String(contentsOf: folder.log, encoding: .utf8)) ?? "", of: package.path)
+    let output = CompilerOutput(contentsOf: folder.log, of: package.path)
+    try output.throwIfMachineFailed(ending, in: folder.root)
+    try throwIfToolchainIsIncomplete(output)
+    return output
+  }
+
+  private func throwIfToolchainIsIncomplete(_ output: CompilerOutput) throws {
     if output.files.isEmpty, folder.system == .native, try toolchain.lacksNativeBuildSystem() {
-      // A toolchain manager can switch versions without changing the `swift` on the PATH.
-      try? FileManager.default.removeItem(at: folder.toolchainStamp)
       throw CommandError.environment(
-        "this toolchain's SwiftPM has no native build system. Run the command again, without RAFTLABS_BUILD_SYSTEM, to"
-          + " use Swift Build. To grade or to inject bugs, install Swift \(Toolchain.pinnedVersion)")
-    }
-    // The student's code could contain the same message, so check the free space too.
-    guard !output.saysDiskIsFull || Platform.freeMebibytes(at: folder.root) > 64 else {
-      throw CommandError.environment("the build failed because the disk is full")
+        "this toolchain's SwiftPM has no native build system. Unset RAFTLABS_BUILD_SYSTEM to use Swift Build. To grade"
+          + " or to inject bugs, install Swift \(Toolchain.pinnedVersion)")
     }
     guard !output.saysTestingIsMissing else {
       throw CommandError.environment(
@@ -69,7 +84,6 @@ package struct PackageBuild: Sendable {
           + " install Xcode 26.4 or later and select it with `xcode-select`, or install Swift with swiftly"
           + " (https://www.swift.org/install)")
     }
-    return output
   }
 
   private func findProducts() throws -> URL {
@@ -87,8 +101,9 @@ package struct PackageBuild: Sendable {
     guard toolchain.hasStaticRuntime, FileManager.default.contents(atPath: failure.path) != identity else {
       return try run(arguments, on: terminal)
     }
-    guard let output = try run(arguments + ["--static-swift-stdlib"], on: terminal) else { return nil }
-    guard output.files.isEmpty else { return output }
+    let staticArguments = arguments + ["--static-swift-stdlib"]
+    guard let output = try runDiscardingStaleProducts(staticArguments, on: terminal) else { return nil }
+    guard output.suspectFiles.isEmpty else { return output }
     terminal.note("The static Swift runtime could not be linked. Linking it dynamically instead …")
     if let output = try run(arguments, on: terminal) { return output }
     try identity.write(to: failure)

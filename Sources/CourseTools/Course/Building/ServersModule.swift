@@ -5,7 +5,7 @@ import Foundation
 package struct ServersModule {
   package enum Outcome {
     case built(Data)
-    /// The code does not compile as Embedded Swift.
+    /// The build failed, usually because the code does not compile as Embedded Swift.
     case failed(CompilerOutput)
     /// The toolchain cannot target WebAssembly. The text says what is missing and how to get it.
     case unsupported(String)
@@ -48,17 +48,20 @@ package struct ServersModule {
   package func build(on terminal: Terminal) throws -> Outcome {
     try FolderLock.hold(folder, on: terminal) {
       let log = folder.appending(path: "build.txt")
+      var environment = ProcessInfo.processInfo.environment
+      environment["PATH"] = "\(try Toolchain.find().programs.path):\(environment["PATH"] ?? "")"
       // Run the script through bash, because an archive may not have preserved its executable bit.
       let script = Child(
         program: URL(filePath: "/usr/bin/env"),
         arguments: ["bash", checkout.url(Self.script).path, folder.path, exports] + modules,
-        output: .file(log))
+        environment: environment, output: .file(log))
       var progress = BuildProgress(log: log, on: terminal)
       let ending = try progress.follow(script)
       if ending == .exited(0) { return .built(try Data(contentsOf: folder.appending(path: "run.wasm"))) }
-      let output = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
-      return ending == .exited(Self.missingPart)
-        ? .unsupported(output.trimmed) : .failed(CompilerOutput(output, of: checkout.root.path))
+      let output = CompilerOutput(contentsOf: log, of: checkout.root.path)
+      if ending == .exited(Self.missingPart) { return .unsupported(output.summary) }
+      try output.throwIfMachineFailed(ending, in: folder)
+      return .failed(output)
     }
   }
 

@@ -114,7 +114,9 @@ package struct SuiteBuild: Sendable {
 // MARK: Building
 
 extension SuiteBuild {
-  /// Builds from the current sources, and returns the compiler's output if that fails.
+  /// Builds from the current sources, and returns the compiler's output if the code under test does not compile.
+  ///
+  /// - Throws: a `CommandError`, if the build fails for any other reason.
   package func build(on terminal: Terminal) throws -> CompilerOutput? {
     let build = try PackageBuild(of: package, in: folder, environment: environment)
     let proof = proof
@@ -126,6 +128,11 @@ extension SuiteBuild {
         let output = try build.run(arguments, on: terminal)
         guard try proof.confirm(sources) else { continue }
         if output == nil { try finish(on: terminal) }
+        // In a copy of the package, a known bug may be in any module.
+        if isShared {
+          try output?.requireEvidence(
+            against: isReference ? suites.withPrerequisites : own, in: Checkout(root: package))
+        }
         return output
       }
       throw CommandError.failed(

@@ -8,15 +8,31 @@ package struct Toolchain: Sendable {
   /// The oldest supported version.
   package static let minimumVersion = "6.3"
 
+  /// The `swift` on the PATH. With swiftly or Xcode, it is a proxy outside the toolchain.
   package let swift: URL
+  /// The toolchain's `usr` folder. Every other path in the toolchain is derived from it.
+  private let root: URL
+
+  private static let current = onPath("swift").map(Toolchain.init)
+
+  init(swift: URL) {
+    self.swift = swift
+    root = Self.root(of: swift)
+  }
 
   package static func find() throws -> Toolchain {
-    guard let swift = onPath("swift") else {
+    guard let current else {
       throw CommandError.environment(
         "cannot find `swift` on the PATH; install Swift \(minimumVersion) or later from swift.org")
     }
-    return Toolchain(swift: swift)
+    return current
   }
+
+  /// The folder with the compiler and the other programs.
+  var programs: URL { root.appending(path: "bin") }
+
+  /// The folder with the runtime, which built programs load.
+  package var libraries: URL { root.appending(path: "lib") }
 
   /// The first program of this name on the PATH.
   package static func onPath(_ name: String) -> URL? {
@@ -28,17 +44,15 @@ package struct Toolchain: Sendable {
 
   /// A program that comes with the compiler. The PATH is the last resort, because it may have another version of LLVM.
   package func program(_ name: String) throws -> URL {
-    func find(in folder: URL?) -> URL? {
-      guard let program = folder?.appending(path: name) else { return nil }
-      return FileManager.default.isExecutableFile(atPath: program.path) ? program : nil
-    }
-    let beside = [swift, swift.resolvingSymlinksInPath()].compactMap { find(in: $0.deletingLastPathComponent()) }.first
-    let included = try beside ?? find(in: root()?.appending(path: "bin"))
-    guard let program = included ?? Self.xcrun("--find", name) ?? Self.onPath(name) else {
-      throw CommandError.environment(
-        "cannot find `\(name)` next to \(swift.path); install the toolchain from swift.org")
+    guard let program = bundled(name) ?? Self.xcrun("--find", name) ?? Self.onPath(name) else {
+      throw CommandError.environment("cannot find `\(name)` in \(programs.path); install the toolchain from swift.org")
     }
     return program
+  }
+
+  private func bundled(_ name: String) -> URL? {
+    let program = programs.appending(path: name)
+    return FileManager.default.isExecutableFile(atPath: program.path) ? program : nil
   }
 
   /// Whether the toolchain can read the coverage counters of a program.
@@ -46,14 +60,13 @@ package struct Toolchain: Sendable {
 
   /// Whether a program can contain Swift's runtime, as the toolchains of swift.org allow on Linux.
   var hasStaticRuntime: Bool {
-    let root = swift.resolvingSymlinksInPath().deletingLastPathComponent().deletingLastPathComponent()
-    return FileManager.default.fileExists(atPath: root.appending(path: "lib/swift_static/linux").path)
+    FileManager.default.fileExists(atPath: libraries.appending(path: "swift_static/linux").path)
   }
 
   /// Whether the toolchain includes LLVM's linker for this platform, which is faster than the default one.
   package var hasLLD: Bool {
     #if os(Linux)
-      FileManager.default.isExecutableFile(atPath: swift.deletingLastPathComponent().appending(path: "ld.lld").path)
+      bundled("ld.lld") != nil
     #else
       false
     #endif
@@ -69,7 +82,7 @@ package struct Toolchain: Sendable {
 
   /// A text that changes when another toolchain is installed or selected.
   package var identity: String {
-    let path = swift.resolvingSymlinksInPath().path
+    let path = programs.appending(path: "swift").resolvingSymlinksInPath().path
     let date = try? FileManager.default.attributesOfItem(atPath: path)[.modificationDate] as? Date
     return "\(path) \(date?.timeIntervalSince1970 ?? 0)"
   }
@@ -86,11 +99,14 @@ extension Toolchain {
     let paths: Paths
   }
 
-  /// The toolchain's `usr` folder. Xcode and toolchain managers put a proxy on the PATH, so only the compiler knows it.
-  private func root() throws -> URL? {
-    guard let json = try Child.output(of: swift, ["-print-target-info"]),
+  /// Only the compiler knows which toolchain a proxy selects. Asking it takes time, so that is skipped without a proxy.
+  private static func root(of swift: URL) -> URL {
+    let folder = swift.resolvingSymlinksInPath().deletingLastPathComponent()
+    let files = FileManager.default
+    let isProxy = !["swift-frontend", "../lib/swift"].allSatisfy { files.fileExists(atPath: "\(folder.path)/\($0)") }
+    guard isProxy, let json = try? Child.output(of: swift, ["-print-target-info"]),
       let info = try? JSONDecoder().decode(TargetInfo.self, from: Data(json.utf8))
-    else { return nil }
+    else { return folder.deletingLastPathComponent() }
     return URL(filePath: info.paths.runtimeResourcePath).deletingLastPathComponent().deletingLastPathComponent()
   }
 
@@ -98,8 +114,7 @@ extension Toolchain {
   /// toolchain has no such program.
   static let testingHelper = try? find().findTestingHelper()
 
-  func findTestingHelper() throws -> (program: URL, environment: [String: String])? {
-    guard let root = try root() else { return nil }
+  func findTestingHelper() -> (program: URL, environment: [String: String])? {
     let helper = root.appending(path: "libexec/swift/pm/swiftpm-testing-helper")
     guard FileManager.default.isExecutableFile(atPath: helper.path) else { return nil }
     let platform = Self.xcrun("--sdk", "macosx", "--show-sdk-platform-path")

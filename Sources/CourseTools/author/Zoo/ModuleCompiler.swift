@@ -185,7 +185,10 @@ extension ModuleCompiler {
     let compiler = Child(
       program: URL(filePath: command[0]), arguments: Array(command.dropFirst()), environment: environment,
       output: .file(log))
-    guard try compiler.run() != .exited(0) else { return }
-    throw Refusal(output: CompilerOutput((try? String(contentsOf: log, encoding: .utf8)) ?? "", of: edits.path))
+    let ending = try compiler.run()
+    guard ending != .exited(0) else { return }
+    let output = CompilerOutput(contentsOf: log, of: edits.path)
+    try output.throwIfMachineFailed(ending, in: folder)
+    throw Refusal(output: output)
   }
 }

@@ -123,7 +123,7 @@ extension Tool {
     return environment
   }
 
-  /// Builds the tool. If it does not compile, prints the errors and returns nil.
+  /// Builds the tool. If the student's code does not compile, prints the errors and returns nil.
   private func build(with selection: LessonSelection?, in context: Context) throws -> URL? {
     let terminal = context.terminal
     let folder = try BuildFolder(
@@ -137,6 +137,7 @@ extension Tool {
       // A server spends much of its time in runtime calls, which are slower through a shared library.
       let broken =
         try isOptimized ? build.runLinkingStatically(product, on: terminal) : build.run(product, on: terminal)
+      try broken?.requireEvidence(against: selection?.own ?? [], in: context.checkout)
       if let broken { try terminal.say(broken.summary) }
       return broken == nil ? folder.program(target) : nil
     }

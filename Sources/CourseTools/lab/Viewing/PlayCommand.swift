@@ -50,7 +50,13 @@ struct PlayCommand: Command {
     let checkout = context.checkout
     func build(_ selection: LessonSelection?) throws -> ServersModule.Outcome {
       try selection?.announce(in: context)
-      return try ServersModule(of: lessons, own: selection?.own ?? [], in: checkout).build(on: context.terminal)
+      let own = selection?.own ?? []
+      let outcome = try ServersModule(of: lessons, own: own, in: checkout).build(on: context.terminal)
+      // All modules become one object file, so the linker cannot tell which of them calls an unavailable function.
+      if case .failed(let output) = outcome, !output.hasSymbolErrors {
+        try output.requireEvidence(against: own.isEmpty ? lessons.withPrerequisites : own, in: checkout)
+      }
+      return outcome
     }
     guard let lesson else { return try build(nil) }
     let selection = try LessonSelection(onWrittenLabs: lesson, from: source, in: checkout)

@@ -46,7 +46,9 @@ struct CompilerRunner {
       try MachineFault.requireFreeSpace(at: folder)
       let output = try output()
       if output.files.isEmpty, attempt < 3 { continue }
-      guard case .exited = ending, !output.saysToolWasKilled else { throw MachineFault.killed }
+      guard case .exited = ending else { throw MachineFault.killed }
+      // With `#error`, a submission can make the compiler print any text.
+      if output.files.isEmpty, let fault = output.machineFault { throw MachineFault(fault) }
       throw BuildFailure.errors(output.summary)
     }
   }

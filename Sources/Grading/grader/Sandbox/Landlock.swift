@@ -67,13 +67,9 @@ import Foundation
     /// folder is included because the threading library needs it. Those of other processes are not, because a command
     /// line can reveal the seed base or the names of tests.
     private static var systemFolders: [String] {
-      let toolchain = (try? Toolchain.find())?.swift.resolvingSymlinksInPath().deletingLastPathComponent()
-        .deletingLastPathComponent()
-      return ["/usr/bin", "/usr/lib", "/usr/lib64", "/lib", "/lib64", "/bin", "/etc/ld.so.cache", "/etc/localtime"]
+      ["/usr/bin", "/usr/lib", "/usr/lib64", "/lib", "/lib64", "/bin", "/etc/ld.so.cache", "/etc/localtime"]
         + ["/sys/devices/system/cpu"]
         + ["self", "sys", "cpuinfo", "meminfo", "stat"].map { "/proc/\($0)" }
-        // `swiftly` keeps its toolchains in a `toolchains` folder.
-        + (toolchain.map { folder in ["lib", "toolchains"].map { folder.appending(path: $0).path } } ?? [])
     }
 
     /// Keeps /proc/self open. Otherwise the kernel may recreate the folder's inode, to which the rules would not apply.

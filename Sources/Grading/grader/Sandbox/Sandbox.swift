@@ -20,12 +20,14 @@ struct Sandbox: TestSandbox {
   let limits: Limits
   /// The program that hosts the submission's servers; nil if the tests are linked with the submission.
   private let servers: URL?
+  private let toolchain: Toolchain
 
   /// Creates a sandbox in the folder that contains all sandboxes and the tests' output.
   init(in place: URL, servers: URL?, limits: Limits) throws {
     folder = place.appending(path: "sandbox-\(UUID().uuidString)")
     output = place.appending(path: "tests.txt")
     (self.limits, self.servers) = (limits, servers)
+    toolchain = try Toolchain.find()
     try FolderAccess.require(toReach: servers ?? place)
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
@@ -34,7 +36,7 @@ struct Sandbox: TestSandbox {
     }
   }
 
-  /// The command that the judge runs to start a server process. The policy grants access only to the executable.
+  /// The command that the judge runs to start a server process. It can read only its executable and libraries.
   func serverCommand() throws -> [String]? {
     try servers.map { [try Self.ownProgram.path] + confined([$0.path], by: policy(writing: [], reading: [$0])) }
   }
@@ -67,7 +69,7 @@ struct Sandbox: TestSandbox {
 
   private func policy(writing writable: [URL], reading readable: [URL]) -> SandboxPolicy {
     SandboxPolicy(
-      writable: writable.map(\.path), readable: readable.map(\.path), fileMebibytes: 256,
+      writable: writable.map(\.path), readable: (readable + [toolchain.libraries]).map(\.path), fileMebibytes: 256,
       processorSeconds: limits.seconds * 4)
   }
 

@@ -26,7 +26,8 @@ extension FirstRelease {
   static func environment(within limits: Limits) throws -> [String: String] {
     let grader = try Sandbox.ownProgram.path
     // Tests run on Dispatch, which needs /proc. The old grader appends the rest of the policy and the test program.
-    let sandbox = [grader] + Supervisor.words(starting: [grader, Confinement.name, "--read", "/proc"], within: limits)
+    let confine = [grader, Confinement.name, "--read", "/proc", "--read", try Toolchain.find().libraries.path]
+    let sandbox = [grader] + Supervisor.words(starting: confine, within: limits)
     let commands = ["RAFTLABS_SANDBOX": sandbox, "RAFTLABS_LINKER_CHECK": [grader, LinkerCheck.name]]
     return PackageBuild.inheritedEnvironment.merging(commands.mapValues { $0.joined(separator: "\n") }) { $1 }
   }

@@ -95,7 +95,8 @@ final class FirstRelease: Sendable {
           + " Landlock, or in its own container with --parts")
     }
     let folder = BuildFolder(cache.url("build"), configuration: .debug, system: .native)
-    let fingerprint = "\(Self.commit) \(try Toolchain.find().identity) \(Self.patches.flatMap { [$0.old, $0.new] })"
+    let patches = Self.patches.flatMap { [$0.old, $0.new] }
+    let fingerprint = "\(Self.commit) \(try Toolchain.find().identity) \(cache.root.path) \(patches)"
     if (try? cache.text(of: "built-from.txt")) != fingerprint {
       try extract()
       terminal.endProgress()

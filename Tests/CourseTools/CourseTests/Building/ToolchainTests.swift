@@ -8,21 +8,6 @@ import Testing
 
 @Suite("Other toolchains", .deadline)
 struct ToolchainTests {
-  /// Runs the body with a build whose `swift` is this script. The script's calls are logged in `calls`.
-  private func withSwift(_ script: String, _ body: (PackageBuild, Checkout) throws -> Void) throws {
-    try withCheckout(of: ["lib/swift_static/linux/libswiftCore.a"]) { checkout in
-      // A file that this process has just written may still be open in a child, and then cannot be executed.
-      try checkout.write(
-        "#!/bin/sh\n[ \"$2\" != --show-bin-path ] || exec pwd\necho \"$*\" >>'\(checkout.url("calls").path)'\n\(script)\n",
-        to: "bin/script")
-      let install = try #require(Toolchain.onPath("install"))
-      try #require(try Child.output(of: install, ["bin/script", "bin/swift"].map { checkout.url($0).path }) != nil)
-      var build = try PackageBuild(of: checkout.root, in: BuildFolder(checkout.url(".build")), environment: [:])
-      build.toolchain = Toolchain(swift: checkout.url("bin/swift"))
-      try body(build, checkout)
-    }
-  }
-
   private func staticLinks(in checkout: Checkout) throws -> [Bool] {
     try checkout.text(of: "calls").lines.filter { !$0.contains("--version") }.map {
       $0.contains("--static-swift-stdlib")
@@ -100,24 +85,33 @@ struct ToolchainTests {
     }
   }
 
-  private static let proxy = #"printf '{"paths": {"runtimeResourcePath": "%s/usr/lib/swift"}}' "${0%/bin/swift}""#
+  @Test("the toolchain behind a proxy supplies the runtime and the identity")
+  func proxy() throws {
+    try withSwift("") { build, checkout in
+      #expect(build.toolchain.hasStaticRuntime)
+      let before = build.toolchain.identity
+      try checkout.write("another version", to: "usr/bin/swift")
+      #expect(build.toolchain.identity != before)
+    }
+  }
 
   @Test("a program behind a proxy for `swift` is preferred to one on the PATH")
   func programs() throws {
-    try withSwift(Self.proxy) { build, checkout in
+    try withSwift("") { build, checkout in
       let own = try checkout.makeFolder("usr/bin").appending(path: "install")
       try FileManager.default.copyItem(at: build.toolchain.swift, to: own)
+      try FileManager.default.copyItem(at: build.toolchain.swift, to: checkout.url("bin/install"))
       #expect(try build.toolchain.program("install").standardized == own.standardized)
     }
   }
 
   @Test("the testing helper is found behind a proxy for `swift`")
   func testingHelper() throws {
-    try withSwift(Self.proxy) { build, checkout in
-      #expect(try build.toolchain.findTestingHelper() == nil)
+    try withSwift("") { build, checkout in
+      #expect(build.toolchain.findTestingHelper() == nil)
       let helper = try checkout.makeFolder("usr/libexec/swift/pm").appending(path: "swiftpm-testing-helper")
       try FileManager.default.copyItem(at: build.toolchain.swift, to: helper)
-      #expect(try build.toolchain.findTestingHelper()?.program.standardized == helper.standardized)
+      #expect(build.toolchain.findTestingHelper()?.program.standardized == helper.standardized)
     }
   }
 

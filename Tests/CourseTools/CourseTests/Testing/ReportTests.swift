@@ -221,10 +221,6 @@ struct ReportTests {
     #expect(
       CompilerOutput(output, of: "/p").files == ["Labs/1-LeaderElection/A.swift", "Sources/B.swift"])
     #expect(CompilerOutput("error: no such module\n", of: "/p").summary == "error: no such module")
-    #expect(CompilerOutput("error: No space left on device", of: "/p").saysDiskIsFull)
-    let killed = "error: compile command failed due to signal 9 (use -v to see invocation)"
-    #expect(CompilerOutput(killed, of: "/p").saysToolWasKilled)
-    #expect(!CompilerOutput("/p/Labs/A.swift:1:1: \(killed)", of: "/p").saysToolWasKilled)
   }
 
   /// Compiler output with one error at each of these locations.

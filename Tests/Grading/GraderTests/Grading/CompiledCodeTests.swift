@@ -51,6 +51,9 @@ struct CompiledCodeTests {
   func compilerFaults() throws {
     try compile(#"[ -e "$1" ] || { touch "$1"; exit 1; }"#)
     #expect(throws: MachineFault.killed) { try compile("kill -9 $$") }
+    #expect(throws: MachineFault("the disk quota is exceeded")) {
+      try compile("echo error: cannot write A.o: Disk quota exceeded; exit 1")
+    }
     #expect(throws: BuildFailure.errors("A.swift:1:1: error: no")) {
       try compile("echo A.swift:1:1: error: no; exit 1")
     }
