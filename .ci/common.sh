@@ -53,13 +53,17 @@ need_go() {
   [ -d "$GOPATH/src/go.etcd.io/etcd" ] || missing "etcd's Go libraries"
 }
 
+# Installs a browser, and enables the tests that use it.
 need_browser() {
   local browser
+  export RAFTLABS_BROWSER=1
   for browser in chromium chromium-browser google-chrome; do
     "$browser" --version 2>/dev/null && return
   done
   # On Ubuntu the package is a stub for a snap, so the browser also has to start.
-  need chromium chromium && { chromium --version || missing "a working chromium"; }
+  need chromium chromium && { chromium --version || missing "a working chromium"; } && return
+  unset RAFTLABS_BROWSER
+  return 1
 }
 
 # Runs `swift test`, fails if no test ran, and records what was skipped. Tests that other stages enable are not listed.

@@ -14,10 +14,13 @@ package final class Watchdog: Sendable {
   private struct Watch: @unchecked Sendable {
     let test: String
     let seconds: Int
-    /// The reading of the clock at which the time is up.
-    let end: Duration
     /// The thread that runs the test.
     let thread = pthread_self()
+    let threadID = ThreadStatus.currentID
+    var clock = ThreadClock()
+
+    /// Remote code has its own, shorter limit and can be stopped without terminating this process.
+    var isLate: Bool { clock.elapsed > .seconds(seconds * (TestedCode.isRemote ? 3 : 1)) }
   }
 
   private let watches = Mutex<[Int: Watch]>([:])
@@ -34,10 +37,8 @@ package final class Watchdog: Sendable {
   /// Runs `body`, and terminates the process if it exceeds the time limit, or the given multiple of it.
   package func watch<Result>(_ test: String, times: Int = 1, _ body: () throws -> Result) rethrows -> Result {
     let ticket = number.add(1, ordering: .relaxed).newValue
-    // Remote code has its own, shorter limit and can be stopped without terminating this process.
-    let seconds = SuiteOptions.current.timeLimit * times
-    let end = clock.withLock { $0.elapsed } + .seconds(seconds * (TestedCode.isRemote ? 3 : 1))
-    watches.withLock { $0[ticket] = Watch(test: test, seconds: seconds, end: end) }
+    let watch = Watch(test: test, seconds: SuiteOptions.current.timeLimit * times)
+    watches.withLock { $0[ticket] = watch }
     defer { watches.withLock { _ = $0.removeValue(forKey: ticket) } }
     return try body()
   }
@@ -49,13 +50,24 @@ package final class Watchdog: Sendable {
     }
   }
 
+  private func advanceClocks() {
+    let step = clock.withLock { clock in
+      let before = clock.elapsed
+      clock.sample([ProcessStatus(of: getpid())], countsSleep: !TestedCode.isRemote)
+      return clock.elapsed - before
+    }
+    // The lock is not held during the samples, because a test that waits for it would appear to sleep.
+    let statuses = watches.withLock { $0 }.mapValues { ThreadStatus(of: $0.threadID) }
+    watches.withLock { watches in
+      for (ticket, status) in statuses {
+        watches[ticket]?.clock.advance(by: step, sharedBy: statuses.count, status: status)
+      }
+    }
+  }
+
   private func look() {
-    // The lock is not held during the sample, because a test that waits for it would appear to sleep.
-    var sampled = clock.withLock { $0 }
-    sampled.sample([ProcessStatus(of: getpid())], countsSleep: !TestedCode.isRemote)
-    clock.withLock { $0 = sampled }
-    let now = sampled.elapsed
-    if let late = watches.withLock({ $0.values.first { $0.end < now } }) {
+    advanceClocks()
+    if let late = watches.withLock({ $0.values.first(where: \.isLate) }) {
       stop(late, .endless, "did not finish within \(late.seconds) s")
     }
     if peakMemoryMiB() > SuiteOptions.current.memoryLimit, let watch = watches.withLock({ $0.values.first }) {

@@ -171,12 +171,15 @@ package final class ServerProcess: Sendable {
     }
   }
 
-  /// The failure of a process that has exited or closed a pipe. Waits up to a second for its termination status.
+  /// The failure of a process that has exited or closed a pipe. Waits up to a second for it to exit.
   private var ending: SubmissionFailure {
     var clock = ActivityClock()
-    while process.isRunning, clock.elapsed < .seconds(1) {
+    while process.isRunning {
+      let status = ProcessStatus(of: process.processIdentifier)
+      clock.sample([status])
+      // A process without memory has exited, but on a busy machine Foundation takes a while to notice.
+      guard clock.elapsed < .seconds(status.residentBytes == 0 ? 10 : 1) else { break }
       usleep(2_000)
-      clock.sample([ProcessStatus(of: process.processIdentifier)])
     }
     guard !process.isRunning else { return .silent }
     return .ended(signal: Self.lastSignal(of: process), lastWords: lastWords)

@@ -81,7 +81,7 @@ package struct ProcessStatus: Sendable {
     }
 
     /// The part of a `stat` file after the program's name, which is in parentheses and may contain any character.
-    private static func fields(of path: String) -> String {
+    static func fields(of path: String) -> String {
       text(of: path).withCString { start in
         strrchr(start, Int32(UInt8(ascii: ")"))).map { String(String(cString: $0).dropFirst(2)) } ?? ""
       }

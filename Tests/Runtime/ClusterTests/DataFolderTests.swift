@@ -1,3 +1,4 @@
+import Course
 import Foundation
 import TestTraits
 import Testing
@@ -148,7 +149,7 @@ struct DataFolderTests {
     for id in cluster.servers {
       let fixture = URL(filePath: #filePath).deletingLastPathComponent().appending(
         path: "Fixtures/format-\(format)/\(id)")
-      try FileManager.default.copyItem(at: fixture, to: cluster.folder(of: id))
+      try FileManager.default.copyContents(at: fixture, to: cluster.folder(of: id))
     }
     return cluster
   }

@@ -1,3 +1,4 @@
+import Course
 import Foundation
 import Testing
 import Vocabulary
@@ -22,7 +23,7 @@ final class LessonCluster<Server: ProcessServer> {
       (plan.lesson, plan.ownFormat) = (lesson, format)
       if let fixture {
         let source = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/\(fixture)/\(id)")
-        try FileManager.default.copyItem(atPath: source.path, toPath: plan.folder)
+        try FileManager.default.copyContents(at: source, to: URL(filePath: plan.folder))
       }
       plan.settings.service.attempts = nil
       plans.append(plan)

@@ -86,7 +86,7 @@ struct StrainTests {
 
   @Test("100 groups on three servers share each server's ports and thread")
   func groups() throws {
-    let cluster = try TestCluster(of: 3, groups: 100)
+    let cluster = try TestCluster(of: 3, groups: 100, clock: TestClock(), tick: .milliseconds(10))
     func leaders(by id: ServerID) -> [ServerID?] {
       cluster.nodes[id]?.servers.map { $0.server.status.isLeader ? id : $0.server.status.role.followed } ?? []
     }

@@ -27,6 +27,8 @@ final class TestCluster {
 
   /// A state that is awaited has to come within this time, however slow the machine is.
   private static let maxWait = Duration.seconds(120)
+  /// The most that one round counts toward `maxWait`. A longer round has been waiting for a CPU.
+  private static let maxRound = Duration.milliseconds(20)
 
   /// The way of the other servers to one of them, if it can be cut.
   private(set) var link: TrialLink?
@@ -168,9 +170,11 @@ final class TestCluster {
 
   /// Lets all servers go on until a condition holds.
   func run(until condition: () throws -> Bool, _ what: String) throws {
-    let end = MonotonicInstant.now + Self.maxWait
+    var waited = Duration.zero
     while try !condition() {
-      guard MonotonicInstant.now < end else {
+      let start = MonotonicInstant.now
+      defer { waited += min(MonotonicInstant.now - start, Self.maxRound) }
+      guard waited < Self.maxWait else {
         throw ClusterFailure("timed out after \(Self.maxWait) waiting for \(what)")
       }
       for id in servers { try nodes[id]?.turn(waitingAtMost: .milliseconds(1)) }

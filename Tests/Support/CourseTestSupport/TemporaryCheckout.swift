@@ -16,6 +16,11 @@ extension Checkout {
   /// The checkout that the tests are a part of.
   package static let own = Checkout(
     root: URL(filePath: #filePath.components(separatedBy: "/Tests/").dropLast().joined(separator: "/Tests/")))
+
+  /// Whether this is a repository that git cannot read, for example because it belongs to another user.
+  package var isRejectedByGit: Bool {
+    exists(".git") && (try? Git(of: self)?.text(answering: ["rev-parse", "--git-dir"])) == nil
+  }
 }
 
 /// What a command prints.

@@ -9,7 +9,9 @@ import Testing
 
 @Suite("The site of a student repository", .deadline)
 struct HandoutSiteTests {
-  @Test("it shows the included solution, and no withheld solution, student's code, known bug or later lesson")
+  @Test(
+    "it shows the included solution, and no withheld solution, student's code, known bug or later lesson",
+    .disabled(if: Checkout.own.isRejectedByGit, "git cannot read this checkout"))
   func revealsNothing() throws {
     let handout = try Handout(of: .own, selection: LabSelection(assigning: [Lesson.all[1]]))
     let withheld = Lesson.all[1]

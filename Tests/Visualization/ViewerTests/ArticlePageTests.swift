@@ -7,7 +7,7 @@ import Testing
 @testable import book
 
 /// The scripts that every article of the site loads. One test covers them all, because a browser is slow to start.
-@Suite("An article's page", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("An article's page", .deadline, .browser)
 struct ArticlePageTests {
   private static let article = Article(
     name: "a.html", title: "Votes",

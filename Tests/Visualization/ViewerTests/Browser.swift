@@ -2,6 +2,7 @@ import Console
 import Course
 import CourseTestSupport
 import Foundation
+import Testing
 
 /// A browser without a window, in which a page is opened and tried.
 struct Browser {
@@ -9,6 +10,13 @@ struct Browser {
 
   /// The limit in real time. The budget of virtual time cannot end a synchronous loop.
   private static let timeLimit = Duration.seconds(240)
+
+  /// Whether the browser tests were asked for. Not every installed browser can run them: a snap cannot read /tmp.
+  fileprivate static let isRequested = {
+    let environment = ProcessInfo.processInfo.environment
+    return environment["RAFTLABS_BROWSER"] == "1"
+      || ["RAFTLABS_SITE", "RAFTLABS_PLAY_PAGE"].contains(where: environment.keys.contains)
+  }()
 
   /// The browser that is installed here, or nil.
   static let installed: Browser? = {
@@ -41,7 +49,10 @@ struct Browser {
     ]
     let arguments = options + extra + [tried.absoluteString + link]
     let end = SuspendingClock.now + Self.timeLimit
-    _ = try Child(program: program, arguments: arguments, output: .result(output)).run(while: { _ in .now < end })
+    // Chrome on macOS may keep running after it has printed the page.
+    _ = try Child(program: program, arguments: arguments, output: .result(output)).run(while: { _ in
+      .now < end && (try? String(contentsOf: output, encoding: .utf8))?.hasSuffix("</html>\n") != true
+    })
     guard .now < end else { return "the browser did not finish within \(Self.timeLimit)" }
     let document = try String(contentsOf: output, encoding: .utf8)
     return document.firstMatch(of: /<title>([^<]*)<\/title>/).map { String($0.1) } ?? "the browser shows no page"
@@ -102,4 +113,12 @@ struct Browser {
       requestAnimationFrame = () => 0;
     });
     """
+}
+
+extension Trait where Self == ConditionTrait {
+  /// Marks tests that open pages in `Browser.installed`.
+  static var browser: Self {
+    guard Browser.isRequested else { return .disabled("set RAFTLABS_BROWSER=1 to run the browser tests") }
+    return .enabled(if: Browser.installed != nil, "no Chromium is installed")
+  }
 }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite(
   "The website's challenges", .deadline, .serialized,
-  .enabled(if: Browser.installed != nil, "no Chromium is installed"),
+  .browser,
   .enabled(if: GeneratedSite.folder != nil, "RAFTLABS_SITE names no site"))
 struct ChallengePageTests {
   private static let names = Checkout.own.files(in: Lesson.challengeFolder, endingIn: ".md").map {

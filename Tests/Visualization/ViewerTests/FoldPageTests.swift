@@ -6,7 +6,7 @@ import Testing
 
 @testable import book
 
-@Suite("The folds of a page", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("The folds of a page", .deadline, .browser)
 struct FoldPageTests {
   private static let page: Markup = """
     <!doctype html><title></title><div class="panel"><h2>Folds</h2></div><a href="#two">Two</a>

@@ -4,7 +4,7 @@ import TestTraits
 import Testing
 
 /// The page of a bug hunt, with a bug in line 4 of 6.
-@Suite("The bug hunt page", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("The bug hunt page", .deadline, .browser)
 struct HuntPageTests {
   private static let page = """
     <!doctype html><title></title><div class="panel"><h2>Find the bug</h2></div><span id="score"></span>

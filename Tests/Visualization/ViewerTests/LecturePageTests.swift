@@ -4,7 +4,7 @@ import TestTraits
 import Testing
 
 /// What a lecturer needs from a scenario.
-@Suite("Scenarios on a projector", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("Scenarios on a projector", .deadline, .browser)
 struct LecturePageTests {
   /// The browser's bars take about 140 px of the height, which leaves the page less than it has below a site's bar.
   @Test("every step fits in the window, and its text grows with it", arguments: [("1024,870", 0), ("1920,1100", 18)])

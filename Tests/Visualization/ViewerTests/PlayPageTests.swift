@@ -14,7 +14,7 @@ private let madePage = ProcessInfo.processInfo.environment["RAFTLABS_PLAY_PAGE"]
 /// A page in which servers run.
 @Suite(
   "The browser playground", .deadline,
-  .enabled(if: Browser.installed != nil, "no Chromium is installed"),
+  .browser,
   .enabled(if: madePage != nil, "RAFTLABS_PLAY_PAGE names no page of lesson 6"))
 struct PlayPageTests {
   /// `act` chooses an action from the menu of a server or message, and `order` presses one of the expert's buttons.

@@ -5,7 +5,7 @@ import TestTraits
 import Testing
 
 /// The viewer draws a recording's data, and parses descriptions only if an old recording has nothing else.
-@Suite("The data in recordings", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("The data in recordings", .deadline, .browser)
 struct RecordedDataTests {
   /// `drawn` returns what the viewer derives from a recording, after `edit` has changed each of its lines.
   private static let helpers = #"""

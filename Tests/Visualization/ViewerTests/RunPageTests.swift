@@ -12,7 +12,7 @@ import Vocabulary
 @testable import lab
 
 /// Pages of runs, in a browser that is installed here.
-@Suite("The run viewer", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("The run viewer", .deadline, .browser)
 struct RunPageTests {
   /// A run in which a leader crashes, as a recording.
   private static func recording(violation: Bool = false) throws -> String {

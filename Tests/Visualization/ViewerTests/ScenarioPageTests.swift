@@ -4,7 +4,7 @@ import TestTraits
 import Testing
 
 /// The pages that play stories from their recordings, without WebAssembly.
-@Suite("Scenarios and the tour", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("Scenarios and the tour", .deadline, .browser)
 struct ScenarioPageTests {
   /// `next` goes to the next step and waits until its animation is over.
   private static let helpers = """

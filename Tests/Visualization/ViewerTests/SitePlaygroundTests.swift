@@ -4,7 +4,7 @@ import Testing
 /// The website's playground, which has the servers of all lessons in an optimized module.
 @Suite(
   "The website's playground", .deadline,
-  .enabled(if: Browser.installed != nil, "no Chromium is installed"),
+  .browser,
   .enabled(if: GeneratedSite.folder != nil, "RAFTLABS_SITE names no site"))
 struct SitePlaygroundTests {
   @Test("the optimized servers reproduce every recording")

@@ -2,7 +2,7 @@ import TestTraits
 import Testing
 
 /// What the default view shows of each lesson's subject.
-@Suite("The lessons' pictures", .deadline, .enabled(if: Browser.installed != nil, "no Chromium is installed"))
+@Suite("The lessons' pictures", .deadline, .browser)
 struct SubjectPageTests {
   @Test("an entry is appended, committed, known to be committed and applied, and only then is its client answered")
   func commitment() throws {

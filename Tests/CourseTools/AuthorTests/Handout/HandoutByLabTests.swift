@@ -8,7 +8,9 @@ import Testing
 @testable import author
 @testable import lab
 
-@Suite("Releasing one lab at a time", .deadline)
+@Suite(
+  "Releasing one lab at a time", .deadline, .disabled(if: Checkout.own.isRejectedByGit, "git cannot read this checkout")
+)
 struct HandoutByLabTests {
   private static let course = Checkout.own
 

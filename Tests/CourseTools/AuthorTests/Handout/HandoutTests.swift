@@ -8,7 +8,9 @@ import Testing
 @testable import author
 @testable import lab
 
-@Suite("The student repository", .deadline)
+@Suite(
+  "The student repository", .deadline, .requires("git"),
+  .disabled(if: Checkout.own.isRejectedByGit, "git cannot read this checkout"))
 struct HandoutTests {
   private static let course = Checkout.own
   /// Generating a repository is slow, so the tests share one.

@@ -49,7 +49,9 @@ struct LabSelectionTests {
     }
   }
 
-  @Test("an optional lab that replaces required ones is assigned, and nothing mentions the omitted lessons' files")
+  @Test(
+    "an optional lab that replaces required ones is assigned, and nothing mentions the omitted lessons' files",
+    .disabled(if: Checkout.own.isRejectedByGit, "git cannot read this checkout"))
   func withGap() throws {
     try withCheckout(of: []) { place in
       let handout = Checkout(root: place.url("handout"))

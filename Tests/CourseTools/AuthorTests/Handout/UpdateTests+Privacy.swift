@@ -1,6 +1,7 @@
 import Console
 import CourseTestSupport
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Course
@@ -54,7 +55,7 @@ extension UpdateTests {
     }
   }
 
-  @Test("hidden tests are never handed out, and a public table must not list a private test")
+  @Test("hidden tests are never handed out, and a public table must not list a private test", .requires("git"))
   func hidesTests() throws {
     try withHandout { course, handout in
       let code = "struct Exam { func nine() {} }"
@@ -71,7 +72,7 @@ extension UpdateTests {
     }
   }
 
-  @Test("a failure of git never publishes untracked files", arguments: ["index", "HEAD", "config"])
+  @Test("a failure of git never publishes untracked files", .requires("git"), arguments: ["index", "HEAD", "config"])
   func distrustsGit(damaged: String) throws {
     try withHandout { course, handout in
       try track(course)

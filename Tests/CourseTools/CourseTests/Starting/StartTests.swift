@@ -81,7 +81,9 @@ struct StartTests {
     }
   }
 
-  @Test("starting creates the answers file, and never replaces the student's", arguments: ["answers.md", "Answers.md"])
+  @Test(
+    "starting creates the answers file, and never replaces the student's", .requires("git"),
+    arguments: ["answers.md", "Answers.md"])
   func answersFile(name: String) throws {
     try withRepository { checkout in
       let context = Context(checkout: checkout, terminal: Printed().terminal)
@@ -98,7 +100,7 @@ struct StartTests {
     }
   }
 
-  @Test("a reset restores the original files and backs up the student's versions")
+  @Test("a reset restores the original files and backs up the student's versions", .requires("git"))
   func resets() throws {
     try withRepository { checkout in
       let printed = Printed()
@@ -142,7 +144,7 @@ struct StartTests {
     }
   }
 
-  @Test("without a solution, files are restored from git", .enabled(if: hasGit))
+  @Test("without a solution, files are restored from git", .requires("git"))
   func takesFromGit() throws {
     try withRepository { checkout in
       #expect(
@@ -196,5 +198,3 @@ struct StartTests {
     }
   }
 }
-
-private let hasGit = Toolchain.onPath("git") != nil

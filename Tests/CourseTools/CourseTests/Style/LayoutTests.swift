@@ -68,7 +68,7 @@ struct LayoutTests {
   func missingFolder(module: String) throws {
     try withCheckout(of: []) { copy in
       for name in ["Package.swift", "Sources", "Tests", "Labs"] {
-        try FileManager.default.copyItem(at: checkout.url(name), to: copy.url(name))
+        try FileManager.default.copyContents(at: checkout.url(name), to: copy.url(name))
       }
       try copy.write(
         checkout.text(of: "Package.swift").replacing(/let mine: .*/, with: "let mine: Set<Int> = []"),

@@ -59,7 +59,7 @@ struct SubmissionArchiveTests {
     }
   }
 
-  @Test("unzip reads the archive", .enabled(if: Toolchain.onPath("unzip") != nil))
+  @Test("unzip reads the archive", .requires("unzip"))
   func isUnderstood() throws {
     try withWork { checkout in
       try SubmissionArchive(of: [lesson], in: checkout).write(to: checkout.url("mine.zip"), force: false)

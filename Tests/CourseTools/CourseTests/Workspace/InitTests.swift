@@ -7,7 +7,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Creating a workspace", .deadline, .enabled(if: Toolchain.onPath("git") != nil, "git is not installed"))
+@Suite("Creating a workspace", .deadline, .requires("git", "tar", "gzip"))
 struct InitTests {
   private static let lab = "Labs/1-LeaderElection/Election.swift"
 
@@ -52,6 +52,17 @@ struct InitTests {
       #expect(try Git(of: workspace)?.text(answering: ["show", "HEAD:\(Self.lab)"]) == "original")
       #expect(!workspace.exists(".build") && !workspace.exists(".progress.json"))
       #expect(folder.exists("my course/.progress.json"))
+    }
+  }
+
+  @Test("a read-only folder becomes a writable workspace, with its links and executable files")
+  func readOnly() throws {
+    try withCourse { folder in
+      try shell("cd 'my course'; touch run; chmod +x run; ln -s Labs link; chmod -R a-w .", in: folder)
+      defer { try? shell("chmod -R u+w .", in: folder) }
+      try initialize(from: "$/my course", in: folder)
+      try shell("cd new/raft; test -x run; test ! -x Package.swift; test -L link", in: folder)
+      try shell("test -z \"$(find new/raft/Labs ! -perm -u+w)\"", in: folder)
     }
   }
 

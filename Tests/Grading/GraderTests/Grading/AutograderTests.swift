@@ -8,7 +8,7 @@ import Testing
 @testable import grader
 
 /// Runs Gradescope's `run_autograder` with a script in place of the grader.
-@Suite("Gradescope's autograder", .deadline, .enabled(if: Toolchain.onPath("timeout") != nil, "needs GNU coreutils"))
+@Suite("Gradescope's autograder", .deadline, .requires("timeout"))
 struct AutograderTests {
   /// Returns `results.json`, and the arguments that the grader received.
   private func run(grader: String, totalPoints: String = "\"20.0\"") throws -> (results: [String: Any], words: [String])

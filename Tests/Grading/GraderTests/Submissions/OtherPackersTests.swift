@@ -44,11 +44,9 @@ struct OtherPackersTests {
     #expect(texts == Dictionary(uniqueKeysWithValues: Self.paths.enumerated().map { ($1, text(of: $0)) }))
   }
 
-  private static func has(_ programs: String...) -> Bool { programs.allSatisfy { Toolchain.onPath($0) != nil } }
-
   @Test(
     "an archive created by zip is read",
-    .enabled(if: has("zip"), "zip is not installed"))
+    .requires("zip"))
   func zip() throws {
     expectAll(try packed(by: "zip -q -r ../a.zip Labs && mv ../a.zip \"$1\""))
     expectAll(try packed(by: "zip -q -r -0 ../a.zip Labs && mv ../a.zip \"$1\""))
@@ -56,7 +54,7 @@ struct OtherPackersTests {
 
   @Test(
     "archives created by tar are read in POSIX and GNU formats",
-    .enabled(if: has("tar"), "tar is not installed"), arguments: ["pax", "gnu"])
+    .requires("tar"), arguments: ["pax", "gnu"])
   func tar(format: String) throws {
     // The tar of BSD and macOS has another name for GNU's format.
     let pack = "tar -cf \"$1\" --format=\(format)"
@@ -65,7 +63,7 @@ struct OtherPackersTests {
 
   @Test(
     "gzip output is read from the fastest to the best compression level",
-    .enabled(if: has("tar", "gzip"), "tar or gzip is not installed"), arguments: [1, 6, 9])
+    .requires("tar", "gzip"), arguments: [1, 6, 9])
   func gzip(level: Int) throws {
     expectAll(try packed(by: "tar -cf - Labs | gzip -\(level) > \"$1\""))
   }

@@ -40,7 +40,7 @@ struct GradeFolderVersionTests {
   private func withFolders(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: ["bob/Labs/a.swift"]) { folder in
       for version in 1...4 {
-        try FileManager.default.copyItem(at: Fixture.url("grades-\(version)"), to: folder.url("\(version)"))
+        try FileManager.default.copyContents(at: Fixture.url("grades-\(version)"), to: folder.url("\(version)"))
       }
       try body(folder)
     }
