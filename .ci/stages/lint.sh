@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints Swift, shell scripts, Python, Go and JavaScript, and type-checks Python and JavaScript sources.
+# Lints Swift, shell scripts, C, Python, Go and JavaScript, and type-checks Python and JavaScript sources.
 source .ci/common.sh
 
 # Prints the files that are read from standard input, without those that predate the checks.
@@ -28,6 +28,10 @@ if need shellcheck shellcheck; then
     git grep -nIE '^#!.*\b(ba)?sh\b' | sed -n 's/:1:#!.*//p'
   } | sort -u | not_exempt | tr '\n' '\0' | xargs -0 shellcheck --external-sources
 fi
+
+step "clang"
+clang -fsyntax-only -Wall -Wextra -Werror .ci/*.c
+for file in .ci/*.c; do clang --analyze -Xanalyzer -analyzer-werror "$file" -o /dev/null; done
 
 step "flake8"
 if need flake8 flake8; then git ls-files -z '*.py' | xargs -0 flake8 --max-line-length 120; fi

@@ -42,6 +42,8 @@ expect 0 "the leader" "${lab[@]}" "${replay[@]}" --play <<<"to 40"
 
 step "Without the native build system, lab falls back to Swift Build, and names suspects and endless loops"
 program=$(swift build --build-system swiftbuild --show-bin-path)/lab
+# An earlier stage may have recorded that this toolchain has it.
+rm -f .build/lab/build/lab/native-debug/toolchain.txt
 mkdir -p "$CI_WORK/proxy"
 cat >"$CI_WORK/proxy/swift" <<SCRIPT
 #!/bin/sh

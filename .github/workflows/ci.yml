@@ -55,6 +55,21 @@ jobs:
           node-version: 22
       - run: .ci/run ${{ matrix.stage }}
 
+  # The README's link installs the newest release, so the README's commands also run on that.
+  newest-swift:
+    runs-on: ubuntu-latest
+    container: swift:latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      # The checkout belongs to the runner's user, and not to the container's.
+      - run: git config --global --add safe.directory "$PWD"
+      - run: swift --version
+      - run: swift test
+      - run: swift run lab test all --reference
+      - run: swift run lab start 1
+      - run: (swift run lab test 1 || true) | grep "Fill hole 1.1 first"
+
   macos:
     runs-on: macos-26
     timeout-minutes: 45
