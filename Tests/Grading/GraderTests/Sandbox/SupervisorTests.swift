@@ -23,7 +23,7 @@ struct SupervisorTests {
 
   // macOS has no subreapers and no control groups.
   #if os(Linux)
-    @Test("a program's descendants are terminated with it, including orphans")
+    @Test("a program's descendants are terminated with it, including orphans", .requires("setsid"))
     func endsAll() throws {
       let process = try #require(Int32(try output(of: "(setsid sleep 4243 & echo $!)").trimmed))
       #expect(kill(process, 0) == -1)
