@@ -6,66 +6,75 @@ import Course
 /// Comments play no part in matching, so rewording one cannot invalidate a bug. They stay in the file, where a gap
 /// would give the bug away in `lab hunt`. Only a deleted line takes its comments with it.
 struct AppliedEdit {
-  private(set) var text = ""
+  private typealias Line = UncommentedCode.Line
+
+  let text: String
   /// The 1-based line of the first change in the original file.
-  private(set) var originalLine = 1
+  let originalLine: Int
   /// The 1-based lines of `text` that are new, or the position of the missing ones.
-  private(set) var changedLines = 1...1
+  let changedLines: ClosedRange<Int>
 
   /// Throws unless the text to find occurs exactly once.
   init(_ edit: Bug.Edit, in source: String) throws {
-    var code = UncommentedCode(source)
-    var places = code.text.byteRanges(of: UncommentedCode(edit.find).text)
-    var replacement = UncommentedCode(edit.replacement).text
-    // An instructor's own bug may depend on a comment to identify its place.
-    if places.count != 1, source.byteRanges(of: edit.find).count == 1 {
-      code = UncommentedCode(verbatim: source)
-      places = source.byteRanges(of: edit.find)
-      replacement = edit.replacement
+    let code = UncommentedCode.cached(source)
+    let matches = code.text.byteRanges(of: UncommentedCode(edit.find).text)
+    if matches.count == 1 {
+      self.init(replacing: matches[0], in: code, with: UncommentedCode(edit.replacement).text)
+      return
     }
-    guard places.count == 1 else {
+    // An instructor's own bug may depend on a comment to identify its place.
+    guard source.byteRanges(of: edit.find).count == 1, case let whole = UncommentedCode(source, isVerbatim: true),
+      let match = whole.text.byteRanges(of: edit.find).first
+    else {
       let line = edit.find.trimmed.lines.first ?? ""
       throw CommandError.failed(
-        "\"\(line)\" … occurs \(counted(places.count, "time")) in \(edit.file); it must occur exactly once")
+        "\"\(line)\" … occurs \(counted(matches.count, "time")) in \(edit.file); it must occur exactly once")
     }
-    var edited = code.text
-    edited.replaceSubrange(places[0], with: replacement)
-    merge((edited + "\n").lines, withCommentsOf: code)
+    self.init(replacing: match, in: whole, with: edit.replacement)
   }
 
-  private mutating func merge(_ new: [Substring], withCommentsOf code: UncommentedCode) {
-    let old = (code.text + "\n").lines
-    let start = zip(old, new).prefix { $0 == $1 }.count
-    let rest = zip(old[start...].reversed(), new[start...].reversed()).prefix { $0 == $1 }.count
-    let changed = Self.origins(of: new[start...].dropLast(rest), in: old[start...].dropLast(rest))
-    let origins: [Int?] =
-      old.indices.prefix(start).map(Optional.some) + changed + old.indices.suffix(rest).map(Optional.some)
-    let lines = zip(new, origins).map { line, origin in origin.map { code.commenting(line, like: $0) } ?? String(line) }
-    text = lines.joined(separator: "\n")
+  private init(replacing match: Range<String.Index>, in code: UncommentedCode, with replacement: String) {
+    // The match is widened to whole lines.
+    let first = code.lineIndex(at: match.lowerBound)
+    let old = Array(code.lines[first...].prefix("\(code.text[match])\n".lines.count))
+    let before = String(code.text[..<match.lowerBound].reversed().prefix { $0 != "\n" }.reversed())
+    let after = code.text[match.upperBound...].prefix { $0 != "\n" }
+    let new = "\(before)\(replacement)\(after)\n".lines
 
-    func lineCount(ofFirst count: Int) -> Int { (lines.prefix(count).joined(separator: "\n") + "\n").lines.count }
-    let unchanged = start == 0 ? 0 : lineCount(ofFirst: start)
-    originalLine = unchanged + code.leadingComments[start, default: ""].lines.count + 1
-    changedLines =
-      changed.isEmpty
-      ? unchanged + 1...unchanged + 1 : lineCount(ofFirst: start + 1)...lineCount(ofFirst: start + changed.count)
+    let commented = Self.restoringComments(of: old, in: new)
+    let head = code.source[..<old[0].leadingComments.startIndex]
+    let tail = code.source[old[old.count - 1].trailingComment.endIndex...].dropLast()
+    text = "\(head)\(commented.joined(separator: "\n"))\(tail)"
+
+    let same = zip(old, new).prefix { $0.code == $1 }.count
+    let rest = zip(old[same...].reversed(), new[same...].reversed()).prefix { $0.code == $1 }.count
+    originalLine = old[min(same, old.count - 1)].number
+    let linesAbove = first == 0 ? 0 : code.lines[first - 1].number
+    func lastLine(ofFirst count: Int) -> Int {
+      commented.prefix(count).reduce(linesAbove) { $0 + "\($1)\n".lines.count }
+    }
+    let start = same + rest == new.count ? lastLine(ofFirst: same) + 1 : lastLine(ofFirst: same + 1)
+    changedLines = start...max(start, lastLine(ofFirst: new.count - rest))
   }
 
-  /// For each new line, the index of the old line that it equals or replaces; nil if it is inserted.
-  private static func origins(of new: ArraySlice<Substring>, in old: ArraySlice<Substring>) -> [Int?] {
-    var origins: [Int?] = []
-    var removed = old.startIndex..<old.startIndex
-    for row in Alignment(old.map { $0.trimmed }, new.map { $0.trimmed }).rows {
-      let next = removed.upperBound
+  /// Gives each new line the comments of the old line that it equals or replaces.
+  private static func restoringComments(of old: [Line], in new: [Substring]) -> [String] {
+    var origins: [Line?] = []
+    var remaining = old[...]
+    var removed: ArraySlice<Line> = []
+    for row in Alignment(old.map(\.code.trimmed), new.map(\.trimmed)).rows {
       if row.isSame {
-        origins.append(next)
-        removed = next + 1..<next + 1
+        origins.append(remaining.removeFirst())
+        removed = []
       } else if row.right == nil {
-        removed = removed.lowerBound..<next + 1
+        removed.append(remaining.removeFirst())
       } else {
         origins.append(removed.popFirst())
       }
     }
-    return origins
+    return zip(new, origins).map { line, origin in
+      guard let origin, line == origin.code || !line.trimmed.isEmpty else { return String(line) }
+      return "\(origin.leadingComments)\(line)\(origin.trailingComment)"
+    }
   }
 }

@@ -1,44 +1,60 @@
 import Console
 import Course
+import Synchronization
 
 /// Swift code without its comments, in which the edits of known bugs are matched. Hole markers count as code.
-package struct UncommentedCode {
-  package private(set) var text = ""
-  /// The comment lines above a line of `text`, with their line feeds, by its 0-based number.
-  private(set) var leadingComments: [Int: String] = [:]
-  /// The comment at the end of a line of `text`, with the space before it.
-  private var trailingComments: [Int: Substring] = [:]
-
-  package init(_ source: String) {
-    let source = source + "\n"
-    var slashes = source.byteRanges(of: "//").map(\.lowerBound)[...]
-    var lines: [Substring] = []
-    for line in source.lines {
-      var comment: String.Index?
-      while let start = slashes.first, start < line.endIndex {
-        slashes.removeFirst()
-        if comment == nil, !Self.endsInLiteral(line[..<start]) { comment = start }
-      }
-      guard let comment, !HoleMarkers.isMark(line) else {
-        lines.append(line)
-        continue
-      }
-      if let last = line[..<comment].lastIndex(where: { !$0.isWhitespace }) {
-        trailingComments[lines.count] = line[last...].dropFirst()
-        lines.append(line[...last])
-      } else {
-        leadingComments[lines.count, default: ""] += line + "\n"
-      }
-    }
-    text = lines.joined(separator: "\n")
+package struct UncommentedCode: Sendable {
+  /// A line of code with its comments, as three consecutive slices of `source`.
+  struct Line {
+    /// The 1-based line of `code` in the source.
+    let number: Int
+    /// The comment lines above it, with their line feeds.
+    let leadingComments: Substring
+    let code: Substring
+    /// The comment at its end, with the space before it.
+    let trailingComment: Substring
   }
 
-  /// Treats all of a text as code.
-  init(verbatim source: String) { text = source }
+  /// The original text and one more line feed, so that every line ends in one.
+  let source: String
+  let lines: [Line]
+  /// The code alone.
+  package let text: String
 
-  /// Returns a line with the comments that belong to line `number` of `text`.
-  func commenting(_ line: Substring, like number: Int) -> String {
-    "\(leadingComments[number] ?? "")\(line)\(trailingComments[number] ?? "")"
+  private static let cache = Mutex<[String: UncommentedCode]>([:])
+
+  /// - Parameter isVerbatim: whether to treat comments as code too.
+  package init(_ original: String, isVerbatim: Bool = false) {
+    source = original + "\n"
+    var lines: [Line] = []
+    var start = source.startIndex
+    for (number, line) in zip(1..., source.lines) {
+      guard let code = isVerbatim ? line : Self.code(in: line) else { continue }
+      let above = source[start..<line.startIndex]
+      lines.append(Line(number: number, leadingComments: above, code: code, trailingComment: line[code.endIndex...]))
+      start = source.index(after: line.endIndex)
+    }
+    self.lines = lines
+    text = lines.map(\.code).joined(separator: "\n")
+  }
+
+  /// Parses a file only once, because dozens of bugs edit it.
+  static func cached(_ original: String) -> UncommentedCode {
+    if let known = cache.withLock({ $0[original] }) { return known }
+    let code = UncommentedCode(original)
+    cache.withLock { $0[original] = code }
+    return code
+  }
+
+  /// The 0-based line of `text` that contains a position.
+  func lineIndex(at position: String.Index) -> Int { String(text[..<position]).byteRanges(of: "\n").count }
+
+  /// Returns a line without its comment; nil if it has nothing else.
+  private static func code(in line: Substring) -> Substring? {
+    guard line.containsBytes("//"), !HoleMarkers.isMark(line),
+      let comment = line.indices.first(where: { line[$0...].hasPrefix("//") && !endsInLiteral(line[..<$0]) })
+    else { return line }
+    return line[..<comment].lastIndex { !$0.isWhitespace }.map { line[...$0] }
   }
 
   private static func endsInLiteral(_ code: Substring) -> Bool {
