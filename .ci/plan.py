@@ -18,7 +18,9 @@ BUDGET = 30
 def lessons(stage: Stage) -> list[int]:
     if not stage.min_lessons:
         return []
-    return sample_lessons(changed_paths() or [], stage.min_lessons, int(os.environ["CI_SAMPLE"]))
+    # Only the zoo's own stages read the known bugs.
+    paths = [path for path in changed_paths() or [] if stage.name.startswith("zoo") or "Tests/Zoo/" not in path]
+    return sample_lessons(paths, stage.min_lessons, int(os.environ["CI_SAMPLE"]))
 
 
 def minutes(stage: Stage) -> int:

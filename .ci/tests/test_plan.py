@@ -2,6 +2,7 @@
 
 import fnmatch
 import unittest
+from unittest import mock
 
 import change
 import plan
@@ -61,6 +62,12 @@ class SampledLessons(unittest.TestCase):
             self.assertEqual(change.sample_lessons(["Tests/Zoo/10-Shards/"], 1, seed), [10])
             self.assertEqual(change.sample_lessons(["Sources/Simulation/JournalRules/"], 1, seed), [9])
             self.assertEqual(len(change.sample_lessons(paths, 3, seed)), 3)
+
+    @mock.patch.dict("os.environ", CI_SAMPLE="0")
+    @mock.patch("plan.changed_paths", lambda: ["Tests/Zoo/10-Shards/", "Tests/8-Reads/Leases.swift"])
+    def test_known_bugs_select_lessons_only_for_the_zoo(self):
+        chosen = {stage.name: plan.lessons(stage) for stage in STAGES}
+        self.assertEqual((chosen["starters"], chosen["zoo-sample"]), ([8], [8, 10]))
 
     def test_rotate_for_shared_code(self):
         samples = [change.sample_lessons(["Tests/LabSuite/Lab.swift"], 1, seed) for seed in range(10)]
