@@ -18,7 +18,9 @@ package struct DecodedText {
   ]
 
   /// Decodes a file. `legacy` names the encoding to use if the file is not Unicode.
-  package init(_ bytes: [UInt8], legacy: String? = nil) throws(Unreadable) {
+  ///
+  /// - Parameter oddness: rates a reading, if the encoding has to be guessed. The lowest rating wins.
+  package init(_ bytes: [UInt8], legacy: String? = nil, oddness: (String) -> Int = \.oddNameCount) throws(Unreadable) {
     if let (name, encoding) = Self.wideEncoding(of: bytes) {
       guard let text = Self.decode(bytes[...], encoding) else { throw .damaged("invalid \(name)") }
       try self.init(text, name)
@@ -26,7 +28,7 @@ package struct DecodedText {
       try self.init(text, "UTF-8")
     } else {
       let candidates = Self.legacyEncodings.filter { legacy == nil || $0.key == legacy }.compactMap { name, encoding in
-        Self.decodeLines(bytes, encoding).map { (name: name, text: $0, oddWords: $0.oddWordCount) }
+        Self.decodeLines(bytes, encoding).map { (name: name, text: $0, oddWords: oddness($0)) }
       }
       guard let best = candidates.min(by: { $0.oddWords < $1.oddWords }) else {
         throw Unreadable("it is not text in \(legacy ?? "a known encoding"); save it as CSV in UTF-8")
@@ -69,8 +71,15 @@ package struct DecodedText {
 }
 
 extension String {
-  /// The number of words that look like the result of decoding with the wrong encoding.
-  fileprivate var oddWordCount: Int {
+  /// Like `oddNameCount`, but for sentences, in which punctuation between words is normal.
+  package var oddProseCount: Int {
+    let symbols = CharacterSet(charactersIn: "§¶†“”‘’„‚«»‹›•°±¬½¼¾²³€£¥©®™¿¡")
+    return split { $0.isASCII && !$0.isLetter || "–—…×÷·´\u{A0}".contains($0) }
+      .map { $0.trimmingCharacters(in: symbols) }.joined(separator: " ").oddNameCount
+  }
+
+  /// The number of words in a list of names that look like the result of decoding with the wrong encoding.
+  package var oddNameCount: Int {
     unicodeScalars.split { $0.isASCII && !$0.properties.isAlphabetic || $0 == "\u{A0}" }.count { word in
       let foreign = word.filter { !$0.isASCII }
       guard !foreign.isEmpty, !"–—".unicodeScalars.contains(where: { word.elementsEqual([$0]) }) else { return false }

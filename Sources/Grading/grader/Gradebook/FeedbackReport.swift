@@ -9,6 +9,9 @@ struct FeedbackReport {
   var text: String {
     let uploads = book.uploads
     var lines = book.manual.map { ["Read \(counted($0.file.rows.count, "row")) from \($0.file.path)."] } ?? []
+    if let encoding = book.manual?.file.assumedEncoding {
+      lines.append("Its encoding was assumed to be \(encoding). If the comments look wrong, save it as CSV in UTF-8.")
+    }
     for service in FeedbackUpload.Service.allCases {
       let count = uploads.values.count { $0.service == service }
       guard count > 0 else { continue }

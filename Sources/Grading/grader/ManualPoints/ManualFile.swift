@@ -14,6 +14,8 @@ struct ManualFile {
 
   let path: String
   let bytes: [UInt8]
+  /// The encoding, if it had to be guessed.
+  private(set) var assumedEncoding: String?
   private(set) var maxAnswers: Double?
   /// The rows in which something is entered.
   private(set) var rows: [Row] = []
@@ -23,7 +25,9 @@ struct ManualFile {
     var line: Int?
     do throws(Unreadable) {
       guard !ZipReader.recognizes(bytes) else { throw Unreadable("it is a workbook; save it as CSV") }
-      let (table, header) = try Self.table(in: DecodedText(bytes, legacy: encoding).text)
+      let decoded = try DecodedText(bytes, legacy: encoding, oddness: Self.oddness)
+      if decoded.isEncodingAssumed { assumedEncoding = decoded.encoding }
+      let (table, header) = try Self.table(in: decoded.text)
       line = table.lines[header]
       let columns = try ManualColumns(table.rows[header])
       maxAnswers = columns.maxAnswers
@@ -41,6 +45,14 @@ struct ManualFile {
     } catch {
       throw CommandError.usage("\(path)\(line.map { ", line \($0)" } ?? ""): \(error.reason)")
     }
+  }
+
+  /// Punctuation is a sign of the wrong encoding in a student's name, but not in a comment.
+  private static func oddness(of text: String) -> Int {
+    guard let (table, header) = try? table(in: text), let columns = try? ManualColumns(table.rows[header]) else {
+      return .max
+    }
+    return table.rows.reduce(text.oddProseCount) { $0 + columns.cell(.student, in: $1).oddNameCount }
   }
 
   /// Finds the separator and the header row together, like `RosterFile`.
