@@ -76,7 +76,7 @@ struct MarkSummary {
     items += shown.map { cause -> Markup in
       """
       <li><a href="#\(lab.anchor(of: cause.example))">\(cause.title)</a>: \
-      \((cause.example.headline ?? "").inOneLine.shortened(to: 160).withCodeSpans)</li>
+      \((cause.example.headline ?? "").excerpt(of: 1200).inOneLine.withCodeSpans)</li>
       """
     }
     if causes.count > shown.count {

@@ -53,12 +53,14 @@ struct OverviewPage {
     ].compactMap(\.self)
     let state = (grade.outcome == "graded" ? [] : [grade.outcome]) + manual
     let notices = grade.labs.filter(\.counts).flatMap(\.markNotices).map { String($0.dropLast()) }
-    let remarks = (state + row.remarks + grade.doubts + notices + grade.allRemarks).joined(separator: "; ").excerpt(
+    let remarks = (state + row.remarks + notices + grade.allRemarks).joined(separator: "; ").excerpt(
       of: 400)
+    let result: Markup = row.result.map { "<b>\($0.twoDecimals) %</b>" } ?? "<span class=\"bad\">review</span>"
+    let doubts: [Markup] = grade.doubts.map { "<div class=\"bad\">review \($0.excerpt(of: 400))</div>" }
     return """
       <tr><td><a href="\(GradeReports.folder(of: grade.submission))/index.html">\(row.student)</a></td>\(labs)\
-      <td class="number"><b>\(grade.score)</b></td>\
-      <td class="number">\(row.result.map { "\($0.twoDecimals) %" } ?? "review")</td><td>\(remarks)</td></tr>
+      <td class="number">\(grade.score)</td>\
+      <td class="number">\(result)</td><td>\(doubts)\(remarks)</td></tr>
       """
   }
 

@@ -77,4 +77,19 @@ struct FeedbackTests {
     submission.answers[1] = "A better answer"
     #expect(submission.digest != digest)
   }
+
+  @Test("a summary line keeps the end of a long failure, which says what went wrong", arguments: [10, 1000])
+  func keepsOutcome(steps: Int) {
+    let headline = String(repeating: "(1) receive a vote. ", count: steps) + "Expected false, got true."
+    var grade = SampleGrades.bob
+    grade.labs[0].tests = [SampleGrades.failed("Votes/late", of: 2, headline)]
+    #expect(
+      MarkSummary(grade: grade, rows: [], settings: GradeSettings()).markup.text.contains("Expected false, got true."))
+  }
+
+  @Test("the overview emphasizes the results, and the students who need review")
+  func emphasizesResults() {
+    let html = OverviewPage(book: Gradebook([SampleGrades.bob, SampleGrades.carol])).html
+    #expect(html.contains("<b>100.00 %</b>") && html.contains(">9 of 9</td>") && html.contains(#""bad">review<"#))
+  }
 }
