@@ -3,7 +3,8 @@ import Foundation
 
 /// The version of the course, as recorded in student repositories, submissions, progress files and grade folders.
 ///
-/// It increases when one of these formats or the folder layout changes: see `Notes/reference/formats.md`.
+/// It increases with each release in which the same code can earn another mark, `lab` and the manifest expect something
+/// new of each other, or a stored format changes: see `Notes/reference/formats.md`.
 package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, Sendable, CustomStringConvertible {
   package let rawValue: Int
 
@@ -13,7 +14,9 @@ package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, S
   package static let first = CourseVersion(rawValue: 1)
   /// Release cd285d9e. Its data has no version field either.
   package static let second = CourseVersion(rawValue: 2)
-  package static let current = CourseVersion(rawValue: 4)
+  /// Releases b0e6d3c9 and b586658f.
+  package static let firstWithRubrics = CourseVersion(rawValue: 4)
+  package static let current = CourseVersion(rawValue: 5)
 
   package var description: String { "\(rawValue)" }
 
@@ -33,6 +36,13 @@ extension CourseVersion {
     self = version
   }
 
+  /// The version that the text of `Package.swift` declares; nil before version 3.
+  package init?(declaredIn manifest: String) {
+    let declaration = manifest.lines.first { $0.hasPrefix("let courseVersion = ") }
+    guard let number = declaration.flatMap({ Int($0.filter(\.isNumber)) }) else { return nil }
+    self.init(rawValue: number)
+  }
+
   /// Throws if a JSON document was written by a newer version. Call it before decoding the document.
   package static func refuseNewer(_ document: Data, named name: String) throws {
     guard let version = CourseVersion(recordedIn: document), version > current else { return }
@@ -48,8 +58,7 @@ extension CourseVersion {
 extension Checkout {
   /// The version of a checkout or a student repository; nil if it is not recognized.
   package var courseVersion: CourseVersion? {
-    let number = (try? text(of: "Package.swift"))?.lines.first { $0.hasPrefix("let courseVersion = ") }
-    if let number = number.flatMap({ Int($0.filter(\.isNumber)) }) { return CourseVersion(rawValue: number) }
+    if let version = try? CourseVersion(declaredIn: text(of: "Package.swift")) { return version }
     // Earlier manifests have no version. Only the first release has the module `Seal`.
     return exists("Sources/Seal") ? .first : exists("Sources/Course") ? .second : nil
   }

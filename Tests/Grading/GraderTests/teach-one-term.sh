@@ -20,6 +20,10 @@ download() {
   (cd "$1" && zip -qr "../$1.zip" .)
 }
 
+# Eve's upload does not compile, and is in both downloads. She sends a correction between them.
+mkdir canvas canvas-late
+echo 'struct {' | tee canvas{,-late}/eastoneve_4105_900100_Election.swift >/dev/null
+cp lab.zip 4105.zip
 download canvas abbotada_4101_900101_submission.zip
 download canvas-late brookben_LATE_4102_900102_submission.zip
 cat >canvas.csv <<'END'
@@ -29,6 +33,7 @@ Student,ID,Section,Lab 1 (7002)
 "Brook, Ben",4102,A,
 "Clark, Cy",4103,A,
 "Dunn, Dee",4104,A,EX
+"Easton, Eve",4105,A,
 END
 download moodle "Ada Abbot_501_assignsubmission_file/submission.zip"
 cat >moodle.csv <<'END'
@@ -64,6 +69,8 @@ has canvas-grades/roster.csv 4101,A,50.00
 has canvas-grades/roster.csv 4102,A,45.00
 has canvas-grades/roster.csv 4103,A,0.00
 has canvas-grades/roster.csv 4104,A,EX
+has canvas-grades/roster.csv 4105,A,50.00
+has repository-grades/grades.csv ,100,100,100.00,
 has moodle-grades/roster.csv late,16.00,20.00
 has gradescope-grades/roster.csv 0012001,36.00,40.0
 has repository-grades/roster.csv adaabbot,20.00

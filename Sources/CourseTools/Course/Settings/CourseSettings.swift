@@ -20,18 +20,12 @@ package struct CourseSettings: Encodable, Equatable, Sendable {
   package var withholdHints = false
   package var withholdNotes = false
 
-  package init() {}
+  package init(rubric: Rubric? = nil) { self.rubric = rubric }
 
   /// Reads the settings of a course or a student repository, in which an omitted key has its built-in default. The
   /// rubric is checked against the tests of `course`.
-  package init(reading file: URL, in course: Checkout) throws { try read(file, in: course) { Rubric() } }
-
-  /// These settings, with the changes that a `--settings` file states. The course's own file replaces all of them.
-  package func applying(_ file: URL, in course: Checkout) throws -> CourseSettings {
-    guard !course.hasSettings(at: file) else { return try CourseSettings(reading: file, in: course) }
-    var settings = self
-    try settings.read(file, in: course) { try rubric ?? course.settings.rubric ?? Rubric() }
-    return settings
+  package init(reading file: URL, for lessons: [Lesson] = Lesson.all, in course: Checkout) throws {
+    try read(file, for: lessons, in: course) { Rubric() }
   }
 
   /// The settings without the names of hidden tests, which a student's `lab test` would reject as misspelled.
@@ -50,7 +44,9 @@ package struct CourseSettings: Encodable, Equatable, Sendable {
   }
 
   /// - Parameter base: the rubric that supplies the keys that the file's rubric omits.
-  private mutating func read(_ file: URL, in course: Checkout, base: () throws -> Rubric) throws {
+  fileprivate mutating func read(_ file: URL, for lessons: [Lesson], in course: Checkout, base: () throws -> Rubric)
+    throws
+  {
     guard let data = try? Data(contentsOf: file) else {
       throw CommandError.usage("cannot read the settings file \(file.path)")
     }
@@ -62,10 +58,10 @@ package struct CourseSettings: Encodable, Equatable, Sendable {
         guard name == "course" else {
           throw Unreadable("\"rubric\" must be \"course\", an object or null, not \(name.quoted)")
         }
-        rubric = try course.settings.rubric
+        rubric = try course.settings(for: lessons).rubric
         guard rubric != nil else { throw Unreadable("it refers to the course's rubric, but \(Self.file) has none") }
       } else if let value = settings["rubric"] {
-        rubric = value.isNull ? nil : try Rubric(value, over: base(), in: course)
+        rubric = value.isNull ? nil : try Rubric(value, over: base(), for: lessons, in: course)
       }
       withholdHints = try settings["withholdHints"]?.flag() ?? withholdHints
       withholdNotes = try settings["withholdNotes"]?.flag() ?? withholdNotes
@@ -76,17 +72,37 @@ package struct CourseSettings: Encodable, Equatable, Sendable {
 }
 
 extension Checkout {
-  /// The settings of this checkout or student repository.
-  package var settings: CourseSettings {
-    get throws {
-      guard exists(CourseSettings.file) else { return CourseSettings() }
-      do { return try CourseSettings(reading: url(CourseSettings.file), in: self) } catch let error as CommandError {
-        throw CommandError.usage("\(error.message)\nTo undo your edits, run `git restore \(CourseSettings.file)`.")
-      }
+  /// The settings of this checkout or student repository, for all labs.
+  package var settings: CourseSettings { get throws { try settings(for: Lesson.all) } }
+
+  /// The settings that `lab test`, `lab handout` and `lab grade` use: `Labs/settings.json`, with the changes in `file`.
+  ///
+  /// - Parameters:
+  ///   - lessons: the labs in use. The tests of the others may be unfinished, so their weights are not checked.
+  ///   - stored: the settings that an existing student repository or grade folder keeps instead of the course's.
+  ///     Passing the course's own file replaces all of them.
+  package func settings(
+    for lessons: [Lesson], applying file: URL? = nil, over stored: CourseSettings? = nil
+  ) throws -> CourseSettings {
+    if let file, hasSettings(at: file) { return try CourseSettings(reading: file, for: lessons, in: self) }
+    let base = try stored ?? ownSettings(for: lessons)
+    guard let file else { return base }
+    var settings = base
+    try settings.read(file, for: lessons, in: self) { try base.rubric ?? ownSettings(for: lessons).rubric ?? Rubric() }
+    return settings
+  }
+
+  private func ownSettings(for lessons: [Lesson]) throws -> CourseSettings {
+    guard exists(CourseSettings.file) else { return CourseSettings() }
+    do {
+      return try CourseSettings(reading: url(CourseSettings.file), for: lessons, in: self)
+    } catch let error as CommandError {
+      throw CommandError.usage("\(error.message)\nTo undo your edits, run `git restore \(CourseSettings.file)`.")
     }
   }
 
-  fileprivate func hasSettings(at file: URL) -> Bool {
+  /// Whether a file is this checkout's `Labs/settings.json`.
+  package func hasSettings(at file: URL) -> Bool {
     file.resolvingSymlinksInPath().path == url(CourseSettings.file).resolvingSymlinksInPath().path
   }
 }

@@ -23,6 +23,13 @@ package struct Rubric: Codable, Equatable, Sendable {
   /// Whether the instructor gave a test the factor 0, so that its failure is not reported as a mistake.
   package func withdraws(_ test: String, inLab lab: Int) -> Bool { factor(named: test, inLab: lab) == 0 }
 
+  /// The rubric without the test weights of other labs.
+  package func restricted(to lessons: [Lesson]) -> Rubric {
+    var rubric = self
+    rubric.testWeights = testWeights.filter { lessons.map(\.number).contains($0.key) }
+    return rubric
+  }
+
   /// Whether a test affects the mark, through its weight or only through the cap.
   func counts(_ test: Mark.Test, inLab lab: Int) -> Bool {
     (test.points > 0 || PointsTable.isSafetyTest(test.name)) && factor(for: test, inLab: lab) > 0
@@ -42,7 +49,8 @@ extension Rubric {
   private static let keys = ["safetyCap", "maxConventionCost", "componentWeight", "onlyUnforgeable", "testWeights"]
 
   /// Reads a rubric. Unless it has every key, it changes only the keys and the test weights of `base` that it names.
-  init(_ value: SettingsValue, over base: Rubric, in course: Checkout) throws {
+  /// Only the weights of `lessons` are checked against their tests.
+  init(_ value: SettingsValue, over base: Rubric, for lessons: [Lesson], in course: Checkout) throws {
     try value.accept(Self.keys)
     self = try value.fields().count == Self.keys.count ? Rubric() : base
     safetyCap = try value["safetyCap"]?.percentage() ?? safetyCap
@@ -57,7 +65,7 @@ extension Rubric {
       let factors = try weights.fields().map { (name: $0.key, factor: try $0.value.number()) }
       setWeights(factors, inLab: lesson.number)
       // A student repository may not have the lab yet.
-      guard course.exists(lesson.testFolder) else { continue }
+      guard lessons.contains(lesson), course.exists(lesson.testFolder) else { continue }
       try checkWeights(factors.map(\.name), of: lesson, against: course.testNames(of: lesson))
     }
   }

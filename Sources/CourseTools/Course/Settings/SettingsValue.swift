@@ -83,6 +83,16 @@ package struct SettingsValue: Decodable {
     return value
   }
 
+  /// This value with the changes in another. Objects are merged key by key; anything else, including `{}`, replaces.
+  package func applying(_ changes: SettingsValue) -> SettingsValue {
+    guard case .object(let old) = content, case .object(let new) = changes.content, !new.isEmpty || path.isEmpty else {
+      return changes
+    }
+    var value = self
+    value.content = .object(old.merging(new) { $0.applying($1) })
+    return value
+  }
+
   /// The paths of the settings in this value that its replacement omits. Null and `{}` clear a setting explicitly.
   package func paths(missingFrom replacement: SettingsValue?) -> [String] {
     guard let replacement else { return [path] }

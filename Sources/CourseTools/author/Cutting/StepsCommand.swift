@@ -26,7 +26,7 @@ struct StepsCommand {
 
   private func runSteps(_ lesson: Lesson, in context: Context) throws -> (steps: [LabStep], marks: MarkProgression?) {
     let (checkout, terminal) = (context.checkout, context.terminal)
-    let (table, rubric) = try (checkout.testNames(of: lesson), checkout.settings.rubric)
+    let (table, rubric) = try (checkout.testNames(of: lesson), checkout.settings(for: [lesson]).rubric)
     terminal.note("Building the package for lesson \(lesson.number) …")
     let base = try ZooBase(Zoo(lesson: lesson, checkout: checkout), on: terminal)
     let runners = try base.runners(BugsRequest.processors, terminal)

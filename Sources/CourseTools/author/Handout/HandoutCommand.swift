@@ -39,7 +39,7 @@ struct HandoutCommand: Equatable {
     try requireSolutions(in: course)
     let handout = try Handout(
       of: course, selection: labs.map(LabSelection.init(assigning:)) ?? LabSelection(through: through),
-      settings: publicSettings(over: course.settings, in: course), omitting: settings)
+      settings: publicSettings(in: course), omitting: settings)
     let report = HandoutReport(
       handout: handout, folder: folder.root.path, leaks: try leaks(of: course, in: handout),
       spoilers: try spoilers(of: course, in: handout), isUnversioned: try course.trackedFiles() == nil)
@@ -56,17 +56,19 @@ struct HandoutCommand: Equatable {
     // Students may still be working on earlier lessons, so an update adds solutions only on request.
     let selection = existing.selection.adding((labs ?? existing.selection.next) + between, solutionsThrough: through)
     try requireSolutions(in: course)
-    let oldSettings = try? existing.settings(checkedAgainst: course)
     // Unreadable settings are an error, unless a file replaces them.
-    let base = try oldSettings ?? (settings == nil ? existing.settings(checkedAgainst: course) : course.settings)
+    let stored = Result { try existing.settings(checkedAgainst: course) }
+    let oldSettings = settings == nil ? try stored.get() : try? stored.get()
     let handout = try Handout(
       of: course, selection: selection, hidden: existing.hidden,
-      settings: publicSettings(over: base, in: course), omitting: settings)
+      settings: publicSettings(over: oldSettings, in: course), omitting: settings)
     if let leak = try leaks(of: course, in: handout).first { throw CommandError.failed(leak.message) }
     let plan = try UpdatePlan(from: existing, to: handout)
     guard force || plan.report.overwritten.isEmpty else { throw plan.report.refusal }
-    try FileTransaction(in: repository).apply(plan.changes)
     var report = plan.report
+    report.markedDifferently = MarkingChanges(existing: existing, changes: plan.changes)
+      .labs(from: oldSettings?.rubric, to: handout.settings.rubric)
+    try FileTransaction(in: repository).apply(plan.changes)
     report.rescued = rescued
     report.changedRules = oldSettings.map(handout.settings.changes) ?? ["The unreadable settings are replaced."]
     report.keepsOtherSettings =
@@ -74,8 +76,8 @@ struct HandoutCommand: Equatable {
     return report
   }
 
-  private func publicSettings(over base: CourseSettings, in course: Checkout) throws -> CourseSettings {
-    try (settings.map { try base.applying($0, in: course) } ?? base).withoutHiddenTests(of: course)
+  private func publicSettings(over stored: CourseSettings? = nil, in course: Checkout) throws -> CourseSettings {
+    try course.settings(for: Lesson.all, applying: settings, over: stored).withoutHiddenTests(of: course)
   }
 
   /// Throws unless the checkout has every reference solution, with valid hole markers.

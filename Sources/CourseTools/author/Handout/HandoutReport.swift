@@ -41,7 +41,9 @@ struct HandoutReport {
   private var rules: String {
     let settings = handout.settings
     let lines = [
-      (settings.rubric != nil, "Students see marks by your rubric. Pass the same file to `lab grade --settings`."),
+      (
+        settings.rubric != nil, "Students see marks by your rubric. If you used --settings, pass it to `lab grade` too."
+      ),
       (settings.rubric == nil, "The settings have no rubric, so students see points that differ from the grader's."),
       (settings.withholdHints, "The hints are withheld."),
       (settings.withholdNotes, "The lecture notes for the assigned labs are withheld."),

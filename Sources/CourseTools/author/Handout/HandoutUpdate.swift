@@ -31,6 +31,7 @@ struct HandoutUpdate: Encodable {
   var keepsOtherSettings = false
   /// One sentence for each setting that `--settings` changed.
   var changedRules: [String] = []
+  var markedDifferently: [MarkingChanges.Lab] = []
 
   var refusal: CommandError {
     .failed(
@@ -61,6 +62,10 @@ struct HandoutUpdate: Encodable {
         "Not updated, to protect the student's work (`lab reset` installs the new versions):", withheld
       ),
       ("The rules have changed; tell your students:", changedRules),
+      (
+        "These assigned labs are now marked differently, so marks can fall. Ask your students to test them again:",
+        markedDifferently.map { "Lab \($0.lesson): \(listed($0.reasons)) changed." }
+      ),
     ]
     let sections: [String] = lists.filter { !$0.paths.isEmpty }.map {
       ([$0.title] + $0.paths).joined(separator: "\n  ")

@@ -69,7 +69,7 @@ extension LessonStatus {
     let form = checkout.form(of: lesson)
     let holes = form == .guided ? try checkout.holeCount(of: lesson) : nil
     let checksum = try checkout.checksum(of: lesson)
-    let (table, rubric) = try (checkout.testNames(of: lesson, in: form), checkout.settings.rubric)
+    let (table, rubric) = try (checkout.testNames(of: lesson, in: form), checkout.settings(for: [lesson]).rubric)
     let withdrawn = table.names.filter { rubric?.withdraws($0, inLab: lesson.number) == true }
     let current = try checkout.currentResults(of: lesson)
     let tests = current.filter { !withdrawn.contains($0.test) }

@@ -49,7 +49,7 @@ struct StartCommand: Command {
       lesson: lesson, form: checkout.form(of: lesson), shelf: shelf, carried: carried, files: files.files,
       open: try checkout.openHoles(of: lesson),
       below: try checkout.ownLessons(for: lesson, .labs).dropLast().flatMap { try checkout.openHoles(of: $0) },
-      hasHandout: checkout.exists(lesson.handout), hasHints: try !checkout.settings.withholdHints,
+      hasHandout: checkout.exists(lesson.handout), hasHints: try !checkout.settings(for: [lesson]).withholdHints,
       isEditing: isEditing,
       next: try LessonStatus(of: lesson, in: checkout).next)
     try context.show(format, text: beginning.text(on: context.terminal), document: beginning.document)

@@ -12,6 +12,8 @@ struct SubmissionArchive {
     let version: String?
     let lessons: [Int]
     let files: [String]
+    /// Whether the student saw marks by a rubric. Nil before version 5.
+    var hasRubric: Bool?
 
     static let course = "RaftLabs"
     static let file = "submission.json"
@@ -40,14 +42,15 @@ struct SubmissionArchive {
         }
       }
       let answers = files.filter { $0.path.lowercased() == lesson.answers.lowercased() }
-      let texts = answers.compactMap { try? DecodedText($0.bytes).text }
+      let texts = answers.compactMap { try? DecodedText($0.bytes, oddness: \.oddProseCount).text }
       unanswered[lesson] = questions.unanswered(in: texts.joined(separator: "\n"))
       if let server = servers[lesson] { Self.substitute(server, for: lesson, in: &files) }
     }
     let version = try Git(of: checkout)?
       .text(answering: ["log", "-1", "--format=%H", "--", "Package.swift", "Sources", "Tests"])?.trimmed
     manifest = Manifest(
-      version: version.flatMap { $0.isEmpty ? nil : $0 }, lessons: lessons.map(\.number), files: files.map(\.path))
+      version: version.flatMap { $0.isEmpty ? nil : $0 }, lessons: lessons.map(\.number), files: files.map(\.path),
+      hasRubric: try checkout.settings(for: lessons).rubric != nil)
   }
 
   private static func substitute(

@@ -49,7 +49,7 @@ struct SubmitCommand: Command {
     var status = LessonStatus(lesson: lesson, form: .open, open: [], holes: nil, tests: [])
     status.suite = SuiteSize(
       tests: table.names.count, points: table.names.reduce(0) { $0 + table.points[$1, default: 0] })
-    status.mark = try checkout.settings.rubric.map { Mark(of: [], inLab: lesson.number, by: $0) }
+    status.mark = try checkout.settings(for: [lesson]).rubric.map { Mark(of: [], inLab: lesson.number, by: $0) }
     return status
   }
 

@@ -32,7 +32,7 @@ struct TestRun {
     let form = context.checkout.form(of: command.lesson, from: command.source)
     selection = try TestSelection(command.only, of: command.lesson, in: form, context.checkout)
     suite = try context.checkout.testNames(of: command.lesson, in: form)
-    settings = try context.checkout.settings
+    settings = try context.checkout.settings(for: [command.lesson])
     build = try SuiteBuild(
       of: context.checkout, lesson: command.lesson, source: command.source, release: command.release)
   }

@@ -25,27 +25,10 @@ extension CourseCopy {
     var essentials: [String: String] = [:]
     for (path, text) in files.merging(grader, uniquingKeysWith: { $1 })
     where !unused.contains(where: { path.hasPrefix($0 + "/") }) {
-      essentials[path] = path.hasSuffix(".swift") ? Self.withoutProse(code: text) : Self.withoutProse(table: text)
+      essentials[path] = SourceNormalizer.normalize(text, at: path)
     }
     let digest = Self.digest(of: essentials)
     try cache.write(digest, to: entry)
     return digest
-  }
-
-  /// Removes layout, comments, the titles and sections of tests, and string literals that are sentences.
-  private static func withoutProse(code: String) -> String {
-    let tokens = Tokenizer.tokens(of: code)
-    return tokens.indices.map { index in
-      let text = tokens[index].text
-      guard tokens[index].kind == .text else { return text }
-      let isTitle = index >= 2 && ["@Test", "@Suite", ".graded"].contains(tokens[index - 2].text)
-      let isSentence = text.count { $0 == " " } >= 2 && text.last { $0 != "\"" && !$0.isWhitespace } == "."
-      return isTitle || isSentence ? "\"\"" : text
-    }.joined(separator: " ")
-  }
-
-  /// Removes the layout and the comments of a points table.
-  private static func withoutProse(table: String) -> String {
-    table.lines.flatMap { $0.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace) }.joined(separator: " ")
   }
 }

@@ -14,8 +14,7 @@ struct BookKeeper {
   /// Reads the files that the options name.
   init(_ options: BookOptions, labs: [Int], reports: GradeReports, parts: [GradeReports] = []) throws {
     (self.options, self.reports, self.parts) = (options, reports, parts)
-    let settings = try options.settings.map { try GradeSettings(reading: URL(filePath: $0)) } ?? GradeSettings()
-    try settings.checkWeights(for: labs)
+    let settings = try GradeSettings(options, labs: labs)
     self.settings = settings
     roster = try options.roster.map {
       try Roster(RosterFile(reading: URL(filePath: $0), settings: settings), settings: settings, points: options.points)
@@ -31,7 +30,7 @@ struct BookKeeper {
   ) throws -> Gradebook {
     let ungraded = received.latestOfEach.filter { !$0.isGraded(among: grades, counting: options.rule) }
     let book = Gradebook(
-      grades, ungraded: ungraded, counting: options.rule, by: settings, of: roster, manual: try manualFile())
+      grades, ungraded: ungraded, counting: options.attempts, by: settings, of: roster, manual: try manualFile())
     do {
       if !isShard || roster != nil { try book.check(missing: options.missing ?? .keep) }
     } catch let problem as CommandError {

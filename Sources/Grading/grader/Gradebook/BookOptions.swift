@@ -1,4 +1,5 @@
 import Console
+import Course
 import Foundation
 
 /// The options that turn grades into the marks of a class. Changing them does not regrade anything.
@@ -14,6 +15,8 @@ struct BookOptions: Codable, Equatable, Sendable {
   var missing: MissingWork?
   /// The assignment's maximum, to which `results.json` and the import file are scaled.
   var points: Double?
+  /// The text that `Labs/settings.json` had when the folder was created, if it had any gradebook settings.
+  var courseSettings: String?
 
   init() {}
 
@@ -59,10 +62,25 @@ struct BookOptions: Codable, Equatable, Sendable {
       try inherit(\.roster, "--roster") { FileManager.default.contents(atPath: $0) }
       try inherit(\.missing, "--missing") { $0 }
       try inherit(\.points, "--points") { $0 }
+      all.courseSettings = all.courseSettings ?? stored.compactMap(\.courseSettings).first
     }
     let inherited = all.words.filter { !words.contains($0) }.joined(separator: " ")
-    if all != self { terminal.note("Using the options stored in \(GradeReports.bookOptions): \(inherited)") }
+    if !inherited.isEmpty { terminal.note("Using the options stored in \(GradeReports.bookOptions): \(inherited)") }
     return all
+  }
+
+  /// Gives a new folder the course's gradebook settings. Later edits are usually meant for the next assignment, so an
+  /// existing folder follows them only if `--settings` names the course's file.
+  mutating func useCourseSettings(isNewFolder: Bool, in context: Context) throws {
+    if let settings, context.checkout.hasSettings(at: URL(filePath: settings)) {
+      courseSettings = nil
+    } else if isNewFolder {
+      courseSettings = try GradeSettings.text(in: context.checkout)
+    } else if (try? GradeSettings.text(in: context.checkout)) != courseSettings {
+      context.terminal.note(
+        "The grades keep their own gradebook settings, although \(CourseSettings.file) differs; --settings changes them."
+      )
+    }
   }
 
   private var words: [String] {

@@ -18,6 +18,19 @@ extension Gradebook {
     }
   }
 
+  /// Makes each namesake a student of its own, unless the roster or `--attempts` shows that they are one student's.
+  /// A name that the roster has twice is never assumed to be.
+  static func separatingNamesakes(in entries: [Entry], expectsAttempts: Bool) -> [Entry] {
+    entries.map { entry in
+      guard entry.author.hasNamesake == true, case .unmatched(_, let candidates) = entry.match,
+        !expectsAttempts || !candidates.isEmpty
+      else { return entry }
+      var entry = entry
+      entry.author.student = entry.name
+      return entry
+    }
+  }
+
   /// Refuses a file name or a setting that could give one student the mark of another.
   func checkAuthors() throws {
     let unassigned = entries.filter { settings.submissions[$0.name] == nil }

@@ -31,7 +31,7 @@ struct Gradebook {
   /// A submission, with its grade if it has one.
   struct Entry {
     let name: String
-    let author: Attempt
+    var author: Attempt
     let grade: SubmissionGrade?
     /// The readings of an ambiguous Blackboard name; empty for any other name.
     var possibleUsernames: [String] = []
@@ -50,18 +50,24 @@ struct Gradebook {
   private(set) var outcomes: [Outcome] = []
   /// The students who are penalized for one day because Canvas does not record how late they were.
   private(set) var assumedOneDayLate: [String] = []
+  /// How an attempt was chosen for each student who has several.
+  private(set) var choices: [(student: String, choice: AttemptChoice)] = []
 
   /// The submissions that count.
   var grades: [SubmissionGrade] { rows.compactMap(\.grade) }
 
   /// With a roster, there is a row for each student on it, followed by the submissions that match nobody.
   ///
-  /// - Parameter ungraded: the submissions that were received, but have no grade.
+  /// - Parameters:
+  ///   - ungraded: the submissions that were received, but have no grade.
+  ///   - rule: nil if the instructor chose none, in which case the latest attempt counts.
   init(
-    _ grades: [SubmissionGrade], ungraded: [ReceivedSubmission] = [], counting rule: AttemptRule = .latest,
+    _ grades: [SubmissionGrade], ungraded: [ReceivedSubmission] = [], counting rule: AttemptRule? = nil,
     by settings: GradeSettings = GradeSettings(), of roster: Roster? = nil, manual file: ManualFile? = nil
   ) {
-    (self.roster, self.settings, self.rule) = (roster, settings, rule)
+    self.roster = roster
+    self.settings = settings
+    self.rule = rule ?? .latest
     // Release cd285d9e graded Gradescope's metadata file like a submission.
     let entries =
       grades.filter { $0.submission != SubmissionList.gradescopeMetadata }
@@ -72,6 +78,7 @@ struct Gradebook {
     matcher = roster.map { RosterMatcher($0, authors: identified.map(\.author)) }
     let matches = matcher?.matches(for: identified.map { ($0.name, $0.author) }, assigned: settings.submissions) ?? []
     for (index, match) in matches.enumerated() { self.entries[index].match = match }
+    self.entries = Self.separatingNamesakes(in: self.entries, expectsAttempts: rule != nil)
     if let file { manual = ManualAssignment(file, entries: self.entries, matcher: matcher) }
     if let roster, let matcher { addStudents(of: roster, matcher) }
     addUnmatched()
@@ -129,20 +136,19 @@ struct Gradebook {
   private mutating func add(_ entries: [Entry], of student: String, lateness: Lateness, manual: ManualPoints) -> Outcome
   {
     let graded = entries.compactMap(\.grade).sorted { $0.author.isBefore($1.author) }
-    // If Canvas marks one attempt as late, the roster's lateness does not apply to the others.
-    let hasMarker = graded.contains(where: \.author.isLate)
-    let attempts = graded.map {
-      row($0, of: student, lateness: hasMarker && !$0.author.isLate ? .blank : lateness, manual: manual)
+    let marked = graded.map(\.author).filter(\.isLate)
+    let attempts = graded.map { grade in
+      // If Canvas marks one attempt as late, the roster's lateness applies only to it, and to a file that replaces it.
+      let isLate =
+        grade.author.isLate || marked.contains { !$0.hasSource(of: grade.author) && $0.isBefore(grade.author) }
+      return row(
+        grade, of: student, lateness: marked.isEmpty || isLate ? lateness : .blank, isLate: isLate, manual: manual)
     }
-    var counting = attempts
-    if rule != .all, attempts.count > 1,
-      var chosen = rule == .best ? attempts.max(by: { $0.result ?? -1 <= $1.result ?? -1 }) : attempts.last
-    {
-      chosen.remarks.append("the \(rule.rawValue) of \(attempts.count) submissions counts")
-      counting = [chosen]
-    }
+    let choice = AttemptChoice(among: attempts, by: rule)
+    if attempts.count > 1 { choices.append((student, choice)) }
+    var counting = choice.counting
     // An attempt without a conclusive grade might be the one that counts.
-    let inconclusive = rule == .latest ? nil : graded.first(where: \.isInconclusive)?.reviewReason
+    let inconclusive = rule == .latest ? choice.conflict : graded.first(where: \.isInconclusive)?.reviewReason
     let ungraded = entries.first { $0.grade == nil }.map { "\($0.name) is not graded yet" }
     let isPending = manual.isPending && counting.contains { $0.result != nil }
     if let reason = ungraded ?? inconclusive ?? (isPending ? "the answers have no points in \(ManualFile.name)" : nil) {
@@ -157,7 +163,7 @@ struct Gradebook {
     guard let result = counting.compactMap(\.result).max() else {
       return .review(counting[0].grade?.reviewReason ?? "")
     }
-    if settings.late != nil, lateness == .blank, counting.contains(where: { $0.grade?.author.isLate == true }),
+    if settings.late != nil, lateness == .blank, counting.contains(where: { $0.daysLate > 0 }),
       roster == nil || !entries[0].students.isEmpty
     {
       assumedOneDayLate.append(student)
@@ -165,9 +171,11 @@ struct Gradebook {
     return .mark(result)
   }
 
-  private func row(_ grade: SubmissionGrade, of student: String, lateness: Lateness, manual: ManualPoints) -> Row {
+  private func row(_ grade: SubmissionGrade, of student: String, lateness: Lateness, isLate: Bool, manual: ManualPoints)
+    -> Row
+  {
     let grace = settings.late?.graceMinutes ?? 0
-    let days = lateness.days(graceMinutes: grace) ?? (grade.author.isLate ? 1 : 0)
+    let days = lateness.days(graceMinutes: grace) ?? (isLate ? 1 : 0)
     let forgiven = lateness.days(graceMinutes: 0) ?? 0 > days ? ["the grace period was applied"] : []
     let result = manual.adjusting(settings.result(of: grade, with: manual, daysLate: days))
     return Row(

@@ -9,7 +9,11 @@ struct ReceivedSubmission: Codable, Equatable {
     let stem = attempt.blackboardStem(in: submission)
     return grades.contains { grade in
       let other = grade.author
-      guard !other.isBefore(attempt), rule == .latest || other.number == attempt.number else { return false }
+      guard other.hasUsername == attempt.hasUsername,
+        (other.number, other.changed) >= (attempt.number, attempt.changed),
+        rule == .latest || other.number == attempt.number
+      else { return false }
+      if attempt.hasNamesake == true, other.hasNamesake == true { return grade.submission.hasPrefix(submission) }
       guard let stem else { return other.hasAuthor(of: attempt) }
       // Two runs may have split the same Blackboard name differently.
       return grade.submission.contains(stem) && other.blackboardStem(in: grade.submission) == stem

@@ -6,7 +6,7 @@ struct RosterReport {
   /// Nil if no import file was written.
   var written: (path: String, file: ImportFile)?
 
-  var text: String { paragraphs([unweightedLabs, details]) }
+  var text: String { paragraphs([unweightedLabs, details] + AttemptReport(book: book).lists.map(list)) }
 
   private var unweightedLabs: String {
     let weights = book.settings.weights

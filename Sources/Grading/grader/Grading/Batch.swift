@@ -100,8 +100,11 @@ final class Batch: Sendable {
     let remarks = place.remarks + submission.remarks
     var place = place
     place.name = options.book.rule.name(for: place.name, digest, place.attempt, beside: earlier)
+    // Downloading the same work again does not make it later than a correction that arrived in the meantime.
+    if let former = earlier[place.name], former.digest == digest { place.attempt.received = former.author.received }
     if var kept = earlier[place.name], kept.digest == digest, kept.remarks == remarks, !kept.isInconclusive {
       (kept.attempt, kept.visibility, kept.assignmentPoints) = (place.attempt, options.visibility, options.book.points)
+      kept.submissionVersion = submission.origin?.version
       if kept != earlier[place.name] { try reports.write(reports.unabridged(kept)) }
       return note(kept, number, isNew: false)
     }

@@ -22,7 +22,8 @@ struct Examiner: Sendable {
     }
     return SubmissionGrade(
       submission: place.name, digest: try plan.digest(of: submission), labs: labs,
-      remarks: place.remarks + submission.remarks, attempt: place.attempt, isolation: .current)
+      remarks: place.remarks + submission.remarks, attempt: place.attempt, isolation: .current,
+      submissionVersion: submission.origin?.version)
   }
 
   private func grade(

@@ -24,20 +24,23 @@ struct GradeCommand {
 
   private func grade() throws {
     let reports = GradeReports(in: URL(filePath: options.output))
-    try reports.readPlan()?.requireCurrentTests(in: options.output)
+    let stored = try reports.readPlan().flatMap { reports.gradeFiles.isEmpty ? nil : $0 }
+    try stored?.requireCurrentTests(in: options.output)
     var options = options
     options.book = try options.book.inheriting(from: reports, on: terminal)
-    options.rubric = try rubric(with: options.book, for: reports.readPlan())
+    try options.book.useCourseSettings(isNewFolder: stored == nil || reports.readBookOptions() == nil, in: context)
     let keeper = try BookKeeper(options.book, labs: options.labs.map(\.number), reports: reports)
     let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: scratch) }
-    let all = try listSubmissions(options.book, unpackingInto: scratch)
+    let ungraded = try reports.readUngraded(counting: options.book.rule)
+    let all = try recordingArrival(of: listSubmissions(options.book, unpackingInto: scratch), resuming: ungraded)
+    options.rubric = try rubric(with: options.book, for: stored, of: all)
     let places = options.shard?.part(of: all) ?? all
     try requireSolutions()
     let course = try CourseCopy(of: context.checkout, for: options.labs)
     let names = Set(all.map(\.name))
     let received =
-      try reports.readUngraded(counting: options.book.rule).filter { !names.contains($0.submission) }
+      ungraded.filter { !names.contains($0.submission) }
       + all.map { ReceivedSubmission($0, isInThisShard: places.contains($0)) }
     // Refuse an unusable roster now, not after hours of grading.
     try keeper.book(reports.readAbridgedGrades(), received: received, isShard: options.shard != nil, on: terminal)
@@ -74,13 +77,29 @@ struct GradeCommand {
     return list.places
   }
 
-  private func rubric(with book: BookOptions, for plan: GradingPlan?) throws -> Rubric? {
-    let rubric = try RubricChoice(given: options.book, inherited: book, in: context).rubric(for: plan)
-    if rubric == nil {
-      terminal.note(
-        "No rubric is set. For a new term, use `--settings \(CourseSettings.file)` to give the marks that students see."
-      )
+  /// Records when the submissions arrived. Those that an interrupted command left ungraded keep that command's time.
+  private func recordingArrival(of places: [SubmissionList.Place], resuming ungraded: [ReceivedSubmission])
+    -> [SubmissionList.Place]
+  {
+    guard options.shard == nil else { return places }
+    let now = Int(Date.now.timeIntervalSince1970)
+    return places.map { place in
+      var place = place
+      place.attempt.received = ungraded.first { $0.submission == place.name }?.attempt.received ?? now
+      return place
     }
+  }
+
+  private func rubric(with book: BookOptions, for plan: GradingPlan?, of places: [SubmissionList.Place]) throws
+    -> Rubric?
+  {
+    func origins() -> [SubmissionOrigin?] {
+      places.map { try? Submission(at: $0.url, and: $0.others, of: context.checkout, limits: options.archives).origin }
+    }
+
+    let choice = RubricChoice(given: options.book, inherited: book, in: context)
+    let rubric =
+      if let plan { try choice.rubric(for: plan) } else { try choice.rubric(for: options.labs, origins: origins) }
     guard rubric?.onlyUnforgeable == true, options.countsParts else { return rubric }
     throw CommandError.usage("--parts counts the component tests, but the rubric sets \"onlyUnforgeable\"")
   }

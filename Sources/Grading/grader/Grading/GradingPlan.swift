@@ -86,23 +86,30 @@ extension GradingPlan {
     self.tools = tools
     seedBase = options.seedBase ?? kept?.seedBase ?? UInt64.random(in: 1_000_000..<1_000_000_000_000)
     guard let difference = kept?.difference(from: self) else { return }
+    let problem =
+      "\(options.output) contains grades that were produced with a different \(difference) (see its \(Self.file))"
+    guard kept?.course == course else {
+      throw CommandError.usage(
+        "\(problem).\n\(Self.adviceForOtherTests)\nIf you removed a faulty test, restore it and give it 0 in the rubric."
+      )
+    }
     let canRemark = difference == "rubric" && kept?.rubric?.onlyUnforgeable == rubric?.onlyUnforgeable
     let remedy =
       canRemark
       ? "apply the new one with `lab grade merge`, using --settings and a new --output"
       : "grade into a new folder, and compare the two with `lab grade compare`"
-    let withdrawal = kept?.course == course ? "" : ". To only withdraw a test, restore it and give it 0 in the rubric"
-    throw CommandError.usage(
-      "\(options.output) contains grades that were produced with a different \(difference) (see its \(Self.file));"
-        + " \(remedy)\(withdrawal)")
+    throw CommandError.usage("\(problem); \(remedy)")
   }
+
+  /// Whether another rubric gives the same marks in this plan's labs.
+  func agrees(with other: Rubric?) -> Bool { rubric?.restricted(to: lessons) == other?.restricted(to: lessons) }
 
   /// The first difference between two plans, as a noun that follows "a different"; nil if they are equal.
   func difference(from other: GradingPlan) -> String? {
     let parts: [(String, Bool)] = [
       ("version of the course (\(other.testsVersion), not \(testsVersion))", testsVersion == other.testsVersion),
       ("version of the course", course == other.course), ("compiler", tools.compiler == other.tools.compiler),
-      ("rubric", rubric == other.rubric), ("sandbox", tools.sandbox == other.tools.sandbox),
+      ("rubric", agrees(with: other.rubric)), ("sandbox", tools.sandbox == other.tools.sandbox),
       ("--labs", labs == other.labs),
       ("--seeds", seeds == other.seeds), ("--seed-base", seedBase == other.seedBase),
       ("--own-seeds", hasOwnSeeds == other.hasOwnSeeds), ("--parts", countsParts == other.countsParts),

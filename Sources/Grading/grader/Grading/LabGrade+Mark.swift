@@ -43,6 +43,6 @@ extension SubmissionGrade {
     return grade
   }
 
-  /// The system functions that the labs refer to, for the instructor.
-  var doubts: [String] { labs.compactMap { lab in lab.doubt.map { "\(lab.name): \($0)" } } }
+  /// The reasons to review a grade that has a mark: a cap that the student may not have seen, and system functions.
+  var doubts: [String] { unexpectedCaps + labs.compactMap { lab in lab.doubt.map { "\(lab.name): \($0)" } } }
 }

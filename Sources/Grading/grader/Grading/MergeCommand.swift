@@ -34,9 +34,11 @@ struct MergeCommand {
     let common = try commonPlan(of: operands, and: reports)
     let parts = operands.filter { !$0.isSame(as: reports) }
     for folder in parts + [reports] { try folder.requireReadableGrades() }
-    let options = try book.inheriting(from: reports, parts: parts, on: context.terminal)
+    var options = try book.inheriting(from: reports, parts: parts, on: context.terminal)
+    try options.useCourseSettings(isNewFolder: false, in: context)
     let rubric = try RubricChoice(given: book, inherited: options, in: context).rubric(for: common)
-    let plan = try common.applying(rubric, isNewFolder: reports.readPlan() == nil)
+    let isNewFolder = try reports.readPlan() == nil
+    let plan = try common.applying(rubric, isNewFolder: isNewFolder)
     let keeper = try BookKeeper(options, labs: plan.labs, reports: reports, parts: parts)
     let stored = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
     let sources = merge(parts, into: reports, stored, options)
@@ -47,7 +49,8 @@ struct MergeCommand {
     let gradebook = try keeper.book(grades, received: received, on: context.terminal)
 
     _ = try reports.makeFolder()
-    try reports.write(plan)
+    // Rewriting the plan would raise its format version, and lock out the release that can add to an older folder.
+    if isNewFolder { try reports.write(plan) }
     try reports.write(received)
     for (source, grade) in zip(sources, grades)
     where source.folder.output.root != reports.output.root || stored[source.name] != grade {

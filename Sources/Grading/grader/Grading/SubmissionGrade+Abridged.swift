@@ -2,6 +2,7 @@
 struct LabTotals: Codable, Equatable {
   let exactPoints: Double
   let of: Int
+  let isCapped: Bool
   let markNotices: [String]
   let unforgeablePoints: Int
   let unforgeableOf: Int
@@ -17,7 +18,8 @@ extension LabGrade {
     if let storedTotals { return storedTotals }
     let judged = unforgeable
     return LabTotals(
-      exactPoints: exactPoints, of: of, markNotices: markNotices, unforgeablePoints: judged.points,
+      exactPoints: exactPoints, of: of, isCapped: mark?.isCapped == true, markNotices: markNotices,
+      unforgeablePoints: judged.points,
       unforgeableOf: judged.of, testNames: tests.map(\.test).joined(separator: "\n"),
       failed: tests.indices.filter { tests[$0].wasRun && !tests[$0].passed },
       notRun: tests.indices.filter { !tests[$0].wasRun })

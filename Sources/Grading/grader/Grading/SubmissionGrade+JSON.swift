@@ -6,7 +6,7 @@ import Course
 extension SubmissionGrade {
   private enum Key: String, CodingKey {
     case courseVersion, submission, digest, points, of, labs, remarks, attempt, visibility, assignmentPoints, isolation
-    case mark
+    case mark, submissionVersion
   }
 
   func encode(to encoder: any Encoder) throws {
@@ -23,6 +23,7 @@ extension SubmissionGrade {
     try fields.encodeIfPresent(visibility, forKey: .visibility)
     try fields.encodeIfPresent(assignmentPoints, forKey: .assignmentPoints)
     try fields.encodeIfPresent(isolation, forKey: .isolation)
+    try fields.encodeIfPresent(submissionVersion, forKey: .submissionVersion)
   }
 }
 

@@ -18,6 +18,8 @@ struct SubmissionGrade: Codable, Equatable {
   var assignmentPoints: Double?
   /// How the submitted code was confined. Grades of release cd285d9e and earlier do not record it.
   var isolation: Isolation?
+  /// The version of the course that the submission claims to come from. Grades before version 5 do not record it.
+  var submissionVersion: CourseVersion?
 
   /// The author, as far as the name of the submission tells.
   var author: Attempt { attempt ?? Attempt(student: submission) }

@@ -41,29 +41,27 @@ extension SubmissionList {
     throw CommandError.usage(example)
   }
 
-  /// Refuses to treat submissions as attempts of one student if the only evidence is a name that two could share.
-  func checkNamesakes() throws {
-    let work = places.filter { $0.url.isFolder || $0.url.isArchive || $0.url.pathExtension == "swift" }
-    let groups = Dictionary(grouping: work) { [$0.attempt.student, $0.attempt.account] }.values
-    for group in groups.sorted(by: { $0[0].name < $1[0].name }) where group.count > 1 {
-      guard UploadName(group[0].name) == nil ? !Self.areResubmissions(group) : imitateCanvas(group) else { continue }
-      throw CommandError.usage(
-        "\(shortList(group.map { $0.tail(3) })) would count as attempts of \(group[0].attempt.student.quoted), but may"
-          + " be from different students. If they are, name each after its student's ID. Otherwise, grade the later"
-          + " attempt into the same folder with a separate command")
+  /// The positions of the submissions that have the same name in different folders, which may be dates or sections. The
+  /// gradebook decides whose they are. Throws if a shared name does not identify any student.
+  func namesakes() throws -> [Int] {
+    let work = places.indices.filter { index in
+      let url = places[index].url
+      return url.isFolder || url.isArchive || url.pathExtension == "swift"
     }
-  }
-
-  /// Whether the submissions' folders differ only in time, as `lab1` and `lab1-late` do, but two sections do not.
-  private static func areResubmissions(_ group: [Place]) -> Bool {
-    let student = group[0].attempt.student
-    let folders = Set(group.map { Set($0.url.pathComponents.dropLast()).subtracting([student]) })
-    let time = /(late|week|attempt|resubmi[a-z]+|extensions?|regrades?)\d*/
-    let originals = folders.count { folder in
-      let distinct = folder.filter { name in !folders.allSatisfy { $0.contains(name) } }
-      return !distinct.contains { $0.words.contains { $0.wholeMatch(of: time) != nil } }
+    let groups = Dictionary(grouping: work) { [places[$0].attempt.student, places[$0].attempt.account] }.values
+    return try groups.filter { $0.count > 1 }.sorted { $0[0] < $1[0] }.flatMap { indices -> [Int] in
+      let group = indices.map { places[$0] }
+      let student = group[0].attempt.student
+      let plain = indices.filter { UploadName(places[$0].name) == nil }
+      if plain.isEmpty ? imitateCanvas(group) : Self.isGeneric(student) || student.hasSuffix(".swift") {
+        throw CommandError.usage(
+          "\(shortList(group.map { $0.tail(3) })) would count as attempts of \(student.quoted), but may be from different"
+            + " students. If they are, name each after its student's ID. Otherwise, grade the later attempt into the same"
+            + " folder with a separate command")
+      }
+      let folders = Set(plain.map { places[$0].url.pathComponents.dropLast().filter { $0 != student } })
+      return folders.count > 1 ? plain : []
     }
-    return originals <= 1 && !isGeneric(student)
   }
 
   /// Whether the names seem to start with a course and a term, like `cs_2026_101_ann` and `cs_2026_102_ben`.

@@ -54,7 +54,7 @@ struct SubmissionList: Equatable {
     nameByAncestors()
     findBlackboardUsernames()
     try checkLayout()
-    try checkNamesakes()
+    for index in try namesakes() { places[index].attempt.hasNamesake = true }
     if rule == .latest { try keepLatest() }
     tellApart()
   }
@@ -144,10 +144,14 @@ extension SubmissionList.Place {
     attempt.changed = Int(date?.timeIntervalSince1970 ?? 0)
   }
 
-  /// Whether this was submitted before `other`. Ties are broken by path, so the order of the operands is irrelevant.
-  fileprivate func isBefore(_ other: Self) -> Bool {
-    attempt.isBefore(other.attempt) || (!other.attempt.isBefore(attempt) && url.path < other.url.path)
+  /// Whether this is known to be a later attempt of the same student, or another copy of the same upload.
+  fileprivate func supersedes(_ other: Self) -> Bool {
+    guard attempt.hasAuthor(of: other.attempt), attempt.hasNamesake != true else { return false }
+    let isCopy = attempt.number > 0 && attempt == other.attempt && name == other.name
+    return isCopy ? other.url.path < url.path : other.attempt.isBefore(attempt)
   }
+
+  fileprivate var remarksIfSkipped: [String] { remarks + ["skipped the earlier submission \(tail(2).printable)"] }
 
   fileprivate mutating func rename(_ new: String) { (name, attempt) = (new, attempt.renamed(new)) }
 
@@ -190,19 +194,21 @@ extension SubmissionList {
     return rest != name.key && rest.count <= 2 && rest.allSatisfy(\.isNumber) && UploadName(name) == nil
   }
 
-  /// Keeps the latest submission of each student.
+  /// Drops the superseded submissions. The gradebook chooses among the rest.
   private mutating func keepLatest() throws {
     var latest: [Place] = []
-    for place in places {
-      guard let index = latest.firstIndex(where: { $0.attempt.hasAuthor(of: place.attempt) }) else {
-        latest.append(place)
+    for var place in places {
+      for other in latest where other.attempt.hasAuthor(of: place.attempt) {
+        try Self.checkOrder(of: other, and: place)
+      }
+      if let index = latest.firstIndex(where: { $0.supersedes(place) }) {
+        latest[index].remarks += place.remarksIfSkipped
         continue
       }
-      try Self.checkOrder(of: latest[index], and: place)
-      let isLater = latest[index].isBefore(place)
-      var (kept, other) = isLater ? (place, latest[index]) : (latest[index], place)
-      kept.remarks = other.remarks + kept.remarks + ["skipped the earlier submission \(other.tail(2).printable)"]
-      latest[index] = kept
+      let position = latest.firstIndex(where: place.supersedes) ?? latest.endIndex
+      place.remarks = latest.filter(place.supersedes).flatMap(\.remarksIfSkipped)
+      latest.removeAll(where: place.supersedes)
+      latest.insert(place, at: position)
     }
     places = latest
   }

@@ -31,7 +31,17 @@ struct GradeSummary {
       terminal.paint(statistics.average, .bold) + ".",
       list("Most frequently failed tests:", statistics.mostFailed.map(\.description)),
       list("Needs review:", oddities(grades)),
+      olderSubmissions(grades),
     ].filter { !$0.isEmpty }.joined(separator: "\n\n")
+  }
+
+  private func olderSubmissions(_ grades: [SubmissionGrade]) -> String {
+    let count = grades.count { !$0.labsFailingNewerTests.isEmpty }
+    guard count > 0 else { return "" }
+    return """
+      \(counted(count, "submission")) from an older version of the course lost points, possibly in tests that it lacked.
+      To give the marks that the students saw, grade with that version, or enter adjustments in \(ManualFile.name).
+      """
   }
 
   private func list(_ heading: String, _ items: [String]) -> String {

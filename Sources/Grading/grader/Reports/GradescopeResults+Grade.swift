@@ -36,7 +36,8 @@ extension GradescopeResults {
         : "\($0.name): \($0.wasRun ? "compiled and tested" : $0.outcome)"
     }
     let remarks =
-      visibility == .visible ? grade.labs.filter(\.counts).flatMap(\.markNotices) + grade.allRemarks : grade.remarks
+      visibility == .visible
+      ? grade.labs.filter(\.counts).flatMap(\.markNotices) + grade.unexpectedCaps + grade.allRemarks : grade.remarks
     let compiler = grade.labs.compactMap { lab in
       lab.compilerOutput.map { "\(lab.name), compiler output:\n\n\($0)" }
     }

@@ -7,8 +7,8 @@ struct SetupCommand {
   static let name = "setup"
 
   private static let rubricAdvice = """
-    Marks follow the rubric in \(CourseSettings.file). If your term began without a rubric, delete the --settings option
-    from the generated script to keep the old rules.
+    Marks follow the rubric in \(CourseSettings.file). If your term began without a rubric, set "rubric": null
+    there, and repeat this setup.
     """
 
   private let service: GradingService

@@ -12,10 +12,12 @@ struct Submission: Equatable {
   let files: [String: [UInt8]]
   /// One-line remarks: where the files were found if that had to be inferred, and which files were skipped and why.
   let remarks: [String]
-  /// The version in its `submission.json`, if that is newer than this program.
-  var newerVersion: CourseVersion?
+  var origin: SubmissionOrigin?
   /// The text of each lab's `answers.md`, by lab number.
   var answers: [Int: String] = [:]
+
+  /// The version that it comes from, if that is newer than this program.
+  var newerVersion: CourseVersion? { origin.flatMap { $0.version > .current ? $0.version : nil } }
 }
 
 extension Submission {
@@ -33,7 +35,7 @@ extension Submission {
       let filter = try SubmissionFilter(archive, of: course, limits: limits)
       (files, answers) = (filter.files, filter.answers)
       remarks = filter.remarks
-      newerVersion = filter.recordedVersion.flatMap { $0 > .current ? $0 : nil }
+      origin = filter.origin
     } catch {
       files = [:]
       remarks = ["\(url.lastPathComponent.printable) cannot be read: \(error.reason)"]

@@ -7,14 +7,10 @@ struct SubmissionFilter {
   private(set) var files: [String: [UInt8]] = [:]
   /// The written answers, by lab number.
   private(set) var answers: [Int: String] = [:]
-  /// The course version in the submission's manifest, or in the record of the student repository that it came from.
-  let recordedVersion: CourseVersion?
-  var remarks: [String] { placement.remarks + missing + omissions.remarks }
+  let origin: SubmissionOrigin?
+  var remarks: [String] { placement.remarks + missing + omissions.remarks + guesses.values.sorted() }
 
   private typealias Candidate = (path: SubmittedPath, entry: Archive.Entry)
-
-  /// The list of contents that `lab submit` puts into its archives.
-  private static let manifest = "submission.json"
 
   private let course: Checkout
   private let placement: Placement
@@ -31,16 +27,14 @@ struct SubmissionFilter {
   private static let maxUnreadable = 100
   /// The remarks for a submission with nothing to grade.
   private var missing: [String] = []
+  /// The remarks on the encodings of the written answers, by lab number.
+  private var guesses: [Int: String] = [:]
 
   init(_ archive: Archive, of course: Checkout, limits: ArchiveLimits) throws(Unreadable) {
     (self.course, self.limits) = (course, limits)
     var omissions = Omissions()
     let found = Self.ordinaryFiles(among: Self.inSight(in: archive, &omissions), &omissions)
-    // A whole repository may contain other manifests, as test data.
-    let manifest = found.filter { [Self.manifest, HandoutRecord.file].contains($0.path.name) }
-      .filter { !$0.path.components.contains("Tests") }
-      .min { $0.path.components.count < $1.path.components.count }
-    recordedVersion = (try? manifest?.entry.contents()).flatMap { CourseVersion(recordedIn: Data($0)) }
+    origin = SubmissionOrigin(among: found)
     let names = Dictionary(uniqueKeysWithValues: Lesson.all.map { ($0, course.fileNames(of: $0)) })
     placement = Placement(of: found.map(\.path).filter(\.isSwift), knowing: names)
     let own = names.flatMap { lesson, names in names.map { "\(lesson.labFolder)/\($0)" } }
@@ -89,7 +83,7 @@ struct SubmissionFilter {
         return try takeAnswers(candidate, for: placement.folders[0].lesson)
       }
       // The rubric never comes from a submission, so its copy of the settings is ignored.
-      if path.name == Self.manifest || path.text.hasSuffix(CourseSettings.file) { return }
+      if path.name == SubmissionOrigin.manifest || path.text.hasSuffix(CourseSettings.file) { return }
       omissions.note(placement.outline(of: path), .outside)
       return
     }
@@ -106,8 +100,14 @@ struct SubmissionFilter {
 
   private mutating func takeAnswers(_ candidate: Candidate, for lesson: Lesson) throws(Unreadable) {
     guard let bytes = try read(candidate) else { return }
-    guard let text = try? DecodedText(bytes).text else { return omissions.note(candidate.path.text, .notText) }
+    guard let decoded = try? DecodedText(bytes, oddness: \.oddProseCount) else {
+      return omissions.note(candidate.path.text, .notText)
+    }
+    let text = decoded.text
     guard WrittenQuestions(of: lesson, in: course).areAnswered(in: text) else { return }
+    if decoded.isEncodingAssumed {
+      guesses[lesson.number] = "\(lesson.answers) was assumed to be in \(decoded.encoding)"
+    }
     if answers.updateValue(text.withLineFeeds, forKey: lesson.number) != nil {
       omissions.note(candidate.path.text, .twice)
     }

@@ -44,7 +44,14 @@ extension GradingPlan {
     guard testsVersion != .current else { return }
     throw CommandError.usage(
       "\(folder) contains grades from the tests of course version \(testsVersion), and this is version"
-        + " \(CourseVersion.current); nothing was changed. Grade into a new folder, and compare the two with `lab grade"
-        + " compare`. To rebuild only the old gradebook, run `lab grade merge \(folder) --output NEW`")
+        + " \(CourseVersion.current); nothing was changed.\n\(Self.adviceForOtherTests)")
   }
+
+  /// The ways to finish an assignment after the course has changed.
+  static let adviceForOtherTests = """
+    To finish the assignment with its original tests, check out the commit that graded it (`git reflog` lists your
+    earlier commits) with `git worktree add ../old-course COMMIT`, and run this command there.
+    Grade into a new folder only if the whole class should get the new tests, which can lower marks. In that case,
+    copy any \(ManualFile.name), and check the changes with `lab grade compare OLD NEW`.
+    """
 }

@@ -5,7 +5,7 @@ struct ClusterView {
   let leader: ServerID
   let report: PeerReport
   let learners: ServerSet
-  /// Whether the server may support transfers. One of course version 4 does not report its lesson, only its timers.
+  /// Whether the server may support transfers. One of release b0e6d3c9 does not report its lesson, only its timers.
   private let supportsTransfers: Bool
 
   /// Parses the reply to `RAFT STATUS`. Returns nil if the server knows no leader.

@@ -283,4 +283,24 @@ struct UpdateTests {
     #expect(record.originals(of: first) == [path: "hole(\"1.1\")\n"])
     #expect(record.files[path] == Handout.checksum(of: "hole(\"1.1\")\n", at: path))
   }
+
+  @Test("an update names the labs that were already assigned, and are now marked differently")
+  func namesChangedMarking() throws {
+    try withHandout { course, handout throws in
+      func labs(after text: String, in path: String) throws -> [Int] {
+        try course.write(text, to: path)
+        return try update(handout, from: course, "--labs", "1-3", "--settings", course.url(CourseSettings.file).path)
+          .markedDifferently.map(\.lesson)
+      }
+      #expect(try labs(after: "{ rubric: {} }", in: CourseSettings.file) == [1, 2])
+      #expect(try labs(after: "// only a comment", in: test) == [])
+      #expect(try labs(after: "let other = 1", in: tool) == [])
+      #expect(try labs(after: "let limit = 1", in: "Tests/LabSuite/Lab.swift") == [1, 2, 3])
+      try course.write("struct A { func a() {} }", to: "\(second.testFolder)/Tests.swift")
+      #expect(try labs(after: "A/a 5", in: "\(second.testFolder)/points.txt") == [2])
+      #expect(try labs(after: #"{ rubric: { testWeights: { "2": { A: 2 } } } }"#, in: CourseSettings.file) == [2])
+      try course.write("let seeds = 9", to: test)
+      #expect(try update(handout, from: course).text.contains("test them again:\n  Lab 1: its tests changed.\n\n"))
+    }
+  }
 }

@@ -15,7 +15,7 @@ struct MarkTests {
   private func settings(_ json: String) throws -> CourseSettings {
     try withCheckout(of: []) { folder in
       try folder.write(json, to: "settings.json")
-      return try CourseSettings().applying(folder.url("settings.json"), in: .own)
+      return try Checkout.own.settings(for: Lesson.all, applying: folder.url("settings.json"), over: CourseSettings())
     }
   }
 

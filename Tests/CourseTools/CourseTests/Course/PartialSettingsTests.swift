@@ -24,7 +24,7 @@ struct PartialSettingsTests {
   private func applying(_ json: String) throws -> CourseSettings {
     try withCourse { course in
       try course.write("{ \(json) }", to: "s.json")
-      return try course.settings.applying(course.url("s.json"), in: course)
+      return try course.settings(for: Lesson.all, applying: course.url("s.json"))
     }
   }
 

@@ -100,7 +100,7 @@ struct SubmissionArchiveTests {
     {
       let standing = LessonStatus(
         lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: broken)
-      let manifest = SubmissionArchive.Manifest(version: nil, lessons: [1], files: files)
+      let manifest = SubmissionArchive.Manifest(version: nil, lessons: [1], files: files, hasRubric: false)
       return SubmissionReceipt(archive: "a.zip", manifest: manifest, standings: [standing]).document.warnings
     }
     let command = "`swift run lab test 1`"

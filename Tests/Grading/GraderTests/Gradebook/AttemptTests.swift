@@ -31,12 +31,12 @@ struct AttemptTests {
     #expect(Attempt(named: name) == attempt)
   }
 
-  @Test("attempts are ordered by number, then by modification time")
+  @Test("attempts from one source are ordered by number, then by modification time")
   func orders() {
-    let first = Attempt(student: "a", number: 0, changed: 9)
-    let second = Attempt(student: "a", number: 1, changed: 5)
+    let first = Attempt(student: "a", number: 1, changed: 9)
+    let second = Attempt(student: "a", number: 2, changed: 5)
     #expect(first.isBefore(second) && !second.isBefore(first) && !first.isBefore(first))
-    #expect(second.isBefore(Attempt(student: "a", number: 1, changed: 6)))
+    #expect(second.isBefore(Attempt(student: "a", number: 2, changed: 6)))
     #expect(!first.hasAuthor(of: Attempt(student: "a", account: "1")))
   }
 

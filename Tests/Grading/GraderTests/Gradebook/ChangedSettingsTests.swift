@@ -62,7 +62,7 @@ struct ChangedSettingsTests {
 
       let (stored, options) = try (reports.readPlan(), BookOptions().inheriting(from: reports, on: .silent))
       let choice = RubricChoice(given: options, inherited: options, in: Context(checkout: folder, terminal: .silent))
-      let next = try plan(choice.rubric(for: stored), kept: stored)
+      let next = try plan(choice.rubric(for: #require(stored)), kept: stored)
       let submission = Submission(name: "ann", files: [:], remarks: [])
       #expect(try next.digest(of: submission) == plan(Rubric(), kept: nil).digest(of: submission))
     }

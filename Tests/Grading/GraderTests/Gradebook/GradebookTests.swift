@@ -22,7 +22,8 @@ struct GradebookTests {
   @Test("the attempt rule selects each student's latest submission, best submission, or all submissions")
   func chooses() {
     let grades = [
-      grade("x-1", 9, of: Attempt(student: "x", number: 1)), grade("y", 1), grade("x", 5, of: Attempt(student: "x")),
+      grade("x-1", 9, of: Attempt(student: "x", number: 2)), grade("y", 1),
+      grade("x", 5, of: Attempt(student: "x", number: 1)),
     ]
     func chosen(_ rule: AttemptRule) -> [String] { Gradebook(grades, counting: rule).grades.map(\.submission) }
     #expect(chosen(.latest) == ["x-1", "y"])

@@ -110,4 +110,23 @@ struct ManualPointsTests {
       #expect(try folder.merge().contains("would be ignored"))
     }
   }
+
+  @Test(
+    "comments in a legacy encoding arrive intact, and the guess is reported",
+    arguments: [
+      ("windows-1252", "Ann", "See §5.4.2. What does “committed” mean?"),
+      ("windows-1252", "Ann", "good—but…it’s ½ ± 2×n"),
+      ("windows-1252", "Zoë", "« très bien » • €5 – ‘ok’ n²"), ("macintosh", "Muñoz", "good"),
+      ("macintosh", "Ann", "See §5: “committed”"), ("windows-1251", "Ann", "Очень «хорошо»"),
+    ])
+  func decodesComments(name: String, student: String, comment: String) throws {
+    let encoding = try #require(DecodedText.legacyEncodings.first { $0.key == name }).value
+    let data = NSString(string: "student,comment\r\n\(student),\(comment)\r\n").data(using: encoding.rawValue)
+    try SampleFolder.with([student: 50]) { folder in
+      try #require(data).write(to: folder.files.url("grades/manual.csv"))
+      #expect(try folder.merge().contains("assumed to be \(name)"))
+      #expect(try folder.text(of: student).contains(comment))
+      #expect(try folder.merge(settings: #"{ encoding: "\#(name)" }"#).hasSuffix("manual.csv.\n"))
+    }
+  }
 }

@@ -40,4 +40,26 @@ struct BatchTests {
       #expect(GradeReports(in: URL(filePath: output)).readGrades().map(\.submission) == ["ann"])
     }
   }
+
+  @Test("a submission keeps its time of arrival until its contents change")
+  func keepsArrival() throws {
+    try withCheckout(of: ["Package.swift"]) { folder in
+      var options = try GradeOptions(parsing: [folder.url("ann").path, "--output", "grades"])
+      options.labs = []
+      let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), kept: nil)
+      let examiner = Examiner(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+      let reports = GradeReports(in: folder.url("grades"))
+      let arrivals = try ["a", "a", "b"].enumerated().flatMap { time, code in
+        try folder.write(code, to: "ann/\(Lesson.all[0].labFolder)/Election.swift")
+        var places = try SubmissionList(options.submissions, output: "", scratch: folder.root).places
+        places[0].attempt.received = time
+        try Batch(
+          places: places, options: options, reports: reports, context: Context(checkout: folder, terminal: .silent)
+        )
+        .grade(with: examiner, jobs: 1)
+        return reports.readGrades().compactMap(\.author.received)
+      }
+      #expect(arrivals == [0, 0, 2])
+    }
+  }
 }

@@ -75,11 +75,14 @@ struct HostileTests {
 
   private func grade(_ submissions: URL, into output: URL, _ options: [String]) throws -> Child.Ending {
     let grader = builtProgram("grader")
+    // The expected points are those without a rubric, where `--parts` decides which tests run.
+    let settings = output.deletingLastPathComponent().appending(path: "settings.json")
+    try Data("{ rubric: null }".utf8).write(to: settings)
     return try Child(
       program: grader,
       arguments: [
         submissions.path, "--labs", "1", "--seeds", "5", "--time-limit", "180", "--memory-limit", "512",
-        "--output", output.path,
+        "--settings", settings.path, "--output", output.path,
       ] + options, output: .inherited
     ).run()
   }

@@ -87,7 +87,7 @@ struct JUnitTests {
         ["name": "submission", "value": "alice"], ["name": "digest", "value": "0a1b2c"],
         ["name": "stack", "value": "reference"], ["name": "points", "value": "3"], ["name": "of", "value": "5"],
         ["name": "state", "value": "graded"], ["name": "isolation", "value": "not recorded"],
-        ["name": "testsVersion", "value": "4"],
+        ["name": "testsVersion", "value": "\(CourseVersion.current)"],
       ])
     let failed = suites[0].children("testcase")[1]
     #expect(failed.attributes == ["classname": "lab1.Votes", "name": "late", "time": "1.50"])

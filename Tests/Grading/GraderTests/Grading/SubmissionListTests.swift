@@ -67,12 +67,12 @@ struct SubmissionListTests {
 
   @Test("a student's latest submission counts, regardless of argument order")
   func choosesLatest() throws {
-    for operands in [["week1/x.zip", "week2/x.tar.gz"], ["week2/x.tar.gz", "week1/x.zip"]] {
-      let found = try places(operands, among: ["week1/x.zip", "week2/x.tar.gz"])
+    for operands in [["week1/x.zip", "week1/x.tar.gz"], ["week1/x.tar.gz", "week1/x.zip"]] {
+      let found = try places(operands, among: ["week1/x.zip", "week1/x.tar.gz"])
       #expect(found.map(\.name) == ["x"])
       #expect(found[0].url.lastPathComponent == "x.tar.gz")
       #expect(found[0].remarks == ["skipped the earlier submission week1/x.zip"])
-      let all = try places(operands, among: ["week1/x.zip", "week2/x.tar.gz"], counting: .all)
+      let all = try places(operands, among: ["week1/x.zip", "week1/x.tar.gz"], counting: .all)
       #expect(Set(all.map(\.name)) == ["x.zip", "x.tar.gz"])
     }
     let alike = try places(["a/x.zip", "late/x.zip"], among: ["a/x.zip", "late/x.zip"], counting: .best)

@@ -84,9 +84,9 @@ struct ClassLayoutTests {
   }
 
   @Test(
-    "equal names are not assumed to be one student's",
+    "equal names that identify no student are refused",
     arguments: [
-      "a/sam.zip b/sam.zip", "a/sam.zip b/sam.zip late/sam.zip", "ann/Election.swift ben/Election.swift",
+      "ann/Election.swift ben/Election.swift",
       "lab1.zip lab1.tar.gz", "cs_2026_101_ann.zip cs_2026_102_ben.zip", "lab_2026_101_a.zip lab_2026_102_a.zip",
     ])
   func refusesNamesakes(layout: String) {
@@ -94,10 +94,14 @@ struct ClassLayoutTests {
   }
 
   @Test(
-    "resubmissions are attempts of one student",
-    arguments: ["a/sam.zip a-late/sam.zip", "sam.zip sam.tar.gz", "a/sam_101_901_x.zip b/sam_101_902_x-1.zip"])
-  func acceptsAttempts(layout: String) throws {
-    #expect(try read(layout, files(layout).map { "all/\($0.path)" }).count == 1)
+    "only an upload that is known to be superseded is skipped",
+    arguments: [
+      ("a/sam.zip late/sam.zip", 2), ("a/sam_101_901_x.zip b/sam_101_902_x-1.zip", 1),
+      ("a/sam_101_901_x.zip b/sam_101_901_x.zip", 1),
+      ("Lab_sam_attempt_2026-10-05-10-00-00_x.zip sam.zip", 2),
+    ])
+  func acceptsAttempts(layout: String, count: Int) throws {
+    #expect(try read(layout, files(layout).map { "all/\($0.path)" }).count == count)
   }
 
   #if os(Linux)

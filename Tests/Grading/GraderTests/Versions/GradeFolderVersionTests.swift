@@ -39,7 +39,7 @@ struct GradeFolderVersionTests {
   /// Lends a folder with copies of the fixtures, named after their versions.
   private func withFolders(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: ["bob/Labs/a.swift"]) { folder in
-      for version in 1...4 {
+      for version in 1...5 {
         try FileManager.default.copyContents(at: Fixture.url("grades-\(version)"), to: folder.url("\(version)"))
       }
       try body(folder)
@@ -55,7 +55,8 @@ struct GradeFolderVersionTests {
   }
 
   @Test(
-    "merge rebuilds the gradebook, and labels older grades", arguments: [(1, "85"), (2, "50"), (3, "50"), (4, "60")])
+    "merge rebuilds the gradebook, and labels older grades",
+    arguments: [(1, "85"), (2, "50"), (3, "50"), (4, "60"), (5, "60")])
   func merges(version: Int, mark: String) throws {
     try withFolders { folder in
       try folder.write("name,id\nAlice Example,4101\n", to: "class.csv")
@@ -63,7 +64,7 @@ struct GradeFolderVersionTests {
       let report = try run("merge @once --output @twice", in: folder)
       #expect(try folder.text(of: "twice/roster.csv").hasSuffix("4101,\(mark).00\n"))
       let files = try ["grades.csv", "index.html"].map { try folder.text(of: "twice/\($0)") }
-      for text in files + [report] { #expect(text.contains("tests of course version \(version)") == (version < 4)) }
+      for text in files + [report] { #expect(text.contains("tests of course version \(version)") == (version < 5)) }
 
       let merged = GradeReports(in: folder.url("twice"))
       #expect(try merged.readGrades() == [Fixture.grade(ofVersion: version)])
@@ -75,12 +76,41 @@ struct GradeFolderVersionTests {
     }
   }
 
-  @Test("older grades are never mixed with current ones", arguments: 1...3)
+  @Test("older grades are never mixed with current ones", arguments: 1...4)
   func refusesToMix(version: Int) throws {
     try withFolders { folder in
-      #expect(refusal(of: "merge @4 @\(version) --output @all", in: folder).contains("(\(version), not 4)"))
-      #expect(refusal(of: "@bob --output @\(version)", in: folder).contains("Grade into a new folder"))
+      #expect(refusal(of: "merge @5 @\(version) --output @all", in: folder).contains("(\(version), not 5)"))
+      #expect(
+        refusal(of: "@bob --output @\(version)", in: folder).contains(
+          "To finish the assignment with its original tests"))
     }
+  }
+
+  @Test("applying manual points leaves an older folder usable by its own release")
+  func keepsFormat() throws {
+    try withFolders { folder in
+      try folder.write("student,adjustment\nalice,5\n", to: "4/manual.csv")
+      try run("merge @4 --output @4", in: folder)
+      #expect(try folder.text(of: "4/grades.csv").contains("65.00"))
+      for file in ["plan.json", Fixture.gradeFile] {
+        #expect(try CourseVersion(recordedIn: Data(folder.bytes(of: "4/\(file)")))?.rawValue == 4)
+      }
+    }
+  }
+
+  @Test("a cap is listed for review only if it lowers the mark of a submission from an older version")
+  func listsNewCaps() throws {
+    try withFolders { folder in
+      let notice = "lab 1: capped, but written for version 4"
+      #expect(try run("merge @5 --output @5", in: folder).contains("Needs review:\n  alice_4101_9001_lab1  \(notice)"))
+      #expect(try folder.text(of: "5/index.html").contains(#"<div class="bad">review \#(notice)"#))
+      try folder.write("{ rubric: { safetyCap: 100 } }", to: "s.json")
+      let uncapped = try run("merge @5 --settings @s.json --output @uncapped", in: folder)
+      #expect(!uncapped.contains("review") && uncapped.contains("from an older version of the course lost points"))
+    }
+    var grade = try Fixture.grade(ofVersion: 5)
+    grade.submissionVersion = grade.testsVersion
+    #expect(grade.doubts.isEmpty && grade.labsFailingNewerTests.isEmpty)
   }
 
   @Test("a folder keeps its rules, unless it is merged into a new one with another rubric")

@@ -53,6 +53,28 @@ struct SubmissionVersionTests {
     #expect(LabVersion(of: submission.files(of: Lesson.all[0]), in: Lesson.all[0]) == version)
   }
 
+  @Test("an archive shows its version, and whether it had no rubric", arguments: 2...5)
+  func readsOrigin(version: Int) throws {
+    #expect(
+      try archive(version).origin == SubmissionOrigin(version: .init(rawValue: version), lacksRubric: version != 4))
+  }
+
+  @Test("a repository lacks a rubric only if it is complete, and its settings have none")
+  func readsRepositoryOrigin() throws {
+    try withCheckout(of: ["ann/\(Self.election)"]) { folder throws in
+      func origin(adding path: String, _ text: String = "") throws -> SubmissionOrigin? {
+        try folder.write(text, to: "ann/\(path)")
+        return try Submission(at: folder.url("ann"), of: .own).origin
+      }
+      #expect(try origin(adding: "Package.swift", #"Package(name: "Mine")"#) == nil)
+      #expect(try origin(adding: "Package.swift", #"Package(name: "RaftLabs")"#)?.version == .second)
+      #expect(try origin(adding: "Package.swift", "let courseVersion = 4")?.lacksRubric == false)
+      #expect(try origin(adding: "Tests/LabSuite/Lab.swift")?.lacksRubric == true)
+      #expect(try origin(adding: CourseSettings.file, "{ withholdHints: true }")?.lacksRubric == true)
+      #expect(try origin(adding: CourseSettings.file, "{ rubric: {} }")?.lacksRubric == false)
+    }
+  }
+
   @Test("no current lab or solution is mistaken for an old one", arguments: Lesson.all)
   func recognizesCurrentFiles(lesson: Lesson) throws {
     for folder in [lesson.labFolder, lesson.sourceFolder] {

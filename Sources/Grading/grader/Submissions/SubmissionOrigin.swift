@@ -1,0 +1,51 @@
+import Console
+import Course
+import Foundation
+
+/// The course that a submission claims to come from. Students can edit the claim, so it never changes the rules for one
+/// member of a class.
+struct SubmissionOrigin: Equatable {
+  /// The list of contents that `lab submit` puts into its archives.
+  static let manifest = "submission.json"
+
+  let version: CourseVersion
+  /// Whether the student saw points instead of marks. An archive of version 4 does not record this.
+  let lacksRubric: Bool
+}
+
+extension SubmissionOrigin {
+  private struct Record: Decodable {
+    let course: String?
+    let hasRubric: Bool?
+  }
+
+  /// Reads the outermost record of an archive or a repository; nil if the submission has only lab files.
+  init?(among files: [(path: SubmittedPath, entry: Archive.Entry)]) {
+    func contents(of path: [String]) -> Data? {
+      try? files.first { $0.path.components == path }.map { Data(try $0.entry.contents()) }
+    }
+
+    // A whole repository may contain other records, as test data.
+    let records = [Self.manifest, "Package.swift"]
+      .flatMap { name in files.map(\.path).filter { $0.name == name && !$0.components.contains("Tests") } }
+    guard let path = records.min(by: { $0.components.count < $1.components.count }),
+      let data = contents(of: path.components)
+    else { return nil }
+
+    let text = String(decoding: data, as: UTF8.self)
+    let record = try? JSONDecoder().decode(Record.self, from: data)
+    // Versions 1 and 2 record only the name of the course. `LabVersion` tells them apart.
+    let isCourse = record?.course == "RaftLabs" || text.contains(#"name: "RaftLabs""#)
+    guard let version = CourseVersion(recordedIn: data) ?? CourseVersion(declaredIn: text) ?? (isCourse ? .second : nil)
+    else { return nil }
+
+    var hasRubric = record?.hasRubric
+    // Only in a whole repository does a missing settings file mean anything.
+    if files.contains(where: { $0.path.folder == path.folder + ["Tests", "LabSuite"] }) {
+      let settings = contents(of: path.folder + CourseSettings.file.components(separatedBy: "/")) ?? Data("{}".utf8)
+      let document = try? SettingsValue(parsing: String(decoding: settings, as: UTF8.self))
+      hasRubric = document.map { $0.withoutNulls["rubric"] != nil }
+    }
+    self.init(version: version, lacksRubric: version < .firstWithRubrics || hasRubric == false)
+  }
+}

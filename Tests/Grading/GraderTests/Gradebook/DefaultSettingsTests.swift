@@ -1,0 +1,92 @@
+import Console
+import CourseTestSupport
+import Foundation
+import TestTraits
+import Testing
+
+@testable import Course
+@testable import grader
+
+@Suite("The grader starts from the course's settings", .deadline)
+struct DefaultSettingsTests {
+  private let lessons = [Lesson.all[0]]
+
+  private func withSettings<Value>(
+    course: String = "rubric: { safetyCap: 40 }", file: String? = nil, _ body: (BookOptions, Context) throws -> Value
+  ) throws -> Value {
+    try withCheckout(of: []) { folder in
+      try folder.write("{ \(course) }", to: CourseSettings.file)
+      try folder.write("A/a 100", to: "\(Lesson.all[2].testFolder)/points.txt")
+      var options = BookOptions()
+      if let file {
+        try folder.write("{ \(file) }", to: "s.json")
+        options.settings = folder.url("s.json").path
+      }
+      return try body(options, Context(checkout: folder, terminal: .silent))
+    }
+  }
+
+  private func cap(file: String? = nil, lackingRubric claims: [Bool?] = [nil]) throws -> Int? {
+    let origins = claims.map { $0.map { SubmissionOrigin(version: .current, lacksRubric: $0) } }
+    return try withSettings(file: file) { options, context in
+      try RubricChoice(given: options, inherited: options, in: context).rubric(for: lessons) { origins }?.safetyCap
+    }
+  }
+
+  @Test("a new folder gets the course's rubric, unless the file turns it off")
+  func newFolder() throws {
+    #expect(
+      try [nil, "", "withholdHints: true", "rubric: {}", "rubric: null"].map { try cap(file: $0) } == [
+        40, 40, 40, 40, nil,
+      ])
+  }
+
+  @Test("a class that has no rubric gets one only on request, and one student cannot claim that for a class")
+  func olderClass() throws {
+    #expect(try cap(lackingRubric: [true, true, nil]) == nil)
+    #expect(try cap(file: "withholdHints: true", lackingRubric: [true]) == nil)
+    #expect(try cap(file: #"rubric: "course""#, lackingRubric: [true]) == 40)
+    #expect(try cap(lackingRubric: [true, nil]) == 40)
+  }
+
+  @Test("an existing folder keeps its rubric, or its lack of one", arguments: [3, 4])
+  func existingFolder(version: Int) throws {
+    let plan = try #require(try GradeReports(in: Fixture.url("grades-\(version)")).readPlan())
+    let rubric = try withSettings { try RubricChoice(given: $0, inherited: $0, in: $1).rubric(for: plan) }
+    #expect(rubric == plan.rubric)
+  }
+
+  @Test("the weights of another lab block nothing, even if its tests do not exist yet", arguments: ["A", "Planned"])
+  func otherWeights(suite: String) throws {
+    let plan = try #require(try GradeReports(in: Fixture.url("grades-5")).readPlan())
+    let course = #"rubric: { testWeights: { "3": { \#(suite): 2 } } }"#
+    try withSettings(course: course, file: #"rubric: "course""#) { options, context in
+      let choice = RubricChoice(given: options, inherited: options, in: context)
+      #expect(try choice.rubric(for: plan) == plan.rubric)
+      var shard = plan
+      shard.rubric = try choice.rubric(for: lessons) { [] }
+      #expect(plan.difference(from: shard) == nil)
+      shard.rubric?.testWeights[1] = ["A": 2]
+      #expect(plan.difference(from: shard) == "rubric")
+    }
+  }
+
+  @Test(
+    "the course's gradebook settings apply where they can, and a folder keeps them",
+    arguments: [(nil, 80), ("", 80), ("late: { atMost: 15 }", 85), ("late: null", 100)] as [(String?, Double)])
+  func gradebookSettings(file: String?, result: Double) throws {
+    let course = #"late: { percentPerDay: 10 }, weights: { "1": 1, "2": 3 }, columns: { id: "SID" }"#
+    try withSettings(course: course, file: file) { options, context in
+      var options = options
+      try options.useCourseSettings(isNewFolder: true, in: context)
+      let reports = GradeReports(in: context.checkout.url("grades"))
+      try reports.write(options)
+      try context.checkout.write("{ late: { percentPerDay: 50 } }", to: CourseSettings.file)
+      var later = try BookOptions().inheriting(from: reports, on: .silent)
+      try later.useCourseSettings(isNewFolder: false, in: context)
+      let settings = try GradeSettings(later, labs: [1])
+      try settings.checkWithoutRoster()
+      #expect(settings.result(of: SampleClass.grade("a", 100), daysLate: 2) == result)
+    }
+  }
+}
