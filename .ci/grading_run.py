@@ -88,7 +88,7 @@ class Grader:
     def __init__(self, submissions: Path, output: Path, *options: str) -> None:
         self.output, self.log = output, output.with_suffix(".txt")
         command = [".build/debug/grader", str(submissions), "--output", str(output), *options]
-        command += "--labs 1 --jobs 2 --seed-base 777000 --settings Labs/settings.json".split()
+        command += "--labs 1 --jobs 2 --seed-base 777000".split()
         with self.log.open("w") as log:
             self.process = subprocess.Popen(command, stdout=log, stderr=log)
         resource.prlimit(self.process.pid, resource.RLIMIT_NOFILE, (1024, 1024))

@@ -113,7 +113,7 @@ def main(work: Path) -> None:
     assert marks["untouched"] == 0 and marks["unfinished"] >= 50 * 13 / 16 and marks["open-form"] == 100
     assert marks["placeholder"] == marks["no-placeholder"] and marks["ignores-logs"] == 60
 
-    options = ["--labs", 1, "--seed-base", 1, "--time-limit", 120, "--settings", "Labs/settings.json"]
+    options = ["--labs", 1, "--seed-base", 1, "--time-limit", 120]
     graded = json.loads(lab(COURSE, "grade", archives, *options, "--output", grades, "--format", "json"))
     given = {grade["submission"]: grade["labs"][0]["publicMark"] for grade in graded}
     assert given == marks, f"the grader gave {given}"

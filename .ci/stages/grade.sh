@@ -2,12 +2,15 @@
 # Grades correct, broken and hostile submissions.
 source .ci/common.sh
 
-step "Solutions earn all points, on the course's lessons and on one another"
+echo '{ "rubric": null }' >"$CI_WORK/no-rubric.json"
+grade() { swift run lab grade "$@" --seeds 5 --settings "$CI_WORK/no-rubric.json"; }
+
+step "Without a rubric, solutions earn all points, on the course's lessons and on one another"
 for name in 1-LeaderElection 2-LogReplication; do
   mkdir -p "$CI_WORK/submissions/whole/Labs/$name"
   cp "Sources/$name"/*.swift "$CI_WORK/submissions/whole/Labs/$name"
 done
-swift run lab grade "$CI_WORK/submissions" --labs 1-2 --cumulative --seeds 5 --output "$CI_WORK/grades" 2>&1 |
+grade "$CI_WORK/submissions" --labs 1-2 --cumulative --output "$CI_WORK/grades" 2>&1 |
   tee "$CI_WORK/grading.txt"
 grep '^This system has no' "$CI_WORK/grading.txt" >>"$CI_SKIPPED" || true
 cat "$CI_WORK/grades/grades.csv"
@@ -19,7 +22,7 @@ for lesson in $(seq 9 "$last_lesson"); do
   step "The optional lab $lesson, which has clients and rules of its own, earns all points"
   mkdir -p "$CI_WORK/optional-$lesson/whole/Labs"
   cp -R Sources/"$lesson"-* "$CI_WORK/optional-$lesson/whole/Labs"
-  swift run lab grade "$CI_WORK/optional-$lesson" --labs "$lesson" --seeds 5 --output "$CI_WORK/grades-$lesson"
+  grade "$CI_WORK/optional-$lesson" --labs "$lesson" --output "$CI_WORK/grades-$lesson"
   maximum=$(sed -n 's/^whole,\([0-9]*\),.*,100.00,graded.*/\1/p' "$CI_WORK/grades-$lesson/grades.csv")
   [ -n "$maximum" ] || fail "the solution of lab $lesson did not earn all points"
   grep -qE "^\| Maximum( \| [0-9]+){$((lesson - 1))} \| $maximum \|" Notes/reference/gradebook.md ||

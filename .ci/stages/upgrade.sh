@@ -8,7 +8,7 @@ for release in "${releases[@]}"; do need_release "$release" || skip_stage; done
 install_lab
 course=$PWD
 # Packages share builds only if their folders have the same name.
-mkdir "$CI_WORK"/student-{2,3,4}
+mkdir "$CI_WORK"/student-{2,3}
 handout=$CI_WORK/student-2/package
 
 step "A handout of version 2 with solved labs is updated, and they still pass"
@@ -51,44 +51,35 @@ expect 0 "^Updated .*, with lesson 4" lab handout "$handout" --update
 diff -r -x Labs -x .handout.json -x .replaced "$handout" "$CI_WORK/new"
 (cd "$handout" && expect 0 "passed, 100 of 100 points" lab test 1)
 
+step "Its submissions are graded without a rubric"
+(cd "$handout" && lab submit 1 --output "$CI_WORK/no-rubric.zip")
+expect 0 "66 of 66 points" lab grade "$CI_WORK/no-rubric.zip" --labs 1 --seeds 1 --output "$CI_WORK/grades-3"
+
 step "It gets a rubric only on request"
 lab handout "$handout" --update --labs 4 --settings Labs/settings.json
 (cd "$handout" && expect 0 "Mark: 100 of 100" lab test 1)
 
-step "With version 4, a student solves and submits a lab, and the instructor grades it"
-release=$CI_WORK/fourth/package handout=$CI_WORK/student-4/package
-extract "$fourth" "$release"
-(cd "$release" && swift run lab handout "$handout" --labs 1-3)
-extract "$fourth:Sources/1-LeaderElection" "$handout/Labs/1-LeaderElection"
-echo "Any two majorities overlap." >"$handout/Labs/1-LeaderElection/answers.md"
-(cd "$handout" && expect 0 "Mark: 100 of 100" swift run lab test 1)
-(cd "$handout" && swift run lab submit 1 --output "$CI_WORK/student.zip")
-grade=(grade "$CI_WORK/student.zip" --labs 1 --seeds 1 --seed-base 5 --settings "$release/Labs/settings.json")
-(cd "$release" && swift run lab "${grade[@]}" --output "$CI_WORK/grades-4")
-
-step "That handout is updated, and keeps the student's work, progress and rubric"
-(cd "$handout" && sha256sum Labs/1-*/{*.swift,answers.md} Labs/settings.json .progress.json) >"$CI_WORK/work.sha256"
-expect 0 "^Updated .*, with lesson 4" lab handout "$handout" --update
-if sed -n '/^Kept/,/^$/{/^ /p}' "$CI_WORK/output.txt" | grep -vF Labs/1-LeaderElection/answers.md; then
-  fail "untouched files were taken for edited ones"
-fi
-lab handout "$CI_WORK/new-with-rubric" --labs 1-4 >/dev/null
-diff -r -x Labs -x .handout.json -x .replaced -x .build -x .progress.json "$handout" "$CI_WORK/new-with-rubric"
-cd "$handout"
-sha256sum --check --quiet "$CI_WORK/work.sha256"
-expect 0 "holes are open" swift run lab start 2
-expect 0 "Mark: 100 of 100" swift run lab test 1
-cd "$course"
-
-step "That grade folder opens, and the submission gets the same grade again"
-lab grade merge "$CI_WORK/grades-4" --output "$CI_WORK/merged"
-expect 0 '^student,.*,100\.00,graded' cat "$CI_WORK/merged/grades.csv"
-lab "${grade[@]}" --output "$CI_WORK/regraded"
-for grades in merged regraded; do
-  expect 0 "^No grade has changed" lab grade compare "$CI_WORK/grades-4" "$CI_WORK/$grades"
+for release in "${releases[@]:4}"; do
+  extract "$release" "$CI_WORK/$release/package"
+  for script in .ci/term-upgrade.sh .ci/service-upgrade.sh; do
+    CI_WORK=$CI_WORK/$release bash "$script" "$CI_WORK/$release/package"
+  done
 done
 
-bash .ci/service-upgrade.sh "$release"
+step "A design that only newer tests cap is listed for review, and an older lab shows the cap too"
+cd "$CI_WORK/$fourth/package"
+../lab start 3 --open
+rm Labs/3-Persistence/Open/*.swift
+cp Tests/Grading/OtherDesigns/3-Persistence/*.swift Labs/3-Persistence/Open
+../lab submit 3 --output "$CI_WORK/capped.zip"
+cd "$course"
+expect 0 "capped, but written for version 4" lab grade "$CI_WORK/capped.zip" --labs 3 --seed-base 5 \
+  --output "$CI_WORK/capped"
+shows "60 of 100"
+lab start 3 --open
+rm Labs/3-Persistence/Open/*.swift
+cp "$CI_WORK/$fourth"/package/Labs/3-Persistence/Open/*.swift Labs/3-Persistence/Open
+expect 1 "Mark: 60 of 100" "$CI_WORK/$fourth/lab" test 3
 
 step "A solution of version 1 is graded with that version's tests"
 extract "$first:Sources/LeaderElection" "$CI_WORK/old/Labs/1-LeaderElection"
