@@ -7,7 +7,7 @@ struct LabMaxima {
 
   init(of grades: [SubmissionGrade]) { self.grades = grades }
 
-  var text: String { maxima + olderTests }
+  var text: String { (maxima + olderTests).trimmed }
 
   private var olderTests: String {
     let older = grades.map(\.testsVersion).filter { $0 != .current }

@@ -77,7 +77,13 @@ struct RosterMatcher {
 
   /// Matches all submissions of a class. `assigned` holds the instructor's decisions, by submission name.
   func matches(for entries: [(name: String, author: Attempt)], assigned: [String: String?]) -> [Match] {
-    let decisions = entries.map { assigned[$0.name] ?? assigned[$0.author.student] }
+    let submitted = Set(entries.map(\.name))
+    let decisions = entries.map { name, author -> String?? in
+      // Excluding the submission `jdoe` must leave the other attempts of the student `jdoe`.
+      let excludesOne = assigned[author.student] == .some(nil) && submitted.contains(author.student)
+      if excludesOne, case .students = match(author) { return assigned[name] }
+      return assigned[name] ?? assigned[author.student]
+    }
     let matches = zip(entries, decisions).map { entry, decision in
       decision.map { $0.map { match(name: $0) } ?? .ignored } ?? match(entry.author)
     }

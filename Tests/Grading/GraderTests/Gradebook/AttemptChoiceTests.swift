@@ -39,6 +39,12 @@ struct AttemptChoiceTests {
     #expect(try SampleClass([grade(upload, 100, received: received), grades[1]], roster).marks() == ["100.00"])
   }
 
+  @Test("excluding a file that is named after its student leaves the student's upload", arguments: uploads)
+  func exclusion(upload: String) throws {
+    let grades = [grade(upload, 90, received: 1), grade("jdoe", 80, received: 2)]
+    #expect(try SampleClass(grades, roster, settings: "{ submissions: { jdoe: null } }").marks() == ["90.00"])
+  }
+
   @Test("a learning system's own order needs no review, whichever attempt was graded first")
   func numbered() throws {
     let book = try SampleClass(
