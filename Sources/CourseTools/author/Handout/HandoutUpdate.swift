@@ -63,7 +63,7 @@ struct HandoutUpdate: Encodable {
       ),
       ("The rules have changed; tell your students:", changedRules),
       (
-        "These assigned labs are now marked differently, so marks can fall. Ask your students to test them again:",
+        "These assigned labs may now be marked differently, so marks can fall. Ask students to test them again:",
         markedDifferently.map { "Lab \($0.lesson): \(listed($0.reasons)) changed." }
       ),
     ]
