@@ -60,9 +60,10 @@ lab handout "$handout" --update --labs 4 --settings Labs/settings.json
 (cd "$handout" && expect 0 "Mark: 100 of 100" lab test 1)
 
 for release in "${releases[@]:4}"; do
-  extract "$release" "$CI_WORK/$release/package"
+  folder=$CI_WORK/$release
+  extract "$release" "$folder/package"
   for script in .ci/term-upgrade.sh .ci/service-upgrade.sh; do
-    CI_WORK=$CI_WORK/$release bash "$script" "$CI_WORK/$release/package"
+    CI_WORK=$folder bash "$script" "$folder/package"
   done
 done
 
