@@ -15,6 +15,7 @@ extension GradeSettings {
     let ownLabs = try own.withoutNulls["weights"]?.fields().compactMap { Int($0.key) } ?? []
     weights = weights.filter { (labs + ownLabs).contains($0.key) }
     if options.roster == nil, Self.rosterKeys.allSatisfy({ own[$0] == nil }) { self = withoutRoster }
+    late?.isRequired = options.roster != nil || own["late"] != nil
     try checkWeights(for: labs)
   }
 

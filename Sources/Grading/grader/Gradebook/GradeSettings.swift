@@ -11,6 +11,8 @@ struct GradeSettings: Equatable {
     var atMost = 100.0
     /// The time that is subtracted from the lateness before it is rounded up to days.
     var graceMinutes = 0.0
+    /// Whether a command without lateness data is refused. The course's rule is required only for a roster's marks.
+    var isRequired = true
   }
 
   /// The weight of each lab by its number. Without weights, every point counts the same.

@@ -60,14 +60,18 @@ extension Gradebook {
     }
   }
 
-  /// Refuses a late rule without lateness data. Canvas marks late submissions in its file names, but the absence of a
-  /// marker is evidence only if the class was downloaded from Canvas.
-  private func checkLatenessSource() throws {
-    guard settings.late != nil, roster?.columns.lateness.isEmpty != false, !entries.isEmpty else { return }
+  /// Whether there is a late rule, but no lateness data. Canvas marks late submissions in its file names, but the
+  /// absence of a marker is evidence only if the class was downloaded from Canvas.
+  var lacksLatenessData: Bool {
+    guard settings.late != nil, roster?.columns.lateness.isEmpty != false, !entries.isEmpty else { return false }
     let counted = entries.filter { roster == nil || !$0.students.isEmpty }
     let fromCanvas = counted.filter { $0.author.system == .canvas }
     let isCanvasClass = !fromCanvas.isEmpty && (roster == nil || roster?.columns.layout == .canvas)
-    guard !isCanvasClass, !fromCanvas.contains(where: \.author.isLate) else { return }
+    return !isCanvasClass && !fromCanvas.contains(where: \.author.isLate)
+  }
+
+  private func checkLatenessSource() throws {
+    guard lacksLatenessData, settings.late?.isRequired == true else { return }
     let remedy =
       roster.map { "add a column \"days late\" to \($0.file.name), name one with \"columns\": { \"late\": … }," }
       ?? "pass a --roster with a column \"days late\","

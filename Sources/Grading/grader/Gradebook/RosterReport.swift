@@ -28,7 +28,8 @@ struct RosterReport {
       let ungraded = book.rows.filter { $0.result == nil }.map {
         "\($0.student): \($0.grade?.reviewReason ?? $0.absence)"
       }
-      return paragraphs([list("No result; review these", ungraded), assumed, withoutGrace])
+      let skipped = book.lacksLatenessData ? "The late rule was not applied; it needs a --roster with lateness." : ""
+      return paragraphs([list("No result; review these", ungraded), skipped, assumed, withoutGrace])
     }
     let unmatched = book.entries.compactMap { entry in entry.mismatch.map { "\(entry.name): \($0)" } }
     let teams = book.teamsWithoutMembers.map(\.name)

@@ -49,6 +49,19 @@ struct DefaultSettingsTests {
     #expect(try cap(lackingRubric: [true, nil]) == 40)
   }
 
+  @Test("the course's late rule needs lateness data only to fill in a roster")
+  func lateRule() throws {
+    try SampleFolder.with(["ann": 80]) { folder in
+      var options = BookOptions()
+      options.courseSettings = "{ late: { percentPerDay: 10 } }"
+      try GradeReports(in: folder.files.url("grades")).write(options)
+      #expect(try folder.merge().contains("The late rule was not applied") && folder.column() == ["80.00"])
+      #expect(try folder.merge(roster: "name\nann\n").contains("no lateness data"))
+      try folder.merge(roster: "name,days late\nann,1\n")
+      #expect(try folder.column() == ["72.00"])
+    }
+  }
+
   @Test("an existing folder keeps its rubric, or its lack of one", arguments: [3, 4])
   func existingFolder(version: Int) throws {
     let plan = try #require(try GradeReports(in: Fixture.url("grades-\(version)")).readPlan())
