@@ -14,25 +14,28 @@ LABS_WITH_RAFT_CORE = [1, 2, 4, 5, 7]
 SAFETY_CAP = 60
 
 
-def run(lab: int, switches: str, options: list[str]) -> tuple[int, list[str]]:
-    """Returns the mark, and the tests that found a safety violation."""
+def run(lab: int, switches: str, options: list[str]) -> tuple[int, dict[str, str]]:
+    """Returns the mark, and the category of each failed test."""
     command = ["lab", "test", str(lab), "--format", "json", *options]
     environment = {**os.environ, "OWN_VARIANT": switches, "RAFTLABS_TIME_LIMIT": "120"}
     done = subprocess.run(command, env=environment, capture_output=True, text=True)
     result = json.loads(done.stdout or "{}")
     if not result.get("tests"):
         sys.exit(f"Lab {lab}'s tests did not run:\n{done.stdout}{done.stderr}")
-    return result["mark"], [test["test"] for test in result["tests"] if test.get("category") == "safety"]
+    return result["mark"], {test["test"]: test["category"] for test in result["tests"] if not test["passed"]}
 
 
 def check(lab: int, kind: str, switches: str, remark: str) -> list[str]:
     """Runs a line of variants.txt, and returns what is wrong with its result."""
     # With `--seeds 1`, only the runs that every seed base includes remain.
-    mark, unsafe = run(lab, switches, ["--seeds", "1"] if kind == "unsafe" else [])
+    mark, failures = run(lab, switches, ["--seeds", "1"] if kind == "unsafe" else [])
+    unsafe = [test for test, category in failures.items() if category == "safety"]
     result = f"Lab {lab}, {switches}: {mark}, with {f'a violation in {unsafe[0]}' if unsafe else 'no safety violation'}"
     print(result, flush=True)
     if kind == "unsafe":
         return [] if unsafe and mark <= SAFETY_CAP else [f"{result}. Expected the cap: {remark}."]
+    if kind == "stalls":
+        return [] if failures and not unsafe and mark < 100 else [f"{result}. Expected a progress failure: {remark}."]
     return [] if not unsafe and mark >= int(remark) else [f"{result}. Expected {remark}, because it is safe."]
 
 

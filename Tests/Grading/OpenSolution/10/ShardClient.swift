@@ -9,7 +9,7 @@ public struct ShardClient: ServiceClient {
   var links: [ServerSet: Link] = [:], group: ServerSet?, request = ShardRequest.query
   var queue: [[UInt8]] = [], caller: Int?, sequence = 0
   var maps = DirectoryMaps(), owners: [Int: ServerSet] = [:], candidates: [ServerSet] = []
-  var awaited: Int?, plan = ShardMap(), moves: [Int] = [], down: [ServerSet] = [], timeouts = 0
+  var awaited: Int?, plan = ShardMap(), moves: [Int] = [], down: [ServerSet] = [], timeouts = 0, conflicts = 0
 
   /// Creates a client.
   public init(of directory: ServerSet, _ settings: ServiceSettings = ServiceSettings()) {
@@ -62,7 +62,7 @@ public struct ShardClient: ServiceClient {
   mutating func start() -> [ClientEffect] {
     if store == nil, admin == nil { return end(.refused("invalid command")) }
     if caller == nil { return ask(.register, directory) }
-    (sequence, awaited, candidates) = (sequence + 1, nil, [])
+    (sequence, awaited, candidates, conflicts) = (sequence + 1, nil, [], 0)
     if let store, let owner = owners[store.shard] { return ask(store.request(as: callID), owner) }
     return ask(.query, directory)
   }
@@ -109,6 +109,9 @@ public struct ShardClient: ServiceClient {
     case (.get, _), (.write, _): return route()
     case (.status, nil): return timeouts < 8 ? ask(.status, servers) : end(.refused("a group does not respond"))
     case (.status, _): return probe()
+    case (.begin, .conflict?) where bug("moverGivesUp"):
+      conflicts += 1
+      return conflicts < 3 ? ask(.query, directory) : end(.refused("too many conflicts"))
     case (.begin, _), (.finish, _):
       if case .version(let version)? = reply { awaited = version }
       return ask(.query, directory)

@@ -195,6 +195,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
       .required
     leases.append(Lease(timer: name, first: first, acks: [id]))
     let length = settings.election.minimumTimeout * (100 - (bug("noDrift") ? 0 : settings.reads.clockDrift)) / 100
+    if bug("leaseArmedLast") { return out + [.arm(name, length...length)] }
     return [.arm(name, length...length)] + out
   }
 

@@ -17,7 +17,7 @@ extension Raft {
       (peers, peerIDs, counters, holdCompaction) = ([:], [], [:], 0)
       if !bug("stagingSurvivesStepDown") { staging = nil }
       (owesOutcome, target, active, wasActive) = (false, nil, [], [])
-      armElection()
+      if !alt("leaderKeepsElectionTimer") { armElection() }
     }
     role = .follower(of: nil)
   }
@@ -25,10 +25,10 @@ extension Raft {
   mutating func campaign(transfer: Bool = false) {
     enter(term.next)
     vote = id
-    role = .candidate(votes: [])
-    count(id)
+    role = .candidate(votes: [id])
+    if !alt("noSoleServer") { count(id) }
+    if !isLeader || alt("leaderKeepsElectionTimer") { armElection() }
     if isLeader { return }
-    armElection()
     let request = RequestVote(term: term, last: last)
     for peer in configuration.voters where peer != id {
       send(transfer ? .requestVoteInTransfer(request) : .requestVote(request), peer)
@@ -40,6 +40,7 @@ extension Raft {
     if bug("emptyLogVotes"), entries.isEmpty { mine = LogPosition(term: .zero, index: lastIndex) }
     var fresh = request.last >= mine || (transfer && bug("transferSkipsLog"))
     if bug("longerLogWins"), request.last.index > mine.index { fresh = true }
+    if alt("repeatsVote"), vote == sender { fresh = true }
     let free = vote == nil || vote == sender || (transfer && bug("transferVotesTwice") && vote != id)
     let granted = request.term == term && free && fresh
     if granted {
@@ -60,7 +61,7 @@ extension Raft {
     if bug("outsiderCountsOwnVote"), groups.count == 1, 2 * votes.count > groups[0].count { groups = [votes] }
     guard quorum(votes, groups) else { return }
     role = .leader
-    out.append(.disarm(.election))
+    if !alt("leaderKeepsElectionTimer") { out.append(.disarm(.election)) }
     if level >= 7 { arm(Self.quorumCheck, settings.election.timeout.upperBound) }
     syncPeers()
     if level == 1 || alt("noNoop") { return beat() }

@@ -5,7 +5,11 @@ extension Raft {
     guard leaderTerm == term, !isLeader else { return false }
     if bug("followClearsVote") { vote = nil }
     if alt("voteForLeader"), vote == nil { vote = leader }
-    (role, preGrants, contested, followedThisTerm) = (.follower(of: leader), nil, false, level >= 7)
+    switch role {
+    case .candidate where alt("staysCandidate"): break
+    default: role = .follower(of: leader)
+    }
+    (preGrants, contested, followedThisTerm) = (nil, false, level >= 7)
     armElection()
     if level >= 5 {
       if !(heard && bug("stickinessNotRenewed")) { arm(Self.stickiness, settings.election.minimumTimeout) }
@@ -73,6 +77,10 @@ extension Raft {
     entries = keeps ? Array(entries[(slot(end.index) + 1)...]) : []
     confs.removeAll { $0.index <= end.index || !(keeps || bug("installKeepsConfs")) }
     snapshot = Snapshot(request.snapshot, data: download.required.data)
+    if bug("relaysWrongTerm") {
+      let wrong = LogPosition(term: Term(end.term.number + 100), index: end.index)
+      relayed = Snapshot(.init(last: wrong, configuration: baseConfiguration), data: download.required.data)
+    }
     (download, commit, sinceSnapshot) = (nil, end.index, 0)
     out.append(.restore(snapshot.required))
     return .installed(through: end.index)
@@ -80,7 +88,7 @@ extension Raft {
 
   mutating func compact(_ index: Index, _ data: [UInt8]) -> Compaction {
     if index <= base.index { return .outdated(by: base) }
-    if index > commit { return .beyondCommitted(commit) }
+    if index > (alt("trustsHost") ? lastIndex : commit) { return .beyondCommitted(commit) }
     if data.count > Compaction.maxSnapshotSize { return .tooLarge }
     if holdCompaction > 0, entries.reduce(0, { $0 + $1.size }) < settings.snapshots.maxLogSize { return .postponed }
     let metadata = SnapshotMetadata(
@@ -88,6 +96,7 @@ extension Raft {
     entries.removeFirst(slot(index) + 1)
     confs.removeAll { $0.index <= index }
     snapshot = Snapshot(metadata, data: data)
+    relayed = nil
     return .done(through: base)
   }
 }

@@ -82,7 +82,7 @@ extension Raft {
     var p = peers[peer].required
     if p.next <= base.index {
       guard p.upload == nil else { return }
-      peers[peer].required.upload = Upload(snapshot: snapshot.required, number: counter(peer))
+      peers[peer].required.upload = Upload(snapshot: relayed ?? snapshot.required, number: counter(peer))
       return sendChunk(peer)
     }
     p.upload = nil
@@ -161,6 +161,7 @@ extension Raft {
   }
 
   mutating func replied(_ peer: ServerID) {
+    if alt("noSoleServer") { advanceCommit() }
     if level >= 7 { active.insert(peer) }
     if peer == target, peers[peer].required.match == lastIndex { send(.timeoutNow(.init(term: term)), peer) }
   }
@@ -187,8 +188,9 @@ extension Raft {
   var isChanging: Bool { staging != nil || configuration.isJoint || configurationIndex > commit }
 
   mutating func lead() {
-    advanceCommit()
-    while level >= 5, stepChange() { advanceCommit() }
+    repeat {
+      if !alt("noSoleServer") { advanceCommit() }
+    } while level >= 5 && stepChange()
     if level >= 5 { syncPeers() }
     for peer in peerIDs { pump(peer) }
     guard level >= 5, isSettled, !isChanging, !configuration.voters.contains(id) else { return }

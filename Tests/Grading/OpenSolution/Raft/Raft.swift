@@ -25,6 +25,7 @@ struct Raft: Hashable, Sendable {
   var heard = false
   var download: Download?
   var sinceSnapshot = 0
+  var relayed: Snapshot?
   var preRound: UInt64 = 0, preGrants: ServerSet?, contested = false, followedThisTerm = false
   var preGranted: [ServerID: Term] = [:]
   // Leader state.
@@ -45,7 +46,7 @@ struct Raft: Hashable, Sendable {
     commit = base.index
     if let snapshot { out.append(.restore(snapshot)) }
     for (offset, entry) in entries.enumerated() { note(entry, at: base.index.advanced(by: offset + 1)) }
-    if quorum([id]) { campaign() } else { armElection() }
+    if quorum([id]), !alt("noSoleServer") { campaign() } else { armElection() }
   }
 
   // MARK: Log
@@ -188,6 +189,7 @@ struct Raft: Hashable, Sendable {
       for peer in configuration.voters where peer != id {
         send(.preVote(PreVote(term: term.next, number: RequestNumber(preRound), last: last)), peer)
       }
+    case .election where alt("leaderKeepsElectionTimer"): armElection()
     case .heartbeat where isLeader: beat()
     case Self.stickiness: heard = false
     case Self.quorumCheck where isLeader && level >= 7:
