@@ -26,6 +26,8 @@ package struct Diagnosis: Codable, Equatable, Sendable {
 
   /// What the violated rule requires.
   package var meaning = ""
+  /// What a safety violation can lead to.
+  package var harm: String?
   package var advice = ""
   package var drawing: String?
   /// The servers' final logs, if they are relevant.

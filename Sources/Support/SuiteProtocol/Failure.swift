@@ -5,6 +5,15 @@ package struct Failure: Codable, Equatable, Sendable {
     case safety, progress, convention
   }
 
+  /// Why a test cannot tell whether the student's code is safe.
+  package enum Inconclusive: String, Codable, Sendable {
+    /// The run was unsafe, but the placeholder of an open hole may be the cause.
+    case hole
+    /// The code trapped, exited, or exceeded a limit.
+    case crash
+    case notRun
+  }
+
   /// The `property` of a test that broke no invariant, but reached an open hole.
   package static let unjudged = "Not judged yet"
   /// The `property` of a failed `#expect` or `#require` in a student's own test.
@@ -32,11 +41,15 @@ package struct Failure: Codable, Equatable, Sendable {
   package var check: String?
   /// What the failed check covers, if the test's title does not describe it.
   package var title: String?
+  package var inconclusive: Inconclusive?
+  /// If the test wrote a message of an unsafe run, this says which correct peer would send it.
+  package var scriptedPeer: String?
   /// The parts of the report. They are passed in the event stream, but are not part of this type's encoding.
   package var diagnosis: Diagnosis?
 
   private enum CodingKeys: CodingKey {
     case run, failing, played, property, section, category, holes, headline, report, recording, events, check, title
+    case inconclusive, scriptedPeer
   }
 
   package init(

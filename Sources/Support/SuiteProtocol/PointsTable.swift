@@ -9,6 +9,8 @@ package struct PointsTable: Sendable {
     case baseline
     /// The test calls the student's code directly, although it applies to both forms.
     case direct
+    /// The test's input never occurs in a working cluster, so a crash is a safe way to handle it.
+    case robustness
     /// The test is in a `Parts` folder.
     case component
     /// The test is in a `Hidden` folder, which students do not receive.
@@ -29,7 +31,7 @@ package struct PointsTable: Sendable {
     for (index, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
       let words = line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).map(String.init)
       guard let test = words.first else { continue }
-      let own = [Trait.baseline, .direct].filter { words.dropFirst(2).contains($0.rawValue) }
+      let own = [Trait.baseline, .direct, .robustness].filter { words.dropFirst(2).contains($0.rawValue) }
       guard words.count == 2 + own.count, test.contains("/"), let worth = UInt16(words[1]) else {
         throw SuiteError(
           description: "\(path):\(index + 1): expected a test and its points, such as `Votes/late 2`, not `\(line)`")

@@ -2,7 +2,7 @@ import Console
 
 /// The parameters from which `Mark` computes a lab's mark. `lab` and the grader read them from the same settings.
 package struct Rubric: Codable, Equatable, Sendable {
-  /// The highest mark of a lab with a safety violation.
+  /// The highest mark of a lab that the tests have not shown to be safe.
   package var safetyCap = 60
   /// The most that all broken conventions together can cost.
   package var maxConventionCost = 15
@@ -79,7 +79,7 @@ extension Rubric {
 
   /// Refuses a misspelled name, which would have no effect, and weights that leave nothing to earn.
   private func checkWeights(_ names: [String], of lesson: Lesson, against table: PointsTable) throws(Unreadable) {
-    let tests = table.markedTests { _ in nil }
+    let tests = table.markedTests(with: [TestResult]())
     for name in names where Set(table.chosen(by: name)).isDisjoint(with: table.names) {
       let meant = table.nearest(to: name).flatMap { $0 == name ? nil : "; did you mean \($0)?" } ?? ""
       throw Unreadable("lab \(lesson.number) has no graded test or suite named \(name.quoted)\(meant)")

@@ -2,6 +2,8 @@
 package struct Closeness: Comparable {
   /// The failed check concerns safety.
   var isUnsafe = false
+  /// The test wrote a message of the unsafe run. A run of only the student's servers is more convincing.
+  var hasScriptedPeer = false
   /// The test hung, or was skipped after a hang. Another test may identify the violated rule.
   var isEndless = false
   /// The run was too slow or too expensive. Many bugs have that symptom, whereas a violated rule identifies a cause.
@@ -13,7 +15,7 @@ package struct Closeness: Comparable {
   var events = 0
   let servers: Int
 
-  private var drawbacks: [Bool] { [!isUnsafe, isEndless, isSymptom, isRare, isRandom] }
+  private var drawbacks: [Bool] { [!isUnsafe, hasScriptedPeer, isEndless, isSymptom, isRare, isRandom] }
   private var ranks: [Int] { drawbacks.map { $0 ? 1 : 0 } + [events, servers] }
 
   /// Whether two failures differ at most in the size of their runs.
@@ -30,7 +32,8 @@ extension Failure {
 
   var closeness: Closeness {
     Closeness(
-      isUnsafe: category == .safety, isEndless: played == 0, isSymptom: run != nil && Self.symptoms.contains(property),
+      isUnsafe: category == .safety || inconclusive == .hole, hasScriptedPeer: scriptedPeer != nil,
+      isEndless: played == 0, isSymptom: run != nil && Self.symptoms.contains(property),
       isRare: failing < played, isRandom: played > 1,
       events: events, servers: run?.servers ?? 0)
   }

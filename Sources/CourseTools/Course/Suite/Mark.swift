@@ -11,9 +11,20 @@ package struct Mark: Equatable, Sendable {
     package let traits: [PointsTable.Trait]
     /// The category of its most severe violation; nil if there was none.
     package let violation: Failure.Category?
+    let inconclusive: Failure.Inconclusive?
+    /// The open holes that made it inconclusive.
+    let holes: [String]
 
-    package init(_ name: String, points: Int, traits: [PointsTable.Trait], violation: Failure.Category?) {
-      (self.name, self.points, self.traits, self.violation) = (name, points, traits, violation)
+    package init(
+      _ name: String, points: Int, traits: [PointsTable.Trait], violation: Failure.Category?,
+      inconclusive: Failure.Inconclusive? = nil, holes: [String] = []
+    ) {
+      self.name = name
+      self.points = points
+      self.traits = traits
+      self.violation = violation
+      self.inconclusive = traits.contains(.robustness) ? nil : inconclusive
+      self.holes = holes
     }
   }
 
@@ -25,9 +36,13 @@ package struct Mark: Equatable, Sendable {
     (self.tests, self.lab, self.rubric) = (tests.filter { rubric.counts($0, inLab: lab) }, lab, rubric)
   }
 
-  package var value: Int { unsafeTest == nil ? uncapped : min(uncapped, rubric.safetyCap) }
+  /// A mark above the cap requires every test to conclude that the code is safe.
+  package var value: Int {
+    let isShownSafe = tests.allSatisfy { $0.violation != .safety && $0.inconclusive == nil }
+    return isShownSafe ? uncapped : min(uncapped, rubric.safetyCap)
+  }
 
-  /// Whether a safety violation lowered the mark to the cap.
+  /// Whether the cap lowered the mark.
   package var isCapped: Bool { value < uncapped }
 
   /// The mark that the student sees, who does not have the hidden tests.
@@ -35,12 +50,21 @@ package struct Mark: Equatable, Sendable {
     Mark(of: tests.filter { !$0.traits.contains(.hidden) }, inLab: lab, by: rubric)
   }
 
-  /// The sentence that explains the cap; nil if no test found a safety violation.
+  /// The sentence that explains the cap. An inconclusive test is mentioned only if it lowers the mark.
   package var capNotice: String? {
-    unsafeTest.map { "A safety violation (\($0.name)) caps the mark at \(rubric.safetyCap)." }
+    let cap = rubric.safetyCap
+    if let test = tests.first(where: { $0.violation == .safety }) {
+      return "A safety violation (\(test.name)) caps the mark at \(cap)."
+    }
+    guard isCapped else { return nil }
+    if let test = tests.first(where: { $0.inconclusive == .crash }) {
+      return "A crash or a hang (\(test.name)) caps the mark at \(cap)."
+    }
+    if let holes = tests.filter({ $0.inconclusive == .hole }).map(\.holes).min(by: { $0.count < $1.count }) {
+      return "The mark is limited to \(cap) by unfilled \(holes.count == 1 ? "hole" : "holes") \(listed(holes))."
+    }
+    return "The mark is limited to \(cap), because not all tests have run."
   }
-
-  private var unsafeTest: Test? { tests.first { $0.violation == .safety } }
 
   /// The tests that broke only a convention cost their share of 100, up to a limit. The others divide the rest.
   private var uncapped: Int {
@@ -62,37 +86,4 @@ package struct Mark: Equatable, Sendable {
   }
 
   private func weight(of tests: [Test]) -> Double { tests.reduce(0) { $0 + rubric.weight(of: $1, inLab: lab) } }
-}
-
-extension PointsTable {
-  /// The graded tests, each with the violation that the closure returns for its name.
-  package func markedTests(_ violation: (String) -> Failure.Category?) -> [Mark.Test] {
-    names.map { Mark.Test($0, points: points[$0] ?? 0, traits: traits[$0] ?? [], violation: violation($0)) }
-  }
-
-  /// The graded tests with their results. A test that has no result counts as failed.
-  package func markedTests(with results: [some MarkedResult]) -> [Mark.Test] {
-    // A test that was written for version 2 states its points itself.
-    let unlisted = results.filter { points[$0.test] == nil }
-    return markedTests { name in results.first { $0.test == name }.map(\.violation) ?? .some(.progress) }
-      + unlisted.map { Mark.Test($0.test, points: $0.points, traits: [], violation: $0.violation) }
-  }
-}
-
-/// A test's result, either fresh or stored.
-package protocol MarkedResult {
-  var test: String { get }
-  var points: Int { get }
-  /// The category of the most severe violation. Reaching an open hole is not one, because only behavior is marked.
-  var violation: Failure.Category? { get }
-}
-
-extension TestResult: MarkedResult {
-  package var violation: Failure.Category? { violations.first }
-
-  /// The categories of its violations, the most severe first.
-  package var violations: [Failure.Category] {
-    let found = failures.filter { !$0.isUnjudged }.map { $0.category ?? .progress } + (death == nil ? [] : [.progress])
-    return Failure.Category.allCases.filter(found.contains)
-  }
 }

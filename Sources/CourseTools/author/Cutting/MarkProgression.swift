@@ -1,10 +1,14 @@
 import Console
 
-/// A lab's marks as its holes are filled in order. They must reward each correct step.
+/// A lab's marks as its holes are filled in order. They must reward each correct step, and no crash.
 struct MarkProgression {
   let holes: [String]
   /// The mark of the untouched lab, followed by the mark after each hole.
   let marks: [Int]
+  /// For each hole, the mark if the earlier ones are filled and this one traps.
+  let marksWithTrap: [Int]
+  /// The tests that crash or report a safety violation although the filled holes are correct.
+  var accusingTests: Set<String> = []
 
   /// Filling the first k of n holes must earn at least k/n of this mark.
   private static let partialCredit = 50
@@ -14,13 +18,16 @@ struct MarkProgression {
       marks[0] == 0 ? [] : ["the untouched lab earns \(marks[0]); label the tests that it passes as `baseline`"]
     for (count, hole) in zip(1..., holes) {
       let minimum = (Self.partialCredit * count + holes.count - 1) / holes.count
+      if marksWithTrap[count - 1] > marks[count - 1] {
+        faults.append("a trap in hole \(hole) raises the mark from \(marks[count - 1]) to \(marksWithTrap[count - 1])")
+      }
       if marks[count] < marks[count - 1] {
         faults.append("filling hole \(hole) lowers the mark from \(marks[count - 1]) to \(marks[count])")
       } else if marks[count] < minimum {
         faults.append("the holes up to \(hole) earn \(marks[count]), but should earn at least \(minimum)")
       }
     }
-    return faults
+    return faults + accusingTests.sorted().map { "\($0) reports a crash or a safety violation in correct code" }
   }
 
   var text: String {

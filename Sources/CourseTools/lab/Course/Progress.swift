@@ -19,6 +19,8 @@ struct Progress: Codable, Equatable {
     var suite: UInt32?
     /// The categories of its violations, the most severe first. Nil before version 4.
     var violations: [Failure.Category]?
+    var inconclusive: Failure.Inconclusive?
+    var limitingHoles: [String]?
 
     var violation: Failure.Category? { (violations ?? (passed ? [] : [.progress])).first }
   }
@@ -68,7 +70,7 @@ extension Progress {
       Test(
         test: $0.test, points: $0.points, passed: $0.passed,
         run: $0.passed ? nil : $0.shownFailure?.run ?? $0.lastRun, source: source, files: files, suite: suite,
-        violations: $0.violations)
+        violations: $0.violations, inconclusive: $0.inconclusive, limitingHoles: $0.limitingHoles)
     }
     let old = areAll ? [] : tests(of: lesson)
     let kept = old.map { test in new.first { $0.test == test.test } ?? test }

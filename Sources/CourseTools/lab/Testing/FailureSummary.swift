@@ -34,6 +34,7 @@ struct FailureSummary {
       .text(wrapped(diagnosis.meaning), .meaning),
       .text(failure.check.map { "Check: \($0)" } ?? ""), .text(caller.map { "Test:  \($0)" } ?? "", .advice),
       .blank, .text(wrapped(failure.headline)), .text(wrapped(sizes), .extras),
+      .text(wrapped(diagnosis.harm ?? ""), .harm), .text(wrapped(failure.scriptedPeer ?? ""), .harm),
       .text(diagnosis.drawing ?? "", .drawing), .blank,
       events.map { .events($0.text(limit:)) } ?? .text(""),
       .text(Self.block("Logs (one term per entry; | follows the commit index):", diagnosis.logs), .logs), printed,

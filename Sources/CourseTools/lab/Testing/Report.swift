@@ -64,11 +64,7 @@ struct Report {
     return grade.mark.map { ". Mark: \($0.value) of 100 points." } ?? "."
   }
 
-  /// A violation that an open hole explains is mentioned only if it lowers the mark.
-  private var capNotice: String? {
-    guard grade.mark?.isCapped == true || grade.openHoles.isEmpty else { return nil }
-    return grade.mark?.capNotice?.wrapped(to: terminal.reportColumns)
-  }
+  private var capNotice: String? { grade.mark?.capNotice?.wrapped(to: terminal.reportColumns) }
 
   // MARK: The table
 

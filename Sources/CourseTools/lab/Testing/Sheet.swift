@@ -4,7 +4,7 @@ import Console
 struct Sheet {
   /// The optional parts, in the order in which they are given up.
   enum Part: CaseIterable {
-    case logs, meaning, suites, extras, spacing, advice, drawing, events, printed
+    case logs, meaning, suites, extras, spacing, advice, drawing, harm, events, printed
   }
 
   enum Element {
@@ -25,7 +25,7 @@ struct Sheet {
     case .logs, .meaning: 8
     case .suites, .extras: 4
     case .spacing: 2
-    case .advice, .drawing, .events, .printed: 0
+    case .advice, .drawing, .harm, .events, .printed: 0
     }
   }
 

@@ -81,7 +81,7 @@ extension TestGrade {
   private init(notRun test: TestResult, isReported: Bool, in reference: ReferenceResults) {
     self.init(
       test: test.test, title: test.title, section: test.section, passed: false, of: test.points, seeds: 0, seconds: 0,
-      isReported: isReported, traits: reference.traits[test.test] ?? [])
+      isReported: isReported, traits: reference.traits[test.test] ?? [], inconclusive: .notRun)
   }
 
   /// The grade of a test that ran. Its points come from the reference results, not from the submission's.
@@ -92,11 +92,14 @@ extension TestGrade {
       seconds: result.seconds, isReported: test.isReported, traits: test.traits)
     guard !passed else { return }
     category = result.category ?? .progress
+    inconclusive = result.passed ? .notRun : result.inconclusive
+    scriptedPeer = result.shownFailure?.scriptedPeer?.cut(to: 500)
     headline = (result.death.map { "the run \($0.words)" } ?? result.headline ?? Self.incomplete).cut(to: 500)
     report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).cut(to: 20_000) }
     failedRuns = result.failures.compactMap(\.run) + (result.death == nil ? [] : result.lastRun.map { [$0] } ?? [])
     rule = (result.death?.property ?? result.shownFailure?.property)?.cut(to: 100)
-    holes = result.shownFailure?.holes.prefix(100).map { $0.cut(to: 10) } ?? []
+    let reached = inconclusive == .hole && category != .safety ? result.limitingHoles : result.shownFailure?.holes
+    holes = reached?.prefix(100).map { $0.cut(to: 10) } ?? []
     guard !traits.contains(.hidden) else { return }
     replay = result.failingRun?.replayCommand(
       lesson: exam.lesson.number, test: test.test, sourceOption: exam.source.option)

@@ -16,7 +16,9 @@ extension LabGrade {
   var mark: Mark? {
     guard let rubric else { return nil }
     let tests = tests.map {
-      Mark.Test($0.test, points: $0.of, traits: $0.traits, violation: $0.passed ? nil : $0.category ?? .progress)
+      Mark.Test(
+        $0.test, points: $0.of, traits: $0.traits, violation: $0.passed ? nil : $0.category ?? .progress,
+        inconclusive: $0.inconclusive, holes: $0.holes)
     }
     return Mark(of: tests, inLab: lesson, by: rubric)
   }

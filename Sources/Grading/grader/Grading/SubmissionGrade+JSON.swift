@@ -125,7 +125,7 @@ extension LabGrade.State: Codable {
 extension TestGrade {
   private enum Key: String, CodingKey {
     case test, title, section, passed, points, of, seeds, seconds, isReported, headline, report, failedRuns, replay
-    case category, rule, holes, traits
+    case category, rule, holes, traits, inconclusive, scriptedPeer
   }
 
   func encode(to encoder: any Encoder) throws {
@@ -147,6 +147,8 @@ extension TestGrade {
     try fields.encodeIfPresent(rule, forKey: .rule)
     if !holes.isEmpty { try fields.encode(holes, forKey: .holes) }
     if !traits.isEmpty { try fields.encode(traits, forKey: .traits) }
+    try fields.encodeIfPresent(inconclusive, forKey: .inconclusive)
+    try fields.encodeIfPresent(scriptedPeer, forKey: .scriptedPeer)
   }
 
   init(from decoder: any Decoder) throws {
@@ -165,6 +167,8 @@ extension TestGrade {
       category: try fields.decodeIfPresent(Failure.Category.self, forKey: .category),
       rule: try fields.decodeIfPresent(String.self, forKey: .rule),
       holes: try fields.decodeIfPresent([String].self, forKey: .holes) ?? [],
-      traits: try fields.decodeIfPresent([PointsTable.Trait].self, forKey: .traits) ?? [])
+      traits: try fields.decodeIfPresent([PointsTable.Trait].self, forKey: .traits) ?? [],
+      inconclusive: try fields.decodeIfPresent(Failure.Inconclusive.self, forKey: .inconclusive),
+      scriptedPeer: try fields.decodeIfPresent(String.self, forKey: .scriptedPeer))
   }
 }

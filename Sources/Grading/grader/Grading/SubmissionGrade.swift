@@ -125,6 +125,10 @@ struct TestGrade: Codable, Equatable {
   /// The open holes that the reported failure reached.
   var holes: [String] = []
   var traits: [PointsTable.Trait] = []
+  /// Grades before version 5 do not record it, and so keep their marks.
+  var inconclusive: Failure.Inconclusive?
+  /// See `Failure.scriptedPeer`.
+  var scriptedPeer: String?
 
   var points: Int { passed ? of : 0 }
 }

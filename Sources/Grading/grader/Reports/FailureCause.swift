@@ -14,9 +14,10 @@ struct FailureCause {
     return "\(example.rule ?? example.test) (\(details.joined(separator: ", ")))"
   }
 
-  /// Severe causes come first, and then those that fail many tests.
-  fileprivate var rank: (Int, Int, String) {
-    (Failure.Category.allCases.firstIndex { $0 == example.category } ?? 0, -tests.count, example.test)
+  /// Severe causes come first, then those that need only the student's servers, and then those that fail many tests.
+  fileprivate var rank: (Int, Int, Int, String) {
+    let severity = Failure.Category.allCases.firstIndex { $0 == example.category } ?? 0
+    return (severity, example.peerRank, -tests.count, example.test)
   }
 }
 
@@ -26,23 +27,22 @@ extension LabGrade {
   /// The tests that the rubric has not withdrawn.
   var activeTests: [TestGrade] { tests.filter { !isWithdrawn($0) } }
 
-  /// The failed tests that an unfilled hole explains. A violation that caps the mark is always reported in full.
-  var blockedTests: [TestGrade] {
-    let isCapped = mark?.isCapped == true
-    return activeTests.filter { !$0.passed && !$0.holes.isEmpty && !(isCapped && $0.category == .safety) }
-  }
+  /// The failed tests that an unfilled hole explains. A placeholder never crashes.
+  var blockedTests: [TestGrade] { activeTests.filter { !$0.passed && !$0.holes.isEmpty && $0.inconclusive != .crash } }
 
   /// The distinct causes of the other failures.
   var causes: [FailureCause] {
     let blocked = Set(blockedTests.map(\.test))
     let failed = activeTests.filter { !$0.passed && $0.wasRun && !blocked.contains($0.test) }
-      .sorted { $0.effort < $1.effort }
+      .sorted { ($0.peerRank, $0.effort) < ($1.peerRank, $1.effort) }
     return Dictionary(grouping: failed) { [$0.rule ?? $0.test, $0.category?.rawValue] }
       .values.map(FailureCause.init).sorted { $0.rank < $1.rank }
   }
 }
 
 extension TestGrade {
+  fileprivate var peerRank: Int { scriptedPeer == nil ? 0 : 1 }
+
   /// How hard the failure is to debug. A simulation with no seeds was skipped after a hang, and shows nothing.
   fileprivate var effort: Int { seeds == 0 && failedRuns.contains(where: \.isSimulated) ? .max : seeds }
 }

@@ -30,6 +30,17 @@ struct LabStepTests {
     "the mark starts at 0, never falls, and gives partial credit",
     arguments: [([0, 17, 34, 100], 0), ([1, 17, 34, 100], 1), ([0, 16, 34, 100], 1), ([0, 70, 60, 100], 1)])
   func progression(marks: [Int], faults: Int) {
-    #expect(MarkProgression(holes: ["1.1", "1.2", "1.3"], marks: marks).faults.count == faults)
+    #expect(
+      MarkProgression(holes: ["1.1", "1.2", "1.3"], marks: marks, marksWithTrap: [0, 0, 0]).faults.count == faults)
+  }
+
+  @Test("a trap must not raise the mark, and correct code must not be accused")
+  func unfairVerdicts() {
+    let marks = MarkProgression(
+      holes: ["3.1", "3.2"], marks: [0, 60, 100], marksWithTrap: [0, 92], accusingTests: ["A/a"])
+    #expect(
+      marks.faults == [
+        "a trap in hole 3.2 raises the mark from 60 to 92", "A/a reports a crash or a safety violation in correct code",
+      ])
   }
 }

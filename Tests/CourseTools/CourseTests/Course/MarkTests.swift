@@ -42,6 +42,21 @@ struct MarkTests {
     #expect(hidden.value == 60 && hidden.withoutHiddenTests.value == 100)
   }
 
+  @Test("an inconclusive test caps the mark too, unless its input is invalid or it is withdrawn")
+  func inconclusive() throws {
+    func failed(_ reason: Failure.Inconclusive, _ traits: PointsTable.Trait...) -> Mark.Test {
+      Mark.Test("Votes/late", points: 1, traits: traits, violation: .progress, inconclusive: reason, holes: ["1.9"])
+    }
+    for reason in [Failure.Inconclusive.hole, .crash, .notRun] {
+      #expect(try mark(test(99), failed(reason)).value == 60)
+      #expect(try mark(test(1), failed(reason)).capNotice == nil)
+    }
+    #expect(try mark(test(99), failed(.hole), failed(.crash)).capNotice?.contains("crash") == true)
+    #expect(try mark(test(99), failed(.crash), test(1, .safety)).capNotice?.contains("safety violation") == true)
+    #expect(try mark(test(99), failed(.crash, .robustness)).value == 99)
+    #expect(try mark(test(99), failed(.crash), by: #"testWeights: { "1": { "Votes/late": 0 } }"#).value == 100)
+  }
+
   @Test("a test of the suite Safety triggers the cap, and otherwise neither earns nor costs anything")
   func safetySuite() throws {
     func safety(_ violation: Failure.Category?, _ traits: PointsTable.Trait...) -> Mark.Test {
@@ -95,12 +110,21 @@ struct MarkTests {
     #expect(try settings("{ rubric: { testWeights: {} } }").rubric?.testWeights == [:])
   }
 
-  @Test("the report and the receipt show one mark, which ignores placeholders, and explain the cap")
-  func shown() throws {
+  @Test(
+    "the report and the receipt show one mark, which ignores harmless placeholders, and explain the cap",
+    arguments: [
+      (nil, "A safety violation (A/b) caps the mark at 60."), (.crash, "A crash or a hang (A/b) caps the mark at 60."),
+      (.hole, "The mark is limited to 60 by unfilled hole 1.2."),
+    ] as [(Failure.Inconclusive?, String)])
+  func shown(reason: Failure.Inconclusive?, notice: String) throws {
     let lesson = Lesson.all[0]
-    let results = [("A/a", 90, Failure.unjudged), ("A/b", 10, "Votes")].map { name, points, rule in
-      let failure = Failure(property: rule, section: "", category: .safety, holes: ["1.1"], headline: "", report: "")
-      return TestResult(test: name, title: "", points: points, section: "", failures: [failure])
+    let harmless = Failure(property: Failure.unjudged, section: "", holes: ["1.1"], headline: "", report: "")
+    var failure = Failure(
+      property: "Votes", section: "", category: reason == nil ? .safety : .progress,
+      holes: reason == .hole ? ["1.2"] : [], headline: "", report: "")
+    failure.inconclusive = reason
+    let results = [("A/a", 90, harmless), ("A/b", 10, failure)].map { name, points, failure in
+      TestResult(test: name, title: "", points: points, section: "", failures: [failure])
     }
     try withCheckout(of: ["\(lesson.labFolder)/A.swift"]) { checkout in
       try checkout.write("A/a 90\nA/b 10\n", to: "\(lesson.testFolder)/points.txt")
@@ -117,7 +141,7 @@ struct MarkTests {
       _ = try SubmitCommand(lessons: [lesson]).run(in: Context(checkout: checkout, terminal: printed.terminal))
       for text in [printed.results, Report(grade: grade, terminal: printed.terminal).total] {
         #expect(text.matches(of: /\d+ of 100/).map(\.0) == ["60 of 100"])
-        #expect(text.contains("A safety violation (A/b) caps the mark at 60."))
+        #expect(text.contains(notice))
       }
     }
   }

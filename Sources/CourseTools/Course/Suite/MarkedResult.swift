@@ -1,0 +1,46 @@
+/// A test's result, either fresh or stored.
+package protocol MarkedResult {
+  var test: String { get }
+  var points: Int { get }
+  /// The category of the most severe violation. Reaching an open hole is not one, because only behavior is marked.
+  var violation: Failure.Category? { get }
+  var inconclusive: Failure.Inconclusive? { get }
+  /// The open holes that an unsafe run reached, if there was one.
+  var limitingHoles: [String]? { get }
+}
+
+extension TestResult: MarkedResult {
+  package var violation: Failure.Category? { violations.first }
+
+  /// The categories of its violations, the most severe first.
+  package var violations: [Failure.Category] {
+    let found = failures.filter { !$0.isUnjudged }.map { $0.category ?? .progress } + (death == nil ? [] : [.progress])
+    return Failure.Category.allCases.filter(found.contains)
+  }
+
+  package var inconclusive: Failure.Inconclusive? {
+    let reasons = failures.compactMap(\.inconclusive)
+    return death != nil || reasons.contains(.crash) ? .crash : reasons.first
+  }
+
+  package var limitingHoles: [String]? {
+    failures.filter { $0.inconclusive == .hole }.map(\.holes).min { $0.count < $1.count }
+  }
+}
+
+extension PointsTable {
+  /// The graded tests with their results. A test that has no result counts as failed.
+  package func markedTests(with results: [some MarkedResult]) -> [Mark.Test] {
+    // A test that was written for version 2 states its points itself.
+    let unlisted = results.map(\.test).filter { points[$0] == nil }
+    return (names + unlisted).map { name in
+      let traits = traits[name] ?? []
+      guard let result = results.first(where: { $0.test == name }) else {
+        return Mark.Test(name, points: points[name] ?? 0, traits: traits, violation: .progress, inconclusive: .notRun)
+      }
+      return Mark.Test(
+        name, points: points[name] ?? result.points, traits: traits, violation: result.violation,
+        inconclusive: result.inconclusive, holes: result.limitingHoles ?? [])
+    }
+  }
+}
