@@ -9,7 +9,7 @@ import Vocabulary
 struct FirstLeader {
   @Test("A cluster of any size elects a leader", .graded("§5.2"), arguments: [1, 2, 3, 4, 5, 7])
   func isElected(servers: Int) {
-    lab.examine(servers: servers, seeds: 20, covering: .election, .electedLeader) { cluster in
+    lab.excusingSoleVoter.examine(servers: servers, seeds: 20, covering: .election, .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       try cluster.run(for: .seconds(1))
       try require(

@@ -52,10 +52,6 @@ struct NewerTerms {
         Expected S1, the leader of term 1, to step down and adopt term 5 from \(kind.withArticle), but \
         \(cluster.summary(of: [1])).
         """)
-      try require(
-        step.arms(.election), .progress(.liveness),
-        "Expected S1 to arm its election timer when it stepped down, but it did not.",
-        advice: Property.electionTimer.advice)
       try expectReply(in: step, to: kind)
     }
   }
@@ -81,13 +77,13 @@ struct NewerTerms {
 
   @Test("A candidate follows the leader of its own term", .graded("§5.2"))
   func candidate() {
-    lab.enforcing(.roles).examine(servers: 3, seeds: 5) { cluster in
+    lab.enforcing(.roles, .oneVote).examine(servers: 3, seeds: 5) { cluster in
       try cluster.campaign(3)
       cluster.dropAll()
       try cluster.elect(1, with: [2])
       let step = try cluster.deliver(.appendEntries, from: 1, to: 3)
       try require(
-        cluster.role(3) == .follower(of: 1), .progress(.roles),
+        cluster.follows(3, 1), .progress(.roles),
         """
         Expected S3, a candidate in term 1, to follow S1 after a heartbeat from that term, but \
         \(cluster.summary(of: [3])).

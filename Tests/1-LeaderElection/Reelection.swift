@@ -16,7 +16,7 @@ struct Reelection {
       try cluster.start(first)
       try cluster.run(for: .seconds(1))
       try require(
-        cluster.role(first) == .follower(of: second), .progress(.stability),
+        cluster.follows(first, second), .progress(.stability),
         """
         Expected \(first) to follow the new leader \(second) after restarting, but \
         \(cluster.summary(of: cluster.servers)).
@@ -46,7 +46,7 @@ struct Reelection {
       try cluster.heal()
       try cluster.run(for: .milliseconds(500))
       try require(
-        cluster.role(old) == .follower(of: new), .progress(.stability),
+        cluster.follows(old, new), .progress(.stability),
         """
         Expected \(old) to follow \(new) 500 ms after the partition healed, but \
         \(cluster.summary(of: cluster.servers)).

@@ -19,7 +19,8 @@ struct Restarts {
   @Test(
     "After all servers crash, the next leader has a higher term", .graded("§5.2"), arguments: [1, 3, 5])
   func all(servers: Int) {
-    lab.alwaysRunning(seeds: 3).examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
+    lab.excusingSoleVoter.alwaysRunning(seeds: 3).examine(servers: servers, seeds: 5, covering: .crash, .restart) {
+      cluster in
       for _ in 1...3 {
         let leader = try cluster.awaitLeader()
         let term = cluster.term(leader)

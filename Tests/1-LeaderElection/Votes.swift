@@ -46,7 +46,7 @@ struct Votes {
       try cluster.deliver(.appendEntries, from: 1, to: 2)
       try cluster.deliver(early)
       try require(
-        cluster.role(2) == .follower(of: 1), .progress(.roles),
+        cluster.follows(2, 1), .progress(.roles),
         "Expected S2 to follow S1 after receiving its heartbeats out of order, but \(cluster.summary(of: [2])).")
     }
   }

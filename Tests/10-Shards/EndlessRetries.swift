@@ -4,18 +4,26 @@ import ShardProtocol
 import Shards
 import Vocabulary
 
-/// Checks that a client repeats a write or a Begin for thousands of rounds, under one identifier. The test plays all
+/// Checks that a client repeats a write or a Begin for many rounds, under one identifier. The test plays all
 /// groups, without a network. Each attempt may have been executed, but gets only `answer`. The client may give up
-/// only if that is `expired`.
+/// only if that is `expired`. With `conflict`, another mover takes each version first, so no attempt is executed.
 func expectEndlessRetries(of command: ShardCommand, answering answer: Response.Answer) throws {
   var client = Submitted<ShardServer>.Client(of: [1], ServiceSettings())
   var (effects, calls, rounds) = (client.call(command.bytes), Set<CallID>(), 0)
-  let maps = ShardReply.maps(DirectoryMaps(current: map(1, "111111222222"))).bytes
+  let losesRaces = answer == .done(ShardReply.conflict.bytes)
+  func directory(at version: Int) -> [UInt8] {
+    ShardReply.maps(DirectoryMaps(current: map(version, "111111222222"))).bytes
+  }
+  var maps = directory(at: 1)
   func respond(to request: Request) -> Response.Answer {
     guard case .command(let bytes, _) = request.call else { return .opened(1) }
     switch ShardRequest(bytes: bytes) {
     case .register?: return .done(ShardReply.registered(rounds + 1).bytes)
     case .status?: return .done(ShardReply.slots(ShardMap.shards.map { _ in SlotStatus(.absent, version: 0) }).bytes)
+    case .begin? where losesRaces:
+      rounds += 1
+      maps = directory(at: rounds + 1)
+      return answer
     case .write(_, _, let call)?, .begin(_, let call)?:
       calls.insert(call)
       rounds += 1
@@ -23,7 +31,7 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
     default: return .done(maps)
     }
   }
-  for _ in 1...50_000 where rounds < 2000 {
+  for _ in 1...50_000 where rounds < (losesRaces ? 120 : 2000) {
     switch effects.isEmpty ? nil : effects.removeFirst() {
     case .send(let request, let server)?:
       effects += client.receive(
@@ -31,11 +39,14 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
     case .report(.unknown)? where answer == .done(ShardReply.expired.bytes): return
     case .report(let outcome)?:
       throw Violation(
-        outcome == .unknown || rounds == 0 ? .progress(.callsComplete) : .safety(.exactlyOnce),
+        outcome == .unknown || calls.isEmpty ? .progress(.callsComplete) : .safety(.exactlyOnce),
         """
         Expected the client to retry "\(words.wording.command(command.bytes))" until it knows the outcome, but after \
         \(rounds) attempts it reported: \(words.wording.outcome(outcome)).
-        """, advice: "An attempt without a result may have been executed, and a move can take any time.")
+        """,
+        advice: losesRaces
+          ? "A mover that loses a race plans again, however often that happens."
+          : "An attempt without a result may have been executed, and a move can take any time.")
     case nil: effects = client.retryTimerFired()
     default: break
     }

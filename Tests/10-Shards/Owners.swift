@@ -86,7 +86,7 @@ struct Owners {
       ]
       for (request, description) in requests {
         let answer = try cluster.answers(to: [request.bytes], at: 1)[0]
-        try cluster.expectValue(nil, at: 1, .linearizability, "The group received \(description)")
+        try cluster.expect(.getA, at: 1, .value(nil), .convention(.shardReplies), "The group received \(description)")
         if case .refused? = answer { continue }
         try cluster.conventions.require(
           answer == .done(ShardReply.rejected.bytes), .convention(.shardReplies),

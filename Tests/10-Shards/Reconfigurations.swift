@@ -178,6 +178,7 @@ struct Reconfigurations {
     if other == .resume {
       lab.examine(servers: 1) { _ in
         try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .resultNotKept)
+        try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .done(ShardReply.conflict.bytes))
       }
     }
     lab.examine(servers: 3) { cluster in

@@ -132,12 +132,10 @@ struct Versions {
       try require(
         callers[0] != callers[1], .safety(.exactlyOnce), "Two clients were given the same caller number.",
         advice: "Each Register must return a higher number than all earlier ones.")
-      try cluster.expect(.begin(second, call(1, 1)), at: 0, .conflict, .safety(.oneMap), "Version 1 does not exist")
       try cluster.expect(.begin(first, call(1, 1)), at: 0, .version(1))
       try cluster.expect(.begin(second, call(2, 1)), at: 0, .conflict, .safety(.oneMap), "Map 1 is pending")
       try cluster.expect(
         .begin(first, call(2, 1)), at: 0, .conflict, .safety(.exactlyOnce), "Another call began this map")
-      try cluster.expect(.finish(version: 2), at: 0, .rejected, .convention(.shardReplies))
       try expect(ShardMap(), first, "Nobody has finished map 1")
       try cluster.finishMap(1)
       try cluster.expect(.begin(second, call(2, 1)), at: 0, .version(2), .progress(.oneMap), "The call had a conflict")
@@ -151,6 +149,13 @@ struct Versions {
       try cluster.ask(.begin(map(3, "222222222222"), call(2, 1)), at: 0)
       try cluster.finishMap(1)
       try expect(second, nil, "Version 2 was proposed again, and call 2.1 has already created a map")
+      // No mover skips a version. These requests come last, so that accepting one hides no unsafe behavior.
+      let (third, fourth) = (map(3, "222222222222"), map(4, "111111111111"))
+      try cluster.expect(.begin(fourth, call(4, 1)), at: 0, .conflict, .convention(.oneMap), "Version 3 does not exist")
+      try cluster.expect(.begin(third, call(4, 1)), at: 0, .version(3))
+      try cluster.expect(.finish(version: 4), at: 0, .rejected, .convention(.shardReplies))
+      let unchanged = ShardReply.maps(DirectoryMaps(current: second, pending: third))
+      try cluster.expect(.query, at: 0, unchanged, .progress(.oneMap), "Nobody has finished map 3")
     }
   }
 }

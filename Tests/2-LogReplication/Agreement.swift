@@ -9,7 +9,7 @@ import Vocabulary
 struct Agreement {
   @Test("A new leader appends and commits a no-op entry", .graded("§8"), arguments: 1...7)
   func beginsWithNoop(servers: Int) {
-    lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
+    lab.excusingSoleVoter.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       let position = at(cluster.term(leader), 1)
       // From lab 5 on, a cluster's first leader appends its configuration instead.
@@ -24,7 +24,7 @@ struct Agreement {
       try cluster.awaitApplied(position, within: .seconds(1))
     }
     guard servers == 1 else { return }
-    lab.enforcing(.replication).examine(servers: 2, voters: [1], absent: [2]) { cluster in
+    lab.excusingSoleVoter.enforcing(.replication).examine(servers: 2, voters: [1], absent: [2]) { cluster in
       try cluster.awaitLeader()
       try cluster.inject(cluster.reply(.refused, of: 9), from: 2, to: 1)
       try cluster.fire(.election, of: 1)
@@ -68,7 +68,7 @@ struct Agreement {
   @Test(
     "All servers commit and apply proposed commands in order", .graded("§5.3"), arguments: 1...7)
   func basic(servers: Int) {
-    lab.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
+    lab.excusingSoleVoter.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       for number in 1...10 { try cluster.commit(command(number)) }
       let commands = cluster.committed.compactMap { if case .command(let bytes) = $0.content { bytes } else { nil } }
       try require(

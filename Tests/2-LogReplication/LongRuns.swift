@@ -17,7 +17,9 @@ struct LongRuns {
 
   @Test("Replication stays safe under a random mix of faults", .graded("§5.3, §5.4"), arguments: 1...7)
   func faults(servers: Int) {
-    lab.examine(servers: servers, seeds: 15, covering: .election, .electedLeader, .crash, .restart, .pause) { cluster in
+    lab.excusingSoleVoter.examine(
+      servers: servers, seeds: 15, covering: .election, .electedLeader, .crash, .restart, .pause
+    ) { cluster in
       let faults = cluster.simulation.world.drawFaults()
       var number = 0
       try cluster.run(for: .seconds(6), under: faults) { cluster throws(Violation) in

@@ -13,7 +13,7 @@ enum LaterEvent: String, CaseIterable {
   case changeMembers = "changed the members as the only voter"
   case compactSome = "compacted a part of its log"
   case compactAll = "compacted its whole log into an empty snapshot"
-  case install = "replaced its log with a new leader's snapshot"
+  case install = "replaced its log with a leader's snapshot"
 }
 
 /// A server's persistent state, together with the entries that its snapshots stand for.
@@ -62,6 +62,12 @@ struct LaterState {
       persistent.entries = [Entry(term: persistent.term, .noop)]
       compact(keeping: 0, data: [1, 2, 0])
     }
+  }
+
+  /// Installs a snapshot from the current leader, which is one entry ahead.
+  mutating func installWithinTerm() {
+    append(.noop)
+    compact(keeping: 0, data: [1, 2, 0])
   }
 
   /// Adds values that overflow a number of one, two or four bytes.

@@ -32,6 +32,29 @@ struct Safety {
           try restarted.perform(second)
         }
       }
+      try replaceSnapshotsWithinTerm()
+    }
+  }
+
+  /// A snapshot of each origin follows one of each origin, although no term changes. Entries follow both.
+  private func replaceSnapshotsWithinTerm() throws {
+    let origins: [(inout CrashingRun) throws -> Void] = [
+      { try $0.perform(.compactSome) }, { try $0.perform(.compactAll) },
+      { try $0.perform(.install) { $0.installWithinTerm() } },
+    ]
+    for first in origins {
+      var start = try CrashingRun()
+      for event in [LaterEvent.vote, .receiveCommands] { try start.perform(event) }
+      try first(&start)
+      try start.perform(.receiveCommands)
+      for restarts in [false, true] {
+        if restarts { try start.restart() }
+        for second in origins {
+          var run = start
+          try second(&run)
+          for event in [LaterEvent.serveClient, .overwrite] { try run.perform(event) }
+        }
+      }
     }
   }
 

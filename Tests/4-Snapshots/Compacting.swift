@@ -32,12 +32,17 @@ struct Compacting {
   }
 
   @Test("A snapshot that is outdated or beyond the commit index is refused", .graded("§7"))
-  func refusals() { scenarios.refusedSnapshots() }
+  func refusals() {
+    scenarios.outdatedCompactions()
+    scenarios.uncommittedCompactions()
+  }
 
   @Test(
     "Leaders and followers both request snapshots, so every log stays small", .graded("§7"), arguments: [1, 3])
   func policy(servers: Int) {
-    lab.examine(servers: servers, seeds: 2, settings: often, link: inOrder, covering: .snapshot, .compaction) {
+    lab.excusingSoleVoter.examine(
+      servers: servers, seeds: 2, settings: often, link: inOrder, covering: .snapshot, .compaction
+    ) {
       cluster in
       for number in 1...150 {
         try cluster.commit(command(number))
@@ -70,13 +75,13 @@ struct Compacting {
   func interval(entry: Int, snapshot: Int) {
     lab.examine(servers: 1, absent: [1]) { _ in
       let settings = Settings(snapshots: SnapshotSettings(interval: 160))
-      var server = try lab.startSoleVoter(settings: settings)
+      var pair = try ServerPair(settings: settings)
       let command = [UInt8](repeating: 7, count: entry - Entry(term: 1, .command([])).size)
       var asked: [Index] = []
       for _ in 1...100 {
-        for case .takeSnapshot(let index) in server.propose(command).1 {
+        for case .takeSnapshot(let index) in try pair.commit(command) {
           asked.append(index)
-          _ = server.compact(through: index, [UInt8](repeating: 7, count: snapshot))
+          _ = pair.leader.compact(through: index, [UInt8](repeating: 7, count: snapshot))
         }
       }
       let found = zip(asked, asked.dropFirst()).map { $0.distance(to: $1) }
@@ -95,11 +100,10 @@ struct Compacting {
   func request() {
     lab.enforcing(.compaction).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
     lab.examine(servers: 1, absent: [1]) { _ in
-      var server = try lab.startSoleVoter(settings: often)
+      var pair = try ServerPair(settings: often)
       var applied = Index(1)
       for number in 1...40 {
-        let (_, effects) = server.propose(command(number))
-        for effect in effects {
+        for effect in try pair.commit(command(number)) {
           switch effect {
           case .apply(_, let index): applied = index
           case .takeSnapshot(let index):
@@ -155,15 +159,15 @@ struct Compacting {
   @Test("A server requests another snapshot if the host never delivers one", .graded("§7"))
   func again() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      var server = try lab.startSoleVoter(settings: often)
+      var pair = try ServerPair(settings: often)
       var asked: [Index] = []
       for number in 1...60 {
-        for case .takeSnapshot(let index) in server.propose(command(number)).1 { asked.append(index) }
+        for case .takeSnapshot(let index) in try pair.commit(command(number)) { asked.append(index) }
       }
       try require(
         asked.count >= 5, .convention(.compaction),
         """
-        The leader committed \(server.status.commitIndex) entries with a snapshot interval of 150 bytes, and the host \
+        The leader committed 60 commands with a snapshot interval of 150 bytes, and the host \
         ignored its snapshot requests. Expected at least five requests, but got requests only at indexes \(asked).
         """,
         advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
@@ -172,7 +176,8 @@ struct Compacting {
 
   @Test("Entries stay in the log until a slow state machine has applied them", .graded("§7"), arguments: [1, 3])
   func waiting(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, settings: often, covering: .compaction, .restart) { cluster in
+    lab.excusingSoleVoter.examine(servers: servers, seeds: 3, settings: often, covering: .compaction, .restart) {
+      cluster in
       for id in cluster.servers {
         cluster.world { $0.setApplyTime(.milliseconds(20) ... .milliseconds(60), of: id) }
       }

@@ -11,7 +11,9 @@ import Vocabulary
 struct LongRuns {
   @Test("The cluster commits commands and takes snapshots under random faults", .graded("§7"), arguments: 1...7)
   func faults(servers: Int) {
-    durableLab.examine(servers: servers, seeds: 8, settings: often, covering: .crash, .restart, .compaction) {
+    durableLab.excusingSoleVoter.examine(
+      servers: servers, seeds: 8, settings: often, covering: .crash, .restart, .compaction
+    ) {
       cluster in
       for id in cluster.servers {
         var faults = MemoryDisk.Faults()

@@ -27,6 +27,12 @@ struct Safety {
     scenarios.emptySnapshot()
   }
 
+  @Test("State that was created, received or recovered is safe to use in every role", .graded("§7"))
+  func origins() {
+    scenarios.everyOrigin()
+    scenarios.outdatedCompactions()
+  }
+
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() { scenarios.oldMessages(work: { replay, cluster in try replay.sendSnapshot(in: &cluster) }) }
 }

@@ -34,6 +34,9 @@ struct Safety {
   @Test("Any change can be requested at any time", .graded("§6, thesis §4.1"))
   func changes() { scenarios.everyChange() }
 
+  @Test("State that was created, received or recovered is safe to use in every role", .graded("§7"))
+  func origins() { scenarios.everyOriginOfConfiguration() }
+
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {
     scenarios.oldMessages(work: { replay, cluster in

@@ -23,8 +23,7 @@ struct ForcedResets {
       for id in cluster.servers {
         let answer = try cluster.resetPeers(to: [id], at: id)
         try require(
-          answer == .refused(.leaderIsAlive),
-          answer == .accepted ? .safety(.latestConfiguration) : .convention(.latestConfiguration),
+          answer == .refused(.leaderIsAlive), .convention(.latestConfiguration),
           """
           resetPeers was called on \(id) while \(leader) is the leader. Expected the answer \
           "\(ChangeAnswer.refused(.leaderIsAlive))", but got "\(answer?.description ?? "nothing")".
@@ -33,8 +32,7 @@ struct ForcedResets {
         let other = ServerID(id.number % 3 + 1)
         let second = try cluster.resetPeers(to: [other], at: id)
         try require(
-          second == .refused(.notMember(id)),
-          second == .accepted ? .safety(.latestConfiguration) : .convention(.latestConfiguration),
+          second == .refused(.notMember(id)), .convention(.latestConfiguration),
           """
           resetPeers was called on \(id) with \(other) as the only voter. Expected a refusal, because \(id) is not \
           among the voters, but got the answer "\(second?.description ?? "nothing")".

@@ -47,6 +47,9 @@ struct Safety {
     }
   }
 
+  @Test("State that was created, received or recovered is safe to use in every role", .graded("§7"))
+  func origins() { scenarios.everyOriginOfConfiguration() }
+
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {
     scenarios.oldMessages {

@@ -20,6 +20,46 @@ struct Safety {
   @Test("Lab 2's replication is still safe", .graded("§5.3, §5.4"))
   func replication() { scenarios.inheritedReplication() }
 
+  @Test("A pause between any two of a leader's effects does not extend its lease", .graded("Thesis §6.4.1"))
+  func pauses() {
+    let events: [(inout Cluster) throws -> Void] = [
+      { try $0.fire(.heartbeat, of: 1) }, { try $0.read(as: 1, at: 1) },
+      { try $0.send(Request(number: 1, .open), from: 8, to: 1) },
+    ]
+    scenarios.lab.examine(servers: 3, settings: withLeases, link: inOrder) { cluster in
+      try cluster.fire(.election, of: 1)
+      // The leader's first heartbeats may take another path than later ones, and each lease may have its own timer.
+      try pauseAfterEachEffect(count: 24, in: &cluster) { _ in }
+      for _ in 1...3 {
+        try cluster.run(for: .milliseconds(80))
+        for event in events { try pauseAfterEachEffect(count: 8, in: &cluster, event) }
+      }
+    }
+  }
+
+  /// Pauses S1 after each of its next effects, until the followers' promises have ended. Only their replies reach it.
+  private func pauseAfterEachEffect(count: Int, in cluster: inout Cluster, _ event: (inout Cluster) throws -> Void)
+    throws
+  {
+    let pause = withLeases.election.minimumTimeout + .milliseconds(5)
+    for effects in 1...count {
+      try cluster.explore { cluster in
+        cluster.world { $0.pause(1, afterEffects: effects, for: pause) }
+        try event(&cluster)
+        guard try cluster.run(until: { !$0.isResponsive(1) }, within: .milliseconds(15)) else { return }
+        try cluster.run(for: .milliseconds(5))
+        cluster.isolate(1)
+        try cluster.run(for: pause)
+        try require(
+          try !cluster.read(as: 2, at: 1).served.contains(2), .safety(.lease),
+          """
+          S1 paused for \(pause) between two of its effects, and has reached no follower since. Expected its lease to \
+          be over, because the followers may have elected another leader, but it served a read.
+          """, advice: "Arm the lease's timer before the effects that send the heartbeats.")
+      }
+    }
+  }
+
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {
     scenarios.oldMessages(prepare: startAudit) { replay, cluster in

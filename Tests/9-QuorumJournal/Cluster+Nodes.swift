@@ -20,11 +20,13 @@ extension Cluster {
     _ request: JournalRequest, from client: ClientID = 1, expecting expected: JournalReply,
     _ property: Property = .nodeReplies
   ) throws {
+    var before: [Segment] = []
+    if expected == .outOfSync { before = try segments(of: 1) ?? [] }
     let reply = try ask(request, from: client)
     guard reply != expected else { return }
     // Another way of refusing does not affect the rest of the script.
     let conventions = expected.isRefusal && reply?.isRefusal != false ? conventions : .all
-    let check = try check(for: reply, to: request, insteadOf: expected, property)
+    let check = try check(for: reply, to: request, insteadOf: expected, given: before, property)
     try conventions.require(
       false, check,
       "Expected S1 to answer \"\(request)\" with \"\(expected)\", but it answered \"\(reply?.description ?? "nothing")\"."
@@ -33,7 +35,8 @@ extension Cluster {
 
   /// Categorizes an unexpected reply. The cluster's rules have already rejected one that breaks a promise.
   private func check(
-    for reply: JournalReply?, to request: JournalRequest, insteadOf expected: JournalReply, _ property: Property
+    for reply: JournalReply?, to request: JournalRequest, insteadOf expected: JournalReply, given before: [Segment],
+    _ property: Property
   ) throws -> Check {
     guard let reply, !reply.isRefusal else { return expected.isRefusal ? .convention(property) : .progress(property) }
     let isUnsafe: Bool
@@ -44,11 +47,14 @@ extension Cluster {
       isUnsafe = named ?? .zero < last
     case (_, .prepared(let copy?), .prepared(let found)): isUnsafe = found.map { [$0].preserves([copy]) } != true
     case (_, .prepared(nil), .prepared(let found?)): isUnsafe = !found.edits.isEmpty
-    case (.segment(let first, .finalize(let end), _), .outOfSync, .done): isUnsafe = end > first
+    case (.segment(let first, .finalize(let end), _), .outOfSync, .done):
+      // No writer asks for another end once a node has finalized the segment.
+      isUnsafe = end > first && !before.contains { $0.first == first && $0.isFinalized }
     case (.segment(let first, .append(let edits, let index), let epoch), .outOfSync, .done):
-      // No writer appends to a copy that it has recovered, so a node that allows it does no harm.
+      // No writer appends to a copy that it has recovered, so a node that allows it does no harm. Neither does
+      // confirming a late duplicate.
       let copy = try segments(of: 1)?.first { $0.first == first }
-      isUnsafe = copy?.epoch != epoch || copy?.end != index.advanced(by: edits.count)
+      isUnsafe = copy?.epoch != epoch || (copy?.end ?? first) < index.advanced(by: edits.count)
     default: isUnsafe = false
     }
     return isUnsafe ? .safety(property) : .convention(property)

@@ -26,7 +26,7 @@ extension CheckedCluster {
     for case (.preVote(let request), let voter) in step.sent where conventions != .all && self.term(candidate) == term {
       drop(.preVote)
       let grant = PreVote.Reply(term: term, number: request.number, granted: true)
-      step = try inject(.preVoteReply(grant), from: voter, to: candidate)
+      step = try deliver(copyOf: .preVoteReply(grant), from: voter, to: candidate)
     }
     try require(
       status(candidate)?.term == term.next, .progress(.roles),

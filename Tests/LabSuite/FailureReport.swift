@@ -15,6 +15,8 @@ struct Evidence {
   var events = 0
   /// The last events, and those that caused the violation.
   var timeline: [Diagnosis.Event] = []
+  /// The last message that the test wrote itself.
+  var scriptedMessage: ScriptedMessage?
   var isFromSearch = false
   var canShrink = false
   var shrinking: Shrinking?
@@ -42,7 +44,18 @@ struct FailureReport {
   /// The number of failing seeds. A coverage failure counts for every seed.
   private var seedsFailing: Int { failingSeeds.isEmpty ? seedsPlayed : failingSeeds.count }
 
-  private var category: Check.Category? { violation.property == .expectation ? nil : violation.category }
+  private var category: Check.Category? {
+    violation.property == .expectation ? nil : violation.reported(after: holes).category
+  }
+
+  private var inconclusive: Failure.Inconclusive? {
+    if violation.isCrash { return .crash }
+    return violation.category == .safety && !holes.isEmpty ? .hole : nil
+  }
+
+  private var harm: String? { category == .safety ? violation.property.harm.map { "Harm: \($0)" } : nil }
+
+  private var scriptedPeer: String? { category == .safety ? evidence.scriptedMessage?.explanation : nil }
 
   /// The failure as it is written to the event stream.
   var failure: Failure {
@@ -52,6 +65,8 @@ struct FailureReport {
       headline: violation.explanation, report: text,
       recording: evidence.recording, events: evidence.events)
     (failure.check, failure.title) = (violation.property == .unjudged ? nil : check, violation.checkTitle)
+    failure.inconclusive = inconclusive
+    failure.scriptedPeer = scriptedPeer
     if !TestedCode.isRemote { failure.diagnosis = diagnosis }
     return failure
   }
@@ -59,6 +74,7 @@ struct FailureReport {
   private var diagnosis: Diagnosis {
     var parts = Diagnosis()
     (parts.meaning, parts.advice, parts.drawing) = (violation.property.meaning, advice, violation.drawing)
+    parts.harm = harm
     (parts.events, parts.logs) = (evidence.timeline, evidence.logs)
     parts.printed = evidence.timeline.isEmpty ? evidence.printed : ""
     (parts.canShrink, parts.shrinking) = (evidence.canShrink, evidence.shrinking)
@@ -77,6 +93,7 @@ struct FailureReport {
     let rule = violation.property
     let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, category?.explanation.wrapped ?? ""]
     var parts = [heading.filter { !$0.isEmpty }.joined(separator: "\n"), violation.explanation.wrapped]
+    parts += [harm, scriptedPeer].compactMap { $0?.wrapped }
     if let drawing = violation.drawing { parts.append(drawing) }
     parts.append("Check: \(check)" + (violation.checkTitle.map { "\n" + "(\($0))".wrapped } ?? ""))
     if let chart = evidence.chart { parts.append("The last events, with \(circumstances):\n\n\(chart)") }
@@ -111,6 +128,15 @@ struct FailureReport {
   private var replayCommand: String? {
     guard SuiteOptions.current.hiddenTests?.contains(test) != true else { return nil }
     return CodeOrigin.sourceOption(of: lesson).map { run.replayCommand(lesson: lesson, test: test, sourceOption: $0) }
+  }
+}
+
+extension Violation {
+  /// The violation as it is shown. An unsafe run that reached an open hole shows only that the lab is unfinished.
+  func reported(after holes: [String]) -> Violation {
+    var violation = self
+    if category == .safety, !holes.isEmpty { violation.category = .progress }
+    return violation
   }
 }
 

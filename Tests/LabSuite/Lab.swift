@@ -37,6 +37,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   private var ruleAdvice: [Property: String] = [:]
   private var hasLearners = false
   private var checksOnlySafety = false
+  private var excusesSoleVoter = false
   /// The scope of the `Audit` in mixed runs and searches. A search without one is not audited.
   package private(set) var audit: Audit.Scope?
 
@@ -127,6 +128,14 @@ public struct Lab<Server: RaftServer>: Sendable {
     return lab
   }
 
+  /// A harness for a test of several cluster sizes. It skips a cluster of one that does not work at all, because
+  /// another test charges for that.
+  package var excusingSoleVoter: Lab {
+    var lab = self
+    lab.excusesSoleVoter = !CodeOrigin.isReference
+    return lab
+  }
+
   private func cluster(
     for run: Run, voters: ServerSet?, settings: Settings, link: Link, trace: Trace?
   ) -> CheckedCluster<Server> {
@@ -152,11 +161,13 @@ public struct Lab<Server: RaftServer>: Sendable {
     covering counters: Coverage.Counter..., at location: SourceLocation = #_sourceLocation,
     _ story: @escaping (inout CheckedCluster<Server>) throws -> Void
   ) {
+    let isExcused = excusesSoleVoter && (voters?.count ?? servers) == 1
+    let story = isExcused ? { cluster in try cluster.ignoringIfNeverStarted(story) } : story
     let scenario = Scenario(
       test: Test.current?.shortName ?? "?", absent: absent,
       makeCluster: { cluster(for: $0, voters: voters, settings: settings, link: link, trace: $1) },
       story: checksOnlySafety ? { cluster in try ignoringUnlessUnsafe { try story(&cluster) } } : story)
-    let (seeds, counters) = checksOnlySafety ? (1, []) : (seeds, counters)
+    let (seeds, counters) = checksOnlySafety ? (1, []) : (seeds, isExcused ? [] : counters)
     examine(scenario, servers: servers, seeds: seeds, covering: counters, at: location)
   }
 
@@ -229,6 +240,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     for run in options.furtherRuns(after: runs) where failed.isEmpty && gap != nil { play(run) }
     EventStream.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
     keep(printed, of: scenario.test)
+    if failed.contains(where: \.violation.isCrash) { failed.removeAll { !$0.violation.limitsMark } }
     if let (run, found, _) = failed.min(by: { ($0.violation.category, $0.events) < ($1.violation.category, $1.events) })
     {
       let (violation, evidence) = explain(found, in: run, of: scenario, isRandom: seeds > 1)

@@ -1,4 +1,5 @@
 import Checkers
+import Holes
 import Simulator
 import SuiteProtocol
 import Vocabulary
@@ -35,14 +36,15 @@ struct Scenario<Server: RaftServer> {
     return Printout.collect { watch(run, trace: trace, isRepetition: isRepetition) }
   }
 
-  /// Returns whether a run is unsafe if it continues past all conventions.
+  /// Returns whether a run is unsafe or crashes if it continues past all conventions.
   func isUnsafeWithoutConventions(_ run: Run) -> Bool {
-    enforcing(.ignored).play(run, trace: nil).result.violation?.category == .safety
+    enforcing(.ignored).play(run, trace: nil).result.violation?.limitsMark == true
   }
 
   /// Runs the scenario with tracing for the interactive player, optionally stopping after `end` events.
   func record(of run: Run, until end: Int? = nil) -> Played {
-    Printout.discard { watch(run, trace: Trace(servers: run.servers), isRepetition: true, until: end) }
+    let played = Printout.discard { watch(run, trace: Trace(servers: run.servers), isRepetition: true, until: end) }
+    return (played.cluster, played.violation?.reported(after: Holes.reached))
   }
 
   func watch(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> Played {
@@ -60,13 +62,13 @@ struct Scenario<Server: RaftServer> {
       }
       let found = failure ?? violation
       cluster.world { $0.trace?.addOutput(before: nil) }
-      if let found { cluster.trace?.recording?.fail(with: found) }
+      if let found { cluster.trace?.recording?.fail(with: found.reported(after: Holes.reached)) }
       return (cluster, found)
     }
   }
 
   /// Repeats a failed run to chart its last events and, if `file` is set, record it. If the result differs from the
-  /// first run, reports a determinism violation instead.
+  /// first run, the violation says so.
   func replay(_ run: Run, _ violation: Violation, recordedIn file: String?) -> (Violation, Evidence) {
     guard !violation.isCostly, violation.property != .determinism else { return (violation, Evidence()) }
     var trace = Trace(servers: run.servers)
@@ -84,13 +86,15 @@ struct Scenario<Server: RaftServer> {
     evidence.executed = history.steps
     evidence.timeline = seen.map { violation.timeline(in: $0, isShrunk: shrinking != nil) } ?? []
     evidence.shrinking = shrinking
+    evidence.scriptedMessage = cluster.scriptedMessage
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }
-    guard second != violation else { return (violation, evidence) }
+    guard second != violation, !violation.isCrash else { return (violation, evidence) }
     let difference = second.map { "it failed differently: \($0.explanation)" } ?? "it passed."
     let explanation = """
       The run failed: \(violation.explanation) Expected the same failure when the run was repeated, but \(difference)
       """
-    return (Violation(.progress(.determinism), explanation), evidence)
+    // A run that was unsafe once is unsafe, whatever a repetition does.
+    return (Violation(violation.category == .safety ? violation.check : .progress(.determinism), explanation), evidence)
   }
 
   /// Repeats a passing run, and returns a determinism violation if it behaves differently.

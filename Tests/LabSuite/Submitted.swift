@@ -60,8 +60,14 @@ extension Violation {
   /// Whether the run exceeded its time or memory limit. Repeating such a run would only exceed the limit again.
   var isCostly: Bool { property == .termination }
 
+  /// Whether the servers' separate process ended. In the test's own process, that would have ended the test.
+  var isCrash: Bool { property == .termination || property == .process }
+
+  /// Whether the violation keeps the mark at or below the cap.
+  var limitsMark: Bool { category == .safety || isCrash }
+
   /// Whether the violation is conclusive enough to skip the test's remaining runs.
-  var endsTest: Bool { property == .termination || property == .process || property == .determinism }
+  var endsTest: Bool { isCrash || property == .determinism }
 }
 
 extension Property {

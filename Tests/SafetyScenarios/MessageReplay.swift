@@ -58,7 +58,7 @@ package struct MessageReplay<Server: ReplicatedLog> {
     try cluster.explore { cluster in
       for envelope in envelopes where cluster.isResponsive(envelope.receiver) {
         for (reply, receiver) in try cluster.deliver(envelope).sent where receiver == id {
-          try cluster.inject(reply, from: envelope.receiver, to: id)
+          try cluster.deliver(copyOf: reply, from: envelope.receiver, to: id)
         }
       }
     }

@@ -70,7 +70,7 @@ extension Scenarios where Server: ReplicatedLog {
 extension Scenarios where Server: CompactedLog {
   /// Runs lesson 4's scripted safety scenarios.
   package func inheritedSnapshots() {
-    refusedSnapshots()
+    outdatedCompactions()
     entriesBeforeBase()
     commitBeforeBase()
     entriesAcrossBase()

@@ -5,7 +5,7 @@
 public struct Check: Hashable, Sendable {
   /// What a failed check means, from the most severe to the least.
   public enum Category: Hashable, Comparable, Sendable, CaseIterable {
-    /// Some legal schedule can now lose committed data or show a client a wrong result, even if this run did not.
+    /// Some legal schedule can now break a property of Figure 3 or give a client a wrong result, here or in a later lab.
     case safety
     /// A healthy cluster does not finish its work, or a test's script cannot proceed.
     case progress
@@ -49,7 +49,7 @@ extension Check.Category: CustomStringConvertible {
   /// A sentence that names and explains the category.
   public var explanation: String {
     switch self {
-    case .safety: "Category: safety. Some schedule can now lose committed data or show a client a wrong result."
+    case .safety: "Category: safety. Some schedule can break a property of Figure 3 or mislead a client."
     case .progress: "Category: progress. The work was not completed."
     case .convention: "Category: convention. This course asks for it; a correct implementation may do otherwise."
     }

@@ -88,10 +88,15 @@ extension CheckedCluster {
 
   private func haveOneLeader(_ group: ServerSet) -> Bool {
     guard let leader = leader(in: group), group.contains(leader) else { return false }
-    return group.allSatisfy { id in
-      guard let status = status(id), status.term == term(of: leader) else { return false }
-      return id == leader || status.role == .follower(of: leader)
-    }
+    return group.allSatisfy { $0 == leader || follows($0, leader) }
+  }
+
+  /// Returns whether a server accepts a running leader. The role that it reports meanwhile is only a convention.
+  package func follows(_ id: ServerID, _ leader: ServerID) -> Bool {
+    guard let status = status(id), status.term == term(of: leader) else { return false }
+    if status.role == .follower(of: leader) { return true }
+    guard conventions != .all, let group = groupIndex(of: id) else { return false }
+    return raft[group].rules.elections.answeredTerm[id.number] == status.term
   }
 
   /// Runs until the given servers (by default, all running servers) agree on one of them as the leader, and returns it.

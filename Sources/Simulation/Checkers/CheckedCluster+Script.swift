@@ -89,6 +89,15 @@ extension CheckedCluster {
   public mutating func inject(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation)
     -> Step
   {
+    scriptedMessage = ScriptedMessage(message: message, sender: sender)
+    return try deliver(copyOf: message, from: sender, to: receiver)
+  }
+
+  /// Delivers a message that a server has sent, or is bound to send.
+  @discardableResult
+  package mutating func deliver(copyOf message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation)
+    -> Step
+  {
     guard let step = simulation.inject(message, from: sender, to: receiver) else {
       throw Violation(.progress(.coverage), "\(receiver) cannot receive the \(message.kind), because it is down.")
     }

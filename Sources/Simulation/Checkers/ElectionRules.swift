@@ -37,6 +37,8 @@ struct ElectionRules: Sendable {
   private var senders: Set<Ballot> = []
   /// The highest term in which each server has sent a message or applied an entry, indexed by server number.
   private var actedTerm = [Term](repeating: .zero, count: ServerID.allowedNumbers.upperBound + 1)
+  /// The term whose leader each server has answered in its current role, indexed by server number.
+  private(set) var answeredTerm = [Term?](repeating: nil, count: ServerID.allowedNumbers.upperBound + 1)
 
   init(_ configuration: Configuration) {
     self.configuration = configuration
@@ -44,6 +46,7 @@ struct ElectionRules: Sendable {
 
   mutating func check(_ step: Step) throws(Violation) {
     if case .message(let message, let sender) = step.event { try note(message, from: sender, to: step.server) }
+    if step.before?.role != step.after?.role { answeredTerm[step.server.number] = nil }
     try checkTerm(of: step)
     let knownTerm = actedTerm[step.server.number]
     for effect in step.effects {
@@ -80,17 +83,35 @@ struct ElectionRules: Sendable {
 
   private mutating func cast(_ ballot: Ballot, for candidate: ServerID) throws(Violation) {
     let earlier = votes.updateValue(candidate, forKey: ballot) ?? candidate
-    try require(
-      earlier == candidate, .safety(.oneVote), after: .vote(by: ballot.server, in: ballot.term),
+    guard earlier != candidate else { return }
+    try reportWithdrawal(
+      of: ballot, isUnsafe: !hasLost(earlier, in: ballot.term),
       """
       \(ballot.server) voted for \(candidate) in term \(ballot.term), but it had already voted for \(earlier) in that \
       term.
       """)
   }
 
+  /// Whether another server leads the term. The winner's majority alone rules out a second leader, so a vote for this
+  /// candidate no longer matters.
+  private func hasLost(_ candidate: ServerID, in term: Term) -> Bool {
+    leaders[term] != candidate && !senders.contains(Ballot(term: term, server: candidate))
+      && senders.contains { $0.term == term }
+  }
+
+  /// Reports a vote that was changed or forgotten within its term.
+  private func reportWithdrawal(of ballot: Ballot, isUnsafe: Bool, _ explanation: String, line: Int = #line)
+    throws(Violation)
+  {
+    let check: Check = isUnsafe ? .safety(.oneVote) : .convention(.oneVote)
+    try require(
+      !conventions.enforces(check), check, after: .vote(by: ballot.server, in: ballot.term), explanation, line: line)
+  }
+
   /// Rules 4, 5 and 7.
   private mutating func checkSending(_ message: Message, to receiver: ServerID, in step: Step) throws(Violation) {
     let sender = step.server
+    if case .requestVoteReply(let reply) = message { try checkGrant(reply, to: receiver, in: step) }
     try note(message, from: sender, to: receiver)
     acted(sender, in: min(message.term, step.after?.term ?? message.term))
     guard let after = step.after else { return }
@@ -107,7 +128,9 @@ struct ElectionRules: Sendable {
     // A request from a term that the sender led is like one that the network has delayed.
     var isLate: Bool { message.isFromLeader && leaders[message.term] == sender }
     try conventions.require(
-      message.term == after.term, message.isBinding && !isLate ? .safety(.currentTerm) : .convention(.currentTerm),
+      message.term == after.term,
+      message.isBinding && !isLate && !step.isOutdated(message, to: receiver)
+        ? .safety(.currentTerm) : .convention(.currentTerm),
       """
       Expected \(sender)'s \(message.kind) to \(receiver) to carry its current term, \(after.term), but it carries \
       term \(message.term).
@@ -128,7 +151,8 @@ struct ElectionRules: Sendable {
       try conventions.require(
         after.isLeader, isLate ? .convention(.roles) : .safety(.roles),
         "\(sender) sent \(message.kind.withArticle) to \(receiver), but it is \(after.role), not the leader.")
-    case .requestVoteReply(let reply): try checkGrant(reply, to: receiver, in: step)
+    case .appendEntriesReply(let reply): if reply.outcome != .refused { answeredTerm[sender.number] = after.term }
+    case .installSnapshotReply(let reply): if reply.outcome != .refused { answeredTerm[sender.number] = after.term }
     default: break
     }
   }
@@ -136,8 +160,14 @@ struct ElectionRules: Sendable {
   /// Checks that a vote goes only to a candidate whose log is at least as up-to-date as the voter's (§5.4.1).
   private func checkGrant(_ reply: RequestVote.Reply, to candidate: ServerID, in step: Step) throws(Violation) {
     guard reply.granted, let request = step.event.requestForVote, let before = step.before else { return }
-    try require(
-      request.last >= before.last, .safety(.voteRule),
+    // Repeating a vote does no more than the network, which may duplicate the first reply. Once the term has a leader,
+    // no vote can elect another one.
+    var isHarmless: Bool {
+      before.term == reply.term && before.vote == candidate
+        && (votes[Ballot(term: reply.term, server: step.server)] == candidate || leaders[reply.term] != nil)
+    }
+    try conventions.require(
+      request.last >= before.last, isHarmless ? .convention(.voteRule) : .safety(.voteRule),
       """
       \(candidate)'s log ends at \(request.last), so it is less up-to-date than \(step.server)'s log, which ends at \
       \(before.last). Expected \(step.server) to refuse, but it granted the vote.
@@ -201,21 +231,24 @@ struct ElectionRules: Sendable {
   /// Rules 3 and 6.
   private func checkVote(_ after: ServerView, in step: Step) throws(Violation) {
     let id = step.server
-    if let before = step.before, before.term == after.term, let vote = before.vote {
+    let ballot = Ballot(term: after.term, server: id)
+    if let before = step.before, before.term == after.term, let vote = before.vote, after.vote != vote {
       let now = after.vote.map { "changed its vote to \($0)" } ?? "cleared its vote"
-      try require(
-        after.vote == vote, .safety(.oneVote), after: .vote(by: id, in: after.term),
+      // No candidate can count a vote that was never sent.
+      let isCast = votes[ballot] == vote || leaders[after.term] == id
+      try reportWithdrawal(
+        of: ballot, isUnsafe: isCast && !hasLost(vote, in: after.term),
         "\(id) voted for \(vote) in term \(after.term), but then \(now) in the same term.")
     }
-    if step.event == .boot, let vote = votes[Ballot(term: after.term, server: id)] {
+    if step.event == .boot, let vote = votes[ballot], after.vote != vote {
       let now = after.vote.map { "a vote for \($0)" } ?? "no vote"
-      try require(
-        after.vote == vote, .safety(.oneVote), after: .vote(by: id, in: after.term),
+      try reportWithdrawal(
+        of: ballot, isUnsafe: !hasLost(vote, in: after.term),
         "\(id) voted for \(vote) in term \(after.term), but after a crash it restarted in that term with \(now).")
     }
     if case .follower(let leader) = after.role { return try checkFollowed(leader, of: id, in: after.term) }
-    try require(
-      after.vote == id, .safety(.oneVote),
+    try conventions.require(
+      after.vote == id, hasLost(id, in: after.term) ? .convention(.oneVote) : .safety(.oneVote),
       "\(id) is \(after.role) in term \(after.term), but has not voted for itself.")
   }
 
@@ -296,6 +329,12 @@ extension Step {
     guard let before, let after, before.isLeader, !after.isLeader else { return false }
     guard case .message(let message, _) = event else { return true }
     return message.term <= before.term
+  }
+
+  /// Whether a reply has a lower term than its request. The receiver has left that term, and must discard the reply.
+  fileprivate func isOutdated(_ reply: Message, to receiver: ServerID) -> Bool {
+    guard case .message(let request, receiver) = event else { return false }
+    return !reply.isFromLeader && reply.term < request.term
   }
 
   /// Whether the event is a RequestVote or PreVote that the server must ignore. Stickiness does not apply to the

@@ -22,10 +22,10 @@ extension LogRules {
       let earlier = isSteady ? before?.matchIndex ?? .zero : .zero
       try checkMatchIndex(of: follower, from: earlier, isNew: !wasLeader, in: step)
       noteMatch(follower, at: leader, from: before?.matchIndex ?? .zero)
-      try checkFollower(follower, of: leader, after)
+      try checkFollower(follower, after, in: step)
     }
     noteOthers(after.followers, at: leader)
-    try checkCommitment(by: leader, after, before: step.before)
+    try checkCommitment(after, in: step)
   }
 
   /// Checks that a leader's requests match its own log and snapshot.
@@ -82,8 +82,8 @@ extension LogRules {
     of follower: Status.Follower, from earlier: Index, isNew: Bool, in step: Step
   ) throws(Violation) {
     let (leader, id, match) = (step.server, follower.id, follower.matchIndex)
-    try require(
-      !isNew || match == .zero, .safety(.followerProgress),
+    try conventions.require(
+      !isNew || match == .zero, check(forUnproven: match, in: step),
       """
       \(leader) was just elected and knows nothing about \(id)'s log. Expected its matchIndex for \(id) to be 0, but \
       it is \(match).
@@ -95,8 +95,9 @@ extension LogRules {
 
   /// Rule 8: nextIndex is within the log, and matchIndex is accurate.
   private func checkFollower(
-    _ follower: Status.Follower, of leader: ServerID, _ view: ServerView
+    _ follower: Status.Follower, _ view: ServerView, in step: Step
   ) throws(Violation) {
+    let leader = step.server
     let (id, match, next) = (follower.id, follower.matchIndex, follower.nextIndex)
     try conventions.require(
       match < next && next <= view.last.index.next,
@@ -109,22 +110,28 @@ extension LogRules {
     guard match > .zero, terms[id.number - 1] == view.term, !isOutdated(id, at: leader) else { return }
     let log = logs[leader.number - 1]
     let position = LogPosition(term: log[Int(match.number) - 1].term, index: match)
-    try require(
-      logs[id.number - 1].holds(position), .safety(.followerProgress),
+    try conventions.require(
+      logs[id.number - 1].holds(position), check(forUnproven: match, in: step),
       """
       \(leader)'s matchIndex for \(id) is \(match). Expected \(id)'s log to contain entry \(position), but it does \
       not. That log ends at \(logs[id.number - 1].lastPosition).
       """)
   }
 
+  /// A matchIndex that covers only committed entries cannot commit another one.
+  private func check(forUnproven match: Index, in step: Step) -> Check {
+    match > knownCommitIndex(before: step) ? .safety(.followerProgress) : .convention(.followerProgress)
+  }
+
   /// Rule 7.
-  private func checkCommitment(by id: ServerID, _ view: ServerView, before: ServerView?) throws(Violation) {
+  private func checkCommitment(_ view: ServerView, in step: Step) throws(Violation) {
+    let id = step.server
     let log = logs[id.number - 1]
-    if view.commitIndex > before?.commitIndex ?? view.base.index {
+    if view.commitIndex > step.before?.commitIndex ?? .zero, view.commitIndex > knownCommitIndex(before: step) {
       let position = LogPosition(term: log[Int(view.commitIndex.number) - 1].term, index: view.commitIndex)
       if position.term != view.term, !toleratesOldTermCommits { try checkOldTermCommit(of: position, by: id, view) }
       // A leader may commit, and then append another configuration in the same step.
-      let former = before.flatMap { $0.last.index >= position.index ? $0.configuration : nil }
+      let former = step.before.flatMap { $0.last.index >= position.index ? $0.configuration : nil }
       if former.map({ lackOfQuorum(for: position, in: $0) != nil }) ?? true,
         let lack = lackOfQuorum(for: position, in: view.configuration ?? configuration)
       {

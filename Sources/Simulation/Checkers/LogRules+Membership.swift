@@ -20,9 +20,11 @@ extension LogRules {
   func checkConfiguration(of step: Step, _ change: LogChange) throws(Violation) {
     guard let after = step.after, let found = after.configuration else { return }
     let (configuration, index) = configuration(of: step.server, base: after.base)
+    // Only the voters determine a quorum.
     try require(
       found == configuration,
-      found == .none ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
+      found == .none || found.groups == configuration.groups
+        ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
       """
       Expected \(step.server) to use \(configuration), \
       \(index == .zero ? "its initial or snapshot configuration" : "the configuration at log index \(index)"), but it \

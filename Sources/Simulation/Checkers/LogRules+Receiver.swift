@@ -5,7 +5,7 @@ import Vocabulary
 extension LogRules {
   /// Checks the follower's log, its reply, and its commit index.
   func checkReceiver(of request: AppendEntries, _ change: LogChange, in step: Step) throws(Violation) {
-    guard let before = step.before, let after = step.after else { return }
+    guard step.before != nil, let after = step.after else { return }
     let log = logs[step.server.number - 1]
     let isCurrent = request.term == after.term
     let isStored = isCurrent && log.holds(request.previous)
@@ -28,8 +28,7 @@ extension LogRules {
     }
     let verified = verifiedIndex(after: request, isStored, change, in: step)
     try checkReply(to: request, isStored, verified, in: step)
-    try checkCommitted(
-      by: request, isStored, verified, from: before.commitIndex, to: after.commitIndex, at: step.server)
+    try checkCommitted(by: request, isStored, verified, in: step)
   }
 
   /// Returns the index through which the follower can know that its log matches the sender's. It is safe to acknowledge
@@ -37,13 +36,14 @@ extension LogRules {
   private func verifiedIndex(after request: AppendEntries, _ isStored: Bool, _ change: LogChange, in step: Step)
     -> Index
   {
-    guard let before = step.before, let after = step.after, request.term == after.term else { return .zero }
+    guard let after = step.after, request.term == after.term else { return .zero }
     // Only the sender creates entries in its term, and committed entries match every leader's log.
     if after.last.term == request.term { return after.last.index }
-    guard isStored else { return before.commitIndex }
+    let known = knownCommitIndex(before: step)
+    guard isStored else { return known }
     let start = request.previous.index.intValue
     let matching = zip(logs[step.server.number - 1][start...], request.entries).prefix { $0.term == $1.term }.count
-    return max(before.commitIndex, Index(UInt64(start + matching + change.added.count)))
+    return max(known, Index(UInt64(start + matching + change.added.count)))
   }
 
   /// Steps 3 and 4 in Figure 2: the follower deletes the first conflicting entry and all that follow it, appends the
@@ -155,12 +155,14 @@ extension LogRules {
 
   /// Step 5 in Figure 2: the commit index advances to the minimum of leaderCommit and the request's last index.
   private func checkCommitted(
-    by request: AppendEntries, _ isStored: Bool, _ verified: Index, from before: Index, to after: Index, at id: ServerID
+    by request: AppendEntries, _ isStored: Bool, _ verified: Index, in step: Step
   ) throws(Violation) {
+    guard let before = step.before?.commitIndex, let after = step.after?.commitIndex else { return }
+    let id = step.server
     let expected = isStored ? max(before, min(request.commitIndex, request.lastIndex, verified)) : before
     try conventions.require(
       after == expected,
-      after > max(before, min(request.commitIndex, verified))
+      after > max(knownCommitIndex(before: step), min(request.commitIndex, verified))
         ? .safety(.stateMachineSafety) : .convention(.replication),
       """
       \(id) had commit index \(before) and received a request that ends at index \(request.lastIndex), with \

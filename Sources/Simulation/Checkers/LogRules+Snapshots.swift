@@ -142,26 +142,29 @@ extension LogRules {
     if isNeeded { incoming[place].take(chunk) }
     let isComplete = isNeeded && incoming[place].isComplete
     let isHeld = isCurrent && !isNeeded
-    // `checkBase` has verified the contents of a new snapshot, however the follower assembled it.
-    let isInstalled = isNeeded && after.base == last
+    // `checkBase` has verified the contents of a new snapshot, whoever sent it and however the follower assembled it.
+    let isInstalled = after.base == last && !logs[place].holds(last)
     try require(
-      isInstalled ? after.last == last : change.isEmpty, .safety(isHeld ? .durability : .installation),
-      isInstalled
-        ? """
-        \(id) installed a snapshot through \(last), an entry that its log did not contain. Expected it to discard its \
-        log, but the log ends at \(after.last).
-        """
-        : """
-        \(id) received a chunk of a snapshot that \(fault(of: chunk, isCurrent, isNeeded)). Expected its log to stay \
-        unchanged, but it changed starting at index \(change.kept + 1).
-        """)
-    let verified = isHeld || isInstalled ? max(before.commitIndex, last.index) : before.commitIndex
+      !isInstalled || after.last == last, .safety(.logMatching),
+      """
+      \(id) installed a snapshot through \(last), an entry that its log did not contain. Expected it to discard its \
+      log (Figure 13), but the log ends at \(after.last). In other logs, those entries follow a different prefix.
+      """, advice: "Keep the entries after a snapshot only if the log has its last index with the same term.")
+    try require(
+      isInstalled || change.isEmpty, .safety(isHeld ? .durability : .installation),
+      """
+      \(id) received a chunk of a snapshot that \(fault(of: chunk, isCurrent, isNeeded)). Expected its log to stay \
+      unchanged, but it changed starting at index \(change.kept + 1).
+      """)
+    let expected = isHeld || isInstalled ? max(before.commitIndex, last.index) : before.commitIndex
+    // A snapshot proves that its entries are committed, even if its sender has been deposed.
+    let verified = max(knownCommitIndex(before: step), isInstalled || logs[place].holds(last) ? last.index : .zero)
     try conventions.require(
-      after.commitIndex == verified,
-      after.commitIndex < verified ? .convention(.installation) : .safety(.stateMachineSafety),
+      after.commitIndex == expected,
+      after.commitIndex <= verified ? .convention(.installation) : .safety(.stateMachineSafety),
       """
       \(id) \(isHeld || isInstalled ? "has" : "does not have") all of the state in the snapshot through \(last), and \
-      its commit index was \(before.commitIndex). Expected its commit index to be \(verified), but it is \
+      its commit index was \(before.commitIndex). Expected its commit index to be \(expected), but it is \
       \(after.commitIndex).
       """)
     try checkReply(to: chunk, isDone: isHeld || isInstalled, verified, in: step)
@@ -225,8 +228,9 @@ extension LogRules {
   {
     let last = chunk.snapshot.last
     guard let made = snapshots[last.index], committed.holds(last) else {
-      throw Violation(
-        .safety(.installation),
+      // Every follower already has the state of a snapshot that covers no entry.
+      return try conventions.require(
+        false, last == .origin ? .convention(.installation) : .safety(.installation),
         "\(leader) sent \(follower) a snapshot through \(last), but no state machine has taken such a snapshot.")
     }
     try require(

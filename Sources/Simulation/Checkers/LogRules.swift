@@ -205,6 +205,12 @@ package struct LogRules: Sendable {
 
   // MARK: Committed entries
 
+  /// The highest index that a server knew to be committed before a step. Its commit index may harmlessly be lower.
+  func knownCommitIndex(before step: Step) -> Index {
+    guard let before = step.before else { return step.after?.base.index ?? .zero }
+    return max(before.commitIndex, before.base.index, checked[step.server.number - 1])
+  }
+
   /// Rule 4.
   private func checkVictory(_ step: Step) throws(Violation) {
     guard let after = step.after, after.isLeader, step.before?.isLeader != true || step.before?.term != after.term

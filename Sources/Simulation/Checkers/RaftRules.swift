@@ -37,7 +37,7 @@ public struct RaftRules: RuleSet {
     try elections.check(step)
     try availability.check(step)
     let state = LogRules.mayChangeLog(step) ? simulation.persistentState(of: id) : nil
-    try logs.check(step, isWaiting: simulation.world.isWaiting(id), state: state)
+    try logs.check(step, isWaiting: simulation.world.isWaiting(id) && Server.writesToDisk, state: state)
     if !Server.holdsStateMachine {
       try logs.check(simulation.world.stateMachine(of: id), complaint: simulation.world.complaint(of: id), of: id)
     } else if logs.comparesState(after: step), let state = simulation.server(id)?.stateMachineSnapshot {

@@ -11,7 +11,7 @@ extension World {
     case crashed(after: Int)
   }
 
-  /// Performs an event's effects in order, stopping early at a crash or at a sync that takes time.
+  /// Performs an event's effects in order, stopping early at a crash, a pause, or a sync that takes time.
   ///
   /// With `groupCommit`, effects are deferred to the next resumption if they include a sync or if earlier effects are
   /// still waiting.
@@ -30,6 +30,7 @@ extension World {
     if let crash = manual?.crash { machines[id.position].effectsBeforeCrash = effects.count - crash.unperformed }
     for position in effects.indices {
       guard !crashIsDue(id), perform(effects[position], of: id) else { return .crashed(after: position) }
+      if case .some = scriptedPause { countTowardPause(id) }
       if machines[id.position].stalledUntil != nil {
         machines[id.position].unperformed = Array(effects[(position + 1)...])
         return .went(position + 1)

@@ -28,6 +28,7 @@ public struct World: Sendable {
   public var trace: Trace?
   /// Set while a command of a schedule executes.
   package var manual: ManualControl?
+  var scriptedPause: ScriptedPause?
 
   /// The machines of all servers, sorted by identifier.
   var machines: [Machine]

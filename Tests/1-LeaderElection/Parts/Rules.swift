@@ -304,6 +304,11 @@ struct Rules {
   @Test("Figure 2, Candidates: a candidate follows the current leader but not a stale one", .graded("§5.2"))
   func follows() {
     lab.inspect {
+      var voter = server(1, term: 3, vote: 4)
+      _ = voter.follow(4, in: 3)
+      try require(
+        voter.vote == 4, .safety(.oneVote),
+        "Expected S1 to keep its vote for S4 after following S4 in the same term, but the vote changed.")
       var election = server(1, term: 2)
       election.start(in: cluster)
       try require(
@@ -311,6 +316,9 @@ struct Rules {
         """
         S1 is a candidate in term 3. Expected `follow` to return false for a leader from term 2, but it returned true.
         """)
+      try require(
+        election.vote == 1, .safety(.oneVote),
+        "Expected S1 to have its own vote in term 3 after a message from the leader of term 2, but it does not.")
       try require(
         election.role == .candidate(votes: [1]), .convention(.staleTerm),
         """
@@ -325,8 +333,9 @@ struct Rules {
       try require(
         election.role == .follower(of: 4), .convention(.roles),
         "Expected S1 to be a follower of S4, but it is \(election.role).")
+      // S1 has lost this term, so no quorum depends on its vote.
       try require(
-        election.vote == 1, .safety(.oneVote),
+        election.vote == 1, .convention(.oneVote),
         "Expected S1 to keep its vote for itself after following S4 in the same term, but the vote changed."
       )
       election.observe(4)

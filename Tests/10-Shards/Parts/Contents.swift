@@ -98,6 +98,11 @@ struct Contents {
 func expect(_ reply: ShardReply, _ expected: ShardReply, _ request: String, _ check: Check? = nil) throws {
   var isConvention = [.stale, .rejected].contains(expected)
   if case (.moved, .contents) = (expected, reply) { isConvention = true }
+  var check = check
+  // A mover that hears "conflict" would plan its change a second time. Any other refusal only stalls a client.
+  if let given = check, given.category == .safety, reply.isHarmless, reply != .conflict {
+    check = Check.progress(given.property)
+  }
   try require(
     reply == expected, check ?? (isConvention ? .convention(.shardReplies) : .progress(.shardReplies)),
     "Expected the reply \"\(words.describe(expected))\" to \(request), but got \"\(words.describe(reply))\".")

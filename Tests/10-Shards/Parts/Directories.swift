@@ -29,7 +29,7 @@ struct Directories {
     lab.inspect {
       var directory = Directory()
       let early = directory.begin(second, as: call(1, 1))
-      try expectMaps(of: directory, ShardMap(), nil, after: "a Begin that skips a version")
+      try expectMaps(of: directory, ShardMap(), nil, after: "a Begin that skips a version", .convention(.oneMap))
       try expect(early, .conflict, "a Begin that skips a version")
       try expect(directory.begin(first, as: call(1, 1)), .version(1), "a Begin whose call has had a conflict")
       try expectMaps(of: directory, ShardMap(), first, after: "the first Begin", .progress(.oneMap))

@@ -46,8 +46,8 @@ struct Commitment {
     ([1, 1, 1], 1, [3, 3, 0, 0, 0], 0, "three of six servers are not a majority"),
     ([1, 1, 1], 1, [1, 2, 3, 0, 0, 0], 1, "four of seven servers have index 1"),
     ([1, 1, 2], 2, [3, 0], 3, "an entry from the current term commits all earlier entries"),
-    ([1, 1, 2], 2, [2, 2], 0, "only entries from an earlier term are replicated"),
-    ([1, 1, 2], 3, [3, 3], 0, "the log has no entry from the current term"),
+    ([1, 1, 2], 2, [2, 0], 0, "only entries from an earlier term are replicated"),
+    ([1, 1, 2], 3, [3, 0], 0, "the log has no entry from the current term"),
     ([1, 2, 2, 4], 4, [3, 3, 4, 0], 0, "only two of five servers have the entry from the current term"),
   ]
 
@@ -85,6 +85,16 @@ struct Commitment {
           matchIndex \(matching), starting with S2. Expected commit index \(committed), but got \(index).
           """,
           advice: "Ask the configuration whether a set of servers is a quorum. Not every follower is a voter.")
+      }
+      // Committing an entry that every server stores is safe (§5.4.2), so these cases come last.
+      for (term, stored) in noted([(2, 2), (3, 3)] as [(Term, Index)]) {
+        let index = commitIndex([1, 1, 2], of: term, matching: [stored, stored])
+        try require(
+          index == 0, index > stored ? .safety(.leaderCompleteness) : .convention(.leaderCompleteness),
+          """
+          The leader of term \(term) has log terms [1, 1, 2]. Both followers have matchIndex \(stored), which covers \
+          no entry from that term. Expected commit index 0, but got \(index).
+          """)
       }
     }
   }

@@ -13,8 +13,10 @@ enum ExhaustiveChecks {
     check.query("the terms of the entries") { $0.entries.map(\.term) }
     check.query("commitIndex") { $0.commitIndex }
     for index in Index(0)...4 {
+      // No leader contradicts the origin or a base. `Logs/contains` checks index 1 of an uncompacted log.
+      let unsafeResults: [String] = index > 1 ? ["true"] : []
       for position in [1, 2, 3].map({ at($0, index) }) {
-        check.query("contains(\(position))", unsafe: ["true"]) { $0.contains(position) }
+        check.query("contains(\(position))", unsafe: unsafeResults) { $0.contains(position) }
         check.query("highestShared(withLogThatHolds: \(position))") { $0.highestShared(withLogThatHolds: position) }
       }
       check.step("commit(through: \(index))") { log, effects in log.commit(through: index, into: &effects) }

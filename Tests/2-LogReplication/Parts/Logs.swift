@@ -18,6 +18,9 @@ struct Logs {
           "Expected contains(\(position)) to return true for a log with terms [1, 1, 2], but it returned false.",
           advice: advice)
       }
+      try require(
+        !Log().contains(at(1, 1)), .safety(.logMatching),
+        "Expected contains(1.1) to return false for an empty log, but it returned true.", advice: advice)
       for position in noted([at(2, 1), at(1, 3), at(2, 4), at(0, 1), at(1, 0), at(1, Index(.max))]) {
         try require(
           !log.contains(position),
@@ -29,9 +32,10 @@ struct Logs {
         Log().contains(.origin), .progress(.logMatching),
         "Expected contains(.origin) to return true for an empty log, but it returned false.", advice: advice)
       let compacted = Log(entries([2, 3], after: 4), after: at(2, 4))
+      // The base is committed, so no current leader has another term at its index.
       for (position, isHeld) in noted([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
         try require(
-          compacted.contains(position) == isHeld, isHeld ? .progress(.logMatching) : .safety(.logMatching),
+          compacted.contains(position) == isHeld, isHeld ? .progress(.logMatching) : .convention(.logMatching),
           """
           Expected contains(\(position)) to return \(isHeld) for a log with base 2.4 and terms [2, 3], but it returned \
           \(!isHeld).
@@ -103,18 +107,23 @@ struct Logs {
     .graded("Figure 2, AppendEntries 3, 4"))
   func stores() {
     lab.inspect {
+      var tolerated: Violation?
       for (terms, new, index, result, why) in noted(Self.storing) {
         var log = Log(entries(terms))
         let previous = at(log.term(at: index) ?? 0, index)
         log.store(entries(new, after: index), after: previous)
         let matching = zip(entries(terms), entries(result)).prefix { $0 == $1 }.map(\.0)
         let isLoss = !log.entries.starts(with: matching)
-        try require(
-          log.entries == entries(result), isLoss ? .safety(.durability) : .safety(.logMatching),
-          """
+        let explanation = """
           \(why.prefix(1).uppercased() + why.dropFirst()). A log with terms \(terms) stored entries with terms \(new) \
           after index \(index). Expected terms \(result), but got \(log.entries.map(\.term)).
-          """)
+          """
+        // By Log Matching, a log that has the request's last entry may assume that it has the others.
+        if terms != result, log.entries == entries(terms), log.entries.last == entries(result).last {
+          tolerated = Violation(.convention(.logMatching), explanation)
+          continue
+        }
+        try require(log.entries == entries(result), isLoss ? .safety(.durability) : .safety(.logMatching), explanation)
       }
       var log = Log([Entry(term: 1, .command(command("x")))])
       log.store([Entry(term: 2, .command(command("x")))], after: .origin)
@@ -125,6 +134,7 @@ struct Logs {
         \(log.entries.map(\.term)).
         """,
         advice: "Two leaders can append identical commands, so compare terms instead of contents.")
+      if let tolerated { throw tolerated }
     }
   }
 
@@ -276,9 +286,10 @@ struct Logs {
           log.commitIndex == commitIndex,
           log.commitIndex > commitIndex ? .safety(.stateMachineSafety) : .progress(.replication),
           "\(story). Expected commit index \(commitIndex), but got \(log.commitIndex).")
+        // Committed entries always match the leader's.
         try require(
           received == outcome,
-          received.match > outcome.match
+          received.match > max(outcome.match, commitIndex)
             ? .safety(.followerProgress)
             : received.match < outcome.match ? .progress(.followerProgress) : .convention(.followerProgress),
           "\(story). Expected the outcome \"\(outcome)\", but got \"\(received)\".",

@@ -106,18 +106,22 @@ struct Frames {
         try Scan(whole).frame(at: first.count) != nil, .progress(.recovery),
         "Expected a frame at offset \(first.count) of an intact journal with two records, but got nil.")
       try expectNoFrameLooksTorn()
+      let intact = try Scan(whole).frame(at: first.count)
+      var tolerated: Violation?
       for bit in noted((8 * first.count)..<(8 * whole.count)) {
         var bytes = whole
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
         do {
           let payload = try Scan(bytes).frame(at: first.count)
-          throw Violation(
-            .safety(.recovery),
+          let violation = Violation(
+            payload == intact ? .convention(.recovery) : .safety(.recovery),
             """
             Expected `CorruptJournal` after flipping bit \(bit % 8) of byte \(bit / 8), but the frame was \
             \(payload == nil ? "treated as torn" : "accepted").
             """
           )
+          guard violation.category == .convention else { throw violation }
+          tolerated = tolerated ?? violation
         } catch let corrupt as CorruptJournal {
           try require(
             corrupt.offset == first.count, .convention(.recovery),
@@ -126,6 +130,7 @@ struct Frames {
             """)
         }
       }
+      if let tolerated { throw tolerated }
     }
   }
 

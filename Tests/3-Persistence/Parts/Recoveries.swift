@@ -81,17 +81,20 @@ struct Recoveries {
     lab.inspect {
       let whole = try journal(sample)
       let places = try framePlaces()
+      var tolerated: Violation?
       for bit in noted(0..<(8 * whole.count)) {
         var bytes = whole
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
         do {
           let recovery = try Recovery(of: bytes)
-          throw Violation(
-            .safety(.recovery),
+          let violation = Violation(
+            recovery == (try? Recovery(of: whole)) ? .convention(.recovery) : .safety(.recovery),
             """
             Expected `CorruptJournal` after flipping bit \(bit % 8) of byte \(bit / 8), but the journal was read as \
             \(recovery.state).
             """)
+          guard violation.category == .convention else { throw violation }
+          tolerated = tolerated ?? violation
         } catch let corrupt as CorruptJournal {
           let expected = places.last { $0 <= bit / 8 } ?? 0
           try require(
@@ -102,6 +105,7 @@ struct Recoveries {
             """)
         }
       }
+      if let tolerated { throw tolerated }
     }
   }
 
@@ -110,6 +114,7 @@ struct Recoveries {
     lab.inspect {
       let whole = try journal(sample)
       let places = try framePlaces()
+      var tolerated: Violation?
       for (place, next) in noted(zip(places, places.dropFirst())) {
         // Zero the length checksum, the record checksum or the whole frame, except at the end of the file.
         for zeros in noted([place + 4..<place + 8, next - 4..<next, place..<next]) where zeros.upperBound < whole.count
@@ -123,14 +128,18 @@ struct Recoveries {
           } catch {
             offset = error.offset
           }
-          try require(
-            offset == place, offset == nil ? .safety(.recovery) : .convention(.recovery),
-            """
+          let explanation = """
             Bytes \(zeros) of a \(whole.count)-byte journal were zeroed. Expected an error at offset \(place), but got \
             \(offset.map { "one at offset \($0)" } ?? "no error").
-            """)
+            """
+          if offset == nil, (try? Recovery(of: bytes)) == (try? Recovery(of: whole)) {
+            tolerated = tolerated ?? Violation(.convention(.recovery), explanation)
+            continue
+          }
+          try require(offset == place, offset == nil ? .safety(.recovery) : .convention(.recovery), explanation)
         }
       }
+      if let tolerated { throw tolerated }
     }
   }
 

@@ -88,8 +88,10 @@ struct Rewriting {
           inner.persistent = state
           return ((), [.disarm(.heartbeat)])
         }
+        // Canceling a timer early is harmless. `Safety/laterLabs` checks the order of the other effects.
         try require(
-          effects.last == .disarm(.heartbeat), .safety(.persistBeforeReply),
+          effects.last == .disarm(.heartbeat),
+          effects.contains(.disarm(.heartbeat)) ? .convention(.persistBeforeReply) : .safety(.persistBeforeReply),
           "\(story). Expected the inner server's effects to come last, but they do not.")
         for effect in effects.dropLast() { try disk.perform(effect) }
         let made = effects.filter { if case .write = $0 { true } else { false } }.count

@@ -96,8 +96,10 @@ struct IncomingSnapshots {
         _ = incoming.receive(chunk(0..<10, of: original))
         let further = InstallSnapshot(
           term: other.term, snapshot: other.snapshot, offset: 10, data: Array(data[10..<100]), isLast: true)
+        // Snapshots are committed, so no two have different terms at the same index.
+        let isPossible = other.snapshot.last != at(2, 5)
         try require(
-          incoming.receive(further) == nil, .safety(.installation),
+          incoming.receive(further) == nil, isPossible ? .safety(.installation) : .convention(.installation),
           """
           After 10 bytes of one snapshot, the next chunk was the second chunk \(name). Expected the two to be kept \
           apart, but they were combined into a complete snapshot.

@@ -15,14 +15,16 @@ struct SnapshotStores {
   }
 
   private func expect(
-    _ outcome: InstallSnapshot.Reply.Outcome, _ expected: InstallSnapshot.Reply.Outcome, _ story: String
+    _ outcome: InstallSnapshot.Reply.Outcome, _ expected: InstallSnapshot.Reply.Outcome, _ story: String,
+    committed: Index = .zero
   ) throws {
     func installed(_ outcome: InstallSnapshot.Reply.Outcome) -> Index {
       if case .installed(let index) = outcome { index } else { .zero }
     }
+    // Committed entries always match the leader's.
     try require(
       outcome == expected,
-      installed(outcome) > installed(expected) ? .safety(.installation) : .convention(.installation),
+      installed(outcome) > max(installed(expected), committed) ? .safety(.installation) : .convention(.installation),
       "\(story). Expected the outcome \"\(expected)\", but got \"\(outcome)\".")
   }
 
@@ -148,7 +150,8 @@ struct SnapshotStores {
         var store = SnapshotStore(nil)
         var effects = Effects()
         for chunk in noted(chunks) {
-          try expect(store.receive(chunk, &log, into: &effects), .installed(through: 5), story)
+          let outcome = store.receive(chunk, &log, into: &effects)
+          try expect(outcome, .installed(through: 5), story, committed: Index(UInt64(committed)))
         }
         let applied: [Effect] = committed < 5 ? (committed..<5).map { .apply(all[$0], at: Index(UInt64($0 + 1))) } : []
         try require(

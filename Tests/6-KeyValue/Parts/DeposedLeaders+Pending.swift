@@ -19,12 +19,15 @@ extension DeposedLeaders {
       pending.add(2, number: 6, at: LogPosition(term: 2, index: 10))
       pending.add(3, number: 7, at: LogPosition(term: 2, index: 11))
       try expectThree(in: pending)
+      // A client gets an entry's result only if `isOwnEntry` is true.
+      let stray = pending.remove(at: 8, term: 2)
       try require(
-        pending.remove(at: 8, term: 2) == nil, .safety(.ownEntry),
+        stray == nil, stray?.isOwnEntry == true ? .safety(.ownEntry) : .convention(.ownEntry),
         "Expected no pending request at index 8, but `remove` returned one.")
       let own = pending.remove(at: 9, term: 2)
       try require(
-        own?.request.client == 1 && own?.request.number == 5 && own?.isOwnEntry == true, .safety(.ownEntry),
+        own?.request.client == 1 && own?.request.number == 5 && own?.isOwnEntry == true,
+        own?.isOwnEntry == true ? .safety(.ownEntry) : .progress(.ownEntry),
         """
         Expected C1's request 5 with isOwnEntry true, but got \
         \(text(own?.request.client, own?.request.number, own?.isOwnEntry)). The request was appended at 2.9, and the \
@@ -32,7 +35,8 @@ extension DeposedLeaders {
         """)
       let other = pending.remove(at: 10, term: 3)
       try require(
-        other?.request.client == 2 && other?.isOwnEntry == false, .safety(.ownEntry),
+        other?.request.client == 2 && other?.isOwnEntry == false,
+        other?.isOwnEntry == true ? .safety(.ownEntry) : .convention(.ownEntry),
         """
         Expected C2's request 6 with isOwnEntry false, but got \
         \(text(other?.request.client, other?.request.number, other?.isOwnEntry)). The request was appended at 2.10, \
@@ -41,7 +45,8 @@ extension DeposedLeaders {
       // A leader in a newer term can commit an entry from an older term.
       let older = pending.remove(at: 11, term: 1)
       try require(
-        older?.request.client == 3 && older?.isOwnEntry == false, .safety(.ownEntry),
+        older?.request.client == 3 && older?.isOwnEntry == false,
+        older?.isOwnEntry == true ? .safety(.ownEntry) : .convention(.ownEntry),
         """
         Expected C3's request 7 with isOwnEntry false, but got \
         \(text(older?.request.client, older?.request.number, older?.isOwnEntry)). The request was appended at 2.11, \

@@ -164,9 +164,12 @@ struct Rounds {
   func ownEntry() {
     lab.inspect {
       let reads = LeaderReads(by: 1, in: 3, first: 8, Settings())
-      for (commitIndex, expected) in noted([(0, false), (7, false), (8, true), (9, true)] as [(Index, Bool)]) {
+      let cases: [(Index, Bool)] = [(0, false), (6, false), (7, false), (8, true), (9, true)]
+      for (commitIndex, expected) in noted(cases) {
+        // Index 7 already covers every entry that an earlier leader can have committed.
+        let early: Check = commitIndex == 7 ? .convention(.readIndex) : .safety(.readIndex)
         try require(
-          reads.knowsCommitted(commitIndex) == expected, expected ? .progress(.readIndex) : .safety(.readIndex),
+          reads.knowsCommitted(commitIndex) == expected, expected ? .progress(.readIndex) : early,
           """
           Expected `knowsCommitted(\(commitIndex))` to return \(expected) when the leader's first entry is at index 8, \
           but it returned \(!expected).

@@ -18,7 +18,7 @@ extension CheckedCluster {
   mutating func start(_ id: ServerID, with state: PersistentState) throws {
     if Server.writesToDisk {
       try start(id)
-      try inject(append(state.entries, after: .origin, of: state.term), from: id == 1 ? 2 : 1, to: id)
+      try deliver(copyOf: append(state.entries, after: .origin, of: state.term), from: id == 1 ? 2 : 1, to: id)
       drop(.appendEntriesReply, of: [id])
       try require(log(id) == state.entries, .progress(.replication), "Expected \(id) to store the entries it received.")
       try crash(id)

@@ -80,7 +80,7 @@ extension Scenarios where Server: ReplicatedLog {
       try cluster.startTerm(of: 1, with: [2])
       let known = cluster.progress(of: 2, at: 1)
       try require(
-        known?.matchIndex ?? 0 == 0, .safety(.followerProgress),
+        known?.matchIndex ?? 0 == 0, .convention(.followerProgress),
         """
         S1 was reelected, and no follower has replied yet. Expected matchIndex 0 for S2, but got \
         \(known?.matchIndex ?? 0).

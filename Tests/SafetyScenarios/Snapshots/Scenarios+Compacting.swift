@@ -6,32 +6,38 @@ import Vocabulary
 
 /// Lesson 4's scenarios for a compacted log.
 extension Scenarios where Server: CompactedLog {
-  /// A snapshot that is outdated or beyond the commit index is refused.
-  package func refusedSnapshots() {
+  /// A snapshot that is outdated is refused. A host may deliver snapshots late and out of order.
+  package func outdatedCompactions() {
+    examineCompactions([
+      (3, .done(through: at(1, 3)), 3), (2, .outdated(by: at(1, 3)), 3), (3, .outdated(by: at(1, 3)), 3),
+      (0, .outdated(by: at(1, 3)), 3), (4, .done(through: at(1, 4)), 4),
+    ])
+  }
+
+  /// A snapshot beyond the commit index is refused. No correct host delivers one, so accepting it is not unsafe.
+  package func uncommittedCompactions() {
+    examineCompactions([(3, .done(through: at(1, 3)), 3), (5, .beyondCommitted(4), 3), (9, .beyondCommitted(4), 3)])
+  }
+
+  /// Passes snapshots to a leader whose log ends at 1.5 and is committed through index 4.
+  private func examineCompactions(_ cases: [(index: Index, answer: Compaction, base: Index)]) {
     lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for letter in ["a", "b", "c"] { try cluster.commit(command(letter)) }
       cluster.partition([1], from: [2, 3])
       try cluster.accept(command("open"), by: 1)
       guard var server = cluster.simulation.server(1) else { return }
-      let cases: [(index: Index, answer: Compaction, base: Index)] = [
-        (3, .done(through: at(1, 3)), 3), (2, .outdated(by: at(1, 3)), 3), (3, .outdated(by: at(1, 3)), 3),
-        (0, .outdated(by: at(1, 3)), 3), (5, .beyondCommitted(4), 3), (9, .beyondCommitted(4), 3),
-        (4, .done(through: at(1, 4)), 4),
-      ]
       // A server that has already taken a snapshot on its own ignores the settings, but is not unsafe.
       let earlier = server.persistent.snapshot
-      let earlierBase = server.base.index
       for (index, expected, base) in cases {
         let (answer, _) = server.compact(through: index, [UInt8(index.intValue)])
         let saved = server.persistent.snapshot
         try require(
           saved.map { $0 == earlier || $0.data == [UInt8(clamping: $0.last.index.intValue)] } ?? true,
-          .safety(.compaction),
+          index <= 4 ? .safety(.compaction) : .convention(.compaction),
           "S1 was given a snapshot through index \(index), but saved it as one through \(saved?.last ?? .origin).")
-        try require(
-          answer == expected && server.base.index == base,
-          server.base.index > max(base, earlierBase) ? .safety(.compaction) : .convention(.compaction),
+        try lab.enforcing(.compaction).conventions.require(
+          answer == expected && server.base.index == base, .convention(.compaction),
           """
           S1's log ends at 1.5 and is committed through index 4. Expected compaction through index \(index) to return \
           "\(expected)" and leave the base at index \(base), but it returned "\(answer)" and the base is \
@@ -168,7 +174,7 @@ extension Scenarios where Server: CompactedLog {
   /// A server that starts from a snapshot restores its state machine first.
   package func startFromSnapshot() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      for voters: ServerSet in [[1], [1, 2, 3]] {
+      for voters: ServerSet in [[1, 2, 3], [1]] {
         let configuration = Configuration(voters: voters)
         let kept = Snapshot(SnapshotMetadata(last: at(1, 5), configuration: configuration), data: [1, 2, 3])
         let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: kept, entries: entries([1, 1], after: 5)))

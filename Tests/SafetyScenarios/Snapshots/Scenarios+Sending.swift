@@ -43,13 +43,6 @@ extension Scenarios where Server: CompactedLog {
         try cluster.commit(command(number), by: others)
         try cluster.compact(leader)
         try cluster.run(for: .milliseconds(40))
-        let progress = cluster.progress(of: last, at: leader)?.matchIndex ?? .zero
-        try require(
-          progress <= cluster.status(last)?.last.index ?? .zero, .safety(.followerProgress),
-          """
-          \(last)'s log ends at \(cluster.status(last)?.last ?? .origin). Expected \(leader)'s matchIndex for it to be \
-          no higher than that, but it is \(progress).
-          """)
       }
       try require(
         cluster.base(last).index > .zero, .progress(.snapshotSending),

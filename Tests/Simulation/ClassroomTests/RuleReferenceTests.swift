@@ -1,9 +1,10 @@
-import Checkers
 import Foundation
 import SuiteProtocol
 import TestTraits
 import Testing
+import Vocabulary
 
+@testable import Checkers
 @testable import LabSuite
 
 /// `RAFTLABS_TELL=1` regenerates the tables in `Notes/reference/rules.md`.
@@ -14,14 +15,16 @@ struct RuleReferenceTests {
 
   private func section(_ heading: String, of kind: Property.Kind) -> String {
     let rows = Property.all.filter { $0.kind == kind }.map { rule in
-      "| \(rule.name) | \(rule.meaning) | \(rule.section) | \(rule.remark ?? "") |\n"
+      "| \(rule.name) | \(rule.meaning) | \(rule.harm ?? "") | \(rule.section) | \(rule.remark ?? "") |\n"
     }
-    return "## \(heading)\n\n| Rule | What must hold | Source | Remarks |\n| --- | --- | --- | --- |\n" + rows.joined()
+    let header = "| Rule | What must hold | Harm of a safety violation | Source | Remarks |\n"
+    return "## \(heading)\n\n\(header)| --- | --- | --- | --- | --- |\n" + rows.joined()
   }
 
   @Test("every rule has a kind and is listed under that kind")
   func listsRules() throws {
     #expect(Property.all.filter { $0.kind == nil }.map(\.name) == [])
+    #expect(Property.all.filter { $0.kind == .safety && $0.harm == nil }.map(\.name) == [])
     let text = try String(contentsOf: Self.page, encoding: .utf8).replacing("\r\n", with: "\n")
     let introduction = try #require(text.components(separatedBy: "## ").first)
     let tables = [section("Required for safety", of: .safety), section("Choices of this course", of: .courseChoice)]
@@ -44,5 +47,20 @@ struct RuleReferenceTests {
     let line = String(decoding: try SuiteEvent(.failed(report.failure), of: "A/a").line(), as: UTF8.self)
     #expect(line.contains(#""category":"\#(text)""#))
     #expect(SuiteEvent.Kind.failed.starts(line))
+  }
+
+  @Test("an unsafe run names its harm and its scripted peer, unless it reached an open hole", arguments: [[], ["2.4"]])
+  func reportsHarm(holes: [String]) {
+    let request = AppendEntries(term: 1, previous: .origin, commitIndex: 3)
+    let failure = FailureReport(
+      lesson: 2, test: "A/a", run: Run(servers: 3, seed: 1), violation: Violation(.safety(.commitIndex), "It failed."),
+      evidence: Evidence(scriptedMessage: ScriptedMessage(message: .appendEntries(request), sender: 1)), advice: "",
+      check: "Tests/A.swift:1", failingSeeds: [1], seedsPlayed: 1, holes: holes
+    ).failure
+    for text in ["safety", "Harm: ", "The test wrote S1's AppendEntries", "batches"] {
+      #expect(failure.report.contains(text) == holes.isEmpty)
+    }
+    #expect(failure.category == (holes.isEmpty ? .safety : .progress))
+    #expect(failure.inconclusive == (holes.isEmpty ? nil : .hole))
   }
 }
