@@ -1,17 +1,75 @@
-"""Checks that unsafe solutions are capped, and that safe ones keep their marks. Run it through `.ci/run variants`."""
+"""Checks that unsafe solutions are capped, that safe ones keep their marks, and that optional refinements are optional.
+
+Run it through `.ci/run variants`.
+"""
 
 import json
 import os
+import re
 import subprocess
 import sys
 from itertools import groupby
 from pathlib import Path
+from typing import NamedTuple
 
 from designs import install
 
 SOLUTION = Path("Tests/Grading/OpenSolution")
+JOURNAL_SOLUTION = Path("Tests/Grading/OtherDesigns/9-QuorumJournal")
+STARTERS = Path("Sources/CourseTools/EmptyServers")
 LABS_WITH_RAFT_CORE = [1, 2, 4, 5, 7]
 SAFETY_CAP = 60
+# Weights, baseline tests and rounding make the cost of a test differ slightly from its points.
+MAX_EXTRA_COST = 2
+
+
+class Refinement(NamedTuple):
+    """An item in a starter's list of optional refinements."""
+
+    tests: list[str]
+    points: int
+
+
+def refinements(lab: int) -> dict[str, Refinement]:
+    """Returns the lab's optional refinements, keyed by the first test that each names."""
+    text = "".join(file.read_text().partition("// Optional refinements.")[2] for file in STARTERS.glob(f"{lab}-*/*"))
+    items = [Refinement(tests.split(", "), int(n)) for tests, n in re.findall(r"\[(.+): (\d+) points?\]", text)]
+    by_first_test = {item.tests[0]: item for item in items}
+    if not items or len(by_first_test) != text.count("\n// - "):
+        sys.exit(f"Lab {lab}'s starter must list optional refinements, each with a different first test.")
+    return by_first_test
+
+
+def check_coverage(rows: list[list[str]]) -> list[str]:
+    """Returns the mismatches between the starters' optional refinements and the `omits` lines."""
+    labs = [int(folder.name.partition("-")[0]) for folder in STARTERS.glob("*-*")]
+    listed = {(lab, test) for lab in labs for test in refinements(lab)}
+    omitted = {(int(lab), remark) for lab, kind, _, remark in rows if kind == "omits"}
+    missing = [f"Lab {lab}: variants.txt needs an `omits` line for {test}." for lab, test in sorted(listed - omitted)]
+    unknown = [f"Lab {lab}: no optional refinement names {test} first." for lab, test in sorted(omitted - listed)]
+    return missing + unknown
+
+
+def check_omission(item: Refinement, mark: int, failures: dict[str, str]) -> list[str]:
+    """Returns the starter's promises that a run without this refinement breaks."""
+    problems = []
+    if not failures:
+        problems.append(f"Expected a failure in one of {', '.join(item.tests)}.")
+    if "safety" in failures.values():
+        problems.append("Expected no safety violation, because the refinement is optional.")
+    elif 100 - mark > item.points + MAX_EXTRA_COST:
+        problems.append(f"Expected a cost of about {item.points}.")
+    if unnamed := [test for test in failures if test not in item.tests]:
+        problems.append(f"It fails tests that the refinement does not name: {', '.join(unnamed)}.")
+    return problems
+
+
+def sources(lab: int) -> list[Path]:
+    """Returns the files of the lab's solution."""
+    if lab == 9:
+        return list(JOURNAL_SOLUTION.glob("*.swift"))
+    folders = [".", str(lab)] + (["Raft"] if lab in LABS_WITH_RAFT_CORE else [])
+    return [file for folder in folders for file in (SOLUTION / folder).glob("*.swift")]
 
 
 def run(lab: int, switches: str, options: list[str]) -> tuple[int, dict[str, str]]:
@@ -34,6 +92,8 @@ def check(lab: int, kind: str, switches: str, remark: str) -> list[str]:
     print(result, flush=True)
     if kind == "unsafe":
         return [] if unsafe and mark <= SAFETY_CAP else [f"{result}. Expected the cap: {remark}."]
+    if kind == "omits":
+        return [f"{result}. {problem}" for problem in check_omission(refinements(lab)[remark], mark, failures)]
     if kind == "stalls":
         return [] if failures and not unsafe and mark < 100 else [f"{result}. Expected a progress failure: {remark}."]
     return [] if not unsafe and mark >= int(remark) else [f"{result}. Expected {remark}, because it is safe."]
@@ -42,10 +102,10 @@ def check(lab: int, kind: str, switches: str, remark: str) -> list[str]:
 def main() -> int:
     lines = (SOLUTION / "variants.txt").read_text().splitlines()
     rows = [line.split(maxsplit=3) for line in lines if line and not line.startswith("#")]
-    problems = []
+    if problems := check_coverage(rows):
+        sys.exit("\n".join(problems))
     for lab, variants in groupby(rows, key=lambda row: int(row[0])):
-        folders = [".", str(lab)] + (["Raft"] if lab in LABS_WITH_RAFT_CORE else [])
-        install(lab, [file for folder in folders for file in (SOLUTION / folder).glob("*.swift")])
+        install(lab, sources(lab))
         for _, kind, switches, remark in variants:
             problems += check(lab, kind, switches, remark)
     print("\n".join(problems) or f"All {len(rows)} variants were judged correctly.")

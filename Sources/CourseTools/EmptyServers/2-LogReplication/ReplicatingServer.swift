@@ -65,16 +65,16 @@ public struct ReplicatingServer: ReplicatedLog {
 // them. Omitting one fails only the tests that it names.
 //
 // - Pipeline: send each command at once, until `settings.replication.window` requests to the follower are unanswered.
-//   [Pipelines/window: 1 point]
+//   [Pipelines/window, Pipelines/burst: 2 points]
 // - Limit each request to `settings.replication.batch`.
 //   [Pipelines/batches: 1 point]
 // - Send each entry only once unless it is lost, and batch the commands that have to wait.
-//   [Pipelines/bytes, Pipelines/burst: 2 points]
+//   [Pipelines/bytes, Pipelines/burst, Pipelines/window, Repair/farBehind: 4 points]
 // - A command takes one request and one reply per follower, and is committed as soon as a majority has replied.
 //   Followers learn the commit index from the next request or heartbeat, not from a message of its own.
 //   [Pipelines/single: 1 point]
 // - A conflict's hint is the last entry whose index and term do not exceed those of the rejected position.
-//   [Receiver/hint: 1 point]
+//   [Receiver/hint, Repair/perTerm: 2 points]
 // - The leader uses the hint to skip a whole term at a time.
 //   [Figures/figure7, Repair/perTerm, Repair/farBehind: 4 points]
 // - Timers, requests from older terms and unknown messages are handled as in lesson 1.

@@ -17,6 +17,8 @@ import Vocabulary
 //   [Writes/candidates: 4 points]
 // - Save a new term at once, even if the event sends no message.
 //   [Restarts/term: 4 points]
+// - Detect damage, for example with checksums. A server that starts with an altered term, vote or log is unsafe.
+//   [Crashes/damage: 4 points]
 
 /// Makes a server survive crashes. `Durable` wraps the server of any lesson, which does no disk I/O itself, and saves
 /// that server's persistent state (Figure 2, "updated on stable storage before responding to RPCs"). The design and the
@@ -85,5 +87,5 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
 //   [Writes/ownEntries: 7 points]
 // - Do not write or sync if nothing has changed, even at startup.
 //   [Writes/idle, Crashes/everyPart: 6 points]
-// - Refuse to start if any byte of any file is damaged, even if the state could still be recovered.
+// - Refuse to start even if the damage is harmless, and the exact state could still be recovered.
 //   [Crashes/damage: 4 points]

@@ -107,16 +107,20 @@ public struct ReconfigurableServer: Reconfigurable {
 // Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
 // them. Omitting one fails only the tests that it names.
 //
-// - Catching up proceeds in rounds and has limits, as described at `change`.
+// - Catching up proceeds in rounds, as described at `change`, and gives up on a server that replies but is too slow.
 //   [NewServers/caughtUp, NewServers/uncommitted, NewServers/stuck: 6 points]
 // - A new server catches up quickly: use conflict hints as in lesson 2, and postpone compaction as in lesson 4.
 //   [NewServers/availability, NewServers/underLoad: 4 points]
-// - Refuse a request with the reason that `ChangeAnswer.Refusal` specifies.
-//   [Requests/accepted, Requests/nonsense, Requests/overlapping: 3 points]
+// - When you refuse a change before the leader has committed an entry from its term, give `.tooEarly` as the reason.
+//   [Requests/early, Interruptions/foundAndRequested: 3 points]
+// - For every other refusal, give the reason that `ChangeAnswer.Refusal` specifies.
+//   [Requests/accepted, Requests/nonsense, Requests/overlapping, Changes/singleStep: 5 points]
 // - Support single-server changes (thesis §4.1).
-//   [Changes/singleStep: 2 points]
-// - Replicate to a removed server for `timeoutHeartbeats` heartbeats after its removal is committed, and no longer.
-//   [RemovedServers/told, RemovedServers/toldLate, RemovedServers/leak, RemovedServers/compacted: 4 points]
+//   [Changes/singleStep, Requests/nonsense: 3 points]
+// - Replicate to a removed server for `timeoutHeartbeats` heartbeats after its removal is committed.
+//   [RemovedServers/told, RemovedServers/toldLate: 2 points]
+// - Stop replicating to a removed server after that time. Otherwise a higher term in its reply can depose the leader.
+//   [RemovedServers/leak, RemovedServers/compacted, RemovedServers/removed: 3 points]
 // - Reset `matchIndex` to zero if a current reply reports a conflict at or below it: the follower has lost its disk.
 //   [WipedServers/startsOver: 1 point]
 // - Implement `resetPeers`.

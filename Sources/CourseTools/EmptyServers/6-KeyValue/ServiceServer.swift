@@ -27,6 +27,14 @@ import Vocabulary
 //   [Calls/hints, Calls/rounds, Calls/lateResponses, ClientStories/search: 8 points]
 // - The client tracks the members, and falls back on former members.
 //   [Calls/members, Calls/formerMembers: 4 points]
+// - The client's request numbers keep increasing across sessions. Otherwise it can mistake a late response from an
+//   expired session for the result of a new call.
+//   [Calls/unknown: 2 points]
+// - Do not wait for a timer to propose, respond or start the next call. One client completes 60 calls per second, and
+//   twenty complete 1,000.
+//   [ClientStories/speed, ClientStories/throughput: 4 points]
+// - Never skip an unreadable snapshot, because later entries would be applied to the wrong state.
+//   [Restarts/unreadable: 1 point]
 
 /// Lesson 6's server: a replicated state machine that serves client requests (§8). The design is up to you.
 ///
@@ -129,18 +137,14 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
 //   short values takes at most 600 bytes.
 //   [Restarts/largeResults, Restarts/bounded: 2 points]
 // - Notify the state machine of each `ServerEvent`.
-//   [OtherServices/events, OtherServices/snapshot: 3 points]
-// - Handle an unreadable snapshot as `boot` and `receive` specify.
+//   [OtherServices/events, OtherServices/snapshot, OtherServices/failure: 5 points]
+// - Report an unreadable snapshot as `boot` and `receive` specify, instead of trapping.
 //   [Restarts/unreadable, OtherServices/failure: 3 points]
 // - The store enforces the size limits, rejects malformed bytes, and serializes equal contents to equal bytes.
-//   [Stores/tooLong, Stores/encodings, Stores/serialized: 3 points]
-// - Do not wait for a timer to propose, respond or start the next call. One client completes 60 calls per second, and
-//   twenty complete 1,000.
-//   [ClientStories/speed, ClientStories/throughput: 4 points]
+//   [Stores/tooLong, Stores/encodings, Stores/serialized, Requests/limits: 4 points]
 // - The client stays with the leader, waits for its timer after `.busy`, and reports the reason for a refusal.
-//   [Calls/sameServer, Calls/refusals: 4 points]
+//   [Calls/sameServer, Calls/refusals, Calls/rounds: 6 points]
 // - The client's timeout doubles as `retryTimerFired` specifies.
 //   [Calls/backoff: 2 points]
-// - The client gives up after `settings.attempts` attempts, and never if that is nil. Its request numbers keep
-//   increasing across sessions.
+// - The client gives up after `settings.attempts` attempts, and never if that is nil.
 //   [Calls/unknown, Calls/neverSent, Calls/hints, Partitions/minority: 7 points]

@@ -30,6 +30,8 @@ import Vocabulary
 //   [LostQuorums/deaf, LostQuorums/joint, LostQuorums/learners: 7 points]
 // - Transfer leadership without an election timeout (thesis §3.10), and postpone commands meanwhile.
 //   [Transfers/around, Transfers/underLoad, Transfers/lateRequest: 10 points]
+// - Abort a transfer that does not finish. Otherwise the leader postpones commands forever.
+//   [Transfers/down, Transfers/lostRequest: 4 points]
 // - Add, remove, promote and demote learners as described at `change`.
 //   [Learners/replicate, Learners/promotion: 6 points]
 
@@ -163,8 +165,8 @@ public struct AvailableServer: LeadershipTransferring {
 // - Skip PreVote once after refusing a candidate with an outdated log, as described at `timerFired`.
 //   [MixedClusters/elections, MixedClusters/onlyCandidate, PreVotes/refusedLeader: 7 points]
 // - Measure CheckQuorum periods as described at `timerFired`, and step down without changing the term.
-//   [LostQuorums/cutOff, LostQuorums/snapshots: 4 points]
-// - Choose a target, refuse, resend, abort and report as described at `transferLeadership`.
+//   [LostQuorums/cutOff, LostQuorums/snapshots, Transfers/best: 7 points]
+// - Choose a target, refuse, resend and report as described at `transferLeadership`.
 //   [Transfers/best, Transfers/refusals, Transfers/lostRequest, Transfers/down, Transfers/toAndFro: 11 points]
 // - A removed leader sends TimeoutNow to a successor.
 //   [Successors/removed: 3 points]
@@ -177,5 +179,5 @@ public struct AvailableServer: LeadershipTransferring {
 // - As in lesson 4, request snapshots, postpone compaction during and just after a snapshot transfer, and discard a
 //   partial snapshot when its term ends.
 //   [EarlierLessons/compaction, Limits/halfReceived: 3 points]
-// - Implement `resetPeers` with its safeguards.
-//   [ForcedResets/refused, ForcedResets/fenced: 5 points]
+// - Implement `resetPeers` with all its safeguards, instead of refusing every call.
+//   [ForcedResets/refused, ForcedResets/fenced, ForcedResets/alone: 7 points]

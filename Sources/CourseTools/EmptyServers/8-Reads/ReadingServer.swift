@@ -20,6 +20,11 @@ import Vocabulary
 //   [ReadingAnywhere/everywhere, ReadingAnywhere/behind: 8 points]
 // - Redirect the client if no leader is known, and when a leader with waiting reads steps down.
 //   [ReadingAnywhere/noLeader, LeaderReading/deposed: 7 points]
+// - Resend lost ConfirmLeadership and ReadIndex requests. The client may retry at another server, so a read could
+//   otherwise wait forever, and keep counting toward `pendingRequests`.
+//   [LeaderReading/lostQuestions, ReadingAnywhere/lost: 6 points]
+// - Keep the given client's behavior: it tries another server after one timeout.
+//   [ReadingAnywhere/leaderDown: 1 point]
 
 /// Lesson 8's server: it answers read-only commands without appending them to the log (thesis §6.4). The design is up
 /// to you.
@@ -127,15 +132,11 @@ extension ReadingServer: LeadershipTransferring {
 // Optional refinements. The comments above describe a solution that has them all, but it is safe and works without
 // them. Omitting one fails only the tests that it names.
 //
-// - Resend lost ConfirmLeadership and ReadIndex requests instead of waiting for the client to retry.
-//   [LeaderReading/lostQuestions, ReadingAnywhere/lost: 6 points]
 // - Use leases (thesis §6.4.1) if the settings enable them, for their full duration. They are safe only if a server is
 //   sticky after a restart, as described at `boot`. It is not sticky after its first start.
 //   [Leases/atOnce, Leases/duration, Leases/promise: 8 points]
 // - Answer or redirect promptly, so that the given client needs no extra attempts or timeouts.
 //   [ReadingAnywhere/spread, ReadingAnywhere/redirected, ReadingAnywhere/down: 3 points]
-// - Keep the given client's behavior: it tries another server after one timeout.
-//   [ReadingAnywhere/leaderDown: 1 point]
 // - Answer `.busy` when too many reads are waiting.
 //   [LeaderReading/busy: 3 points]
 // - Answer a `.stale` read immediately, with no other effect.

@@ -25,6 +25,8 @@ import Vocabulary
 //   [Writing/inOrder, Writing/noMajority, Epochs/oldWriter: 8 points]
 // - A writer sends each request to all nodes, but waits only for a majority, and ignores the refusals of a minority.
 //   [Writing/inOrder, Writing/slowNode, Epochs/minorityRefuses: 5 points]
+// - A recovery keeps all edits of the best copy. A majority's replies do not show which of them were acknowledged.
+//   [Recoveries/lengths: 4 points]
 
 /// A journal node, which stores copies of segments and answers the requests of clients. The design is up to you.
 ///
@@ -67,7 +69,5 @@ public struct JournalNode: RaftServer {
 //
 // - A writer sends no more batches of a segment to a node that is out of sync.
 //   [Writing/rejoin: 2 points]
-// - A recovery keeps all edits of the best copy, including unacknowledged ones.
-//   [Recoveries/lengths: 4 points]
 // - A read that reaches no majority ends with `.unknown`, and does not stop the writer.
 //   [Reading/harmless: 1 point]

@@ -48,7 +48,9 @@ public struct ShardClient: ServiceClient {
     }
     return effects
   }
-  var pause: [ClientEffect] { [.armRetry(.milliseconds(50) ... .milliseconds(100))] }
+  mutating func pause() -> [ClientEffect] {
+    alt("noPause") ? ask(.query, directory) : [.armRetry(.milliseconds(50) ... .milliseconds(100))]
+  }
   var callID: CallID { CallID(caller: caller.required, sequence: sequence) }
   var store: StoreCommand? {
     if case .store(let bytes)? = ShardCommand(bytes: queue[0]) { StoreCommand(validating: bytes) } else { nil }
@@ -63,11 +65,16 @@ public struct ShardClient: ServiceClient {
     if store == nil, admin == nil { return end(.refused("invalid command")) }
     if caller == nil { return ask(.register, directory) }
     (sequence, awaited, candidates, conflicts) = (sequence + 1, nil, [], 0)
+    if alt("routesByMapOnly"), let store, maps.current.version > 0 { return routeByMaps(store) }
     if let store, let owner = owners[store.shard] { return ask(store.request(as: callID), owner) }
     return ask(.query, directory)
   }
+  mutating func routeByMaps(_ store: StoreCommand) -> [ClientEffect] {
+    candidates = [maps.current, maps.pending].compactMap { $0?.owner(of: store.shard)?.servers }
+    return route()
+  }
   mutating func route() -> [ClientEffect] {
-    candidates.isEmpty ? pause : ask(store.required.request(as: callID), candidates.removeFirst())
+    candidates.isEmpty ? pause() : ask(store.required.request(as: callID), candidates.removeFirst())
   }
   mutating func probe() -> [ClientEffect] {
     timeouts = 0
@@ -84,7 +91,7 @@ public struct ShardClient: ServiceClient {
           ? .install(shard: shard, version: next.version, contents: []) : .freeze(shard: shard, version: next.version),
         from ?? to)
     }
-    return down.isEmpty ? ask(.finish(version: next.version), directory) : pause
+    return down.isEmpty ? ask(.finish(version: next.version), directory) : pause()
   }
 
   mutating func handle(_ reply: ShardReply?, from servers: ServerSet) -> [ClientEffect] {
@@ -98,11 +105,8 @@ public struct ShardClient: ServiceClient {
     case (.register, _), (.begin, nil): return ask(request, directory)
     case (.query, _):
       if case .maps(let new)? = reply { maps = new }
-      if let store {
-        candidates = [maps.current, maps.pending].compactMap { $0?.owner(of: store.shard)?.servers }
-        return route()
-      }
-      return reply == nil ? pause : administer()
+      if let store { return routeByMaps(store) }
+      return reply == nil ? pause() : administer()
     case (_, .result?):
       owners[store.required.shard] = servers
       return end(CallOutcome(reply.required))
@@ -151,6 +155,9 @@ public struct ShardClient: ServiceClient {
       guard now.group(id) != nil else { return end(.refused("unknown group")) }
       owners[shard] = id
     case .resume: break
+    }
+    if alt("roundRobin"), groups.count != now.groups.count {
+      owners = ShardMap.shards.map { groups[$0 % groups.count].id }
     }
     while groups.count != now.groups.count {
       let loads = groups.map { g in (owners.count { $0 == g.id }, g.id) }.sorted { $0 < $1 }

@@ -59,7 +59,9 @@ struct Shard: Hashable, ShardValue {
     }
     var next = store
     let result = next.apply([command.bytes])[0], grown = size + cost(next) - cost(store)
-    if grown > ShardRequest.maxShardSize { return calls.record(call, .result(StoreResult.tooLong.bytes)) }
+    if grown > ShardRequest.maxShardSize, !alt("noSizeLimit") {
+      return calls.record(call, .result(StoreResult.tooLong.bytes))
+    }
     (store, size) = (next, grown)
     return calls.record(call, .result(result))
   }
@@ -108,7 +110,7 @@ public struct ShardMachine: ReadableMachine {
     case .delete(let s, let version):
       if version < slots[s].version { return .stale }
       guard version == slots[s].version, version > 0, slots[s].state != .serving else { return .rejected }
-      (slots[s], shards[s]) = (SlotStatus(.absent, version: version), Shard())
+      (slots[s], shards[s]) = (SlotStatus(.absent, version: version), alt("keepsDeletedShard") ? shards[s] : Shard())
       return .ok
     default: return .rejected
     }

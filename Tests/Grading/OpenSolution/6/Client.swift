@@ -30,6 +30,7 @@ public struct Client: ServiceClient {
     return [.armRetry(timeout)] + attempt()
   }
 
+  var maxAttempts: Int { alt("neverGivesUp") ? .max : settings.attempts ?? .max }
   var untried: ServerID? {
     for set in [members, known] {
       let left = Array(set.subtracting(tried))
@@ -39,7 +40,7 @@ public struct Client: ServiceClient {
   }
 
   mutating func attempt() -> [ClientEffect] {
-    guard attempts < settings.attempts ?? .max, let server = leader ?? untried else { return [] }
+    guard attempts < maxAttempts, let server = leader ?? untried else { return [] }
     attempts += 1
     tried.insert(server)
     (contacted, wasBusy) = (server, false)
@@ -48,6 +49,7 @@ public struct Client: ServiceClient {
 
   mutating func end(_ outcome: CallOutcome) -> [ClientEffect] {
     queue.removeFirst()
+    if alt("forgetsLeader") { leader = nil }
     return [.report(outcome)] + start()
   }
 
@@ -64,6 +66,9 @@ public struct Client: ServiceClient {
       if bug("redirectMeansRefused"), attempts == settings.attempts { return end(.refused("no leader")) }
       leader = hint.flatMap { tried.contains($0) ? nil : $0 }
       return attempt()
+    case .busy where alt("busyMovesOn") && server == contacted:
+      leader = nil
+      return attempt()
     case .busy:
       if server == contacted {
         (leader, wasBusy) = (server, true)
@@ -78,6 +83,7 @@ public struct Client: ServiceClient {
       return start()
     case .expired:
       (leader, session) = (server, nil)
+      if bug("numbersPerSession") { number = 0 }
       return bug("expiredFirstTryRetries") && attempts == 1 ? start() : end(.unknown)
     case .done(let result):
       leader = server
@@ -87,7 +93,7 @@ public struct Client: ServiceClient {
       return end(.unknown)
     case .refused(let reason):
       leader = server
-      return end(.refused(reason))
+      return end(.refused(alt("dropsReason") ? "refused" : reason))
     }
   }
 
@@ -95,9 +101,9 @@ public struct Client: ServiceClient {
   public mutating func retryTimerFired() -> [ClientEffect] {
     guard let request else { return [] }
     if !wasBusy { leader = nil }
-    if attempts >= settings.attempts ?? .max { return end(request.call == .open ? .refused("no session") : .unknown) }
+    if attempts >= maxAttempts { return end(request.call == .open ? .refused("no session") : .unknown) }
     let upper = min(timeout.upperBound * 2, settings.maxRetryTimeout)
-    timeout = min(timeout.lowerBound * 2, settings.maxRetryTimeout / 2)...upper
+    if !alt("fixedTimeout") { timeout = min(timeout.lowerBound * 2, settings.maxRetryTimeout / 2)...upper }
     if untried == nil { tried = [] }
     return [.armRetry(timeout)] + attempt()
   }

@@ -51,7 +51,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     guard leading != nil, stateMachineFailure == nil else {
       return [respond(request, client, .redirected(to: following?.id))]
     }
-    if waiters.contains(where: { $0.client == client && $0.request == request }) { return [] }
+    if !alt("logsCopies"), waiters.contains(where: { $0.client == client && $0.request == request }) { return [] }
     var bytes: [UInt8] = [0xC7, request.call == .open ? 0 : 1]
     bytes.append(number: UInt64(clock / .milliseconds(1)))
     switch request.call {
@@ -61,7 +61,9 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
         bytes.append(number: UInt64(n))
       }
     case .command(let command, let id):
-      if let error = machine.validationError(for: command) { return [respond(request, client, .refused(error))] }
+      if !alt("noValidation"), let error = machine.validationError(for: command) {
+        return [respond(request, client, .refused(error))]
+      }
       if alt("cacheAtArrival"), let s = sessions[id], s.number == request.number, let result = s.result {
         return [respond(request, client, .done(result))]
       }
@@ -69,7 +71,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
       bytes.append(number: request.number)
       bytes += command
     }
-    if waiters.count >= settings.service.pendingRequests { return [respond(request, client, .busy)] }
+    if waiters.count >= settings.service.pendingRequests, !alt("neverBusy") { return [respond(request, client, .busy)] }
     var (proposal, effects) = server.propose(bytes)
     switch proposal {
     case .accepted(let at): waiters.append(Waiter(at: at, client: client, request: request))
@@ -82,6 +84,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   mutating func tick(_ stamp: UInt64) {
     time = max(time, stamp)
     clock = max(clock, .milliseconds(time))
+    if alt("noExpiry") { return }
     let now = bug("expiryByLocalClock") ? UInt64(clock / .milliseconds(1)) : time
     for (id, session) in sessions where now - session.used > lifetime { sessions[id] = nil }
   }
@@ -94,7 +97,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
       (lifetime, maxCount, maxResult) = (try r.number(), try r.number(), try r.number())
       if bug("localLimits") { maxCount = UInt64(settings.service.sessions.count) }
       tick(stamp)
-      while sessions.count >= maxCount,
+      while sessions.count >= maxCount, !alt("noEviction"),
         let old = sessions.min(by: { ($0.value.used, $0.key) < ($1.value.used, $1.key) })
       {
         sessions[old.key] = nil
@@ -105,7 +108,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     let id = Index(try r.number()), number: UInt64 = try r.number()
     tick(stamp)
     guard let session = sessions[id] ?? (bug("reviveSession") ? Session(used: time) : nil) else { return .expired }
-    if number < session.number { return nil }
+    if number < session.number { return alt("answersOutdated") ? .resultNotKept : nil }
     if number == session.number {
       if alt("rereadDuplicateGet") {
         var rest = r
@@ -117,7 +120,8 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
       }
     }
     guard let result = machine.apply([r.remainder()]).first else { return nil }
-    let kept = result.count <= maxResult ? result : bug("oldResultKept") ? session.result : nil
+    let fits = result.count <= maxResult || alt("cachesLargeResults")
+    let kept = fits ? result : bug("oldResultKept") ? session.result : nil
     sessions[id] = Session(used: time, number: number, result: kept)
     return .done(result)
   }
@@ -147,13 +151,17 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     machine = try Machine(serialized: r.remainder())
     (time, lifetime, maxCount, maxResult) = header
     (sessions, applied, clock) = (table, snapshot.last.index, max(clock, .milliseconds(time)))
-    machine.observe(.snapshotLoaded(through: snapshot.last))
-    machine.observe(.configurationCommitted(snapshot.metadata.configuration))
+    notify(.snapshotLoaded(through: snapshot.last))
+    notify(.configurationCommitted(snapshot.metadata.configuration))
   }
 
+  mutating func notify(_ event: ServerEvent) { if !alt("noServerEvents") { machine.observe(event) } }
+
   mutating func fail(_ reason: String) {
+    if alt("trapsOnBadSnapshot") { fatalError(reason) }
+    if bug("skipsBadSnapshot") { return }
     stateMachineFailure = reason
-    machine.observe(.failed(reason))
+    notify(.failed(reason))
   }
 
   mutating func absorb(_ effects: [Effect]) -> [Effect] {
@@ -166,7 +174,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
       }
       guard case .apply(let entry, let index) = effect else { continue }
       applied = index
-      if case .configuration(let c) = entry.content { machine.observe(.configurationCommitted(c)) }
+      if case .configuration(let c) = entry.content { notify(.configurationCommitted(c)) }
       guard case .command(let bytes) = entry.content else { continue }
       let answer = try? execute(bytes, at: index)
       if let reason = machine.fatalErrorMessage {
@@ -185,10 +193,10 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
       for waiter in waiters { out.append(respond(waiter.request, waiter.client, .redirected(to: follows?.id))) }
       waiters = []
     }
-    if let leading, leading != leads { machine.observe(.leadershipLost(leading)) }
-    if let following, following != follows { machine.observe(.followingEnded(following)) }
-    if let leads, leading != leads { machine.observe(.leadershipGained(leads)) }
-    if let follows, following != follows { machine.observe(.followingStarted(follows)) }
+    if let leading, leading != leads { notify(.leadershipLost(leading)) }
+    if let following, following != follows { notify(.followingEnded(following)) }
+    if let leads, leading != leads { notify(.leadershipGained(leads)) }
+    if let follows, following != follows { notify(.followingStarted(follows)) }
     (leading, following) = (leads, follows)
     return out
   }
@@ -196,7 +204,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   /// Replaces a prefix of the log with a snapshot.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     let (outcome, effects) = handle { $0.compact(through: index, data) }
-    if case .done = outcome { machine.observe(.snapshotSaved(through: index)) }
+    if case .done = outcome { notify(.snapshotSaved(through: index)) }
     return (outcome, effects)
   }
 

@@ -33,7 +33,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     var (service, effects) = try ServiceServer<Machine, Server>.boot(
       id, in: configuration, settings: settings, from: disk)
     var server = ReadingServer(service: service, id: id, settings: settings)
-    if bug("promiseOnlyIfVoted") ? disk.savedState.vote != nil : disk.savedState.term > .zero {
+    if bug("promiseOnlyIfVoted") ? disk.savedState.vote != nil : disk.savedState.term > .zero, !alt("noPromise") {
       server.promised = true
       effects.append(.arm(Timer("stickiness"), settings.election.minimumTimeout...settings.election.minimumTimeout))
     }
@@ -86,7 +86,9 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   }
 
   mutating func admit(_ read: Read) -> [Effect] {
-    if reads.contains(where: { $0.id == read.id && $0.asker == read.asker }) { return [] }
+    if reads.contains(where: { $0.id == read.id && $0.asker == read.asker }) {
+      return bug("noResending") && round > confirmed ? questions : []
+    }
     var read = read
     read.index = applied.index
     if hasLease, applied.term == leading || bug("leaseBeforeOwnEntry") { return [answer(read)] }
@@ -127,7 +129,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     let reached = bug("followerWaitsForLog") ? status.last.index : applied.index
     out += forwarded.filter { $0.index ?? Index(.max) <= reached }.map(answer)
     forwarded.removeAll { $0.index ?? Index(.max) <= reached }
-    if !resending, forwarded.contains(where: { $0.index == nil }) {
+    if !resending, !bug("noResending"), forwarded.contains(where: { $0.index == nil }) {
       resending = true
       out.append(.arm(Timer("ask again"), settings.election.heartbeatInterval...settings.election.heartbeatInterval))
     }
@@ -185,7 +187,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     if timer == Timer("stickiness") { promised = false }
     var out = handle { ((), $0.timerFired(timer)) }.1
     guard timer == .heartbeat, leading != nil else { return out }
-    if round > confirmed { out += questions }
+    if round > confirmed, !bug("noResending") { out += questions }
     guard settings.reads.mode == .lease, !revoked, !alt("noLease") else { return out }
     var first: [ServerID: RequestNumber] = [:]
     for case .send(.appendEntries(let request), let peer) in out where first[peer] == nil {
@@ -205,14 +207,18 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
       service.stateMachineFailure == nil, request.consistency != nil || (leading != nil && settings.reads.mode != .log)
     else { return handle { ((), $0.receive(request, from: client)) }.1 }
     let read = Read(id: ReadID(client: client, number: request.number), command: command)
-    if request.consistency == .stale { return [answer(read)] }
+    if request.consistency == .stale, !alt("staleIsLinearizable") { return [answer(read)] }
     let leader = status.role.followed
     if leading == nil, leader == nil { return [respond(read.id, .redirected(to: nil))] }
     let waiting = forwarded + reads.filter { $0.asker == nil }
-    if waiting.contains(where: { $0.id == read.id }) { return [] }
-    if waiting.count >= settings.service.pendingRequests { return [respond(read.id, .busy)] }
+    if waiting.contains(where: { $0.id == read.id }) {
+      guard bug("noResending") else { return [] }
+      return leader.map { [.send(.readIndex(.init(term: status.term, read: read.id)), to: $0)] } ?? admit(read)
+    }
+    if waiting.count >= settings.service.pendingRequests, !alt("neverBusy") { return [respond(read.id, .busy)] }
     guard let leader else { return advance(admit(read)) }
     forwarded.append(read)
+    if alt("forwardsOnTimer") { return advance([]) }
     return advance([.send(.readIndex(.init(term: status.term, read: read.id)), to: leader)])
   }
 

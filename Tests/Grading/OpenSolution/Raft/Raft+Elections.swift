@@ -3,7 +3,7 @@ import Vocabulary
 extension Raft {
   mutating func enter(_ new: Term) {
     (term, vote, preGrants, contested, followedThisTerm) = (new, nil, nil, false, false)
-    if !bug("mixChunks") { download = nil }
+    if !bug("mixChunks"), !alt("keepsPartialSnapshot") { download = nil }
     if bug("termEndsStickiness") { heard = false }
   }
 
@@ -12,7 +12,11 @@ extension Raft {
       out.append(.disarm(.heartbeat))
       if level >= 7 { out.append(.disarm(Self.quorumCheck)) }
       if owesOutcome { out.append(.announce(.undecided)) }
-      if let target { out += [.disarm(Self.transfer), .reportTransfer(.steppedDown(for: target))] }
+      if let target {
+        out.append(.disarm(Self.transfer))
+        report(.steppedDown(for: target))
+      }
+      if alt("uploadSurvivesTerm") { oldUploads = peers.compactMapValues(\.upload) }
       if bug("matchKept") { oldMatches = peers.mapValues(\.match) }
       (peers, peerIDs, counters, holdCompaction) = ([:], [], [:], 0)
       if !bug("stagingSurvivesStepDown") { staging = nil }
@@ -28,9 +32,13 @@ extension Raft {
     role = .candidate(votes: [id])
     if !alt("noSoleServer") { count(id) }
     if !isLeader || alt("leaderKeepsElectionTimer") { armElection() }
-    if isLeader { return }
+    if !isLeader { requestVotes(except: [id], transfer: transfer) }
+  }
+
+  mutating func requestVotes(except voted: ServerSet, transfer: Bool = false) {
+    if alt("resendsVoteRequests") { arm(.heartbeat, settings.election.heartbeatInterval) }
     let request = RequestVote(term: term, last: last)
-    for peer in configuration.voters where peer != id {
+    for peer in configuration.voters.subtracting(voted) {
       send(transfer ? .requestVoteInTransfer(request) : .requestVote(request), peer)
     }
   }
@@ -46,7 +54,7 @@ extension Raft {
     if granted {
       (vote, preGrants, contested) = (sender, nil, false)
       armElection()
-    } else if level >= 7, request.term == term, !fresh, !followedThisTerm {
+    } else if level >= 7, request.term == term, !fresh, !followedThisTerm, !alt("alwaysPreVotes") {
       contested = true
     }
     send(.requestVoteReply(.init(term: term, granted: granted)), sender)
@@ -62,7 +70,7 @@ extension Raft {
     guard quorum(votes, groups) else { return }
     role = .leader
     if !alt("leaderKeepsElectionTimer") { out.append(.disarm(.election)) }
-    if level >= 7 { arm(Self.quorumCheck, settings.election.timeout.upperBound) }
+    if level >= 7 { armQuorumCheck() }
     syncPeers()
     if level == 1 || alt("noNoop") { return beat() }
     arm(.heartbeat, settings.election.heartbeatInterval)

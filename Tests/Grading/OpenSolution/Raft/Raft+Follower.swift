@@ -1,7 +1,7 @@
 import Vocabulary
 
 extension Raft {
-  mutating func follow(_ leader: ServerID, _ leaderTerm: Term) -> Bool {
+  mutating func follow(_ leader: ServerID, _ leaderTerm: Term, restartsTimer: Bool = true) -> Bool {
     guard leaderTerm == term, !isLeader else { return false }
     if bug("followClearsVote") { vote = nil }
     if alt("voteForLeader"), vote == nil { vote = leader }
@@ -10,7 +10,7 @@ extension Raft {
     default: role = .follower(of: leader)
     }
     (preGrants, contested, followedThisTerm) = (nil, false, level >= 7)
-    armElection()
+    if restartsTimer { armElection() }
     if level >= 5 {
       if !(heard && bug("stickinessNotRenewed")) { arm(Self.stickiness, settings.election.minimumTimeout) }
       heard = true
@@ -24,7 +24,8 @@ extension Raft {
     if level == 1 { return .matched(through: .zero) }
     let previous = request.previous
     if previous.index >= base.index, !has(previous) {
-      var hint = floor(previous)
+      var hint =
+        alt("plainHint") ? min(lastIndex, max(previous.index, base.index.next).advanced(by: -1)) : floor(previous)
       if alt("hintSkipsTerm"), previous.index <= lastIndex {
         hint = previous.index
         while hint > commit, position(hint).term == position(previous.index).term { hint = hint.advanced(by: -1) }
@@ -62,9 +63,11 @@ extension Raft {
       commit(through: end.index)
       return .installed(through: end.index)
     }
+    if alt("keepsPartialSnapshot"), download?.term != term { download = nil }
     if download?.metadata != request.snapshot, !(bug("chunkByOffsetOnly") && download != nil && request.offset > 0) {
       guard request.offset == 0 else { return .received(last: end, bytes: 0) }
-      download = Download(metadata: request.snapshot, discardsLog: bug("suffixDecidedAtFirstChunk") && !has(end))
+      download = Download(
+        metadata: request.snapshot, term: term, discardsLog: bug("suffixDecidedAtFirstChunk") && !has(end))
     }
     guard request.offset == download.required.data.count else {
       return .received(last: end, bytes: download.required.data.count)
@@ -87,7 +90,7 @@ extension Raft {
   }
 
   mutating func compact(_ index: Index, _ data: [UInt8]) -> Compaction {
-    if index <= base.index { return .outdated(by: base) }
+    if index <= base.index { return alt("outdatedIsDone") ? .done(through: base) : .outdated(by: base) }
     if index > (alt("trustsHost") ? lastIndex : commit) { return .beyondCommitted(commit) }
     if data.count > Compaction.maxSnapshotSize { return .tooLarge }
     if holdCompaction > 0, entries.reduce(0, { $0 + $1.size }) < settings.snapshots.maxLogSize { return .postponed }

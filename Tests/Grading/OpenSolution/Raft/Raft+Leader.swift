@@ -11,6 +11,10 @@ extension Raft {
   mutating func adopt(_ peer: ServerID) {
     peers[peer] = Peer(next: lastIndex.next, born: counter(peer), rewound: counter(peer), matchedAt: counter(peer))
     if let old = oldMatches[peer] { peers[peer].required.match = min(old, lastIndex) }
+    if let old = oldUploads[peer] {
+      peers[peer].required.upload = Upload(snapshot: old.snapshot, offset: old.offset)
+      peers[peer].required.next = old.snapshot.last.index
+    }
     peerIDs.insert(peer)
   }
   mutating func drop(_ peer: ServerID) {
@@ -22,7 +26,8 @@ extension Raft {
     var wanted = configuration(at: commit).members.union(staging?.fresh ?? [])
     for conf in confs where conf.index > commit { wanted.formUnion(conf.value.members) }
     for peer in wanted.subtracting(peerIDs) where peer != id { adopt(peer) }
-    guard level >= 5 else { return }
+    guard level >= 5, !alt("keepsRemoved") else { return }
+    if alt("dropsRemovedAtOnce") { for peer in peerIDs.subtracting(wanted) { drop(peer) } }
     for peer in peerIDs {
       peers[peer].required.retire =
         wanted.contains(peer) ? nil : peers[peer].required.retire ?? settings.membership.timeoutHeartbeats
@@ -56,10 +61,11 @@ extension Raft {
         }
         peers[peer].required.retire = left - 1
       }
+      peers[peer].required.awaitsHeartbeat = false
       ping(peer)
       guard var upload = peers[peer].required.upload else { continue }
       upload.wait -= 1
-      if upload.wait <= 0 { upload.backoff = min(upload.backoff * 2, 32) }
+      if upload.wait <= 0, !alt("noBackoff") { upload.backoff = min(upload.backoff * 2, 32) }
       peers[peer].required.upload = upload
       if upload.wait <= 0 { sendChunk(peer) }
     }
@@ -67,7 +73,7 @@ extension Raft {
 
   mutating func sendChunk(_ peer: ServerID) {
     var upload = peers[peer].required.upload.required
-    let data = upload.snapshot.data, number = number(peer)
+    let data = upload.snapshot.data, number = alt("unnumberedChunks") ? RequestNumber(0) : number(peer)
     let size = alt("oneChunk") ? data.count : max(1, settings.snapshots.chunkSize)
     let end = upload.offset + min(data.count - upload.offset, size)
     upload.wait = upload.backoff
@@ -78,27 +84,38 @@ extension Raft {
     send(.installSnapshot(chunk), peer)
   }
 
+  func batch(from index: Index) -> [Entry] {
+    if alt("noBatchLimit") { return Array(entries[slot(index)...]) }
+    if alt("oneEntryPerRequest") { return [entries[slot(index)]] }
+    let limit = settings.replication.batch
+    var batch: [Entry] = [], bytes = 0
+    for entry in entries[slot(index)...] {
+      bytes += entry.size
+      if !batch.isEmpty, batch.count >= limit.entries || bytes > limit.bytes { break }
+      batch.append(entry)
+    }
+    return batch
+  }
+
   mutating func pump(_ peer: ServerID) {
     var p = peers[peer].required
+    if p.awaitsHeartbeat { return }
     if p.next <= base.index {
       guard p.upload == nil else { return }
+      if alt("oneUploadAtATime"), peers.values.contains(where: { $0.upload != nil }) { return }
       peers[peer].required.upload = Upload(snapshot: relayed ?? snapshot.required, number: counter(peer))
       return sendChunk(peer)
     }
     p.upload = nil
-    let window = p.probing || alt("noPipeline") ? 1 : max(1, settings.replication.window)
+    let window = p.probing || alt("noPipeline") ? 1 : alt("noWindow") ? .max : max(1, settings.replication.window)
     while p.next <= lastIndex, p.inflight.count < window {
-      var batch: [Entry] = [], bytes = 0
-      for entry in entries[slot(p.next)...] {
-        bytes += entry.size
-        if !batch.isEmpty, batch.count >= settings.replication.batch.entries || bytes > settings.replication.batch.bytes
-        {
-          break
-        }
-        batch.append(entry)
+      if alt("resendsEntries"), !p.probing, p.match > base.index,
+        batch(from: p.match.next).count == p.match.distance(to: lastIndex)
+      {
+        p.next = p.match.next
       }
       let request = AppendEntries(
-        term: term, number: number(peer), previous: position(p.next.advanced(by: -1)), entries: batch,
+        term: term, number: number(peer), previous: position(p.next.advanced(by: -1)), entries: batch(from: p.next),
         commitIndex: commit)
       send(.appendEntries(request), peer)
       p.inflight.append(request.lastIndex)
@@ -125,10 +142,12 @@ extension Raft {
     case .conflict(let at, let hint):
       guard reply.number.number >= p.rewound, at.index <= lastIndex, at.index > .zero, p.upload == nil else { break }
       if at.index <= p.match {
-        guard level >= 5, reply.number.number >= p.matchedAt else { break }
+        guard level >= 5, reply.number.number >= p.matchedAt, !alt("matchNeverDrops") else { break }
         (p.match, p.born) = (.zero, counter(peer))
       }
       var guess = min(floor(hint), at.index.advanced(by: -1))
+      if alt("ignoresHint") { guess = at.index.advanced(by: -1) }
+      if alt("snapshotOnConflict"), snapshot != nil { guess = .zero }
       if bug("hintIsMatch") { p.match = max(p.match, guess) }
       if alt("hintProvesMatch"), has(hint) { p.match = max(p.match, hint.index) }
       guess = max(guess, p.match)
@@ -145,25 +164,34 @@ extension Raft {
     case .installed(let index):
       if let upload = p.upload, index >= upload.snapshot.last.index {
         peers[peer].required.upload = nil
+        peers[peer].required.awaitsHeartbeat = alt("entriesWaitAfterSnapshot")
         peers[peer].required.rewound = counter(peer)
       }
       matched(peer, bug("installedMeansAll") ? lastIndex : index)
     case .received(let end, let bytes):
-      guard let upload = p.upload, upload.snapshot.last == end, reply.number.number >= upload.number,
+      guard let upload = p.upload, upload.snapshot.last == end,
+        reply.number.number >= upload.number || alt("unnumberedChunks"),
         bytes != upload.offset, (0...upload.snapshot.data.count).contains(bytes)
       else { break }
       if bytes > upload.offset { peers[peer].required.idle = 0 }
       peers[peer].required.upload = Upload(snapshot: upload.snapshot, offset: bytes, number: counter(peer))
       sendChunk(peer)
     }
-    holdCompaction = 10
-    replied(peer)
+    if !alt("neverPostpones") { holdCompaction = 10 }
+    if !alt("ownQuorumCheck") { replied(peer) }
   }
 
   mutating func replied(_ peer: ServerID) {
     if alt("noSoleServer") { advanceCommit() }
     if level >= 7 { active.insert(peer) }
-    if peer == target, peers[peer].required.match == lastIndex { send(.timeoutNow(.init(term: term)), peer) }
+    if alt("oneCatchUpRound") { peers[peer].required.idle = 0 }
+    if peer == target, !sentTimeoutNow { handOver(to: peer) }
+  }
+
+  mutating func handOver(to heir: ServerID) {
+    guard peers[heir].required.match == lastIndex else { return }
+    send(.timeoutNow(.init(term: term)), heir)
+    sentTimeoutNow = alt("simpleTransfer")
   }
 
   mutating func advanceCommit() {
@@ -195,7 +223,9 @@ extension Raft {
     for peer in peerIDs { pump(peer) }
     guard level >= 5, isSettled, !isChanging, !configuration.voters.contains(id) else { return }
     for peer in peerIDs { ping(peer) }
-    if level >= 7, let heir = best(of: configuration.voters) { send(.timeoutNow(.init(term: term)), heir) }
+    if level >= 7, !alt("noSuccessor"), let heir = best(of: configuration.voters) {
+      send(.timeoutNow(.init(term: term)), heir)
+    }
     stepDown()
   }
 
@@ -203,7 +233,7 @@ extension Raft {
     guard isLeader else { return .refused(leader: role.followed) }
     let entry = Entry(term: term, .command(command))
     if let target { return .postponed(.leadershipTransfer(to: target)) }
-    if level >= 7, commit < lastIndex,
+    if level >= 7, commit < lastIndex, !alt("noUncommittedLimit"),
       entries[(slot(commit) + 1)...].reduce(entry.size, { $0 + $1.size }) > settings.availability.uncommittedBytes
     {
       return .postponed(.tooMuchUncommitted)

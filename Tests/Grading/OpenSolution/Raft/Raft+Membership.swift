@@ -1,6 +1,8 @@
 import Vocabulary
 
 extension Raft {
+  var usesSingleServerChanges: Bool { settings.membership.method == .singleServer && !alt("alwaysJoint") }
+
   mutating func abort(_ late: ServerSet) {
     for peer in staging.required.fresh.subtracting(configuration.members) { drop(peer) }
     (staging, owesOutcome) = (nil, false)
@@ -23,10 +25,10 @@ extension Raft {
     else { return false }
     if let s = staging {
       guard s.fresh.allSatisfy({ peers[$0].required.match >= s.goal }) else { return false }
-      if settings.election.heartbeatInterval * s.beats < settings.election.minimumTimeout {
+      if settings.election.heartbeatInterval * s.beats < settings.election.minimumTimeout || alt("oneCatchUpRound") {
         staging = nil
         let single =
-          settings.membership.method == .singleServer
+          usesSingleServerChanges
           || (alt("directWhenSingle") && s.voters.symmetricDifference(now.voters).count == 1)
           || (bug("promotionSkipsJoint") && now.voters.isSubset(of: s.voters) && s.fresh.isSubset(of: now.learners))
         enact(Configuration(groups: single ? [s.voters] : [now.voters, s.voters], learners: now.learners))
@@ -49,7 +51,13 @@ extension Raft {
 
   mutating func change(_ change: MembershipChange) -> ChangeAnswer {
     guard isLeader else { return .refused(.notLeader(role.followed)) }
-    let single = settings.membership.method == .singleServer
+    let answer = begin(change)
+    if answer == .refused(.tooEarly) { return alt("noTooEarly") ? .refused(.anotherChange) : answer }
+    return alt("oneRefusalReason") && answer != .accepted ? .refused(.anotherChange) : answer
+  }
+
+  mutating func begin(_ change: MembershipChange) -> ChangeAnswer {
+    let single = usesSingleServerChanges
     if target != nil { return .refused(.leadershipTransfer) }
     guard isSettled || bug("earlyChange") || (alt("earlyJoint") && !single) else { return .refused(.tooEarly) }
     if isChanging { return .refused(.anotherChange) }
@@ -86,6 +94,7 @@ extension Raft {
   }
 
   mutating func reset(_ voters: ServerSet) -> ChangeAnswer {
+    if alt("noResetPeers") { return .refused(.notLeader(nil)) }
     guard voters.contains(id) else { return .refused(.notMember(id)) }
     if level >= 7, isSticky { return .refused(.leaderIsAlive) }
     stepDown()
@@ -101,16 +110,17 @@ extension Raft {
 
   mutating func transfer(to wish: ServerID?) -> TransferAnswer {
     guard isLeader else { return .refused(.notLeader(role.followed)) }
+    let wish = wish ?? (alt("simpleTransfer") ? configuration.voters.first { $0 != id } : nil)
     guard let heir = wish ?? best(of: configuration.voters.intersection(active.union(wasActive))) else {
       return .refused(.noCandidate)
     }
     if heir == id { return .refused(.leadsAlready) }
     guard configuration.voters.contains(heir) else { return .refused(.notVoter(heir)) }
-    if let target { return .refused(.anotherTransfer(to: target)) }
+    if let target, !alt("simpleTransfer") { return .refused(.anotherTransfer(to: target)) }
     if isChanging { return .refused(.membershipChange) }
-    target = heir
-    arm(Self.transfer, settings.election.timeout.upperBound)
-    if peers[heir].required.match == lastIndex { send(.timeoutNow(.init(term: term)), heir) }
+    (target, sentTimeoutNow) = (heir, false)
+    if !bug("transferNeverAborts") { arm(Self.transfer, settings.election.timeout.upperBound) }
+    handOver(to: heir)
     return .accepted(to: heir)
   }
 }

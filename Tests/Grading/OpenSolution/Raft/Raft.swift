@@ -4,11 +4,11 @@ import Vocabulary
 struct Raft: Hashable, Sendable {
   struct Conf: Hashable { var index: Index, value: Configuration }
   struct Upload: Hashable { var snapshot: Snapshot, offset = 0, wait = 3, backoff = 3, number: UInt64 = 0 }
-  struct Download: Hashable { var metadata: SnapshotMetadata, data: [UInt8] = [], discardsLog: Bool }
+  struct Download: Hashable { var metadata: SnapshotMetadata, data: [UInt8] = [], term: Term, discardsLog: Bool }
   struct Peer: Hashable {
     var match = Index.zero, next: Index
     var inflight: [Index] = []
-    var probing = false
+    var probing = false, awaitsHeartbeat = false
     /// Replies below `born` are about an earlier life; conflicts below `rewound` are already handled.
     var born: UInt64, rewound: UInt64, matchedAt: UInt64
     var upload: Upload?
@@ -31,10 +31,10 @@ struct Raft: Hashable, Sendable {
   // Leader state.
   var peers: [ServerID: Peer] = [:], peerIDs = ServerSet()
   var counters: [ServerID: UInt64] = [:]
-  var oldMatches: [ServerID: Index] = [:]
+  var oldMatches: [ServerID: Index] = [:], oldUploads: [ServerID: Upload] = [:]
   var holdCompaction = 0
   var staging: Staging?, owesOutcome = false
-  var active = ServerSet(), wasActive = ServerSet(), target: ServerID?
+  var active = ServerSet(), wasActive = ServerSet(), target: ServerID?, sentTimeoutNow = false
   var out: [Effect] = []
 
   static let stickiness = Timer("stickiness"), quorumCheck = Timer("quorum check"), transfer = Timer("transfer")
@@ -83,8 +83,8 @@ struct Raft: Hashable, Sendable {
       if level >= 4 { sinceSnapshot += entries[slot(commit)].size }
     }
     let interval = alt("ownSnapshotInterval") ? 64 : settings.snapshots.interval
-    let isDue = interval.map { sinceSnapshot >= max($0, snapshot?.data.count ?? 0) } ?? false
-    if level >= 4, isDue || alt("snapshotEveryCommit") {
+    let threshold = interval.map { alt("fixedThreshold") ? 64 : max($0, snapshot?.data.count ?? 0) }
+    if level >= 4, sinceSnapshot >= threshold ?? .max || alt("snapshotEveryCommit"), !alt("requestsNoSnapshots") {
       sinceSnapshot = 0
       out.append(.takeSnapshot(through: commit))
     }
@@ -120,6 +120,12 @@ struct Raft: Hashable, Sendable {
   mutating func send(_ message: Message, _ to: ServerID) { out.append(.send(message, to: to)) }
   mutating func arm(_ timer: Timer, _ time: Duration) { out.append(.arm(timer, time...time)) }
   mutating func armElection() { out.append(.arm(.election, settings.election.timeout)) }
+  mutating func armQuorumCheck() {
+    arm(Self.quorumCheck, settings.election.timeout.upperBound * (alt("ownQuorumCheck") ? 2 : 1))
+  }
+  mutating func report(_ outcome: TransferOutcome) {
+    if !alt("noTransferReports") { out.append(.reportTransfer(outcome)) }
+  }
 
   /// Ends every event.
   mutating func finish() -> [Effect] {
@@ -135,7 +141,15 @@ struct Raft: Hashable, Sendable {
     case .requestVoteInTransfer: if isBlank { return }
     default: break
     }
+    if alt("dropsOldRequests"), message.term < term { return }
+    if alt("expectsNothingUnknown") {
+      switch message {
+      case .requestVote, .requestVoteReply, .appendEntries, .appendEntriesReply: break
+      default: return
+      }
+    }
     if message.term > term {
+      if alt("newTermRestartsTimer"), !isLeader { armElection() }
       stepDown()
       enter(message.term)
     }
@@ -143,6 +157,7 @@ struct Raft: Hashable, Sendable {
     case .requestVote(let request): consider(request, sender, transfer: false)
     case .requestVoteInTransfer(let request) where level >= 7: consider(request, sender, transfer: true)
     case .requestVoteReply(let reply):
+      if alt("lateVoteSendsHeartbeats"), isLeader, reply.granted, reply.term == term { beat() }
       if reply.granted, reply.term == term || bug("staleVote") { count(sender) }
     case .appendEntries(let request):
       let outcome = follow(sender, request.term) ? store(request) : .refused
@@ -154,7 +169,7 @@ struct Raft: Hashable, Sendable {
       }
       if level >= 2, isLeader, reply.term == term || bug("staleReply") { handle(reply, sender) }
     case .installSnapshot(let request) where level >= 4:
-      let outcome = follow(sender, request.term) ? store(request) : .refused
+      let outcome = follow(sender, request.term, restartsTimer: !alt("chunksKeepTimer")) ? store(request) : .refused
       send(.installSnapshotReply(request.reply(outcome, in: term)), sender)
     case .installSnapshotReply(let reply) where level >= 4:
       if isLeader, reply.term == term { handle(reply, sender) }
@@ -191,18 +206,21 @@ struct Raft: Hashable, Sendable {
       }
     case .election where alt("leaderKeepsElectionTimer"): armElection()
     case .heartbeat where isLeader: beat()
+    case .heartbeat: if alt("resendsVoteRequests"), case .candidate(let votes) = role { requestVotes(except: votes) }
     case Self.stickiness: heard = false
     case Self.quorumCheck where isLeader && level >= 7:
       guard quorum(active.union([id])) else {
         if bug("quorumLossClearsVote") { vote = nil }
+        if alt("quorumLossRaisesTerm") { enter(term.next) }
+        if alt("noUndecided") { owesOutcome = false }
         return stepDown()
       }
       (wasActive, active) = (active, [])
-      arm(Self.quorumCheck, settings.election.timeout.upperBound)
+      armQuorumCheck()
     case Self.transfer:
-      if let target { out.append(.reportTransfer(.givenUp(target))) }
+      if let target { report(.givenUp(target)) }
       target = nil
-    default: break
+    default: if alt("expectsNothingUnknown"), !isLeader { campaign() }
     }
   }
 }

@@ -1,5 +1,9 @@
+import Foundation
 import JournalProtocol
 import Vocabulary
+
+/// The switch that a line of OpenSolution/variants.txt selects, if any.
+private let variant = ProcessInfo.processInfo.environment["OWN_VARIANT"]
 
 /// A client that tracks its progress in one enum. The open form's tests must accept it.
 public struct JournalClient: ServiceClient {
@@ -72,7 +76,7 @@ public struct JournalClient: ServiceClient {
   }
 
   mutating func fail() -> [ClientEffect] {
-    if phase != .reading { isWriter = false }
+    if phase != .reading || variant == "failedReadStopsWriter" { isWriter = false }
     return finish(.unknown)
   }
 
@@ -85,7 +89,7 @@ public struct JournalClient: ServiceClient {
   /// Counts a reply, and moves to the next phase after a majority.
   public mutating func receive(_ response: Response, from node: ServerID) -> [ClientEffect] {
     guard let reply = JournalReply(response) else { return [] }
-    if reply == .outOfSync, response.number >= startNumber { outOfSync.insert(node) }
+    if reply == .outOfSync, response.number >= startNumber, variant != "sendsToOutOfSync" { outOfSync.insert(node) }
     guard phase != .idle, response.number == number, waiting.remove(node) != nil else { return [] }
     if reply.isRefusal { return replies.count + waiting.count < quorum ? fail() : [] }
     replies.append(reply)
@@ -104,10 +108,12 @@ public struct JournalClient: ServiceClient {
       else { return start(1) }
       return send(.segment(last, .prepare, in: epoch), .preparing(last))
     case .preparing(let index):
-      guard
-        let best = Self.best(
-          replies.compactMap { reply -> Segment? in if case .prepared(let found) = reply { found } else { nil } })
-      else { return start(index) }
+      let copies = replies.compactMap { reply -> Segment? in if case .prepared(let found) = reply { found } else { nil }
+      }
+      guard var best = Self.best(copies) else { return start(index) }
+      if variant == "recoversCommonPrefix", !best.isFinalized {
+        for copy in copies where copy.epoch == best.epoch && copy.end < best.end { best = copy }
+      }
       return send(.segment(index, .accept(best.edits), in: epoch), .accepting(index, end: best.end))
     case .accepting(let index, let end):
       return send(.segment(index, .finalize(end: end), in: epoch), .finalizing(end: end))
