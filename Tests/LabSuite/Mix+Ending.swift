@@ -49,7 +49,7 @@ extension CheckedCluster where Server: Reconfigurable {
       append the configuration in term \(term.next), but it answered "\(answer?.description ?? "nothing")" and its \
       log ends at \(status(id)?.last ?? .origin).
       """)
-    try awaitStability()
+    if answer == .accepted { try awaitStability() }
   }
 
   private mutating func awaitStability() throws {

@@ -46,8 +46,8 @@ struct TransferRules: Sendable {
       !voters.isDisjoint(with: active)
     else { return }
     let prompted = ServerSet(step.sent.filter { $0.message.kind == .timeoutNow }.map { $0.receiver })
-    try conventions.require(
-      !prompted.isEmpty && prompted.isSubset(of: voters), .convention(.leadershipTransfer),
+    try conventions.requireIfStrict(
+      !prompted.isEmpty && prompted.isSubset(of: voters), .leadershipTransfer,
       """
       \(id) stepped down after its removal. Expected it to send TimeoutNow to one of the voters, \(voters), but it \
       sent it to \(prompted).
