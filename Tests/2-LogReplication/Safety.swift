@@ -14,6 +14,7 @@ struct Safety {
   func quorums() {
     scenarios.everyVoteRequest()
     scenarios.everyClusterSize()
+    scenarios.everyOriginOfOldEntries()
   }
 
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))

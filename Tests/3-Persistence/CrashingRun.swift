@@ -99,6 +99,7 @@ struct CrashingRun {
   private mutating func deliver(_ event: LaterEvent, returning effects: [Effect]) throws -> [Effect] {
     let new = state.persistent
     let (_, others) = server.handle { inner in
+      inner.isIdleLeader = event == .lead && new == inner.persistent
       (inner.nextState, inner.nextEffects) = (new, effects)
       return ((), [])
     }

@@ -103,6 +103,8 @@ struct LaterServer: CompactedLog {
   private(set) var persistent: PersistentState
   var nextState = PersistentState()
   var nextEffects: [Effect] = []
+  /// Whether the next event sends heartbeats and changes nothing.
+  var isIdleLeader = false
 
   static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
@@ -114,7 +116,8 @@ struct LaterServer: CompactedLog {
 
   var status: Status {
     Status(
-      term: persistent.term, vote: persistent.vote, role: .follower(of: nil), last: persistent.lastPosition,
+      term: persistent.term, vote: persistent.vote, role: isIdleLeader ? .leader : .follower(of: nil),
+      last: persistent.lastPosition,
       commitIndex: base.index)
   }
 

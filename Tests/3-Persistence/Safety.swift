@@ -24,6 +24,7 @@ struct Safety {
         }
         try run.perform(first, crashing: .everywhereAndContinuing)
         if first == .compactSome { try run.damageEveryByte() }
+        if first == .lead { try run.perform(.lead) { _ in } }
         var restarted = run
         try restarted.restart()
         for second in noted(LaterEvent.allCases) {

@@ -17,6 +17,7 @@ struct Safety {
   func quorums() {
     scenarios.everyVoteRequest()
     scenarios.everyClusterSize()
+    scenarios.everyOriginOfOldEntries()
   }
 
   @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))

@@ -224,6 +224,13 @@ struct Sending {
           _ = try cluster.run(until: { !$0.inFlight(kind).isEmpty }, within: .seconds(3))
           if number > 0, cluster.inFlight(kind).count == 1 { try cluster.run(for: .milliseconds(3)) }
         }
+        if number == 1, kind == .installSnapshot {
+          try cluster.branch { cluster in
+            try cluster.loseEvery(kind)
+            try cluster.commit(command("later"), by: cluster.servers.subtracting([last]))
+            try cluster.awaitSameLogs(of: cluster.servers, within: .seconds(30))
+          }
+        }
         cluster.drop(kind)
         try cluster.run(for: .seconds(2))
         try cluster.commit(command("after"))

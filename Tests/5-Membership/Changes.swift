@@ -23,13 +23,17 @@ struct Changes {
     "Servers are added and removed one at a time, with or without joint consensus", .graded("§6, thesis §4.1"),
     arguments: [1, 2])
   func oneByOne(method: Int) {
-    lab.examine(
-      servers: 5, voters: [1], seeds: 3, settings: method == 1 ? Settings() : oneAtATime,
-      covering: .committedConfiguration
-    ) {
-      cluster in
-      var target: ServerSet = [1]
-      for id: ServerID in [2, 3, 4, 5] {
+    let settings = method == 1 ? Settings() : oneAtATime
+    addAndRemove(startingWith: [1, 2], seeds: 1, settings)
+    addAndRemove(startingWith: [1], seeds: 3, settings)
+  }
+
+  private func addAndRemove(startingWith initial: ServerSet, seeds: Int, _ settings: Settings) {
+    lab.excusingSoleVoter.examine(
+      servers: 5, voters: initial, seeds: seeds, settings: settings, covering: .committedConfiguration
+    ) { cluster in
+      var target = initial
+      for id in cluster.servers.subtracting(initial) {
         target.insert(id)
         try cluster.make(.add(id), of: target)
         try cluster.commit(command("with \(id)"), by: target)

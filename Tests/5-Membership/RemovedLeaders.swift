@@ -14,7 +14,8 @@ struct RemovedLeaders {
     arguments: [2, 3, 4, 5])
   func itself(servers: Int) {
     for method in [Settings(), oneAtATime] {
-      lab.examine(servers: servers, seeds: 3, settings: method, covering: .committedConfiguration) { cluster in
+      lab.excusingSoleVoter.examine(servers: servers, seeds: 3, settings: method, covering: .committedConfiguration) {
+        cluster in
         let leader = try cluster.awaitReadiness()
         let target = cluster.servers.subtracting([leader])
         try cluster.begin(.remove(leader), at: leader)
@@ -68,7 +69,7 @@ struct RemovedLeaders {
     arguments: 0...12)
   func two(effects: Int) {
     for method in [Settings(), oneAtATime] {
-      lab.examine(servers: 2, settings: method, link: inOrder, covering: .crash) { cluster in
+      lab.excusingSoleVoter.examine(servers: 2, settings: method, link: inOrder, covering: .crash) { cluster in
         let leader = try cluster.awaitReadiness()
         let other = ServerID(3 - leader.number)
         cluster.world { $0.crash(leader, afterEffects: effects) }

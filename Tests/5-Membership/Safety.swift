@@ -20,6 +20,7 @@ struct Safety {
   func quorums() {
     scenarios.everyVoteRequest()
     scenarios.everyClusterSize()
+    scenarios.everyOriginOfOldEntries()
     scenarios.everyStageOfChange()
   }
 

@@ -331,6 +331,10 @@ struct PreVotes {
   @Test(
     "A crashed leader is replaced within three terms", .graded("Thesis §9.6"), arguments: [3, 5])
   func reelection(servers: Int) {
+    lab.examine(servers: servers) { cluster in
+      try cluster.loseEvery(.preVote)
+      try cluster.awaitLeader(within: .seconds(30))
+    }
     lab.examine(servers: servers, seeds: 10, covering: .crash) { cluster in
       let leader = try cluster.awaitReadiness()
       let term = cluster.term(leader)

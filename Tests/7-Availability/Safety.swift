@@ -26,6 +26,7 @@ struct Safety {
   func quorums() {
     scenarios.everyVoteRequest([Message.requestVote, Message.requestVoteInTransfer])
     scenarios.everyClusterSize()
+    scenarios.everyOriginOfOldEntries()
     scenarios.everyStageOfChange()
     let old = voters([1, 2, 3], learners: [4, 5])
     scenarios.everyQuorum(in: [old])

@@ -154,6 +154,8 @@ struct Transfers {
       try begin(to: target, at: leader, &cluster)
       var copy = cluster
       try awaitAbort(at: leader, &copy)
+      try copy.transferLeadership(to: target, at: leader)
+      try awaitAbort(at: leader, &copy)
       try cluster.run(for: electionTimeout - .milliseconds(1))
       try require(
         cluster.simulation.world.transferOutcomes.isEmpty, .convention(.leadershipTransfer),

@@ -291,6 +291,14 @@ struct LeaderReading {
           "Its ConfirmLeadership requests were dropped, but it has since become the only voter")
       }
     }
+    lab.examine(servers: 3) { cluster in
+      let leader = try cluster.begin()
+      try cluster.read(as: 1, at: leader)
+      try cluster.loseEvery(.confirmLeadership)
+      try cluster.read(as: 2, at: leader)
+      try cluster.expect(
+        "old", as: 2, at: leader, .readIndex, within: .seconds(30), "An earlier read lost all its requests for a while")
+    }
     // Resending must not invalidate the replies that are on their way.
     let frequent = Settings(election: ElectionSettings(heartbeatInterval: .milliseconds(15)))
     lab.examine(servers: 3, settings: frequent, link: Link(latency: .milliseconds(10) ... .milliseconds(10))) {

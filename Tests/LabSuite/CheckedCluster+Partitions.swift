@@ -77,3 +77,11 @@ extension CheckedCluster where Server: Reconfigurable {
     return try reached(leads(leader) && servers.allSatisfy(isJoint), "all servers to have the joint configuration")
   }
 }
+
+extension CheckedCluster {
+  /// Loses every message of one kind for long enough that a server with a limit on its retries gives up.
+  package mutating func loseEvery(_ kind: Message.Kind) throws {
+    let end = now + .seconds(10)
+    repeat { drop(kind) } while try step(until: end) != nil
+  }
+}

@@ -44,6 +44,8 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// Creates a cluster with the given number of servers, settings, links, seed and trace.
   package typealias ClusterFactory = @Sendable (Int, Settings, Link, UInt64, Trace?) -> CheckedCluster<Server>
 
+  private typealias Script = (inout CheckedCluster<Server>) throws -> Void
+
   private var options: SuiteOptions { .current }
 
   /// The number of failing runs after which a test stops trying seeds. The most severe one is reported.
@@ -128,12 +130,18 @@ public struct Lab<Server: RaftServer>: Sendable {
     return lab
   }
 
-  /// A harness for a test of several cluster sizes. It skips a cluster of one that does not work at all, because
-  /// another test charges for that.
+  /// A harness for a test of several cluster sizes. A design that does not work with a single voter may stop
+  /// there, because another test charges for that.
   package var excusingSoleVoter: Lab {
     var lab = self
     lab.excusesSoleVoter = !CodeOrigin.isReference
     return lab
+  }
+
+  /// Returns the script without the failures that this harness does not charge for.
+  private func tolerating(_ script: @escaping Script) -> Script {
+    if checksOnlySafety { return { cluster in try ignoringUnlessUnsafe { try script(&cluster) } } }
+    return excusesSoleVoter ? { try $0.excusingSoleVoter(script) } : script
   }
 
   private func cluster(
@@ -161,13 +169,13 @@ public struct Lab<Server: RaftServer>: Sendable {
     covering counters: Coverage.Counter..., at location: SourceLocation = #_sourceLocation,
     _ story: @escaping (inout CheckedCluster<Server>) throws -> Void
   ) {
-    let isExcused = excusesSoleVoter && (voters?.count ?? servers) == 1
-    let story = isExcused ? { cluster in try cluster.ignoringIfNeverStarted(story) } : story
     let scenario = Scenario(
       test: Test.current?.shortName ?? "?", absent: absent,
       makeCluster: { cluster(for: $0, voters: voters, settings: settings, link: link, trace: $1) },
-      story: checksOnlySafety ? { cluster in try ignoringUnlessUnsafe { try story(&cluster) } } : story)
-    let (seeds, counters) = checksOnlySafety ? (1, []) : (seeds, isExcused ? [] : counters)
+      story: tolerating(story))
+    let mayEndEarly = checksOnlySafety || excusesSoleVoter && (voters?.count ?? servers) == 1
+    let seeds = checksOnlySafety ? 1 : seeds
+    let counters = mayEndEarly ? [] : counters
     examine(scenario, servers: servers, seeds: seeds, covering: counters, at: location)
   }
 
@@ -188,7 +196,7 @@ public struct Lab<Server: RaftServer>: Sendable {
         var cluster = cluster(for: run, voters: setup.voters, settings: setup.settings, link: Link(), trace: trace)
         cluster.startAudit(scope)
         return cluster
-      }, story: story)
+      }, story: tolerating(story))
     let pairs = coversPairs && CodeOrigin.isReference ? RequiredPairs(scope: scope) : nil
     examine(scenario, servers: servers, seeds: seeds, covering: [.crash, .committedConfiguration], pairs, at: location)
   }

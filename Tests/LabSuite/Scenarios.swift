@@ -19,15 +19,3 @@ package func ignoringUnlessUnsafe(_ script: () throws -> Void) throws {
     if CodeOrigin.isReference || Violation(error).category == .safety { throw error }
   }
 }
-
-extension CheckedCluster {
-  /// Runs a script. If the cluster never elects a leader or commits its first entry, only a safety violation fails it.
-  mutating func ignoringIfNeverStarted(_ script: (inout CheckedCluster) throws -> Void) throws {
-    do {
-      try script(&self)
-    } catch {
-      let hasStarted = coverage[.electedLeader] > 0 && (!committed.isEmpty || servers.allSatisfy { log($0).isEmpty })
-      if hasStarted || Violation(error).category == .safety { throw error }
-    }
-  }
-}

@@ -297,7 +297,10 @@ struct ElectionRules: Sendable {
       try require(
         other == id && knownTerm < term, .safety(.electionSafety), after: .election(term),
         other == id
-          ? "\(id) became the leader of term \(term) a second time."
+          ? """
+          \(id) became the leader of term \(term) a second time. A host may send a leader's entries before it has \
+          saved them (thesis §10.2.1), so a leader that resumes after a crash can create two entries at one position.
+          """
           : "\(id) became the leader of term \(term), but \(other) was already elected in that term.")
     }
     let voters = configuration.voters.reduce(into: ServerSet([id])) {

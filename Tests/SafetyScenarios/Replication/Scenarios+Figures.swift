@@ -16,7 +16,7 @@ private let followers: [(name: String, terms: [Term])] = [
 
 private let leaderTerms: [Term] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
 
-private let singleEntries = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1)))
+let singleEntries = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1)))
 
 /// Lesson 2's scenarios from Figures 7 and 8 of the paper.
 extension Scenarios where Server: ReplicatedLog {

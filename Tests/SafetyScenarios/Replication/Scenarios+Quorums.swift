@@ -15,6 +15,24 @@ extension Scenarios where Server: ReplicatedLog {
     }
   }
 
+  /// A new leader replicates entries of an earlier term one at a time. It created, received or recovered them.
+  package func everyOriginOfOldEntries() {
+    lab.examine(servers: 5, settings: singleEntries, link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2, 3])
+      try cluster.accept(command("old"), by: 1)
+      try cluster.replicate(from: 1, to: [2])
+      cluster.dropAll()
+      for (leader, restarts): (ServerID, Bool) in [(1, false), (1, true), (2, false), (2, true)] {
+        try cluster.explore { cluster in
+          if restarts { try cluster.restart(leader) }
+          if cluster.leads(leader) { try cluster.depose(leader) }
+          try cluster.startTerm(of: leader, with: [3, 4])
+          for follower: ServerID in [3, 4] { try cluster.replicate(from: leader, to: [follower]) }
+        }
+      }
+    }
+  }
+
   /// S3 asks S2 for its vote with every term and log near S2's own, whatever S2 has done in its term.
   ///
   /// - Parameter kinds: the messages that request a vote.

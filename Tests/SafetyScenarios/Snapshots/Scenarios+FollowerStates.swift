@@ -53,6 +53,11 @@ extension Scenarios where Server: CompactedLog {
         [1, 7].map { [chunks[0], logs.request(0..<7, committed: $0)] + chunks.dropFirst() }
       }
       let inputs = snapshots + interleaved + ranges.map { [logs.request($0, committed: 5)] }
+      // This follower has already installed a snapshot in the leader's term.
+      try cluster.explore { cluster in
+        for message in snapshots[0] { try cluster.inject(message, from: 1, to: 2) }
+        for messages in inputs { try cluster.explore { try $0.deliverTwice(messages, logs) } }
+      }
       for (log, shared) in logs.followers {
         for (compacts, restarts) in [(false, false), (false, true), (true, false), (true, true)] {
           try cluster.explore { cluster in

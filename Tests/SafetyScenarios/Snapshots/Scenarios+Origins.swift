@@ -33,7 +33,11 @@ extension Scenarios where Server: CompactedLog {
           for second in Origin.allCases {
             try cluster.explore { cluster in
               try cluster.giveState(from: second, work)
-              try cluster.explore { try $0.requestVoteForOutdatedLog() }
+              try cluster.explore { try $0.requestVote(for: 5) }
+              try cluster.explore { cluster in
+                try cluster.advance(1, without: [4, 5]) { _, _ in }
+                try cluster.requestVote(for: 4)
+              }
               try cluster.lead(2)
               if first == second { try cluster.sendAnotherSnapshot(from: 2, work) }
             }
@@ -73,9 +77,10 @@ extension CheckedCluster where Server: CompactedLog {
     dropAll()
   }
 
-  fileprivate mutating func requestVoteForOutdatedLog() throws {
-    try campaign(5)
-    try deliverMessages(within: [2, 5])
+  /// Has a server with an outdated log ask for S2's vote.
+  fileprivate mutating func requestVote(for candidate: ServerID) throws {
+    try campaign(candidate)
+    try deliverMessages(within: [2, candidate])
   }
 
   /// Elects a server, which then brings S5 up to date. It hears from one server at a time.

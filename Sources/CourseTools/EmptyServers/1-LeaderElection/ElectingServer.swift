@@ -7,6 +7,10 @@ import Vocabulary
 //   [Timers/range, Timers/pace: 2 points]
 // - Echo a request's number in the reply. `request.reply(_:in:)` does that.
 //   [NewerTerms/echoesNumber: 2 points]
+// - Support a cluster of one, which gets no replies: count the server's own vote at once.
+//   [FirstLeader/alone: 2 points]
+// - A candidate that hears from the leader of its term becomes a follower, and keeps its vote.
+//   [NewerTerms/candidate, Timers/election: 3 points]
 
 /// The server for lesson 1. It elects a leader, which then maintains its authority with heartbeats (§5.2). The design
 /// is up to you.

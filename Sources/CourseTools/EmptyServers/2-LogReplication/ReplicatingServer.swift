@@ -5,6 +5,8 @@ import Vocabulary
 //
 // - `persistent` contains every term, vote and entry that an event's effects depend on. Lab 3 saves nothing else.
 // - `propose` returns the position of the command's entry, and `.apply` reports each committed entry once, in order.
+// - A leader restarts as a follower, because a real host may send its entries before it has saved them.
+// - A follower is safe under any correct leader, including one that sends only a part of its log at a time.
 
 // A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
 // refinements are at the end of this file.
@@ -21,6 +23,8 @@ import Vocabulary
 //   [Receiver/commitIndex: 1 point]
 // - A server that refuses a command names the leader that it follows.
 //   [Agreement/refuses, Agreement/proposals: 4 points]
+// - Support a cluster of one, which gets no replies: count the server's own vote and entries at once.
+//   [Agreement/leadsAgain: 2 points]
 
 /// The server for lesson 2. The leader accepts commands and replicates them to every log in the same order (§5.3,
 /// §5.4). The design is up to you.

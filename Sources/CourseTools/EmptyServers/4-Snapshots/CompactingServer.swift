@@ -5,6 +5,7 @@ import Vocabulary
 //
 // - As in lab 2, `persistent`, `propose` and `.apply` are accurate. `persistent` includes the snapshot.
 // - `.restore` reports every snapshot that replaces the state, at startup too, and even if its data is empty.
+// - As in lab 2, a leader restarts as a follower, and a follower is safe under any correct leader.
 
 // A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
 // refinements are at the end of this file.
@@ -17,6 +18,12 @@ import Vocabulary
 //   [Installing/whole, Installing/two: 4 points]
 // - Discard a partial snapshot as soon as the term changes.
 //   [Installing/leaderIsGone: 1 point]
+// - Support a cluster of one, which gets no replies: count the server's own vote and entries at once.
+//   [Compacting/basic, Restarts/start: 3 points]
+// - Ignore a `compact` call at or below the base. A leader's snapshot can overtake the one that the host is taking.
+//   [Installing/whole: 2 points]
+// - Never change a vote within a term, even after losing the election. Lab 3's journal treats that as damage.
+//   [Restarts/anywhere, LongRuns/faults: 6 points]
 
 /// Lesson 4's server, which bounds the size of its log by replacing old entries with a snapshot of the state machine
 /// (§7). The design is up to you.
@@ -80,7 +87,7 @@ public struct CompactingServer: CompactedLog {
 //
 // - Request snapshots with the threshold that is described at `compact`.
 //   [Compacting/interval, Compacting/restart, Compacting/again: 6 points]
-// - Answer an outdated or uncommitted snapshot as `Compaction` specifies.
+// - Return the answer that `Compaction` specifies, and refuse an uncommitted snapshot, which no correct host takes.
 //   [Compacting/refusals: 2 points]
 // - Postpone compaction during a transfer, as described at `compact`. Otherwise a follower may need one snapshot after
 //   another, and never catch up under load.

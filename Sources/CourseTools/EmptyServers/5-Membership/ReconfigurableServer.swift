@@ -26,6 +26,8 @@ import Vocabulary
 //   [WipedServers/lateReply, WipedServers/delays, WipedServers/removedAndAdded, NewServers/addedAgain: 5 points]
 // - Only a voter of the last committed configuration or a later one starts elections.
 //   [Votes/electionTimer: 1 point]
+// - Support a cluster of one, which gets no replies: count the server's own vote and entries at once.
+//   [Changes/growAndShrink, Restarts/alone, Requests/accepted, Votes/different, Votes/electionTimer: 6 points]
 
 /// Lesson 5's server, which supports adding and removing servers while the cluster runs (§6). The design is up to you.
 ///

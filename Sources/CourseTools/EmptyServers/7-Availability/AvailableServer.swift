@@ -17,7 +17,7 @@ import Vocabulary
 // - A new leader appends a no-op, and a cluster's first leader its configuration. In lesson 8, a leader serves no read
 //   until it has committed an entry from its term. A sole voter must now lead as soon as it starts, and an
 //   AppendEntries from an older term gets a refusal.
-//   [EarlierLessons/beginning, ForcedResets/alone: 4 points]
+//   [EarlierLessons/beginning, ForcedResets/alone, Successors/alone: 5 points]
 // - Number snapshot chunks like other requests. You may use one counter, or one for each follower.
 //   [Limits/reopening: 1 point]
 // - Implement stickiness as described at `membership`.

@@ -85,6 +85,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// election timeout, reduced by `clockDrift` percent. A `.refused` reply is not an acknowledgment, because it answers
   /// a request from an earlier term. A leader that is no longer a voter has no lease.
   ///
+  /// The host may pause between any two effects, so arm the lease's timer before the effects that send the heartbeats.
+  ///
   /// A lease replaces the confirmation round for every read, including a `.linearizable` one and another server's
   /// ReadIndex. The leader must still have committed an entry from its own term.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {

@@ -69,6 +69,7 @@ extension Raft {
     if bug("outsiderCountsOwnVote"), groups.count == 1, 2 * votes.count > groups[0].count { groups = [votes] }
     guard quorum(votes, groups) else { return }
     role = .leader
+    if bug("ownOldEntriesCounted") { ledTerms.insert(term) }
     if !alt("leaderKeepsElectionTimer") { out.append(.disarm(.election)) }
     if level >= 7 { armQuorumCheck() }
     syncPeers()

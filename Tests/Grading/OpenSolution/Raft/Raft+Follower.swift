@@ -5,6 +5,8 @@ extension Raft {
     guard leaderTerm == term, !isLeader else { return false }
     if bug("followClearsVote") { vote = nil }
     if alt("voteForLeader"), vote == nil { vote = leader }
+    if alt("loserVotesForLeader") { vote = leader }
+    if alt("loserClearsVote"), vote == id { vote = nil }
     switch role {
     case .candidate where alt("staysCandidate"): break
     default: role = .follower(of: leader)
@@ -77,7 +79,9 @@ extension Raft {
     // As in most 6.5840 solutions: always load the snapshot, and keep a matching suffix.
     let keeps =
       bug("suffixByIndex") ? end.index <= lastIndex : has(end) && !bug("dropSuffix") && !download.required.discardsLog
-    entries = keeps ? Array(entries[(slot(end.index) + 1)...]) : []
+    let isSecond = bug("secondInstallDropsSuffix") && installTerm == term
+    if bug("secondInstallDropsSuffix") { installTerm = term }
+    entries = keeps && !isSecond ? Array(entries[(slot(end.index) + 1)...]) : []
     confs.removeAll { $0.index <= end.index || !(keeps || bug("installKeepsConfs")) }
     snapshot = Snapshot(request.snapshot, data: download.required.data)
     if bug("relaysWrongTerm") {

@@ -207,7 +207,8 @@ extension Raft {
         let marks = counted.map { $0 == id ? lastIndex : peers[$0]?.match ?? .zero }.sorted(by: >)
         return marks[bug("evenMedian") ? (group.count - 1) / 2 : group.count / 2]
       }.min() ?? .zero
-    guard index > commit, position(index).term == term || bug("figure8") else { return }
+    guard index > commit, position(index).term == term || bug("figure8") || ledTerms.contains(position(index).term)
+    else { return }
     commit(through: index)
     if alt("eagerCommit") { for peer in peerIDs where peers[peer].required.next > lastIndex { ping(peer) } }
   }

@@ -26,6 +26,8 @@ struct Raft: Hashable, Sendable {
   var download: Download?
   var sinceSnapshot = 0
   var relayed: Snapshot?
+  var installTerm: Term?
+  var ledTerms: Set<Term> = []
   var preRound: UInt64 = 0, preGrants: ServerSet?, contested = false, followedThisTerm = false
   var preGranted: [ServerID: Term] = [:]
   // Leader state.
