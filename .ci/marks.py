@@ -44,6 +44,7 @@ SUBMISSIONS = {
     "ignores-logs": edited(solution(), "request.last >= last", "true"),
     "small-quorum": edited(solution(), ".count > $0.count", ".count >= $0.count"),
     "hangs": edited(solution([10]), 'hole("1.10")', "while true {}"),
+    "traps": edited(solution(), "request.last >= last", "(request.last >= last || { fatalError() }())"),
     "open-form": {f"Open/{file.name}": file.read_text() for file in Path("Tests/Grading/OtherDesigns", LAB).iterdir()},
 }
 
@@ -86,6 +87,8 @@ def check_feedback(grades: Path, student: Path) -> None:
 
     assert "3 holes are not filled" in page("unfinished") and ANSWER in page("open-form")
     assert "caps the mark at 60" in page("ignores-logs")
+    assert "A crash or a hang" in page("traps")
+    assert not any("safety violation" in page(name) for name in ["untouched", "unfinished", "placeholder", "traps"])
     assert "replay 1 Exam" not in (grades / "submissions/untouched/grade.json").read_text()
     install("small-quorum", student)
     check_replays(page("small-quorum"), student)
@@ -112,6 +115,7 @@ def main(work: Path) -> None:
     print(marks, flush=True)
     assert marks["untouched"] == 0 and marks["unfinished"] >= 50 * 13 / 16 and marks["open-form"] == 100
     assert marks["placeholder"] == marks["no-placeholder"] and marks["ignores-logs"] == 60
+    assert marks["traps"] == 60 and marks["hangs"] <= marks["placeholder"]
 
     options = ["--labs", 1, "--seed-base", 1, "--time-limit", 120]
     graded = json.loads(lab(COURSE, "grade", archives, *options, "--output", grades, "--format", "json"))

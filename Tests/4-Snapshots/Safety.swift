@@ -26,6 +26,7 @@ struct Safety {
     scenarios.everyInterruptedTransfer()
     scenarios.everyMixOfSnapshots()
     scenarios.emptySnapshot()
+    scenarios.everyDelayedRepairReply()
   }
 
   @Test("State that was created, received or recovered is safe to use in every role", .graded("§7"))

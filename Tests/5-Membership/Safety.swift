@@ -30,6 +30,7 @@ struct Safety {
     scenarios.everyInterruptedTransfer()
     scenarios.everyMixOfSnapshots()
     scenarios.emptySnapshot()
+    scenarios.everyDelayedRepairReply()
   }
 
   @Test("Any change can be requested at any time", .graded("§6, thesis §4.1"))

@@ -128,6 +128,18 @@ extension Scenarios where Server: CompactedLog {
         S2 applied one entry, and then installed a snapshot through 1.5 whose data is empty. Expected it to save and \
         restore that snapshot, but it did not. The empty state may differ from the one that S2 has.
         """)
+      let next = AppendEntries(term: 3, previous: empty.last, entries: entries([3], after: 5), commitIndex: 5)
+      _ = server.receive(.appendEntries(next), from: 1)
+      let last = server.status.last
+      for late in [empty, snapshot([], through: at(1, 3))] {
+        _ = server.receive(.installSnapshot(chunk(0..<0, of: late)), from: 1)
+        try require(
+          server.status.last == last, .safety(.durability),
+          """
+          S2 acknowledged its log through \(last), and then received a delayed snapshot through \(late.last) whose data \
+          is empty. Expected it to keep its log, but the log ends at \(server.status.last).
+          """)
+      }
     }
   }
 }

@@ -28,6 +28,36 @@ extension Scenarios where Server: CompactedLog {
     }
   }
 
+  /// S2 has a compacted log that conflicts with S1's and is longer. Each of its replies in turn is delayed until S1 has
+  /// repaired that log.
+  package func everyDelayedRepairReply() {
+    lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
+      try cluster.startTerm(of: 2, with: [1])
+      try cluster.commitLog(of: 2, with: [1, 3])
+      try cluster.compact(2)
+      for number in 1...6 { try cluster.accept(command(number), by: 2) }
+      for _ in 1...2 {
+        cluster.dropAll()
+        try cluster.depose(1)
+        try cluster.startTerm(of: 1, with: [3])
+        try cluster.commitLog(of: 1, with: [3])
+      }
+      for _ in 1...4 {
+        try cluster.replicate(from: 1, to: [2], expecting: "a reply") { !$0.inFlight(.appendEntriesReply).isEmpty }
+        let reply = try cluster.intercept(.appendEntriesReply, from: 2, to: 1)
+        try cluster.explore { cluster in
+          try cluster.compact(1)
+          try cluster.replicate(from: 1, to: [2])
+          try cluster.deliver(reply)
+          try cluster.run(for: .milliseconds(120))
+          try cluster.propose(command("next"), to: 1)
+        }
+        cluster.dropAll()
+        try cluster.deliver(reply)
+      }
+    }
+  }
+
   /// A transfer completes even if the leader takes newer snapshots.
   package func compactionDuringTransfer() {
     // With `maxLogSize: 0`, compaction never waits for the follower.

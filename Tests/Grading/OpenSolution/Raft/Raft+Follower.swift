@@ -60,7 +60,8 @@ extension Raft {
 
   mutating func store(_ request: InstallSnapshot) -> InstallSnapshot.Reply.Outcome {
     let end = request.snapshot.last
-    if end.index <= commit { return .installed(through: end.index) }
+    let skipsCheck = bug("emptySnapshotIsNew") && request.offset == 0 && request.data.isEmpty
+    if end.index <= commit, !skipsCheck { return .installed(through: end.index) }
     if alt("snapshotShortcut"), has(end) {
       commit(through: end.index)
       return .installed(through: end.index)

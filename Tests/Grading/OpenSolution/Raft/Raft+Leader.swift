@@ -140,6 +140,7 @@ extension Raft {
     case .refused: return
     case .matched(let index): matched(peer, index)
     case .conflict(let at, let hint):
+      if bug("lateConflictAcksAll"), at.index <= p.match, !has(hint) { peers[peer].required.match = lastIndex.next }
       guard reply.number.number >= p.rewound, at.index <= lastIndex, at.index > .zero, p.upload == nil else { break }
       if at.index <= p.match {
         guard level >= 5, reply.number.number >= p.matchedAt, !alt("matchNeverDrops") else { break }
