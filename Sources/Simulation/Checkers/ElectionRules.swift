@@ -32,6 +32,7 @@ struct ElectionRules: Sendable {
   private let configuration: Configuration
   private var leaders: [Term: ServerID] = [:]
   private var votes: [Ballot: ServerID] = [:]
+  private var changedBallots: Set<Ballot> = []
   private var candidates: Set<Ballot> = []
   /// The servers that have sent messages as leaders, with the terms of those messages.
   private var senders: Set<Ballot> = []
@@ -45,7 +46,9 @@ struct ElectionRules: Sendable {
   }
 
   mutating func check(_ step: Step) throws(Violation) {
-    if case .message(let message, let sender) = step.event { try note(message, from: sender, to: step.server) }
+    if case .message(let message, let sender) = step.event, !isSuperseded(message, from: sender) {
+      try note(message, from: sender, to: step.server)
+    }
     if step.before?.role != step.after?.role { answeredTerm[step.server.number] = nil }
     try checkTerm(of: step)
     let knownTerm = actedTerm[step.server.number]
@@ -81,9 +84,15 @@ struct ElectionRules: Sendable {
     }
   }
 
+  /// Whether the sender has changed its vote in the message's term. A late arrival must not count as another change.
+  private func isSuperseded(_ message: Message, from sender: ServerID) -> Bool {
+    !changedBallots.isEmpty && changedBallots.contains(Ballot(term: message.term, server: sender))
+  }
+
   private mutating func cast(_ ballot: Ballot, for candidate: ServerID) throws(Violation) {
     let earlier = votes.updateValue(candidate, forKey: ballot) ?? candidate
     guard earlier != candidate else { return }
+    changedBallots.insert(ballot)
     try reportWithdrawal(
       of: ballot, isUnsafe: !hasLost(earlier, in: ballot.term),
       """

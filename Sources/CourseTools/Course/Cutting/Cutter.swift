@@ -12,13 +12,12 @@ package struct Cutter {
     package let message: String
   }
 
-  /// Returns the student's version of a file. The holes in `filled` keep their solutions, and the hole `trap` traps.
-  package static func cut(_ text: String, filling filled: [String] = [], trappingIn trap: String? = nil) -> String {
+  /// Returns the student's version of a file. The holes in `filled` keep their solutions.
+  package static func cut(_ text: String, filling filled: [String] = []) -> String {
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     let marks = HoleMarkers(in: text).marks.filter { !filled.contains($0.hole) }
     for mark in marks.reversed() {
-      lines.replaceSubrange(
-        mark.lines, with: [mark.indentation + (mark.hole == trap ? "fatalError()" : call(of: mark))])
+      lines.replaceSubrange(mark.lines, with: [mark.indentation + call(of: mark)])
     }
     if !marks.isEmpty { importHoles(in: &lines) }
     return lines.joined(separator: "\n")

@@ -1,4 +1,5 @@
 import Console
+import Course
 
 /// A lab's marks as its holes are filled in order. They must reward each correct step, and no crash.
 struct MarkProgression {
@@ -33,5 +34,27 @@ struct MarkProgression {
   var text: String {
     let list = marks.map(String.init).joined(separator: " ")
     return (["Marks with 0 to \(counted(holes.count, "hole")) filled: \(list)"] + faults).joined(separator: "\n      ")
+  }
+}
+
+extension MarkProgression {
+  /// Marks the results of the untouched lab, and those after each hole.
+  init(holes: [String], results: [[TestResult]], mark: ([TestResult]) -> Int) {
+    let accusing = results.joined().filter { $0.violation == .safety || $0.inconclusive == .crash }
+    self.init(
+      holes: holes, marks: results.map(mark),
+      marksWithTrap: zip(holes, results).map { hole, results in mark(results.map { $0.trapping(in: hole) }) },
+      accusingTests: Set(accusing.map(\.test)))
+  }
+}
+
+extension TestResult {
+  /// The result if a hole's placeholder were a trap. Tests are deterministic, so that needs no second run.
+  fileprivate func trapping(in hole: String) -> TestResult {
+    guard holes.contains(hole) else { return self }
+    var result = self
+    result.failures = []
+    result.death = Termination(kind: .trapped, words: "trapped")
+    return result
   }
 }

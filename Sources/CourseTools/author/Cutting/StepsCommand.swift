@@ -34,42 +34,30 @@ struct StepsCommand {
     let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })
     let holes = sources.values.flatMap { HoleMarkers(in: $0).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
     let handout = try checkout.text(of: lesson.handout)
-    func runEach(_ counts: Range<Int>, trapsInNextHole: Bool) throws -> [[TestResult]] {
-      let queue = WorkQueue<Int, [TestResult]>(Array(counts)) { count, _ in
-        terminal.progress("\(count) of \(holes.count) holes filled\(trapsInNextHole ? ", and the next one traps" : "")")
-      }
-      return try queue.run(with: runners) { runner, count in
-        let trap = trapsInNextHole ? holes[count] : nil
-        let texts = sources.mapValues { Cutter.cut($0, filling: Array(holes.prefix(count)), trappingIn: trap) }
-        return try runTests(texts.filter { $0.value != sources[$0.key] }, filled: count, with: &runner)
+    let queue = WorkQueue<Int, [TestResult]>(Array(0...holes.count)) { count, _ in
+      terminal.progress("\(count) of \(holes.count) holes filled")
+    }
+    let results = try queue.run(with: runners) { runner, count in
+      runner.compiler.allowsWarnings = true
+      let texts = sources.mapValues { Cutter.cut($0, filling: Array(holes.prefix(count))) }
+      let changed = texts.filter { $0.value != sources[$0.key] }
+      switch try runner.runTests(changed, on: .allScripts, until: { _ in false }) {
+      case .played(let results): return results
+      case .doesNotCompile(let output):
+        throw CommandError.failed("the lab does not compile with \(counted(count, "hole")) filled:\n\(output.summary)")
       }
     }
-    let results = try runEach(0..<holes.count + 1, trapsInNextHole: false)
-    let trapped = try rubric == nil ? [] : runEach(holes.indices, trapsInNextHole: true)
     terminal.endProgress()
     let steps = holes.enumerated().map { place, hole in
       LabStep(filling: hole, from: results[place], to: results[place + 1], in: handout)
     }
     let marks = rubric.map { rubric in
-      func mark(_ results: [TestResult]) -> Int {
-        Mark(of: table.markedTests(with: results), inLab: lesson.number, by: rubric).value
+      MarkProgression(holes: holes, results: results) {
+        Mark(of: table.markedTests(with: $0), inLab: lesson.number, by: rubric).value
       }
-      let accusing = results.joined().filter { $0.violation == .safety || $0.inconclusive == .crash }
-      return MarkProgression(
-        holes: holes, marks: results.map(mark), marksWithTrap: trapped.map(mark),
-        accusingTests: Set(accusing.map(\.test)))
     }
     try terminal.say((steps.map(\.text) + [marks?.text].compactMap(\.self)).joined(separator: "\n"))
     return (steps, marks)
-  }
-
-  private func runTests(_ texts: [String: String], filled: Int, with runner: inout BugRunner) throws -> [TestResult] {
-    runner.compiler.allowsWarnings = true
-    switch try runner.runTests(texts, on: .allScripts, until: { _ in false }) {
-    case .played(let results): return results
-    case .doesNotCompile(let output):
-      throw CommandError.failed("the lab does not compile with \(counted(filled, "hole")) filled:\n\(output.summary)")
-    }
   }
 }
 
