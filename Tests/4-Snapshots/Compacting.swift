@@ -75,13 +75,13 @@ struct Compacting {
   func interval(entry: Int, snapshot: Int) {
     lab.examine(servers: 1, absent: [1]) { _ in
       let settings = Settings(snapshots: SnapshotSettings(interval: 160))
-      var pair = try ServerPair(settings: settings)
+      var leader = try StandaloneLeader(settings: settings)
       let command = [UInt8](repeating: 7, count: entry - Entry(term: 1, .command([])).size)
       var asked: [Index] = []
       for _ in 1...100 {
-        for case .takeSnapshot(let index) in try pair.commit(command) {
+        for case .takeSnapshot(let index) in try leader.commit(command) {
           asked.append(index)
-          _ = pair.leader.compact(through: index, [UInt8](repeating: 7, count: snapshot))
+          _ = leader.server.compact(through: index, [UInt8](repeating: 7, count: snapshot))
         }
       }
       let found = zip(asked, asked.dropFirst()).map { $0.distance(to: $1) }
@@ -100,10 +100,10 @@ struct Compacting {
   func request() {
     lab.enforcing(.compaction).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
     lab.examine(servers: 1, absent: [1]) { _ in
-      var pair = try ServerPair(settings: often)
+      var leader = try StandaloneLeader(settings: often)
       var applied = Index(1)
       for number in 1...40 {
-        for effect in try pair.commit(command(number)) {
+        for effect in try leader.commit(command(number)) {
           switch effect {
           case .apply(_, let index): applied = index
           case .takeSnapshot(let index):
@@ -159,10 +159,10 @@ struct Compacting {
   @Test("A server requests another snapshot if the host never delivers one", .graded("§7"))
   func again() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      var pair = try ServerPair(settings: often)
+      var leader = try StandaloneLeader(settings: often)
       var asked: [Index] = []
       for number in 1...60 {
-        for case .takeSnapshot(let index) in try pair.commit(command(number)) { asked.append(index) }
+        for case .takeSnapshot(let index) in try leader.commit(command(number)) { asked.append(index) }
       }
       try require(
         asked.count >= 5, .convention(.compaction),

@@ -54,6 +54,15 @@ struct Calls {
     try require(outcome == .unknown, outcome == nil ? check : .safety(.clientRequests), explanation)
   }
 
+  /// Like `openCall`, for a test that subtracts from the request's number. An unfinished client may leave it at zero.
+  private func openNumberedCall() throws -> (Client, Request) {
+    let (client, request) = try openCall()
+    try require(
+      request.number > 0, .progress(.clientRequests),
+      "Expected the first command to have a higher number than the session request, but it has number 0.")
+    return (client, request)
+  }
+
   /// Returns a client for which S1 has opened session 7, and the request for its first command, which it sent to S1.
   private func openCall(_ settings: ServiceSettings = ServiceSettings()) throws -> (Client, Request) {
     var client = client(settings)
@@ -295,7 +304,7 @@ struct Calls {
     lab.inspect {
       let answers: [Response.Answer] = [.opened(9), .done([]), .resultNotKept, .refused("no"), .expired, .busy]
       for answer in noted(answers) {
-        var (client, current) = try openCall()
+        var (client, current) = try openNumberedCall()
         let effects = client.receive(response(current.number - 1, answer), from: 1)
         let retry = request(in: client.retryTimerFired())?.request
         let isHarmless = outcome(in: effects) == .unknown || outcome(in: effects) == nil && retry == nil
@@ -498,7 +507,7 @@ struct Calls {
         \(newcomer.members). Servers with no configuration entry in their logs report their initial members at index \
         0.
         """)
-      var (client, call) = try openCall()
+      var (client, call) = try openNumberedCall()
       let story: [(members: ServerSet, index: Index, expected: ServerSet)] = [
         ([1, 2, 3, 7], 8, [1, 2, 3, 7]), ([1, 2, 3], 4, [1, 2, 3, 7]), ([], 9, [1, 2, 3, 7]),
         ([4, 5, 6], 9, [4, 5, 6]),
@@ -525,7 +534,7 @@ struct Calls {
   @Test("The client tries former members if no member responds", .graded("§6"))
   func formerMembers() {
     lab.inspect {
-      var (client, call) = try openCall()
+      var (client, call) = try openNumberedCall()
       for (members, index) in noted([([4, 5], 8), ([6], 9)] as [(ServerSet, Index)]) {
         _ = client.receive(Response(to: call.number - 1, .redirected(to: nil), members: members, asOf: index), from: 1)
       }

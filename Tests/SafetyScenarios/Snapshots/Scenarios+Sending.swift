@@ -38,7 +38,7 @@ extension Scenarios where Server: CompactedLog {
       for number in 1...6 { try cluster.accept(command(number), by: 2) }
       for _ in 1...2 {
         cluster.dropAll()
-        try cluster.depose(1)
+        try cluster.restart(1)
         try cluster.startTerm(of: 1, with: [3])
         try cluster.commitLog(of: 1, with: [3])
       }
