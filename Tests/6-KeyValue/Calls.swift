@@ -260,6 +260,10 @@ struct Calls {
   @Test("The client follows a leader hint immediately and avoids redirect loops", .graded("thesis §6.2"))
   func hints() {
     lab.inspect {
+      var call = try PendingCall(attempts: nil)
+      try call.expectEndlessRetries()
+    }
+    lab.inspect {
       var (client, first) = try openCall()
       let effects = client.receive(response(first.number, .redirected(to: 3)), from: 1)
       try require(
@@ -332,10 +336,6 @@ struct Calls {
 
   @Test("An uncertain outcome is reported as unknown, and the call is not retried", .graded("§8"))
   func unknown() {
-    lab.inspect {
-      var call = try PendingCall(attempts: nil)
-      try call.expectEndlessRetries()
-    }
     lab.inspect {
       try expectNewSession()
       var (client, first) = try openCall(ServiceSettings(attempts: 3))
