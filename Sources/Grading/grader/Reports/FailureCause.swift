@@ -27,8 +27,13 @@ extension LabGrade {
   /// The tests that the rubric has not withdrawn.
   var activeTests: [TestGrade] { tests.filter { !isWithdrawn($0) } }
 
-  /// The failed tests that an unfilled hole explains. A placeholder never crashes.
-  var blockedTests: [TestGrade] { activeTests.filter { !$0.passed && !$0.holes.isEmpty && $0.inconclusive != .crash } }
+  /// The failed tests that an unfilled hole explains. A crash, or a violation that caps the mark, is reported in full.
+  var blockedTests: [TestGrade] {
+    let isCapped = mark?.isCapped == true
+    return activeTests.filter {
+      !$0.passed && !$0.holes.isEmpty && $0.inconclusive != .crash && !(isCapped && $0.category == .safety)
+    }
+  }
 
   /// The distinct causes of the other failures.
   var causes: [FailureCause] {
