@@ -39,6 +39,28 @@ struct FeedbackTests {
     #expect(GradeTable(book: book).csv.contains("forgery,96,100"))
   }
 
+  /// Only a grade of version 4 has a safety violation in a run that reached a hole.
+  @Test(
+    "a stored grade explains its cap, and an unfilled hole hides neither a crash nor a violation",
+    arguments: [
+      (.progress, .hole, "limited to 60 by unfilled hole 1.16", 0), (.progress, .crash, "A crash or a hang (A/b)", 1),
+      (.safety, nil, "A safety violation (A/b)", 1),
+    ] as [(Failure.Category, Failure.Inconclusive?, String, Int)])
+  func explainsCap(category: Failure.Category, reason: Failure.Inconclusive?, notice: String, causes: Int) throws {
+    var test = failed("A/b", "Votes", category, holes: ["1.16"])
+    test.inconclusive = reason
+    var lab = SampleGrades.lab(1, .reference, [SampleGrades.test("A/a", of: 99), test])
+    lab.rubric = Rubric()
+    try withCheckout(of: []) { folder in
+      let reports = GradeReports(in: folder.root)
+      try reports.write(SubmissionGrade(submission: "doe", digest: "1", labs: [lab]))
+      let stored = try #require(reports.readGrades().first).labs[0]
+      #expect(stored.points == 60)
+      #expect(stored.markNotices.joined().contains(notice))
+      #expect(stored.causes.count == causes)
+    }
+  }
+
   @Test("Gradescope's scores add up to the mark, whose explanation is published with the tests")
   func gradescope() {
     var lab = SampleGrades.lab(1, .reference, [SampleGrades.test("A/a", of: 96), failed("A/c", "Votes", .safety)])
