@@ -61,6 +61,12 @@ struct LogCompaction {
     lab.inspect {
       var log = log()
       log.compact(through: 2)
+      checkSetup(
+        log.base == at(1, 2) && log.entries.map(\.term) == [2, 2, 3],
+        """
+        Expected `compact(through: 2)` on a log with terms [1, 1, 2, 2, 3] to leave base 1.2 and terms [2, 2, 3], but \
+        got base \(log.base) and terms \(log.entries.map(\.term)).
+        """)
       let before = log
       log.compact(through: 2)
       try require(

@@ -11,6 +11,18 @@ struct OutgoingSnapshots {
 
   private var transfer: OutgoingSnapshot { OutgoingSnapshot(of: snapshot(data), to: 2, next: 5) }
 
+  /// Acknowledges more bytes than before, which moves the transfer on to its next chunk.
+  private func advance(_ transfer: inout OutgoingSnapshot, to bytes: Int, by number: RequestNumber) {
+    let start = transfer.offset
+    _ = transfer.acknowledged(bytes, by: number)
+    checkSetup(
+      transfer.offset == bytes,
+      """
+      The follower reported \(bytes) of \(transfer.snapshot.data.count) bytes. Expected `acknowledged` to move the \
+      offset from \(start) to \(bytes), but it is \(transfer.offset).
+      """)
+  }
+
   private func expect(
     _ chunk: InstallSnapshot, from start: Int, of original: Snapshot, size: Int
   ) throws {
@@ -80,10 +92,25 @@ struct OutgoingSnapshots {
         let original = snapshot(Array(data.prefix(bytes)))
         var transfer = OutgoingSnapshot(of: original, to: 2, next: 5)
         for start in noted(stride(from: 0, to: bytes, by: max(1, size))) {
-          if start > 0 { _ = transfer.acknowledged(start, by: 9) }
+          if start > 0 { advance(&transfer, to: start, by: 9) }
           try expect(transfer.chunk(in: 7, number: 9, size: size), from: start, of: original, size: size)
         }
       }
+    }
+  }
+
+  @Test("An unacknowledged chunk is retransmitted with backoff", .graded("§5.1: RPCs are retried"))
+  func retries() {
+    lab.inspect {
+      var transfer = transfer
+      let ages = (1...90).filter { _ in transfer.heartbeatPassed() }
+      let expected = [2, 4, 8, 16, 32, 48, 64, 80]
+      try require(
+        ages == expected, ages.isEmpty ? .progress(.chunkPacing) : .convention(.chunkPacing),
+        """
+        The first chunk got no reply for 90 heartbeats. Expected retransmissions at heartbeats \(expected), but got \
+        them at \(ages).
+        """)
     }
   }
 
@@ -119,21 +146,6 @@ struct OutgoingSnapshots {
     }
   }
 
-  @Test("An unacknowledged chunk is retransmitted with backoff", .graded("§5.1: RPCs are retried"))
-  func retries() {
-    lab.inspect {
-      var transfer = transfer
-      let ages = (1...90).filter { _ in transfer.heartbeatPassed() }
-      let expected = [2, 4, 8, 16, 32, 48, 64, 80]
-      try require(
-        ages == expected, ages.isEmpty ? .progress(.chunkPacing) : .convention(.chunkPacing),
-        """
-        The first chunk got no reply for 90 heartbeats. Expected retransmissions at heartbeats \(expected), but got \
-        them at \(ages).
-        """)
-    }
-  }
-
   @Test(
     "The retransmission timeout is twice the previous chunk's round-trip time",
     .graded("RFC 6298: retransmission timeouts"))
@@ -142,7 +154,7 @@ struct OutgoingSnapshots {
       var transfer = transfer
       func repetitions(in heartbeats: Int) -> [Int] { (1...heartbeats).filter { _ in transfer.heartbeatPassed() } }
       _ = repetitions(in: 90)
-      _ = transfer.acknowledged(10, by: 5)
+      advance(&transfer, to: 10, by: 5)
       let slow = repetitions(in: 180)
       try require(
         slow == [180], .convention(.chunkPacing),
@@ -150,8 +162,8 @@ struct OutgoingSnapshots {
         A chunk was acknowledged after 90 heartbeats. Expected the next chunk to be retransmitted at heartbeats [180], \
         but got \(slow).
         """)
-      _ = transfer.acknowledged(20, by: 5)
-      _ = transfer.acknowledged(30, by: 5)
+      advance(&transfer, to: 20, by: 5)
+      advance(&transfer, to: 30, by: 5)
       let quick = repetitions(in: 2)
       try require(
         quick == [2], .convention(.chunkPacing),
@@ -160,11 +172,11 @@ struct OutgoingSnapshots {
         \(quick).
         """)
       transfer.sent(6)
-      _ = transfer.acknowledged(40, by: 6)
+      advance(&transfer, to: 40, by: 6)
       _ = repetitions(in: 60)
       transfer.sent(7)
       _ = repetitions(in: 3)
-      _ = transfer.acknowledged(50, by: 7)
+      advance(&transfer, to: 50, by: 7)
       let repeated = repetitions(in: 10)
       try require(
         repeated == [6], .convention(.chunkPacing),
@@ -177,7 +189,7 @@ struct OutgoingSnapshots {
         transfer.sent(RequestNumber(UInt64(number)))
       }
       _ = repetitions(in: 3)
-      _ = transfer.acknowledged(60, by: 40)
+      advance(&transfer, to: 60, by: 40)
       let last = repetitions(in: 10)
       try require(
         last == [6], .convention(.chunkPacing),
@@ -191,7 +203,7 @@ struct OutgoingSnapshots {
         latest += 1
         transfer.sent(RequestNumber(latest))
       }
-      _ = transfer.acknowledged(70, by: 41)
+      advance(&transfer, to: 70, by: 41)
       try require(
         !repetitions(in: 1200).isEmpty, .convention(.chunkPacing),
         """

@@ -94,6 +94,16 @@ struct SnapshotStores {
 
   // MARK: Snapshots from the leader
 
+  /// Delivers all the chunks to a server whose log is empty.
+  private func install(in store: inout SnapshotStore, _ log: inout Log, into effects: inout Effects) {
+    for chunk in noted(chunks) { _ = store.receive(chunk, &log, into: &effects) }
+    let story = "A server with an empty log received all chunks of a snapshot through 1.5"
+    checkSetup(log.base == at(1, 5), "\(story). Expected base 1.5 after `receive`, but got \(log.base).")
+    checkSetup(
+      store.latest == snapshot(data),
+      "\(story). Expected `receive` to keep it, but the store has \(words(for: store.latest, beside: snapshot(data))).")
+  }
+
   @Test("A complete snapshot replaces a log that is shorter or conflicts with it", .graded("Figure 13 (5–8)"))
   func replaces() {
     lab.inspect {
@@ -200,7 +210,7 @@ struct SnapshotStores {
         to drop those bytes, but it kept them.
         """,
         advice: "Drop a partial snapshot as soon as it can no longer be completed or is no longer needed.")
-      for chunk in noted(chunks) { _ = store.receive(chunk, &log, into: &effects) }
+      install(in: &store, &log, into: &effects)
       store.dropObsoleteChunks(in: 3, log)
       try require(
         store == SnapshotStore(snapshot(data)), .convention(.installation),
@@ -216,7 +226,7 @@ struct SnapshotStores {
     lab.inspect {
       var store = SnapshotStore(nil)
       var (log, effects) = (Log(), Effects())
-      for chunk in noted(chunks) { _ = store.receive(chunk, &log, into: &effects) }
+      install(in: &store, &log, into: &effects)
       store.dropObsoleteChunks(in: 3, log)
       let newer = snapshot(data, through: at(1, 9))
       _ = store.receive(chunk(0..<16, of: newer), &log, into: &effects)

@@ -41,6 +41,19 @@ struct SnapshotTransfers {
       chunks(act { $0.sendSnapshots($2, after: $1.base, into: &$3) })
     }
 
+    /// Calls `sendSnapshots` on a leader whose followers all need the snapshot.
+    mutating func startTransfers() {
+      let sent = look()
+      let (expected, found) = (leadership.servers, leadership.snapshotReceivers)
+      checkSetup(
+        found == expected && sent.count == expected.count,
+        """
+        The logs of \(expected) end before the leader's base, \(log.base). Expected `sendSnapshots` to start a \
+        transfer and send one chunk to each, but it started transfers to \(found) and sent \
+        \(count(sent.count, "chunk")).
+        """)
+    }
+
     mutating func receive(
       _ outcome: InstallSnapshot.Reply.Outcome, from follower: ServerID, to number: RequestNumber, in term: Term = 3
     ) -> [Effect] {
@@ -136,7 +149,7 @@ struct SnapshotTransfers {
     lab.inspect {
       var leader = leader([2: 3, 3: 8])
       leader.snapshot = new
-      _ = leader.look()
+      leader.startTransfers()
       _ = leader.receive(AppendEntries.Reply.Outcome.matched(through: 9), from: 3, to: leader.last)
       try expect(leader.look(), [], "S3 reported that its log matches through index 9")
       try expect(receivers: [2], leader, "During its transfer, S3 reported that its log matches through index 9")
@@ -151,7 +164,7 @@ struct SnapshotTransfers {
       var leader = leader([2: 3, 3: 8])
       leader.snapshot = new
       let before = leader.last
-      _ = leader.look()
+      leader.startTransfers()
       let last = leader.last
       func received(_ snapshot: LogPosition) -> InstallSnapshot.Reply.Outcome { .received(last: snapshot, bytes: 10) }
       try expect(
@@ -195,7 +208,7 @@ struct SnapshotTransfers {
     lab.inspect {
       var leader = leader([2: 3, 3: 8])
       leader.snapshot = new
-      _ = leader.look()
+      leader.startTransfers()
       let older = leader.receive(InstallSnapshot.Reply.Outcome.installed(through: 5), from: 2, to: leader.last)
       try expect(
         chunks(older), [],
@@ -225,7 +238,7 @@ struct SnapshotTransfers {
     lab.inspect {
       var leader = leader([2: 3], base: 5)
       leader.snapshot = old
-      _ = leader.look()
+      leader.startTransfers()
       (leader.snapshot, leader.log) = (new, Log(entries([1], after: 9), after: at(1, 9)))
       try expect(
         chunks(leader.receive(InstallSnapshot.Reply.Outcome.installed(through: 5), from: 2, to: leader.last)),
@@ -242,7 +255,7 @@ struct SnapshotTransfers {
       for isInstalled in noted([false, true]) {
         var leader = leader([2: 3, 3: 8])
         leader.snapshot = new
-        _ = leader.look()
+        leader.startTransfers()
         try expect(delay: 0, &leader, "S2 and S3 were sent their first chunks and have not replied")
         _ = leader.receive(.received(last: at(1, 9), bytes: 10), from: 2, to: leader.last)
         for _ in 1...8 { _ = leader.heartbeat() }
@@ -276,7 +289,7 @@ struct SnapshotTransfers {
     lab.inspect {
       var leader = leader([2: 3])
       leader.snapshot = new
-      _ = leader.look()
+      leader.startTransfers()
       _ = leader.receive(.received(last: at(1, 9), bytes: 10), from: 2, to: leader.last)
       for (size, isDelayed) in noted([(199, true), (200, false), (300, false)]) {
         let half = Entry(term: 1, .command([UInt8](repeating: 0, count: 100 - 17)))
@@ -298,7 +311,7 @@ struct SnapshotTransfers {
     lab.inspect {
       var leader = leader([2: 3])
       leader.snapshot = new
-      _ = leader.look()
+      leader.startTransfers()
       let repeated = (1...8).filter { _ in !chunks(leader.heartbeat()).isEmpty }
       try require(
         repeated == [2, 4, 8], repeated.isEmpty ? .progress(.chunkPacing) : .convention(.chunkPacing),

@@ -52,50 +52,6 @@ struct CatchUps {
     }
   }
 
-  @Test("Another catch-up round starts if a round takes too long", .graded("Thesis §4.2.1"))
-  func rounds() {
-    lab.inspect {
-      var catchUp = catchUp()
-      for _ in 1...3 { catchUp.heartbeatPassed() }
-      _ = reply(&catchUp, 4, 10, last: 20)
-      try expect(
-        reply(&catchUp, 5, 10, last: 20), .undecided,
-        "The first round took 150 ms, exactly the minimum election timeout, and the leader's log has grown to index 20")
-      for _ in 1...2 { catchUp.heartbeatPassed() }
-      _ = reply(&catchUp, 5, 20, last: 25)
-      try expect(
-        reply(&catchUp, 4, 19, last: 25), .undecided,
-        "The second round's goal is index 20, and S4 has reached index 19"
-      )
-      try expect(reply(&catchUp, 4, 20, last: 30), .ready, "S4 and S5 completed the second round in 100 ms")
-      var quick = self.catchUp()
-      for _ in 1...2 { quick.heartbeatPassed() }
-      _ = reply(&quick, 4, 10, last: 12)
-      try expect(reply(&quick, 5, 10, last: 12), .ready, "S4 and S5 completed the first round in 100 ms")
-    }
-  }
-
-  @Test("Catch-up fails if the last round also takes too long", .graded("Thesis §4.2.1"))
-  func tooSlow() {
-    lab.inspect {
-      var catchUp = catchUp()
-      for round in noted(1...10) {
-        for _ in 1...3 { catchUp.heartbeatPassed() }
-        let end = Index(UInt64(10 * round))
-        _ = reply(&catchUp, 4, end, last: end)
-        try expect(
-          reply(&catchUp, 5, end, last: end.advanced(by: 10)), round < 10 ? .undecided : .failed([4, 5]),
-          "Rounds 1 to \(round), out of a maximum of 10, each took 150 ms, exactly the minimum election timeout")
-        guard round < 10 else { break }
-        var faster = catchUp
-        _ = reply(&faster, 4, end.advanced(by: 10))
-        try expect(
-          reply(&faster, 5, end.advanced(by: 10)), .ready,
-          "Round \(round + 1), out of a maximum of 10, ended before its first heartbeat")
-      }
-    }
-  }
-
   /// Runs up to `heartbeats` heartbeats, and returns the first decided verdict with the number of its heartbeat.
   private func verdict(
     within heartbeats: Int, _ meanwhile: (inout CatchUp, Int) -> Void
@@ -183,16 +139,71 @@ struct CatchUps {
     }
   }
 
+  @Test("Another catch-up round starts if a round takes too long", .graded("Thesis §4.2.1"))
+  func rounds() {
+    lab.inspect {
+      var catchUp = catchUp()
+      for _ in 1...3 { catchUp.heartbeatPassed() }
+      _ = reply(&catchUp, 4, 10, last: 20)
+      try expect(
+        reply(&catchUp, 5, 10, last: 20), .undecided,
+        "The first round took 150 ms, exactly the minimum election timeout, and the leader's log has grown to index 20")
+      for _ in 1...2 { catchUp.heartbeatPassed() }
+      _ = reply(&catchUp, 5, 20, last: 25)
+      try expect(
+        reply(&catchUp, 4, 19, last: 25), .undecided,
+        "The leader's log ended at index 20 after a slow first round. S5 has reached index 20, and S4 index 19")
+      try expect(reply(&catchUp, 4, 20, last: 30), .ready, "S4 and S5 completed the second round in 100 ms")
+      var quick = self.catchUp()
+      for _ in 1...2 { quick.heartbeatPassed() }
+      _ = reply(&quick, 4, 10, last: 12)
+      try expect(reply(&quick, 5, 10, last: 12), .ready, "S4 and S5 completed the first round in 100 ms")
+    }
+  }
+
+  @Test("Catch-up fails if the last round also takes too long", .graded("Thesis §4.2.1"))
+  func tooSlow() {
+    lab.inspect {
+      var catchUp = catchUp()
+      for round in noted(1...10) {
+        for _ in 1...3 { catchUp.heartbeatPassed() }
+        let end = Index(UInt64(10 * round))
+        _ = reply(&catchUp, 4, end, last: end)
+        try expect(
+          reply(&catchUp, 5, end, last: end.advanced(by: 10)), round < 10 ? .undecided : .failed([4, 5]),
+          "Rounds 1 to \(round), out of a maximum of 10, each took 150 ms, exactly the minimum election timeout")
+        guard round < 10 else { break }
+        var faster = catchUp
+        _ = reply(&faster, 4, end.advanced(by: 10))
+        try expect(
+          reply(&faster, 5, end.advanced(by: 10)), .ready,
+          "Round \(round + 1), out of a maximum of 10, ended before its first heartbeat")
+      }
+    }
+  }
+
   @Test("The result does not change once catch-up has succeeded or failed", .graded("Thesis §4.2.1"))
   func final() {
     lab.inspect {
       var failed = catchUp()
       for _ in 1...20 { failed.heartbeatPassed() }
+      checkSetup(
+        failed.verdict == .failed([4, 5]),
+        """
+        Neither S4 nor S5 replied, and `timeoutHeartbeats` is 20. Expected the verdict "{S4, S5} failed" after 20 \
+        calls to `heartbeatPassed`, but got "\(text(failed.verdict))".
+        """)
       for _ in 1...3 { for id in noted([4, 5] as [ServerID]) { _ = reply(&failed, id, 10) } }
       try expect(failed.verdict, .failed([4, 5]), "S4 and S5 reached the goal only after catch-up had failed")
       var ready = catchUp()
       _ = reply(&ready, 4, 10)
       _ = reply(&ready, 5, 10)
+      checkSetup(
+        ready.verdict == .ready,
+        """
+        S4 and S5 reached the goal before the first heartbeat. Expected the verdict "ready" after `receivedReply`, but \
+        got "\(text(ready.verdict))".
+        """)
       for _ in 1...60 { ready.heartbeatPassed() }
       try expect(ready.verdict, .ready, "S4 and S5 caught up, and then 60 heartbeats passed")
       try ExhaustiveChecks.catchUp()

@@ -20,7 +20,7 @@ struct ChangeSteps {
     let log = Log(
       [Entry(term: 1, .noop), Entry(term: 1, .configuration(configuration)), Entry(term: term, .noop)],
       commitIndex: committed)
-    return ConfigurationHistory(old, log).nextStep(of: leader, in: 2, log)
+    return checkedHistory(old, log).nextStep(of: leader, in: 2, log)
   }
 
   private func expect(_ found: ChangeStep?, _ expected: ChangeStep?, _ check: Check, _ story: String) throws {
@@ -66,7 +66,7 @@ struct ChangeSteps {
       for configuration in noted([both, new]) {
         let log = Log(
           [Entry(term: 2, .noop), Entry(term: 2, .configuration(configuration))], commitIndex: 1)
-        let found = ConfigurationHistory(old, log).nextStep(of: 1, in: 2, log)
+        let found = checkedHistory(old, log).nextStep(of: 1, in: 2, log)
         try expect(
           found, nil, configuration == both && found == .append(new) ? .safety(.oneChange) : .convention(.oneChange),
           """

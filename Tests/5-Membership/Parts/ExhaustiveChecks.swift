@@ -144,7 +144,7 @@ enum ExhaustiveChecks {
       let settings = Settings(
         snapshots: SnapshotSettings(chunkSize: 1), membership: MembershipSettings(timeoutHeartbeats: 2))
       leadership = Leadership(by: 1, in: 2, history, log, settings: settings)
-      leadership.begin(.add(3), history, log)
+      leadership.begin(.add(3), adding: [3], history, log)
       handle { $0.leadership.sendHeartbeats($0.history, $0.log, into: &$1) }
     }
 

@@ -15,7 +15,7 @@ struct Leaderships {
   /// Returns S1's state as the leader of term 2.
   private func leadership(_ settings: Settings = Settings()) -> Leadership {
     let log = log(old, committed: 2)
-    return Leadership(by: 1, in: 2, ConfigurationHistory(old, log), log, settings: settings)
+    return Leadership(by: 1, in: 2, checkedHistory(old, log), log, settings: settings)
   }
 
   /// Returns a log with `configuration` at index 2, from term 1, and a no-op at index 3, from term 2.
@@ -28,7 +28,7 @@ struct Leaderships {
   private func refusal(
     of change: MembershipChange, _ leadership: Leadership, _ log: Log
   ) -> ChangeAnswer {
-    leadership.refusal(of: change, ConfigurationHistory(.none, log), log).map { .refused($0) } ?? .accepted
+    leadership.refusal(of: change, checkedHistory(.none, log), log).map { .refused($0) } ?? .accepted
   }
 
   @Test("The leader keeps replicating to a server for a while after its removal is committed", .graded("§6"))
@@ -37,10 +37,10 @@ struct Leaderships {
       func heartbeats(_ count: Int, committed: Index, _ leadership: inout Leadership) {
         var (log, effects) = (self.log(Configuration(voters: [3, 4]), committed: committed), Effects())
         for _ in 1...count {
-          leadership.sendHeartbeats(ConfigurationHistory(old, log), log, into: &effects)
+          leadership.sendHeartbeats(checkedHistory(old, log), log, into: &effects)
         }
       }
-      let history = ConfigurationHistory(old, log(Configuration(voters: [3, 4]), committed: 3))
+      let history = checkedHistory(old, log(Configuration(voters: [3, 4]), committed: 3))
       var leadership = leadership()
       let all: ServerSet = [2, 3, 4, 7]
       try expect(leadership, history, all, "S1 is the leader, and {S3, S4} has replaced \(old)")
@@ -57,7 +57,7 @@ struct Leaderships {
       let sets: [ServerSet] = [[1, 2, 3, 4], [1, 2, 3], [1, 2]]
       let twice = Log(sets.map { Entry(term: 2, .configuration(voters($0))) }, commitIndex: 3)
       try expect(
-        leadership, ConfigurationHistory(.none, twice), [2, 3, 4], "S4 was removed, and S3 immediately after it")
+        leadership, checkedHistory(.none, twice), [2, 3, 4], "S4 was removed, and S3 immediately after it")
     }
   }
 
@@ -73,29 +73,6 @@ struct Leaderships {
       try expectAnswer(
         refusal(of: .add(4), leadership(), self.log(old, committed: 3)), .accepted,
         "S1, the leader of term 2, has committed an entry from that term. It was asked to add S4")
-    }
-  }
-
-  @Test("A change is refused while another is in progress", .graded("§6"))
-  func anotherChange() {
-    lab.inspect {
-      for change in noted([.add(5), .add(2), .remove(9), .replace(with: [])] as [MembershipChange]) {
-        var catchingUp = leadership()
-        let log = self.log(old, committed: 3)
-        catchingUp.begin(.add(4), ConfigurationHistory(.none, log), log)
-        try expectAnswer(
-          refusal(of: change, catchingUp, log), .refused(.anotherChange),
-          "While S4 was catching up, S1 was asked to \(change)")
-        try expectAnswer(
-          refusal(of: change, leadership(), self.log(both, committed: 3)), .refused(.anotherChange),
-          "The current configuration is C_old,new, which is committed. S1 was asked to \(change)")
-        let uncommitted = Log(
-          [Entry(term: 1, .configuration(both)), Entry(term: 2, .noop), Entry(term: 2, .configuration(old))],
-          commitIndex: 2)
-        try expectAnswer(
-          refusal(of: change, leadership(), uncommitted), .refused(.anotherChange),
-          "C_old,new and an entry from term 2 are committed, but C_new is not. S1 was asked to \(change)")
-      }
     }
   }
 
@@ -135,7 +112,7 @@ struct Leaderships {
   }
 
   private func expect(_ leadership: Leadership, _ log: Log, next expected: ChangeStep?, _ story: String) throws {
-    let found = leadership.nextStep(ConfigurationHistory(old, log), log)
+    let found = leadership.nextStep(checkedHistory(old, log), log)
     func text(_ step: ChangeStep?) -> String {
       switch step {
       case .append(let configuration): "append \(configuration)"
@@ -155,7 +132,7 @@ struct Leaderships {
   func begins() {
     lab.inspect {
       let log = self.log(old, committed: 2)
-      let history = ConfigurationHistory(old, log)
+      let history = checkedHistory(old, log)
       var leadership = leadership()
       leadership.begin(.replace(with: [2, 4, 5]), history, log)
       try require(
@@ -184,38 +161,52 @@ struct Leaderships {
     }
   }
 
-  @Test("The leader resets a server's replication progress when the server is added again", .graded("Thesis §3.8"))
-  func addedAgain() {
+  @Test("The leader replicates to both current members and new servers", .graded("§6; thesis §4.2.1"))
+  func recipients() {
     lab.inspect {
-      let former = Configuration(voters: [1, 2, 3, 4])
-      var log = self.log(Configuration(voters: [1, 2, 3]), committed: 3)
-      let history = ConfigurationHistory(former, log)
-      var leadership = Leadership(by: 1, in: 2, history, log, settings: Settings())
-      var effects = Effects()
-      leadership.sendHeartbeats(history, log, into: &effects)
-      for id in noted([2, 4] as [ServerID]) {
-        let reply = AppendEntries.Reply(term: 2, number: 0, outcome: .matched(through: 3))
-        leadership.receive(reply, from: id, &log, history, nil, into: &effects)
+      let log = self.log(old, committed: 3)
+      let history = checkedHistory(.none, log)
+      var leadership = leadership()
+      try expect(leadership, history, [2, 3, 7], "S1 is the leader of \(old)")
+      leadership.begin(.replace(with: [1, 2, 3, 4, 5]), adding: [4, 5], history, log)
+      try expect(leadership, history, [2, 3, 4, 5, 7], "S1 is the leader of \(old), and S4 and S5 are catching up")
+      leadership.announced()
+      try expect(leadership, history, [2, 3, 7], "S1 is the leader of \(old) and has aborted a change")
+      let joint = checkedHistory(old, self.log(both, committed: 3))
+      try expect(leadership, joint, [2, 3, 4, 7], "S1 is the leader, and its current configuration is \(both)")
+    }
+  }
+
+  @Test("A change is refused while another is in progress", .graded("§6"))
+  func anotherChange() {
+    lab.inspect {
+      for change in noted([.add(5), .add(2), .remove(9), .replace(with: [])] as [MembershipChange]) {
+        var catchingUp = leadership()
+        let log = self.log(old, committed: 3)
+        catchingUp.begin(.add(4), adding: [4], checkedHistory(.none, log), log)
+        try expectAnswer(
+          refusal(of: change, catchingUp, log), .refused(.anotherChange),
+          "While S4 was catching up, S1 was asked to \(change)")
+        try expectAnswer(
+          refusal(of: change, leadership(), self.log(both, committed: 3)), .refused(.anotherChange),
+          "The current configuration is C_old,new, which is committed. S1 was asked to \(change)")
+        let uncommitted = Log(
+          [Entry(term: 1, .configuration(both)), Entry(term: 2, .noop), Entry(term: 2, .configuration(old))],
+          commitIndex: 2)
+        try expectAnswer(
+          refusal(of: change, leadership(), uncommitted), .refused(.anotherChange),
+          "C_old,new and an entry from term 2 are committed, but C_new is not. S1 was asked to \(change)")
       }
-      leadership.begin(.add(4), history, log)
-      func match(_ id: ServerID) -> Index? { leadership.replication.followers.first { $0.follower == id }?.matchIndex }
-      try require(
-        match(4) == 0 && match(2) == 3, .convention(.followerProgress),
-        """
-        S2 and the removed server S4 had acknowledged index 3 when S4 was added again. Expected matchIndex 3 for S2 \
-        and 0 for S4, which may have lost its disk, but got \(match(2) ?? 0) and \
-        \(match(4).map { "\($0)" } ?? "unknown").
-        """)
     }
   }
 
   /// Returns a leader's state and log after the new server S4 has caught up, or has failed to.
   private func catchUp(_ settings: Settings = Settings(), fails: Bool = false) -> (leadership: Leadership, log: Log) {
     var log = self.log(old, committed: 3)
-    let history = ConfigurationHistory(old, log)
+    let history = checkedHistory(old, log)
     var leadership = leadership(settings)
     var effects = Effects()
-    leadership.begin(.add(4), history, log)
+    leadership.begin(.add(4), adding: [4], history, log)
     if fails {
       for _ in 1...20 { leadership.sendHeartbeats(history, log, into: &effects) }
     } else {
@@ -231,16 +222,16 @@ struct Leaderships {
     lab.inspect {
       let log = self.log(old, committed: 3)
       var unfinished = leadership()
-      let history = ConfigurationHistory(old, log)
-      unfinished.begin(.add(4), history, log)
+      let history = checkedHistory(old, log)
+      unfinished.begin(.add(4), adding: [4], history, log)
       try expect(unfinished, log, next: nil, "S4 is being added and has not caught up")
       var removal = leadership()
-      removal.begin(.remove(3), history, log)
+      removal.begin(.remove(3), adding: [], history, log)
       try expect(
         removal, log, next: .append(Configuration(groups: [[1, 2, 3], [1, 2]], learners: [7])),
         "S3 is being removed, and there are no new servers")
       var single = leadership(oneAtATime)
-      single.begin(.remove(3), history, log)
+      single.begin(.remove(3), adding: [], history, log)
       try expect(
         single, log, next: .append(Configuration(voters: [1, 2], learners: [7])),
         "S3 is being removed with the single-server method")
@@ -257,8 +248,33 @@ struct Leaderships {
       let (single, other) = catchUp(oneAtATime)
       try expect(
         single, other, next: .append(Configuration(voters: [1, 2, 3, 4], learners: [7])),
-        "S4 is being added with the single-server method and has caught up")
+        "S4 is being added with the single-server method and has acknowledged index 3, the end of S1's log")
       try ExhaustiveChecks.adding()
+    }
+  }
+
+  @Test("The leader resets a server's replication progress when the server is added again", .graded("Thesis §3.8"))
+  func addedAgain() {
+    lab.inspect {
+      let former = Configuration(voters: [1, 2, 3, 4])
+      var log = self.log(Configuration(voters: [1, 2, 3]), committed: 3)
+      let history = checkedHistory(former, log)
+      var leadership = Leadership(by: 1, in: 2, history, log, settings: Settings())
+      var effects = Effects()
+      leadership.sendHeartbeats(history, log, into: &effects)
+      for id in noted([2, 4] as [ServerID]) {
+        let reply = AppendEntries.Reply(term: 2, number: 0, outcome: .matched(through: 3))
+        leadership.receive(reply, from: id, &log, history, nil, into: &effects)
+      }
+      leadership.begin(.add(4), adding: [4], history, log)
+      func match(_ id: ServerID) -> Index? { leadership.replication.followers.first { $0.follower == id }?.matchIndex }
+      try require(
+        match(4) == 0 && match(2) == 3, .convention(.followerProgress),
+        """
+        S2 and the removed server S4 had acknowledged index 3 when S4 was added again. Expected matchIndex 3 for S2 \
+        and 0 for S4, which may have lost its disk, but got \(match(2) ?? 0) and \
+        \(match(4).map { "\($0)" } ?? "unknown").
+        """)
     }
   }
 
@@ -279,7 +295,7 @@ struct Leaderships {
       let outside = Configuration(voters: [2, 3], learners: [7])
       var leadership = leadership()
       let before = self.log(old, committed: 3)
-      leadership.begin(.remove(1), ConfigurationHistory(old, before), before)
+      leadership.begin(.remove(1), adding: [], checkedHistory(old, before), before)
       leadership.appendedConfiguration()
       let log = self.log(outside, committed: 3)
       let uncommitted = Log(
@@ -319,21 +335,4 @@ struct Leaderships {
       "\(story). Expected the recipients to be \(expected), but got \(found).",
       advice: "Include the other members, the servers that are catching up and, for a while, the removed servers.")
   }
-
-  @Test("The leader replicates to both current members and new servers", .graded("§6; thesis §4.2.1"))
-  func recipients() {
-    lab.inspect {
-      let log = self.log(old, committed: 3)
-      let history = ConfigurationHistory(.none, log)
-      var leadership = leadership()
-      try expect(leadership, history, [2, 3, 7], "S1 is the leader of \(old)")
-      leadership.begin(.replace(with: [1, 2, 3, 4, 5]), history, log)
-      try expect(leadership, history, [2, 3, 4, 5, 7], "S1 is the leader of \(old), and S4 and S5 are catching up")
-      leadership.announced()
-      try expect(leadership, history, [2, 3, 7], "S1 is the leader of \(old) and has aborted a change")
-      let joint = ConfigurationHistory(old, self.log(both, committed: 3))
-      try expect(leadership, joint, [2, 3, 4, 7], "S1 is the leader, and its current configuration is \(both)")
-    }
-  }
-
 }

@@ -17,6 +17,9 @@ struct PreCandidacies {
   private func preCandidate(_ election: Election, in configuration: Configuration) -> PreCandidacy {
     var (candidacy, effects) = (PreCandidacy(), Effects())
     candidacy.ask(election, last: at(3, 7), in: configuration, into: &effects)
+    checkSetup(
+      candidacy.supporters == [1],
+      "Expected S1's supporters to be {S1} after `ask`, but they are \(candidacy.supporters).")
     return candidacy
   }
 

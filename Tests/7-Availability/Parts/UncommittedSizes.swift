@@ -51,8 +51,15 @@ struct UncommittedSizes {
       var (log, effects) = (Log([Entry(term: 1, .noop)]), Effects())
       for (isOpen, bytes, expected) in noted([(true, 91, true), (true, 92, false), (false, 1000, true)]) {
         if !isOpen { log.commit(through: 1, into: &effects) }
+        let size = UncommittedSize(log)
+        checkSetup(
+          size.bytes == (isOpen ? 9 : 0),
+          """
+          The log's only entry has 9 bytes and is \(isOpen ? "uncommitted" : "committed"). Expected `update` to count \
+          \(isOpen ? 9 : 0) bytes, but the count is \(size.bytes).
+          """)
         try require(
-          UncommittedSize(log).admits(bytes, limit: 100) == expected, .convention(.flowControl),
+          size.admits(bytes, limit: 100) == expected, .convention(.flowControl),
           """
           \(isOpen ? 9 : 0) bytes are uncommitted, and the limit is 100. Expected a command of \(bytes) bytes to be \
           \(expected ? "admitted" : "postponed"), but it was \(expected ? "postponed" : "admitted").

@@ -13,6 +13,34 @@ struct ForwardedParts {
     ReadIndex.Reply(term: 3, read: ReadID(client: 1, number: number), index: index)
   }
 
+  @Test("ReadIndex is not resent once a read has a read index", .graded("Thesis §6.4"))
+  func replies() {
+    lab.inspect {
+      var reads = ForwardedReads()
+      for number in noted([1, 2, 2] as [UInt64]) { reads.add(read(number)) }
+      reads.receive(reply(1, 5))
+      // This reply is for another client's read with the same number.
+      reads.receive(ReadIndex.Reply(term: 3, read: ReadID(client: 2, number: 2), index: 5))
+      var effects = Effects()
+      reads.ask(3, in: 4, into: &effects)
+      let question = Message.readIndex(ReadIndex(term: 4, read: ReadID(client: 1, number: 2)))
+      try require(
+        effects.list == [.send(question, to: 3)], .convention(.followerReads),
+        "Expected one ReadIndex to S3, for the only read that got no reply, but the effects were \(effects.list).")
+      // Replies can arrive in any order, and one may be older than the reads on either side of its own.
+      for number in noted([3, 4] as [UInt64]) { reads.add(read(number)) }
+      reads.receive(reply(3, 5))
+      effects = Effects()
+      reads.ask(3, in: 4, into: &effects)
+      let waiting = effects.list.compactMap {
+        if case .send(.readIndex(let asked), _) = $0 { asked.read.number } else { nil }
+      }
+      try require(
+        waiting == [2, 4], .convention(.followerReads),
+        "The leader replied for reads 1 and 3. Expected ReadIndex requests for reads [2, 4], but got \(waiting).")
+    }
+  }
+
   @Test("A read is ready once the server has applied the log up to its read index", .graded("Thesis §6.4"))
   func ready() {
     lab.inspect {
@@ -39,41 +67,16 @@ struct ForwardedParts {
       let overtaking = reads.takeReady(applied: 9).map(\.id.number)
       try require(
         overtaking == [4], overtaking.contains(3) ? .safety(.followerReads) : .convention(.followerReads),
-        "Read 4 is ready, and the earlier read 3 is not. Expected `takeReady` to return [4], but got \(overtaking).")
+        """
+        The leader replied with index 9 for read 4, and not at all for the earlier read 3. Expected \
+        `takeReady(applied: 9)` to return [4], but got \(overtaking).
+        """)
       let rest = reads.removeAll().map(\.id.number)
       try require(
         rest == [3] && reads.count == 0, .convention(.followerReads),
         "Expected `removeAll` to return read [3] and leave none, but it returned \(rest) and left \(reads.count)."
       )
       try ExhaustiveChecks.forwardedReads()
-    }
-  }
-
-  @Test("ReadIndex is not resent once a read has a read index", .graded("Thesis §6.4"))
-  func replies() {
-    lab.inspect {
-      var reads = ForwardedReads()
-      for number in noted([1, 2, 2] as [UInt64]) { reads.add(read(number)) }
-      reads.receive(reply(1, 5))
-      // This reply is for another client's read with the same number.
-      reads.receive(ReadIndex.Reply(term: 3, read: ReadID(client: 2, number: 2), index: 5))
-      var effects = Effects()
-      reads.ask(3, in: 4, into: &effects)
-      let question = Message.readIndex(ReadIndex(term: 4, read: ReadID(client: 1, number: 2)))
-      try require(
-        effects.list == [.send(question, to: 3)], .convention(.followerReads),
-        "Expected one ReadIndex to S3, for the only read without a read index, but the effects were \(effects.list).")
-      // Replies can arrive in any order, and one may be older than the reads on either side of its own.
-      for number in noted([3, 4] as [UInt64]) { reads.add(read(number)) }
-      reads.receive(reply(3, 5))
-      effects = Effects()
-      reads.ask(3, in: 4, into: &effects)
-      let waiting = effects.list.compactMap {
-        if case .send(.readIndex(let asked), _) = $0 { asked.read.number } else { nil }
-      }
-      try require(
-        waiting == [2, 4], .convention(.followerReads),
-        "The leader replied for reads 1 and 3. Expected ReadIndex requests for reads [2, 4], but got \(waiting).")
     }
   }
 }

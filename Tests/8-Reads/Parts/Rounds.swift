@@ -22,6 +22,9 @@ struct Rounds {
     try require(
       rounds.begin(), .progress(.readIndex),
       "Expected `begin` to start a round when a read is waiting and no round is in progress, but it did not.")
+    checkSetup(
+      rounds.reads == [read(1)],
+      "Expected the reads [1] after `begin` started a round for read 1, but found \(rounds.reads.map(\.id.number)).")
     return rounds
   }
 
@@ -138,8 +141,15 @@ struct Rounds {
       let first = try round(of: rounds)
       rounds.receive(reply(first), from: 2)
       _ = rounds.end(in: three)
+      checkSetup(
+        rounds.reads.isEmpty,
+        """
+        S2 confirmed S1's first round in \(three). Expected no unconfirmed reads after `receive` and `end`, but found \
+        \(rounds.reads.map(\.id.number)).
+        """)
       rounds.add(read(2))
-      _ = rounds.begin()
+      let hasBegun = rounds.begin()
+      checkSetup(hasBegun, "Expected `begin` to start a second round for a waiting read, but it returned false.")
       try require(
         !rounds.end(in: three).contains(read(2)), .safety(.readIndex),
         """
