@@ -24,6 +24,15 @@ struct Electors {
     var elector = elector()
     var effects = Effects()
     elector.startElection(in: alone, last: .origin, into: &effects)
+    checkElection(elector.election, is: .leader, in: 1, after: "`startElection` as the only voter")
+    return elector
+  }
+
+  /// Returns an elector that is a candidate in the term after `term`.
+  private func candidate(in configuration: Configuration, after term: Term = .zero) -> Elector {
+    var elector = elector(term: term)
+    _ = effects { elector.startElection(in: configuration, last: .origin, into: &$0) }
+    checkElection(elector.election, is: .candidate(votes: [1]), in: term.next, after: "`startElection`")
     return elector
   }
 
@@ -73,33 +82,6 @@ struct Electors {
     }
   }
 
-  @Test("§5.2: a server that is a quorum by itself becomes leader at startup", .graded("§5.2"))
-  func leadsAlone() {
-    lab.inspect {
-      var elector = elector(term: 4)
-      let effects = effects { elector.start(in: alone, last: .origin, into: &$0) }
-      try require(
-        elector.isLeader && elector.term == 5, .convention(.liveness),
-        """
-        S1 is the only voter and booted in term 4. Expected it to become leader in term 5, but it is \
-        \(elector.election.role) in term \(elector.term).
-        """)
-      try require(
-        effects.change(of: .heartbeat) == heartbeatInterval, .progress(.stability),
-        """
-        S1 became leader. Expected the heartbeat timer to be \(heartbeatInterval), but it was \
-        \(effects.change(of: .heartbeat)).
-        """,
-        advice: "Check every place that arms or cancels the heartbeat timer.")
-      try require(
-        effects.change(of: .election) != electionTimeout, .convention(.electionTimer),
-        "Expected no election timer on S1 after it became leader, but the timer is armed.")
-      try require(
-        effects.sent.isEmpty, .convention(.cost),
-        "Expected S1, the only server, to send no messages, but it sent \(effects.sent.count).")
-    }
-  }
-
   @Test(
     "Figure 2, Candidates: a candidate requests votes and restarts its election timer", .graded("§5.2"))
   func requestsVotes() {
@@ -137,6 +119,33 @@ struct Electors {
             """)
         }
       }
+    }
+  }
+
+  @Test("§5.2: a server that is a quorum by itself becomes leader at startup", .graded("§5.2"))
+  func leadsAlone() {
+    lab.inspect {
+      var elector = elector(term: 4)
+      let effects = effects { elector.start(in: alone, last: .origin, into: &$0) }
+      try require(
+        elector.isLeader && elector.term == 5, .convention(.liveness),
+        """
+        S1 is the only voter and booted in term 4. Expected it to become leader in term 5, but it is \
+        \(elector.election.role) in term \(elector.term).
+        """)
+      try require(
+        effects.change(of: .heartbeat) == heartbeatInterval, .progress(.stability),
+        """
+        S1 became leader. Expected the heartbeat timer to be \(heartbeatInterval), but it was \
+        \(effects.change(of: .heartbeat)).
+        """,
+        advice: "Check every place that arms or cancels the heartbeat timer.")
+      try require(
+        effects.change(of: .election) != electionTimeout, .convention(.electionTimer),
+        "Expected no election timer on S1 after it became leader, but the timer is armed.")
+      try require(
+        effects.sent.isEmpty, .convention(.cost),
+        "Expected S1, the only server, to send no messages, but it sent \(effects.sent.count).")
     }
   }
 
@@ -212,8 +221,7 @@ struct Electors {
     lab.inspect {
       var follower = elector(term: 3)
       try expect(effects { follower.observe(9, into: &$0) }, "A follower in term 3 observed term 9")
-      var candidate = elector()
-      _ = effects { candidate.startElection(in: cluster, last: .origin, into: &$0) }
+      var candidate = candidate(in: cluster)
       try expect(effects { candidate.observe(9, into: &$0) }, "A candidate in term 1 observed term 9")
       try require(
         candidate.term == 9, .progress(.termRule),
@@ -252,8 +260,7 @@ struct Electors {
   }
 
   private func expectRefusalsOfCandidate() throws {
-    var candidate = elector(term: 2)
-    _ = effects { candidate.startElection(in: cluster, last: .origin, into: &$0) }
+    var candidate = candidate(in: cluster, after: 2)
     for term in noted([3, 2] as [Term]) {
       let request = RequestVote(term: term, last: .origin)
       let effects = effects { candidate.receiveRequestVote(request, from: 2, last: .origin, into: &$0) }
@@ -271,8 +278,7 @@ struct Electors {
   func wins() {
     lab.inspect {
       let five = Configuration(voters: [1, 2, 3, 4, 5])
-      var elector = elector()
-      _ = effects { elector.startElection(in: five, last: .origin, into: &$0) }
+      var elector = candidate(in: five)
       for (voter, isDecisive) in noted([(2, false), (3, true), (4, false), (5, false)] as [(ServerID, Bool)]) {
         let effects = effects {
           elector.receiveRequestVoteReply(

@@ -13,11 +13,31 @@ struct Rules {
     Election(id, recovering: PersistentState(term: term, vote: vote))
   }
 
+  /// Returns S1 as a candidate in the term after `term`.
+  private func candidate(after term: Term = .zero) -> Election {
+    var election = server(1, term: term)
+    election.start(in: cluster)
+    checkElection(election, is: .candidate(votes: [1]), in: term.next, after: "`start`")
+    return election
+  }
+
+  /// Returns S1 as the leader of term 1.
+  private func leader() -> Election {
+    var election = server(1)
+    election.start(in: Configuration(voters: [1]))
+    checkElection(election, is: .leader, in: 1, after: "`start` as the only voter")
+    return election
+  }
+
   private func request(
     _ election: inout Election, from candidate: ServerID, term: Term, log: LogPosition = .origin,
     own: LogPosition = .origin
   ) -> RequestVote.Reply {
+    let expected = max(election.term, term)
     election.observe(term)
+    checkSetup(
+      election.term == expected,
+      "Expected S1 to be in term \(expected) after `observe(\(term))`, but it is in term \(election.term).")
     return election.receiveRequestVote(RequestVote(term: term, last: log), from: candidate, last: own)
   }
 
@@ -86,11 +106,7 @@ struct Rules {
   @Test("Figure 2, All Servers: a higher term makes any server a follower with no known leader", .graded("§5.1"))
   func stepsDown() {
     lab.inspect {
-      var candidate = server(1)
-      candidate.start(in: cluster)
-      var leader = server(1)
-      leader.start(in: Configuration(voters: [1]))
-      for (name, server) in noted([("candidate", candidate), ("leader", leader)]) {
+      for (name, server) in noted([("candidate", candidate()), ("leader", leader())]) {
         var election = server
         for unchanged in noted([0, 1] as [Term]) {
           election.observe(unchanged)
@@ -160,6 +176,8 @@ struct Rules {
       try require(
         granted.term == 8, .progress(.currentTerm),
         "Expected S1's reply in term 8 to carry that term, but got term \(granted.term).")
+      checkSetup(
+        election.vote == 2, "Expected `receiveRequestVote` to record S1's vote for S2 in term 8, but it did not.")
       let old = request(&election, from: 2, term: 7)
       try require(
         !old.granted, .convention(.staleTerm),
@@ -205,8 +223,7 @@ struct Rules {
   @Test("§5.2: a candidate needs votes from a majority of distinct voters", .graded("§5.2"))
   func counts() {
     lab.inspect {
-      var election = server(1)
-      election.start(in: cluster)
+      var election = candidate()
       vote(&election, of: [2, 2, 2, 1], term: 1)
       try require(
         !election.isLeader, .safety(.electionSafety),
@@ -241,8 +258,7 @@ struct Rules {
 
       try expectUsesConfiguration()
 
-      var refused = server(1)
-      refused.start(in: cluster)
+      var refused = candidate()
       vote(&refused, of: [2, 3, 4], term: 1, granted: false)
       try require(
         refused.role == .candidate(votes: [1]), .convention(.roles),
@@ -273,7 +289,7 @@ struct Rules {
           election.isLeader == (count == voters.count),
           election.isLeader ? .safety(.electionSafety) : .progress(.liveness),
           """
-          S1 is a candidate in the configuration \(configuration), with its own vote and those of \
+          S1 started an election in the configuration \(configuration), and got its own vote and those of \
           \(ServerSet(voters.prefix(count))). Expected it \(election.isLeader ? "not " : "")to be the leader, but it \
           is \(election.role).
           """,
@@ -285,15 +301,16 @@ struct Rules {
   @Test("§5.2: only a candidate counts votes, and only from its own term", .graded("§5.2"))
   func countsNoOthers() {
     lab.inspect {
-      var election = server(1)
+      var election = candidate()
       election.start(in: cluster)
-      election.start(in: cluster)
+      checkElection(election, is: .candidate(votes: [1]), in: 2, after: "a second `start`")
       vote(&election, of: [2, 3, 4, 5], term: 1)
       try require(
         !election.isLeader, election.term > 1 ? .safety(.electionSafety) : .progress(.roles),
         "Expected S1 to ignore votes from term 1, but it counted them and became leader in term \(election.term).")
 
       election.observe(3)
+      checkElection(election, is: .follower(of: nil), in: 3, after: "`observe(3)`")
       vote(&election, of: [2, 3, 4, 5], term: 3)
       try require(
         election.role == .follower(of: nil), .convention(.roles),
@@ -309,8 +326,7 @@ struct Rules {
       try require(
         voter.vote == 4, .safety(.oneVote),
         "Expected S1 to keep its vote for S4 after following S4 in the same term, but the vote changed.")
-      var election = server(1, term: 2)
-      election.start(in: cluster)
+      var election = candidate(after: 2)
       try require(
         !election.follow(4, in: 2), .safety(.staleTerm),
         """
@@ -341,7 +357,7 @@ struct Rules {
       election.observe(4)
       try require(
         election.role == .follower(of: nil), .convention(.termRule),
-        "Expected S1 to forget the leader of term 3 when it adopted term 4, but it is \(election.role).")
+        "Expected S1 to forget the leader of term 3 when it observed term 4, but it is \(election.role).")
       try ExhaustiveChecks.election()
     }
   }
@@ -349,8 +365,7 @@ struct Rules {
   @Test("§5.2: a leader does not follow another server in its own term", .graded("§5.2"))
   func leads() {
     lab.inspect {
-      var election = server(1)
-      election.start(in: Configuration(voters: [1]))
+      var election = leader()
       try require(
         !election.follow(2, in: 1), .convention(.roles),
         "S1 is the leader of term 1. Expected `follow` to return false for S2 in the same term, but it returned true.")

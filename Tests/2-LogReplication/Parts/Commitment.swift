@@ -13,8 +13,8 @@ struct Commitment {
     _ terms: [Term], of term: Term, matching: [Index], committed: Index = 0, in given: Configuration? = nil
   ) -> Index {
     var log = Log(entries(terms))
+    log.setUpCommitIndex(committed)
     var effects = Effects()
-    log.commit(through: committed, into: &effects)
     let voters = ServerSet(first: matching.count + 1)
     let configuration = given ?? Configuration(voters: voters)
     var replication = Replication(
@@ -28,6 +28,13 @@ struct Commitment {
           term: term, number: RequestNumber(UInt64(number)), outcome: .matched(through: index)),
         from: id, &copy, in: configuration, into: &effects)
     }
+    let recorded = replication.followers.map(\.matchIndex)
+    checkSetup(
+      recorded == matching || matching.contains { $0 > log.last.index },
+      """
+      Expected the followers to have matchIndex \(matching) after `Replication.receive` handled replies with those \
+      matches, but got \(recorded).
+      """)
     return replication.commitIndex(of: log, in: configuration)
   }
 

@@ -33,6 +33,21 @@ struct Followers {
       return request
     }
 
+    /// Sends one request per index as part of a test's setup.
+    mutating func sendRequests(endingAt indexes: [Index]) {
+      for index in indexes {
+        let first = progress.nextIndex
+        let request = send()
+        checkSetup(
+          request?.lastIndex == index && progress.nextIndex == index.next,
+          """
+          With nextIndex \(first) and a batch limit of \(settings.batch.entries), expected `nextRequest` to return the \
+          entries through index \(index) and set nextIndex to \(index.next), but got \
+          \(request.map { "\"\($0)\"" } ?? "nil") and nextIndex \(progress.nextIndex).
+          """)
+      }
+    }
+
     /// Returns a heartbeat with the next request number.
     mutating func heartbeat() -> AppendEntries {
       defer { next = next.next }
@@ -108,8 +123,7 @@ struct Followers {
   func fields() {
     lab.inspect {
       var committed = log
-      var effects = Effects()
-      committed.commit(through: 4, into: &effects)
+      committed.setUpCommitIndex(4)
       var leader = Leader(committed, after: at(1, 2), settings, next: 7)
       for number in noted([7, 8, 9] as [RequestNumber]) {
         let request = number == 9 ? leader.heartbeat() : leader.send()
@@ -132,7 +146,7 @@ struct Followers {
     lab.inspect {
       var leader = Leader(log, after: .origin, settings)
       try expect(leader.heartbeat(), carries: [], after: .origin, "A heartbeat is due before any entries were sent")
-      _ = leader.send()
+      leader.sendRequests(endingAt: [2])
       try expect(leader.heartbeat(), carries: [], after: at(1, 2), "A heartbeat is due after entries 1 and 2 were sent")
       try expect(leader, match: 0, next: 3, "The leader sent entries 1 and 2, then a heartbeat")
     }
@@ -174,7 +188,7 @@ struct Followers {
       var leader = Leader(log, after: at(1, 2), settings)
       var longer = log
       for entry in entries([2, 2, 2], after: 5) { longer.append(entry) }
-      for _ in 1...2 { _ = leader.send() }
+      leader.sendRequests(endingAt: [4, 5])
       leader.receive(.matched(through: 4), to: 0)
       try expect(leader, match: 4, next: 6, "The follower acknowledged the first of two requests")
       let request = leader.send(longer)
@@ -195,7 +209,7 @@ struct Followers {
     lab.inspect {
       let narrow = ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2)
       var leader = Leader(log, after: .origin, narrow)
-      for _ in 1...2 { _ = leader.send() }
+      leader.sendRequests(endingAt: [1, 2])
       leader.receive(.matched(through: 2), to: 1)
       try expect(
         leader, match: 2, next: 3, "The follower acknowledged the second of two requests, which also covers the first")
@@ -205,25 +219,6 @@ struct Followers {
           leader.send(), carries: [index], after: at(log.term(at: previous) ?? 0, previous),
           "The follower acknowledged everything, which freed both slots in the window")
       }
-    }
-  }
-
-  @Test("Figure 2, State: a delayed reply does not lower matchIndex or nextIndex", .graded("§5.3"))
-  func order() {
-    lab.inspect {
-      var leader = Leader(log, after: .origin, settings)
-      for _ in 1...2 { _ = leader.send() }
-      leader.receive(.matched(through: 4), to: 1)
-      leader.receive(.matched(through: 2), to: 0)
-      try expect(leader, match: 4, next: 5, "A delayed match through index 2 arrived after a match through index 4")
-      leader.receive(.matched(through: 4), to: 1)
-      try expect(leader, match: 4, next: 5, "A duplicate match through index 4 arrived")
-      leader.receive(.conflict(at: at(1, 2), hint: at(1, 1)), to: 1)
-      leader.receive(.conflict(at: at(2, 4), hint: at(1, 2)), to: 1)
-      try expect(
-        leader, match: 4, next: 5, "Delayed conflicts at indexes 2 and 4 arrived after a match through index 4")
-      try expect(
-        leader.send(), carries: [5], after: at(2, 4), "Entry 5 is waiting to be sent after delayed conflicts arrived")
     }
   }
 
@@ -307,13 +302,32 @@ struct Followers {
     }
   }
 
+  @Test("Figure 2, State: a delayed reply does not lower matchIndex or nextIndex", .graded("§5.3"))
+  func order() {
+    lab.inspect {
+      var leader = Leader(log, after: .origin, settings)
+      leader.sendRequests(endingAt: [2, 4])
+      leader.receive(.matched(through: 4), to: 1)
+      leader.receive(.matched(through: 2), to: 0)
+      try expect(leader, match: 4, next: 5, "A delayed match through index 2 arrived after a match through index 4")
+      leader.receive(.matched(through: 4), to: 1)
+      try expect(leader, match: 4, next: 5, "A duplicate match through index 4 arrived")
+      leader.receive(.conflict(at: at(1, 2), hint: at(1, 1)), to: 1)
+      leader.receive(.conflict(at: at(2, 4), hint: at(1, 2)), to: 1)
+      try expect(
+        leader, match: 4, next: 5, "Delayed conflicts at indexes 2 and 4 arrived after a match through index 4")
+      try expect(
+        leader.send(), carries: [5], after: at(2, 4), "Entry 5 is waiting to be sent after delayed conflicts arrived")
+    }
+  }
+
   // MARK: A follower that lost its disk
 
   @Test("The leader resets a follower's progress if the follower has lost acknowledged entries", .graded("§5.3"))
   func startsOver() {
     lab.inspect {
       var leader = Leader(log, after: at(1, 2), settings)
-      for _ in 1...2 { _ = leader.send() }
+      leader.sendRequests(endingAt: [4, 5])
       leader.receive(.matched(through: 5), to: 1)
       // Request 3 overtakes request 2, and the follower answers it before it loses its disk.
       for _ in 2...3 { _ = leader.heartbeat() }
@@ -343,7 +357,7 @@ struct Followers {
   func doesNotStartOver() {
     lab.inspect {
       var leader = Leader(log, after: at(1, 2), settings)
-      for _ in 1...2 { _ = leader.send() }
+      leader.sendRequests(endingAt: [4, 5])
       // Request 1 overtakes request 0 and conflicts at index 4, but the reply to request 0 arrives first.
       leader.receive(.matched(through: 4), to: 0)
       leader.receive(.conflict(at: at(2, 4), hint: at(1, 2)), to: 1)

@@ -16,6 +16,24 @@ struct Leaderships {
     return (replication, Log(entries([1, 2, 2, 2])))
   }
 
+  /// Returns the same state for five servers, after S1 has sent the entries to S2 to S5 in requests 0 to 3.
+  private func awaitingReplies() -> (Replication, Log) {
+    var (replication, log) = leadership(of: five)
+    var effects = Effects()
+    replication.replicate(&log, in: five, into: &effects)
+    let sent = requests(effects)
+    checkSetup(
+      sent.map(\.receiver) == [2, 3, 4, 5] && sent.allSatisfy { $0.request.entries.count == 3 },
+      """
+      Expected `replicate` to send three entries to each of S2, S3, S4 and S5, but it sent \
+      \(sent.map { "\($0.request.entries.count) to \($0.receiver)" }).
+      """)
+    checkSetup(
+      log.commitIndex == 0,
+      "Expected commit index 0 after `replicate`, before any follower has replied, but got \(log.commitIndex).")
+    return (replication, log)
+  }
+
   private func requests(_ effects: Effects) -> [(request: AppendEntries, receiver: ServerID)] {
     effects.list.compactMap {
       if case .send(.appendEntries(let request), let receiver) = $0 { (request, receiver) } else { nil }
@@ -60,36 +78,6 @@ struct Leaderships {
     }
   }
 
-  @Test(
-    "Thesis §10.2.2: the leader fills each follower's window and refills it after an acknowledgment",
-    .graded("§5.3"))
-  func fillsWindow() {
-    lab.inspect {
-      let settings = ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2)
-      var replication = Replication(by: 1, in: 2, to: [2, 3, 4, 5], after: .origin, settings: settings)
-      var log = Log(entries([2, 2, 2, 2, 2]))
-      var effects = Effects()
-      replication.replicate(&log, in: five, into: &effects)
-      let numbers = requests(effects).filter { $0.receiver == 2 }.map(\.request.number)
-      try require(
-        Set(numbers).count == numbers.count, .convention(.requestNumbers),
-        "Expected each request to S2 to have a unique number, but got \(numbers).")
-      // The requests to S2 are numbered 0 and 1. A single acknowledgment commits nothing in a five-server cluster.
-      let answer = match(2, by: 2, to: 1, &replication, &log)
-      for (sent, indexes) in [(requests(effects), [1, 2]), (requests(answer), [3, 4])] as [(_, [Index])] {
-        let toS2 = sent.filter { $0.receiver == 2 }.map(\.request.lastIndex)
-        try require(
-          toS2 == indexes,
-          toS2.count > indexes.count
-            ? .convention(.cost) : toS2.isEmpty ? .progress(.replication) : .convention(.replication),
-          """
-          With one entry per request and a window of two, expected the requests to S2 to end at indexes \(indexes), \
-          but got \(toS2).
-          """)
-      }
-    }
-  }
-
   @Test("§5.3: a leader that is a quorum by itself commits immediately", .graded("§5.3"))
   func commitsAlone() {
     lab.inspect {
@@ -123,8 +111,8 @@ struct Leaderships {
         numbers.count == 16
           ? .convention(.requestNumbers) : numbers.count > 16 ? .convention(.cost) : .progress(.replication),
         """
-        S1 sent two rounds of entries and heartbeats to four followers. Expected 16 requests numbered 0 to 15 in \
-        order, but got \(numbers).
+        S1 has four followers, and ran two rounds of `replicate`, with new entries, and `sendHeartbeats`. Expected 16 \
+        requests numbered 0 to 15 in order, but got \(numbers).
         """)
       let receivers = requests(effects).suffix(4).map(\.receiver)
       try require(
@@ -135,12 +123,40 @@ struct Leaderships {
   }
 
   @Test(
+    "Thesis §10.2.2: the leader fills each follower's window and refills it after an acknowledgment",
+    .graded("§5.3"))
+  func fillsWindow() {
+    lab.inspect {
+      let settings = ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2)
+      var replication = Replication(by: 1, in: 2, to: [2, 3, 4, 5], after: .origin, settings: settings)
+      var log = Log(entries([2, 2, 2, 2, 2]))
+      var effects = Effects()
+      replication.replicate(&log, in: five, into: &effects)
+      let numbers = requests(effects).filter { $0.receiver == 2 }.map(\.request.number)
+      try require(
+        Set(numbers).count == numbers.count, .convention(.requestNumbers),
+        "Expected each request to S2 to have a unique number, but got \(numbers).")
+      // The requests to S2 are numbered 0 and 1. A single acknowledgment commits nothing in a five-server cluster.
+      let answer = match(2, by: 2, to: 1, &replication, &log)
+      for (sent, indexes) in [(requests(effects), [1, 2]), (requests(answer), [3, 4])] as [(_, [Index])] {
+        let toS2 = sent.filter { $0.receiver == 2 }.map(\.request.lastIndex)
+        try require(
+          toS2 == indexes,
+          toS2.count > indexes.count
+            ? .convention(.cost) : toS2.isEmpty ? .progress(.replication) : .convention(.replication),
+          """
+          With one entry per request and a window of two, expected the requests to S2 to end at indexes \(indexes), \
+          but got \(toS2).
+          """)
+      }
+    }
+  }
+
+  @Test(
     "Figure 2, Leaders: a reply advances the commit index before more entries are sent", .graded("§5.3"))
   func receives() {
     lab.inspect {
-      var (replication, log) = leadership(of: five)
-      var effects = Effects()
-      replication.replicate(&log, in: five, into: &effects)
+      var (replication, log) = awaitingReplies()
       let first = match(4, by: 2, to: 0, &replication, &log)
       try require(
         first.list.isEmpty, first.applied.isEmpty ? .convention(.cost) : .safety(.leaderCompleteness),
@@ -177,9 +193,7 @@ struct Leaderships {
   @Test("Replies from other terms or unknown servers are ignored", .graded("§5.3"))
   func ignores() {
     lab.inspect {
-      var (replication, log) = leadership(of: five)
-      var effects = Effects()
-      replication.replicate(&log, in: five, into: &effects)
+      var (replication, log) = awaitingReplies()
       let before = replication
       for (follower, term) in noted([(2, 1), (2, 3), (9, 2), (1, 2)] as [(ServerID, Term)]) {
         let ignored = match(4, by: follower, to: 0, term: term, &replication, &log)
@@ -200,9 +214,8 @@ struct Leaderships {
   @Test("Entries lost with a follower's disk do not count toward a quorum", .graded("§5.3, §5.4"))
   func lostDisk() {
     lab.inspect {
-      var (replication, log) = leadership(of: five)
+      var (replication, log) = awaitingReplies()
       var effects = Effects()
-      replication.replicate(&log, in: five, into: &effects)
       _ = match(4, by: 2, to: 0, &replication, &log)
       replication.sendHeartbeats(from: log, into: &effects)
       // S2, whose log is now empty, rejects the heartbeat (request 4).
@@ -224,9 +237,7 @@ struct Leaderships {
     "Existing followers keep their progress, and new ones start at the end of the log", .graded("§6"))
   func setsFollowers() {
     lab.inspect {
-      var (replication, log) = leadership(of: five)
-      var effects = Effects()
-      replication.replicate(&log, in: five, into: &effects)
+      var (replication, log) = awaitingReplies()
       _ = match(4, by: 3, to: 1, &replication, &log)
       replication.setFollowers([3, 6], after: log.last)
       let status = replication.status

@@ -265,9 +265,8 @@ struct Logs {
     lab.inspect {
       for (previous, new, committed, outcome, terms, commitIndex, why) in noted(Self.requests) {
         var log = Log(entries([1, 1, 2, 2]))
+        log.setUpCommitIndex(1)
         var effects = Effects()
-        log.commit(through: 1, into: &effects)
-        effects = Effects()
         let request = AppendEntries(
           term: 3, previous: previous, entries: entries(new, after: previous.index), commitIndex: committed)
         let received = log.receive(request, into: &effects)
@@ -310,6 +309,20 @@ struct Logs {
 extension AppendEntries.Reply.Outcome {
   /// The index that this outcome acknowledges, or zero if it is not a match.
   fileprivate var match: Index { if case .matched(let index) = self { index } else { .zero } }
+}
+
+extension Log {
+  /// Commits the entries through `index` as part of a test's setup.
+  mutating func setUpCommitIndex(_ index: Index) {
+    var effects = Effects()
+    commit(through: index, into: &effects)
+    checkSetup(
+      commitIndex == index,
+      """
+      Expected commit index \(index) after commit(through: \(index)) on a log with terms \(entries.map(\.term)), but \
+      got \(commitIndex).
+      """)
+  }
 }
 
 extension Effects {

@@ -101,13 +101,26 @@ struct Changes {
     }
   }
 
+  /// Returns advice for a missing or extra record. If there is neither, a record was repeated.
+  private func advice(for record: Record?) -> String {
+    switch record {
+    case .term: "Compare both the term and the vote with the saved ones. Either can change without the other."
+    case .append, .truncate: comparison
+    case .snapshot: "A snapshot record belongs only in a rewritten journal."
+    case nil: "Return at most one record of each kind."
+    }
+  }
+
   /// Reports missing records, extra records and a wrong order as violations of different rules.
   private func expect(_ records: [Record], toBe expected: [Record], _ story: String) throws {
     let explanation = "\(story): expected the records \(expected), got \(records)."
     // Other records may save the same state. The crash tests detect whether anything is lost.
     try require(
-      expected.allSatisfy { records.contains($0) }, .progress(.persistBeforeReply), explanation, advice: comparison)
-    try require(records.count == expected.count, .convention(.cost), explanation, advice: comparison)
+      expected.allSatisfy { records.contains($0) }, .progress(.persistBeforeReply), explanation,
+      advice: advice(for: expected.first { !records.contains($0) }))
+    try require(
+      records.count == expected.count, .convention(.cost), explanation,
+      advice: advice(for: records.first { !expected.contains($0) }))
     try require(records == expected, .progress(.recovery), explanation)
   }
 

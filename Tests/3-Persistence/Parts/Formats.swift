@@ -79,15 +79,13 @@ struct Formats {
   ]
 
   private func expect(_ bytes: [UInt8], _ sample: Sample, _ story: String) throws {
-    guard bytes != sample.bytes else { return }
-    let place = zip(bytes, sample.bytes).prefix { $0 == $1 }.count
-    func shown(_ bytes: [UInt8]) -> String {
-      let rest = bytes[min(place, bytes.count)...].prefix(8)
-      return rest.isEmpty
-        ? "the end of the file" : rest.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined(separator: " ")
-    }
+    let fields = JournalField.all(in: sample.bytes, frames: sample.records.count)
+    var encoding = Encoding()
+    for field in fields { encoding.add(field.name, Array(sample.bytes[field.range])) }
+    guard let difference = encoding.difference(from: bytes) else { return }
     throw Violation(
-      .convention(.recovery), "\(story): expected \(shown(sample.bytes)) at byte \(place), got \(shown(bytes)).")
+      .convention(.recovery), "\(story). \(difference.text)",
+      advice: fields.first { $0.name == difference.field }?.advice ?? JournalField.adviceOnExtraBytes)
   }
 
   @Test(
@@ -96,26 +94,13 @@ struct Formats {
   func written() {
     lab.inspect {
       for sample in noted(Self.samples) {
-        try expect(try journal(sample.records), sample, "A journal with \(sample.name)")
+        try expect(try journal(sample.records), sample, "`append` received \(sample.name), one record per call")
         var one = Journal()
         guard case .bytes(let bytes, _, _)? = one.append(sample.records) else {
           throw Violation(
             .progress(.recovery), "Expected a write when appending \(sample.name) to a journal, but got none.")
         }
-        try expect(bytes, sample, "A journal with \(sample.name) in one write")
-      }
-    }
-  }
-
-  @Test(
-    "A journal that follows the format specification can be read",
-    .graded("Notes/reference/journal-format.md"))
-  func read() {
-    lab.inspect {
-      for sample in noted(Self.samples) {
-        let state = try Recovery(of: sample.bytes).state
-        try expectState(
-          state, toBe: sample.state, "After reading a journal with \(sample.name)", else: .convention(.recovery))
+        try expect(bytes, sample, "`append` received \(sample.name), in a single call")
       }
     }
   }
@@ -151,6 +136,19 @@ struct Formats {
         try require(
           (try? Record(decoding: bytes[...])) == nil, .convention(.recovery),
           "Expected an error for the invalid record \(bytes), but it was decoded.")
+      }
+    }
+  }
+
+  @Test(
+    "A journal that follows the format specification can be read",
+    .graded("Notes/reference/journal-format.md"))
+  func read() {
+    lab.inspect {
+      for sample in noted(Self.samples) {
+        let state = try Recovery(of: sample.bytes).state
+        try expectState(
+          state, toBe: sample.state, "After reading a journal with \(sample.name)", else: .convention(.recovery))
       }
     }
   }

@@ -19,7 +19,8 @@ struct Frames {
           .progress(.recovery),
           "Expected the first append to write bytes to \"\(Journal.file)\" at offset 0, but it did not.")
       }
-      let separate = try journal(sample)
+      checkJournal(all, frames: sample.count)
+      let separate = try intactJournal(sample)
       try require(
         all == separate, .convention(.recovery),
         "Expected seven records to produce the same bytes in one write as in seven writes, but they differ.")
@@ -44,7 +45,7 @@ struct Frames {
     .graded("Notes/reference/journal-format.md"))
   func reads() {
     lab.inspect {
-      let bytes = try journal(sample)
+      let bytes = try intactJournal(sample)
       let places = try framePlaces()
       let scan = Scan(bytes)
       for (record, place) in noted(zip(sample, places)) {
@@ -68,7 +69,7 @@ struct Frames {
   @Test("A frame that is truncated or ends in zeros counts as torn", .graded("braft, etcd: torn tails"))
   func tornFrame() {
     lab.inspect {
-      let whole = try journal([.term(1, vote: 2)])
+      let whole = try intactJournal([.term(1, vote: 2)])
       for length in noted(8..<whole.count) {
         for zeros in noted([0, 1, 30]) {
           let bytes = Array(whole.prefix(length)) + Array(repeating: 0, count: zeros)
@@ -100,8 +101,8 @@ struct Frames {
     .graded("braft, etcd: checksums"))
   func flippedFrame() {
     lab.inspect {
-      let first = try journal([.term(1, vote: 2)])
-      let whole = try journal([.term(1, vote: 2), .entries([1], after: 0)])
+      let first = try intactJournal([.term(1, vote: 2)])
+      let whole = try intactJournal([.term(1, vote: 2), .entries([1], after: 0)])
       try require(
         try Scan(whole).frame(at: first.count) != nil, .progress(.recovery),
         "Expected a frame at offset \(first.count) of an intact journal with two records, but got nil.")

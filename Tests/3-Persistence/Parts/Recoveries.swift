@@ -12,7 +12,7 @@ struct Recoveries {
   func roundTrip() {
     lab.inspect {
       for count in noted(0...sample.count) {
-        let bytes = try journal(Array(sample.prefix(count)))
+        let bytes = try intactJournal(Array(sample.prefix(count)))
         let recovery = try Recovery(of: bytes)
         try expectState(recovery.state, toBe: state(after: count), "After reading a journal with \(count) record(s)")
         try require(
@@ -37,7 +37,7 @@ struct Recoveries {
     "A torn tail is truncated wherever it ends, and earlier records are recovered", .graded("braft, etcd: torn tails"))
   func torn() {
     lab.inspect {
-      let whole = try journal(sample)
+      let whole = try intactJournal(sample)
       let places = try framePlaces()
       for length in noted(0...whole.count) {
         let count = places.lastIndex { $0 <= length } ?? 0
@@ -79,7 +79,7 @@ struct Recoveries {
     .graded("braft, etcd: checksums"))
   func flipped() {
     lab.inspect {
-      let whole = try journal(sample)
+      let whole = try intactJournal(sample)
       let places = try framePlaces()
       var tolerated: Violation?
       for bit in noted(0..<(8 * whole.count)) {
@@ -112,7 +112,7 @@ struct Recoveries {
   @Test("Zeros in the middle of a journal are corruption, not a torn tail", .graded("braft, etcd: checksums"))
   func zeroed() {
     lab.inspect {
-      let whole = try journal(sample)
+      let whole = try intactJournal(sample)
       let places = try framePlaces()
       var tolerated: Violation?
       for (place, next) in noted(zip(places, places.dropFirst())) {
@@ -146,12 +146,12 @@ struct Recoveries {
   @Test("A record that cannot be replayed is reported at its frame's offset", .graded("Figure 2, Persistent state"))
   func impossible() {
     lab.inspect {
-      let end = try journal(sample).count
+      let end = try intactJournal(sample).count
       let records: [Record] = [
         .term(2, vote: nil), .term(3, vote: 5), .entries([3], after: 5), .entries([4], after: 4), .truncate(after: 5),
       ]
       for record in noted(records) {
-        let bytes = try journal(sample + [record, .term(9, vote: nil)])
+        let bytes = try intactJournal(sample + [record, .term(9, vote: nil)])
         do {
           _ = try Recovery(of: bytes)
           throw Violation(
@@ -172,9 +172,9 @@ struct Recoveries {
   @Test("A frame that was moved to another offset is corrupt", .graded("braft, etcd: checksums"))
   func elsewhere() {
     lab.inspect {
-      let whole = try journal(sample)
-      let second = try journal(Array(sample.prefix(1))).count
-      let terms = try journal([.term(1, vote: nil), .term(2, vote: nil), .term(3, vote: nil)])
+      let whole = try intactJournal(sample)
+      let second = try intactJournal(Array(sample.prefix(1))).count
+      let terms = try intactJournal([.term(1, vote: nil), .term(2, vote: nil), .term(3, vote: nil)])
       let frame = (terms.count - 8) / 3
       let withoutSecond = Array(terms[..<(8 + frame)] + terms[(8 + 2 * frame)...])
       for bytes in noted([withoutSecond, whole + whole[8...], Array(whole[..<8]) + whole[second...]]) {

@@ -58,6 +58,13 @@ func journal(_ records: [Record]) throws -> [UInt8] {
   return bytes
 }
 
+/// Returns `journal(records)` for a component test whose messages assume that the journal is intact.
+func intactJournal(_ records: [Record]) throws -> [UInt8] {
+  let bytes = try journal(records)
+  checkJournal(bytes, frames: records.count)
+  return bytes
+}
+
 /// Returns the offset of each frame in the journal for `sample`, followed by the journal's length.
 func framePlaces() throws -> [Int] {
   try [8] + (1...sample.count).map { try journal(Array(sample.prefix($0))).count }
