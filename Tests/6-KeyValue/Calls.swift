@@ -85,7 +85,19 @@ struct Calls {
       Expected the second request to have a higher number than the first (\(first.request.number)), but its number is \
       \(second.request.number).
       """)
+    checkSetup(
+      second.server == 1,
+      "Expected the client to send its command to S1, which opened its session, but it sent \(sent(second)).")
     return (client, second.request)
+  }
+
+  /// Fires the retry timer of a client that has attempts left.
+  private func timeOut(_ client: inout Client) -> [ClientEffect] {
+    let effects = client.retryTimerFired()
+    checkSetup(
+      request(in: effects) != nil,
+      "Expected `retryTimerFired` to resend a request that has attempts left, but the client sent nothing.")
+    return effects
   }
 
   @Test("Every retry resends the same request", .graded("§8, thesis §6.3"))
@@ -164,7 +176,7 @@ struct Calls {
   func sameServer() {
     lab.inspect {
       var (client, first) = try openCall()
-      let second = request(in: client.retryTimerFired())?.server ?? 1
+      let second = request(in: timeOut(&client))?.server ?? 1
       _ = client.receive(response(first.number, .done([])), from: second)
       let next = request(in: client.call([2]))?.server
       try require(
@@ -172,47 +184,6 @@ struct Calls {
         """
         Expected the next call to go to \(second), which answered the previous call after S1 timed out, but it went to \
         \(next?.description ?? "no server").
-        """)
-    }
-  }
-
-  /// Answers every request with a redirect to the server that `hints` specifies. Returns the servers that the client
-  /// contacts before it stops and waits for its timer.
-  private func round(
-    of client: inout Client, beginning effects: [ClientEffect], _ hints: [ServerID: ServerID] = [:]
-  ) -> [ServerID] {
-    var (effects, asked) = (effects, [ServerID]())
-    while asked.count < 20, let (request, server) = request(in: effects) {
-      asked.append(server)
-      effects = client.receive(response(request.number, .redirected(to: hints[server])), from: server)
-    }
-    return asked
-  }
-
-  @Test("The client tries each server once per round, regardless of leader hints", .graded("thesis §6.2"))
-  func rounds() {
-    lab.inspect {
-      var client = client()
-      var effects = client.call([1])
-      for number in 1...3 {
-        let asked = round(of: &client, beginning: effects, [1: 3, 3: 1, 2: 2])
-        try require(
-          asked.sorted() == [1, 2, 3], .convention(.routes),
-          """
-          Expected the client to try each server once in round \(number), but it tried \(asked). S1 redirects to S3, \
-          S3 to S1, and S2 to itself.
-          """)
-        effects = client.retryTimerFired()
-      }
-      var (other, first) = try openCall()
-      _ = other.receive(response(first.number, .redirected(to: 2)), from: 1)
-      _ = other.receive(response(first.number, .done([])), from: 2)
-      let asked = round(of: &other, beginning: other.call([2]))
-      try require(
-        asked.first == 2 && asked.sorted() == [1, 2, 3], .convention(.routes),
-        """
-        Expected the client to try the former leader S2 first, and then S1 and S3 without waiting, but it tried \
-        \(asked).
         """)
     }
   }
@@ -257,80 +228,20 @@ struct Calls {
     }
   }
 
-  @Test("The client follows a leader hint immediately and avoids redirect loops", .graded("thesis §6.2"))
-  func hints() {
+  @Test("A command that was never sent is reported as refused", .graded("§8"))
+  func neverSent() {
     lab.inspect {
-      var call = try PendingCall(attempts: nil)
-      try call.expectEndlessRetries()
-    }
-    lab.inspect {
-      var (client, first) = try openCall()
-      let effects = client.receive(response(first.number, .redirected(to: 3)), from: 1)
-      try require(
-        outcome(in: effects)?.isConclusive != true, .safety(.clientRequests),
-        "Expected the call to continue after a redirect, but the client reported \(words(outcome(in: effects))).")
-      let followed = request(in: effects)
-      try expectNoSecondExecution(of: first, by: followed?.request)
-      try require(
-        followed?.server == 3 && followed?.request == first, .convention(.routes),
-        "Expected the client to send \(first) to S3 as soon as S1 redirected it there, but it sent \(sent(followed)).")
-      let double = client.receive(response(first.number, .redirected(to: 2)), from: 1)
-      try require(
-        request(in: double) == nil, .convention(.routes),
-        """
-        Expected the client to ignore a redirect from S1 while waiting for S3, but it sent \
-        \(sent(request(in: double))).
-        """)
-      let last = request(in: client.receive(response(first.number, .redirected(to: nil)), from: 3))
-      try require(
-        last?.server == 2 && last?.request == first, .convention(.routes),
-        "Expected the client to send \(first) to S2, the only untried server, immediately, but it sent \(sent(last)).")
-      let end = client.receive(response(first.number, .redirected(to: 1)), from: 2)
-      try require(
-        request(in: end) == nil, .convention(.routes),
-        "Expected the client to wait for its retry timer after trying every server, but it sent another request.")
-      let next = request(in: client.retryTimerFired())?.request
-      try require(
-        next == first, .convention(.routes),
-        "Expected the client to send \(first) when the retry timer expired, but it sent \(words(next)).")
-      var (patient, only) = try openCall(ServiceSettings(attempts: 2))
-      let redirect = patient.receive(response(only.number, .redirected(to: 2)), from: 1)
-      let third = request(in: redirect) == nil ? nil : request(in: patient.retryTimerFired())
-      try require(
-        third == nil, .convention(.callsComplete),
-        "Expected following a redirect to count as the second of two attempts, but the client then sent \(sent(third))."
-      )
-    }
-  }
-
-  @Test("A late response from one server is not attributed to another", .graded("thesis §6.2"))
-  func lateResponses() {
-    lab.inspect {
-      let answers: [Response.Answer] = [.opened(9), .done([]), .resultNotKept, .refused("no"), .expired, .busy]
-      for answer in noted(answers) {
-        var (client, current) = try openNumberedCall()
-        let effects = client.receive(response(current.number - 1, answer), from: 1)
-        let retry = request(in: client.retryTimerFired())?.request
-        let isHarmless = outcome(in: effects) == .unknown || outcome(in: effects) == nil && retry == nil
-        try require(
-          outcome(in: effects) == nil && retry == current,
-          isHarmless ? .progress(.clientRequests) : .safety(.clientRequests),
+      var client = client(ServiceSettings(attempts: 1))
+      _ = client.call([1])
+      let outcome = outcome(in: client.retryTimerFired())
+      guard case .refused? = outcome else {
+        throw Violation(
+          .convention(.clientRequests),
           """
-          A late response to an earlier request arrived: \(response(current.number - 1, answer)). Expected the client \
-          to keep retrying \(current), but it reported \(words(outcome(in: effects))) and sent \(words(retry)).
+          Expected the call to be refused, but the client reported \(words(outcome)). No session was opened, so the \
+          command was never sent.
           """)
       }
-      var (client, first) = try openCall()
-      let second = request(in: client.retryTimerFired())?.server
-      _ = client.receive(response(first.number, .busy), from: 1)
-      let third = request(in: client.retryTimerFired())?.server
-      let circle = client.receive(response(first.number, .redirected(to: second)), from: third ?? 1)
-      try require(
-        request(in: circle) == nil, .convention(.routes),
-        """
-        Expected the client to wait for its retry timer after trying every server, but it sent \
-        \(words(request(in: circle)?.request)). S1 and S2 timed out, and S3 redirected the client to S2.
-        """)
     }
   }
 
@@ -339,7 +250,7 @@ struct Calls {
     lab.inspect {
       try expectNewSession()
       var (client, first) = try openCall(ServiceSettings(attempts: 3))
-      let earlier = client.retryTimerFired() + client.retryTimerFired()
+      let earlier = timeOut(&client) + timeOut(&client)
       let effects = client.retryTimerFired()
       try expectNextCall(by: client, after: outcome(in: earlier + effects))
       try expectNoSecondExecution(of: first, by: request(in: effects)?.request)
@@ -360,7 +271,7 @@ struct Calls {
         \(words(outcome(in: late))).
         """)
       var (patient, only) = try openCall(ServiceSettings(attempts: 2))
-      _ = patient.retryTimerFired()
+      _ = timeOut(&patient)
       let busy = patient.receive(response(only.number, .busy), from: 2)
       let last = outcome(in: busy + patient.retryTimerFired())
       try expectUnknown(
@@ -443,23 +354,6 @@ struct Calls {
     }
   }
 
-  @Test("A command that was never sent is reported as refused", .graded("§8"))
-  func neverSent() {
-    lab.inspect {
-      var client = client(ServiceSettings(attempts: 1))
-      _ = client.call([1])
-      let outcome = outcome(in: client.retryTimerFired())
-      guard case .refused? = outcome else {
-        throw Violation(
-          .convention(.clientRequests),
-          """
-          Expected the call to be refused, but the client reported \(words(outcome)). No session was opened, so the \
-          command was never sent.
-          """)
-      }
-    }
-  }
-
   @Test("The client reports a refusal and retries a busy server", .graded("lesson 6"))
   func refusals() {
     lab.inspect {
@@ -489,6 +383,129 @@ struct Calls {
         """
         Expected the client to report a refusal with the reason \"too long\", but it reported \
         \(words(outcome(in: refused))).
+        """)
+    }
+  }
+
+  /// Answers every request with a redirect to the server that `hints` specifies. Returns the servers that the client
+  /// contacts before it stops and waits for its timer.
+  private func round(
+    of client: inout Client, beginning effects: [ClientEffect], _ hints: [ServerID: ServerID] = [:]
+  ) -> [ServerID] {
+    var (effects, asked) = (effects, [ServerID]())
+    while asked.count < 20, let (request, server) = request(in: effects) {
+      asked.append(server)
+      effects = client.receive(response(request.number, .redirected(to: hints[server])), from: server)
+    }
+    return asked
+  }
+
+  @Test("The client tries each server once per round, regardless of leader hints", .graded("thesis §6.2"))
+  func rounds() {
+    lab.inspect {
+      var client = client()
+      var effects = client.call([1])
+      for number in 1...3 {
+        let asked = round(of: &client, beginning: effects, [1: 3, 3: 1, 2: 2])
+        try require(
+          asked.sorted() == [1, 2, 3], .convention(.routes),
+          """
+          Expected the client to try each server once in round \(number), but it tried \(asked). S1 redirects to S3, \
+          S3 to S1, and S2 to itself.
+          """)
+        effects = client.retryTimerFired()
+      }
+      var (other, first) = try openCall()
+      _ = other.receive(response(first.number, .redirected(to: 2)), from: 1)
+      _ = other.receive(response(first.number, .done([])), from: 2)
+      let asked = round(of: &other, beginning: other.call([2]))
+      try require(
+        asked.first == 2 && asked.sorted() == [1, 2, 3], .convention(.routes),
+        """
+        Expected the client to try the former leader S2 first, and then S1 and S3 without waiting, but it tried \
+        \(asked).
+        """)
+    }
+  }
+
+  @Test("The client follows a leader hint immediately and avoids redirect loops", .graded("thesis §6.2"))
+  func hints() {
+    lab.inspect {
+      var call = try PendingCall(attempts: nil)
+      try call.expectEndlessRetries()
+    }
+    lab.inspect {
+      var (client, first) = try openCall()
+      let effects = client.receive(response(first.number, .redirected(to: 3)), from: 1)
+      try require(
+        outcome(in: effects)?.isConclusive != true, .safety(.clientRequests),
+        "Expected the call to continue after a redirect, but the client reported \(words(outcome(in: effects))).")
+      let followed = request(in: effects)
+      try expectNoSecondExecution(of: first, by: followed?.request)
+      try require(
+        followed?.server == 3 && followed?.request == first, .convention(.routes),
+        "Expected the client to send \(first) to S3 as soon as S1 redirected it there, but it sent \(sent(followed)).")
+      let double = client.receive(response(first.number, .redirected(to: 2)), from: 1)
+      try require(
+        request(in: double) == nil, .convention(.routes),
+        """
+        Expected the client to ignore a redirect from S1 while waiting for S3, but it sent \
+        \(sent(request(in: double))).
+        """)
+      let last = request(in: client.receive(response(first.number, .redirected(to: nil)), from: 3))
+      try require(
+        last?.server == 2 && last?.request == first, .convention(.routes),
+        "Expected the client to send \(first) to S2, the only untried server, immediately, but it sent \(sent(last)).")
+      let end = client.receive(response(first.number, .redirected(to: 1)), from: 2)
+      try require(
+        request(in: end) == nil, .convention(.routes),
+        "Expected the client to wait for its retry timer after trying every server, but it sent another request.")
+      let next = request(in: client.retryTimerFired())?.request
+      try require(
+        next == first, .convention(.routes),
+        "Expected the client to send \(first) when the retry timer expired, but it sent \(words(next)).")
+      var (patient, only) = try openCall(ServiceSettings(attempts: 2))
+      let redirect = patient.receive(response(only.number, .redirected(to: 2)), from: 1)
+      let third = request(in: redirect) == nil ? nil : request(in: patient.retryTimerFired())
+      try require(
+        third == nil, .convention(.callsComplete),
+        "Expected following a redirect to count as the second of two attempts, but the client then sent \(sent(third))."
+      )
+    }
+  }
+
+  @Test("A late response from one server is not attributed to another", .graded("thesis §6.2"))
+  func lateResponses() {
+    lab.inspect {
+      let answers: [Response.Answer] = [.opened(9), .done([]), .resultNotKept, .refused("no"), .expired, .busy]
+      for answer in noted(answers) {
+        var (client, current) = try openNumberedCall()
+        let effects = client.receive(response(current.number - 1, answer), from: 1)
+        let retry = request(in: client.retryTimerFired())?.request
+        let isHarmless = outcome(in: effects) == .unknown || outcome(in: effects) == nil && retry == nil
+        try require(
+          outcome(in: effects) == nil && retry == current,
+          isHarmless ? .progress(.clientRequests) : .safety(.clientRequests),
+          """
+          A late response to an earlier request arrived: \(response(current.number - 1, answer)). Expected the client \
+          to keep retrying \(current), but it reported \(words(outcome(in: effects))) and sent \(words(retry)).
+          """)
+      }
+      var (client, first) = try openCall()
+      let second = request(in: timeOut(&client))?.server
+      _ = client.receive(response(first.number, .busy), from: 1)
+      let third = request(in: timeOut(&client))?.server
+      let retried = [second, third].compactMap { $0 }
+      checkSetup(
+        retried.sorted() == [2, 3],
+        "Expected two calls of `retryTimerFired` to try S2 and S3 after S1, but the client tried \(retried).")
+      let circle = client.receive(response(first.number, .redirected(to: second)), from: third ?? 1)
+      try require(
+        request(in: circle) == nil, .convention(.routes),
+        """
+        Expected the client to wait for its retry timer after trying every server, but it sent \
+        \(words(request(in: circle)?.request)). S1 and \(second ?? 2) timed out, and \(third ?? 3) redirected the \
+        client to \(second ?? 2).
         """)
     }
   }
@@ -538,6 +555,9 @@ struct Calls {
       for (members, index) in noted([([4, 5], 8), ([6], 9)] as [(ServerSet, Index)]) {
         _ = client.receive(Response(to: call.number - 1, .redirected(to: nil), members: members, asOf: index), from: 1)
       }
+      checkSetup(
+        client.members == [6],
+        "Expected the members {S6} after `receive` with that list at index 9, but the client has \(client.members).")
       let servers = (1...60).compactMap { _ in request(in: client.retryTimerFired())?.server }
       try require(
         servers.prefix(5).sorted() == [2, 3, 4, 5, 6],

@@ -100,6 +100,10 @@ struct DeposedLeaders {
   /// Overwrites S1's pending entries, and checks its answers when it is reelected and commits the new ones itself.
   private func expectNoResults(afterCommitting entries: [Entry]) throws {
     var server = try leaderWithRequests()
+    let lastIndex = server.status.last.index
+    checkSetup(
+      lastIndex >= 9,
+      "Expected the leader S1 to append eight requests at indexes 2 to 9, but its log ends at index \(lastIndex).")
     _ = server.receive(
       .appendEntries(AppendEntries(term: 3, previous: .origin, entries: entries, commitIndex: 0)), from: 2)
     _ = server.timerFired(.election)

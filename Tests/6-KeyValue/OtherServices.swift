@@ -151,80 +151,20 @@ struct OtherServices {
     }
   }
 
-  @Test("A server that receives an unreadable snapshot stops serving", .graded("§7, lesson 6"))
-  func failure() {
-    lab.inspect {
-      var (server, _) = try ScriptedService.boot(
-        1, in: Configuration(voters: [1, 2]), settings: Settings(), from: DiskImage())
-      let last = LogPosition(term: 1, index: 5)
-      let metadata = SnapshotMetadata(last: last, configuration: Configuration(voters: [1, 2]))
-      let data = try ScriptedService.snapshot(of: Register.unreadable)
-      let chunk = InstallSnapshot(term: 2, snapshot: metadata, offset: 0, data: data, isLast: true)
-      _ = server.receive(.installSnapshot(chunk), from: 2)
-      guard case .failed? = server.machine.events.first else {
-        throw Violation(
-          .convention(.notifications),
-          """
-          The snapshot is unreadable. Expected the state machine's first event to be a failure, but it observed \
-          \(server.machine.events).
-          """)
-      }
-      let calls = [Request(number: 1, .open), Request(number: 2, .command([7], in: 6))]
-      let entries = try ScriptedService.log(for: calls, in: 2)
-      let request = AppendEntries(term: 2, previous: last, entries: entries, commitIndex: 7)
-      _ = server.receive(.appendEntries(request), from: 2)
-      try require(
-        server.machine.value == [0], .convention(.serviceSnapshot),
-        "Expected the failed server to execute no commands, but its register changed to \(server.machine.value).",
-        advice: failing)
-      try expectNoService(of: server)
-      try expectVote(after: chunk)
-    }
-  }
-
-  /// Checks that a failed server still takes part in Raft, so that the other servers can elect a leader.
-  private func expectVote(after chunk: InstallSnapshot) throws {
-    var (server, _) = try ServiceServer<Register, ReconfigurableServer>.boot(
-      1, in: chunk.snapshot.configuration, settings: Settings(), from: DiskImage())
-    _ = server.receive(.installSnapshot(chunk), from: 2)
-    _ = server.timerFired(Timer("stickiness"))
-    _ = server.receive(.requestVote(RequestVote(term: 3, last: chunk.snapshot.last)), from: 2)
-    try require(
-      server.status.vote == 2, .progress(.liveness),
-      "Expected the failed server to grant a vote after its stickiness timer had expired, but it did not.",
-      advice: "A failed server ignores only its election timer.")
-  }
-
-  /// Checks that a failed server starts no election, and that it redirects clients if it is elected anyway.
-  private func expectNoService(of server: ScriptedService) throws {
-    var server = server
-    _ = server.timerFired(.election)
-    try require(
-      !server.status.isLeader, .convention(.notifications),
-      "Expected the failed server not to start an election, but it did.",
-      advice: failing)
-    // A server can be elected without its own election timer expiring, for example by a leadership transfer.
-    _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 3, granted: true)), from: 2)
-    try require(
-      server.status.isLeader, .progress(.coverage),
-      "Expected the scripted server to become leader on receiving a vote, but it did not.",
-      advice: "Check that a failed service still passes messages on to the wrapped server.")
-    let answer = server.receive(Request(number: 1, .open), from: 1).responses.first?.response.answer
-    let isRefused = if case .redirected? = answer { true } else { answer == nil }
-    try require(
-      answer == .redirected(to: nil), isRefused ? .convention(.routes) : .convention(.notifications),
-      """
-      Expected the failed server to answer a request with \(words(.redirected(to: nil))), but it answered \
-      \(words(answer)).
-      """,
-      advice: failing)
+  /// Delivers a request from C7, which the leader appends to its log.
+  private func submit(_ request: Request, to leader: inout ScriptedService) {
+    let before = leader.persistent.entries.count
+    _ = leader.receive(request, from: 7)
+    let added = leader.persistent.entries.count - before
+    checkSetup(
+      added == 1, "Expected the leader to propose one entry on receiving \(request), but it proposed \(added).")
   }
 
   @Test("The service depends only on the wrapped server's protocol", .graded("lesson 6"))
   func anyServer() {
     lab.inspect {
       var server = try ScriptedService.leader()
-      _ = server.receive(Request(number: 1, .open), from: 7)
+      submit(Request(number: 1, .open), to: &server)
       let opened = server.commit(through: 1).responses
       try require(
         opened.map { $0.client } == [7] && opened[0].response.answer == .opened(1),
@@ -233,7 +173,7 @@ struct OtherServices {
         Expected the answer "session 1" for [C7] once index 1 was committed, but got \
         \(words(opened.map { $0.response.answer })) for \(opened.map { $0.client }).
         """)
-      _ = server.receive(Request(number: 2, .command([5], in: 1)), from: 7)
+      submit(Request(number: 2, .command([5], in: 1)), to: &server)
       let effects = server.commit(through: 2)
       let answered = effects.responses
       if case .respond? = effects.first {
@@ -301,7 +241,7 @@ struct OtherServices {
       ]
       for (place, story) in noted(events.map { $0.story }.enumerated()) {
         let number = UInt64(place) + 1
-        _ = server.receive(Request(number: number, .open), from: 7)
+        submit(Request(number: number, .open), to: &server)
         let answers = events[place].event(&server).responses.map { $0.response.answer }
         try require(
           answers == [.opened(Index(number))],
@@ -325,7 +265,7 @@ struct OtherServices {
   func snapshot() {
     lab.inspect {
       var server = try ScriptedService.leader()
-      _ = server.receive(Request(number: 1, .open), from: 7)
+      submit(Request(number: 1, .open), to: &server)
       let configuration = Configuration(voters: [1, 2, 3])
       let metadata = SnapshotMetadata(last: LogPosition(term: 4, index: 5), configuration: configuration)
       let chunk = InstallSnapshot(
@@ -356,5 +296,74 @@ struct OtherServices {
         .convention(.notifications),
         "Expected the restored state machine to observe \(expected), but it observed \(events).")
     }
+  }
+
+  @Test("A server that receives an unreadable snapshot stops serving", .graded("§7, lesson 6"))
+  func failure() {
+    lab.inspect {
+      var (server, _) = try ScriptedService.boot(
+        1, in: Configuration(voters: [1, 2]), settings: Settings(), from: DiskImage())
+      let last = LogPosition(term: 1, index: 5)
+      let metadata = SnapshotMetadata(last: last, configuration: Configuration(voters: [1, 2]))
+      let data = try ScriptedService.snapshot(of: Register.unreadable)
+      let chunk = InstallSnapshot(term: 2, snapshot: metadata, offset: 0, data: data, isLast: true)
+      _ = server.receive(.installSnapshot(chunk), from: 2)
+      guard case .failed? = server.machine.events.first else {
+        throw Violation(
+          .convention(.notifications),
+          """
+          S1 received the `stateMachineSnapshot` of a server whose state machine has a value that it refuses to \
+          decode. Expected S1's state machine to observe a failure first, but it observed \(server.machine.events).
+          """)
+      }
+      let calls = [Request(number: 1, .open), Request(number: 2, .command([7], in: 6))]
+      let entries = try ScriptedService.log(for: calls, in: 2)
+      let request = AppendEntries(term: 2, previous: last, entries: entries, commitIndex: 7)
+      _ = server.receive(.appendEntries(request), from: 2)
+      try require(
+        server.machine.value == [0], .convention(.serviceSnapshot),
+        "Expected the failed server to execute no commands, but its register changed to \(server.machine.value).",
+        advice: failing)
+      try expectNoService(of: server)
+      try expectVote(after: chunk)
+    }
+  }
+
+  /// Checks that a failed server still takes part in Raft, so that the other servers can elect a leader.
+  private func expectVote(after chunk: InstallSnapshot) throws {
+    var (server, _) = try ServiceServer<Register, ReconfigurableServer>.boot(
+      1, in: chunk.snapshot.configuration, settings: Settings(), from: DiskImage())
+    _ = server.receive(.installSnapshot(chunk), from: 2)
+    _ = server.timerFired(Timer("stickiness"))
+    _ = server.receive(.requestVote(RequestVote(term: 3, last: chunk.snapshot.last)), from: 2)
+    try require(
+      server.status.vote == 2, .progress(.liveness),
+      "Expected the failed server to grant a vote after its stickiness timer had expired, but it did not.",
+      advice: "A failed server ignores only its election timer.")
+  }
+
+  /// Checks that a failed server starts no election, and that it redirects clients if it is elected anyway.
+  private func expectNoService(of server: ScriptedService) throws {
+    var server = server
+    _ = server.timerFired(.election)
+    try require(
+      !server.status.isLeader, .convention(.notifications),
+      "Expected the failed server not to start an election, but it did.",
+      advice: failing)
+    // A server can be elected without its own election timer expiring, for example by a leadership transfer.
+    _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 3, granted: true)), from: 2)
+    try require(
+      server.status.isLeader, .progress(.coverage),
+      "Expected the scripted server to become leader on receiving a vote, but it did not.",
+      advice: "Check that a failed service still passes messages on to the wrapped server.")
+    let answer = server.receive(Request(number: 1, .open), from: 1).responses.first?.response.answer
+    let isRefused = if case .redirected? = answer { true } else { answer == nil }
+    try require(
+      answer == .redirected(to: nil), isRefused ? .convention(.routes) : .convention(.notifications),
+      """
+      Expected the failed server to answer a request with \(words(.redirected(to: nil))), but it answered \
+      \(words(answer)).
+      """,
+      advice: failing)
   }
 }

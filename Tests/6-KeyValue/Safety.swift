@@ -52,11 +52,18 @@ struct Safety {
         let get = [StoreCommand.get(key).bytes]
         let result = store.apply(get).first ?? []
         try require(!result.isEmpty, .progress(.store), "Expected a get to return a result, but it returned nothing.")
+        let name = key == longest.0 ? "the longest key" : "the key \(key.debugDescription)"
+        checkSetup(
+          result.count == 1 + size,
+          """
+          Expected a get of \(name) to return a result of \(1 + size) bytes after a put of \(size) bytes, but the \
+          result has \(result.count).
+          """)
         try require(
           restored?.apply(get).first?[...].hasSameBytes(as: result[...]) == true, .safety(.serviceSnapshot),
           """
-          A store has \(sizes.count) keys, one of which has \(key.utf8.count) bytes and a value of \(size) bytes. \
-          Expected to find that value after restoring a snapshot, but \
+          A store received \(sizes.count) puts, including a value of \(size) bytes for \(name). Expected to find that \
+          value after restoring a snapshot, but \
           \(restored == nil ? "the snapshot cannot be read" : "it is different").
           """)
       }

@@ -7,14 +7,31 @@ import Vocabulary
 /// Tests of the key-value store as a state machine.
 @Suite("Stores")
 struct Stores {
-  private func play(_ story: [(StoreCommand, StoreResult)], in store: inout Store) throws {
+  /// Executes commands and checks their results. `original` is the store that `store` was restored from, if any.
+  private func play(_ story: [(StoreCommand, StoreResult)], in store: inout Store, original: Store? = nil) throws {
     for (place, name) in noted(story.map { words($0.0) }.enumerated()) {
       let (command, expected) = story[place]
       let found = try result(of: command, in: &store)
       try require(
         found == expected, [found, expected].contains(.tooLong) ? .convention(.store) : .safety(.store),
-        "Expected \(name) to return \(words(expected)), but got \(words(found)).")
+        "Expected \(name) to return \(words(expected)), but got \(words(found))."
+          + (original.map { comparison(of: command, with: $0) } ?? ""))
     }
+  }
+
+  /// Describes the original store's result, which shows whether a fault is in the state or in its encoding.
+  private func comparison(of command: StoreCommand, with original: Store) -> String {
+    var original = original
+    let found = (try? result(of: command, in: &original)).map { words($0) } ?? "no valid result"
+    return " The store was restored from `serialized`, and the original store returns \(found)."
+  }
+
+  /// Describes how two serialized stores differ. The open form has no fixed format, so there are no fields to name.
+  private func difference(_ one: [UInt8], _ other: [UInt8]) -> String {
+    let offset = zip(one, other).prefix { $0 == $1 }.count
+    return one.sorted() == other.sorted()
+      ? "their order differs from byte \(offset) on"
+      : "they have \(one.count) and \(other.count) bytes, and first differ at byte \(offset)"
   }
 
   private func result(of command: StoreCommand, in store: inout Store) throws -> StoreResult {
@@ -109,18 +126,27 @@ struct Stores {
       let keys = (0..<50).map { "k\($0)" } + ["\u{E9}", "e\u{301}"]
       // Many keys have the same value.
       let commands = keys.map { StoreCommand.put($0, bytes("\($0.utf8.count)")).bytes }
-      _ = store.apply(commands)
-      _ = other.apply(commands.reversed())
+      let results = store.apply(commands) + other.apply(commands.reversed())
+      let successes = results.count { $0 == StoreResult.done.bytes }
+      checkSetup(
+        successes == 2 * keys.count,
+        "Expected all \(2 * keys.count) puts passed to `apply` to succeed, but \(successes) did.")
       let restored = try Store(serialized: store.serialized)
       var reader = restored
-      try play(keys.map { (.get($0), .value(bytes("\($0.utf8.count)"))) }, in: &reader)
+      try play(keys.map { (.get($0), .value(bytes("\($0.utf8.count)"))) }, in: &reader, original: store)
       try require(
         store.serialized == other.serialized, .convention(.serviceSnapshot),
-        "Expected two equal stores to serialize to the same bytes, but the bytes differ.",
+        """
+        Two stores received the same puts of distinct keys, in opposite orders. Expected them to serialize to the same \
+        bytes, but \(difference(store.serialized, other.serialized)).
+        """,
         advice: "Check whether the bytes depend on the iteration order of a Dictionary or Set.")
       try require(
         restored.serialized == store.serialized, .convention(.serviceSnapshot),
-        "Expected a restored store to serialize to the same bytes as the original, but the bytes differ.",
+        """
+        Expected a restored store to serialize to the same bytes as the original, but \
+        \(difference(restored.serialized, store.serialized)).
+        """,
         advice:
           "Check that every key and value is decoded as it was encoded, and that keys are written in a fixed order.")
       try require(
@@ -128,6 +154,14 @@ struct Stores {
         "Expected `init(serialized:)` to throw on truncated bytes, but it returned a store.",
         advice: "Throw if the bytes end in the middle of a key or value.")
     }
+  }
+
+  private func expect(_ found: [UInt8], of subject: String, toBe fields: [[UInt8]], named names: [String]) throws {
+    var expected = Encoding()
+    for (name, bytes) in zip(names, fields) { expected.add(name, bytes) }
+    try require(
+      found == expected.bytes, .convention(.store),
+      "The encoding of \(subject) is wrong. \(expected.difference(from: found)?.text ?? "")")
   }
 
   @Test("The encodings of commands and results are stable", .graded("lesson 6"))
@@ -138,19 +172,19 @@ struct Stores {
         .compareAndSwap("a", nil, [1]), .compareAndSwap("a", [], [1]), .compareAndSwap("a", [1, 2], []),
       ]
       // Existing journals contain these bytes, so they must not change.
-      let known: [[UInt8]] = [
-        [1, 1, 0, 0, 0, 97], [1, 0, 0, 0, 0], [2, 3, 0, 0, 0, 107, 195, 164, 2, 0, 0, 0, 0, 255],
-        [2, 1, 0, 0, 0, 97, 0, 0, 0, 0], [3, 1, 0, 0, 0, 97, 1, 0, 0, 0, 1], [4, 1, 0, 0, 0, 120],
-        [6, 1, 0, 0, 0, 97, 1, 0, 0, 0, 1], [5, 1, 0, 0, 0, 97, 0, 0, 0, 0, 1, 0, 0, 0, 1],
-        [5, 1, 0, 0, 0, 97, 2, 0, 0, 0, 1, 2, 0, 0, 0, 0],
+      let known: [[[UInt8]]] = [
+        [[1], [1, 0, 0, 0, 97]], [[1], [0, 0, 0, 0]], [[2], [3, 0, 0, 0, 107, 195, 164], [2, 0, 0, 0, 0, 255]],
+        [[2], [1, 0, 0, 0, 97], [0, 0, 0, 0]], [[3], [1, 0, 0, 0, 97], [1, 0, 0, 0, 1]], [[4], [1, 0, 0, 0, 120]],
+        [[6], [1, 0, 0, 0, 97], [1, 0, 0, 0, 1]], [[5], [1, 0, 0, 0, 97], [0, 0, 0, 0], [1, 0, 0, 0, 1]],
+        [[5], [1, 0, 0, 0, 97], [2, 0, 0, 0, 1, 2], [0, 0, 0, 0]],
       ]
-      for (command, bytes) in noted(zip(commands, known)) {
+      for (command, fields) in noted(zip(commands, known)) {
+        let values = fields.count == 4 ? ["the expected value", "the new value"] : ["the value"]
+        try expect(command.bytes, of: "\(command)", toBe: fields, named: ["the kind", "the key"] + values)
+        let decoded = try? StoreCommand(command.bytes)
         try require(
-          command.bytes == bytes, .convention(.store),
-          "Expected \(command) to be encoded as \(bytes), but got \(command.bytes).")
-        try require(
-          (try? StoreCommand(command.bytes)) == command, .convention(.store),
-          "Expected \(command) to survive encoding and decoding, but it did not.")
+          decoded == command, .convention(.store),
+          "Expected \(command) to survive encoding and decoding, but got \(decoded.map { words($0) } ?? "an error").")
         try require(
           (try? StoreCommand(command.bytes + [0])) == nil && (try? StoreCommand(command.bytes.dropLast())) == nil,
           .convention(.store),
@@ -167,12 +201,12 @@ struct Stores {
         .value(nil), .value([]), .value([1]), .done, .swapped(true), .swapped(false), .tooLong, .notUnderstood,
       ]
       for (result, bytes) in noted(zip(results, [[1], [2], [2, 1], [3], [4], [5], [6], [7]] as [[UInt8]])) {
+        let fields = [[bytes[0]], Array(bytes.dropFirst())]
+        try expect(result.bytes, of: "\(result)", toBe: fields, named: ["the kind", "the value"])
+        let decoded = try? StoreResult(result.bytes)
         try require(
-          result.bytes == bytes, .convention(.store),
-          "Expected \(result) to be encoded as \(bytes), but got \(result.bytes).")
-        try require(
-          (try? StoreResult(result.bytes)) == result, .convention(.store),
-          "Expected \(result) to survive encoding and decoding, but it did not.")
+          decoded == result, .convention(.store),
+          "Expected \(result) to survive encoding and decoding, but got \(decoded.map { words($0) } ?? "an error").")
         let longer = try? StoreResult(result.bytes + [0])
         try require(
           longer != result, .convention(.store),

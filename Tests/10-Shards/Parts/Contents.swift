@@ -9,13 +9,6 @@ import Vocabulary
 /// Component tests for a shard's contents.
 @Suite("Contents")
 struct Contents {
-  /// Returns the contents after these commands, each by a caller of its own.
-  private func contents(after commands: StoreCommand...) -> ShardContents {
-    var contents = ShardContents()
-    for (command, caller) in zip(commands, 1...) { _ = contents.write(command, as: call(caller, 1)) }
-    return contents
-  }
-
   @Test("A call is executed once, and every copy gets its result", .graded("lesson 10"))
   func once() {
     lab.inspect {
@@ -41,13 +34,14 @@ struct Contents {
     "Only an empty shard has no bytes, and contents that behave differently have different bytes", .graded("lesson 10"))
   func encoded() {
     lab.inspect {
-      let samples: [(history: String, bytes: [UInt8])] = [
-        ("no call", ShardContents().serialized),
-        ("a delete of the missing key a", contents(after: .delete("a")).serialized),
-        ("a put of a = [1]", contents(after: .put("a", [1])).serialized),
-        ("a put of a = [2]", contents(after: .put("a", [2])).serialized),
-        ("two callers' puts of a = [1]", contents(after: .put("a", [1]), .put("a", [1])).serialized),
+      let shards: [(history: String, contents: ShardContents)] = [
+        ("no call", ShardContents()),
+        ("a delete of the missing key a", .after(.delete("a"))),
+        ("a put of a = [1]", .after(.put("a", [1]))),
+        ("a put of a = [2]", .after(.put("a", [2]))),
+        ("two callers' puts of a = [1]", .after(.put("a", [1]), .put("a", [1]))),
       ]
+      let samples = shards.map { (history: $0.history, contents: $0.contents, bytes: $0.contents.serialized) }
       try require(
         samples[0].bytes.isEmpty, .convention(.handoff),
         "Expected no bytes for an empty shard, but got \(samples[0].bytes.count).")
@@ -56,36 +50,45 @@ struct Contents {
           try require(
             one.bytes != other.bytes, .safety(.handoff),
             """
-            One shard has executed \(one.history), and another \(other.history). Expected different encodings, but \
-            both have the same \(one.bytes.count) bytes.
-            """, advice: "Which request would the two shards answer differently, and which state decides that?")
+            One shard has executed \(one.history), and another \(other.history). Expected different encodings, \
+            because they differ in \(one.contents.differences(from: other.contents) ?? "their histories"), but both \
+            have the same \(one.bytes.count) bytes.
+            """, advice: "Which request would the two shards answer differently?")
         }
       }
     }
   }
 
+  /// Describes what happened to the bytes of contents that did not survive a round trip.
+  private func outcome(ofDecoding original: ShardContents, as decoded: ShardContents?) -> String {
+    guard let decoded else { return "were rejected" }
+    return decoded.differences(from: original).map { "decoded to contents that differ in \($0)" }
+      ?? "decoded to equal contents with a different encoding"
+  }
+
   @Test("Decoding restores the contents exactly, and rejects malformed bytes", .graded("lesson 10"))
   func decoded() {
     lab.inspect {
-      let samples = [ShardContents(), contents(after: .delete("a")), contents(after: .put("a", [1]), .put("m", []))]
+      let samples = [ShardContents(), .after(.delete("a")), .after(.put("a", [1]), .put("m", []))]
       for original in samples {
         let decoded = try? ShardContents(serialized: original.serialized)
         try require(
           decoded?.serialized == original.serialized, decoded == nil ? .progress(.handoff) : .safety(.handoff),
           """
           Expected a shard with \(original.store.count) keys to survive encoding and decoding, but its \
-          \(original.serialized.count) bytes \(decoded == nil ? "were rejected" : "decoded to different contents").
+          \(original.serialized.count) bytes \(outcome(ofDecoding: original, as: decoded)).
           """, advice: "Decoding must read exactly what `serialized` writes, in the same order.")
       }
       // A replica that is restored from a snapshot must agree with the others on which writes fit.
       let half = [UInt8](repeating: 7, count: ShardRequest.maxShardSize / 2 - 9)
-      var original = contents(after: .put("a", half))
+      var original = ShardContents.after(.put("a", half))
       var decoded = try ShardContents(serialized: original.serialized)
+      let difference = decoded.differences(from: original).map { " that differs from the original in \($0)" } ?? ""
       for (command, caller) in zip([StoreCommand.put("m", half), .put("y", [])], 2...) {
         let expected = original.write(command, as: call(caller, 1))
         try expect(
-          decoded.write(command, as: call(caller, 1)), expected, "a write near the size limit of a decoded shard",
-          .safety(.handoff))
+          decoded.write(command, as: call(caller, 1)), expected,
+          "a write near the size limit of a decoded shard\(difference)", .safety(.handoff))
       }
       try require(
         (try? ShardContents(serialized: [0xFF])) == nil, .convention(.handoff), "Expected an error for the byte 0xFF.")

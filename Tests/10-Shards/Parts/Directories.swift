@@ -42,15 +42,27 @@ struct Directories {
     }
   }
 
+  /// Begins the next map, with a new call of caller 1.
+  private func makePending(_ map: ShardMap, in directory: inout Directory) {
+    let expected = DirectoryMaps(current: directory.maps.current, pending: map)
+    _ = directory.begin(map, as: call(1, map.version))
+    checkSetup(
+      directory.maps == expected,
+      """
+      Expected "\(words.describe(.maps(expected)))" after `begin` with map \(map.version), but got \
+      "\(words.describe(.maps(directory.maps)))".
+      """)
+  }
+
   @Test("Finish makes only its own version current, and can be repeated", .graded("lesson 10"))
   func finish() {
     lab.inspect {
       var directory = Directory()
-      _ = directory.begin(first, as: call(1, 1))
+      makePending(first, in: &directory)
       try expect(directory.finish(version: 2), .rejected, "a Finish of a future map")
       try expect(directory.finish(version: 1), .ok, "the first Finish")
       try expectMaps(of: directory, first, nil, after: "the first Finish", .progress(.oneMap))
-      _ = directory.begin(second, as: call(1, 2))
+      makePending(second, in: &directory)
       let late = directory.finish(version: 1)
       try expectMaps(of: directory, first, second, after: "a repeated Finish of map 1")
       try expect(late, .ok, "a repeated Finish")

@@ -10,17 +10,29 @@ import Vocabulary
 struct Migrations {
   private let current = map(1, "112211112222")
 
+  /// Returns a new pass, which gets its moves from `moves(to:)`.
+  private func pass(from old: ShardMap, to new: ShardMap, moving expected: [Int]) -> Migration {
+    let migration = Migration(from: old, to: new)
+    let found = migration.moves.map(\.shard)
+    checkSetup(
+      found == expected,
+      "Expected `moves(to:)` from \(old) to \(new) to move the shards \(expected), but it moves \(found).")
+    return migration
+  }
+
   @Test("A pass starts with the first move's first request, and finishes a map that has no moves", .graded("lesson 10"))
   func firstRequest() {
     lab.inspect {
       try expect(
-        Migration(from: current, to: map(2, "132211112223")).nextStep, .ask(group(1), .freeze(shard: 1, version: 2)),
+        pass(from: current, to: map(2, "132211112223"), moving: [1, 11]).nextStep,
+        .ask(group(1), .freeze(shard: 1, version: 2)),
         after: "the start of a pass", .progress(.moveOrder))
       try expect(
-        Migration(from: ShardMap(), to: current).nextStep, .ask(group(1), .install(shard: 0, version: 1, contents: [])),
+        pass(from: ShardMap(), to: current, moving: Array(0...11)).nextStep,
+        .ask(group(1), .install(shard: 0, version: 1, contents: [])),
         after: "the start of a pass over the first map", .progress(.moveOrder))
       try expect(
-        Migration(from: current, to: map(2, "112211112222")).nextStep, .askDirectory(.finish(version: 2)),
+        pass(from: current, to: map(2, "112211112222"), moving: []).nextStep, .askDirectory(.finish(version: 2)),
         after: "the start of a pass without moves", .progress(.moveOrder))
     }
   }
@@ -28,7 +40,7 @@ struct Migrations {
   @Test("Each step follows the confirmation of the previous one, and a finished move is skipped", .graded("lesson 10"))
   func steps() {
     lab.inspect {
-      var migration = Migration(from: current, to: map(2, "132211112223"))
+      var migration = pass(from: current, to: map(2, "132211112223"), moving: [1, 11])
       let script: [(ShardReply, ClientStep)] = [
         (.contents([7]), .ask(group(3), .install(shard: 1, version: 2, contents: [7]))),
         (.ok, .ask(group(1), .delete(shard: 1, version: 2))), (.ok, .ask(group(2), .freeze(shard: 11, version: 2))),
@@ -47,8 +59,11 @@ struct Migrations {
     lab.inspect {
       for failure in [nil, .stale, .rejected] as [ShardReply?] {
         let event = failure.map { "the reply \"\(words.describe($0))\"" } ?? "a timeout"
-        var migration = Migration(from: current, to: map(2, "333411112222"))
+        var migration = pass(from: current, to: map(2, "333411112222"), moving: [0, 1, 2, 3])
         migration.receive(.contents([]))
+        checkSetup(
+          migration.stage == .install(contents: []),
+          "Expected the stage to be install after `receive` with empty contents, but it is \(migration.stage).")
         migration.receive(failure)
         let step = migration.nextStep
         try require(

@@ -24,7 +24,8 @@ struct Movers {
       try expect(
         early.step(after: .maps(idle)), .report(CallOutcome(.version(1))), after: "a resume with nothing to do")
       try expect(resumer.step(after: .maps(busy)), freeze, after: "a resume", .progress(.callsComplete))
-      for reply in [ShardReply.moved, .ok] { _ = resumer.step(after: reply) }
+      checkStep(resumer.step(after: .moved), .askDirectory(.finish(version: 2)), after: "the only shard has moved")
+      _ = resumer.step(after: .ok)
       let later = DirectoryMaps(current: map(3, "111111222222"), pending: map(4, "211111222222"))
       try expect(
         resumer.step(after: .maps(later)), .report(CallOutcome(.version(2))), after: "maps beyond the resumed one")
@@ -35,7 +36,8 @@ struct Movers {
   func begin() {
     lab.inspect {
       var mover = mover(.move(shard: 1, to: 2))
-      _ = mover.step(after: .maps(DirectoryMaps(current: first)))
+      let probe = mover.step(after: .maps(DirectoryMaps(current: first)))
+      checkStep(probe, .ask(group(2), .status), after: "maps without a pending one")
       for slot in [SlotStatus(.serving, version: 1), SlotStatus(.serving, version: 2), SlotStatus(.absent, version: 9)]
       {
         var misled = mover
@@ -49,7 +51,8 @@ struct Movers {
       try expect(silent.step(after: nil), begin, after: "a timeout of Begin")
       try expect(forgotten.step(after: .expired), .report(.unknown), after: "\"caller expired\"")
       let rival = ShardReply.maps(DirectoryMaps(current: map(2, "211111222222")))
-      _ = loser.step(after: .conflict)
+      let retry = loser.step(after: .conflict)
+      if retry != .backOff { checkStep(retry, .askDirectory(.query), after: "a conflict") }
       try expect(loser.step(after: rival), .ask(group(2), .status), after: "a conflict, and the rival's completed map")
       try expect(mover.step(after: .version(2)), .askDirectory(.query), after: "a successful Begin")
       let done = ShardReply.maps(DirectoryMaps(current: second))

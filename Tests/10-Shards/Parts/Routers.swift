@@ -38,6 +38,7 @@ struct Routers {
     lab.inspect {
       let write = StoreCommand.put("a", []).request(as: call(1, 1))
       var router = ShardRouter(write, shard: 1, routes: .init(maps: DirectoryMaps(current: moving.current)))
+      checkStep(router.nextStep, .ask(group(1), write), after: "`possibleOwners` for a shard that only group 1 owns")
       try expect(router.step(after: .wrongGroup), .askDirectory(.query), after: "the only owner's \"wrong group\"")
       try expect(router.step(after: .maps(moving)), .ask(group(1), write), after: "maps in which the shard is moving")
       try expect(router.step(after: nil), .ask(group(2), write), after: "a timeout at the old owner")
@@ -45,7 +46,7 @@ struct Routers {
       try expect(router.step(after: nil), .ask(group(1), write), after: "a timeout at the directory")
       var forgotten = router
       try expect(forgotten.step(after: .expired), .report(.unknown), after: "\"caller expired\"")
-      _ = router.step(after: .wrongGroup)
+      checkStep(router.step(after: .wrongGroup), .ask(group(2), write), after: "the old owner's \"wrong group\"")
       try expect(router.step(after: .done), .report(CallOutcome(.done)), after: "a result")
       try require(
         router.routes == .init(maps: moving, lastOwners: [1: 2]), .convention(.cost),
@@ -63,6 +64,16 @@ struct Routers {
 func expect(
   _ step: ClientStep, _ expected: ClientStep, after event: String, _ check: Check = .convention(.callsComplete)
 ) throws {
+  let isGivingUp = step == .report(.unknown)
+  try require(step == expected, isGivingUp ? .progress(.callsComplete) : check, mismatch(step, expected, after: event))
+}
+
+/// Like `expect`, for a step in a test's setup.
+func checkStep(_ step: ClientStep, _ expected: ClientStep, after event: String) {
+  checkSetup(step == expected, mismatch(step, expected, after: event))
+}
+
+private func mismatch(_ step: ClientStep, _ expected: ClientStep, after event: String) -> String {
   func describe(_ step: ClientStep) -> String {
     switch step {
     case .ask(let group, let request): "send \"\(words.describe(request))\" to group \(group.id)"
@@ -71,8 +82,5 @@ func expect(
     case .report(let outcome): "report \"\(words.wording.outcome(outcome))\""
     }
   }
-  let isGivingUp = step == .report(.unknown)
-  try require(
-    step == expected, isGivingUp ? .progress(.callsComplete) : check,
-    "After \(event), expected the client to \(describe(expected)), but the step is to \(describe(step)).")
+  return "After \(event), expected the client to \(describe(expected)), but the step is to \(describe(step))."
 }

@@ -10,16 +10,13 @@ import Vocabulary
 @Suite("Slots")
 struct Slots {
   /// Contents in which `a` has the value "x".
-  private var contents: ShardContents {
-    var contents = ShardContents()
-    _ = contents.write(.put("a", bytes("x")), as: call(1, 1))
-    return contents
-  }
+  private var contents: ShardContents { .after(.put("a", bytes("x"))) }
 
   /// A slot that serves `contents` at version 2.
   private var serving: ShardSlot {
     var slot = ShardSlot()
     _ = slot.install(contents, version: 2)
+    checkStatus(of: slot, SlotStatus(.serving, version: 2), after: "`install` for map 2")
     return slot
   }
 
@@ -34,12 +31,19 @@ struct Slots {
   }
 
   private func expectStatus(of slot: ShardSlot, _ expected: SlotStatus, after request: String) throws {
-    try require(
-      slot.status == expected, .progress(.shardReplies),
-      """
-      Expected the slot to be \(expected.state) at version \(expected.version) after \(request), but it is \
-      \(slot.state) at version \(slot.version).
-      """)
+    try require(slot.status == expected, .progress(.shardReplies), mismatch(slot, expected, after: request))
+  }
+
+  /// Like `expectStatus`, for a test's setup.
+  private func checkStatus(of slot: ShardSlot, _ expected: SlotStatus, after request: String) {
+    checkSetup(slot.status == expected, mismatch(slot, expected, after: request))
+  }
+
+  private func mismatch(_ slot: ShardSlot, _ expected: SlotStatus, after request: String) -> String {
+    """
+    Expected the slot to be \(expected.state) at version \(expected.version) after \(request), but it is \
+    \(slot.state) at version \(slot.version).
+    """
   }
 
   @Test("An install takes effect once", .graded("lesson 10"))
@@ -105,6 +109,7 @@ struct Slots {
       try expectUnchanged(serving, .stale, "a delete for map 1", .safety(.handoff)) { $0.delete(version: 1) }
       var slot = serving
       _ = slot.freeze(version: 4)
+      checkStatus(of: slot, SlotStatus(.frozen, version: 4), after: "`freeze` for map 4")
       try expectUnchanged(slot, .stale, "a delete for map 1", .safety(.handoff)) { $0.delete(version: 1) }
       try expect(slot.delete(version: 4), .ok, "the first delete")
       try expectUnchanged(slot, .stale, "an install for map 2", .safety(.singleOwner)) {

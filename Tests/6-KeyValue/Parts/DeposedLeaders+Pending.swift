@@ -86,6 +86,9 @@ extension DeposedLeaders {
         pending.contains(3, number: 13), .convention(.ownEntry),
         "Expected C3's request 13 to stay pending after its request 12 was removed, but it is no longer pending.")
       _ = pending.remove(at: 13, term: 3)
+      checkSetup(
+        pending.count == 0,
+        "Expected no pending request after `remove` at indexes 12 and 13, but found \(pending.count).")
       for index in noted([7, 3, 5, 9, 8, 2, 6] as [Index]) {
         pending.add(1, number: index.number, at: LogPosition(term: 4, index: index))
       }

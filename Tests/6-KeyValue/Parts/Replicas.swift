@@ -129,28 +129,6 @@ struct Replicas {
     }
   }
 
-  @Test("The space used by cached results is bounded, regardless of the number of clients", .graded("lesson 6"))
-  func keptBytes() {
-    lab.inspect {
-      var replica = Replica<Store>()
-      _ = replica.apply([
-        open(1), command(.put("short", bytes("1234567")), 2, in: 1, 2),
-        command(.put("long", [UInt8](repeating: 7, count: 1000)), 3, in: 1, 3),
-      ])
-      for session in noted(stride(from: 10, to: 100, by: 3).map({ Index($0) })) {
-        let key = session.number % 2 == 0 ? "short" : "long"
-        _ = replica.apply([open(session), command(.get(key), 2, in: session, session.next)])
-      }
-      let size = replica.serialized.count - replica.machine.serialized.count
-      try require(
-        size <= 150, .convention(.sessions),
-        """
-        Expected two sessions with results of at most 8 bytes to take at most 150 bytes in a snapshot, but they take \
-        \(size).
-        """)
-    }
-  }
-
   @Test("An entry that is not a valid service entry has no effect", .graded("lesson 6"))
   func foreignBytes() {
     lab.inspect {
@@ -182,35 +160,6 @@ struct Replicas {
       let smallest = SessionLimits(lifetime: .zero, count: 1, resultSize: 0)
       try expect(replica.apply([open(20, smallest)]), .opened(20), at: 1, .sessions)
     }
-  }
-
-  /// Returns the eight-byte encoding of a number, as used in entries and snapshots.
-  private func eight(_ number: UInt8) -> [UInt8] { [number, 0, 0, 0, 0, 0, 0, 0] }
-
-  @Test("The formats of entries and snapshots are stable", .graded("lesson 6"))
-  func format() {
-    lab.inspect {
-      let limits = SessionLimits(lifetime: .milliseconds(10), count: 11, resultSize: 12)
-      let opening = LogCommand(Request(number: 3, .open), at: .milliseconds(4), limits: limits)
-      try expect(
-        opening.bytes, eight(4) + eight(3) + [1] + eight(10) + eight(11) + eight(12), "a session-opening entry")
-      let command = LogCommand(Request(number: 5, .command([7, 8], in: 1)), at: .milliseconds(6), limits: limits)
-      try expect(command.bytes, eight(6) + eight(5) + [2] + eight(1) + [7, 8], "a command entry")
-      var replica = Replica<Store>()
-      _ = replica.apply([open(1, at: .milliseconds(4), limits), self.command(.put("a", [9]), 5, in: 1, 2)])
-      _ = replica.apply([open(3, at: .milliseconds(6), limits)])
-      try expect(
-        replica.serialized,
-        eight(10) + eight(11) + eight(12) + eight(6) + eight(2) + eight(1) + eight(5) + eight(4) + [1] + eight(1) + [3]
-          + eight(3) + eight(0) + eight(6) + [0] + [1, 0, 0, 0, 97, 1, 0, 0, 0, 9], "a snapshot")
-    }
-  }
-
-  private func expect(_ found: [UInt8], _ expected: [UInt8], _ story: String) throws {
-    try require(
-      found == expected, .convention(.serviceSnapshot),
-      "Expected \(story) to be encoded as \(expected), but got \(found).",
-      advice: "Compare the order and sizes of the fields with the documented format.")
   }
 
   @Test("The number of entries applied at once does not affect the result", .graded("§2"))
@@ -301,6 +250,115 @@ struct Replicas {
     }
   }
 
+  /// Returns the eight-byte encoding of a number, as used in entries and snapshots.
+  private func eight(_ number: UInt8) -> [UInt8] { [number, 0, 0, 0, 0, 0, 0, 0] }
+
+  @Test("The formats of entries and snapshots are stable", .graded("lesson 6"))
+  func format() {
+    lab.inspect {
+      let limits = SessionLimits(lifetime: .milliseconds(10), count: 11, resultSize: 12)
+      let opening = LogCommand(Request(number: 3, .open), at: .milliseconds(4), limits: limits)
+      var entry = header(time: 4, number: 3, kind: 1)
+      addLimits(to: &entry)
+      try expect(opening.bytes, entry, "a session-opening entry")
+      let command = LogCommand(Request(number: 5, .command([7, 8], in: 1)), at: .milliseconds(6), limits: limits)
+      entry = header(time: 6, number: 5, kind: 2)
+      entry.add("the session", eight(1))
+      entry.add("the command", [7, 8])
+      try expect(command.bytes, entry, "a command entry")
+      try expect(sampleReplica(with: limits).serialized, sampleSnapshot, "a snapshot")
+    }
+  }
+
+  /// Returns the fields with which every entry begins.
+  private func header(time: UInt8, number: UInt8, kind: UInt8) -> Encoding {
+    var header = Encoding()
+    header.add("the timestamp", eight(time))
+    header.add("the request number", eight(number))
+    header.add("the kind", [kind])
+    return header
+  }
+
+  private func addLimits(to encoding: inout Encoding) {
+    encoding.add("the session lifetime", eight(10))
+    encoding.add("the maximum number of sessions", eight(11))
+    encoding.add("the maximum result size", eight(12))
+  }
+
+  /// Returns a replica in which session 1 has executed a put, and session 3 has executed nothing.
+  private func sampleReplica(with limits: SessionLimits) -> Replica<Store> {
+    let (early, late) = (Duration.milliseconds(4), Duration.milliseconds(6))
+    var replica = Replica<Store>()
+    _ = replica.apply([open(1, at: early, limits), command(.put("a", [9]), 5, in: 1, 2)])
+    _ = replica.apply([open(3, at: late, limits)])
+    checkSetup(
+      replica.machine.count == 1 && replica.machine["a"] == [9],
+      """
+      Expected the store to contain only a = [9] after `apply` with a put, but a is \
+      \(replica.machine["a"]?.description ?? "missing") and the number of keys is \(replica.machine.count).
+      """)
+    replica.sessions.checkFields(
+      [
+        "`limits`": limits, "the log time": late, "the list of sessions": [1, 3] as [Index],
+        "`number` of session 1": 5, "`result` of session 1": StoreResult.done.bytes, "`lastUse` of session 1": early,
+        "`number` of session 3": 0, "`result` of session 3": "nil", "`lastUse` of session 3": late,
+      ], after: "`apply` with three entries (open session 1 at 4 ms, put as its request 5, open session 3 at 6 ms)")
+    return replica
+  }
+
+  /// The snapshot of `sampleReplica`.
+  private var sampleSnapshot: Encoding {
+    var snapshot = Encoding()
+    addLimits(to: &snapshot)
+    snapshot.add("the log time", eight(6))
+    snapshot.add("the number of sessions", eight(2))
+    snapshot.add("the identifier of session 1", eight(1))
+    snapshot.add("the request number of session 1", eight(5))
+    snapshot.add("the last use of session 1", eight(4))
+    snapshot.add("the cached result of session 1", [1] + eight(1) + [3])
+    snapshot.add("the identifier of session 3", eight(3))
+    snapshot.add("the request number of session 3", eight(0))
+    snapshot.add("the last use of session 3", eight(6))
+    snapshot.add("the cached result of session 3", [0])
+    snapshot.add("the state machine", [1, 0, 0, 0, 97, 1, 0, 0, 0, 9])
+    return snapshot
+  }
+
+  private func expect(_ found: [UInt8], _ expected: Encoding, _ story: String) throws {
+    try require(
+      found == expected.bytes, .convention(.serviceSnapshot),
+      "The encoding of \(story) is wrong. \(expected.difference(from: found)?.text ?? "")",
+      advice: "Compare the order and sizes of the fields with the documented format.")
+  }
+
+  @Test("The space used by cached results is bounded, regardless of the number of clients", .graded("lesson 6"))
+  func keptBytes() {
+    lab.inspect {
+      var replica = Replica<Store>()
+      _ = replica.apply([
+        open(1), command(.put("short", bytes("1234567")), 2, in: 1, 2),
+        command(.put("long", [UInt8](repeating: 7, count: 1000)), 3, in: 1, 3),
+      ])
+      for session in noted(stride(from: 10, to: 100, by: 3).map({ Index($0) })) {
+        let key = session.number % 2 == 0 ? "short" : "long"
+        _ = replica.apply([open(session), command(.get(key), 2, in: session, session.next)])
+      }
+      checkSetup(
+        replica.sessions.count == 2,
+        "Expected 2 sessions after `apply` opened 31 with a limit of 2, but found \(replica.sessions.count).")
+      checkSetup(
+        replica.sessions.value(of: "`result` of session 97") == "nil",
+        "Expected session 97 to exist with no cached result after `apply` with its get of an oversized value.")
+      let size = replica.serialized.count - replica.machine.serialized.count
+      try require(
+        size <= 150, .convention(.sessions),
+        """
+        Expected two sessions with results of at most 8 bytes to take at most 150 bytes in a snapshot, but they take \
+        \(size).
+        """)
+    }
+  }
+
   @Test("A replica restored from a snapshot has all sessions and behaves like the original", .graded("§7"))
   func snapshots() {
     lab.inspect {
@@ -314,6 +372,11 @@ struct Replicas {
       ]
       var whole = Replica<Store>()
       _ = whole.apply(before)
+      whole.sessions.checkFields(
+        [
+          "`limits`": Self.limits, "the list of sessions": [1, 2] as [Index], "`number` of session 1": 7,
+          "`lastUse` of session 1": Duration.seconds(5), "`lastUse` of session 2": Duration.seconds(1),
+        ], after: "`apply` with three entries (open session 1, open session 2 at 1 s, request 7 of session 1 at 5 s)")
       var restored = try replica(restoredFrom: whole)
       let expected = whole.apply(after)
       let found = restored.apply(after)
@@ -321,8 +384,8 @@ struct Replicas {
       try require(
         restored.serialized == whole.serialized, .convention(.serviceSnapshot),
         """
-        Expected a restored replica and the original to serialize identically after applying the same entries, but the \
-        bytes differ.
+        Expected a restored replica and the original to serialize identically after applying the same entries, but \
+        \(restored == whole ? "equal replicas have different bytes" : difference(of: restored, from: whole)).
         """,
         advice: "Check whether the bytes depend on the iteration order of a Dictionary or Set.")
       try expect(found, .expired, at: 2, .sessions)
@@ -347,11 +410,25 @@ struct Replicas {
       replica == other,
       replica.machine == other.machine ? .convention(.serviceSnapshot) : .safety(.serviceSnapshot),
       """
-      Expected a replica restored from a snapshot at index \(other.applied) to equal the original, but its applied \
-      index is \(replica.applied), its sessions \(replica.sessions == other.sessions ? "are equal" : "differ"), and \
-      its store \(replica.machine == other.machine ? "is equal" : "differs").
+      Expected a replica restored from a snapshot at index \(other.applied) to equal the original, but \
+      \(difference(of: replica, from: other)).
       """)
     return replica
+  }
+
+  /// Describes the first part that differs between two unequal replicas.
+  private func difference(of replica: Replica<Store>, from original: Replica<Store>) -> String {
+    func parts(of replica: Replica<Store>) -> [(name: String, value: String)] {
+      replica.sessions.fields + [
+        ("the store's value of \"a\"", replica.machine["a"]?.description ?? "missing"),
+        ("the store's number of keys", "\(replica.machine.count)"), ("the last applied index", "\(replica.applied)"),
+      ]
+    }
+    for (found, expected) in zip(parts(of: replica), parts(of: original)) where found != expected {
+      return "\(found.name) is \(found.value) instead of \(expected.value)"
+    }
+    if replica.machine != original.machine { return "the store differs" }
+    return "a property that you added to `\(replica.sessions == original.sessions ? "Replica" : "Sessions")` differs"
   }
 
   @Test("A malformed snapshot leaves the replica unchanged", .graded("§7"))
@@ -373,8 +450,8 @@ struct Replicas {
         try require(
           replica == before, .convention(.serviceSnapshot),
           """
-          Expected the replica to be unchanged after rejecting a malformed snapshot of \(data.count) bytes, but it \
-          changed.
+          Expected the replica to be unchanged after rejecting a malformed snapshot of \(data.count) bytes, but \
+          \(difference(of: replica, from: before)).
           """,
           advice: "Decode the whole snapshot before replacing any state.")
       }

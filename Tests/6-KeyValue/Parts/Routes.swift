@@ -128,11 +128,19 @@ struct Routes {
     }
   }
 
+  /// Gives the table a newer list of members.
+  private func update(_ routes: inout RouteTable, members: ServerSet, asOf index: Index) {
+    routes.update(members: members, asOf: index)
+    checkSetup(
+      routes.members == members,
+      "Expected the members \(members) after `update` with that list at index \(index), but found \(routes.members).")
+  }
+
   @Test("Former members are tried if no member responds", .graded("§6"))
   func formerMembers() {
     lab.inspect {
       var routes = RouteTable([1, 2, 3])
-      routes.update(members: [4, 5, 6], asOf: 12)
+      update(&routes, members: [4, 5, 6], asOf: 12)
       for id in noted([4, 5, 6] as [ServerID]) { routes.timedOut(id) }
       let fallback = routes.nextServer(after: 6)
       try require(
@@ -142,7 +150,7 @@ struct Routes {
         \(fallback?.description ?? "none").
         """)
       routes.foundLeader(6)
-      routes.update(members: [7], asOf: 13)
+      update(&routes, members: [7], asOf: 13)
       var tried: ServerSet = []
       var last = ServerID(7)
       for _ in 1...7 {

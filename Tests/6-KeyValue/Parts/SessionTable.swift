@@ -9,6 +9,19 @@ import Vocabulary
 struct SessionTable {
   private let limits = SessionLimits(lifetime: .seconds(10), count: 3, resultSize: 4)
 
+  /// Opens a session with `limits`.
+  private func open(_ index: Index, in sessions: inout Sessions) {
+    _ = sessions.open(at: index, limits: limits)
+    sessions.checkFields(
+      ["`limits`": limits, "`lastUse` of session \(index)": sessions.time], after: "`open` at index \(index)")
+  }
+
+  /// Advances the log time to a later time.
+  private func advance(_ sessions: inout Sessions, to time: Duration) {
+    sessions.advance(to: time)
+    sessions.checkFields(["the log time": time], after: "`advance` to that time")
+  }
+
   private func expect(
     _ sessions: Sessions, _ expected: Sessions.DuplicateCheck, _ number: UInt64, in session: Index, _ story: String,
     _ property: Property = .exactlyOnce
@@ -65,7 +78,7 @@ struct SessionTable {
   func firstNumbers() {
     lab.inspect {
       var sessions = Sessions()
-      _ = sessions.open(at: 5, limits: limits)
+      open(5, in: &sessions)
       for number in noted([1, 2, 7, .max] as [UInt64]) {
         try expect(sessions, .new, number, in: 5, "before the session's first command")
       }
@@ -78,7 +91,7 @@ struct SessionTable {
   func numbers() {
     lab.inspect {
       var sessions = Sessions()
-      _ = sessions.open(at: 5, limits: limits)
+      open(5, in: &sessions)
       sessions.keep([7], of: 1, in: 5)
       try expect(sessions, .duplicate(result: [7]), 1, in: 5, "after request 1 returned 7")
       try expect(sessions, .new, 2, in: 5, "after request 1 was executed")
@@ -90,41 +103,24 @@ struct SessionTable {
     }
   }
 
-  @Test(
-    "Sessions are independent, and exist only after they are opened", .graded("thesis §6.3"))
-  func others() {
-    lab.inspect {
-      var sessions = Sessions()
-      _ = sessions.open(at: 1, limits: limits)
-      _ = sessions.open(at: 2, limits: limits)
-      sessions.keep([7], of: 9, in: 1)
-      try expect(sessions, .new, 1, in: 2, "after request 9 was executed in session 1")
-      try expect(sessions, .expired, 1, in: 3, "because the session was never opened", .sessions)
-      sessions.keep([1], of: 1, in: 3)
-      try expect(sessions, .expired, 1, in: 3, "after `keep` was called for that nonexistent session", .sessions)
-      try require(sessions.count == 2, .convention(.sessions), "Expected 2 sessions, but found \(sessions.count).")
-      try ExhaustiveChecks.sessions()
-    }
-  }
-
   @Test("Sessions expire by log time, which never moves backward", .graded("thesis §6.3"))
   func expiry() {
     lab.inspect {
       var sessions = Sessions()
-      sessions.advance(to: .seconds(5))
-      _ = sessions.open(at: 1, limits: limits)
-      _ = sessions.open(at: 2, limits: limits)
-      sessions.advance(to: .seconds(15))
+      advance(&sessions, to: .seconds(5))
+      open(1, in: &sessions)
+      open(2, in: &sessions)
+      advance(&sessions, to: .seconds(15))
       try expect(sessions, .new, 1, in: 1, "after the session was idle for exactly its lifetime", .sessions)
       sessions.keep([], of: 1, in: 1)
       sessions.advance(to: .seconds(3))
       try require(
         sessions.time == .seconds(15), .convention(.sessions),
         "Expected the log time to stay at 15 s after an entry with timestamp 3 s, but it is \(sessions.time).")
-      sessions.advance(to: .seconds(16))
+      advance(&sessions, to: .seconds(16))
       try expect(sessions, .new, 2, in: 1, "one second after the session was used", .sessions)
       try expect(sessions, .expired, 1, in: 2, "after the session was idle for longer than its lifetime", .sessions)
-      sessions.advance(to: .seconds(3600))
+      advance(&sessions, to: .seconds(3600))
       try require(
         sessions.count == 0, .convention(.sessions),
         "Expected no sessions after an hour without commands, but found \(sessions.count)."
@@ -137,22 +133,22 @@ struct SessionTable {
     lab.inspect {
       var sessions = Sessions()
       for index in noted(1...3 as ClosedRange<UInt64>) {
-        sessions.advance(to: .seconds(Int(index)))
-        _ = sessions.open(at: Index(index), limits: limits)
+        advance(&sessions, to: .seconds(Int(index)))
+        open(Index(index), in: &sessions)
       }
       sessions.keep([], of: 1, in: 1)
-      _ = sessions.open(at: 4, limits: limits)
+      open(4, in: &sessions)
       try require(
         sessions.count == 3, .convention(.sessions),
         "Expected 3 sessions, the maximum allowed, but found \(sessions.count).")
       try expect(sessions, .expired, 1, in: 2, "because that session was the least recently used", .sessions)
       try expect(sessions, .new, 2, in: 1, "because that session was just used", .sessions)
-      _ = sessions.open(at: 5, limits: limits)
+      open(5, in: &sessions)
       try expect(
         sessions, .expired, 1, in: 1, "because that session has the lowest index among equally idle sessions", .sessions
       )
       for index in noted(6...12 as ClosedRange<Index>) {
-        _ = sessions.open(at: index, limits: limits)
+        open(index, in: &sessions)
         try expect(
           sessions, .expired, 1, in: Index(index.number - 3),
           "because that session has the lowest index among equally idle sessions", .sessions
@@ -166,8 +162,8 @@ struct SessionTable {
     lab.inspect {
       var sessions = Sessions()
       for index in noted(1...3 as ClosedRange<UInt64>) {
-        sessions.advance(to: .seconds(Int(index)))
-        _ = sessions.open(at: Index(index), limits: limits)
+        advance(&sessions, to: .seconds(Int(index)))
+        open(Index(index), in: &sessions)
       }
       _ = sessions.open(at: 4, limits: SessionLimits(lifetime: .seconds(1), count: 2, resultSize: 0))
       try require(
@@ -178,7 +174,7 @@ struct SessionTable {
         sessions, .new, 1, in: 3, "because lowering the limit evicts only less recently used sessions", .sessions)
       sessions.keep([1], of: 1, in: 4)
       try expect(sessions, .duplicate(result: nil), 1, in: 4, "after a one-byte result with a size limit of zero")
-      sessions.advance(to: .milliseconds(4500))
+      advance(&sessions, to: .milliseconds(4500))
       try require(
         sessions.count == 0, .convention(.sessions),
         "Expected no sessions after 1.5 s with the lifetime lowered to 1 s, but found \(sessions.count).")
@@ -189,17 +185,34 @@ struct SessionTable {
   func largeResults() {
     lab.inspect {
       var sessions = Sessions()
-      _ = sessions.open(at: 1, limits: limits)
+      open(1, in: &sessions)
       sessions.keep([1, 2, 3, 4], of: 1, in: 1)
       try expect(
         sessions, .duplicate(result: [1, 2, 3, 4]), 1, in: 1, "after a result exactly at the size limit", .sessions)
       sessions.keep([1, 2, 3, 4, 5], of: 2, in: 1)
       try expect(sessions, .duplicate(result: nil), 2, in: 1, "after a result one byte over the size limit", .sessions)
       try expect(sessions, .outdated, 1, in: 1, "after request 2 returned an oversized result")
-      sessions.advance(to: .seconds(9))
+      advance(&sessions, to: .seconds(9))
       sessions.keep([1, 2, 3, 4, 5], of: 3, in: 1)
-      sessions.advance(to: .seconds(18))
+      advance(&sessions, to: .seconds(18))
       try expect(sessions, .new, 4, in: 1, "nine seconds after a command with an oversized result", .sessions)
+    }
+  }
+
+  @Test(
+    "Sessions are independent, and exist only after they are opened", .graded("thesis §6.3"))
+  func others() {
+    lab.inspect {
+      var sessions = Sessions()
+      open(1, in: &sessions)
+      open(2, in: &sessions)
+      sessions.keep([7], of: 9, in: 1)
+      try expect(sessions, .new, 1, in: 2, "after request 9 was executed in session 1")
+      try expect(sessions, .expired, 1, in: 3, "because the session was never opened", .sessions)
+      sessions.keep([1], of: 1, in: 3)
+      try expect(sessions, .expired, 1, in: 3, "after `keep` was called for that nonexistent session", .sessions)
+      try require(sessions.count == 2, .convention(.sessions), "Expected 2 sessions, but found \(sessions.count).")
+      try ExhaustiveChecks.sessions()
     }
   }
 }

@@ -1,0 +1,32 @@
+import KeyValue
+import LabSuite
+import Vocabulary
+
+// The table is private, and `check` is a hole, so failure messages read the table by reflection.
+
+extension Sessions {
+  /// The names and values of the table's fields, in the order of the snapshot format.
+  var fields: [(name: String, value: String)] {
+    let table = Mirror(reflecting: self).descendant("sessions") as? [Index: Any] ?? [:]
+    let sessions = table.sorted { $0.key < $1.key }
+    var fields = [("`limits`", "\(limits)"), ("the log time", "\(time)")]
+    fields.append(("the list of sessions", "\(sessions.map(\.key))"))
+    for (id, session) in sessions {
+      for case (let label?, let value) in Mirror(reflecting: session).children {
+        fields.append(("`\(label)` of session \(id)", (value as? [UInt8])?.description ?? "\(value)"))
+      }
+    }
+    return fields
+  }
+
+  /// Returns the value of one of `fields`.
+  func value(of name: String) -> String { fields.first { $0.name == name }?.value ?? "missing" }
+
+  /// Checks that a test's setup has given these values to some of `fields`.
+  func checkFields(_ expected: KeyValuePairs<String, Any>, after calls: String) {
+    for (name, wanted) in expected {
+      let found = value(of: name)
+      checkSetup(found == "\(wanted)", "Expected \(name) to be \(wanted) after \(calls), but it is \(found).")
+    }
+  }
+}
