@@ -328,9 +328,12 @@ public struct Lab<Server: RaftServer>: Sendable {
     // Components cannot be called directly when the code under test runs in another process.
     guard !TestedCode.isRemote else { return }
     let history = ExecutionHistory()
+    let setup = SetupCheck()
     let (violation, printed) = Printout.collect { () -> Violation? in
       do {
-        try history.followingChecks { try Watchdog.shared.watch(test) { try throwingFailedExpectations(story) } }
+        try history.followingChecks {
+          try Watchdog.shared.watch(test) { try setup.run { try throwingFailedExpectations(story) } }
+        }
         return openHole
       } catch {
         return Violation(error)
@@ -338,7 +341,8 @@ public struct Lab<Server: RaftServer>: Sendable {
     }
     keep(printed, of: test)
     guard let violation else { return }
-    fail(test, run, violation, [], of: 1, leaving: Evidence(printed: printed, executed: history.steps), at: location)
+    let evidence = Evidence(printed: printed, executed: setup.mismatch?.steps ?? history.steps)
+    fail(test, run, violation, [], of: 1, leaving: evidence, at: location)
   }
 
   /// Reports the output of the code under test, so that it can be shown even if the test passes.

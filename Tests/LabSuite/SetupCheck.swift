@@ -1,0 +1,47 @@
+import Checkers
+import Synchronization
+
+/// Checks that the code under test has reached a state that a component test's later messages take for granted.
+///
+/// It never changes a student's verdict. If the test fails afterward, the report has this explanation instead of one
+/// that describes a state that never existed.
+package func checkSetup(
+  _ holds: @autoclosure () -> Bool, _ explanation: @autoclosure () -> String, file: StaticString = #filePath,
+  line: Int = #line
+) {
+  guard let setup = SetupCheck.current, setup.mismatch == nil else { return }
+  let counts = ExecutionCounts()
+  let text = holds() ? nil : explanation()
+  // Reading the state is not evidence against the getters.
+  counts.restore()
+  guard let text else { return }
+  let violation = Violation(.progress(.expectation), text, file: file, line: line)
+  setup.first.withLock { $0 = (violation, ExecutionHistory.ofChecks?.steps ?? []) }
+}
+
+/// Collects the first failed `checkSetup` of a component test.
+final class SetupCheck: Sendable {
+  @TaskLocal fileprivate static var current: SetupCheck?
+
+  /// The failed check, and the coverage of the steps that led to it.
+  typealias Mismatch = (violation: Violation, steps: [[Int]])
+
+  fileprivate let first = Mutex<Mismatch?>(nil)
+
+  var mismatch: Mismatch? { first.withLock { $0 } }
+
+  /// Runs a test. A failure after a mismatch keeps its rule and category, but describes the mismatch.
+  ///
+  /// - Parameter isStrict: whether a mismatch is a failure in itself, which keeps the checks true of the solution.
+  func run(isStrict: Bool = CodeOrigin.isReference, _ test: () throws -> Void) throws {
+    do {
+      try Self.$current.withValue(self, operation: test)
+    } catch {
+      guard let cause = mismatch?.violation else { throw error }
+      var violation = Violation(Violation(error).check, "The test's setup went wrong. \(cause.explanation)")
+      violation.site = cause.site
+      throw violation
+    }
+    if isStrict, let mismatch { throw mismatch.violation }
+  }
+}
