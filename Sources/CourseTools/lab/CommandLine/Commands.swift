@@ -26,13 +26,17 @@ struct Commands {
     case initialize(InitCommand)
   }
 
-  /// The commands for students, in the order in which students need them.
-  private static let forStudents: [Entry] = [
-    .command(MapCommand.self), .tool(.demo), .command(StartCommand.self), .command(EditCommand.self),
-    .command(ResetCommand.self),
-    .command(TestCommand.self), .command(WatchCommand.self), .command(HintCommand.self), .command(ReplayCommand.self),
-    .command(SearchCommand.self), .command(PlayCommand.self), .command(ViewCommand.self), .command(DiffCommand.self),
+  /// The commands that a student needs to complete a lab, in the order of their use.
+  private static let essential: [Entry] = [
+    .command(StartCommand.self), .command(TestCommand.self), .command(WatchCommand.self), .command(HintCommand.self),
     .command(SubmitCommand.self),
+  ]
+
+  /// The other commands for students.
+  private static let forStudents: [Entry] = [
+    .command(MapCommand.self), .tool(.demo), .command(EditCommand.self), .command(ResetCommand.self),
+    .command(ReplayCommand.self), .command(SearchCommand.self), .command(PlayCommand.self), .command(ViewCommand.self),
+    .command(DiffCommand.self),
     .tool(.cluster), .tool(.quiz), .tool(.book), .tool(.hunt), .initialize,
   ]
 
@@ -42,13 +46,15 @@ struct Commands {
     .tool(.steps),
   ]
 
+  private static let known = essential + forStudents + forInstructors
+
   private let checkout: Checkout?
 
   /// The commands of a checkout, which may lack some tools. Outside a checkout, no tools are available.
   init(in checkout: Checkout?) { self.checkout = checkout }
 
   /// All available commands.
-  var all: [Entry] { here(Self.forStudents) + here(Self.forInstructors) }
+  var all: [Entry] { here(Self.known) }
 
   private var hasSolutions: Bool { checkout.map { !Lesson.all.allSatisfy($0.withholds) } ?? true }
 
@@ -84,7 +90,7 @@ struct Commands {
 
   /// Looks up a command by name.
   private func named(_ name: String, orSay message: (_ suggestion: String) -> String) throws -> Entry {
-    if let entry = (Self.forStudents + Self.forInstructors).first(where: { $0.name == name }) {
+    if let entry = Self.known.first(where: { $0.name == name }) {
       if case .tool(let tool) = entry, let checkout, !tool.isHere(checkout) { throw tool.absence }
       return entry
     }
@@ -133,6 +139,10 @@ extension Commands {
       RaftLabs, a course on the Raft consensus algorithm.
 
       Usage: swift run lab COMMAND
+
+      \(Self.essential.map(\.row).joined(separator: "\n"))
+
+      More commands:
 
       \((here(Self.forStudents).map(\.row) + [help, version]).joined(separator: "\n"))
 

@@ -27,7 +27,7 @@ struct StartSummary {
     let title = terminal.paint("Lesson \(lesson.number): \(lesson.title.lowercased())\(form)", .bold)
     let next = (foundation ?? next ?? "this lesson is complete").wrapped(after: "Next: ")
     let work = carried?.text(for: lesson) ?? (self.form == .open ? design : holes)
-    let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, otherForm, editor, next]
+    let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, otherForm, editor, watch, next]
     return parts.joined(separator: "\n\n").reflowed(to: terminal.reportColumns)
   }
 
@@ -62,6 +62,10 @@ struct StartSummary {
     let (choice, option) =
       form == .open ? ("fill holes in a given design", "--guided") : ("design the server yourself", "--open")
     return "To \(choice) instead, for the same points, run `swift run lab start \(lesson.number) \(option)`.".wrapped()
+  }
+
+  private var watch: String {
+    "To rerun the tests whenever you save a file, run `swift run lab watch \(lesson.number)`."
   }
 
   private var editor: String {
