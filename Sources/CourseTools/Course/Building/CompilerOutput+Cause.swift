@@ -50,7 +50,7 @@ extension CompilerOutput {
   }
 
   /// The first line of each error.
-  private var headings: [Substring] { errors.map { $0.prefix { !$0.isNewline } } }
+  var headings: [Substring] { errors.map { $0.prefix { !$0.isNewline } } }
 
   private func failure(_ cause: String) -> CommandError {
     .environment(screenful.isEmpty ? "\(cause); it printed nothing" : "\(cause):\n\(screenful)")

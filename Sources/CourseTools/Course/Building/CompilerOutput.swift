@@ -1,7 +1,7 @@
 import Console
 import Foundation
 
-/// The output of a failed build, with duplicate errors removed and errors in the student's files listed first.
+/// The output of a build, with duplicate errors removed and errors in the student's files listed first.
 package struct CompilerOutput {
   /// The output, with paths made relative to the package.
   private let text: String
@@ -9,6 +9,8 @@ package struct CompilerOutput {
   let errors: [String]
   /// The errors without a line and column, such as those of SwiftPM and the linker.
   let toolErrors: [Substring]
+  /// The error to show instead of all others, which it has caused.
+  var braceError: String?
 
   /// The maximum number of bytes to read. Source code can make the compiler print unbounded output.
   private static let most = 512 << 10
@@ -38,6 +40,8 @@ package struct CompilerOutput {
     return files
   }
 
+  var warnings: [CompilerWarning] { text.lines.compactMap(CompilerWarning.init(parsing:)) }
+
   /// All errors with a source location. If there are none, the other errors, or else the last lines of the output.
   package var summary: String {
     guard errors.isEmpty else { return errors.joined(separator: "\n\n") }
@@ -47,6 +51,7 @@ package struct CompilerOutput {
 
   /// As many errors as fit on a screen, and the number of remaining ones.
   package var screenful: String {
+    if let braceError { return braceError }
     var lines = 0
     let shown = errors.prefix { error in
       defer { lines += error.lines.count + 1 }

@@ -125,13 +125,16 @@ extension SuiteBuild {
       for _ in 1...2 {
         let sources = try proof.sources()
         try proof.discardAll(but: sources)
-        let output = try build.run(arguments, on: terminal)
+        for cache in warningCaches { cache.prepare(for: sources[cache.module] ?? [:]) }
+        var output = try build.run(arguments, on: terminal)
         guard try proof.confirm(sources) else { continue }
+        try recordWarnings(for: sources)
         if output == nil { try finish(on: terminal) }
         // In a copy of the package, a known bug may be in any module.
         if isShared {
           try output?.requireEvidence(
             against: isReference ? suites.withPrerequisites : own, in: Checkout(root: package))
+          output?.locateUnmatchedBrace(in: Checkout(root: package))
         }
         return output
       }
@@ -149,14 +152,28 @@ extension SuiteBuild {
 
   /// The fingerprint of the code that users edit between builds: the lessons, and their own tests.
   private var proof: BuildFingerprint {
-    let modules = suites.withPrerequisites.map {
-      let lab = source == .latest && $0 == lesson ? $0.latestFolder : $0.labFolder
-      return BuildFingerprint.Module(name: $0.name, path: own.contains($0) ? lab : $0.sourceFolder)
-    }
+    let modules = suites.withPrerequisites.map(module)
     let checkout = Checkout(root: package)
     let hasOwnTests = isShared && (try? OwnTestFiles(of: lesson, in: checkout).hasTests) == true
     let tests = hasOwnTests ? [BuildFingerprint.Module(name: lesson.testTarget, path: lesson.testFolder)] : []
     return BuildFingerprint(package: checkout, folder: folder, modules: modules + tests)
+  }
+
+  private func module(of other: Lesson) -> BuildFingerprint.Module {
+    let lab = source == .latest && other == lesson ? other.latestFolder : other.labFolder
+    return BuildFingerprint.Module(name: other.name, path: own.contains(other) ? lab : other.sourceFolder)
+  }
+
+  /// The compiler's warnings about the student's lessons, the latest lesson first.
+  package var warnings: [CompilerWarning] { warningCaches.reversed().flatMap(\.warnings) }
+
+  private var warningCaches: [WarningCache] {
+    isShared ? own.map { WarningCache(module: module(of: $0), folder: folder) } : []
+  }
+
+  private func recordWarnings(for sources: BuildFingerprint.Sources) throws {
+    lazy var log = CompilerOutput(contentsOf: folder.log, of: package.path)
+    for cache in warningCaches { try cache.record(log, for: sources[cache.module] ?? [:]) }
   }
 
   private func finish(on terminal: Terminal) throws {
