@@ -1,4 +1,5 @@
 import Foundation
+import Holes
 import SuiteProtocol
 import Synchronization
 import Testing
@@ -45,12 +46,19 @@ public struct Graded: TestTrait, TestScoping {
     }
     EventStream.write(
       .began(title: test.title, points: points ?? 0, section: section, place: place), of: test.shortName)
+    saveReachedHoles()
     let counts = ExecutionCounts()
     try await body()
     if ExecutionCounts.areAvailable { EventStream.write(.executed(counts.increased), of: test.shortName) }
     let time = ContinuousClock.now - began
     let seconds = Double(time.components.seconds) + Double(time.components.attoseconds) / 1e18
     EventStream.write(.ended(seconds: seconds), of: test.shortName)
+  }
+
+  /// When `lab` repeats a test that crashed, saves the holes that it reaches next to its trace.
+  private func saveReachedHoles() {
+    guard SuiteOptions.current.isPostMortem == true, let trace = SuiteOptions.current.trace else { return }
+    Holes.onReach = { try? Data(Holes.reached.joined(separator: "\n").utf8).write(to: URL(filePath: trace + ".holes")) }
   }
 
   private func allPoints() throws -> [String: Int] {

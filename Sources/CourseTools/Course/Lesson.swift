@@ -126,7 +126,7 @@ package struct Lesson: Hashable, Sendable {
       teaches: "Replicating a log, and deciding when an entry is committed (§5.3, §5.4)",
       reading: "§5.3 and §5.4 with Figures 2, 6, 7 and 8, and the paragraph on the no-op entry in §8",
       chapters: [
-        "Logs", "Followers", "Leaderships", "Commitment", "Agreement", "Receiver", "Figures", "Repair", "LateReplies",
+        "Logs", "Followers", "Commitment", "Leaderships", "Agreement", "Receiver", "Figures", "Repair", "LateReplies",
         "Pipelines", "Elections", "Failures", "Safety", "BadNetworks", "LongRuns",
       ], requires: [1], components: [1], tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
@@ -134,7 +134,7 @@ package struct Lesson: Hashable, Sendable {
       teaches: "The state that a server must save to disk before it replies (Figure 2)",
       reading: "the persistent state in Figure 2, §5.5, and §3.8 of Ongaro's thesis",
       chapters: [
-        "Changes", "Formats", "Frames", "Replays", "Recoveries", "Rewriting", "Writes", "Restarts", "Crashes", "Safety",
+        "Changes", "Frames", "Replays", "Recoveries", "Formats", "Writes", "Rewriting", "Restarts", "Crashes", "Safety",
         "LongRuns",
       ], shared: ["Durable+Forwarding.swift"], requires: [2], layer: .journal, runsWith: [2],
       tools: [.demo, .quiz, .cluster, .search],

@@ -51,7 +51,12 @@ public enum Holes {
     private static let all = Mutex<Set<String>>([])
     private static var names: Set<String> { all.withLock { $0 } }
 
-    fileprivate static func reach(_ name: String) { all.withLock { _ = $0.insert(name) } }
+    /// Called when a hole is first reached, so that the harness can save the list before the process crashes.
+    nonisolated(unsafe) package static var onReach: (() -> Void)?
+
+    fileprivate static func reach(_ name: String) {
+      if all.withLock({ $0.insert(name).inserted }) { onReach?() }
+    }
 
     /// Clears the list of reached holes.
     public static func forget() { all.withLock { $0 = [] } }

@@ -15,7 +15,6 @@ package struct FaultLocator {
     case given
   }
 
-  private let results: [TestResult]
   private let isWholeSuite: Bool
   private let map: CounterMap
   private let origins: [SourceFunction: Origin]
@@ -23,27 +22,22 @@ package struct FaultLocator {
 
   /// - Parameter results: the results, in the order of the lesson.
   package init(_ results: [TestResult], isWholeSuite: Bool, map: CounterMap, origin: (SourceFunction) -> Origin) {
-    (self.results, self.isWholeSuite, self.map) = (results, isWholeSuite, map)
+    self.isWholeSuite = isWholeSuite
+    self.map = map
     let origins = Dictionary(uniqueKeysWithValues: map.functions.map { ($0, origin($0)) })
     let passed = Set(results.filter(\.passed).flatMap(\.executed))
     let failed = Set(results.filter(\.isJudged).flatMap { $0.shownFailure?.diagnosis?.executed ?? [] })
     // An earlier lesson has its own tests. Its code is suspect here only if it takes a branch that always fails.
     let unproven = Set(isWholeSuite ? failed.subtracting(passed).compactMap(map.function) : [])
+    let observers = SourceFunction.observers(among: map.functions)
     var functions: [Int: SourceFunction] = [:]
     for counter in failed.union(passed) {
-      guard let function = map.function(of: counter), origins[function] != .given else { continue }
+      guard let function = map.function(of: counter), origins[function] != .given, !observers.contains(function) else {
+        continue
+      }
       if origins[function] == .lesson || unproven.contains(function) { functions[counter] = function }
     }
     (self.origins, coverage) = (origins, SuiteCoverage(results, functions: functions))
-  }
-
-  /// Returns the failure to report: `first`, or an equally important one if only that has a single prime suspect.
-  package func clearestFailure(like first: TestResult) -> TestResult {
-    guard first.death == nil else { return first }
-    let alike = results.filter {
-      $0.isJudged && $0.death == nil && $0.kind == first.kind && $0.closeness.isAsImportant(as: first.closeness)
-    }
-    return alike.sorted { $0.closeness < $1.closeness }.first { suspects(of: $0).prime.count == 1 } ?? first
   }
 
   /// Returns the suspects for a failed check.

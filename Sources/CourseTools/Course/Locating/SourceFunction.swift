@@ -8,10 +8,12 @@ package struct SourceFunction: Hashable, Sendable {
   package let name: String
   /// The 1-based line of the declaration.
   package let line: Int
-  let lastLine: Int
+  package let lastLine: Int
   /// The declaration up to the opening brace, and the whole function, both without whitespace.
   private let header: String
   private let code: String
+  /// The function as it is written.
+  let text: String
 
   /// Finds the declaration of the function whose body has these 1-based lines. Nil if there is none, as for the initial
   /// value of a property.
@@ -22,7 +24,8 @@ package struct SourceFunction: Hashable, Sendable {
       lines[body.lowerBound - 1].contains("{")
     else { return nil }
     (self.path, self.name, line, lastLine) = (path, name, index + 1, body.upperBound)
-    code = Self.compact(lines[index..<body.upperBound].joined())
+    text = lines[index..<body.upperBound].joined(separator: "\n")
+    code = Self.compact(text)
     header = String(code.prefix { $0 != "{" }) + "{"
   }
 

@@ -18,9 +18,6 @@ package struct Closeness: Comparable {
   private var drawbacks: [Bool] { [!isUnsafe, hasScriptedPeer, isEndless, isSymptom, isRare, isRandom] }
   private var ranks: [Int] { drawbacks.map { $0 ? 1 : 0 } + [events, servers] }
 
-  /// Whether two failures differ at most in the size of their runs.
-  func isAsImportant(as other: Closeness) -> Bool { drawbacks == other.drawbacks }
-
   package static func < (one: Closeness, other: Closeness) -> Bool { one.ranks.lexicographicallyPrecedes(other.ranks) }
 }
 

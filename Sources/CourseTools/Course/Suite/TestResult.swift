@@ -98,8 +98,13 @@ extension Termination {
 }
 
 extension [TestResult] {
-  /// The most informative failing test. Ties go to the first one.
-  package var closest: TestResult? { filter { !$0.passed }.min { $0.closeness < $1.closeness } }
+  /// The failed test to report, given results in the order of the lesson; nil if every test has passed or is open.
+  ///
+  /// Component tests follow the order of the holes, so the first one that fails depends on the least untested code.
+  package var reportedFailure: TestResult? {
+    let failed = filter { $0.verdict == .failed }
+    return failed.first { $0.kind == .direct } ?? failed.min { $0.closeness < $1.closeness }
+  }
 }
 
 extension Lesson {

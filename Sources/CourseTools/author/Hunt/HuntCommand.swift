@@ -60,7 +60,7 @@ struct HuntCommand: Equatable {
     var runner = try ZooBase(zoo, on: context.terminal).runners(1, context.terminal)[0]
     let texts = try zoo.edited(hunt.bug)
     guard case .played(let results) = try runner.runTests(texts, on: .allScripts, until: { _ in true }),
-      let focus = results.closest
+      let focus = results.reportedFailure
     else {
       throw CommandError.failed(
         "no test fails with bug \(hunt.bug.id); run `swift run lab bugs \(lesson.number)` for details")

@@ -16,7 +16,7 @@ struct BugReport: Sendable {
 
   /// Creates the report from the bug's test results, and their diagnosis if there is one. Nil if no test failed.
   init?(of bug: Bug, from results: [TestResult], shown: ShownFailure? = nil) {
-    guard bug.equivalence == nil, let focus = shown?.result ?? results.closest else { return nil }
+    guard bug.equivalence == nil, let focus = results.reportedFailure else { return nil }
     self.bug = bug
     let rule = focus.shownFailure?.property ?? focus.death?.property ?? ""
     first = "\(focus.test): \(rule)"

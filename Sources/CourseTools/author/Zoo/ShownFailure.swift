@@ -5,7 +5,7 @@ import KnownBugs
 
 /// The failure and the suspects that `lab test` would show a student who has filled every hole, but has known bugs.
 struct ShownFailure: Sendable {
-  private(set) var result: TestResult
+  let result: TestResult
   private(set) var suspects = Suspects()
   private let zoo: Zoo
   /// The student's lessons. The earlier ones count as theirs only if a bug is in one.
@@ -13,11 +13,10 @@ struct ShownFailure: Sendable {
 
   /// Diagnoses the tests that the runner has just run. Nil if none failed.
   init?(of bugs: [Bug], in zoo: Zoo, from results: [TestResult], runner: BugRunner) throws {
-    guard let first = results.closest else { return nil }
+    guard let first = results.reportedFailure else { return nil }
     (result, self.zoo, lessons) = (first, zoo, bugs.allSatisfy(zoo.isInLesson) ? [zoo.lesson] : zoo.lesson.stack)
     guard let map = try runner.counterMap() else { return }
     let locator = FaultLocator(results, isWholeSuite: true, map: map, origin: origin)
-    result = locator.clearestFailure(like: first)
     guard result.death != nil else {
       suspects = locator.suspects(of: result)
       return

@@ -47,9 +47,9 @@ struct LessonStatus {
       return "\(file) is missing; restore the original with `swift run lab start \(lesson.number)`"
     }
     if isBroken { return "run \(command) to see the compile errors" }
-    if let hole = open.first {
+    if let hole = open.first(where: \.isLeftOver) ?? open.first {
       let first = tests.isEmpty && filled == 0 ? "read \(lesson.handout), then " : ""
-      return "\(first)fill hole \(hole.number) (\(hole.place)) and run \(command)"
+      return "\(first)\(hole.task) and run \(command)"
     }
     if hasOutdatedResults { return "run \(command) again, because the tests have changed" }
     if form == .open && tests.isEmpty { return "write your server in \(lesson.openFolder), then run \(command)" }
@@ -75,13 +75,16 @@ extension LessonStatus {
     let tests = current.filter { !withdrawn.contains($0.test) }
     let isToCome = try !checkout.pagesToCome(of: lesson).isEmpty
     let hasBegun = !isToCome && (progress.hasBegun(lesson) || holes.map { open.count < $0 } ?? true)
+    let files = hasBegun ? try LessonFiles(of: lesson, in: checkout) : nil
     self.init(
-      lesson: lesson, form: form, open: open, holes: holes, tests: tests, suite: try checkout.suiteSize(of: lesson),
+      lesson: lesson, form: form,
+      open: try files.map { try checkout.openHoles(of: lesson, originals: $0.originals) } ?? open, holes: holes,
+      tests: tests, suite: try checkout.suiteSize(of: lesson),
       hasBegun: hasBegun,
       hasChanged: tests.contains { $0.files != nil && $0.files != checksum },
       hasOutdatedResults: current.count < progress.tests(of: lesson).count,
       isBroken: progress.isBroken(lesson, files: checksum),
-      missing: hasBegun ? try checkout.missingFiles(of: lesson) : [])
+      missing: files?.missing ?? [])
     suite.tests -= withdrawn.count
     mark = rubric.map { Mark(of: table.markedTests(with: isBroken ? [] : tests), inLab: lesson.number, by: $0) }
   }

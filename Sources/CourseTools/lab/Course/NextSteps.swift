@@ -20,21 +20,21 @@ struct NextSteps {
     if source == .latest { return "To hand in this server, run `swift run lab submit \(lesson.number) --latest`." }
     guard areAll else { return "Next: \(unfinished ?? "run the full test suite with `\(command)`")" }
     if let hole = openHoles.first {
-      return "Next: fill hole \(hole.number) (\(hole.place)). No test reached it, but it is still open."
+      return "Next: \(hole.task). No test reached it, but it is still open."
     }
-    let steps = seeds + stack + demo + cluster + note + following
+    let steps = seeds + stack + demo + cluster + note + questions + following
     let isLast = lesson == Lesson.required.last
     let title = "Lesson \(lesson.number) is done\(isLast ? ", and you have built Raft. You can also" : ". Next steps"):"
-    return ([title] + steps.map { "  - \($0)" } + questions).joined(separator: "\n")
+    return ([title] + steps.map { "  - \($0)" }).joined(separator: "\n")
   }
 
-  /// The closing questions of the handout, with a line that introduces them, until the student has begun to answer.
+  /// Points to the closing questions of the handout, until the student has begun to answer.
   private var questions: [String] {
     let asked = WrittenQuestions(of: lesson, in: checkout)
     guard !asked.lines.isEmpty, !asked.areAnswered(in: (try? checkout.text(of: lesson.answers)) ?? "") else {
       return []
     }
-    return ["", "Answer these questions in \(lesson.answers), in a few sentences each:"] + asked.lines
+    return ["Answer the handout's closing questions in \(lesson.answers)"]
   }
 
   private var command: String { "swift run lab test \(lesson.number)\(source.option)" }

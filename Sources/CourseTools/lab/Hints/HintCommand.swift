@@ -87,7 +87,8 @@ struct HintCommand: Command {
     record(shown, for: hole, in: context)
     let answer = HintAnswer(
       hints: hints, shown: shown, lesson: lesson, place: try checkout.openHoles(of: lesson).first { $0.number == hole },
-      hasSolution: checkout.exists(lesson.sourceFolder), isLost: try !checkout.missingFiles(of: lesson).isEmpty,
+      hasSolution: checkout.exists(lesson.sourceFolder),
+      isLost: try !LessonFiles(of: lesson, in: checkout).missing.isEmpty,
       form: checkout.form(of: lesson), hasNote: checkout.exists(lesson.note))
     let text = answer.text(on: context.terminal).reflowed(to: context.terminal.reportColumns)
     try context.show(format, text: text, document: answer.document)

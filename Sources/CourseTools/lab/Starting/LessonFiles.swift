@@ -41,6 +41,12 @@ struct LessonFiles {
     }
   }
 
+  /// The original Swift files that have been deleted.
+  var missing: [String] { files.filter { $0.state == .missing && $0.path.hasSuffix(".swift") }.map(\.path) }
+
+  /// The original contents of the files that the student has edited, by path.
+  var originals: [String: String] { files.filter { $0.state == .yours }.reduce(into: [:]) { $0[$1.path] = $1.text } }
+
   /// Whether there are any Swift files, counting the missing ones.
   var haveCode: Bool { files.contains { $0.path.hasSuffix(".swift") } }
 
@@ -49,12 +55,6 @@ struct LessonFiles {
 }
 
 extension Checkout {
-  /// The lesson's original Swift files that have been deleted.
-  func missingFiles(of lesson: Lesson) throws -> [String] {
-    try LessonFiles(of: lesson, in: self).files.filter { $0.state == .missing && $0.path.hasSuffix(".swift") }.map(
-      \.path)
-  }
-
   /// Backs up the student's edited files to a new folder and returns its path; nil if there is nothing to back up.
   func keep(_ files: [LessonFiles.File], of lesson: Lesson) throws -> String? {
     let own = files.filter { $0.state == .yours }

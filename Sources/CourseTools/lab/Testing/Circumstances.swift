@@ -33,6 +33,11 @@ extension TestResult {
 
   /// A one-line description of the failure and its conditions.
   var summary: String {
+    guard verdict != .open else {
+      // A placeholder may have broken the test's setup, so what the test found says nothing about the code.
+      let numbers = listed(holes.sorted(by: OpenHole.precedes))
+      return "Not judged yet: this test needs \(holes.count == 1 ? "hole" : "holes") \(numbers)."
+    }
     let words = headline?.lines.first.map(String.init) ?? ""
     return occasion.map { "\($0): \(words)" } ?? words
   }

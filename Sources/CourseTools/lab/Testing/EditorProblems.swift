@@ -10,7 +10,11 @@ struct EditorProblems {
   /// One diagnostic per line; empty if there are none.
   var text: String { (holes + traps + failures).joined(separator: "\n") }
 
-  private var holes: [String] { grade.openHoles.map { "\($0.place):1: warning: hole \($0.number) is open" } }
+  private var holes: [String] {
+    grade.openHoles.map {
+      "\($0.place):1: warning: hole \($0.number) is open\($0.isLeftOver ? "; delete this call" : "")"
+    }
+  }
 
   private var traps: [String] {
     guard let postMortem, let place = postMortem.culprit?.place else { return [] }

@@ -23,7 +23,7 @@ struct FailureSummary {
     let output = diagnosis.printed.lines.map { String($0).inOneLine.shortened(to: terminal.reportColumns - 2) }
     let lastOutput = ((output.count > 6 ? ["…"] : []) + output.suffix(6)).joined(separator: "\n")
     let printed = Sheet.Element.text(Self.block("Your code printed:", lastOutput), .printed)
-    guard !failure.isUnjudged else { return [.text(wrapped(failure.headline)), printed] }
+    guard result.verdict == .failed else { return [.text(wrapped(result.summary)), printed] }
     let category = failure.category.map { "; \($0.rawValue)" } ?? ""
     let events = EventList(of: failure, showsSeed: failure.played > 1, on: terminal)
     let sizes = result.sizes.count > 1 ? result.otherCases ?? "" : ""

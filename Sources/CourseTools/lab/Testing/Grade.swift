@@ -16,8 +16,6 @@ struct Grade {
   var rubric: Rubric?
   /// Nil without a rubric, and if only some tests were selected.
   var mark: Mark?
-  /// The failure whose cause is the clearest, if the coverage has been analyzed.
-  var clearest: TestResult?
 
   init(
     lesson: Lesson, source: CodeSource, own: [Lesson]? = nil, results: [TestResult], openHoles: [OpenHole] = []
@@ -36,33 +34,28 @@ struct Grade {
   var failing: [TestResult] { results.filter { !$0.passed } }
   var allResults: [TestResult] { results + ownResults }
 
-  /// The failing tests to choose the reported one from. The course's come first, because they are known to be right.
-  private var reportable: [TestResult] { failing.isEmpty ? ownResults.filter { !$0.passed } : failing }
-
   /// The hole to fill next: the first open hole in an earlier lesson, or else the lowest one that a failing run
   /// reached.
   var nextHole: String? {
-    guard let reached = lowestReachedHole else { return nil }
+    guard let reached = allResults.flatMap(\.holes).min(by: OpenHole.precedes) else { return nil }
     return openHoles.first { !$0.number.hasPrefix("\(lesson.number).") }?.number ?? reached
   }
 
-  private var lowestReachedHole: String? { reportable.flatMap(\.holes).min(by: OpenHole.precedes) }
+  /// The hole before the first open one, provided that the tests have found nothing wrong.
+  var finishedHole: String? {
+    guard passed > 0, allResults.reportedFailure == nil, !openHoles.contains(where: \.isLeftOver),
+      let next = openHoles.first.flatMap({ Int($0.number.trimmingPrefix("\(lesson.number).")) }), next > 1
+    else { return nil }
+    return "\(lesson.number).\(next - 1)"
+  }
 
-  /// The failing test to report in full. This is the most informative failure that did not reach an open hole. If every
-  /// failure reached one, it is the test that depends on the lowest hole and on the fewest others.
-  var focus: TestResult? {
-    if let clearest { return clearest }
-    let failing = reportable
-    let judged = lowestReachedHole == nil ? failing : failing.filter(\.isJudged)
-    guard judged.isEmpty, let hole = lowestReachedHole else { return judged.closest }
-    // A crashed process does not report which holes it reached. However, tests are ordered like the holes, so the first
-    // failing test exercises code that the student has written.
-    if let first = failing.first, first.death != nil { return first }
-    let candidates = failing.filter { $0.holes.contains(hole) }
-    // Prefer a test that violated an invariant, because it shows why the hole matters.
-    let telling = candidates.filter { $0.shownFailure?.isUnjudged == false }
-    return (telling.isEmpty ? candidates : telling).min {
-      ($0.holes.count, $0.closeness) < ($1.holes.count, $1.closeness)
-    }
+  /// The test to report. The course's tests come before the student's own, because they are known to be right.
+  var focus: TestResult? { focus(among: results) ?? focus(among: ownResults) }
+
+  /// Returns a failed test, or else the first test that needs the lowest hole and the fewest others.
+  private func focus(among results: [TestResult]) -> TestResult? {
+    if let failure = results.reportedFailure { return failure }
+    guard let hole = results.flatMap(\.holes).min(by: OpenHole.precedes) else { return nil }
+    return results.filter { $0.holes.contains(hole) }.min { $0.holes.count < $1.holes.count }
   }
 }

@@ -5,7 +5,7 @@ import Course
 struct LikelyPlaces: Equatable {
   struct Place: Equatable {
     let path: String
-    let line: Int
+    let lines: ClosedRange<Int>
     let function: String
     /// The hole that the function contained, if any.
     let hole: String?
@@ -17,7 +17,9 @@ struct LikelyPlaces: Equatable {
 
   /// One location per line; empty if there are none.
   var text: String {
-    let lines = places.map { "\($0.path):\($0.line): \($0.function)\($0.hole.map { " (hole \($0))" } ?? "")" }
+    let lines = places.map {
+      "\($0.path):\($0.lines.lowerBound): \($0.function)\($0.hole.map { " (hole \($0))" } ?? "")"
+    }
     return FailureSummary.block("Suspects, from the code that this test ran:", lines.joined(separator: "\n"))
   }
 }
@@ -41,9 +43,18 @@ struct StarterCode {
     return path.hasPrefix(lesson.labFolder + "/") ? .lesson : .earlierLesson
   }
 
+  /// Returns whether a warning is about a given line in an unfinished file, such as a variable that a hole would use.
+  func causes(_ warning: CompilerWarning, openHoles: [OpenHole]) -> Bool {
+    guard openHoles.contains(where: { $0.file == warning.path }), let original = texts[warning.path],
+      let line = try? checkout.text(of: warning.path).lines.prefix(warning.line).last
+    else { return false }
+    return original.lines.contains(line)
+  }
+
   func places(of suspects: Suspects) -> LikelyPlaces {
     let places = suspects.functions.map {
-      LikelyPlaces.Place(path: $0.path(in: checkout.root), line: $0.line, function: $0.name, hole: hole(of: $0))
+      LikelyPlaces.Place(
+        path: $0.path(in: checkout.root), lines: $0.line...$0.lastLine, function: $0.name, hole: hole(of: $0))
     }
     return LikelyPlaces(places: places, hole: suspects.hole(hole))
   }

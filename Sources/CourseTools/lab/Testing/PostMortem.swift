@@ -25,6 +25,8 @@ struct PostMortem: Equatable {
   var printed: [String] = []
   /// The function that loops forever, if the coverage counters show it.
   var loop: CallStack.Call?
+  /// The open holes that the run had reached.
+  var holes: [String] = []
 
   /// The location of the endless loop or the crash.
   var culprit: CallStack.Call? { loop ?? stack.inLesson }
@@ -34,11 +36,11 @@ struct PostMortem: Equatable {
   private static let printedLines = 12
 
   /// The text output.
-  var text: String { ([headline] + details).joined(separator: "\n\n") }
+  var text: String { ([headline] + caveat + details).joined(separator: "\n\n") }
 
   /// The short form of the text output.
   func elements(columns: Int) -> [Sheet.Element] {
-    let opening: [Sheet.Element] = [.text(headline.wrapped(to: columns)), .blank]
+    let opening: [Sheet.Element] = ([headline] + caveat).map { .text($0.wrapped(to: columns)) } + [.blank]
     guard case .died(let trace) = again else { return opening + [.text(details.joined().wrapped(to: columns))] }
     let events = trace.dropFirst().map { $0.shortened(to: columns) }
     let list = Sheet.Element.events { limit in
@@ -53,6 +55,11 @@ struct PostMortem: Equatable {
   private var headline: String {
     let run = result.lastRun.map { " with \(counted($0.servers, "server")) and seed \($0.seed)" } ?? ""
     return "The run\(run) \(result.death?.words ?? "")"
+  }
+
+  private var caveat: [String] {
+    guard !holes.isEmpty else { return [] }
+    return ["It had reached unfilled \(holes.count == 1 ? "hole" : "holes") \(listed(holes)), which may be the cause."]
   }
 
   private var details: [String] {
@@ -120,6 +127,7 @@ extension SuiteRunner {
     var postMortem = PostMortem(
       result: result, lesson: build.lesson.number, source: build.source,
       again: round.died ? .died(trace: lines) : .ended)
+    postMortem.holes = Trace.holes(during: trace)
     postMortem.stack = CallStack(in: round.output, of: build.package)
     if let call = postMortem.stack.inTest {
       postMortem.testCall = TestCall(
@@ -137,7 +145,7 @@ extension SuiteRunner {
   /// Creates an empty trace file, and removes the leftovers of an earlier run.
   func emptyTrace() throws -> URL {
     let trace = build.scratch.appending(path: "trace.txt")
-    for ending in [".cases", ".printed"] { try? FileManager.default.removeItem(atPath: trace.path + ending) }
+    for ending in [".cases", ".holes", ".printed"] { try? FileManager.default.removeItem(atPath: trace.path + ending) }
     guard FileManager.default.createFile(atPath: trace.path, contents: nil) else {
       throw CommandError.environment("cannot write \(trace.path)")
     }
@@ -155,6 +163,9 @@ enum Trace {
 
   /// The values of the test's loop variables when the process terminated.
   static func cases(during file: URL) -> [String] { notes(in: file.path + ".cases") }
+
+  /// The open holes that the run had reached when the process terminated.
+  static func holes(during file: URL) -> [String] { notes(in: file.path + ".holes") }
 
   private static func notes(in path: String) -> [String] {
     let data = FileManager.default.contents(atPath: path) ?? Data()

@@ -1,38 +1,46 @@
+import Console
 import Course
 
 extension Report {
-  /// Chooses the failure to report, and adds what helps to find its cause.
+  /// Adds what helps to find the cause of the reported failure.
   mutating func diagnose(for command: TestCommand, with runner: SuiteRunner, in checkout: Checkout) throws {
-    let location = try locator(with: runner, in: checkout)
-    if !grade.failing.isEmpty, let first = grade.focus {
-      grade.clearest = location?.locator.clearestFailure(like: first)
-    }
+    guard focus != nil else { return }
+    let starter = StarterCode(of: grade, in: checkout)
+    let locator = try locator(with: runner, starter: starter)
     if command.format == .text { shrunk = try grade.focus.flatMap(runner.shrinking) }
     let page = RunPage(of: grade, focus: shrunk)
     try page?.write(in: checkout)
     invitation = page?.invitation
     postMortem = try grade.focus.flatMap { try runner.postMortem(of: $0) }
-    if let (locator, starter) = location, let focus {
+    if let locator, let focus {
       let terminated = postMortem.map { locator.suspects(ofTerminated: focus, stack: $0.stack, in: checkout.root) }
       places = starter.places(of: terminated ?? locator.suspects(of: focus))
     }
+    warnings = runner.build.warnings.filter { !starter.causes($0, openHoles: grade.openHoles) }
     let located = command.tellsEditor ? grade.allResults : [grade.focus].compactMap(\.self)
     testPlaces = TestPlaces(
       files: checkout.files(below: grade.lesson.testFolder),
       statements: try runner.failingStatements(of: located.filter { $0.verdict == .failed }))
   }
 
+  /// Lists at most `limit` compiler warnings, starting with those in the likeliest suspects.
+  func warningList(limit: Int) -> String {
+    func rank(_ warning: CompilerWarning) -> Int {
+      places.places.firstIndex { $0.path == warning.path && $0.lines.contains(warning.line) } ?? .max
+    }
+    let shown = warnings.sorted { (rank($0), $0.isAboutLet ? 1 : 0) < (rank($1), $1.isAboutLet ? 1 : 0) }.prefix(limit)
+    let rest = warnings.count > limit ? ["… and \(counted(warnings.count - limit, "more warning")); see --verbose"] : []
+    return (shown.map { $0.text.wrapped(to: terminal.reportColumns) } + rest).joined(separator: "\n")
+  }
+
   /// Nil unless a failure shows that the lab's code is wrong.
-  private func locator(
-    with runner: SuiteRunner, in checkout: Checkout
-  ) throws -> (locator: FaultLocator, starter: StarterCode)? {
+  private func locator(with runner: SuiteRunner, starter: StarterCode) throws -> FaultLocator? {
     guard let focus = grade.focus, focus.verdict == .failed else { return nil }
     // A student's own test may itself be wrong, unless the servers violate safety or trap in it.
     let isOwn = grade.failing.isEmpty
     let isConclusive = !isOwn || focus.category == .safety || focus.death != nil && focus.lastRun != nil
     guard isConclusive, let map = try runner.counterMap() else { return nil }
     let results = grade.results + (isOwn ? [focus] : [])
-    let starter = StarterCode(of: grade, in: checkout)
-    return (FaultLocator(results, isWholeSuite: only == nil && !isCut, map: map, origin: starter.origin), starter)
+    return FaultLocator(results, isWholeSuite: only == nil && !isCut, map: map, origin: starter.origin)
   }
 }

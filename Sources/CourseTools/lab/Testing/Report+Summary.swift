@@ -3,8 +3,8 @@ import Course
 
 /// The default output of `lab test` and `lab watch`: the score, and the one thing to fix.
 extension Report {
-  /// Together with the line that announces the build, a failure takes at most 40 rows, and an open hole at most 30.
-  var defaultHeight: Int { grade.focus?.verdict == .open ? 28 : 38 }
+  /// The height of the summary in a file or a pipe.
+  static let defaultHeight = 38
 
   /// Returns a summary of at most `height` rows.
   func summary(fitting height: Int) -> String {
@@ -34,18 +34,19 @@ extension Report {
   }
 
   private var success: [Sheet.Element] {
-    printouts.flatMap { [Sheet.Element.text($0, .printed), .blank] } + [
-      .text(next?.reflowed(to: terminal.reportColumns) ?? "")
+    printouts.flatMap { [Sheet.Element.text($0), .blank] } + [
+      .text(finishedHole), .text(next?.reflowed(to: terminal.reportColumns) ?? ""),
     ]
   }
 
   private func nextStep(_ focus: TestResult) -> [Sheet.Element] {
-    let failure = FailureSummary(
+    var failure = FailureSummary(
       result: focus, postMortem: postMortem, places: places, caller: testPlaces.caller(of: focus), terminal: terminal
     ).elements
+    failure.append(.text(warningList(limit: 2)))
     let steps =
       focus.verdict == .failed
-      ? failure + [.blank, .text(hole("after that"))] : [.text(hole("first")), .blank] + failure
+      ? failure + [.blank, .text(nextHole)] : [.text(finishedHole), .text(nextHole), .blank] + failure
     let (number, source) = (grade.lesson.number, grade.source.option)
     let hole = focus.verdict == .failed ? places.hole : grade.nextHole
     let hint = areHintsWithheld ? nil : hole ?? (hasHints ? "\(number)" : nil)
@@ -58,7 +59,7 @@ extension Report {
       .step(
         "Details",
         "swift run lab test \(number) --verbose\(only.map { " --only \($0.shellWord)" } ?? "")\(seedOptions)\(source)",
-        .extras),
+        .details),
     ]
   }
 }

@@ -13,6 +13,8 @@ struct Report {
   /// The functions most likely to contain the bug.
   var places = LikelyPlaces()
   var testPlaces = TestPlaces()
+  /// The compiler's warnings about the code that the student has written.
+  var warnings: [CompilerWarning] = []
   /// The errors because of which the student's own tests were left out.
   var ownTestErrors: CompilerOutput?
   /// Whether `lab hint` covers the code under test.
@@ -116,17 +118,11 @@ struct Report {
     (grade.focus.map { [others(than: $0)] } ?? []) + firstThing
   }
 
-  /// The most informative failure and the next hole to fill, or the next steps if every test passed.
+  /// The reported failure and the next hole to fill, or the next steps if every test passed.
   private var firstThing: [String] {
     guard let focus else { return next.map { [$0.reflowed(to: terminal.reportColumns)] } ?? [] }
-    return focus.verdict == .failed ? [details(of: focus), hole("after that")] : [hole("first"), details(of: focus)]
-  }
-
-  /// Names the next hole to fill and its location.
-  func hole(_ when: String) -> String {
-    guard let number = grade.nextHole else { return "" }
-    let place = grade.openHoles.first { $0.number == number }.map { " (\($0.place))" } ?? ""
-    return terminal.paint("Fill hole \(number) \(when)\(place)", .bold)
+    let failure = [details(of: focus), warningList(limit: .max)]
+    return focus.verdict == .failed ? failure + [nextHole] : [finishedHole, nextHole] + failure
   }
 
   private func details(of result: TestResult) -> String {

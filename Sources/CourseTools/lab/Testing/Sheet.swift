@@ -4,7 +4,7 @@ import Console
 struct Sheet {
   /// The optional parts, in the order in which they are given up.
   enum Part: CaseIterable {
-    case logs, meaning, suites, extras, spacing, advice, drawing, harm, events, printed
+    case logs, meaning, suites, extras, spacing, advice, drawing, harm, details, events, printed
   }
 
   enum Element {
@@ -25,7 +25,7 @@ struct Sheet {
     case .logs, .meaning: 8
     case .suites, .extras: 4
     case .spacing: 2
-    case .advice, .drawing, .harm, .events, .printed: 0
+    case .advice, .drawing, .harm, .details, .events, .printed: 0
     }
   }
 
@@ -34,15 +34,24 @@ struct Sheet {
     var (limit, omitted) = (100, Set<Part>())
     for part in Part.allCases {
       let limits = stride(from: limit, through: Self.events(before: part), by: -1)
-      let texts = limits.lazy.map { text(events: $0, without: omitted) }
+      let texts = limits.lazy.map { paragraphs(events: $0, without: omitted).joined(separator: "\n") }
       if let text = texts.first(where: { terminal.height(of: $0) <= height }) { return text }
       limit = Self.events(before: part)
       omitted.insert(part)
     }
-    return terminal.cutting(text(events: 0, without: omitted), to: height)
+    return squeezed(paragraphs(events: 0, without: omitted), into: height)
   }
 
-  private func text(events limit: Int, without omitted: Set<Part>) -> String {
+  /// Shortens the tallest paragraphs, so that one long message does not push out the lines after it.
+  private func squeezed(_ paragraphs: [String], into height: Int) -> String {
+    func text(rowsEach rows: Int) -> String {
+      paragraphs.map { terminal.cutting($0, to: rows) }.joined(separator: "\n")
+    }
+    let rows = stride(from: height, to: 2, by: -1).first { terminal.height(of: text(rowsEach: $0)) <= height }
+    return terminal.cutting(text(rowsEach: rows ?? 2), to: height)
+  }
+
+  private func paragraphs(events limit: Int, without omitted: Set<Part>) -> [String] {
     var lines: [String] = []
     for element in elements {
       switch element {
@@ -53,6 +62,6 @@ struct Sheet {
       }
     }
     if lines.last?.isEmpty == true { lines.removeLast() }
-    return lines.joined(separator: "\n")
+    return lines
   }
 }

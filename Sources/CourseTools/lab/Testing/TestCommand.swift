@@ -32,18 +32,26 @@ struct TestCommand: Command {
   func run(in context: Context) throws -> Bool {
     if isAll { return try CourseTestRun(self, in: context).run() }
     let outcome = try TestRun(self, in: context).run()
+    let terminal = context.terminal.resized
+    let notes = try notes(on: outcome, in: context.checkout)
+    // Leave room for the notes and for a prompt of two lines. An editor reads all lines, whatever its panel's height.
+    let height = tellsEditor ? nil : terminal.rows.map { max(10, $0 - 2 - notes.map(terminal.height).reduce(0, +)) }
     try context.show(
-      format, text: isVerbose ? outcome.text : outcome.summary(on: context.terminal), document: outcome.document)
-    try tellEditor(of: outcome, on: context.terminal)
-    if case .graded(let report) = outcome, report.focus?.verdict == .failed,
-      let warning = try report.grade.selection.earlierFailure(in: context.checkout)
-    {
-      context.terminal.note("\n" + warning.wrapped())
-    }
-    if case .graded(let report) = outcome, let words = report.unexplained {
-      context.terminal.note("lab: the test process failed without reporting a reason. Its last output was:\n\(words)")
-    }
+      format, text: isVerbose ? outcome.text : outcome.summary(fitting: height, on: terminal),
+      document: outcome.document)
+    try tellEditor(of: outcome, on: terminal)
+    notes.forEach(terminal.note)
     return outcome.isGood
+  }
+
+  /// The remarks that follow the report.
+  private func notes(on outcome: TestRun.Outcome, in checkout: Checkout) throws -> [String] {
+    guard case .graded(let report) = outcome else { return [] }
+    let earlier = report.focus?.verdict == .failed ? try report.grade.selection.earlierFailure(in: checkout) : nil
+    return [
+      earlier.map { "\n" + $0.wrapped() },
+      report.unexplained.map { "lab: the test process failed without reporting a reason. Its last output was:\n\($0)" },
+    ].compactMap(\.self)
   }
 
   /// Prints the editor diagnostics if `--problems` was given. Compile errors already have that format.
@@ -94,7 +102,7 @@ extension TestCommand {
                          [--latest] [--verbose] [--problems] [--format text|json]
 
     Builds your code for lesson N in Labs/ and runs the lesson's tests. It prints your mark and, if any tests fail,
-    the failure that is most likely to lead you to the bug. A failing randomized run is shrunk to the events that matter.
+    the one to fix first, shortened to fit the terminal. A failing randomized run is shrunk to the events that matter.
 
     Tests that you add to the lesson's folder in Tests/ run too, for no points; see Notes/guides/tests.md.
 

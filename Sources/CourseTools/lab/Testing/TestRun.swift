@@ -65,7 +65,7 @@ struct TestRun {
       return .broken(
         BrokenBuild(
           output: output, lesson: lesson, source: command.source,
-          missing: testsLabFiles ? try context.checkout.missingFiles(of: lesson) : [],
+          missing: testsLabFiles ? try LessonFiles(of: lesson, in: context.checkout).missing : [],
           version: testsLabFiles ? labVersion : .current, columns: context.terminal.reportColumns,
           mark: mark(for: []), ownTests: try OwnTestFiles(of: lesson, in: context.checkout).paths))
     }
@@ -150,7 +150,10 @@ struct TestRun {
 
   private func openHoles() throws -> [OpenHole] {
     guard command.source.isOwn else { return [] }
-    return try build.own.filter { testsLabFiles || $0 != lesson }.flatMap { try context.checkout.openHoles(of: $0) }
+    return try build.own.filter { testsLabFiles || $0 != lesson }.flatMap { lesson in
+      let originals = (try? LessonFiles(of: lesson, in: context.checkout))?.originals ?? [:]
+      return try context.checkout.openHoles(of: lesson, originals: originals)
+    }
   }
 
   /// Whether the result reflects the work on this lesson. Almost every test fails if an earlier lesson has open holes.
@@ -205,7 +208,7 @@ extension TestRun.Outcome {
     case .broken(let build): return height.map { build.text(fitting: $0, on: terminal) } ?? build.text
     case .graded(var report):
       report.terminal = terminal
-      return report.summary(fitting: height ?? report.defaultHeight)
+      return report.summary(fitting: height ?? Report.defaultHeight)
     }
   }
 
