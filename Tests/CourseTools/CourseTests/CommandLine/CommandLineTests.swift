@@ -90,12 +90,12 @@ struct CommandLineTests {
 
   private static let mistakes: [(line: String, message: String)] = [
     ("test all --only Votes", "need a lesson number"), ("watch all", "there is no lesson"),
-    ("tset 1", "commands are map, demo, start, edit, reset, test, "),
+    ("tset 1", "commands are start, test, watch, hint, submit, map, "),
     ("test all --only Votes", "need a lesson number"), ("watch all", "there is no lesson"),
     ("tset 1", "; did you mean test?"),
     ("hlep", "; did you mean help?"),
     ("--version", "map does not accept \"--version\""),
-    ("help tset", "the commands are map, demo, start, edit, reset, test, "),
+    ("help tset", "the commands are start, test, watch, hint, submit, map, "),
     ("help tset", "; did you mean test?"),
     ("help test 1", "no help for"),
     ("start", "needs a lesson number"),

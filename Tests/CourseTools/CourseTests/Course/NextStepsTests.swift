@@ -62,11 +62,10 @@ struct NextStepsTests {
     #expect(try !steps().contains("lab demo"))
   }
 
-  @Test("the handout's closing questions are printed last", arguments: Lesson.all)
+  @Test("the handout's closing questions are mentioned, but not printed", arguments: Lesson.all)
   func asks(lesson: Lesson) throws {
     let steps = NextSteps(lesson: lesson, checkout: .own, areAll: true, areOtherSeeds: false).text
-    #expect(steps.contains("Answer these questions in \(lesson.answers), in a few sentences each:\n  1. "))
-    #expect(steps.contains("\n  2. "))
+    #expect(steps.contains("closing questions in \(lesson.answers)") && !steps.contains("\n  1. "))
   }
 
   @Test("the questions are not repeated once the student has written an answer", arguments: ["", "Because."])
@@ -76,7 +75,7 @@ struct NextStepsTests {
       try checkout.write("Answer in a few sentences each:\n  1. Why?\n", to: lesson.handout)
       try checkout.write(WrittenQuestions(of: lesson, in: checkout).template + answer, to: lesson.answers)
       let steps = NextSteps(lesson: lesson, checkout: checkout, areAll: true, areOtherSeeds: false).text
-      #expect(steps.contains("1. Why?") == answer.isEmpty)
+      #expect(steps.contains(lesson.answers) == answer.isEmpty)
     }
   }
 

@@ -86,11 +86,23 @@ struct FaultLocatorTests {
     #expect(suspects() == [])
   }
 
-  @Test("a clearer failure is preferred, but never over a safety failure")
-  func choosesFailure() {
-    for (category, shown) in [(Failure.Category.progress, "A/clear"), (.safety, "A/tie")] {
-      let results = [failing("A/tie", [0, 1], category: category), failing("A/clear", [2])]
-      #expect(locator(results).clearestFailure(like: results[0]).test == shown)
+  @Test("in the open form, a getter is suspect only if the server's own code calls it", arguments: ["Open/", ""])
+  func skipsObservers(folder: String) {
+    let code = """
+      var persistent: State { State(base: base, entries: savedEntries()) }
+      var base: Position { log.base }
+      func savedEntries() -> [Entry] { log }
+      var configuration: Configuration { latest }
+      func receive() { let persistent = configuration; send(persistent, base: request.base) }
+      """
+    let path = "/p/Labs/4-Snapshots/\(folder)A.swift"
+    let records = (1...5).map { CounterMap.Record(count: $0, filenames: [path], regions: [[$0, 11, $0, 13]]) }
+    let map = CounterMap(records) { _ in code }
+    let suspects = (0..<5).flatMap { counter in
+      let result = failing("A/a", [counter], isSimulated: true)
+      return FaultLocator([result], isWholeSuite: true, map: map) { _ in .lesson }.suspects(of: result).functions
     }
+    let getters = folder.isEmpty ? ["persistent", "base", "savedEntries"] : []
+    #expect(suspects.map(\.name) == getters + ["configuration", "receive"])
   }
 }

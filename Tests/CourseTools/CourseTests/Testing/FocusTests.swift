@@ -14,16 +14,11 @@ struct FocusTests {
       section: "§5.2", holes: holes, headline: "", report: "")
   }
 
-  /// What a test says that sees nothing wrong, but meets a hole.
-  private let unjudged = Failure(
-    property: "Not judged yet", section: "", holes: ["1.1"], headline: "Not judged yet: this test also needs hole 1.1.",
-    report: "")
-
   private func result(_ test: String, _ failures: Failure..., death: Termination? = nil, seed: UInt64 = 1) -> TestResult
   {
     TestResult(
       test: test, title: "", points: 1, section: "", failures: failures, lastRun: Run(servers: 3, seed: seed),
-      death: death)
+      sizes: failures.contains { $0.run == nil } ? [] : [3], death: death)
   }
 
   private func focus(_ results: TestResult...) -> String? {
@@ -59,20 +54,17 @@ struct FocusTests {
     #expect(focus(symptoms, long, result("C/short", failed("Election Safety", after: 9))) == "C/short")
   }
 
-  @Test("a hang with a trace ranks above one without")
-  func prefersTraces() {
-    let hang = Termination(kind: .endless, words: "")
-    var direct = result("A/direct", death: hang)
-    direct.lastRun = nil
-    #expect(focus(direct, result("B/run", death: hang)) == "B/run")
+  @Test("the first failed component test is shown, even if a later test is unsafe")
+  func followsHoles() {
+    var unsafe = failure(0)
+    unsafe.category = .safety
+    #expect(focus(result("Electors/b", unsafe), result("Rules/a", failure(0))) == "Rules/a")
   }
 
-  @Test("a crash in a direct call ranks above the next hole, if all earlier tests pass")
-  func showsTraps() {
-    var trap = result("Rules/trap", death: Termination(kind: .trapped, words: ""))
-    trap.lastRun = nil
-    #expect(focus(trap, result("Votes/open", failure(0, holes: ["1.9"]))) == "Rules/trap")
-    #expect(focus(result("Quorums/open", failure(0, holes: ["1.1"])), trap) == "Quorums/open")
+  @Test("a crash or a hang is shown, even if an earlier test is open", arguments: [Termination.Kind.trapped, .endless])
+  func showsTraps(kind: Termination.Kind) {
+    let trap = result("Rules/trap", death: Termination(kind: kind, words: ""))
+    #expect(focus(result("Quorums/open", failure(0, holes: ["1.9"])), trap) == "Rules/trap")
   }
 
   @Test("ties go to the earliest test in the lesson")
@@ -105,7 +97,6 @@ struct FocusTests {
     #expect(focus(open, both) == "B/both")
     #expect(both.shownFailure?.holes == [])
     #expect(both.isJudged && !open.isJudged)
-    #expect(focus(open, result("C/dead", death: Termination(kind: .trapped, words: ""))) == "A/open")
   }
 
   @Test("of the tests that reach the first hole, the one that reaches the fewest others is shown")
@@ -113,10 +104,6 @@ struct FocusTests {
     let other = result("A/other", failure(0, holes: ["1.2"]))
     let wide = result("B/wide", failure(0, holes: ["1.1", "1.2"]))
     let narrow = result("C/narrow", failure(5, holes: ["1.1"]))
-    let closer = result("D/closer", failure(3, holes: ["1.1"]))
     #expect(focus(other, wide, narrow) == "C/narrow")
-    #expect(focus(result("A/unjudged", unjudged), narrow) == "C/narrow")
-    #expect(focus(result("A/unjudged", unjudged), other) == "A/unjudged")
-    #expect(focus(other, wide, narrow, closer) == "D/closer")
   }
 }

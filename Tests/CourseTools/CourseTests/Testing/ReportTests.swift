@@ -57,6 +57,8 @@ struct ReportTests {
 
         1 other test reached an open hole and cannot be judged yet.
 
+        Hole 1.8 is done: no test fails so far.
+
         Fill hole 1.9 first (A.swift:3)
 
         open  B/worse: a title
@@ -183,6 +185,15 @@ struct ReportTests {
     #expect(
       PostMortem(result: dead, lesson: 2, source: .ownStack, again: .died(trace: trace)).text.hasSuffix(
         "--seed 7 --mine"))
+  }
+
+  @Test("a crash names the unfilled holes that its run had reached")
+  func blamesHoles() {
+    let dead = result("A/dies", death: Termination(kind: .trapped, words: "trapped"))
+    var postMortem = PostMortem(result: dead, lesson: 1, source: .labs, again: .died(trace: []))
+    #expect(!postMortem.text.contains("unfilled"))
+    postMortem.holes = ["1.3"]
+    #expect(postMortem.text.contains("It had reached unfilled hole 1.3, which may be the cause."))
   }
 
   @Test("a crash that does not recur in the same run is reported as nondeterminism")

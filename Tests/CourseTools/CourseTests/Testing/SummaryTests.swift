@@ -27,10 +27,10 @@ struct SummaryTests {
     failure.diagnosis = diagnosis
     let results = [
       TestResult(test: "Votes/good", title: "", points: 1, section: ""),
-      TestResult(test: "LongRuns/bad", title: "a title", points: 1, section: "", failures: [failure]),
+      TestResult(test: "LongRuns/bad", title: "a title", points: 1, section: "", failures: [failure], sizes: [3]),
     ]
     let places = LikelyPlaces(
-      places: [.init(path: "Labs/A.swift", line: 9, function: "vote", hole: "1.4")], hole: "1.4")
+      places: [.init(path: "Labs/A.swift", lines: 9...20, function: "vote", hole: "1.4")], hole: "1.4")
     return Report(
       grade: Grade(lesson: lesson, source: .labs, results: results), invitation: "", places: places, hasHints: true,
       terminal: terminal)
@@ -39,7 +39,7 @@ struct SummaryTests {
   @Test("a rare safety failure is shown before a convention that fails in a short script")
   func safetyFirst() {
     let convention = Failure(property: "Votes", section: "", category: .convention, headline: "", report: "")
-    let script = TestResult(test: "Votes/short", title: "", points: 1, section: "", failures: [convention])
+    let script = TestResult(test: "Votes/short", title: "", points: 1, section: "", failures: [convention], sizes: [3])
     let grade = Grade(lesson: lesson, source: .labs, results: [script] + report(events: 3).grade.results)
     #expect(grade.focus?.test == "LongRuns/bad")
   }
@@ -92,6 +92,27 @@ struct SummaryTests {
     #expect(visible.lines.reduce(0) { $0 + max(1, ($1.count + columns - 1) / columns) } <= rows)
     guard columns > 20 else { return }
     #expect(text.contains("Election Safety") && text.contains("but there are two") && text.contains("A.swift:9"))
+  }
+
+  @Test("a long message is shortened, so that the total and the next step stay on the screen")
+  func keepsNextStep() {
+    let headline = String(repeating: "word ", count: 500)
+    let failure = Failure(property: "Votes", section: "", headline: headline, report: "")
+    let result = TestResult(test: "Rules/long", title: "", points: 1, section: "", failures: [failure])
+    let report = Report(grade: Grade(lesson: lesson, source: .labs, results: [result]), terminal: Terminal())
+    let text = report.summary(fitting: 22)
+    #expect(text.lines.count == 22 && text.contains("1 failed") && text.hasSuffix("--only Rules/long"))
+  }
+
+  @Test("warnings appear with a failure, starting with those in a suspect")
+  func showsWarnings() {
+    var report = report(events: 90)
+    report.warnings = [(1, "variable 'a' was never mutated"), (2, "other"), (12, "unused")].map {
+      CompilerWarning(path: "Labs/A.swift", line: $0, message: $1)
+    }
+    let lines = "Labs/A.swift:12: warning: unused\nLabs/A.swift:2: warning: other\n"
+    #expect(report.summary(fitting: 22).contains(lines + "… and 1 more warning"))
+    #expect(report.text.contains(lines + "Labs/A.swift:1: "))
   }
 
   @Test("compiler errors give way to the verdict in a small terminal")
