@@ -25,9 +25,8 @@ sed 's/entries += missing/entries += missing[(missing.endIndex + 1)...]/' Source
   >$lab_folder/Log.swift
 sed 's/count < settings.window/count <= settings.window/' Sources/2-LogReplication/Progress.swift \
   >$lab_folder/Progress.swift
-expect 1 'lab hint 2.11$' lab test 2
-cp Sources/2-LogReplication/Replication.swift $lab_folder
 expect 1 'lab hint 2.3$' lab test 2
+shows '^A safety violation .* caps the mark'
 shows '^The run trapped'
 cp Sources/2-LogReplication/Log.swift $lab_folder
 expect 1 'lab hint 2.7$' lab test 2 --problems
@@ -36,6 +35,24 @@ if grep '^Where to look' "$CI_WORK/output.txt"; then fail "a component test has 
 IFS=: read -r file line _ < <(grep 'error: Followers/streams' "$CI_WORK/output.txt")
 expect 0 'try expectNothing' sed -n "${line}p" "$file"
 expect 1 'Every short sequence of calls to Progress' lab test 2 --only Followers/startsOver
+cp Sources/2-LogReplication/Progress.swift $lab_folder
+expect 1 'lab hint 2.11$' lab test 2
+
+step "A mistake is reported although a later hole of its component is open"
+open_hole='s/^import Vocabulary/import Holes; &/; /\/\/ hole 2.10/,/end of hole/c\    hole("2.10")'
+solve Progress.swift "$open_hole"
+expect 1 '^Hole 2.9 is done' lab test 2
+solve Progress.swift "/^    unacknowledged = \[\]/d; $open_hole"
+expect 1 'Every short sequence of calls to Progress' lab test 2 --only Followers
+
+step "A leftover call, a warning and a missing brace are reported with their lines"
+solve Progress.swift 's/^import Vocabulary/import Holes; &/; s|// hole 2.10|hole("2.10")|'
+expect 1 '^Delete the call to .hole. at .*Progress.swift:[0-9]+' lab test 2 --only Followers
+solve Progress.swift 's/nextIndex = request.lastIndex.next/request.lastIndex.next/'
+for _ in rebuilt unchanged; do expect 1 'Progress.swift:[0-9]+: warning: ' lab test 2 --only Followers; done
+solve Progress.swift 's/{ mode = .streaming }/{ mode = .streaming/'
+expect 1 "error: missing '}'" lab test 2
+shows '^[0-9]+ \| +if nextIndex == matchIndex.next'
 
 step "A randomized failure is shrunk, fits one screen, and shows output at its event"
 solve Replication.swift 's/return configuration.hasQuorum(holders)/print("holders", holders); return holders.count >= 2/'

@@ -1,4 +1,5 @@
 import Checkers
+import Holes
 import Vocabulary
 
 /// Tries every short sequence of calls on a component, and compares each result with the reference solution's.
@@ -126,6 +127,8 @@ package struct ExhaustiveCheck<State: Hashable> {
 
   /// Returns the wrong results, shortest sequence first. No sequence continues after a wrong result.
   package func mismatches(with table: ResultTable) throws -> [Mismatch] {
+    // The start states may depend on an open hole.
+    guard !PartialRun.hasReachedHole else { return [] }
     let (results, rows) = try table.contents(for: self)
     var queue = starts.enumerated().map { row, start in
       (visit: Visit(row: row, state: start.state), path: Path(start: start.text, replay: { start.state }))
@@ -140,6 +143,10 @@ package struct ExhaustiveCheck<State: Hashable> {
       path.append(call)
       for calls in noted([path]) {
         let (expected, actual) = (results[cell.result], call.run(&state))
+        if PartialRun.hasReachedHole {
+          Holes.forget()
+          return nil
+        }
         guard actual != expected else { return (state, path) }
         let isUnsafe = call.unsafe.contains { actual.contains($0) && !expected.contains($0) }
         mismatches.append(Mismatch(path: calls, expected: expected, actual: actual, isUnsafe: isUnsafe))

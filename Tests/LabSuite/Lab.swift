@@ -318,35 +318,8 @@ public struct Lab<Server: RaftServer>: Sendable {
     try Server.boot(id, in: configuration, settings: settings, from: disk)
   }
 
-  /// Runs a component test, which needs no simulation.
-  public func inspect(at location: SourceLocation = #_sourceLocation, _ story: () throws -> Void) {
-    CodeOrigin.announce(lesson)
-    CheckSite.recordCallers()
-    let test = Test.current?.shortName ?? "?"
-    let run = Run.direct
-    EventStream.write(.run(run), of: test)
-    // Components cannot be called directly when the code under test runs in another process.
-    guard !TestedCode.isRemote else { return }
-    let history = ExecutionHistory()
-    let setup = SetupCheck()
-    let (violation, printed) = Printout.collect { () -> Violation? in
-      do {
-        try history.followingChecks {
-          try Watchdog.shared.watch(test) { try setup.run { try throwingFailedExpectations(story) } }
-        }
-        return openHole
-      } catch {
-        return Violation(error)
-      }
-    }
-    keep(printed, of: test)
-    guard let violation else { return }
-    let evidence = Evidence(printed: printed, executed: setup.mismatch?.steps ?? history.steps)
-    fail(test, run, violation, [], of: 1, leaving: evidence, at: location)
-  }
-
   /// Reports the output of the code under test, so that it can be shown even if the test passes.
-  private func keep(_ printed: String, of test: String) {
+  func keep(_ printed: String, of test: String) {
     if !printed.isEmpty { EventStream.write(.printed(printed), of: test) }
   }
 
@@ -365,7 +338,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   // MARK: Judging
 
   /// A test that reached an unfilled hole cannot pass, even if it found no violation.
-  private var openHole: Violation? {
+  var openHole: Violation? {
     Holes.reached.isEmpty
       ? nil : Violation(.progress(.unjudged), "Not judged yet: this test also needs \(Holes.reached.holes).")
   }
@@ -375,7 +348,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     return Violation(.progress(.coverage), "Expected \(missing) in at least one run of this test, but none occurred.")
   }
 
-  private func fail(
+  func fail(
     _ test: String, _ run: Run, _ violation: Violation, _ failing: [UInt64], of count: Int,
     leaving evidence: Evidence = Evidence(), at location: SourceLocation
   ) {

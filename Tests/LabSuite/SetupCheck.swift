@@ -38,7 +38,8 @@ final class SetupCheck: Sendable {
       try Self.$current.withValue(self, operation: test)
     } catch {
       guard let cause = mismatch?.violation else { throw error }
-      var violation = Violation(Violation(error).check, "The test's setup went wrong. \(cause.explanation)")
+      var violation = Violation(
+        Violation(error).check, "Your code failed during the test's setup. \(cause.explanation)")
       violation.site = cause.site
       throw violation
     }

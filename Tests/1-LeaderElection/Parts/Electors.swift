@@ -319,6 +319,8 @@ struct Electors {
         elector.election.role == .follower(of: 2), .convention(.roles),
         "Expected S1 to be a follower of S2, but it is \(elector.election.role).")
       try ExhaustiveChecks.elector()
+    } whileOpen: {
+      try ExhaustiveChecks.elector()
     }
   }
 }

@@ -359,6 +359,8 @@ struct Rules {
         election.role == .follower(of: nil), .convention(.termRule),
         "Expected S1 to forget the leader of term 3 when it observed term 4, but it is \(election.role).")
       try ExhaustiveChecks.election()
+    } whileOpen: {
+      try ExhaustiveChecks.election()
     }
   }
 

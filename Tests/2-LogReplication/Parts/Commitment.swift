@@ -103,6 +103,14 @@ struct Commitment {
           no entry from that term. Expected commit index 0, but got \(index).
           """)
       }
+    } whileOpen: {
+      // Without replies, only the leader's own log can test the rule of §5.4.2.
+      let index = commitIndex([1, 1, 2], of: 3, matching: [])
+      try require(
+        index == 0, .convention(.leaderCompleteness),
+        """
+        The leader of term 3 is the only server, and has log terms [1, 1, 2]. Expected commit index 0, but got \(index).
+        """, advice: "Which entries may a leader commit by counting replicas? See Figure 8.")
     }
   }
 

@@ -196,8 +196,8 @@ struct Followers {
         request?.entries.count == 2 && request?.previous == at(2, 5),
         request == nil ? .progress(.replication) : .convention(.replication),
         """
-        The window has a free slot, and three entries are waiting. Expected a request with two entries after 2.5, but \
-        got \(request.map { "\($0)" } ?? "nil").
+        A match should have freed a slot in the window, and three entries are waiting. Expected a request with two \
+        entries after 2.5, but got \(request.map { "\($0)" } ?? "nil").
         """)
       try expectNothing(
         leader.send(longer), .cost, "The leader refilled its window after one acknowledgment")
@@ -349,6 +349,8 @@ struct Followers {
       try expect(leader.send(), carries: [1, 2], after: .origin, "The follower's empty log matched at the origin")
       leader.receive(.matched(through: 2), to: 5)
       try expect(leader, match: 2, next: 3, "The follower acknowledged the resent entries 1 and 2")
+      try ExhaustiveChecks.progress()
+    } whileOpen: {
       try ExhaustiveChecks.progress()
     }
   }

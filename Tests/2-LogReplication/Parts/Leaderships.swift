@@ -187,6 +187,8 @@ struct Leaderships {
         sent.first?.request.commitIndex ?? 0 > 4 ? .safety(.replication) : .convention(.replication),
         "Expected the request to carry the new commit index, 4, but got \(sent.first?.request.commitIndex ?? 0).")
       try ExhaustiveChecks.replication()
+    } whileOpen: {
+      try ExhaustiveChecks.replication()
     }
   }
 

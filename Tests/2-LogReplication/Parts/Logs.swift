@@ -302,6 +302,8 @@ struct Logs {
           "\(story). Expected it to apply indexes \(applied), but it applied \(effects.applied).")
       }
       try ExhaustiveChecks.log()
+    } whileOpen: {
+      try ExhaustiveChecks.log()
     }
   }
 }

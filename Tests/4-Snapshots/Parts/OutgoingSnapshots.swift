@@ -211,6 +211,8 @@ struct OutgoingSnapshots {
         chunk to be retransmitted within a minute (1,200 heartbeats), but it was not.
         """)
       try ExhaustiveChecks.transfer()
+    } whileOpen: {
+      try ExhaustiveChecks.transfer()
     }
   }
 }

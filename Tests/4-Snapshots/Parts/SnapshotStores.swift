@@ -262,6 +262,8 @@ struct SnapshotStores {
         """,
         advice: "Drop a partial snapshot as soon as it can no longer be completed or is no longer needed.")
       try ExhaustiveChecks.store()
+    } whileOpen: {
+      try ExhaustiveChecks.store()
     }
   }
 }

@@ -265,6 +265,8 @@ struct SnapshotTransfers {
         try expect(delay: 10, &leader, "S3 replied \"\(outcome)\" eight heartbeats after a reply from S2")
       }
       try ExhaustiveChecks.transfers()
+    } whileOpen: {
+      try ExhaustiveChecks.transfers()
     }
   }
 

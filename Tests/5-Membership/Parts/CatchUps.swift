@@ -207,6 +207,8 @@ struct CatchUps {
       for _ in 1...60 { ready.heartbeatPassed() }
       try expect(ready.verdict, .ready, "S4 and S5 caught up, and then 60 heartbeats passed")
       try ExhaustiveChecks.catchUp()
+    } whileOpen: {
+      try ExhaustiveChecks.catchUp()
     }
   }
 }

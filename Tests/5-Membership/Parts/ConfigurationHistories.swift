@@ -150,6 +150,8 @@ struct ConfigurationHistories {
           "Expected mayStartElection to be false for S7, which is a learner, but it is true.")
       }
       try ExhaustiveChecks.history()
+    } whileOpen: {
+      try ExhaustiveChecks.history()
     }
   }
 

@@ -321,6 +321,8 @@ struct Leaderships {
         self.leadership(), self.log(old, committed: 3), next: nil,
         "\(old) is committed, and no administrator is waiting")
       try ExhaustiveChecks.leadership()
+    } whileOpen: {
+      try ExhaustiveChecks.leadership()
     }
   }
 

@@ -13,16 +13,18 @@ extension Stickiness {
       try require(
         !stickiness.isActive, .convention(.stickiness),
         "Expected isActive to be false before any message from a leader, but it is true.")
-      var effects = Effects()
-      stickiness.receivedFromLeader(into: &effects)
       let minimum = Duration.milliseconds(170)
-      try require(
-        stickiness.isActive && effects.list == [.arm(.stickiness, minimum...minimum)], .convention(.stickiness),
-        """
-        Expected a message from the leader to make the server sticky and arm the stickiness timer for \(minimum), the \
-        minimum election timeout, but the server is \(stickiness.isActive ? "" : "not ")sticky and the effects are \
-        \(effects.list).
-        """)
+      for message in ["a message", "a second message"] {
+        var effects = Effects()
+        stickiness.receivedFromLeader(into: &effects)
+        try require(
+          stickiness.isActive && effects.list == [.arm(.stickiness, minimum...minimum)], .convention(.stickiness),
+          """
+          Expected \(message) from the leader to leave the server sticky and arm the stickiness timer for \(minimum), \
+          the minimum election timeout, but the server is \(stickiness.isActive ? "" : "not ")sticky and the effects \
+          are \(effects.list).
+          """)
+      }
       stickiness.timerFired()
       try require(
         !stickiness.isActive, .convention(.stickiness),

@@ -100,6 +100,8 @@ extension DeposedLeaders {
         pending == PendingRequests(), .convention(.ownEntry),
         "Expected `PendingRequests` to be empty after `removeAll`, but some state remains.")
       try ExhaustiveChecks.pendingRequests()
+    } whileOpen: {
+      try ExhaustiveChecks.pendingRequests()
     }
   }
 }

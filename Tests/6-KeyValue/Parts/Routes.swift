@@ -162,6 +162,8 @@ struct Routes {
         tried.isSuperset(of: [1, 2, 3, 4, 5, 6]), .convention(.routes),
         "Expected every former member to be tried after the only member, S7, timed out, but only \(tried) were.")
       try ExhaustiveChecks.routes()
+    } whileOpen: {
+      try ExhaustiveChecks.routes()
     }
   }
 }

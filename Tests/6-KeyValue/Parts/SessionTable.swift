@@ -213,6 +213,8 @@ struct SessionTable {
       try expect(sessions, .expired, 1, in: 3, "after `keep` was called for that nonexistent session", .sessions)
       try require(sessions.count == 2, .convention(.sessions), "Expected 2 sessions, but found \(sessions.count).")
       try ExhaustiveChecks.sessions()
+    } whileOpen: {
+      try ExhaustiveChecks.sessions()
     }
   }
 }

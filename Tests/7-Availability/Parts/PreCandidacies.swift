@@ -184,6 +184,8 @@ struct PreCandidacies {
           advice: "Starting a PreVote round must clear `contested`, because the refused candidate may have won since.")
       }
       try ExhaustiveChecks.preCandidacy()
+    } whileOpen: {
+      try ExhaustiveChecks.preCandidacy()
     }
   }
 }

@@ -181,6 +181,8 @@ struct Tenures {
           "Expected changingLearners(to: \(learners)) on \(three) to return \(expected), but got \(found).")
       }
       try ExhaustiveChecks.tenure()
+    } whileOpen: {
+      try ExhaustiveChecks.tenure()
     }
   }
 }

@@ -67,6 +67,8 @@ struct UncommittedSizes {
           advice: "Count the command's own size, but admit any command if all entries are committed.")
       }
       try ExhaustiveChecks.uncommittedSize()
+    } whileOpen: {
+      try ExhaustiveChecks.uncommittedSize()
     }
   }
 }

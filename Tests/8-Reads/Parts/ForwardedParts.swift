@@ -77,6 +77,8 @@ struct ForwardedParts {
         "Expected `removeAll` to return read [3] and leave none, but it returned \(rest) and left \(reads.count)."
       )
       try ExhaustiveChecks.forwardedReads()
+    } whileOpen: {
+      try ExhaustiveChecks.forwardedReads()
     }
   }
 }

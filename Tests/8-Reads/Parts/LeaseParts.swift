@@ -147,6 +147,8 @@ struct LeaseParts {
       lease.receivedReply(to: 20, from: 2)
       try expect(lease, false, "after `revoke()`, even when S2 acknowledges later heartbeats")
       try ExhaustiveChecks.lease()
+    } whileOpen: {
+      try ExhaustiveChecks.lease()
     }
   }
 }

@@ -167,6 +167,8 @@ struct Rounds {
           "Expected S3's reply \(story) not to count toward S1's second round in term 2, but it ended the round.")
       }
       try ExhaustiveChecks.rounds()
+    } whileOpen: {
+      try ExhaustiveChecks.rounds()
     }
   }
 

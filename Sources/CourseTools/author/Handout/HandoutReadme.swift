@@ -63,7 +63,9 @@ struct HandoutReadme {
     }
     let given = selection.solutions
     let solutions = given.isEmpty ? [] : ["The reference solutions for \(given.inWords) are in `Sources/`."]
-    let start = "Start with lesson \(first.number): `swift run lab start \(first.number)`. Finish the labs in order."
+    let start =
+      "Start with lesson \(first.number): `swift run lab start \(first.number)`. Finish the labs in order."
+      + " `swift run lab watch \(first.number)` tests your code whenever you save a file."
     let branches = selection.assigned.filter(\.isOptional).map { lesson in
       let optional = lesson.isOptional(among: selection.lessons) && lesson != first ? " is optional, and" : ""
       return "Lab \(lesson.number)\(optional) builds on \(lesson.prerequisites.inWords)."

@@ -24,7 +24,7 @@ extension TestResult {
   /// A sentence about the test's other cases; nil if there is nothing to report.
   var otherCases: String? {
     guard death == nil, sizes.count > 1, !failingSizes.isEmpty else {
-      let more = failures.count - 1
+      let more = failures.count(where: \.holes.isEmpty) - 1
       return more > 0 ? "\(counted(more, "other case")) of this test also failed." : nil
     }
     let passed = passedSizes.isEmpty ? "" : ", and passes with \(listed(passedSizes))"

@@ -25,7 +25,7 @@ struct EventList {
     rows = diagnosis.events.map { ($0, Self.text(of: $0, timeWidth: width, on: terminal)) }
   }
 
-  /// The marked events, and the last `limit` others.
+  /// The marked events, and the last `limit` others; empty if that leaves none.
   func text(limit: Int) -> String {
     let unmarked = Set(rows.filter { $0.event.role == .other }.suffix(limit).map(\.event.number))
     var (lines, next) = ([heading], 0)
@@ -34,7 +34,7 @@ struct EventList {
       lines.append(text)
       next = event.number + 1
     }
-    return lines.joined(separator: "\n")
+    return lines.count == 1 ? "" : lines.joined(separator: "\n")
   }
 
   /// Returns a placeholder for omitted events, or the event itself if there is only one and it fits on one line.

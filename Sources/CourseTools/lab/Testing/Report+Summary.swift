@@ -58,8 +58,7 @@ extension Report {
       .step("Browser", replay != nil && invitation != nil && focus.death == nil ? RunPage.path : nil, .extras),
       .step(
         "Details",
-        "swift run lab test \(number) --verbose\(only.map { " --only \($0.shellWord)" } ?? "")\(seedOptions)\(source)",
-        .details),
+        "swift run lab test \(number) --verbose\(only.map { " --only \($0.shellWord)" } ?? "")\(seedOptions)\(source)"),
     ]
   }
 }

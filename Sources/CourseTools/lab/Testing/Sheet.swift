@@ -4,7 +4,7 @@ import Console
 struct Sheet {
   /// The optional parts, in the order in which they are given up.
   enum Part: CaseIterable {
-    case logs, meaning, suites, extras, spacing, advice, drawing, harm, details, events, printed
+    case logs, meaning, suites, extras, spacing, advice, drawing, harm, events, printed
   }
 
   enum Element {
@@ -25,7 +25,7 @@ struct Sheet {
     case .logs, .meaning: 8
     case .suites, .extras: 4
     case .spacing: 2
-    case .advice, .drawing, .harm, .details, .events, .printed: 0
+    case .advice, .drawing, .harm, .events, .printed: 0
     }
   }
 
@@ -57,7 +57,7 @@ struct Sheet {
       switch element {
       case .text(let text, let part) where !text.isEmpty && part.map(omitted.contains) != true:
         if part != .spacing { lines.append(text) } else if lines.last?.isEmpty == false { lines.append("") }
-      case .events(let list) where !omitted.contains(.events): lines.append(list(limit))
+      case .events(let list) where !omitted.contains(.events): lines += [list(limit)].filter { !$0.isEmpty }
       case .text, .events: break
       }
     }

@@ -101,7 +101,7 @@ struct SummaryTests {
     let result = TestResult(test: "Rules/long", title: "", points: 1, section: "", failures: [failure])
     let report = Report(grade: Grade(lesson: lesson, source: .labs, results: [result]), terminal: Terminal())
     let text = report.summary(fitting: 22)
-    #expect(text.lines.count == 22 && text.contains("1 failed") && text.hasSuffix("--only Rules/long"))
+    #expect(text.lines.count == 22 && text.contains("1 failed") && text.contains("--only Rules/long"))
   }
 
   @Test("warnings appear with a failure, starting with those in a suspect")

@@ -1,0 +1,61 @@
+import Checkers
+import Holes
+import SuiteProtocol
+import Testing
+
+extension Lab {
+  /// Runs a component test, which needs no simulation.
+  public func inspect(at location: SourceLocation = #_sourceLocation, _ story: () throws -> Void) {
+    inspect(at: location, story) {}
+  }
+
+  /// Runs a component test that needs several holes, and can already find mistakes in the earlier ones.
+  ///
+  /// - Parameter partial: the checks to run if `story` has reached an open hole. They count only if they fail without
+  ///   reaching one. An `ExhaustiveCheck` among them skips the calls that do.
+  package func inspect(
+    at location: SourceLocation = #_sourceLocation, _ story: () throws -> Void, whileOpen partial: () throws -> Void
+  ) {
+    CodeOrigin.announce(lesson)
+    CheckSite.recordCallers()
+    let test = Test.current?.shortName ?? "?"
+    EventStream.write(.run(.direct), of: test)
+    // Components cannot be called directly when the code under test runs in another process.
+    guard !TestedCode.isRemote else { return }
+    let whole = outcome(of: story, in: test)
+    keep(whole.evidence.printed, of: test)
+    guard let violation = whole.violation else { return }
+    let isOpen = !Holes.reached.isEmpty
+    fail(test, .direct, violation, [], of: 1, leaving: whole.evidence, at: location)
+    guard isOpen else { return }
+
+    let part = PartialRun.$isActive.withValue(true) { outcome(of: partial, in: test) }
+    guard let mistake = part.violation, Holes.reached.isEmpty else { return Holes.forget() }
+    fail(test, .direct, mistake, [], of: 1, leaving: part.evidence, at: location)
+  }
+
+  private func outcome(of checks: () throws -> Void, in test: String) -> (violation: Violation?, evidence: Evidence) {
+    let history = ExecutionHistory()
+    let setup = SetupCheck()
+    let (violation, printed) = Printout.collect { () -> Violation? in
+      do {
+        try history.followingChecks {
+          try Watchdog.shared.watch(test) { try setup.run { try throwingFailedExpectations(checks) } }
+        }
+        return openHole
+      } catch {
+        return Violation(error)
+      }
+    }
+    let steps = violation == nil ? [] : setup.mismatch?.steps ?? history.steps
+    return (violation, Evidence(printed: printed, executed: steps))
+  }
+}
+
+/// The run of a component test's `whileOpen` checks.
+enum PartialRun {
+  @TaskLocal static var isActive = false
+
+  /// Whether such a run is under way and has reached an open hole.
+  static var hasReachedHole: Bool { isActive && !Holes.reached.isEmpty }
+}
