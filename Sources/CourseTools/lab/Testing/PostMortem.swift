@@ -47,7 +47,7 @@ struct PostMortem: Equatable {
       let lines = trace.prefix(1) + events.suffix(1 + limit)
       return (["The run stopped during the last of these events:"] + lines).joined(separator: "\n")
     }
-    return opening + place.map { .text($0) } + [
+    return opening + place.map { .text($0.replacing("\n\n", with: "\n")) } + [
       .blank, events.isEmpty ? .text("") : list, .text(output.joined(), .printed),
     ]
   }

@@ -30,7 +30,7 @@ extension Report {
     }
     let shown = warnings.sorted { (rank($0), $0.isAboutLet ? 1 : 0) < (rank($1), $1.isAboutLet ? 1 : 0) }.prefix(limit)
     let rest = warnings.count > limit ? ["… and \(counted(warnings.count - limit, "more warning")); see --verbose"] : []
-    return (shown.map { $0.text.wrapped(to: terminal.reportColumns) } + rest).joined(separator: "\n")
+    return (shown.map(\.text) + rest).joined(separator: "\n")
   }
 
   /// Nil unless a failure shows that the lab's code is wrong.
