@@ -56,9 +56,8 @@ struct FocusTests {
 
   @Test("the first failed component test is shown, even if a later test is unsafe")
   func followsHoles() {
-    var unsafe = failure(0)
-    unsafe.category = .safety
-    #expect(focus(result("Electors/b", unsafe), result("Rules/a", failure(0))) == "Rules/a")
+    let violation = Failure(property: "P", section: "", category: .safety, headline: "", report: "")
+    #expect(focus(result("Electors/b", violation), result("Rules/a", failure(0))) == "Rules/a")
   }
 
   @Test("a crash or a hang is shown, even if an earlier test is open", arguments: [Termination.Kind.trapped, .endless])
