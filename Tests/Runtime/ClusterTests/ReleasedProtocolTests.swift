@@ -1,0 +1,108 @@
+import Foundation
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+/// Servers of different releases share a cluster during an upgrade. Add lines to these fixtures, but never change one.
+@Suite("The released peer protocol", .deadline)
+struct ReleasedProtocolTests {
+  // The fields of a sample have different values, so that exchanging two of them changes its bytes.
+  private static let position = LogPosition(term: 2, index: 258)
+  private static let joint = Configuration(groups: [[1, 2, 3], [3, 64]], learners: [7])
+  private static let read = ReadID(client: 99, number: 6)
+  private static let identity = ClusterIdentity(
+    founders: [1, 2], folders: [1: 5, 64: 6], isEstablished: true, reset: .init(time: 7, survivors: [1, 64]))
+
+  private static let messages: [String: Message] = [
+    "RequestVote": .requestVote(RequestVote(term: 3, last: position)),
+    "RequestVote.reply": .requestVoteReply(.init(term: 3, granted: true)),
+    "RequestVote.inTransfer": .requestVoteInTransfer(RequestVote(term: 3, last: position)),
+    "AppendEntries": .appendEntries(
+      AppendEntries(
+        term: 9, number: 4, previous: position,
+        entries: [Entry(term: 6, .noop), Entry(term: 7, .command([1, 2])), Entry(term: 8, .configuration(joint))],
+        commitIndex: 5)),
+    "AppendEntries.matched": .appendEntriesReply(.init(term: 3, number: 4, outcome: .matched(through: 5))),
+    "AppendEntries.conflict": .appendEntriesReply(
+      .init(term: 3, number: 4, outcome: .conflict(at: position, hint: LogPosition(term: 1, index: 5)))),
+    "AppendEntries.refused": .appendEntriesReply(.init(term: 3, number: 4, outcome: .refused)),
+    "InstallSnapshot": .installSnapshot(
+      InstallSnapshot(
+        term: 3, number: 4, snapshot: SnapshotMetadata(last: position, configuration: joint), offset: 5, data: [6, 7],
+        isLast: true)),
+    "InstallSnapshot.received": .installSnapshotReply(
+      .init(term: 3, number: 4, outcome: .received(last: position, bytes: 5))),
+    "InstallSnapshot.installed": .installSnapshotReply(.init(term: 3, number: 4, outcome: .installed(through: 5))),
+    "InstallSnapshot.refused": .installSnapshotReply(.init(term: 3, number: 4, outcome: .refused)),
+    "PreVote": .preVote(PreVote(term: 3, number: 4, last: position)),
+    "PreVote.reply": .preVoteReply(.init(term: 3, number: 4, granted: true)),
+    "TimeoutNow": .timeoutNow(TimeoutNow(term: 3)),
+    "ConfirmLeadership": .confirmLeadership(ConfirmLeadership(term: 3, round: 4)),
+    "ConfirmLeadership.reply": .confirmLeadershipReply(.init(term: 3, round: 4)),
+    "ReadIndex": .readIndex(ReadIndex(term: 3, read: read)),
+    "ReadIndex.reply": .readIndexReply(.init(term: 3, read: read, index: 5)),
+  ]
+
+  private static let answers: [String: Response.Answer] = [
+    "opened": .opened(5), "done": .done([1, 2]), "resultNotKept": .resultNotKept, "noLeader": .redirected(to: nil),
+    "redirected": .redirected(to: 2), "refused": .refused("no"), "busy": .busy, "expired": .expired,
+  ]
+
+  private static let commands: [AdminCommand] = [
+    .status, .change(.add(4)), .change(.remove(1)), .change(.replace(with: [1, 64])), .change(.setLearners([5])),
+    .transfer(to: nil), .transfer(to: 2),
+  ]
+
+  private static let notices: [String: PeerFrame] = [
+    "LEADER": ClientNotice.leader(2, 3).frame(in: 0),
+    "DIGEST": .order(StateDigest(of: [1], at: 5).words, from: 1),
+    "SERVER": ServerIntroduction(server: 2, service: .typed, takesBatches: false, identity: identity).frame,
+  ]
+
+  private static var frames: [String: PeerFrame] {
+    var frames: [String: PeerFrame] = [
+      "challenge": .challenge([1, 2]), "proof": .proof([3]), "refusal": .refusal("no"), "identity": .identity(identity),
+      "clientGreeting": .clientGreeting(ClientGreeting(cluster: "ü")),
+      "addresses": .addresses([ServerAddress(1, at: "a:1"), ServerAddress(64, at: "[::1]:2")]),
+      "request.open": .request(Request(number: 7, .open), in: 1, from: 99),
+    ]
+    for service in [nil] + ServiceKind.allCases {
+      frames["greeting.\(service?.rawValue ?? "unnamed")"] = .greeting(
+        Greeting(
+          cluster: "ü", sender: 1, receiver: 64, address: "a:1", identity: identity, lesson: 8,
+          logs: [LogEnd(term: 3, last: position)], watermarks: [Watermark(term: 4, index: 9)], service: service))
+    }
+    for (name, consistency) in ["linearizable": ReadConsistency.linearizable, "stale": .stale] {
+      let request = Request(number: 7, .command([1, 2], in: 5), consistency: consistency)
+      frames["request.\(name)"] = .request(request, in: 1, from: 99)
+    }
+    for (name, answer) in answers {
+      frames["response.\(name)"] = .response(Response(to: 7, answer, members: [1, 2], asOf: 4), to: 99)
+    }
+    for result in [AdminResult.done("a"), .failed("b"), .tooEarly("c"), .unknown("d")] {
+      frames["result.\(result.kind.rawValue)"] = .outcome(result, to: 99)
+    }
+    for words in commands.map(\.words) { frames["admin.\(words.joined())"] = .order(words, in: 1, from: 99) }
+    for (name, message) in messages { frames[name] = .message(message, in: 1) }
+    for (name, notice) in notices { frames["notice.\(name)"] = notice }
+    return frames
+  }
+
+  private func fixture(_ name: String) throws -> String {
+    let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/protocol-9")
+    return try String(contentsOf: folder.appending(path: name), encoding: .utf8)
+  }
+
+  @Test("every frame is encoded and decoded as in earlier releases")
+  func bytes() throws {
+    let pinned = try fixture("frames.txt").split(whereSeparator: \.isNewline).map(String.init)
+    for (name, frame) in Self.frames {
+      let line = "\(name) \(frame.bytes.map { String(format: "%02x", $0) }.joined())"
+      #expect(line == pinned.first { $0.hasPrefix("\(name) ") })
+      #expect(try PeerFrame.first(in: frame.bytes[...])?.frame == frame)
+    }
+    #expect(pinned.count == Self.frames.count)
+  }
+}
