@@ -51,7 +51,7 @@ private struct Inventory: ReplicatedStateMachine, Codable {
 
 @Suite("Checking a snapshot", .deadline)
 struct SnapshotCheckTests {
-  @Test("a custom format with a fixed order is canonical")
+  @Test("a custom format is never canonical, because its order may differ in another process")
   func customFormat() throws {
     struct Raw: ReplicatedStateMachine {
       var bytes: [UInt8] = [1, 2, 3]
@@ -60,7 +60,7 @@ struct SnapshotCheckTests {
       func snapshot() -> [UInt8] { bytes }
       func apply(_ command: Int, at position: Int) -> Int { 0 }
     }
-    #expect(try Raw().checkedSnapshot().isCanonical)
+    #expect(try !Raw().checkedSnapshot().isCanonical)
   }
 
   @Test(
@@ -77,6 +77,33 @@ struct SnapshotCheckTests {
         #expect(restored.tags == state.tags)
       }
     }
+  }
+
+  @Test(
+    "a large state is canonical only if the library has sorted its sets",
+    arguments: [Inventory.Format.standard, .unsortedArray, .plainJSON])
+  private func large(format: Inventory.Format) throws {
+    try Inventory.$format.withValue(format) {
+      // The two tags keep their order in half of all copies.
+      for _ in 1...20 {
+        var state = Inventory()
+        state.queue = [String(repeating: "x", count: 20_000)]
+        let isCanonical = try state.checkedSnapshot().isCanonical
+        #expect(isCanonical == (format == .standard))
+      }
+    }
+  }
+
+  @Test("a large state with nested collections and Foundation's types is canonical")
+  func nested() throws {
+    struct Nested: ReplicatedStateMachine, Codable {
+      enum Slot: Codable { case some(Set<Int>?), none }
+      var slots: [Set<String>: [Int: Slot]] = [["a", "b"]: [1: .some([1, 2]), 2: .none], []: [:]]
+      var ids = [UUID(): Date(timeIntervalSince1970: 1), UUID(): nil]
+      var (data, link, range) = (Data(count: 20_000), URL(string: "a:b"), Duration.zero ... .seconds(1))
+      func apply(_ command: Int, at position: Int) -> Int { 0 }
+    }
+    #expect(try Nested().checkedSnapshot().isCanonical)
   }
 
   @Test("a Decimal with trailing zeros is not a loss")

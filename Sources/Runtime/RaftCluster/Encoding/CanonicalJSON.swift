@@ -36,7 +36,7 @@ package enum CanonicalJSON {
     try encode(value, audit: EncodingAudit(isCommand: true))
   }
 
-  private static func encode<Value: Encodable>(_ value: Value, audit: EncodingAudit) throws -> [UInt8] {
+  static func encode<Value: Encodable>(_ value: Value, audit: EncodingAudit) throws -> [UInt8] {
     let bytes = try write(value, in: EncodingContext(audit: audit))
     guard !audit.suspects.isEmpty else { return bytes }
     // A hand-written decoder can preserve a suspect value. In that case, encoding its result finds the value again.

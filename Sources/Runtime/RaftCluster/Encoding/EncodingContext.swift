@@ -47,6 +47,8 @@ final class EncodingAudit {
   /// The parts that are lost unless a hand-written decoder restores them.
   private(set) var suspects: Set<CodingFailure> = []
   fileprivate(set) var nestingError: CodingFailure?
+  /// The number of sets and dictionaries with several elements that were encoded in sorted order.
+  var sortedCollections = 0
   private let isCommand: Bool
 
   init(isCommand: Bool = false) { self.isCommand = isCommand }

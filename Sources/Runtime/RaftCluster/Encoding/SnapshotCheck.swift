@@ -18,8 +18,8 @@ extension ReplicatedStateMachine {
 /// is never encoded. Snapshots may in turn differ in hash order, so only a reproducible difference counts.
 package struct SnapshotCheck<Machine: ReplicatedStateMachine> {
   let bytes: [UInt8]
-  /// Whether the restored state has the same snapshot, in a format that is not known to depend on the process.
-  private var isReproducible = true
+  /// The restored state and the audit of its encoding, if that is the library's JSON and equals the snapshot.
+  private var reproduction: (state: Machine, audit: EncodingAudit)?
 
   /// A set of two elements keeps its order in half of all copies, so it takes many to rule out hash order. That is
   /// affordable only for a small snapshot.
@@ -29,11 +29,13 @@ package struct SnapshotCheck<Machine: ReplicatedStateMachine> {
   package init(_ original: Machine) throws(Undecodable) {
     bytes = try Self.snapshot(of: original)
     let restored = try Self.restore(bytes)
-    let json = (restored as? any Encodable).flatMap { try? CanonicalJSON.encode($0) }
-    guard json != bytes else { return }
+    let audit = EncodingAudit()
+    let json = (restored as? any Encodable).flatMap { try? CanonicalJSON.encode($0, audit: audit) }
+    guard json != bytes else {
+      reproduction = (restored, audit)
+      return
+    }
     let second = try Self.snapshot(of: restored)
-    // The order of the keys in other JSON can be stable in this process, yet differ in another.
-    isReproducible = second == bytes && bytes.first != UInt8(ascii: "{") && bytes.first != UInt8(ascii: "[")
     guard second != bytes, try differsReproducibly(second, from: original, isJSON: json == second) else { return }
     let names = zip(Mirror(reflecting: original).children, Mirror(reflecting: restored).children)
       .filter { $0.label != $1.label || fingerprint(of: $0.value) != fingerprint(of: $1.value) }.compactMap(\.0.label)
@@ -42,9 +44,12 @@ package struct SnapshotCheck<Machine: ReplicatedStateMachine> {
     throw Undecodable("the restored state differs from the original\(place); decode everything that is encoded")
   }
 
+  /// Only the library's JSON can be canonical. Another format may be stable in this process, yet differ in the next.
   fileprivate func isCanonical() throws(Undecodable) -> Bool {
-    guard isReproducible, isSmall else { return isReproducible }
-    return try allRestoredSnapshots { $0 == bytes }
+    guard let (state, audit) = reproduction else { return false }
+    // A hand-written `encode(to:)` can still leak hash order, as with `Array(set)`.
+    if isSmall { return try allRestoredSnapshots { $0 == bytes } }
+    return unorderedCollections(in: state) == audit.sortedCollections
   }
 
   /// Whether the restored state's snapshot differs in a way that neither hash order nor a timestamp explains.
@@ -102,6 +107,20 @@ private func trimmingZeros(_ bytes: [UInt8]) -> [UInt8] {
     result.append(byte)
   }
   return result.dropLast()
+}
+
+/// Counts the sets and dictionaries in a value that have several elements. Returns nil if it contains an object, whose
+/// properties another thread may be using.
+private func unorderedCollections(in value: Any) -> Int? {
+  if isJSONScalar(type(of: value)) || type(of: value) == [UInt8].self { return 0 }
+  if type(of: value) is AnyClass { return nil }
+  let mirror = Mirror(reflecting: value)
+  var count = [.set, .dictionary].contains(mirror.displayStyle) && mirror.children.count > 1 ? 1 : 0
+  for child in mirror.children {
+    guard let nested = unorderedCollections(in: child.value) else { return nil }
+    count += nested
+  }
+  return count
 }
 
 /// Hashes a value by reflection, ignoring the order of sets and dictionaries.

@@ -62,12 +62,14 @@ extension Optional: SpeciallyEncoded where Wrapped: Encodable {
 
 extension Set: SpeciallyEncoded where Element: Encodable {
   fileprivate func encodeCanonically(to encoder: SortingEncoder) throws {
+    if count > 1 { encoder.context.audit.sortedCollections += 1 }
     try sorted(byEncodingOf: \.self, for: encoder).encode(to: encoder)
   }
 }
 
 extension Dictionary: SpeciallyEncoded where Key: Encodable, Value: Encodable {
   fileprivate func encodeCanonically(to encoder: SortingEncoder) throws {
+    if count > 1 { encoder.context.audit.sortedCollections += 1 }
     // The standard library encodes these as an object, and all others as an array of alternating keys and values.
     if let type = Key.self as? any CodingKeyRepresentable.Type {
       guard Key.self == String.self || Key.self == Int.self || keysRoundTrip(as: type) else {
