@@ -7,6 +7,7 @@
 //
 // Start with this file, then read ReplicaChecks.swift.
 
+import Cluster
 @_exported import RaftCluster
 import Reads
 import Simulator
@@ -98,6 +99,9 @@ public struct SimulationReport: Hashable, Sendable {
   fileprivate mutating func add<Machine>(_ list: [[UInt8]], to subject: Subject<Machine>, seed: UInt64) throws(Mistake)
   {
     guard !list.isEmpty else { throw Mistake(.workload, "No valid call was generated, so nothing was tested.") }
+    if let size = list.map(\.count).max(), case let limit = ClusterClient.maxCommandSize, size > limit {
+      throw Mistake(.workload, "A command cannot be sent: it has \(size) bytes, but the limit is \(limit).")
+    }
     try ReplicaChecks(subject).check(list)
     var run = ClusterRun(subject, seed: seed)
     let coverage = try run.check(list)

@@ -52,7 +52,7 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
   private mutating func send<Call: Codable>(
     _ call: Call, as kind: CallBatch.Kind, appendingTo calls: inout [[UInt8]]
   ) throws(Mistake) -> Call {
-    let (received, json) = try transmit(call, isCommand: kind == .commands)
+    let (received, json) = try transmit(call, isCommand: kind == .commands, limit: CallBatch.maxCallSize)
     let bytes = CallBatch(kind, [json]).bytes
     names[bytes] = (kind == .queries ? "the query " : "") + name(of: received)
     calls.append(bytes)
@@ -61,10 +61,11 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
 
   /// Encodes a call or a result, and decodes it as its receiver would.
   private func transmit<Value: Codable>(
-    _ value: Value, isCommand: Bool = false
+    _ value: Value, isCommand: Bool = false, limit: Int = CallBatch.maxResultSize
   ) throws(Mistake) -> (value: Value, json: [UInt8]) {
     do {
       let json = try isCommand ? CanonicalJSON.encodeCommand(value) : CanonicalJSON.encode(value)
+      guard json.count <= limit else { throw Undecodable("it has \(json.count) bytes, but the limit is \(limit)") }
       return (try isCommand ? CanonicalJSON.decodeCommand(json) : CanonicalJSON.decode(json), json)
     } catch {
       throw Mistake(.workload, "\(name(of: value)) cannot be sent: \(CanonicalJSON.explanation(of: error)).")

@@ -15,7 +15,7 @@ package struct CallBatch: Hashable, Sendable {
   package let calls: [[UInt8]]
 
   /// The maximum size of one call or one result, and the size at which a batch is full.
-  static let maxCallSize = 1 << 20, maxResultSize = 1 << 24, fullSize = 1 << 20
+  package static let maxCallSize = 1 << 20, maxResultSize = 1 << 24, fullSize = 1 << 20
 
   package init(_ kind: Kind, _ calls: [[UInt8]]) { (self.kind, self.calls) = (kind, calls) }
 
