@@ -8,6 +8,7 @@ import argparse
 import os
 import random
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
@@ -73,6 +74,19 @@ def failover(cluster: Cluster) -> Samples:
             time.sleep(0.6)  # A restarted server may ignore candidates for one election timeout.
 
 
+def slow_follower(cluster: Cluster) -> Samples:
+    def starve() -> None:
+        for _ in range(100):
+            follower.send_signal(signal.SIGSTOP)
+            time.sleep(0.098)
+            follower.send_signal(signal.SIGCONT)
+            time.sleep(0.002)
+
+    with cluster.running():
+        follower = cluster.servers[cluster.leader() % len(FOUNDERS) + 1]
+        yield "Writes per second with a slow follower", cluster.load(starve, clients=64, size=4096)["rate"]
+
+
 def throughput(cluster: Cluster) -> Samples:
     for size, label in ((100, "100 B"), (4096, "4 KiB"), (65536, "64 KiB")):
         with cluster.running():
@@ -98,7 +112,7 @@ def compare(program: str, runs: int, megabytes: int, folder: str) -> None:
     rows: dict[str, tuple[list[float], list[float]]] = {}
     for run in range(runs):
         print(f"Run {run + 1} of {runs}", file=sys.stderr)
-        for workload in (lambda cluster: recovery(cluster, megabytes), failover, throughput):
+        for workload in (lambda cluster: recovery(cluster, megabytes), failover, slow_follower, throughput):
             for column, cluster in enumerate((RaftLabs(raft, generator), Etcd(etcd, generator))):
                 for name, value in workload(cluster):
                     rows.setdefault(name, ([], []))[column].append(value)
