@@ -81,7 +81,8 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
     try await administer(.change(change), timeout: timeout)
   }
 
-  /// Transfers leadership to a voter or, if nil, to the most up-to-date one. Returns once the new leader is elected.
+  /// Transfers leadership to a voter or, if nil, to the most up-to-date one that has no long backlog of unapplied
+  /// entries. Returns once the new leader is elected.
   ///
   /// - Throws: `RaftError`.
   public func transferLeadership(to target: ServerID? = nil, timeout: Duration = .seconds(10)) async throws(RaftError) {

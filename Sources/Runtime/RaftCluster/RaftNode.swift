@@ -9,7 +9,6 @@
 // Client/BatchChannel.swift.
 
 import Cluster
-import Foundation
 import Vocabulary
 
 /// A running server of a replicated service. Every node accepts all calls, whether or not it is the leader.
@@ -22,13 +21,13 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
   /// When `body` ends, for example because the task is cancelled, the node fails its pending calls, closes its ports
   /// and unlocks its folder before this method returns. If the server fails, `body` is cancelled.
   ///
-  /// - Parameter log: receives the server's log lines. By default, they go to standard error.
+  /// - Parameter log: receives the server's log lines. By default, they go to standard error, each with its time.
   /// - Throws: `ClusterFailure` if the server cannot start or must stop, and any error from `body`.
   public static func run<Value: Sendable>(
     _ configuration: NodeConfiguration, log: (@Sendable (String) -> Void)? = nil,
     isolation: isolated (any Actor)? = #isolation, body: @escaping (RaftNode) async throws -> Value
   ) async throws -> Value {
-    let log = log ?? { try? FileHandle.standardError.write(contentsOf: Data("\($0)\n".utf8)) }
+    let log = log ?? { LogOutput.print($0) }
     let client = try RaftClient<Machine>(of: configuration)
     defer { client.loop.stop() }
     let loop = try await NodeLoop<Machine>.start(configuration, log: log)

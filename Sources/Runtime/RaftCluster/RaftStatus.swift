@@ -44,22 +44,18 @@ public struct RaftStatus: Hashable, Sendable {
 
   /// Parses the `name:value` lines of a server's status.
   init?(_ text: String, of id: ServerID) {
-    func field(_ name: String) -> Substring {
-      text.split(whereSeparator: \.isNewline).first { $0.hasPrefix(name + ":") }?.dropFirst(name.count + 1) ?? ""
-    }
-    func servers(in text: Substring) -> [ServerID] {
-      text.split { !$0.isNumber }.compactMap { Int($0).flatMap(ServerID.init(exactly:)) }
-    }
-    guard let term = Int(field("term")), let last = Int(field("last_index")), let commit = Int(field("commit_index")),
-      let snapshot = Int(field("snapshot_index"))
+    let fields = StatusFields(text)
+    guard let term = Int(fields["term"]), let last = Int(fields["last_index"]),
+      let commit = Int(fields["commit_index"]),
+      let snapshot = Int(fields["snapshot_index"])
     else { return nil }
-    let leader = servers(in: field("leader")).first
+    let leader = fields.servers("leader").min()
     (self.id, leadership) = (id, Leadership(term: term, leader: leader, isLeader: leader == id))
-    voters = ServerSet(servers(in: field("configuration").split(separator: "learners").first ?? ""))
-    learners = ServerSet(servers(in: field("learners")))
+    voters = fields.voting.voters
+    learners = fields.servers("learners")
     (lastIndex, commitIndex, snapshotIndex) = (last, commit, snapshot)
-    snapshotFailure = field("snapshot_failed") == "1" ? String(field("snapshot_failure")) : nil
-    divergentPeers = ServerSet(servers(in: field("divergent_peers")))
+    snapshotFailure = fields["snapshot_failed"] == "1" ? String(fields["snapshot_failure"]) : nil
+    divergentPeers = fields.servers("divergent_peers")
   }
 }
 

@@ -8,10 +8,8 @@ struct Serving {
   private let plan: NodeConfiguration
   /// Whether the process exits when its parent does.
   private let endsWithParent: Bool
-  private let terminal: Terminal
 
-  init(_ words: [String], on terminal: Terminal) throws {
-    self.terminal = terminal
+  init(_ words: [String]) throws {
     let arguments = try Arguments(
       words, of: "cluster serve", flags: ["--end-with-parent", "--join", "--trust-folder"],
       values: [
@@ -72,7 +70,7 @@ struct Serving {
   func serve<Server: ProcessServer>(_ type: Server.Type) throws {
     var plan = plan
     if LessonServers.haveOwnFormat { plan.ownFormat = try OwnFormat() }
-    let node = try Node<Server>(plan) { terminal.note($0) }
+    let node = try Node<Server>(plan) { LogOutput.print($0) }
     while true { try node.turn() }
   }
 }

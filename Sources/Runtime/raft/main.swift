@@ -24,7 +24,7 @@ CommandName.raft.program(help: help).run { words, terminal in
 private func run(_ words: [String], on terminal: Terminal) throws -> Bool {
   let rest = Array(words.dropFirst())
   if words.first == "serve" {
-    try Serving(rest, on: terminal).run()
+    try Serving(rest).run()
   } else if words.first == "verify" {
     try BackupCommands.verify(rest, on: terminal)
   } else if words.first == "restore" {

@@ -80,6 +80,43 @@ struct NetworkTests {
     #expect(isOpen(new))
   }
 
+  @Test("a silent connection is replaced, but not an idle one, nor after a pause of the process itself")
+  func silence() throws {
+    let places = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
+    let first = try TestProcess(1, at: [1: places[0], 2: places[1]], clock)
+    let second = try TestProcess(2, at: [1: places[0], 2: places[1]], clock)
+    try run(first, second) { first.connected == [2] }
+    for step in Array(repeating: 1, count: 20) + [3600, 1] {
+      clock.advance(by: .seconds(step))
+      for process in [first, second, first, second] { process.turn() }
+      try #require(first.connected == [2])
+    }
+    // The kernel still acknowledges what S2 no longer reads, as a stuck proxy would.
+    let start = clock.now()
+    try run(first) { first.connected == [] || clock.now() > start + .seconds(7) }
+    #expect(first.connected == [] && first.network.isSilent(2) && clock.now() > start + .seconds(4))
+    try run(first, second) { first.connected == [2] }
+    #expect(first.received == [] && second.received == [])
+  }
+
+  @Test("a server acknowledges the parts of a slow frame, and a client's probes", arguments: [true, false])
+  func acknowledgments(isClient: Bool) throws {
+    let place = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
+    let process = try TestProcess(1, at: [1: place], clock)
+    let connection = Connection(try #require(Socket.connecting(to: try place.resolved())))
+    let greeting = isClient ? .clientGreeting(ClientGreeting(cluster: "test")) : Self.greeting()
+    for bytes in [greeting.bytes, Notice.alive.frame().bytes, [1], [0]] {
+      clock.advance(by: .seconds(1))
+      connection.send(bytes)
+      try run(process) {
+        connection.flush()
+        connection.receive(limit: 1 << 16)
+        return (try? PeerFrame.take(from: connection)) == Notice.alive.frame()
+      }
+    }
+    #expect(connection.isOpen)
+  }
+
   private static let request = PeerFrame.message(.requestVote(RequestVote(term: 1, last: .origin)))
   private static let reply = PeerFrame.message(.requestVoteReply(RequestVote.Reply(term: 1, granted: true)))
 

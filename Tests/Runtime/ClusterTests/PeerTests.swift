@@ -69,6 +69,17 @@ struct PeerTests {
     #expect(peer.connect(at: peer.nextAttempt) == .begun)
   }
 
+  @Test("a server of an earlier release is neither probed nor dropped for its silence")
+  func earlierRelease() throws {
+    let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
+    let now = MonotonicInstant.now
+    let peer = makePeer(at: listener.port, from: now)
+    let other = try answer(peer, at: listener, now)
+    defer { other.close() }
+    for second in 1...20 { try peer.receive(WatchedSockets(), at: now + .seconds(second), deliver: { _ in }) }
+    #expect(peer.hasAnswered && !peer.hasBacklog)
+  }
+
   @Test("deferred frames are sent at the earliest deadline or with the next urgent frame")
   func waitingFrames() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))

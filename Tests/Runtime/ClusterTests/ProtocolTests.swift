@@ -57,16 +57,6 @@ struct ProtocolTests {
     #expect(decoded > 0, "no random payload was valid, so the decoder may never have run")
   }
 
-  @Test("the frame encoding matches the current protocol version")
-  func version() {
-    // Other bytes are another version: then `Greeting.currentVersion` has to change, too.
-    var checksum = Checksum()
-    for frame in Self.frames { checksum.add(frame.bytes[...]) }
-    #expect(checksum.value == 729_010_764)
-    // Every version reads this much of a first frame.
-    for frame in [Self.frames[0], .challenge([])] { #expect(frame.encoded.starts(with: [0, 9, 0, 0, 0, 0, 0, 0, 0])) }
-  }
-
   @Test(
     "a peer with another protocol version is rejected regardless of the rest of its frame",
     arguments: [0, 6] as [UInt8])

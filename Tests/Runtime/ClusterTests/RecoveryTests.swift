@@ -20,7 +20,7 @@ struct RecoveryTests {
     return Connection(try #require(Socket.connecting(to: address)))
   }
 
-  @Test("a follower on a slow link catches up from one snapshot, while writes wait and reads do not")
+  @Test("a follower on a slow link catches up from one snapshot, and no write waits for it")
   func catchUp() throws {
     let cluster = try TestCluster(of: 3, clock: TestClock(), tick: .milliseconds(10)) {
       $0.settings.snapshots.maxLogSize = 0
@@ -32,26 +32,16 @@ struct RecoveryTests {
     let leader = try #require(cluster.nodes[id]).servers[0]
     let (term, base) = (leader.server.status.term, leader.server.base)
     try cluster.start(3)
-    try cluster.awaitNote("is limiting writes until S3")
+    try cluster.awaitNote("is retaining entries for S3")
     #expect(try cluster.ask(id, "RAFT SNAPSHOT").hasPrefix("-TRYAGAIN"))
 
-    let writer = try cluster.connect(to: id == 1 ? 2 : 1)
-    leader.catchUp.allowance = -1 << 40
-    writer.send("SET a 1")
-    try cluster.run(until: { writer.receive() > 0 || !leader.heldWrites.isEmpty }, "a held write")
-    #expect(try cluster.ask(id, "DBSIZE") == ":36")
-    leader.catchUp.allowance = 0
-    var written = 0
-    try cluster.run(
-      until: {
-        if writer.receive() > 0 {
-          written += 1
-          try #require(writer.takeReply() == "+OK" && written < 36)
-          writer.send(.array("SET", "a", Self.value))
-        }
-        return !leader.catchUp.isThrottling
-      }, "S3 to catch up")
-    #expect(cluster.nodes[3]?.server.base == base && leader.server.status.term == term && written > 1)
+    // At this rate, the transfer all but stops. Writes must not wait for it.
+    #expect(try cluster.order(id, "SET snapshot_rate 65536") == "OK")
+    try write(37, to: cluster)
+    #expect(leader.retention.awaited == [3] && cluster.nodes[3]?.server.base == .origin)
+    #expect(try cluster.order(id, "SET snapshot_rate 1000000000") == "OK")
+    try cluster.awaitNote("stopped retaining entries for S3: it has caught up")
+    #expect(cluster.nodes[3]?.server.base == base && leader.server.status.term == term)
     try cluster.run(until: { leader.server.base > base }, "the postponed compaction")
     #expect(try cluster.ask(leader: 3, "DBSIZE") == ":37")
   }
@@ -105,26 +95,25 @@ struct RecoveryTests {
     let cluster = try TestCluster.onTestClock(of: 3)
     let connection = try connectToServerPort(of: cluster)
     connection.send(PeerFrame.clientGreeting(ClientGreeting(cluster: "test")).bytes)
-    var notice: ClientNotice?
+    var notice: Notice?
     try cluster.run(
       until: {
         connection.flush()
         connection.receive(limit: 1 << 20)
-        notice = try PeerFrame.take(from: connection).flatMap { ClientNotice($0, in: 0) }
-        return notice != nil
+        notice = try PeerFrame.take(from: connection).flatMap { Notice($0) }
+        return if case .leader? = notice { true } else { false }
       }, "a notice")
     #expect(notice == .leader(try #require(cluster.leader), try #require(cluster.nodes[1]).server.status.term))
   }
 
-  @Test("a caller resends once per new term, and waits while its request is held")
+  @Test("a caller resends once per new term")
   func caller() throws {
     let caller = StoreCaller(1, of: 0, at: [1, 2, 3], ServiceSettings())
     caller.call([1])
-    let (first, start) = (try #require(caller.takeRequest()), MonotonicInstant.now)
-    for notice in [ClientNotice.leader(3, 5), .leader(3, 5), .leader(2, 4), .held] { caller.receive(notice) }
+    let first = try #require(caller.takeRequest())
+    for notice in [Notice.leader(3, 5), .leader(3, 5), .leader(2, 4), .busy] { caller.receive(notice) }
     let second = try #require(caller.takeRequest())
     #expect(second.request == first.request && second.to == 3 && !caller.hasRequest)
-    #expect(try #require(caller.retry) >= start + ClientNotice.holdTime)
   }
 
   @Test("a follower waits for a slow frame from its leader, but not forever")

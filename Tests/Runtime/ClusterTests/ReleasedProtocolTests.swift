@@ -55,10 +55,9 @@ struct ReleasedProtocolTests {
     .transfer(to: nil), .transfer(to: 2),
   ]
 
-  private static let notices: [String: PeerFrame] = [
-    "LEADER": ClientNotice.leader(2, 3).frame(in: 0),
-    "DIGEST": .order(StateDigest(of: [1], at: 5).words, from: 1),
-    "SERVER": ServerIntroduction(server: 2, service: .typed, takesBatches: false, identity: identity).frame,
+  private static let notices: [String: Notice] = [
+    "LEADER": .leader(2, 3), "DIGEST": .digest(StateDigest(of: [1], at: 5)), "BUSY": .busy, "ALIVE": .alive,
+    "SERVER": .server(ServerIntroduction(server: 2, service: .typed, takesBatches: false, identity: identity)),
   ]
 
   private static var frames: [String: PeerFrame] {
@@ -86,7 +85,7 @@ struct ReleasedProtocolTests {
     }
     for words in commands.map(\.words) { frames["admin.\(words.joined())"] = .order(words, in: 1, from: 99) }
     for (name, message) in messages { frames[name] = .message(message, in: 1) }
-    for (name, notice) in notices { frames["notice.\(name)"] = notice }
+    for (name, notice) in notices { frames["notice.\(name)"] = notice.frame() }
     return frames
   }
 
@@ -104,5 +103,48 @@ struct ReleasedProtocolTests {
       #expect(try PeerFrame.first(in: frame.bytes[...])?.frame == frame)
     }
     #expect(pinned.count == Self.frames.count)
+  }
+
+  @Test("every notice is read, and none is an admin command")
+  func notices() {
+    for (keyword, notice) in Self.notices {
+      #expect(Notice(notice.frame())?.frame() == notice.frame() && AdminCommand([keyword]) == nil)
+    }
+  }
+
+  @Test("a server ignores unknown, retired and malformed notices", .blocking)
+  func unknownNotices() throws {
+    let cluster = try TestCluster.onTestClock(of: 2)
+    #expect(try cluster.ask(leader: 1, "INCR n") == ":1")
+    for words in [
+      [], ["FUTURE", "1"], ["HELD"], ["DIGEST", "x", "-1"], ["LEADER", "0", "1"], ["SERVER"], ["BUSY", ""],
+    ] {
+      #expect(Notice(.order(words, from: 1)) == nil)
+      cluster.nodes[1]?.network.send(.order(words, from: 1), to: 2)
+    }
+    cluster.nodes[1]?.network.send(Notice.busy.frame(in: 99), to: 2)
+    #expect(try cluster.ask(1, "INCR n") == ":2" && cluster.nodes[2]?.network.refusals == 0)
+  }
+
+  @Test("a released server's status is read, and this release words its own in the same way", .blocking)
+  func status() throws {
+    let released = try fixture("status.txt")
+    let (view, end) = (try #require(ClusterView(status: released)), LogPosition(term: 2, index: 9))
+    let expected = PeerReport(
+      term: 2, last: end, committed: end, configuration: Configuration(voters: [1, 2, 3]), configurationIndex: 5,
+      activeLeader: 3)
+    #expect(view.report == expected && view.leader == 3 && view.learners == [4])
+
+    let cluster = try TestCluster.onTestClock(of: 3)
+    try cluster.join(4)
+    _ = try cluster.order(1, "LEARNERS 4")
+    _ = try cluster.ask(leader: 3, "INCR n")
+    try cluster.awaitReplication()
+    func lines(of text: String) -> Set<Substring> {
+      Set(text.replacing(/(?m):\d+$/, with: ":0").split(whereSeparator: \.isNewline))
+    }
+    let missing = lines(of: released).subtracting(lines(of: try #require(cluster.nodes[2]).status.text))
+    #expect(missing.map { $0.prefix { $0 != ":" } }.sorted() == ["cluster", "identity"])
+    #expect("\(Self.joint)" == "{S1, S2, S3} and {S3, S64}, learners {S7}")
   }
 }

@@ -10,18 +10,12 @@ struct ClusterView {
 
   /// Parses the reply to `RAFT STATUS`. Returns nil if the server knows no leader.
   init?(status text: String) {
-    func field(_ name: String) -> Substring {
-      text.split(whereSeparator: \.isNewline).first { $0.hasPrefix(name + ":") } ?? ""
-    }
-    func servers(_ name: String) -> [ServerID] {
-      field(name).split { !$0.isNumber }.compactMap { Int($0).flatMap(ServerID.init(exactly:)) }
-    }
-    guard let report = PeerReport(status: text), let leader = servers("leader").first else { return nil }
-    (self.leader, self.report, learners) = (leader, report, ServerSet(servers("learners")))
-    let lesson = Int(field("lesson").drop { !$0.isNumber })
+    let fields = StatusFields(text)
+    guard let report = PeerReport(status: text), let leader = fields.servers("leader").min() else { return nil }
+    (self.leader, self.report, learners) = (leader, report, fields.servers("learners"))
     supportsTransfers =
-      lesson.map(ServerFeature.learners.isSupported)
-      ?? ["stickiness", "quorum check"].contains { field("timers").contains($0) }
+      Int(fields["lesson"]).map(ServerFeature.learners.isSupported)
+      ?? ["stickiness", "quorum check"].contains { fields["timers"].contains($0) }
   }
 
   private var voters: ServerSet { report.configuration.voters }

@@ -91,13 +91,26 @@ extension Node {
     if let target, candidates.contains(target), !network.connected.contains(target) {
       return report(.tooEarly("\(target) is not connected to the leader"), to: client)
     }
-    let (answer, effects) = servers[group].server.transferLeadership(to: target)
-    servers[group].effects.add(effects)
-    switch answer {
+    let busy = servers[group].backlog.busyServers(at: plan.now())
+    let unfit = busy.intersection(candidates)
+    let successor = target ?? (unfit.isEmpty ? nil : readySuccessor(of: servers[group], at: plan.now())?.id)
+    // A leader that is busy itself loses nothing, and must be able to hand over before a restart.
+    if successor.map(unfit.contains) ?? !unfit.isEmpty, !busy.contains(plan.id) {
+      return report(.tooEarly("\(successor.map { [$0] } ?? unfit) must first apply a backlog of entries"), to: client)
+    }
+    switch transferLeadership(of: servers[group], to: successor) {
     case .accepted: servers[group].waiting.transfer = client
     case .refused(let reason):
       report(reason.isTemporary(candidates: candidates) ? .tooEarly("\(reason)") : .failed("\(reason)"), to: client)
     }
+  }
+
+  @discardableResult
+  func transferLeadership(of hosted: HostedServer<Server>, to target: ServerID?) -> TransferAnswer {
+    let (answer, effects) = hosted.server.transferLeadership(to: target)
+    hosted.effects.add(effects)
+    if case .accepted(let id) = answer { log("\(name(of: hosted)) is transferring leadership to \(id)") }
+    return answer
   }
 
   /// Reports the outcome of a membership change.

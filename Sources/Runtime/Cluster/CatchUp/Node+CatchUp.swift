@@ -3,43 +3,41 @@ import Vocabulary
 // What the event loop does for a follower that is far behind, or on a slow link.
 
 extension Node {
-  /// Updates a leader's view of its followers, and logs when it starts or stops slowing down writes.
+  /// Updates a leader's view of its followers, and logs when it starts or stops keeping its log for one.
   func monitorFollowers(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
-    let before = hosted.catchUp.throttling
-    hosted.catchUp.update(hosted.server.status, log: hosted.server.persistent, connected: network.connected, at: now)
-    let after = hosted.catchUp.throttling
-    for id in after.subtracting(before) { log("\(name(of: hosted)) is limiting writes until \(id) has caught up") }
-    for id in before.subtracting(after) { log("\(name(of: hosted)) is no longer limiting writes for \(id)") }
-  }
-
-  /// Handles a group's client requests, apart from the writes that must wait for a follower.
-  func admitRequests(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
-    if hosted.catchUp.needsUpdate(at: now) { monitorFollowers(of: hosted, at: now) }
-    hosted.releaseWrites()
-    hosted.handleRequests()
-    guard !hosted.heldWrites.isEmpty else { return }
-    hosted.releaseWrites()
-    for client in hosted.heldWrites.takeClientsToNotify(at: now) { reportHold(to: client, in: hosted.group) }
-  }
-
-  /// Tells a client that its request is waiting, so that it neither resends it nor gives up.
-  func reportHold(to client: ClientID, in group: GroupID) {
-    let (home, frame) = (ClientNames.server(of: client), ClientNotice.held.frame(in: group, for: client))
-    if home != plan.id {
-      network.send(frame, to: home)
-    } else if !network.reply(frame, to: client) {
-      clients.receive(.held, in: group, for: client)
+    guard Server.compactsLog, let status = hosted.durable, status.isLeader else {
+      return hosted.retention = LogRetention(plan.settings.snapshots)
+    }
+    let before = hosted.retention.awaited
+    let endings = hosted.retention.update(status, log: hosted.server.persistent, connected: network.connected, at: now)
+    for id in hosted.retention.awaited.subtracting(before) {
+      log("\(name(of: hosted)) is retaining entries for \(id), which is behind", topic: .catchUp(id))
+    }
+    for (id, ending) in endings {
+      let reason =
+        switch ending {
+        case .caughtUp: "it has caught up"
+        case .disconnected: "it has disconnected"
+        case .stalled: "it is making no progress"
+        case .logTooLong: "the log has reached its limit, so \(id) may need a snapshot"
+        }
+      let line = "\(name(of: hosted)) stopped retaining entries for \(id): \(reason)"
+      log(ending == .caughtUp ? line : "warning: \(line)", topic: .catchUp(id))
     }
   }
 
-  /// Extends an expired election timer while a frame from the leader is arriving, because the heartbeats are behind it.
-  /// The extension is limited, since the frame may be for another group.
+  /// Extends the expired election timer of a follower, for a limited time, in two cases. While a frame from its leader
+  /// is arriving, the heartbeats are behind that frame. While it has a backlog, another server should win the election.
   func extendElectionTimer(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
-    let election = plan.settings.election
-    guard let expiry = hosted.timers[.election], expiry <= now, hosted.electionDelay < Peer.maxSilence,
-      let leader = hosted.durable?.role.followed, let input = network.partialFrames[leader],
-      now - input < election.minimumTimeout / 2
-    else { return }
+    guard let expiry = hosted.timers[.election], expiry <= now, let leader = hosted.durable?.role.followed else {
+      return
+    }
+    let (election, delay) = (plan.settings.election, hosted.electionDelay)
+    let isReceiving = network.partialFrames[leader].map { now - $0 < election.minimumTimeout / 2 } ?? false
+    let isBusy = hosted.backlog.busyServers(at: now).contains(plan.id)
+    guard (isReceiving && delay < Peer.maxSilence) || (isBusy && delay < election.timeout.upperBound * 2) else {
+      return
+    }
     hosted.timers[.election] = now + election.heartbeatInterval
     hosted.electionDelay += election.heartbeatInterval
   }

@@ -108,7 +108,7 @@ public final class ClusterClient {
     servers.watch(&sockets)
     sockets.wait(until: earlier(servers.deadline, deadline) ?? .now + .seconds(1))
     let frames = servers.receive(sockets)
-    for (frame, _) in frames { if let notice = ClientNotice(frame, in: caller.group) { caller.receive(notice) } }
+    for (frame, _) in frames { if let notice = Notice(frame, in: caller.group) { caller.receive(notice) } }
     return frames
   }
 }

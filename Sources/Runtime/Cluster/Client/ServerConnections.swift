@@ -103,7 +103,7 @@ package final class ServerConnections {
         try server.receive(sockets, at: now) { frame in
           guard objection == nil else { return }
           refusals[id] = nil
-          if let introduction = ServerIntroduction(frame) { return objection = meet(introduction, as: id) }
+          if case .server(let introduction)? = Notice(frame) { return objection = meet(introduction, as: id) }
           observe(frame, from: id)
           if undecided[id] == nil { frames.append((frame, id)) }
         }

@@ -5,21 +5,13 @@ import Vocabulary
 package struct StateDigest: Hashable, Sendable {
   let position: Int
   let checksum: UInt32
+}
 
+extension StateDigest {
   package init(of snapshot: [UInt8], at position: Int) {
     var checksum = Checksum()
     checksum.add(snapshot[...])
     (self.position, self.checksum) = (position, checksum.value)
-  }
-
-  /// The words of the frame that sends the digest to a peer. A server that does not know them ignores the frame.
-  var words: [String] { ["DIGEST", "\(position)", "\(checksum)"] }
-
-  init?(_ words: [String]) {
-    guard words.count == 3, words[0] == "DIGEST", let position = Int(words[1]), let checksum = UInt32(words[2]) else {
-      return nil
-    }
-    (self.position, self.checksum) = (position, checksum)
   }
 }
 

@@ -21,6 +21,7 @@ struct ByteQueue {
   }
 
   mutating func removeFirst(_ count: Int) {
+    precondition(count <= self.count, "only queued bytes can be removed")
     start += count
     guard start >= storage.count else { return }
     storage.removeAll(keepingCapacity: storage.capacity <= reserve)

@@ -28,9 +28,8 @@ final class HostedServer<Server: ProcessServer> {
   /// The commit index that the folder recorded before this start. Raft itself does not persist it.
   private let savedCommitIndex: Index
   var snapshots = SnapshotState<Server>()
-  /// The followers that the server, as leader, waits for, and the clients' writes that are delayed for their sake.
-  var catchUp: CatchUpMonitor
-  var heldWrites = HeldWrites()
+  var retention: LogRetention
+  var backlog: ApplyBacklog
   var storeLimit = StoreLimit()
   /// How long the election timer has been extended since the server last armed it.
   var electionDelay = Duration.zero
@@ -39,6 +38,8 @@ final class HostedServer<Server: ProcessServer> {
   private var role: Role?
   /// The latest term whose leader has been reported.
   private var reportedTerm: Term?
+  /// The end of the log at that time. For a leader, this is the first entry of its term.
+  private(set) var termStart = Index.zero
   /// The followers that the server, as leader, does not need for a quorum.
   private(set) var spares = SpareFollowers()
 
@@ -53,7 +54,8 @@ final class HostedServer<Server: ProcessServer> {
     self.group = group
     self.server = server
     savedCommitIndex = index
-    catchUp = CatchUpMonitor(settings.snapshots)
+    retention = LogRetention(settings.snapshots)
+    backlog = ApplyBacklog(settings.election)
     snapshots.isAutomatic = Server.compactsLog && settings.snapshots.interval != nil
     self.effects = GroupCommit()
     self.effects.add(effects)
@@ -81,7 +83,7 @@ final class HostedServer<Server: ProcessServer> {
     for (message, sender) in messages where quarantine?.admits(message) ?? true {
       conflict = conflict ?? contradiction(in: message, from: sender)
       guard conflict == nil else { return }
-      catchUp.observe(message, from: sender)
+      retention.observe(message, from: sender)
       if case .installSnapshot(let chunk) = message, !(Server.self is any HasOwnFiles.Type) {
         collect(chunk, from: sender)
       } else {
@@ -117,11 +119,7 @@ final class HostedServer<Server: ProcessServer> {
     var (handled, bytes) = (0, 0)
     repeat {
       let (request, client) = requests[handled]
-      if catchUp.isThrottling, server.isWrite(request) {
-        heldWrites.add(request, from: client)
-      } else {
-        effects.add(storeLimit.deliver(request, from: client, to: &server))
-      }
+      effects.add(storeLimit.deliver(request, from: client, to: &server))
       if case .command(let command, _) = request.call { bytes += command.count }
       handled += 1
     } while handled < requests.count && bytes < Self.maxRequestBytes && .now < end
@@ -135,22 +133,11 @@ final class HostedServer<Server: ProcessServer> {
     }
   }
 
-  /// Handles as many held writes as the followers' progress allows.
-  func releaseWrites() {
-    guard !heldWrites.isEmpty else { return }
-    guard catchUp.isThrottling else { return requests.insert(contentsOf: heldWrites.removeAll(), at: 0) }
-    var bytes = 0
-    while catchUp.allowance > 0, bytes < Self.maxRequestBytes, let (request, client) = heldWrites.popFirst() {
-      effects.add(storeLimit.deliver(request, from: client, to: &server))
-      catchUp.allowance -= request.size
-      bytes += request.size
-    }
-  }
-
   /// Lets the server do its deferred work until the deadline, but at least one step.
   ///
   /// A request for a snapshot ends the work early, so that the snapshot is of exactly the requested state.
   func work(until deadline: MonotonicInstant) {
+    let (start, applied) = (MonotonicInstant.now, server.statusWithoutCopy().commitIndex)
     var needsSnapshot = false
     repeat {
       var step = server.timerFired(.work)
@@ -160,6 +147,8 @@ final class HostedServer<Server: ProcessServer> {
       needsSnapshot = step.contains { if case .takeSnapshot = $0 { true } else { false } }
       effects.add(step)
     } while hasWork && !needsSnapshot && .now < deadline
+    let entries = hasWork ? applied.distance(to: server.statusWithoutCopy().commitIndex) : 0
+    backlog.recordWork(entries: entries, in: .now - start, isFinished: !hasWork)
   }
 
   // MARK: Effects
@@ -178,6 +167,7 @@ final class HostedServer<Server: ProcessServer> {
   /// Records that all state is durable, and returns the server's status.
   @discardableResult
   func synced() -> Status {
+    precondition(effects.isEmpty, "a pending effect may be a write")
     let status = server.statusWithoutCopy()
     durable = status
     return status
@@ -195,18 +185,19 @@ final class HostedServer<Server: ProcessServer> {
   }
 
   /// Returns a notice if the server, whose ID is `id`, has learned of a new leader since the last call.
-  func takeNewLeader(as id: ServerID) -> ClientNotice? {
+  func takeNewLeader(as id: ServerID) -> Notice? {
     guard durable?.term != reportedTerm, let status = durable, let leader = status.isLeader ? id : status.role.followed
     else { return nil }
     reportedTerm = status.term
+    termStart = status.last.index
     return .leader(leader, status.term)
   }
 
-  /// Returns the server's status if it has gained or lost leadership since the last call.
-  func takeChangeOfRole() -> Status? {
+  /// Returns the server's status and its former role, if the role has changed since the last call.
+  func takeChangeOfRole() -> (Status, former: Role?)? {
     guard let status = durable, status.role != role else { return nil }
     defer { role = status.role }
-    return status.isLeader || role == .leader ? status : nil
+    return (status, role)
   }
 }
 

@@ -32,7 +32,7 @@ import Vocabulary
 /// syncs.
 public final class Node<Server: ProcessServer> {
   let plan: NodeConfiguration
-  let log: (String) -> Void
+  let log: EventLog
   /// The servers, indexed by group.
   var servers: [HostedServer<Server>] = []
   var disk: FileDisk
@@ -48,19 +48,25 @@ public final class Node<Server: ProcessServer> {
   var quarantineAwaits: ServerSet?
   /// The members whose missing address has been logged.
   private var unreachable: ServerSet = []
+  /// The peers that were last logged as connected.
+  var loggedPeers: ServerSet = []
+  private var nextMonitoring: MonotonicInstant?
   private var chance = FastRandom()
   var snapshotPace: SnapshotPace
   /// The serial queue that takes and installs snapshots.
   let snapshotQueue = DispatchQueue(label: "snapshots")
 
-  /// The polling interval for finished snapshots and held writes.
-  private static var pollInterval: Duration { CatchUpMonitor.interval }
+  /// The polling interval for finished snapshots.
+  private static var pollInterval: Duration { .milliseconds(5) }
 
   /// The maximum time spent serving clients before the process checks its timers and peers again.
   private static var maxRoundDuration: Duration { .milliseconds(10) }
 
+  private static var slowSyncDuration: Duration { .milliseconds(250) }
+
   /// Locks and validates the data folder, starts the servers, and opens the ports. No data is written until all of
-  /// these steps have succeeded. `log` is called with each log line.
+  /// these steps have succeeded. `log` is called with each log line. The process ignores SIGPIPE from now on, unless
+  /// it has a handler, so that a closed log pipe does not kill it.
   ///
   /// - Throws: `ClusterFailure` if the folder or a port cannot be used, or if `Server` does not save its state.
   public init(_ plan: NodeConfiguration, log: @escaping (String) -> Void) throws(ClusterFailure) {
@@ -69,7 +75,8 @@ public final class Node<Server: ProcessServer> {
     }
     let plan = plan.running(Server.self)
     self.plan = plan
-    self.log = log
+    LogOutput.ignoreClosedPipesOnce
+    self.log = EventLog(now: plan.now, write: log)
     running = try RunningSettings(plan)
     snapshotPace = SnapshotPace(heartbeatInterval: plan.settings.election.heartbeatInterval)
     var folder: DataFolder
@@ -102,11 +109,6 @@ public final class Node<Server: ProcessServer> {
   /// Waits for the snapshot thread, which must stop using the folder before another process can lock it.
   deinit { snapshotQueue.sync {} }
 
-  /// A server's name in log lines, including its group if there are several.
-  func name(of hosted: HostedServer<Server>) -> String {
-    plan.groups > 1 ? "\(plan.id) of group \(hosted.group)" : "\(plan.id)"
-  }
-
   // MARK: One round
 
   /// Runs one round of the event loop, waiting at most `limit` for an event.
@@ -124,9 +126,16 @@ public final class Node<Server: ProcessServer> {
       clients.haveWork || statusServer?.hasWork == true
       || servers.contains { $0.hasWork || !$0.requests.isEmpty || !$0.effects.isEmpty }
     sockets.wait(atMost: hasWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit))
-    // This can replace a server with its copy, so it must happen before new events are queued.
+    do { try handleEvents() } catch {
+      log("\(plan.id) is stopping")
+      throw error
+    }
+  }
+
+  private func handleEvents() throws(ClusterFailure) {
     for hosted in servers { try advanceSnapshot(of: hosted) }
     try receiveFromServers()
+    logConnections()
     clients.receive(sockets, naming: &names, atMost: running.maxClients)
     // Read the clock after the sockets, so that a timer that expired before a message arrived is handled first.
     let arrival = plan.now()
@@ -135,8 +144,21 @@ public final class Node<Server: ProcessServer> {
       hosted.fireTimers(at: arrival)
     }
     clients.fireTimers(at: arrival)
+    monitor(at: arrival)
     try drain()
     statusServer?.receive(sockets, describing: status)
+  }
+
+  /// Runs the periodic checks, at most once per heartbeat interval.
+  private func monitor(at now: MonotonicInstant) {
+    guard nextMonitoring ?? now <= now else { return }
+    nextMonitoring = now + plan.settings.election.heartbeatInterval
+    for hosted in servers {
+      monitorFollowers(of: hosted, at: now)
+      monitorBacklog(of: hosted, at: now)
+      logSlowSnapshot(of: hosted, at: now)
+    }
+    log.flush()
   }
 
   private func receiveFromServers() throws(ClusterFailure) {
@@ -182,9 +204,13 @@ public final class Node<Server: ProcessServer> {
     }
   }
 
-  /// Runs a disk operation and turns a failure into a fatal error for the process.
+  /// Runs a disk operation, logs it if it is slow, and turns a failure into a fatal error for the process.
   func stoppingAtFailure(_ action: () throws(DiskFailure) -> Void) throws(ClusterFailure) {
+    let start = MonotonicInstant.now
     do throws(DiskFailure) { try action() } catch { throw ClusterFailure("stopping after a disk error: \(error)") }
+    let time = MonotonicInstant.now - start
+    guard time >= Self.slowSyncDuration else { return }
+    log("\(plan.id) took \(Int(time / .milliseconds(1))) ms to write and sync its disk", topic: .disk)
   }
 
   /// The status of each group in a range.
@@ -200,7 +226,7 @@ public final class Node<Server: ProcessServer> {
   private var deadline: MonotonicInstant? {
     let timers = servers.reduce(nil) { earlier(earlier($0, $1.timers.values.min()), $1.survey?.nextPoll) }
     let chunk = snapshotPace.deadline(bytesPerSecond: running.snapshotRate)
-    let isPolling = servers.contains { $0.snapshots.job != nil || !$0.heldWrites.isEmpty }
+    let isPolling = servers.contains { $0.snapshots.job != nil }
     let poll = isPolling ? plan.now() + Self.pollInterval : nil
     return [network.deadline, clients.deadline, registry.deadline, chunk, poll].reduce(timers, earlier)
   }
@@ -215,9 +241,12 @@ public final class Node<Server: ProcessServer> {
       if has(group) { servers[group].requests.append((request, from: client)) }
     case .response(let response, let client): clients.receive(response, from: sender, to: client)
     case .order(let words, let group, let client):
-      if has(group), let order = AdminCommand(words) { execute(order, in: group, from: client) }
-      if has(group), let digest = StateDigest(words) { receive(digest, for: servers[group], from: sender) }
-      if has(group), ClientNotice(frame, in: group) == .held { reportHold(to: client, in: group) }
+      guard has(group) else { return }
+      switch Notice(frame, in: group) {
+      case .digest(let digest)?: receive(digest, for: servers[group], from: sender)
+      case .busy?: servers[group].backlog.markBusy(sender, at: plan.now())
+      default: if let command = AdminCommand(words) { execute(command, in: group, from: client) }
+      }
     case .outcome(let outcome, let client):
       if !receiveReport(outcome, from: sender, to: client) { deliver(outcome, to: client) }
     case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity: break
@@ -242,8 +271,7 @@ public final class Node<Server: ProcessServer> {
       takeFromClients()
       if network.isCheckingRestore { for hosted in servers { hosted.requests = [] } }
       try saveRecord()
-      let now = plan.now()
-      for hosted in servers { admitRequests(of: hosted, at: now) }
+      for hosted in servers { hosted.handleRequests() }
       if .now >= end { fireHeartbeats() }
       try performEffects()
     } while (clients.haveWork && .now < end) || servers.contains { !$0.effects.isEmpty }
@@ -258,10 +286,7 @@ public final class Node<Server: ProcessServer> {
     network.flush()
     clients.serve()
     try saveRecord()
-    for hosted in servers {
-      guard let status = hosted.takeChangeOfRole() else { continue }
-      log("\(name(of: hosted)) is \(status.role) in term \(status.term)")
-    }
+    for hosted in servers { logRole(of: hosted) }
   }
 
   /// Gives the servers a limited time to apply entries and answer queries.

@@ -78,12 +78,15 @@ public struct NodeConfiguration: Sendable {
 
   /// The default settings. They are chosen for real disks and networks, where a sync occasionally takes 100 ms and a
   /// busy log grows by 10 MB per second. On a slow link, the host sends smaller chunks of a snapshot than these allow.
+  /// A follower receives at most one window per round of the leader's event loop, so to catch up it needs a window that
+  /// is several times what clients can write in a round.
   ///
   /// A client gives up after `attempts` timeouts, which takes a few seconds (`StoreCaller`). The result size limit lets
   /// a session store the results of a batch from many clients, unless the batch mixes writes with large reads.
   public static let settings = Settings(
     election: ElectionSettings(
       timeout: .milliseconds(500) ... .milliseconds(1000), heartbeatInterval: .milliseconds(100)),
+    replication: ReplicationSettings(window: 16),
     snapshots: SnapshotSettings(interval: 1 << 26, chunkSize: 1 << 21),
     service: ServiceSettings(
       sessions: SessionLimits(resultSize: 1 << 18), retry: .milliseconds(100) ... .milliseconds(200),

@@ -13,6 +13,14 @@ final class NodeNetwork {
     var handshake: Handshake
     /// The process at the other end, once it has been admitted.
     var sender: Sender?
+    private(set) var nextAcknowledgment: MonotonicInstant?
+
+    /// Tells an admitted sender that its bytes are arriving (see `Peer`).
+    mutating func acknowledgeInput(at now: MonotonicInstant) {
+      guard sender != nil, nextAcknowledgment ?? now <= now else { return }
+      nextAcknowledgment = now + Peer.minProbeInterval / 2
+      Notice.alive.frame().send(on: connection)
+    }
 
     var maxFrameLength: Int {
       switch sender {
@@ -80,13 +88,19 @@ final class NodeNetwork {
     peers[id] = Peer(id, at: address, password: plan.password, from: plan.now()) { [registry] in
       .greeting(registry.greeting(for: id))
     }
+    peers[id]?.probeInterval = max(Peer.minProbeInterval, plan.settings.election.timeout.upperBound)
   }
 
   /// Whether the address of a server is known.
   func knows(_ id: ServerID) -> Bool { known.contains(id) }
 
   /// The connected peers.
-  var connected: ServerSet { ServerSet(peers.filter { $0.value.hasAnswered }.keys.sorted()) }
+  var connected: ServerSet {
+    ServerSet(peers.lazy.filter { $0.value.hasAnswered }.map { $0.key }).subtracting(registry.expelled)
+  }
+
+  /// Whether the connection to a peer was closed because it carried no replies.
+  func isSilent(_ id: ServerID) -> Bool { peers[id]?.isSilent == true }
 
   /// Whether a freshly restored server has yet to try a server in its list, which may belong to another cluster. Until
   /// then it drops requests, and the clients retry.
@@ -143,7 +157,7 @@ final class NodeNetwork {
   private func introduceSelf(to client: Connection) {
     let identity = registry.record.identity
     let own = ServerIntroduction(server: plan.id, service: plan.service, takesBatches: takesBatches, identity: identity)
-    client.send(own.frame.bytes)
+    client.send(Notice.server(own).frame().bytes)
   }
 
   /// Sends a reply to a client of the server port. Returns false if that client is not connected to this process.
@@ -180,6 +194,7 @@ final class NodeNetwork {
       connection.receive(limit: 2 * arrivals[place].maxFrameLength)
       do throws(Undecodable) {
         try readFrames(at: place, &introduced, &names, deliver)
+        arrivals[place].acknowledgeInput(at: now)
         if case .server(let id)? = arrivals[place].sender, !connection.input.isEmpty { partialFrames[id] = now }
       } catch {
         refuse("a connection from \(arrivals[place].sender?.name ?? "an unidentified process")", error)
@@ -232,7 +247,9 @@ final class NodeNetwork {
       peer.watched?.connection.retainBuffers()
       for frame in [.identity(registry.record.identity), introduction] { peer.send(frame) }
     } else if peer.wasRejected, rejecting.insert(id).inserted {
-      log("\(id) closed the connection from \(plan.id) without replying; it may run another version, so check its log")
+      log(
+        "\(id) closed the connection from \(plan.id) without replying; it may run another version, so check its log "
+          + "(behind a proxy, it may simply be down)")
     }
   }
 
@@ -297,6 +314,7 @@ final class NodeNetwork {
       case (.identity(let identity), .server(let sender)): try registry.update(sender, to: identity)
       case (_, .server(let sender)) where registry.expelled.contains(sender):
         throw Undecodable("\(sender) no longer belongs to this cluster")
+      case (.order, _) where Notice(frame) == .alive: break
       case (.addresses(let servers), .server):
         let taken = Set(registry.record.addresses.values.map(\.description))
         introduced += servers.filter { !knows($0.id) && !taken.contains($0.address) }

@@ -33,10 +33,13 @@ func birthTime(of path: String) -> Int? {
 }
 
 /// The current time in the format of the HTTP `Date` header.
-func httpDate() -> String {
-  var (now, parts, text) = (time(nil), tm(), [CChar](repeating: 0, count: 40))
+func httpDate() -> String { utcTime(systemNanoseconds(), format: "%a, %d %b %Y %H:%M:%S GMT") }
+
+/// Formats nanoseconds since 1970 with `strftime`.
+func utcTime(_ nanoseconds: Int, format: String) -> String {
+  var (now, parts, text) = (time_t(nanoseconds / 1_000_000_000), tm(), [CChar](repeating: 0, count: 40))
   gmtime_r(&now, &parts)
-  let count = strftime(&text, 40, "%a, %d %b %Y %H:%M:%S GMT", &parts)
+  let count = strftime(&text, 40, format, &parts)
   return String(decoding: text.prefix(count).map { UInt8(bitPattern: $0) }, as: UTF8.self)
 }
 

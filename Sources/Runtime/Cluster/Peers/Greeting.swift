@@ -63,8 +63,8 @@ extension ByteReader {
   }
 }
 
-// A new field would need a new protocol version, which would rule out rolling upgrades. The service is instead encoded
-// as the number of zero watermarks after the last group's. Every log reaches those, so earlier releases ignore them.
+// Released servers read the service from the number of zero watermarks after the last group's. This layout is final:
+// send anything new as a `Notice`.
 
 extension Greeting: WireValue {
   package func encode(into bytes: inout [UInt8]) {

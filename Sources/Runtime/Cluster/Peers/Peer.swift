@@ -8,6 +8,9 @@ import Vocabulary
 ///
 /// A network can fail silently, and TCP then backs off its retransmissions. To recover quickly, a connection is closed
 /// when sent data is unacknowledged for a few seconds, and a connection attempt times out after one second.
+///
+/// A stuck proxy still acknowledges data, so the connection also carries a probe, `Notice.alive`, at a fixed interval.
+/// The server sends the same notice while *any* bytes arrive, because on a slow link the probe waits behind large frames.
 final class Peer {
   /// The state of a new connection attempt.
   enum Attempt {
@@ -47,6 +50,11 @@ final class Peer {
   private var latestAttempt: MonotonicInstant
   /// The deadline for sending delayed frames, or nil to send them with the next flush.
   private var departure: MonotonicInstant?
+  var probeInterval = minProbeInterval
+  /// When the next probe is due, or nil until the server has shown that its release answers probes.
+  private var nextProbe: MonotonicInstant?
+  /// The probes since the last input. Counting them instead of the time excludes this process's own pauses.
+  private var unansweredProbes = 0
 
   private static let shortestPause = Duration.milliseconds(20), maxPause = Duration.seconds(1)
   private static let connectTimeout = Duration.seconds(1)
@@ -54,6 +62,7 @@ final class Peer {
   static let greetingTimeout = Duration.seconds(10)
   /// How long sent data may remain unacknowledged.
   static let maxSilence = Duration.seconds(3)
+  static let minProbeInterval = Duration.seconds(1)
   /// The backlog at which delayed frames are sent immediately, because they justify their own packet and sync.
   private static let maxBundleBytes = 1 << 16
   /// The polling interval for a host lookup.
@@ -67,6 +76,9 @@ final class Peer {
     (nextAttempt, latestAttempt) = (now, now)
   }
 
+  /// Whether the server has left too many probes unanswered.
+  var isSilent: Bool { unansweredProbes > 5 }
+
   /// Whether there are unsent bytes.
   var hasBacklog: Bool { (connection?.backlog ?? 0) > 0 }
 
@@ -78,7 +90,8 @@ final class Peer {
   /// The earliest time at which the connection needs attention even without input.
   var deadline: MonotonicInstant? {
     if connection == nil { return nextAttempt }
-    return hasAnswered ? departure : latestAttempt + (isConnected ? Self.greetingTimeout : Self.connectTimeout)
+    if hasAnswered { return earlier(departure, nextProbe) }
+    return latestAttempt + (isConnected ? Self.greetingTimeout : Self.connectTimeout)
   }
 
   /// Starts a connection attempt if one is due. Returns nil if there is nothing to report.
@@ -118,7 +131,9 @@ final class Peer {
   ) throws(Undecodable) {
     if let connection, sockets.isWritable(connection.socket) { advance(at: now) }
     if connection != nil, !hasAnswered, let deadline, deadline <= now { fail(at: now) }
+    defer { probe(at: now) }
     guard let connection, sockets.isReadable(connection.socket) else { return }
+    unansweredProbes = 0
     connection.receive(limit: 2 * PeerFrame.longest)
     defer { if !connection.isOpen { fail(at: now) } }
     do throws(Undecodable) {
@@ -135,7 +150,7 @@ final class Peer {
           connection.send(held)
           (hasAnswered, wasTried, held) = (true, true, [])
         }
-        deliver(frame)
+        if case .alive? = Notice(frame) { nextProbe = nextProbe ?? now + probeInterval } else { deliver(frame) }
       }
       wasRejected = !hasAnswered && !connection.isOpen
     } catch {
@@ -143,6 +158,13 @@ final class Peer {
       wasRejected = false
       throw error
     }
+  }
+
+  private func probe(at now: MonotonicInstant) {
+    guard let due = nextProbe, due <= now else { return }
+    nextProbe = now + probeInterval
+    unansweredProbes += 1
+    if isSilent { fail(at: now) } else { send(Notice.alive.frame()) }
   }
 
   /// Handles a socket that has become writable or broken.
@@ -186,6 +208,7 @@ final class Peer {
     (connection, isAddressSuspect) = (nil, !hasAnswered)
     (isConnected, hasAnswered, departure) = (false, false, nil)
     (wasTried, held) = (true, [])
+    nextProbe = nil
     if now - latestAttempt > Self.maxPause { pause = Self.shortestPause }
     nextAttempt = now + pause
     pause = min(pause * 2, Self.maxPause)

@@ -22,7 +22,7 @@ package enum PeerFrame: Hashable, Sendable {
   case request(Request, in: GroupID = 0, from: ClientID)
   /// A response to a client that is connected to the receiver.
   case response(Response, to: ClientID)
-  /// The arguments of an admin command, from an administrator who is connected to the sender.
+  /// The arguments of an admin command, from an administrator who is connected to the sender, or a `Notice`.
   case order([String], in: GroupID = 0, from: ClientID)
   /// The result of an admin command, for an administrator who is connected to the receiver.
   case outcome(AdminResult, to: ClientID)

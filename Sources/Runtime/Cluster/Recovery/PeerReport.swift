@@ -17,31 +17,19 @@ extension PeerReport {
   /// also available during a rolling upgrade. Release 1179732d gives the position of a committed entry only for its
   /// snapshot.
   init?(status text: String) {
-    let lines = text.split(whereSeparator: \.isNewline).map { $0.split(separator: ":", maxSplits: 1) }
-    let fields = Dictionary(lines.filter { $0.count == 2 }.map { ($0[0], $0[1]) }) { first, _ in first }
-    func number(_ name: Substring) -> UInt64? { fields[name].flatMap { UInt64($0) } }
-    func servers(in text: Substring) -> ServerSet {
-      ServerSet(text.split { !$0.isNumber }.compactMap { Int($0).flatMap(ServerID.init(exactly:)) })
-    }
+    let fields = StatusFields(text)
+    func number(_ name: Substring) -> UInt64? { UInt64(fields[name]) }
     guard let term = number("term"), let lastTerm = number("last_term"), let lastIndex = number("last_index"),
       let committedTerm = number("known_commit_term") ?? number("snapshot_term"),
       let committedIndex = number("known_commit_index") ?? number("snapshot_index"),
-      let configurationIndex = number("configuration_index"),
-      let voters = fields["configuration"]?.prefix(upTo: ", learners")
+      let configurationIndex = number("configuration_index"), !fields["configuration"].isEmpty
     else { return nil }
-    let hasLeader = fields["role"] == "leader" || fields["timers"]?.contains("stickiness") == true
+    let hasLeader = fields["role"] == "leader" || fields["timers"].contains("stickiness")
     self.init(
       term: Term(term), last: LogPosition(term: Term(lastTerm), index: Index(lastIndex)),
       committed: LogPosition(term: Term(committedTerm), index: Index(committedIndex)),
-      configuration: Configuration(groups: voters.split(separator: "}").map(servers)),
-      configurationIndex: Index(configurationIndex),
-      activeLeader: hasLeader ? fields["leader"].flatMap { servers(in: $0).min() } : nil)
-  }
-}
-
-extension Substring {
-  fileprivate func prefix(upTo separator: String) -> Substring {
-    self[..<(firstRange(of: separator)?.lowerBound ?? endIndex)]
+      configuration: fields.voting, configurationIndex: Index(configurationIndex),
+      activeLeader: hasLeader ? fields.servers("leader").min() : nil)
   }
 }
 

@@ -195,9 +195,9 @@ final class RedisClients {
     }
   }
 
-  /// Handles a notice for one of a group's callers, or for all of them.
-  func receive(_ notice: ClientNotice, in group: GroupID, for caller: ClientID? = nil) {
-    for calls in [reads, writes] { calls[group].receive(notice, for: caller) }
+  /// Handles the notice of a group's new leader.
+  func receive(_ notice: Notice, in group: GroupID) {
+    for calls in [reads, writes] { calls[group].receive(notice) }
   }
 
   /// Handles timeouts of calls, admin commands and stalled clients.

@@ -38,6 +38,7 @@ struct ArrivingSnapshot: Sendable {
 
   /// Keeps a chunk if it is the next one.
   mutating func add(_ chunk: InstallSnapshot) {
+    precondition(includes(chunk), "the chunks of two snapshots must not be mixed")
     if chunk.offset == count, !isComplete { chunks.append(chunk) }
   }
 }

@@ -134,7 +134,7 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     }
   }
 
-  /// Releases the copy and the replaced state on the background thread. The server's effects must have been performed.
+  /// Releases the copy and the replaced state on the background thread.
   func end() {
     queue.async {
       LargeStack.run {

@@ -42,8 +42,9 @@ extension HostedServer {
 
   // MARK: Starting
 
-  /// Returns whether work is ready for the background thread. All effects must have been performed.
+  /// Returns whether work is ready for the background thread.
   func updateSnapshotWork(at now: MonotonicInstant) -> Bool {
+    precondition(effects.isEmpty, "the durable status must be current")
     guard let status = durable, snapshots.job == nil else { return false }
     if snapshots.arriving?.isUseful(to: status) == false { discardArrivingSnapshot() }
     let start = snapshots.lastStart ?? server.base.index
@@ -52,11 +53,13 @@ extension HostedServer {
       snapshots.isDue = true
     }
     return snapshots.arriving?.isComplete == true
-      || (snapshots.isDue && snapshots.retry ?? now <= now && !catchUp.postponesCompaction)
+      || (snapshots.isDue && snapshots.retry ?? now <= now && !retention.postponesCompaction)
   }
 
-  /// Starts installing the snapshot that has arrived, or else taking one. All effects must have been performed.
+  /// Starts installing the snapshot that has arrived, or else taking one.
   func beginSnapshot(on disk: FileDisk, by queue: DispatchQueue) {
+    precondition(effects.isEmpty, "the copy must not be ahead of the journal")
+    precondition(snapshots.job == nil, "two jobs would write the same file")
     let arrived = snapshots.arriving?.isComplete == true ? snapshots.arriving.take() : nil
     if arrived == nil { (snapshots.isDue, snapshots.lastStart) = (false, server.status.commitIndex) }
     (snapshots.hasWritten, snapshots.tail) = (false, nil)
@@ -94,8 +97,9 @@ extension HostedServer {
     _ outcome: BackgroundSnapshot<Server>.Outcome, on disk: inout FileDisk
   ) throws(DiskFailure) -> (Compaction, [Effect])? {
     switch outcome {
-    case .compacted(let copy) where !catchUp.postponesCompaction:
-      if try extendJournal(of: copy, on: &disk) || catchUp.awaitsEntries(through: copy.base.index) { return nil }
+    case .compacted(let copy) where !retention.postponesCompaction:
+      if try extendJournal(of: copy, on: &disk) { return nil }
+      if retention.awaitsEntries(through: copy.base.index, in: server.status) { return nil }
       return server.compact(like: copy)
     case .taken(let last, let data): return server.compact(through: last, data)
     case .compacted, .postponed, .unusable: return (.postponed, [])

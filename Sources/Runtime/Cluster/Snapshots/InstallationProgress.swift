@@ -11,8 +11,8 @@ struct InstallationProgress {
   /// The acknowledgments end here, so that a stuck installation cannot block membership changes forever.
   private let limit: Int
 
-  /// With five retransmissions per second, this allows for `FollowerLag.minInstallationRate`.
-  private static let bytesPerAcknowledgment = FollowerLag.minInstallationRate / 5
+  /// With five retransmissions per second, this allows for an installation at 2 MiB/s.
+  private static let bytesPerAcknowledgment = (2 << 20) / 5
 
   init(lastChunk chunk: InstallSnapshot) {
     let size = chunk.offset + chunk.data.count

@@ -18,27 +18,34 @@ extension Node {
     for hosted in servers {
       if hosted.updateSnapshotWork(at: now), servers.count(where: { $0.snapshots.job != nil }) < Self.maxSnapshotJobs {
         hosted.beginSnapshot(on: disk, by: snapshotQueue)
+        hosted.snapshots.jobTime = (now, limit: .seconds(10))
       }
-      if !hosted.waiting.snapshot.isEmpty, hosted.catchUp.postponesCompaction {
+      if !hosted.waiting.snapshot.isEmpty, hosted.retention.postponesCompaction {
         snapshotEnded(.postponed, in: hosted.group)
       }
     }
     for (chunk, group, receiver) in snapshotPace.takeDue(at: now, bytesPerSecond: running.snapshotRate) {
       network.send(.message(.installSnapshot(chunk), in: group), to: receiver)
+      guard chunk.offset == 0, network.connected.contains(receiver) else { continue }
+      let snapshot = "its snapshot through \(chunk.snapshot.last.words)"
+      log("\(name(of: servers[group])) is sending \(receiver) \(snapshot)", topic: .transfer(receiver))
     }
   }
 
   /// Applies the result of a group's background work, if it has finished.
   func advanceSnapshot(of hosted: HostedServer<Server>) throws(ClusterFailure) {
     guard let job = hosted.snapshots.job else { return }
-    monitorFollowers(of: hosted, at: plan.now())
+    precondition(hosted.messages.isEmpty, "the server may be replaced by a copy, so this must precede new events")
+    let base = hosted.server.base
     var compaction: Compaction?
     try stoppingAtFailure { () throws(DiskFailure) in compaction = try hosted.advanceSnapshot(on: &disk, at: plan.now())
     }
     guard hosted.snapshots.job == nil else { return }
     // The events of this round could not share a sync if their effects followed the rename.
     try performEffects()
+    precondition(hosted.effects.isEmpty, "the old journal is needed until the new one has replaced it")
     job.end()
+    if hosted.server.base != base { logSnapshot(of: hosted, isInstalled: job.isInstalling) }
     if let compaction { report(compaction, job.digest.withLock { $0 }, of: hosted) }
   }
 
@@ -67,7 +74,7 @@ extension Node {
   }
 
   private func send(_ digest: StateDigest, of hosted: HostedServer<Server>, to peer: ServerID) {
-    network.send(.order(digest.words, in: hosted.group, from: 1), to: peer)
+    network.send(Notice.digest(digest).frame(in: hosted.group), to: peer)
   }
 
   private func logDivergence(of hosted: HostedServer<Server>, from peers: ServerSet, at position: Int) {

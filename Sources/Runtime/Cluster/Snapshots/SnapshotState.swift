@@ -13,6 +13,8 @@ struct SnapshotState<Server: ProcessServer> {
   var progress: InstallationProgress?
   /// The work in progress on the background thread.
   var job: BackgroundSnapshot<Server>?
+  /// When that job began, and the age at which it is next reported as slow.
+  var jobTime: (start: MonotonicInstant, limit: Duration)?
   /// The progress of that job's journal, once the event loop is adding the entries.
   var tail: JournalTail?
   /// Whether the server has written to disk since the background thread copied it, which makes the copy stale.

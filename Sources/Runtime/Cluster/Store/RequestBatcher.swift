@@ -32,7 +32,7 @@ final class RequestBatcher {
   private var calls: [(caller: StoreCaller, work: [StoreWork], listsKeys: Bool)] = []
   private var waiting: [StoreWork] = []
   /// The latest notice of a leader, for new callers.
-  private var leader: ClientNotice?
+  private var leader: Notice?
 
   /// The maximum number of calls in flight. With two, one can be written to disk while the other is on the network.
   private static let maxCalls = 2
@@ -109,10 +109,10 @@ final class RequestBatcher {
     return divide(calls[place].caller.receive(response, from: server), ofCallAt: place)
   }
 
-  /// Passes a notice to one caller, or to all if `name` is nil.
-  func receive(_ notice: ClientNotice, for name: ClientID?) {
-    if case .leader = notice { leader = notice }
-    for (caller, _, _) in calls where caller.name == name ?? caller.name { caller.receive(notice) }
+  /// Passes the notice of a new leader to all callers.
+  func receive(_ notice: Notice) {
+    leader = notice
+    for (caller, _, _) in calls { caller.receive(notice) }
   }
 
   /// Handles expired retry timers. Returns the outcomes of the calls that timed out.

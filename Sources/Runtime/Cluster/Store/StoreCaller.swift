@@ -63,6 +63,7 @@ package final class StoreCaller {
 
   /// Starts a call. If `isBatched`, the command is sent as a batch of one, and the result is unwrapped.
   package func call(_ command: [UInt8], isBatched: Bool = true) {
+    precondition(isFree, "a session has one call at a time")
     (isFree, lastUse, timeouts) = (false, .now, 0)
     self.isBatched = isBatched
     var batch: [UInt8] = []
@@ -90,14 +91,10 @@ package final class StoreCaller {
   }
 
   /// Handles a server's notice. The lesson's client is not involved: to it, a resent request is a duplicated message.
-  package func receive(_ notice: ClientNotice) {
-    switch notice {
-    case .leader(let leader, let term):
-      guard term > announced.term else { return }
-      announced = (term, leader)
-      if let latest { _ = perform([.armRetry(timeout), .send(latest, to: leader)]) }
-    case .held: retry = retry.map { max($0, .now + ClientNotice.holdTime) }
-    }
+  package func receive(_ notice: Notice) {
+    guard case .leader(let leader, let term) = notice, term > announced.term else { return }
+    announced = (term, leader)
+    if let latest { _ = perform([.armRetry(timeout), .send(latest, to: leader)]) }
   }
 
   /// Handles an expired retry timer. If no session was opened, the command was never sent.

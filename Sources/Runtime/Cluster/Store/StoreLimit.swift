@@ -29,7 +29,7 @@ struct StoreLimit {
       return [refusal(of: request, from: client, by: server)]
     }
     if unchecked <= 0 { unchecked = min(1 << 20, maxSize - ((server as? any StoreServer)?.storeSize ?? 0)) }
-    defer { unchecked -= request.size }
+    defer { if case .command(let command, _) = request.call { unchecked -= 64 + command.count } }
     guard unchecked <= 0, server.status.isLeader, request.hasOneCommand,
       case .command(let batch, let session) = request.call,
       let command = try? Batch(decoding: batch).items.first

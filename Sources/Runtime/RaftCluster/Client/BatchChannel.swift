@@ -22,8 +22,6 @@ final class BatchChannel: Channel {
   private var lastConfirmation = MonotonicInstant.now
   /// Whether the latest response had results, and left other calls waiting.
   private var hasBacklog = false
-  /// When the leader last reported that it was delaying a request.
-  private var lastHold: MonotonicInstant?
 
   /// After this idle time, an empty batch precedes the next commands. It finds the leader and tests the session, so a
   /// lost quorum or an expired session cannot leave their outcome unknown.
@@ -38,7 +36,6 @@ final class BatchChannel: Channel {
   var retry: MonotonicInstant? { caller.retry }
 
   var timeoutReason: String? {
-    if let lastHold, .now - lastHold < Self.maxIdleTime { return "the leader is waiting for a follower to catch up" }
     let isLeaderBusy = hasBacklog && .now - lastConfirmation < Self.maxIdleTime
     return isLeaderBusy ? "the leader is busy with earlier calls" : "no leader replied"
   }
@@ -95,10 +92,7 @@ final class BatchChannel: Channel {
   // MARK: Responses
 
   func receive(_ frame: PeerFrame, from server: ServerID) {
-    if let notice = ClientNotice(frame, in: 0) {
-      if notice == .held { lastHold = .now }
-      return caller.receive(notice)
-    }
+    if let notice = Notice(frame) { return caller.receive(notice) }
     guard case .response(let response, _) = frame else { return }
     if case .opened = response.answer { lastConfirmation = .now }
     guard let outcome = caller.receive(response, from: server) else { return }

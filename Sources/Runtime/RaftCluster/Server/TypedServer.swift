@@ -169,10 +169,6 @@ struct TypedServer<Machine: ReplicatedStateMachine>: EffectFilter {
   }
 }
 
-extension TypedServer: RecognizesReads {
-  func isReadOnly(_ command: [UInt8]) -> Bool { Passthrough.isQuery(command) }
-}
-
 extension TypedServer: ChecksSnapshots {
   /// Always nil, because the log may be replaced only by a checked snapshot.
   var stateMachineSnapshot: (last: Index, data: [UInt8])? { nil }

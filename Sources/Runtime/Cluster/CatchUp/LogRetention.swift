@@ -1,0 +1,94 @@
+import Vocabulary
+
+/// Decides how long a leader keeps its log for followers that are catching up.
+///
+/// Lesson 4 postpones compaction during a transfer, but under load a follower needs longer for the entries after the
+/// snapshot. Only compaction waits for it. Clients never do (§5.3), so a follower that is slower than them stays behind.
+struct LogRetention {
+  /// Why the leader no longer keeps its log for a follower.
+  enum Ending { case caughtUp, disconnected, stalled, logTooLong }
+
+  private struct Follower {
+    var matchIndex: Index
+    /// The bytes of a snapshot that it has acknowledged.
+    var snapshotBytes = 0
+    var hasAdvanced = false
+    /// When it counts as stalled, unless it advances.
+    var deadline: MonotonicInstant
+    var isBehind = false
+  }
+
+  /// The followers for which compaction is postponed.
+  private(set) var awaited: ServerSet = []
+  private var progressing: ServerSet = []
+  private var followers: [ServerID: Follower] = [:]
+  /// The size of the log through an index, while any follower is behind.
+  private var logSize: (bytes: Int, base: Index, through: Index)?
+  private let settings: SnapshotSettings
+
+  /// A follower that lacks more bytes is behind, until it lacks only a quarter of them.
+  private static let maxLag = 16 << 20
+  private static let maxStall = Duration.seconds(30)
+
+  init(_ settings: SnapshotSettings) { self.settings = settings }
+
+  var postponesCompaction: Bool { !awaited.isEmpty }
+
+  /// Whether a follower is about to receive entries through `index`, and would need a snapshot without them.
+  func awaitsEntries(through index: Index, in status: Status) -> Bool {
+    status.followers.contains {
+      progressing.contains($0.id) && followers[$0.id]?.isBehind == false && $0.matchIndex < index
+    }
+  }
+
+  /// Records a message that the server is about to receive.
+  mutating func observe(_ message: Message, from sender: ServerID) {
+    guard case .installSnapshotReply(let reply) = message, case .received(_, let bytes) = reply.outcome else { return }
+    if bytes > followers[sender]?.snapshotBytes ?? 0 { followers[sender]?.hasAdvanced = true }
+    followers[sender]?.snapshotBytes = bytes
+  }
+
+  /// Accounts for the followers' progress, and returns those that are no longer awaited.
+  mutating func update(
+    _ status: Status, log: PersistentState, connected: ServerSet, at now: MonotonicInstant
+  ) -> [(ServerID, Ending)] {
+    for follower in status.followers where connected.contains(follower.id) {
+      update(follower, log: log, commitIndex: status.commitIndex, at: now)
+    }
+    // A server that is no longer a follower stays until it stalls, in case the attempt to add it is repeated.
+    followers = followers.filter { connected.contains($0.key) }
+    progressing = ServerSet(followers.filter { now < $0.value.deadline }.keys)
+    let before = awaited
+    awaited = ServerSet(progressing.filter { followers[$0]?.isBehind == true })
+    if awaited.isEmpty { logSize = nil } else if isTooLong(log) { awaited = [] }
+    return before.subtracting(awaited).map { id in
+      guard let follower = followers[id] else { return (id, .disconnected) }
+      guard follower.isBehind else { return (id, .caughtUp) }
+      return (id, progressing.contains(id) ? .logTooLong : .stalled)
+    }
+  }
+
+  private mutating func update(
+    _ latest: Status.Follower, log: PersistentState, commitIndex: Index, at now: MonotonicInstant
+  ) {
+    var follower = followers[latest.id] ?? Follower(matchIndex: .zero, deadline: now)
+    if follower.hasAdvanced || latest.matchIndex > follower.matchIndex || latest.matchIndex >= commitIndex {
+      follower.deadline = now + Self.maxStall
+    }
+    follower.hasAdvanced = false
+    follower.matchIndex = latest.matchIndex
+    let limit = follower.isBehind ? Self.maxLag / 4 : Self.maxLag
+    follower.isBehind =
+      latest.nextIndex <= log.base.index
+      || log.size(after: latest.matchIndex, through: commitIndex, limit: limit) > limit
+    followers[latest.id] = follower
+  }
+
+  private mutating func isTooLong(_ log: PersistentState) -> Bool {
+    let (base, end) = (log.base.index, log.last.index)
+    let known = logSize?.base == base ? logSize : nil
+    let bytes = (known?.bytes ?? 0) + log.size(after: known?.through ?? base, through: end)
+    logSize = (bytes, base, end)
+    return bytes >= settings.maxLogSize && bytes / 4 >= max(settings.interval ?? 0, log.snapshot?.data.count ?? 0)
+  }
+}

@@ -1,0 +1,30 @@
+import Vocabulary
+
+// Keeps leadership away from a server with an `ApplyBacklog`. Raft is safe whichever server it elects.
+
+extension Node {
+  /// Tells the peers if this server is busy.
+  func monitorBacklog(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
+    guard hosted.hasWork else { return }
+    let status = hosted.server.status
+    let entries = status.commitIndex.distance(to: status.last.index)
+    guard hosted.backlog.isLong(entries: entries) else { return }
+    if !hosted.backlog.busyServers(at: now).contains(plan.id) {
+      log("\(name(of: hosted)) has a backlog of unapplied entries (\(entries))", topic: .backlog)
+    }
+    hosted.backlog.markBusy(plan.id, at: now)
+    for peer in network.connected { network.send(Notice.busy.frame(in: hosted.group), to: peer) }
+    // A busy server can still win: it may have the longest log, or learn of its backlog only after a restart's election.
+    guard status.isLeader, status.commitIndex < hosted.termStart, hosted.backlog.isComparable,
+      let successor = readySuccessor(of: hosted, at: now), successor.matchIndex >= hosted.termStart
+    else { return }
+    transferLeadership(of: hosted, to: successor.id)
+  }
+
+  /// The most up-to-date voter that is connected to this leader and not busy.
+  func readySuccessor(of hosted: HostedServer<Server>, at now: MonotonicInstant) -> Status.Follower? {
+    let voters = hosted.server.configuration.voters.intersection(network.connected)
+    let ready = voters.subtracting(hosted.backlog.busyServers(at: now))
+    return hosted.server.status.followers.filter { ready.contains($0.id) }.max { $0.matchIndex < $1.matchIndex }
+  }
+}

@@ -1,0 +1,49 @@
+import Vocabulary
+
+// Logs the changes of state from which an operator reconstructs an incident.
+
+extension Node {
+  /// A server's name in log lines, including its group if there are several.
+  func name(of hosted: HostedServer<Server>) -> String {
+    plan.groups > 1 ? "\(plan.id) of group \(hosted.group)" : "\(plan.id)"
+  }
+
+  func logConnections() {
+    let connected = network.connected
+    for id in connected.subtracting(loggedPeers) { log("\(plan.id) connected to \(id)", topic: .connection(id)) }
+    for id in loggedPeers.subtracting(connected) {
+      let cause = network.isSilent(id) ? ", which stopped replying" : ""
+      log("\(plan.id) lost its connection to \(id)\(cause)", topic: .connection(id))
+    }
+    loggedPeers = connected
+  }
+
+  func logRole(of hosted: HostedServer<Server>) {
+    guard let (status, former) = hosted.takeChangeOfRole() else { return }
+    if status.isLeader || former == .leader {
+      log("\(name(of: hosted)) is \(status.role) in term \(status.term)")
+    } else if let leader = status.role.followed {
+      log("\(name(of: hosted)) follows \(leader) in term \(status.term)", topic: .leader)
+    } else if let leader = former?.followed {
+      log("\(name(of: hosted)) lost its leader \(leader), and knows none in term \(status.term)", topic: .leader)
+    }
+  }
+
+  func logSnapshot(of hosted: HostedServer<Server>, isInstalled: Bool) {
+    guard let snapshot = hosted.server.persistent.snapshot, let start = hosted.snapshots.jobTime?.start else { return }
+    log(
+      "\(name(of: hosted)) \(isInstalled ? "installed" : "took") a snapshot through \(snapshot.last.words) "
+        + "(\(snapshot.data.count) bytes, \(Int((plan.now() - start) / .milliseconds(1))) ms)",
+      topic: isInstalled ? .transfer(plan.id) : .snapshot)
+  }
+
+  /// Reports a slow job whenever its age has doubled. Nothing else reveals a hung sync on the background thread.
+  func logSlowSnapshot(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
+    guard hosted.snapshots.job != nil, let (start, limit) = hosted.snapshots.jobTime, now - start >= limit else {
+      return
+    }
+    hosted.snapshots.jobTime?.limit = (now - start) * 2
+    let activity = "\(hosted.snapshots.status) a snapshot for \((now - start).components.seconds) s"
+    log("warning: \(name(of: hosted)) has been \(activity)", topic: .slowSnapshot)
+  }
+}

@@ -1,0 +1,49 @@
+import Vocabulary
+
+/// A hint that its receiver can do without. A new notice is the only compatible way to extend the peer protocol.
+///
+/// It is sent as an admin command with a keyword of its own, and every release ignores the keywords that it does not
+/// know. See `Notes/reference/peer-protocol.md`.
+package enum Notice: Equatable {
+  /// To a client: who the server is.
+  case server(ServerIntroduction)
+  /// To a client: who leads this term.
+  case leader(ServerID, Term)
+  /// To a peer: the checksum of the sender's latest snapshot.
+  case digest(StateDigest)
+  /// To a peer: the sender has a long `ApplyBacklog`.
+  case busy
+  /// In both directions of any connection: it works (see `Peer`).
+  case alive
+
+  func frame(in group: GroupID = 0) -> PeerFrame {
+    let words =
+      switch self {
+      case .server(let introduction): ["SERVER"] + introduction.words
+      case .leader(let id, let term): ["LEADER", "\(id.number)", "\(term.number)"]
+      case .digest(let digest): ["DIGEST", "\(digest.position)", "\(digest.checksum)"]
+      case .busy: ["BUSY"]
+      case .alive: ["ALIVE"]
+      }
+    return .order(words, in: group, from: 1)
+  }
+
+  /// Reads a notice about a group. Returns nil for an unknown or malformed one, and for any other frame.
+  package init?(_ frame: PeerFrame, in group: GroupID = 0) {
+    guard case .order(let words, group, _) = frame else { return nil }
+    switch (words.first, words.count) {
+    case ("SERVER", _):
+      guard let introduction = ServerIntroduction(Array(words.dropFirst())) else { return nil }
+      self = .server(introduction)
+    case ("LEADER", 3):
+      guard let id = Int(words[1]).flatMap(ServerID.init(exactly:)), let term = UInt64(words[2]) else { return nil }
+      self = .leader(id, Term(term))
+    case ("DIGEST", 3):
+      guard let position = Int(words[1]), let checksum = UInt32(words[2]) else { return nil }
+      self = .digest(StateDigest(position: position, checksum: checksum))
+    case ("BUSY", 1): self = .busy
+    case ("ALIVE", 1): self = .alive
+    default: return nil
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+@Suite("Servers with unapplied entries", .deadline, .serialized, .blocking)
+struct BacklogTests {
+  /// A cluster that S1 leads, in which some servers are busy for an hour.
+  private func cluster(busy: ServerSet) throws -> TestCluster {
+    let cluster = try TestCluster(of: 3, clock: TestClock(), tick: .milliseconds(10)) {
+      // S2's timer usually expires first.
+      let timeout = Duration.milliseconds($0.id == 2 ? 600 : 900)
+      $0.settings.election = ElectionSettings(
+        timeout: .milliseconds(500)...timeout, heartbeatInterval: .milliseconds(100))
+    }
+    _ = try cluster.ask(leader: 1, "INCR n")
+    try cluster.awaitReplication()
+    for node in cluster.nodes.values {
+      for id in busy { node.servers[0].backlog.markBusy(id, at: node.plan.now() + .seconds(3600)) }
+    }
+    return cluster
+  }
+
+  @Test("a backlog is measured in time, and a report of it expires")
+  func estimate() {
+    var backlog = ApplyBacklog(NodeConfiguration.settings.election)
+    backlog.recordWork(entries: 0, in: .milliseconds(10), isFinished: false)
+    #expect(!backlog.isLong(entries: 1000), "One slow step is no evidence.")
+    backlog.recordWork(entries: 9, in: .milliseconds(90), isFinished: false)
+    #expect(backlog.isLong(entries: 101) && !backlog.isLong(entries: 99))
+    backlog.recordWork(entries: 1, in: .milliseconds(10), isFinished: true)
+    #expect(!backlog.isLong(entries: 1000))
+    let now = MonotonicInstant.now
+    backlog.markBusy(2, at: now)
+    #expect(backlog.busyServers(at: now) == [2] && backlog.busyServers(at: now + .seconds(1)) == [])
+  }
+
+  @Test(
+    "a transfer avoids a busy server, unless the leader is busy too",
+    arguments: [([2], "", 3), ([2], "2", 1), ([2], "3", 3), ([2, 3], "", 1), ([1, 2], "", 3), ([1, 2, 3], "", 2)]
+      as [(ServerSet, String, ServerID)])
+  func transfer(busy: ServerSet, target: String, leader: ServerID) throws {
+    let cluster = try cluster(busy: busy)
+    let reply = try cluster.ask(1, "RAFT TRANSFER \(target)")
+    #expect((reply == "-TRYAGAIN \(busy) must first apply a backlog of entries") == (leader == 1))
+    #expect(try cluster.ask(1, "INCR n") == ":2" && cluster.leader == leader)
+  }
+
+  @Test("a ready server wins an election, and a busy one if none is ready", arguments: [[2], [2, 3]] as [ServerSet])
+  func election(busy: ServerSet) throws {
+    let cluster = try cluster(busy: busy)
+    cluster.kill(1)
+    try cluster.run(turns: 80)
+    #expect(cluster.leader != 2)
+    try cluster.run(until: { cluster.leader != nil }, "a leader")
+    #expect(cluster.leader == 3 || busy.contains(3))
+  }
+}

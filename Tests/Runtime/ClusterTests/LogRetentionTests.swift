@@ -1,0 +1,84 @@
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+/// A leader whose clients write 200 units per second, and a follower of limited speed. A unit is 64 KiB.
+private struct Model {
+  var retention = LogRetention(NodeConfiguration.settings.snapshots)
+  var endings: [LogRetention.Ending] = []
+  var log = PersistentState(term: 1)
+  var isConnected = true
+  /// What the follower has received of the snapshot and the log.
+  var received = 0.0
+  private let snapshot: Int
+  private var now = MonotonicInstant.now
+
+  private static let entry = Entry(term: 1, .command([UInt8](repeating: 0, count: 1 << 16 - 17)))
+
+  init(snapshot: Int, entries: Int) {
+    self.snapshot = snapshot
+    let metadata = SnapshotMetadata(last: LogPosition(term: 1, index: 9), configuration: Configuration(voters: [1, 2]))
+    log.snapshot = Snapshot(metadata, data: [UInt8](repeating: 0, count: snapshot << 16))
+    log.entries = Array(repeating: Self.entry, count: entries)
+  }
+
+  var status: Status {
+    let match = Int(received) < snapshot ? .zero : log.base.index.advanced(by: Int(received) - snapshot)
+    return Status(
+      term: 1, vote: 1, role: .leader, last: log.last, commitIndex: log.last.index,
+      followers: [Status.Follower(id: 2, matchIndex: match, nextIndex: match.next)])
+  }
+
+  var awaitsEntries: Bool { retention.awaitsEntries(through: log.last.index, in: status) }
+
+  /// Runs with a follower that receives `speed` units per second.
+  mutating func run(seconds: Int = 1, speed: Double, writes: Bool = true) {
+    for _ in 0..<seconds * 10 {
+      now = now + .milliseconds(100)
+      received = min(received + speed / 10, Double(snapshot + log.entries.count))
+      let reply = InstallSnapshot.Reply(term: 1, outcome: .received(last: log.base, bytes: Int(received) << 16))
+      if Int(received) < snapshot { retention.observe(.installSnapshotReply(reply), from: 2) }
+      if writes { log.entries += repeatElement(Self.entry, count: 20) }
+      endings += retention.update(status, log: log, connected: isConnected ? [2] : [], at: now).map(\.1)
+    }
+  }
+}
+
+@Suite("Keeping the log for a lagging follower", .deadline)
+struct LogRetentionTests {
+  @Test("the log is kept until a follower that is faster than the clients has caught up", arguments: [0, 400])
+  func converges(snapshot: Int) {
+    var model = Model(snapshot: snapshot, entries: 600 - snapshot)
+    model.run(seconds: 10, speed: 250)
+    #expect(model.retention.postponesCompaction && model.endings == [])
+    model.run(seconds: 3, speed: 250)
+    #expect(!model.retention.postponesCompaction && model.endings == [.caughtUp])
+  }
+
+  @Test("a follower that keeps up holds only the entries that it is about to receive")
+  func healthy() {
+    var model = Model(snapshot: 0, entries: 200)
+    model.run(seconds: 5, speed: 200)
+    #expect(!model.retention.postponesCompaction && model.awaitsEntries)
+    #expect(!model.retention.awaitsEntries(through: 20, in: model.status))
+  }
+
+  @Test("any progress suffices while the log is short")
+  func crawling() {
+    var model = Model(snapshot: 400, entries: 0)
+    model.run(seconds: 100, speed: 0.1, writes: false)
+    #expect(model.retention.postponesCompaction && model.endings == [])
+  }
+
+  @Test(
+    "the leader gives up once, with the reason", arguments: [LogRetention.Ending.disconnected, .stalled, .logTooLong])
+  func givesUp(ending: LogRetention.Ending) {
+    var model = Model(snapshot: 400, entries: 0)
+    model.run(speed: 100)
+    model.isConnected = ending != .disconnected
+    model.run(seconds: 31, speed: ending == .stalled ? 0 : 100, writes: ending == .logTooLong)
+    #expect(!model.retention.postponesCompaction && !model.awaitsEntries && model.endings == [ending])
+  }
+}

@@ -1,0 +1,32 @@
+import Foundation
+import RaftCluster
+import TestTraits
+import Testing
+import Vocabulary
+
+private struct SlowJournal: ReplicatedStateMachine, Codable {
+  var texts: [String] = []
+
+  func apply(_ command: Journal.Command, at position: Int) -> String {
+    usleep(200_000)
+    return ""
+  }
+}
+
+@Suite("A server that applies commands slowly", .deadline)
+struct SlowServerTests {
+  @Test("a new leader with a long backlog hands over to a server that has none")
+  func handover() async throws {
+    // In practice, only S1 starts elections.
+    let patient = ElectionSettings(
+      timeout: .milliseconds(500) ... .seconds(10_000_000), heartbeatInterval: .milliseconds(100))
+    try await TestService.with(2, options: { if $0.id == 2 { $0.settings.election = patient } }) { service in
+      let (ready, client) = (try await service.startAll()[1], try service.client())
+      for _ in 1...60 { try await client.append("a") }
+      try await service.stop(1)
+      try await service.start(1, as: SlowJournal.self)
+      try await until { ready.status.leadership.isLeader }
+      #expect(try await client.append("b") == 61)
+    }
+  }
+}
