@@ -94,7 +94,7 @@ struct NetworkTests {
     // The kernel still acknowledges what S2 no longer reads, as a stuck proxy would.
     let start = clock.now()
     try run(first) { first.connected == [] || clock.now() > start + .seconds(7) }
-    #expect(first.connected == [] && first.network.isSilent(2) && clock.now() > start + .seconds(4))
+    #expect(first.connected == [] && first.network.silent == [2] && clock.now() > start + .seconds(4))
     try run(first, second) { first.connected == [2] }
     #expect(first.received == [] && second.received == [])
   }

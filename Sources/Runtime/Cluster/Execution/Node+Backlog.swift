@@ -21,9 +21,9 @@ extension Node {
     transferLeadership(of: hosted, to: successor.id)
   }
 
-  /// The most up-to-date voter that is connected to this leader and not busy.
+  /// The most up-to-date voter that replies to this leader and is not busy.
   func readySuccessor(of hosted: HostedServer<Server>, at now: MonotonicInstant) -> Status.Follower? {
-    let voters = hosted.server.configuration.voters.intersection(network.connected)
+    let voters = hosted.server.configuration.voters.intersection(network.connected).subtracting(network.silent)
     let ready = voters.subtracting(hosted.backlog.busyServers(at: now))
     return hosted.server.status.followers.filter { ready.contains($0.id) }.max { $0.matchIndex < $1.matchIndex }
   }

@@ -9,13 +9,22 @@ extension Node {
   }
 
   func logConnections() {
-    let connected = network.connected
-    for id in connected.subtracting(loggedPeers) { log("\(plan.id) connected to \(id)", topic: .connection(id)) }
-    for id in loggedPeers.subtracting(connected) {
-      let cause = network.isSilent(id) ? ", which stopped replying" : ""
-      log("\(plan.id) lost its connection to \(id)\(cause)", topic: .connection(id))
+    func report(_ event: String, _ peers: ServerSet) {
+      for id in peers { log("\(plan.id) \(event) \(id)", topic: .connection(id)) }
     }
-    loggedPeers = connected
+    let (connected, silent) = (network.connected, network.silent)
+    report("is getting no replies from", silent.subtracting(loggedPeers.silent))
+    report("is getting replies again from", loggedPeers.silent.subtracting(silent).intersection(connected))
+    report("lost its connection to", loggedPeers.connected.subtracting(connected))
+    report("connected to", connected.subtracting(loggedPeers.connected))
+    loggedPeers = (connected, silent)
+  }
+
+  /// Logs the start of a transfer, but not the retransmissions of its first chunk.
+  func logTransfer(of chunk: InstallSnapshot, by hosted: HostedServer<Server>, to id: ServerID) {
+    let last = chunk.snapshot.last
+    guard network.connected.contains(id), hosted.snapshots.sent.updateValue(last, forKey: id) != last else { return }
+    log("\(name(of: hosted)) is sending \(id) its snapshot through \(last.words)", topic: .transfer(id))
   }
 
   func logRole(of hosted: HostedServer<Server>) {

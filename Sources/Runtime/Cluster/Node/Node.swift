@@ -48,8 +48,8 @@ public final class Node<Server: ProcessServer> {
   var quarantineAwaits: ServerSet?
   /// The members whose missing address has been logged.
   private var unreachable: ServerSet = []
-  /// The peers that were last logged as connected.
-  var loggedPeers: ServerSet = []
+  /// The state of the connections, as last logged.
+  var loggedPeers = (connected: ServerSet(), silent: ServerSet())
   private var nextMonitoring: MonotonicInstant?
   private var chance = FastRandom()
   var snapshotPace: SnapshotPace

@@ -13,7 +13,7 @@ final class NodeNetwork {
     var handshake: Handshake
     /// The process at the other end, once it has been admitted.
     var sender: Sender?
-    private(set) var nextAcknowledgment: MonotonicInstant?
+    var nextAcknowledgment: MonotonicInstant?
 
     /// Tells an admitted sender that its bytes are arriving (see `Peer`).
     mutating func acknowledgeInput(at now: MonotonicInstant) {
@@ -99,8 +99,8 @@ final class NodeNetwork {
     ServerSet(peers.lazy.filter { $0.value.hasAnswered }.map { $0.key }).subtracting(registry.expelled)
   }
 
-  /// Whether the connection to a peer was closed because it carried no replies.
-  func isSilent(_ id: ServerID) -> Bool { peers[id]?.isSilent == true }
+  /// The peers that have stopped replying, whether or not their connections have timed out yet.
+  var silent: ServerSet { ServerSet(peers.lazy.filter { $0.value.isSilent }.map { $0.key }) }
 
   /// Whether a freshly restored server has yet to try a server in its list, which may belong to another cluster. Until
   /// then it drops requests, and the clients retry.
@@ -314,7 +314,7 @@ final class NodeNetwork {
       case (.identity(let identity), .server(let sender)): try registry.update(sender, to: identity)
       case (_, .server(let sender)) where registry.expelled.contains(sender):
         throw Undecodable("\(sender) no longer belongs to this cluster")
-      case (.order, _) where Notice(frame) == .alive: break
+      case (.order, _) where Notice(frame) == .alive: arrivals[place].nextAcknowledgment = nil
       case (.addresses(let servers), .server):
         let taken = Set(registry.record.addresses.values.map(\.description))
         introduced += servers.filter { !knows($0.id) && !taken.contains($0.address) }

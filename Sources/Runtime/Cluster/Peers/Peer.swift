@@ -6,11 +6,10 @@ import Vocabulary
 /// Servers and clients each connect to every server. They send requests on that connection and receive the replies on
 /// it. Frames that cannot be sent are dropped, because servers and clients retry.
 ///
-/// A network can fail silently, and TCP then backs off its retransmissions. To recover quickly, a connection is closed
-/// when sent data is unacknowledged for a few seconds, and a connection attempt times out after one second.
-///
-/// A stuck proxy still acknowledges data, so the connection also carries a probe, `Notice.alive`, at a fixed interval.
-/// The server sends the same notice while *any* bytes arrive, because on a slow link the probe waits behind large frames.
+/// A network can fail silently, and a stuck proxy even acknowledges the data. The connection therefore carries a probe,
+/// `Notice.alive`, at a fixed interval, and is replaced if nothing comes back. The server sends the same notice while
+/// *any* bytes arrive, because on a slow link the probe waits behind large frames. With a server of an earlier release,
+/// only TCP's acknowledgments are timed.
 final class Peer {
   /// The state of a new connection attempt.
   enum Attempt {
@@ -63,6 +62,7 @@ final class Peer {
   /// How long sent data may remain unacknowledged.
   static let maxSilence = Duration.seconds(3)
   static let minProbeInterval = Duration.seconds(1)
+  private static let maxUnansweredProbes = 5
   /// The backlog at which delayed frames are sent immediately, because they justify their own packet and sync.
   private static let maxBundleBytes = 1 << 16
   /// The polling interval for a host lookup.
@@ -76,8 +76,8 @@ final class Peer {
     (nextAttempt, latestAttempt) = (now, now)
   }
 
-  /// Whether the server has left too many probes unanswered.
-  var isSilent: Bool { unansweredProbes > 5 }
+  /// Whether nothing has arrived for a whole interval after a probe.
+  var isSilent: Bool { unansweredProbes > 1 }
 
   /// Whether there are unsent bytes.
   var hasBacklog: Bool { (connection?.backlog ?? 0) > 0 }
@@ -150,7 +150,7 @@ final class Peer {
           connection.send(held)
           (hasAnswered, wasTried, held) = (true, true, [])
         }
-        if case .alive? = Notice(frame) { nextProbe = nextProbe ?? now + probeInterval } else { deliver(frame) }
+        if case .alive? = Notice(frame) { startProbing(at: now) } else { deliver(frame) }
       }
       wasRejected = !hasAnswered && !connection.isOpen
     } catch {
@@ -160,11 +160,18 @@ final class Peer {
     }
   }
 
+  private func startProbing(at now: MonotonicInstant) {
+    guard nextProbe == nil else { return }
+    nextProbe = now + probeInterval
+    // The probes replace TCP's timeout, which also expires if the server only reads slowly.
+    connection?.socket.breakAfterSilence(of: .seconds(3600))
+  }
+
   private func probe(at now: MonotonicInstant) {
     guard let due = nextProbe, due <= now else { return }
     nextProbe = now + probeInterval
     unansweredProbes += 1
-    if isSilent { fail(at: now) } else { send(Notice.alive.frame()) }
+    if unansweredProbes > Self.maxUnansweredProbes { fail(at: now) } else { send(Notice.alive.frame()) }
   }
 
   /// Handles a socket that has become writable or broken.

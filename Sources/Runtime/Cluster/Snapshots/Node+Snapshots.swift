@@ -26,9 +26,7 @@ extension Node {
     }
     for (chunk, group, receiver) in snapshotPace.takeDue(at: now, bytesPerSecond: running.snapshotRate) {
       network.send(.message(.installSnapshot(chunk), in: group), to: receiver)
-      guard chunk.offset == 0, network.connected.contains(receiver) else { continue }
-      let snapshot = "its snapshot through \(chunk.snapshot.last.words)"
-      log("\(name(of: servers[group])) is sending \(receiver) \(snapshot)", topic: .transfer(receiver))
+      logTransfer(of: chunk, by: servers[group], to: receiver)
     }
   }
 

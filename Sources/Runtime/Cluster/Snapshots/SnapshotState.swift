@@ -9,6 +9,8 @@ struct SnapshotState<Server: ProcessServer> {
   var isAutomatic = false
   /// The commit index when the latest snapshot began, or the base of the log at startup.
   var lastStart: Index?
+  /// The snapshot that was last sent to each follower.
+  var sent: [ServerID: LogPosition] = [:]
   var arriving: ArrivingSnapshot?
   var progress: InstallationProgress?
   /// The work in progress on the background thread.
