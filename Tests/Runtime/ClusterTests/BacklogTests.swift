@@ -25,11 +25,11 @@ struct BacklogTests {
   @Test("a backlog is measured in time, and a report of it expires")
   func estimate() {
     var backlog = ApplyBacklog(NodeConfiguration.settings.election)
-    backlog.recordWork(entries: 0, in: .milliseconds(10), isFinished: false)
+    backlog.recordWork(entries: 0, in: .milliseconds(10))
     #expect(!backlog.isLong(entries: 1000), "One slow step is no evidence.")
-    backlog.recordWork(entries: 9, in: .milliseconds(90), isFinished: false)
+    backlog.recordWork(entries: 9, in: .milliseconds(90))
     #expect(backlog.isLong(entries: 101) && !backlog.isLong(entries: 99))
-    backlog.recordWork(entries: 1, in: .milliseconds(10), isFinished: true)
+    backlog.finishWork()
     #expect(!backlog.isLong(entries: 1000))
     let now = MonotonicInstant.now
     backlog.markBusy(2, at: now)
@@ -45,6 +45,15 @@ struct BacklogTests {
     let reply = try cluster.ask(1, "RAFT TRANSFER \(target)")
     #expect((reply == "-TRYAGAIN \(busy) must first apply a backlog of entries") == (leader == 1))
     #expect(try cluster.ask(1, "INCR n") == ":2" && cluster.leader == leader)
+  }
+
+  @Test("a transfer does not block writes for a ready server that lacks much of the log")
+  func laggingSuccessor() throws {
+    let cluster = try cluster(busy: [2])
+    // A server in quarantine stays connected, but accepts no entries.
+    cluster.nodes[3]?.servers[0].quarantine = Quarantine(NodeConfiguration.settings)
+    for _ in 1...9 { _ = try cluster.ask(1, .array("SET", "a", String(repeating: "x", count: 1 << 19))) }
+    #expect(try cluster.ask(1, "RAFT TRANSFER") == "-TRYAGAIN {S2} must first apply a backlog of entries")
   }
 
   @Test("a ready server wins an election, and a busy one if none is ready", arguments: [[2], [2, 3]] as [ServerSet])

@@ -63,7 +63,7 @@ struct LoggingTests {
     clock.advance(by: .seconds(60))
     log.flush()
     log("next", topic: .connection(2))
-    #expect(lines.dropFirst(9) == ["10", "other", "100 (the last of 90 held back in the past minute)", "next"])
+    #expect(lines.dropFirst(9) == ["10", "other", "100 (60 s ago; the last of 90 omitted)", "next"])
   }
 
   @Test("a line ends with its time, and a full pipe does not block")

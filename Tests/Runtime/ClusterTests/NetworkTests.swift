@@ -105,13 +105,13 @@ struct NetworkTests {
     let process = try TestProcess(1, at: [1: place], clock)
     let connection = Connection(try #require(Socket.connecting(to: try place.resolved())))
     let greeting = isClient ? .clientGreeting(ClientGreeting(cluster: "test")) : Self.greeting()
-    for bytes in [greeting.bytes, Notice.alive.frame().bytes, [1], [0]] {
+    for bytes in [greeting.bytes, Notice.alive(tolerance: 0).frame().bytes, [1], [0]] {
       clock.advance(by: .seconds(1))
       connection.send(bytes)
       try run(process) {
         connection.flush()
         connection.receive(limit: 1 << 16)
-        return (try? PeerFrame.take(from: connection)) == Notice.alive.frame()
+        return (try? PeerFrame.take(from: connection)) == Notice.alive(tolerance: 1).frame()
       }
     }
     #expect(connection.isOpen)

@@ -15,13 +15,15 @@ struct PeerTests {
   }
 
   /// Connects a peer, and answers its greeting. Returns the other end, from which nothing is read.
-  private func answer(_ peer: Peer, at listener: Socket, _ now: MonotonicInstant) throws -> Connection {
+  private func answer(_ peer: Peer, at listener: Socket, _ now: MonotonicInstant, with notice: Notice? = nil) throws
+    -> Connection
+  {
     peer.connect(at: now)
     var sockets = WatchedSockets()
     sockets.add(listener)
     sockets.wait(until: .now + .seconds(60))
     let connection = Connection(try #require(listener.accepted()))
-    connection.send(greeting.bytes)
+    connection.send(greeting.bytes + (notice?.frame().bytes ?? []))
     connection.flush()
     let end = MonotonicInstant.now + .seconds(60)
     while !peer.hasAnswered {
@@ -78,6 +80,19 @@ struct PeerTests {
     defer { other.close() }
     for second in 1...20 { try peer.receive(WatchedSockets(), at: now + .seconds(second), deliver: { _ in }) }
     #expect(peer.hasAnswered && !peer.hasBacklog)
+  }
+
+  @Test("a server with a long election timeout may be silent for that long", arguments: [(-1, 5), (1, 5), (20, 20)])
+  func tolerance(announced: Int, probes: Int) throws {
+    let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
+    let now = MonotonicInstant.now
+    let peer = makePeer(at: listener.port, from: now)
+    let other = try answer(peer, at: listener, now, with: .alive(tolerance: announced))
+    defer { other.close() }
+    for second in 1...30 {
+      try peer.receive(WatchedSockets(), at: now + .seconds(second), deliver: { _ in })
+      #expect(peer.hasAnswered == (second <= probes))
+    }
   }
 
   @Test("deferred frames are sent at the earliest deadline or with the next urgent frame")

@@ -40,6 +40,9 @@ struct RecoveryTests {
     try write(37, to: cluster)
     #expect(leader.retention.awaited == [3] && cluster.nodes[3]?.server.base == .origin)
     #expect(try cluster.order(id, "SET snapshot_rate 1000000000") == "OK")
+    try cluster.run(until: { cluster.nodes[3]?.servers[0].snapshots.job != nil }, "the installation")
+    // The test's clock stands still meanwhile.
+    cluster.nodes[3]?.snapshotQueue.sync {}
     try cluster.awaitNote("stopped retaining entries for S3: it has caught up")
     #expect(cluster.nodes[3]?.server.base == base && leader.server.status.term == term)
     try cluster.run(until: { leader.server.base > base }, "the postponed compaction")
@@ -106,14 +109,15 @@ struct RecoveryTests {
     #expect(notice == .leader(try #require(cluster.leader), try #require(cluster.nodes[1]).server.status.term))
   }
 
-  @Test("a caller resends once per new term")
+  @Test("a caller resends once per new term, and waits while an earlier release holds its request")
   func caller() throws {
     let caller = StoreCaller(1, of: 0, at: [1, 2, 3], ServiceSettings())
     caller.call([1])
-    let first = try #require(caller.takeRequest())
-    for notice in [Notice.leader(3, 5), .leader(3, 5), .leader(2, 4), .busy] { caller.receive(notice) }
+    let (first, start) = (try #require(caller.takeRequest()), MonotonicInstant.now)
+    for notice in [Notice.leader(3, 5), .leader(3, 5), .leader(2, 4), .held] { caller.receive(notice) }
     let second = try #require(caller.takeRequest())
     #expect(second.request == first.request && second.to == 3 && !caller.hasRequest)
+    #expect(try #require(caller.retry) >= start + .seconds(1))
   }
 
   @Test("a follower waits for a slow frame from its leader, but not forever")

@@ -56,7 +56,8 @@ struct ReleasedProtocolTests {
   ]
 
   private static let notices: [String: Notice] = [
-    "LEADER": .leader(2, 3), "DIGEST": .digest(StateDigest(of: [1], at: 5)), "BUSY": .busy, "ALIVE": .alive,
+    "LEADER": .leader(2, 3), "DIGEST": .digest(StateDigest(of: [1], at: 5)), "BUSY": .busy, "HELD": .held,
+    "ALIVE": .alive(tolerance: 7),
     "SERVER": .server(ServerIntroduction(server: 2, service: .typed, takesBatches: false, identity: identity)),
   ]
 
@@ -112,12 +113,12 @@ struct ReleasedProtocolTests {
     }
   }
 
-  @Test("a server ignores unknown, retired and malformed notices", .blocking)
+  @Test("a server ignores unknown and malformed notices", .blocking)
   func unknownNotices() throws {
     let cluster = try TestCluster.onTestClock(of: 2)
     #expect(try cluster.ask(leader: 1, "INCR n") == ":1")
     for words in [
-      [], ["FUTURE", "1"], ["HELD"], ["DIGEST", "x", "-1"], ["LEADER", "0", "1"], ["SERVER"], ["BUSY", ""],
+      [], ["FUTURE", "1"], ["ALIVE", "x"], ["DIGEST", "x", "-1"], ["LEADER", "0", "1"], ["SERVER"], ["BUSY", ""],
     ] {
       #expect(Notice(.order(words, from: 1)) == nil)
       cluster.nodes[1]?.network.send(.order(words, from: 1), to: 2)

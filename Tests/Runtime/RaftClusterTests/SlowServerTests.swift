@@ -22,11 +22,11 @@ struct SlowServerTests {
       timeout: .milliseconds(500) ... .seconds(10_000_000), heartbeatInterval: .milliseconds(100))
     try await TestService.with(2, options: { if $0.id == 2 { $0.settings.election = patient } }) { service in
       let (ready, client) = (try await service.startAll()[1], try service.client())
-      for _ in 1...60 { try await client.append("a") }
+      for _ in 1...100 { try await client.append("a") }
       try await service.stop(1)
       try await service.start(1, as: SlowJournal.self)
       try await until { ready.status.leadership.isLeader }
-      #expect(try await client.append("b") == 61)
+      #expect(try await client.append("b") == 101)
     }
   }
 }

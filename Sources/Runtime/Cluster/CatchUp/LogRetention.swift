@@ -3,7 +3,7 @@ import Vocabulary
 /// Decides how long a leader keeps its log for followers that are catching up.
 ///
 /// Lesson 4 postpones compaction during a transfer, but under load a follower needs longer for the entries after the
-/// snapshot. Only compaction waits for it. Clients never do (§5.3), so a follower that is slower than them stays behind.
+/// snapshot. Only compaction waits for it. Clients never do (§5.3), so a slower follower stays behind.
 struct LogRetention {
   /// Why the leader no longer keeps its log for a follower.
   enum Ending { case caughtUp, disconnected, stalled, logTooLong }
@@ -15,6 +15,7 @@ struct LogRetention {
     var hasAdvanced = false
     /// When it counts as stalled, unless it advances.
     var deadline: MonotonicInstant
+    var lastUpdate: MonotonicInstant
     var isBehind = false
   }
 
@@ -55,8 +56,8 @@ struct LogRetention {
     for follower in status.followers where connected.contains(follower.id) {
       update(follower, log: log, commitIndex: status.commitIndex, at: now)
     }
-    // A server that is no longer a follower stays until it stalls, in case the attempt to add it is repeated.
-    followers = followers.filter { connected.contains($0.key) }
+    // A server that is no longer a follower stays for a moment, in case the attempt to add it is repeated.
+    followers = followers.filter { connected.contains($0.key) && now - $0.value.lastUpdate < Peer.maxSilence }
     progressing = ServerSet(followers.filter { now < $0.value.deadline }.keys)
     let before = awaited
     awaited = ServerSet(progressing.filter { followers[$0]?.isBehind == true })
@@ -71,10 +72,11 @@ struct LogRetention {
   private mutating func update(
     _ latest: Status.Follower, log: PersistentState, commitIndex: Index, at now: MonotonicInstant
   ) {
-    var follower = followers[latest.id] ?? Follower(matchIndex: .zero, deadline: now)
+    var follower = followers[latest.id] ?? Follower(matchIndex: .zero, deadline: now, lastUpdate: now)
     if follower.hasAdvanced || latest.matchIndex > follower.matchIndex || latest.matchIndex >= commitIndex {
       follower.deadline = now + Self.maxStall
     }
+    follower.lastUpdate = now
     follower.hasAdvanced = false
     follower.matchIndex = latest.matchIndex
     let limit = follower.isBehind ? Self.maxLag / 4 : Self.maxLag

@@ -17,12 +17,12 @@ extension Node {
       let reason =
         switch ending {
         case .caughtUp: "it has caught up"
-        case .disconnected: "it has disconnected"
+        case .disconnected: "it has disconnected, or is not a member"
         case .stalled: "it is making no progress"
         case .logTooLong: "the log has reached its limit, so \(id) may need a snapshot"
         }
       let line = "\(name(of: hosted)) stopped retaining entries for \(id): \(reason)"
-      log(ending == .caughtUp ? line : "warning: \(line)", topic: .catchUp(id))
+      if ending == .caughtUp { log(line, topic: .catchUp(id)) } else { log("warning: \(line)", topic: .givenUp(id)) }
     }
   }
 

@@ -2,9 +2,9 @@ import Vocabulary
 
 /// Tracks which servers of a group are *busy*: they need more than an election timeout to apply their logs.
 ///
-/// Raft elects a server for the entries that it has stored, but a new leader serves no client until it has applied them.
+/// Raft elects a server for the entries that it has stored, but a new leader serves nobody until it has applied them.
 struct ApplyBacklog {
-  /// The work that this server has done since it last had none left.
+  /// The work that this server has done since it last had no entry to apply.
   private var work = (time: Duration.zero, entries: 0)
   /// When each server's latest report expires. A ready server sends none.
   private var reports: [ServerID: MonotonicInstant] = [:]
@@ -12,9 +12,11 @@ struct ApplyBacklog {
 
   init(_ election: ElectionSettings) { self.election = election }
 
-  mutating func recordWork(entries: Int, in time: Duration, isFinished: Bool) {
-    work = isFinished ? (.zero, 0) : (work.time + time, work.entries + max(0, entries))
+  mutating func recordWork(entries: Int, in time: Duration) {
+    work = (work.time + time, work.entries + max(0, entries))
   }
+
+  mutating func finishWork() { work = (.zero, 0) }
 
   /// Whether this server is busy, at its speed so far. The entry in progress counts as applied.
   func isLong(entries: Int) -> Bool {

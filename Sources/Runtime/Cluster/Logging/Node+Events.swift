@@ -17,6 +17,7 @@ extension Node {
     report("is getting replies again from", loggedPeers.silent.subtracting(silent).intersection(connected))
     report("lost its connection to", loggedPeers.connected.subtracting(connected))
     report("connected to", connected.subtracting(loggedPeers.connected))
+    for id in connected.subtracting(loggedPeers.connected) { for hosted in servers { hosted.snapshots.sent[id] = nil } }
     loggedPeers = (connected, silent)
   }
 

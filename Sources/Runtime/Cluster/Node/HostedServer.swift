@@ -147,8 +147,11 @@ final class HostedServer<Server: ProcessServer> {
       needsSnapshot = step.contains { if case .takeSnapshot = $0 { true } else { false } }
       effects.add(step)
     } while hasWork && !needsSnapshot && .now < deadline
-    let entries = hasWork ? applied.distance(to: server.statusWithoutCopy().commitIndex) : 0
-    backlog.recordWork(entries: entries, in: .now - start, isFinished: !hasWork)
+    // Other work, such as answering queries, is no backlog.
+    guard hasWork, case let status = server.statusWithoutCopy(), status.commitIndex < status.last.index else {
+      return backlog.finishWork()
+    }
+    backlog.recordWork(entries: applied.distance(to: status.commitIndex), in: .now - start)
   }
 
   // MARK: Effects

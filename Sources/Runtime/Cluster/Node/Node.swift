@@ -127,6 +127,7 @@ public final class Node<Server: ProcessServer> {
       || servers.contains { $0.hasWork || !$0.requests.isEmpty || !$0.effects.isEmpty }
     sockets.wait(atMost: hasWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit))
     do { try handleEvents() } catch {
+      log.flush(all: true)
       log("\(plan.id) is stopping")
       throw error
     }
@@ -244,6 +245,7 @@ public final class Node<Server: ProcessServer> {
       guard has(group) else { return }
       switch Notice(frame, in: group) {
       case .digest(let digest)?: receive(digest, for: servers[group], from: sender)
+      case .held?: clients.receive(.held, in: group)
       case .busy?: servers[group].backlog.markBusy(sender, at: plan.now())
       default: if let command = AdminCommand(words) { execute(command, in: group, from: client) }
       }

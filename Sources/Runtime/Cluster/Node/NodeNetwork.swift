@@ -15,11 +15,11 @@ final class NodeNetwork {
     var sender: Sender?
     var nextAcknowledgment: MonotonicInstant?
 
-    /// Tells an admitted sender that its bytes are arriving (see `Peer`).
-    mutating func acknowledgeInput(at now: MonotonicInstant) {
+    /// Tells an admitted sender that its bytes are arriving (see `Peer`). A server may stall for an election timeout.
+    mutating func acknowledgeInput(at now: MonotonicInstant, _ election: ElectionSettings) {
       guard sender != nil, nextAcknowledgment ?? now <= now else { return }
-      nextAcknowledgment = now + Peer.minProbeInterval / 2
-      Notice.alive.frame().send(on: connection)
+      nextAcknowledgment = now + Peer.probeInterval / 2
+      Notice.alive(tolerance: Int(election.timeout.upperBound.components.seconds)).frame().send(on: connection)
     }
 
     var maxFrameLength: Int {
@@ -88,7 +88,6 @@ final class NodeNetwork {
     peers[id] = Peer(id, at: address, password: plan.password, from: plan.now()) { [registry] in
       .greeting(registry.greeting(for: id))
     }
-    peers[id]?.probeInterval = max(Peer.minProbeInterval, plan.settings.election.timeout.upperBound)
   }
 
   /// Whether the address of a server is known.
@@ -194,7 +193,7 @@ final class NodeNetwork {
       connection.receive(limit: 2 * arrivals[place].maxFrameLength)
       do throws(Undecodable) {
         try readFrames(at: place, &introduced, &names, deliver)
-        arrivals[place].acknowledgeInput(at: now)
+        arrivals[place].acknowledgeInput(at: now, plan.settings.election)
         if case .server(let id)? = arrivals[place].sender, !connection.input.isEmpty { partialFrames[id] = now }
       } catch {
         refuse("a connection from \(arrivals[place].sender?.name ?? "an unidentified process")", error)
@@ -314,7 +313,9 @@ final class NodeNetwork {
       case (.identity(let identity), .server(let sender)): try registry.update(sender, to: identity)
       case (_, .server(let sender)) where registry.expelled.contains(sender):
         throw Undecodable("\(sender) no longer belongs to this cluster")
-      case (.order, _) where Notice(frame) == .alive: arrivals[place].nextAcknowledgment = nil
+      case (.order, _) where Notice(frame) == .alive(tolerance: 0):
+        arrivals[place].nextAcknowledgment = nil
+        connection.socket.breakAfterSilence(of: Peer.maxProbedSilence)
       case (.addresses(let servers), .server):
         let taken = Set(registry.record.addresses.values.map(\.description))
         introduced += servers.filter { !knows($0.id) && !taken.contains($0.address) }

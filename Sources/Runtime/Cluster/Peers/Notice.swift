@@ -13,8 +13,10 @@ package enum Notice: Equatable {
   case digest(StateDigest)
   /// To a peer: the sender has a long `ApplyBacklog`.
   case busy
-  /// In both directions of any connection: it works (see `Peer`).
-  case alive
+  /// In both directions of any connection: it works. A server says how many probes it may miss (see `Peer`).
+  case alive(tolerance: Int)
+  /// From a leader of release b586658f only: it is delaying a write, so the caller must not give up.
+  case held
 
   func frame(in group: GroupID = 0) -> PeerFrame {
     let words =
@@ -23,7 +25,8 @@ package enum Notice: Equatable {
       case .leader(let id, let term): ["LEADER", "\(id.number)", "\(term.number)"]
       case .digest(let digest): ["DIGEST", "\(digest.position)", "\(digest.checksum)"]
       case .busy: ["BUSY"]
-      case .alive: ["ALIVE"]
+      case .alive(let tolerance): ["ALIVE", "\(tolerance)"]
+      case .held: ["HELD"]
       }
     return .order(words, in: group, from: 1)
   }
@@ -42,7 +45,10 @@ package enum Notice: Equatable {
       guard let position = Int(words[1]), let checksum = UInt32(words[2]) else { return nil }
       self = .digest(StateDigest(position: position, checksum: checksum))
     case ("BUSY", 1): self = .busy
-    case ("ALIVE", 1): self = .alive
+    case ("ALIVE", 2):
+      guard let tolerance = Int(words[1]) else { return nil }
+      self = .alive(tolerance: tolerance)
+    case ("HELD", 1): self = .held
     default: return nil
     }
   }

@@ -7,7 +7,7 @@ import Vocabulary
 /// it. Frames that cannot be sent are dropped, because servers and clients retry.
 ///
 /// A network can fail silently, and a stuck proxy even acknowledges the data. The connection therefore carries a probe,
-/// `Notice.alive`, at a fixed interval, and is replaced if nothing comes back. The server sends the same notice while
+/// `Notice.alive`, every second, and is replaced if nothing comes back. The server sends the same notice while
 /// *any* bytes arrive, because on a slow link the probe waits behind large frames. With a server of an earlier release,
 /// only TCP's acknowledgments are timed.
 final class Peer {
@@ -49,11 +49,11 @@ final class Peer {
   private var latestAttempt: MonotonicInstant
   /// The deadline for sending delayed frames, or nil to send them with the next flush.
   private var departure: MonotonicInstant?
-  var probeInterval = minProbeInterval
   /// When the next probe is due, or nil until the server has shown that its release answers probes.
   private var nextProbe: MonotonicInstant?
   /// The probes since the last input. Counting them instead of the time excludes this process's own pauses.
   private var unansweredProbes = 0
+  private var maxUnansweredProbes = 5
 
   private static let shortestPause = Duration.milliseconds(20), maxPause = Duration.seconds(1)
   private static let connectTimeout = Duration.seconds(1)
@@ -61,8 +61,9 @@ final class Peer {
   static let greetingTimeout = Duration.seconds(10)
   /// How long sent data may remain unacknowledged.
   static let maxSilence = Duration.seconds(3)
-  static let minProbeInterval = Duration.seconds(1)
-  private static let maxUnansweredProbes = 5
+  /// The same once probes have taken over, because that timeout also expires if the other end only reads slowly.
+  static let maxProbedSilence = Duration.seconds(600)
+  static let probeInterval = Duration.seconds(1)
   /// The backlog at which delayed frames are sent immediately, because they justify their own packet and sync.
   private static let maxBundleBytes = 1 << 16
   /// The polling interval for a host lookup.
@@ -150,7 +151,7 @@ final class Peer {
           connection.send(held)
           (hasAnswered, wasTried, held) = (true, true, [])
         }
-        if case .alive? = Notice(frame) { startProbing(at: now) } else { deliver(frame) }
+        if case .alive(let tolerance)? = Notice(frame) { startProbing(tolerance, at: now) } else { deliver(frame) }
       }
       wasRejected = !hasAnswered && !connection.isOpen
     } catch {
@@ -160,18 +161,18 @@ final class Peer {
     }
   }
 
-  private func startProbing(at now: MonotonicInstant) {
+  private func startProbing(_ tolerance: Int, at now: MonotonicInstant) {
     guard nextProbe == nil else { return }
-    nextProbe = now + probeInterval
-    // The probes replace TCP's timeout, which also expires if the server only reads slowly.
-    connection?.socket.breakAfterSilence(of: .seconds(3600))
+    nextProbe = now + Self.probeInterval
+    maxUnansweredProbes = max(maxUnansweredProbes, tolerance)
+    connection?.socket.breakAfterSilence(of: Self.maxProbedSilence)
   }
 
   private func probe(at now: MonotonicInstant) {
     guard let due = nextProbe, due <= now else { return }
-    nextProbe = now + probeInterval
+    nextProbe = now + Self.probeInterval
     unansweredProbes += 1
-    if unansweredProbes > Self.maxUnansweredProbes { fail(at: now) } else { send(Notice.alive.frame()) }
+    if unansweredProbes > maxUnansweredProbes { fail(at: now) } else { send(Notice.alive(tolerance: 0).frame()) }
   }
 
   /// Handles a socket that has become writable or broken.

@@ -195,7 +195,7 @@ final class RedisClients {
     }
   }
 
-  /// Handles the notice of a group's new leader.
+  /// Handles a notice for a group's callers.
   func receive(_ notice: Notice, in group: GroupID) {
     for calls in [reads, writes] { calls[group].receive(notice) }
   }

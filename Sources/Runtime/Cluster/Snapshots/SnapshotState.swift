@@ -9,7 +9,7 @@ struct SnapshotState<Server: ProcessServer> {
   var isAutomatic = false
   /// The commit index when the latest snapshot began, or the base of the log at startup.
   var lastStart: Index?
-  /// The snapshot that was last sent to each follower.
+  /// The snapshot that was last sent to each follower on its current connection.
   var sent: [ServerID: LogPosition] = [:]
   var arriving: ArrivingSnapshot?
   var progress: InstallationProgress?

@@ -109,9 +109,9 @@ final class RequestBatcher {
     return divide(calls[place].caller.receive(response, from: server), ofCallAt: place)
   }
 
-  /// Passes the notice of a new leader to all callers.
+  /// Passes a notice to all callers.
   func receive(_ notice: Notice) {
-    leader = notice
+    if case .leader = notice { leader = notice }
     for (caller, _, _) in calls { caller.receive(notice) }
   }
 

@@ -47,7 +47,7 @@ package struct SnapshotCheck<Machine: ReplicatedStateMachine> {
   /// Only the library's JSON can be canonical. Another format may be stable in this process, yet differ in the next.
   fileprivate func isCanonical() throws(Undecodable) -> Bool {
     guard let (state, audit) = reproduction else { return false }
-    // A hand-written `encode(to:)` can still leak hash order, as with `Array(set)`.
+    // A hand-written `encode(to:)` can still leak hash order, as with `Array(set)`. Counting misses a temporary set.
     if isSmall { return try allRestoredSnapshots { $0 == bytes } }
     return unorderedCollections(in: state) == audit.sortedCollections
   }
