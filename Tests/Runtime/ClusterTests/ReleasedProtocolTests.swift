@@ -140,7 +140,8 @@ struct ReleasedProtocolTests {
     try cluster.join(4)
     _ = try cluster.order(1, "LEARNERS 4")
     _ = try cluster.ask(leader: 3, "INCR n")
-    try cluster.awaitReplication()
+    // If S2 has led, its timers from that term must expire.
+    try cluster.run(turns: 150)
     func lines(of text: String) -> Set<Substring> {
       Set(text.replacing(/(?m):\d+$/, with: ":0").split(whereSeparator: \.isNewline))
     }
