@@ -23,14 +23,15 @@ struct LoggingTests {
     try cluster.start(3)
     try cluster.awaitReplication()
     _ = try cluster.ask(leader: 2, "INCR n")
+    try cluster.awaitReplication()
     for id in [1, 2] as [ServerID] { cluster.kill(id) }
-    try cluster.awaitNote("S3 lost its leader S2")
+    try cluster.run(until: { cluster.nodes[3]?.server.status.role.followed == nil }, "S3 to time out")
     #expect(cluster.notes.contains { $0.hasPrefix("S1 took") && $0.hasSuffix("ms to write and sync its disk") })
     var rest = cluster.notes[start...]
     for event in [
       "S1 lost its connection to S3", "S1 took a snapshot", "S1 connected to S3",
       "S1 is sending S3 its snapshot", "S3 installed a snapshot", "S1 is transferring leadership to S2",
-      "S3 follows S2",
+      "S3 follows S2", "S3 lost its leader S2",
     ] {
       rest = rest.drop { !$0.contains(event) }
       try #require(!rest.isEmpty, "Expected \(event) in \(cluster.notes)")
