@@ -23,11 +23,19 @@ def run(*command: object) -> str:
     return subprocess.run([str(word) for word in command], check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
-def without_internal(node: dict[str, Any]) -> dict[str, Any]:
-    """Removes `package` declarations, which the digester includes although no other package can use them."""
-    for key in {"children", "accessors"} & node.keys():
-        node[key] = [child for child in node[key] if not child.get("isInternal")]
-    return node
+def without_internal(dump: str) -> str:
+    """Removes `package` declarations and conformances to them. The digester includes both, although no other package
+    can use them."""
+    protocols = {node["usr"] for node in json.loads(dump)["ABIRoot"]["children"]
+                 if node.get("isInternal") and node.get("declKind") == "Protocol"}
+
+    def prune(node: dict[str, Any]) -> dict[str, Any]:
+        for key in {"children", "accessors"} & node.keys():
+            node[key] = [child for child in node[key] if not child.get("isInternal")]
+        if "conformances" in node:
+            node["conformances"] = [child for child in node["conformances"] if child.get("usr") not in protocols]
+        return node
+    return json.dumps(json.loads(dump, object_hook=prune))
 
 
 def renamed_types(package: Path) -> dict[str, str]:
@@ -66,7 +74,7 @@ def dump_api(package: Path, work: Path) -> dict[str, Path]:
         if any(re.search(r"^\s*public ", source.read_text(), re.MULTILINE) for source in sources):
             dumps[name] = work / f"{name}.json"
             run(DIGESTER, "-dump-sdk", "-module", name, "-I", work, "-o", dumps[name], "-abort-on-module-fail")
-            dumps[name].write_text(json.dumps(json.loads(dumps[name].read_text(), object_hook=without_internal)))
+            dumps[name].write_text(without_internal(dumps[name].read_text()))
     return dumps
 
 
