@@ -21,7 +21,8 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   public private(set) var ledTerm: Term?
   /// The leader that this server follows. Updated after every event.
   private var followed: FollowedLeader?
-  /// A logical clock that advances by one heartbeat interval per heartbeat while this server is the leader.
+  /// A logical clock that advances by one heartbeat interval per heartbeat while this server is the leader. In each
+  /// term, it starts again from the log time (see `now`).
   private var clock = Duration.zero
   private let settings: Settings
 
@@ -222,6 +223,8 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     let former = ledTerm
     ledTerm = status.isLeader ? status.term : nil
     guard ledTerm != former else { return }
+    // The clock may be far ahead of the log time. Carried into a later term, it would make that time jump.
+    clock = .zero
     if let former {
       replica.observe(.leadershipLost(former))
       failPendingRequests(into: &effects)
