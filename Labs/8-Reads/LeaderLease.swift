@@ -16,8 +16,13 @@ extension Timer {
 /// own clock. The leader treats the reply as a promise not to vote during that time. With enough promises, it can
 /// answer reads without contacting any other server.
 ///
-/// Invariant: as long as clock drift is within the configured bound, a lease ends no later than any promise that counts
-/// toward it.
+/// Invariant: a lease ends no later than any promise that counts toward it. This holds only if clock drift is within
+/// the configured bound, and *no server's minimum election timeout is shorter than the leader's*. No Raft message
+/// reveals a timeout, so only the host can check that. A server that restarts with a shorter timeout than before must
+/// first stay down for the old one.
+///
+/// There are only two timers, so a lease also ends at the second heartbeat after its start: after 100 ms by default. If
+/// replies take too long, there are gaps between leases, in which reads need a confirmation round.
 public struct LeaderLease: Hashable, Sendable {
   /// A lease whose timer has not expired yet.
   private struct Lease: Hashable, Sendable {
@@ -45,7 +50,7 @@ public struct LeaderLease: Hashable, Sendable {
   /// before. The newest of the existing leases must be unaffected. An older one may end early, but never late. If both
   /// timers are free, the lease gets `.firstLease`.
   ///
-  /// The lease is as long as the invariant allows, with no floating-point error. While a follower's clock advances by
+  /// The timer runs as long as the invariant allows, with no floating-point error. While a follower's clock advances by
   /// 100 ms, the leader's may fall behind it by up to `settings.reads.clockDrift` ms.
   public mutating func begin(with first: RequestNumber, into effects: inout Effects) {
     hole("8.6")

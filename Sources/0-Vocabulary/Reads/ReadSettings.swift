@@ -8,6 +8,9 @@ public struct ReadSettings: Hashable, Sendable {
     case readIndex
     /// The leader relies on a lease: a period during which a quorum has promised not to elect another leader (thesis
     /// §6.4.1). Without a valid lease, it falls back to `readIndex`.
+    ///
+    /// *No server's minimum election timeout may be shorter than the leader's.* The real cluster checks this, and uses
+    /// `readIndex` instead of relying on such a server.
     case lease
   }
 

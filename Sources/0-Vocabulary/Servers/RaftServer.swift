@@ -10,7 +10,7 @@ public protocol RaftServer: ServerTraits {
   ///   - id: the server's own identifier.
   ///   - configuration: the initial configuration, used unless the disk contains a newer one.
   ///   - settings: timeouts and limits.
-  ///   - disk: the data that survived the last crash.
+  ///   - disk: the data that survived the last crash. The host must have synced it.
   /// - Returns: the server, and the effects to perform before delivering the first event.
   /// - Throws: `BootFailure` if the contents of the disk are unreadable.
   static func boot(

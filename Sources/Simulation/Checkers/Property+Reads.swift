@@ -17,12 +17,15 @@ extension Property {
   public static let lease = Property(
     "Leader lease", "Thesis §6.4.1", kind: .safety,
     meaning: """
-      A lease lasts for the minimum election timeout minus the allowed clock drift, measured from just before the \
-      leader sent a round of heartbeats. The lease is valid once a quorum acknowledges that round. A leadership \
+      A lease lasts at most for the minimum election timeout minus the allowed clock drift, measured from just before \
+      the leader sent a round of heartbeats. The lease is valid once a quorum acknowledges that round. A leadership \
       transfer cancels leases for the rest of the term. A server that restarts still honors its promise not to vote.
       """,
     advice: "From which moment is the lease measured, and could another server be elected before it ends?",
-    remark: "This rule applies only if reads use leases. The thesis does not discuss restarts.")
+    remark: """
+      This rule applies only if reads use leases, and assumes that no server has a shorter minimum election timeout \
+      than the leader. The thesis does not discuss restarts.
+      """)
 
   /// Followers and learners serve reads.
   public static let followerReads = Property(

@@ -57,7 +57,7 @@ struct ReleasedProtocolTests {
 
   private static let notices: [String: Notice] = [
     "LEADER": .leader(2, 3), "DIGEST": .digest(StateDigest(of: [1], at: 5)), "BUSY": .busy, "HELD": .held,
-    "ALIVE": .alive(tolerance: 7),
+    "ALIVE": .alive(tolerance: 7), "TIMEOUT": .electionTimeout(.milliseconds(500)),
     "SERVER": .server(ServerIntroduction(server: 2, service: .typed, takesBatches: false, identity: identity)),
   ]
 

@@ -88,7 +88,7 @@ public struct AvailableServer: LeadershipTransferring {
   /// may have lost its disk and forgotten a vote.
   ///
   /// On a TimeoutNow for its current term, a server skips PreVote and starts an election with `.requestVoteInTransfer`.
-  /// Learners start no elections, but a voter whose removal is not committed still does.
+  /// Only voters start elections. A removed or demoted voter still does until it knows that the change is committed.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] { [] }
 
   /// Handles the expiry of a timer that the server armed.

@@ -50,6 +50,8 @@ public final class Node<Server: ProcessServer> {
   private var unreachable: ServerSet = []
   /// The state of the connections, as last logged.
   var loggedPeers = (connected: ServerSet(), silent: ServerSet())
+  /// The followers that have been logged as preventing leases.
+  var leaseBlockers: ServerSet = []
   private var nextMonitoring: MonotonicInstant?
   var chance = FastRandom()
   var snapshotPace: SnapshotPace
@@ -237,6 +239,7 @@ public final class Node<Server: ProcessServer> {
     case .message(let message, let group):
       guard has(group) else { return }
       registry.observe(message, in: group, from: sender)
+      if case .appendEntriesReply = message { checkLeases(of: servers[group], against: sender) }
       servers[group].messages.append((message, from: sender))
     case .request(let request, let group, let client):
       if has(group) { servers[group].requests.append((request, from: client)) }

@@ -93,6 +93,9 @@ final class NodeNetwork {
   /// Whether the address of a server is known.
   func knows(_ id: ServerID) -> Bool { known.contains(id) }
 
+  /// A peer's minimum election timeout, or nil if it is disconnected or its release does not report it.
+  func electionTimeout(of id: ServerID) -> Duration? { peers[id]?.electionTimeout }
+
   /// The connected peers.
   var connected: ServerSet {
     ServerSet(peers.lazy.filter { $0.value.hasAnswered }.map { $0.key }).subtracting(registry.expelled)
@@ -346,6 +349,7 @@ final class NodeNetwork {
           + "stopped; to try out a backup, use `raft restore`")
     }
     try registry.admit(greeting, dialed: false)
+    connection.send(Notice.electionTimeout(plan.settings.election.minimumTimeout).frame().bytes)
     advertised.inbound[sender] = greeting.address
     // The peer has reconnected, so its old connection is dead even if no error has been reported yet.
     servers[sender]?.close()

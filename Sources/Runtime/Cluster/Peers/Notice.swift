@@ -15,6 +15,8 @@ package enum Notice: Equatable {
   case busy
   /// In both directions of any connection: it works. A server says how many probes it may miss (see `Peer`).
   case alive(tolerance: Int)
+  /// To a peer that has connected: the sender's minimum election timeout, on which that peer's leases depend.
+  case electionTimeout(Duration)
   /// From a leader of release b586658f only: it is delaying a write, so the caller must not give up.
   case held
 
@@ -26,6 +28,7 @@ package enum Notice: Equatable {
       case .digest(let digest): ["DIGEST", "\(digest.position)", "\(digest.checksum)"]
       case .busy: ["BUSY"]
       case .alive(let tolerance): ["ALIVE", "\(tolerance)"]
+      case .electionTimeout(let timeout): ["TIMEOUT", "\(timeout.nanoseconds)"]
       case .held: ["HELD"]
       }
     return .order(words, in: group, from: 1)
@@ -48,6 +51,9 @@ package enum Notice: Equatable {
     case ("ALIVE", 2):
       guard let tolerance = Int(words[1]) else { return nil }
       self = .alive(tolerance: tolerance)
+    case ("TIMEOUT", 2):
+      guard let nanoseconds = Int64(words[1]) else { return nil }
+      self = .electionTimeout(.nanoseconds(nanoseconds))
     case ("HELD", 1): self = .held
     default: return nil
     }

@@ -38,6 +38,8 @@ final class Peer {
   private(set) var hasAnswered = false
   /// Whether any connection has been answered or has failed.
   private(set) var wasTried = false
+  /// The minimum election timeout that the server has reported on this connection, if any.
+  private(set) var electionTimeout: Duration?
   /// The frames held until the server answers.
   private var held: [UInt8] = []
   /// Whether the other side closed the latest connection without answering, as a server of an older version does.
@@ -151,7 +153,11 @@ final class Peer {
           connection.send(held)
           (hasAnswered, wasTried, held) = (true, true, [])
         }
-        if case .alive(let tolerance)? = Notice(frame) { startProbing(tolerance, at: now) } else { deliver(frame) }
+        switch Notice(frame) {
+        case .alive(let tolerance)?: startProbing(tolerance, at: now)
+        case .electionTimeout(let timeout)?: electionTimeout = timeout
+        default: deliver(frame)
+        }
       }
       wasRejected = !hasAnswered && !connection.isOpen
     } catch {
@@ -217,6 +223,7 @@ final class Peer {
     (isConnected, hasAnswered, departure) = (false, false, nil)
     (wasTried, held) = (true, [])
     nextProbe = nil
+    electionTimeout = nil
     if now - latestAttempt > Self.maxPause { pause = Self.shortestPause }
     nextAttempt = now + pause
     pause = min(pause * 2, Self.maxPause)
