@@ -55,9 +55,9 @@ expect 1 "error: missing '}'" lab test 2
 shows '^[0-9]+ \| +if nextIndex == matchIndex.next'
 
 step "A randomized failure is shrunk, fits one screen, and shows output at its event"
-solve Replication.swift 's/return configuration.hasQuorum(holders)/print("holders", holders); return holders.count >= 2/'
+solve Replication.swift 's/return configuration.hasQuorum(replicas)/print("replicas", replicas); return replicas.count >= 2/'
 expect 1 'was shrunk from' lab test 2 --only LongRuns/churn
-shows '^ +print: holders'
+shows '^ +print: replicas'
 [ "$(grep -c -v -E '^  [0-9]+ s  ' "$CI_WORK/output.txt")" -le 40 ] || fail "the report has more than 40 lines"
 read -ra replay < <(sed -n 's/^Replay:  swift run //p' "$CI_WORK/output.txt")
 expect 1 'This run was shrunk' "${replay[@]}"

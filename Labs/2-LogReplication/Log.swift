@@ -123,12 +123,12 @@ extension Collection {
   /// Returns the index of the first element that satisfies the predicate, or `endIndex` if none does.
   ///
   /// This is a binary search, so every later element must also satisfy the predicate. It takes O(log `count`) time.
-  fileprivate func partitioningIndex(_ holds: (Element) -> Bool) -> Index {
+  fileprivate func partitioningIndex(_ predicate: (Element) -> Bool) -> Index {
     var start = startIndex
     var length = count
     while length > 0 {
       let middle = index(start, offsetBy: length / 2)
-      if holds(self[middle]) {
+      if predicate(self[middle]) {
         length /= 2
       } else {
         start = index(after: middle)

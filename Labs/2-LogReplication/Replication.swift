@@ -45,14 +45,14 @@ public struct Replication: Hashable, Sendable {
   /// Sends each follower as many new entries as its window allows, then advances the commit index. A leader that is a
   /// quorum by itself commits its entries immediately.
   public mutating func replicate(_ log: inout Log, in configuration: Configuration, into effects: inout Effects) {
-    for place in followers.indices { sendEntries(toFollowerAt: place, from: log, into: &effects) }
+    for i in followers.indices { sendEntries(toFollowerAt: i, from: log, into: &effects) }
     log.commit(through: commitIndex(of: log, in: configuration), into: &effects)
   }
 
-  private mutating func sendEntries(toFollowerAt place: Int, from log: Log, into effects: inout Effects) {
-    while let request = followers[place].nextRequest(in: term, number: nextNumber, of: log, settings) {
+  private mutating func sendEntries(toFollowerAt i: Int, from log: Log, into effects: inout Effects) {
+    while let request = followers[i].nextRequest(in: term, number: nextNumber, of: log, settings) {
       nextNumber = nextNumber.next
-      effects.send(.appendEntries(request), to: followers[place].follower)
+      effects.send(.appendEntries(request), to: followers[i].follower)
     }
   }
 

@@ -30,8 +30,8 @@ package struct Checksum {
     let bytes = CRCFolding.shorten(bytes, remainder: &remainder)
     bytes.withUnsafeBytes { buffer in
       let whole = buffer.count & ~7
-      for place in stride(from: 0, to: whole, by: 8) {
-        add(UInt64(littleEndian: buffer.loadUnaligned(fromByteOffset: place, as: UInt64.self)))
+      for offset in stride(from: 0, to: whole, by: 8) {
+        add(UInt64(littleEndian: buffer.loadUnaligned(fromByteOffset: offset, as: UInt64.self)))
       }
       for byte in buffer[whole...] {
         remainder = remainder >> 8 ^ tables[Int(UInt8(truncatingIfNeeded: remainder) ^ byte)]
@@ -46,8 +46,8 @@ package struct Checksum {
       for _ in 0..<8 { remainder = remainder >> 1 ^ (remainder & 1 == 1 ? 0x82F6_3B78 : 0) }
       return remainder
     }
-    for place in 256..<2048 {
-      let before = tables[place - 256]
+    for offset in 256..<2048 {
+      let before = tables[offset - 256]
       tables.append(before >> 8 ^ tables[Int(before & 0xFF)])
     }
     return tables

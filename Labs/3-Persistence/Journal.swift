@@ -11,8 +11,8 @@ import Vocabulary
 ///     record                      `length` bytes
 ///     checksum of the record      4 bytes
 ///
-/// Both checksums also cover the frame's file offset (`place` in the code). A copy of a frame at another offset, for
-/// example inside a client's command, is therefore not valid.
+/// Both checksums also cover the frame's file offset. A copy of a frame at another offset, for example
+/// inside a client's command, is therefore not valid.
 ///
 /// Numbers are little-endian. The two highest bits of a checksum are always set, so its last byte is nonzero even after
 /// a bit flip.
@@ -55,31 +55,31 @@ public struct Journal: Hashable, Sendable {
     return hole("3.9", [])
   }
 
-  /// Appends the frame for `record` to `bytes`. `place` is the offset that the frame will have in the file.
-  private static func frame(_ record: Record, at place: Int, into bytes: inout [UInt8]) {
+  /// Appends the frame for `record` to `bytes`. The frame will be at `offset` in the file.
+  private static func frame(_ record: Record, at offset: Int, into bytes: inout [UInt8]) {
     let header = bytes.count
     bytes.append(number: 0 as UInt64)
     record.encode(into: &bytes)
     let length = UInt32(bytes.count - header - headerLength)
-    bytes.append(number: checksum(of: bytes[(header + headerLength)...], at: place))
+    bytes.append(number: checksum(of: bytes[(header + headerLength)...], at: offset))
     bytes.replace(number: length, at: header)
-    bytes.replace(number: headerChecksum(ofLength: length, at: place), at: header + 4)
+    bytes.replace(number: headerChecksum(ofLength: length, at: offset), at: header + 4)
   }
 
   // MARK: Checksums
 
-  /// Returns the checksum of the length field for the frame at offset `place`.
-  static func headerChecksum(ofLength length: UInt32, at place: Int) -> UInt32 {
+  /// Returns the checksum of the length field for the frame at `offset`.
+  static func headerChecksum(ofLength length: UInt32, at offset: Int) -> UInt32 {
     var checksum = Checksum()
-    checksum.add(UInt64(place))
+    checksum.add(UInt64(offset))
     checksum.add(UInt64(length))
     return marked(checksum)
   }
 
-  /// Returns the checksum of the record for the frame at offset `place`.
-  static func checksum(of payload: ArraySlice<UInt8>, at place: Int) -> UInt32 {
+  /// Returns the checksum of the record for the frame at `offset`.
+  static func checksum(of payload: ArraySlice<UInt8>, at offset: Int) -> UInt32 {
     var checksum = Checksum()
-    checksum.add(UInt64(place))
+    checksum.add(UInt64(offset))
     checksum.add(payload)
     return marked(checksum)
   }

@@ -53,7 +53,7 @@ public struct CompactedReplication: Hashable, Sendable {
   public mutating func sendHeartbeats(from log: Log, into effects: inout Effects) {
     replication.sendHeartbeats(from: log, into: &effects)
     compactionDelay = max(0, compactionDelay - 1)
-    for place in outgoing.indices where outgoing[place].heartbeatPassed() { sendChunk(at: place, into: &effects) }
+    for i in outgoing.indices where outgoing[i].heartbeatPassed() { sendChunk(at: i, into: &effects) }
   }
 
   /// Starts and cancels transfers to suit a log with this `base` (§7).
@@ -68,12 +68,12 @@ public struct CompactedReplication: Hashable, Sendable {
     hole("4.11")
   }
 
-  /// Sends the current chunk of the transfer `outgoing[place]` with a new request number.
-  private mutating func sendChunk(at place: Int, into effects: inout Effects) {
+  /// Sends the current chunk of the transfer `outgoing[i]` with a new request number.
+  private mutating func sendChunk(at i: Int, into effects: inout Effects) {
     let number = replication.takeNumber()
-    outgoing[place].sent(number)
-    let chunk = outgoing[place].chunk(in: replication.term, number: number, size: settings.chunkSize)
-    effects.send(.installSnapshot(chunk), to: outgoing[place].follower)
+    outgoing[i].sent(number)
+    let chunk = outgoing[i].chunk(in: replication.term, number: number, size: settings.chunkSize)
+    effects.send(.installSnapshot(chunk), to: outgoing[i].follower)
   }
 
   // MARK: Replies

@@ -73,11 +73,11 @@ public struct CatchUp: Hashable, Sendable {
 
   /// Records a server's progress, and marks the server active if it has advanced or has reached the goal.
   private mutating func note(_ server: ServerID, _ matchIndex: Index, _ snapshotBytes: Int) {
-    guard let place = all.firstIndex(where: { $0.id == server }) else { return }
-    let isFurther = matchIndex > all[place].matchIndex || snapshotBytes > all[place].snapshotBytes
-    if isFurther || matchIndex >= goal { all[place].isActive = true }
-    all[place].matchIndex = matchIndex
-    all[place].snapshotBytes = snapshotBytes
+    guard let i = all.firstIndex(where: { $0.id == server }) else { return }
+    let isFurther = matchIndex > all[i].matchIndex || snapshotBytes > all[i].snapshotBytes
+    if isFurther || matchIndex >= goal { all[i].isActive = true }
+    all[i].matchIndex = matchIndex
+    all[i].snapshotBytes = snapshotBytes
   }
 
   /// Accounts for the passing of one heartbeat, and detects new servers that have stalled.

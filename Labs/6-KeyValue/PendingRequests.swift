@@ -49,9 +49,9 @@ public struct PendingRequests: Hashable, Sendable {
 
   /// Removes all requests and returns them in log order.
   public mutating func removeAll() -> [PendingRequest] {
-    let all = requests.sorted { $0.key < $1.key }
+    let inLogOrder = requests.sorted { $0.key < $1.key }
     requests = [:]
     latest = [:]
-    return all.map { $0.value }
+    return inLogOrder.map { $0.value }
   }
 }

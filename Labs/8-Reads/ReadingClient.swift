@@ -9,7 +9,7 @@ import Vocabulary
 /// chosen. The wrapped client never sees the failed attempt, so it does not forget the leader.
 public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
   /// A read that the wrapped client addressed to `chosen`, but that was sent to `reader` for load balancing.
-  private struct Detour: Hashable, Sendable {
+  private struct ReroutedRead: Hashable, Sendable {
     let read: Request
     let reader: ServerID
     let chosen: ServerID
@@ -20,7 +20,7 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
   private var number: UInt64 = 0
   /// The latest read that was rerouted for load balancing. It is reset to nil when the read falls back to the server
   /// originally chosen, or when the wrapped client ends the call or sends another request.
-  private var detour: Detour?
+  private var rerouted: ReroutedRead?
   /// The servers that have not responded since a read was last rerouted to them.
   private var silent: ServerSet = []
   private let consistency: ReadConsistency
@@ -39,45 +39,45 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
   /// Submits a command on behalf of the user.
   public mutating func call(_ command: [UInt8]) -> [ClientEffect] {
     let effects = client.call(command)
-    return directed(effects)
+    return routing(effects)
   }
 
   /// Handles a server's response. The wrapped client receives the response to a rerouted read as if it came from the
   /// server originally chosen.
   public mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect] {
     silent.remove(server)
-    guard let detour, detour.read.number == response.number, detour.reader == server else {
-      return directed(client.receive(response, from: server))
+    guard let rerouted, rerouted.read.number == response.number, rerouted.reader == server else {
+      return routing(client.receive(response, from: server))
     }
-    if case .redirected = response.answer { return end(detour) }
-    if response.answer == .busy { return end(detour) }
-    return directed(client.receive(response, from: detour.chosen))
+    if case .redirected = response.answer { return fallBack(rerouted) }
+    if response.answer == .busy { return fallBack(rerouted) }
+    return routing(client.receive(response, from: rerouted.chosen))
   }
 
   /// Handles the expiry of the retry timer.
   public mutating func retryTimerFired() -> [ClientEffect] {
-    if let detour { return end(detour) }
-    return directed(client.retryTimerFired())
+    if let rerouted { return fallBack(rerouted) }
+    return routing(client.retryTimerFired())
   }
 
   /// Resends a rerouted read to the server originally chosen, after the first attempt has failed.
-  private mutating func end(_ detour: Detour) -> [ClientEffect] {
-    self.detour = nil
-    return [.armRetry(retry), .send(detour.read, to: detour.chosen)]
+  private mutating func fallBack(_ rerouted: ReroutedRead) -> [ClientEffect] {
+    self.rerouted = nil
+    return [.armRetry(retry), .send(rerouted.read, to: rerouted.chosen)]
   }
 
   /// Rewrites the wrapped client's effects: sets the consistency of every read, and reroutes each read's first attempt
   /// to the next member in round-robin order.
-  private mutating func directed(_ effects: [ClientEffect]) -> [ClientEffect] {
+  private mutating func routing(_ effects: [ClientEffect]) -> [ClientEffect] {
     effects.flatMap { effect -> [ClientEffect] in
-      if case .report = effect { detour = nil }
+      if case .report = effect { rerouted = nil }
       guard case .send(let request, let server) = effect else { return [effect] }
-      detour = nil
+      rerouted = nil
       guard case .command(let command, _) = request.call, Machine().read(command) != nil else { return [effect] }
       let read = Request(number: request.number, request.call, consistency: consistency)
       guard request.number != number else { return [.send(read, to: server)] }
       number = request.number
-      return begin(read, chosen: server)
+      return reroute(read, chosen: server)
     }
   }
 
@@ -86,11 +86,11 @@ public struct ReadingClient<Machine: ReadableMachine>: ServiceClient {
   /// If that member never responded to its previous read, this read also goes to `chosen`, the server that the wrapped
   /// client selected. The client then does not wait for a server that is down, but still notices when that server
   /// recovers.
-  private mutating func begin(_ read: Request, chosen: ServerID) -> [ClientEffect] {
+  private mutating func reroute(_ read: Request, chosen: ServerID) -> [ClientEffect] {
     let members = Array(client.members)
     let reader = members.isEmpty ? chosen : members[Int(read.number % UInt64(members.count))]
     guard reader != chosen else { return [.send(read, to: chosen)] }
-    detour = Detour(read: read, reader: reader, chosen: chosen)
+    rerouted = ReroutedRead(read: read, reader: reader, chosen: chosen)
     let hasResponded = silent.insert(reader).inserted
     return hasResponded ? [.send(read, to: reader)] : [.send(read, to: reader), .send(read, to: chosen)]
   }

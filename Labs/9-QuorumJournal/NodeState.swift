@@ -125,10 +125,10 @@ struct NodeState: Hashable, Sendable {
   }
 
   private mutating func modify(_ first: Index, _ change: (inout Segment) -> Void) {
-    guard let place = segments.lastIndex(where: { $0.first == first }) else {
+    guard let i = segments.lastIndex(where: { $0.first == first }) else {
       preconditionFailure("the node has no copy of segment \(first)")
     }
-    change(&segments[place])
+    change(&segments[i])
   }
 
   /// Returns the changes since the last call.

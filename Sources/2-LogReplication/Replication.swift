@@ -44,14 +44,14 @@ public struct Replication: Hashable, Sendable {
   /// Sends each follower as many new entries as its window allows, then advances the commit index. A leader that is a
   /// quorum by itself commits its entries immediately.
   public mutating func replicate(_ log: inout Log, in configuration: Configuration, into effects: inout Effects) {
-    for place in followers.indices { sendEntries(toFollowerAt: place, from: log, into: &effects) }
+    for i in followers.indices { sendEntries(toFollowerAt: i, from: log, into: &effects) }
     log.commit(through: commitIndex(of: log, in: configuration), into: &effects)
   }
 
-  private mutating func sendEntries(toFollowerAt place: Int, from log: Log, into effects: inout Effects) {
-    while let request = followers[place].nextRequest(in: term, number: nextNumber, of: log, settings) {
+  private mutating func sendEntries(toFollowerAt i: Int, from log: Log, into effects: inout Effects) {
+    while let request = followers[i].nextRequest(in: term, number: nextNumber, of: log, settings) {
       nextNumber = nextNumber.next
-      effects.send(.appendEntries(request), to: followers[place].follower)
+      effects.send(.appendEntries(request), to: followers[i].follower)
     }
   }
 
@@ -85,12 +85,12 @@ public struct Replication: Hashable, Sendable {
     // hole 2.12
     // This server may also have led an earlier term. A reply from that term says nothing about the logs as they are
     // now, and its number could be mistaken for that of a current request.
-    guard reply.term == term, let place = followers.firstIndex(where: { $0.follower == follower }) else { return }
-    followers[place].receive(reply, log, next: nextNumber)
+    guard reply.term == term, let i = followers.firstIndex(where: { $0.follower == follower }) else { return }
+    followers[i].receive(reply, log, next: nextNumber)
     log.commit(through: commitIndex(of: log, in: configuration), into: &effects)
     // The reply may have made room in the window, or called for a probe. Sending last lets the requests carry the new
     // commit index. The other followers learn it from their next request or heartbeat.
-    sendEntries(toFollowerAt: place, from: log, into: &effects)
+    sendEntries(toFollowerAt: i, from: log, into: &effects)
     // end of hole 2.12
   }
 
@@ -112,11 +112,11 @@ public struct Replication: Hashable, Sendable {
       // term, no such server can win, so all preceding entries are committed too.
       guard log.term(at: index) == term else { return false }
       // The leader always has the entry in its own log.
-      var holders = ServerSet([leader])
-      for progress in followers where progress.matchIndex >= index { holders.insert(progress.follower) }
-      return configuration.hasQuorum(holders)
+      var replicas = ServerSet([leader])
+      for progress in followers where progress.matchIndex >= index { replicas.insert(progress.follower) }
+      return configuration.hasQuorum(replicas)
     }
-    // The set of holders changes only at the end of the leader's log and at each follower's `matchIndex`, so no other
+    // The set of replicas changes only at the end of the leader's log and at each follower's `matchIndex`, so no other
     // index needs to be checked.
     var highest = log.commitIndex
     if isCommitted(log.last.index) { highest = log.last.index }

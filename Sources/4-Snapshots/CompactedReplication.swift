@@ -52,7 +52,7 @@ public struct CompactedReplication: Hashable, Sendable {
   public mutating func sendHeartbeats(from log: Log, into effects: inout Effects) {
     replication.sendHeartbeats(from: log, into: &effects)
     compactionDelay = max(0, compactionDelay - 1)
-    for place in outgoing.indices where outgoing[place].heartbeatPassed() { sendChunk(at: place, into: &effects) }
+    for i in outgoing.indices where outgoing[i].heartbeatPassed() { sendChunk(at: i, into: &effects) }
   }
 
   /// Starts and cancels transfers to suit a log with this `base` (§7).
@@ -83,12 +83,12 @@ public struct CompactedReplication: Hashable, Sendable {
     // end of hole 4.11
   }
 
-  /// Sends the current chunk of the transfer `outgoing[place]` with a new request number.
-  private mutating func sendChunk(at place: Int, into effects: inout Effects) {
+  /// Sends the current chunk of the transfer `outgoing[i]` with a new request number.
+  private mutating func sendChunk(at i: Int, into effects: inout Effects) {
     let number = replication.takeNumber()
-    outgoing[place].sent(number)
-    let chunk = outgoing[place].chunk(in: replication.term, number: number, size: settings.chunkSize)
-    effects.send(.installSnapshot(chunk), to: outgoing[place].follower)
+    outgoing[i].sent(number)
+    let chunk = outgoing[i].chunk(in: replication.term, number: number, size: settings.chunkSize)
+    effects.send(.installSnapshot(chunk), to: outgoing[i].follower)
   }
 
   // MARK: Replies
@@ -125,9 +125,9 @@ public struct CompactedReplication: Hashable, Sendable {
     switch reply.outcome {
     case .received(let last, let bytes):
       // The position rules out other snapshots, and the request number rules out earlier transfers of this one.
-      let place = outgoing.firstIndex { $0.follower == follower && $0.snapshot.last == last && $0.covers(reply.number) }
-      guard let place, outgoing[place].acknowledged(bytes, by: reply.number) else { return }
-      sendChunk(at: place, into: &effects)
+      let i = outgoing.firstIndex { $0.follower == follower && $0.snapshot.last == last && $0.covers(reply.number) }
+      guard let i, outgoing[i].acknowledged(bytes, by: reply.number) else { return }
+      sendChunk(at: i, into: &effects)
     case .installed(let index):
       outgoing.removeAll { $0.follower == follower && $0.snapshot.last.index <= index && $0.covers(reply.number) }
       // The follower matches through the reported index, which may be before the leader's base by now. The other

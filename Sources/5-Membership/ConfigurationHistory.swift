@@ -38,9 +38,9 @@ public struct ConfigurationHistory: Hashable, Sendable {
     // a duplicate request from recording the same entry twice.
     items.removeAll { $0.index > index }
     // One request can carry several configurations. `log.entries` starts after the base, not at index 1.
-    for (place, entry) in zip(index.next..., log.entries.dropFirst(log.base.index.distance(to: index))) {
+    for (entryIndex, entry) in zip(index.next..., log.entries.dropFirst(log.base.index.distance(to: index))) {
       if case .configuration(let configuration) = entry.content {
-        items.append(Item(index: place, configuration: configuration))
+        items.append(Item(index: entryIndex, configuration: configuration))
       }
     }
     // end of hole 5.1

@@ -249,10 +249,10 @@ public struct AvailableServer: LeadershipTransferring {
   /// then.
   private mutating func receivePreVoteMessage(_ message: Message, from sender: ServerID, into effects: inout Effects) {
     // hole 7.17
-    if case .preVote(let question) = message {
-      let granted = PreCandidacy.grants(question, in: elector.term, last: log.last)
+    if case .preVote(let request) = message {
+      let granted = PreCandidacy.grants(request, in: elector.term, last: log.last)
       // The reply carries this server's own term, not the proposed one, which the sender must not adopt yet.
-      effects.send(.preVoteReply(question.reply(granted: granted, in: elector.term)), to: sender)
+      effects.send(.preVoteReply(request.reply(granted: granted, in: elector.term)), to: sender)
     } else if case .preVoteReply(let reply) = message {
       preCandidacy.receive(reply, from: sender, elector.election)
       guard preCandidacy.hasSucceeded(elector.election, in: configuration) else { return }

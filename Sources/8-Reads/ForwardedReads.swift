@@ -47,8 +47,8 @@ public struct ForwardedReads: Hashable, Sendable {
     // An index is valid only for the read that it was requested for: another read may have begun after a later write.
     // It stays valid if its leader is deposed, so the reply's term is irrelevant. Any reply's index is high enough, and
     // taking each new one could keep postponing the read.
-    for place in items.indices where items[place].read.id == reply.read && items[place].index == nil {
-      items[place].index = reply.index
+    for i in items.indices where items[i].read.id == reply.read && items[i].index == nil {
+      items[i].index = reply.index
     }
     // end of hole 8.11
   }

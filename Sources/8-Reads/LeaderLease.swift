@@ -75,7 +75,7 @@ public struct LeaderLease: Hashable, Sendable {
     // hole 8.8
     // A request from round `first` or later was sent after the lease began, so the follower's promise outlasts the
     // lease. The promise for an earlier request may already be over.
-    for place in leases.indices where leases[place].first <= number { leases[place].followers.insert(follower) }
+    for i in leases.indices where leases[i].first <= number { leases[i].followers.insert(follower) }
     // end of hole 8.8
   }
 

@@ -64,10 +64,10 @@ public struct ReadRounds: Hashable, Sendable {
     guard !asked.isEmpty else { return }
     // A resent request keeps its number. Either copy was sent after the round began, so a reply to either is valid, and
     // a round can end even if a round trip takes longer than the heartbeat interval.
-    let question = ConfirmLeadership(term: term, round: number)
+    let request = ConfirmLeadership(term: term, round: number)
     // `voters` covers both halves of a joint configuration, and omits learners, which are part of no quorum.
     for voter in configuration.voters.subtracting(supporters.union([leader])) {
-      effects.send(.confirmLeadership(question), to: voter)
+      effects.send(.confirmLeadership(request), to: voter)
     }
     // end of hole 8.3
   }

@@ -85,10 +85,10 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
       // A refusal is a reply to a request from an earlier term, so its request number is meaningless in this term.
       guard let round = heartbeats.latest(upTo: reply.number, sentTo: sender) else { break }
       leading?.lease.receivedReply(to: round, from: sender)
-    case .confirmLeadership(let question):
-      effects.send(.confirmLeadershipReply(question.reply(in: service.status.term)), to: sender)
+    case .confirmLeadership(let request):
+      effects.send(.confirmLeadershipReply(request.reply(in: service.status.term)), to: sender)
     case .confirmLeadershipReply(let reply): leading?.rounds.receive(reply, from: sender)
-    case .readIndex(let question): receiveReadIndex(question, from: sender, into: &effects)
+    case .readIndex(let request): receiveReadIndex(request, from: sender, into: &effects)
     case .readIndexReply(let reply): forwarded.receive(reply)
     default: break
     }
@@ -298,12 +298,12 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// A leader that cannot confirm reads keeps receiving new ones, so it also ignores the request once it has as many
   /// reads as all members together may have waiting.
   private mutating func receiveReadIndex(
-    _ question: ReadIndex, from server: ServerID, into effects: inout Effects
+    _ request: ReadIndex, from server: ServerID, into effects: inout Effects
   ) {
     guard (leading?.rounds.count ?? 0) / max(1, service.configuration.members.count) < settings.service.pendingRequests
     else { return }
     // The request may be from an earlier term. That is harmless: the leader confirms the read in its current term.
-    if leading != nil { confirm(PendingRead(question.read, at: server), into: &effects) }
+    if leading != nil { confirm(PendingRead(request.read, at: server), into: &effects) }
   }
 
   // MARK: Follower

@@ -68,14 +68,14 @@ public struct JournalClient: ServiceClient {
 
   private mutating func ask(_ request: JournalRequest) -> [ClientEffect] {
     lastNumber += 1
-    var asked = nodes.voters
+    var recipients = nodes.voters
     switch request {
     case .segment(_, .start, _): (startNumber, outOfSync) = (lastNumber, [])
-    case .segment(_, .append, _): asked = asked.subtracting(outOfSync)
+    case .segment(_, .append, _): recipients = recipients.subtracting(outOfSync)
     default: break
     }
-    current = QuorumCall(number: lastNumber, request, to: asked, of: nodes)
+    current = QuorumCall(number: lastNumber, request, to: recipients, of: nodes)
     let numbered = Request(number: lastNumber, journal: request)
-    return asked.map { .send(numbered, to: $0) } + [.armRetry(timeout...timeout)]
+    return recipients.map { .send(numbered, to: $0) } + [.armRetry(timeout...timeout)]
   }
 }
