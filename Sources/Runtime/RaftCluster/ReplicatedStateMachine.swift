@@ -21,6 +21,10 @@ public protocol ReplicatedStateMachine: Sendable {
 
   /// Executes a committed command.
   ///
+  /// It runs on every server, and again after a restart, so it must change only the state. For side effects, record a
+  /// job in the state, and let an observer of `RaftNode.states` claim it with a command. A crash can make a job run
+  /// twice, so make it idempotent.
+  ///
   /// - Parameter position: 1 for the cluster's first command, and one more for each later command. It is the same on
   ///   every server, and survives restarts and changes of leader, so it can serve as a fencing token. Restoring a
   ///   backup takes it back, unless `raft restore --min-position` moves it ahead.
