@@ -1,3 +1,18 @@
+// The LeaderElection module is lesson 1: the servers choose one leader, and replace it when it fails (§5.2).
+//
+// Time is divided into numbered terms. A server that hears from no leader starts a new term and asks for votes. Each
+// server votes once per term, and winning takes a majority, so a term has at most one leader. A server performs no I/O:
+// it handles one event at a time, and returns effects, such as messages to send, for its host to perform.
+//
+// Start with this file and `Quorum.swift`, which have the rules. `Elector.swift` adds the timers and messages, and
+// `ElectingServer.swift` routes events to it.
+//
+// You can skip joint configurations until lesson 5. Before that, `Configuration.groups` has a single set of voters.
+//
+// Known limits:
+// - A leader that is cut off does not notice, and a server that returns from a partition can depose a healthy leader.
+//   Lesson 7 addresses both.
+
 import Holes
 import Vocabulary
 

@@ -1,3 +1,21 @@
+// The LogReplication module is lesson 2: every server applies the same commands in the same order (§5.3, §5.4).
+//
+// The leader appends commands to its log and sends them to the followers. A follower accepts entries only where its log
+// matches the leader's, and the leader backs up until it finds that point. The leader also decides when an entry is
+// *committed*, which means that no future leader can lack it. Only committed entries are applied.
+//
+// Start with this file, which is the follower's side. `Replication.swift` is the leader's, and ends with the commit
+// rule. `Progress.swift` tracks one follower, and `ReplicatingServer.swift` connects them to lesson 1.
+//
+// On a first reading, skip what Figure 2 does without: conflict hints (`highestShared`), batch limits, the window and
+// the modes of `Progress`, and request numbers, which detect a lost disk.
+//
+// Known limits:
+// - A follower receives at most one window of entries per round trip. If a quorum is faster than that, a distant
+//   follower falls further behind for as long as the load lasts.
+// - The host saves the whole state (until lesson 3), the log grows forever (lesson 4), and a retried command can be
+//   committed twice (lesson 6).
+
 import Holes
 import Vocabulary
 

@@ -11,8 +11,8 @@ import Vocabulary
 ///     record                      `length` bytes
 ///     checksum of the record      4 bytes
 ///
-/// Both checksums also cover the frame's file offset. A copy of a frame at another offset, for example
-/// inside a client's command, is therefore not valid.
+/// Both checksums also cover the frame's file offset. A copy of a frame at another offset, for example inside a client's
+/// command, is therefore not valid.
 ///
 /// Numbers are little-endian. The two highest bits of a checksum are always set, so its last byte is nonzero even after
 /// a bit flip.

@@ -1,3 +1,20 @@
+// The Snapshots module is lesson 4: a snapshot of the state machine replaces the beginning of the log (§7).
+//
+// Each server compacts its own log, and only through a committed entry. A follower may then need entries that the
+// leader has discarded, so the leader sends it the snapshot instead, in chunks.
+//
+// Start with this file, which takes and installs snapshots, and `Log+Compaction.swift`. `CompactedReplication.swift` is
+// the leader's side, and `CompactingServer.swift` adds both to lesson 2's server.
+//
+// On a first reading, skip the transport of chunks in `OutgoingSnapshot.swift` and `IncomingSnapshot.swift`, and
+// `SnapshotTrigger.swift`, which decides when to compact.
+//
+// Known limits:
+// - A snapshot is held in memory, and is sent at one chunk per round trip.
+// - If the log grows faster than that, a follower can need one snapshot after another. Postponing compaction helps only
+//   while the log is below `SnapshotSettings.maxLogSize`, so it never helps with a snapshot larger than that. The real
+//   cluster's host keeps the log for longer.
+
 import Holes
 import LogReplication
 import Vocabulary

@@ -4,7 +4,7 @@ import Vocabulary
 /// A client's view of the cluster: its servers and its current leader (thesis §6.1 and §6.2).
 ///
 /// Membership can change, so every response lists the members. Leader hints can be stale, so the client searches in
-/// rounds, in which each server has one turn.
+/// rounds, in which each server has one turn. `Client` may end the turns of former members early.
 public struct RouteTable: Hashable, Sendable {
   /// The members of the cluster.
   public private(set) var members: ServerSet

@@ -5,6 +5,9 @@ import Vocabulary
 ///
 /// All servers must reach the same state. A command's effect may therefore depend only on the current state and the
 /// command itself, never on a clock, a random number or the iteration order of a hash table.
+///
+/// Every server executes each command, and does so again after a restart unless a snapshot covers it. `apply` must
+/// therefore change only the state. Side effects, such as sending mail, belong in the client that receives the result.
 public protocol StateMachine: Hashable, Sendable {
   /// Creates the initial state.
   init()
@@ -20,7 +23,7 @@ public protocol StateMachine: Hashable, Sendable {
   /// Executes committed commands in order and returns one result per command.
   ///
   /// Commands arrive in batches so that a state machine that writes to disk can do so once per batch. Batching must not
-  /// change any command's result.
+  /// change any command's result. A restart begins with `init()` or a snapshot, so discard any earlier files there.
   ///
   /// If a command causes a fatal error, set `fatalErrorMessage` and return only the results of the commands before it.
   mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]]

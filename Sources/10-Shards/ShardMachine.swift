@@ -7,7 +7,16 @@
 // `ShardContents`. Groups never contact each other. A `ShardClient` finds a key's group with `ShardRouter`, and moves
 // shards for an administrator with `Mover` and `Migration`.
 //
-// Start with `execute` below, then read ShardSlot.swift and Migration.swift.
+// Start with `execute` below, then read `ShardSlot.swift` and `Migration.swift`.
+//
+// You can skip the balancing in `ShardMap+Moves.swift`, the retries in `GroupConnections.swift`, and the other
+// extensions.
+//
+// Known limits:
+// - A move cannot be canceled. A frozen shard is unavailable until its new group responds and a mover completes the
+//   move.
+// - A command has one key, so nothing is atomic across shards.
+// - A shard's size and its `DuplicateTable` are bounded. A forgotten caller's write ends with an unknown outcome.
 
 import Bytes
 import KeyValue

@@ -1,3 +1,21 @@
+// The Persistence module is lesson 3: a server keeps its term, vote and log through a crash (Figure 2; thesis §3.8).
+//
+// A message is a promise, so whatever it depends on must be on disk before it is sent. `Durable` wraps a server, and
+// after each event appends the changes to a journal file. At startup it replays that file, and has to tell a write that
+// a crash interrupted from real damage.
+//
+// Start with `saving(before:)` below. `SavedState.swift` finds what an event changed, `Journal.swift` appends it to the
+// file, and `Recovery.swift` reads it back.
+//
+// You can skip `TermRuns.swift`, an optimization; the encodings in `Record.swift` and `Checksum.swift`;
+// `Durable+Forwarding.swift`; and everything about format versions.
+//
+// Known limits:
+// - `boot` assumes that the files it is given are durable. After a process is killed, they can include writes that are
+//   only in the operating system's cache, so *the host must sync them first*.
+// - Every event that changes the state costs a sync, unless the host combines them with `GroupCommit`.
+// - A corrupt journal is not repaired from the other servers. The server refuses to start.
+
 import Vocabulary
 
 /// Makes a server survive crashes by syncing its persistent state before any other server can rely on it (Figure 2,
@@ -18,7 +36,7 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   /// Recovers the term, vote and log from the journal, and then starts the inner server as a follower. The commit index
   /// is not stored; the server learns it from the leader.
   ///
-  /// The returned effects have three phases. If the journal has a torn tail or an older format, it is first repaired.
+  /// The returned effects have three phases. If the journal has a torn tail, it is first repaired.
   /// Next, any state that changed during startup is saved. The inner server's effects come last.
   ///
   /// - Throws: `BootFailure` with the description of a `CorruptJournal` if the journal cannot be read, and if the
@@ -29,23 +47,15 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
     guard !Server.writesToDisk else {
       throw BootFailure("the server inside `Durable` already writes to the disk; use only one `Durable`")
     }
-    let (file, upgrade) = try Format1Journal.upgrading(disk.files[Journal.file], for: Server.self, settings: settings)
-    let recovery: Recovery
-    do throws(CorruptJournal) {
-      recovery = try Recovery(of: file)
-    } catch {
-      throw BootFailure(error.description)
-    }
+    let (recovery, repair) = try recover(from: disk, settings: settings)
     let (server, effects) = try Server.boot(
       id, in: configuration, settings: settings, from: DiskImage(savedState: recovery.state))
     var durable = Durable(server: server, journal: recovery.journal, saved: SavedState(recovery.state))
-    let repair = upgrade + repairing(recovery.repair)
     let allEffects = repair + durable.saving(before: effects)
     return (durable, allEffects)
   }
 
-  /// Returns the effects that repair a torn journal with `writes`, at the cost of at most one sync. `boot` has
-  /// already handled any upgrade of the format.
+  /// Returns the effects that repair a torn journal with `writes`, at the cost of at most one sync.
   ///
   /// The very next effect may write a new record where the torn tail was. No crash may leave that record on disk
   /// together with remains of the tail, even though a crash can lose any of the unsynced writes and keep the others.
@@ -117,5 +127,16 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
     effects.insert(contentsOf: [.write(write), .sync], at: 0)
     return effects
     // end of hole 3.7
+  }
+
+  /// Reads the journal, and returns the effects that repair it. A file from an earlier release is also upgraded.
+  private static func recover(from disk: DiskImage, settings: Settings) throws(BootFailure) -> (Recovery, [Effect]) {
+    let (file, upgrade) = try Format1Journal.upgrading(disk.files[Journal.file], for: Server.self, settings: settings)
+    do throws(CorruptJournal) {
+      let recovery = try Recovery(of: file)
+      return (recovery, upgrade + repairing(recovery.repair))
+    } catch {
+      throw BootFailure(error.description)
+    }
   }
 }

@@ -27,12 +27,7 @@ public struct Recovery: Hashable, Sendable {
   ///   if the file is too new for this release.
   public init(of bytes: [UInt8]?) throws(CorruptJournal) {
     let bytes = bytes ?? []
-    // A file that contains only the old signature is rejected here. Only `Durable` upgrades such a file.
-    if let old = Format1Journal(bytes), bytes.count > Journal.signature.count {
-      state = try old.state()
-      for case .write(let write) in journal.replace(with: SavedState.allRecords(of: state)) { repair.append(write) }
-      return
-    }
+    if try upgradeIfFormat1(bytes) { return }
     let scan = Scan(bytes)
     var place = try scan.signatureEnd()
     // hole 3.6
@@ -208,5 +203,18 @@ public struct CorruptJournal: Error, Hashable, CustomStringConvertible {
       cluster and add it again with a new ID. Do not delete the file: a server that forgets its vote can vote twice in \
       one term.
       """
+  }
+}
+
+// MARK: Earlier releases
+
+extension Recovery {
+  /// Recovers a format 1 file and plans its rewrite, or returns false for any other file.
+  private mutating func upgradeIfFormat1(_ bytes: [UInt8]) throws(CorruptJournal) -> Bool {
+    // Only `Durable` upgrades a file that has nothing but the old signature.
+    guard let old = Format1Journal(bytes), bytes.count > Journal.signature.count else { return false }
+    state = try old.state()
+    for case .write(let write) in journal.replace(with: SavedState.allRecords(of: state)) { repair.append(write) }
+    return true
   }
 }

@@ -32,7 +32,7 @@ public struct CatchUp: Hashable, Sendable {
   public private(set) var verdict: Verdict
   /// The set of voters after the change.
   public let target: ServerSet
-  /// The servers being added.
+  /// The servers being added. Unlike lesson 7's learners, they need not be in any configuration.
   public let learners: ServerSet
   /// The progress of each server in `learners`.
   private var all: [Learner]

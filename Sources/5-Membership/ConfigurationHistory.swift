@@ -1,3 +1,20 @@
+// The Membership module is lesson 5: servers join and leave a running cluster (§6; thesis chapter 4).
+//
+// A configuration is a log entry, so servers switch to it at different times. The old and the new voters must never be
+// able to decide independently. A change therefore passes through a *joint* configuration, which needs a majority of
+// both, or else affects only one voter.
+//
+// Start with this file, which decides what configuration a server uses. `ChangeStep.swift` and `Leadership.swift` take
+// a change through its phases, and `ReconfigurableServer.swift` executes their steps.
+//
+// On a first reading, skip `CatchUp.swift` and `LeaderStickiness.swift`, which keep the cluster available during a
+// change, and `Durable+Changes.swift`.
+//
+// Known limits:
+// - A change cannot be canceled once it is in the log. If a majority of the new voters fails then, the cluster waits.
+// - Catch-up fails after a fixed number of rounds, even if the gap is shrinking. The change can be retried.
+// - The commit index is not saved, so a removed server that restarts may start elections again, and can lead briefly.
+
 import LogReplication
 import Vocabulary
 

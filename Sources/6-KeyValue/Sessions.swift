@@ -1,3 +1,19 @@
+// The KeyValue module is lesson 6: a linearizable service on top of the replicated log (§8; thesis chapter 6).
+//
+// A client that gets no response has to retry, so its command can be committed more than once. Sessions, which are part
+// of the replicated state, let every server recognize such a copy and execute the command only once.
+//
+// Start with this file. `Replica.swift` applies entries to the sessions and to a `StateMachine`. `ServiceServer.swift`
+// turns requests into entries and responses, and `Client.swift` retries until it has an outcome.
+//
+// On a first reading, skip the search for the leader in `RouteTable.swift`, the example state machine in `Store.swift`,
+// the encodings, and the extensions of `ServiceServer`.
+//
+// Known limits:
+// - A client makes one call at a time, and even a read takes a log entry (until lesson 8).
+// - A full table evicts sessions, possibly long before their lifetime ends. The client's next outcome is then unknown.
+// - Opening a session is not deduplicated, so a retry can leave an unused session in the table.
+
 import Bytes
 import Vocabulary
 

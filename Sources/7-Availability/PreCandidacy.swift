@@ -1,3 +1,22 @@
+// The Availability module is lesson 7: the cluster keeps working through partial partitions and maintenance.
+//
+// Lesson 5's server is safe, but one badly connected server can keep it from making progress. With PreVote, a server
+// that cannot win starts no election. With CheckQuorum, a leader that cannot commit steps down. A leadership transfer
+// replaces a leader without waiting for a timeout.
+//
+// Start with this file, then read `QuorumCheck.swift` and `LeadershipTransfer.swift`. `Tenure.swift` has the leader's
+// state, and `AvailableServer.swift` is best read as a diff from lesson 5's server.
+//
+// On a first reading, skip "Servers without PreVote" in this file, the backpressure in `UncommittedSize.swift`, and the
+// extensions of `Configuration` and `Durable`.
+//
+// Known limits:
+// - PreVote makes a needless election rare, not impossible. It shows only that a server could have won when it asked.
+// - CheckQuorum can take two periods to notice a fault.
+// - A large command can starve beside small ones (see `UncommittedSize`).
+// - A voter that was demoted to a learner starts elections unless it knows that the demotion is committed, which it
+//   can forget in a restart. It may win, and then steps down after its first commit.
+
 import LeaderElection
 import Vocabulary
 
@@ -5,7 +24,7 @@ import Vocabulary
 ///
 /// A partitioned or removed server cannot win an election. Without PreVote it would still increment its term at every
 /// timeout, and that higher term would depose a healthy leader when the server reconnects. With PreVote its term does
-/// not change.
+/// not change while it is cut off.
 ///
 /// A *round* is one set of requests and their replies. It is in progress until the next round starts, and *only while
 /// the server's term, vote and role are unchanged*. A round therefore ends implicitly, and no event handler has to

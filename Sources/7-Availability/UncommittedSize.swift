@@ -5,6 +5,8 @@ import Vocabulary
 ///
 /// Without a limit on this size, a leader that cannot commit, or that commits more slowly than clients propose, would
 /// run out of memory. The count is derived from the log alone, so it cannot drift.
+///
+/// There is no queue, so a command that needs most of the limit can starve while smaller ones keep arriving.
 public struct UncommittedSize: Hashable, Sendable {
   /// The sum of `Entry.size` over the uncommitted entries.
   public private(set) var bytes = 0

@@ -1,3 +1,20 @@
+// The Reads module is lesson 8: linearizable reads that bypass the log (thesis §6.4).
+//
+// A leader's state can be stale for two reasons: a newer leader may exist, or this one may not know yet what its
+// predecessors committed. ReadIndex rules out the first with a round of messages, and the second by waiting. A lease
+// replaces the round with an assumption about clocks. A follower can serve a read by asking the leader how much of the
+// log it must apply first.
+//
+// Start with this file and `LeaderReads.swift`. `ReadingServer.swift` takes a read from its arrival to its response.
+// Then read the two refinements, `LeaderLease.swift` and `ForwardedReads.swift`.
+//
+// You can skip `ReadingClient.swift`, which balances load, and the forwarding in `ReadingServer+Service.swift`.
+//
+// Known limits:
+// - A lease can return a stale value if clocks drift too far, or if the servers' election timeouts differ.
+//   `LeaderLease` has the exact conditions. Leases are off by default, and ReadIndex depends on neither.
+// - A read that bypasses the log does not keep its client's session alive.
+
 import LeaderElection
 import Vocabulary
 

@@ -309,7 +309,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   // MARK: Follower
 
   /// The leader that this server follows and has heard from within the minimum election timeout, or nil. The role alone
-  /// is not enough: a learner starts no elections, so it keeps following a leader that it can no longer reach.
+  /// is not enough: a learner normally starts no elections, so it keeps following a leader that it cannot reach.
   private var liveLeader: ServerID? { service.membership?.isSticky == false ? nil : service.status.role.followed }
 
   /// Redirects the clients of all forwarded reads if none has been answered for four maximum election timeouts. That is

@@ -4,9 +4,17 @@
 //
 // A `JournalNode` stores copies of segments and answers requests. Its rules are in `NodeState`, and `NodeStorage` saves
 // its changes in lesson 3's journal file. A `JournalClient` executes its user's commands as a series of `QuorumCall`s.
-// `Writer` decides which request comes next, and Choice.swift selects among the copies that a majority reports.
+// `Writer` decides which request comes next, and `Choice.swift` selects among the copies that a majority reports.
 //
-// Start with `JournalNode` below, then read NodeState.swift and Writer.swift.
+// Start with `JournalNode` below, then read `NodeState.swift`, `Writer.swift` and `Choice.swift`.
+//
+// You can skip the encoding in `NodeStorage.swift`, and the counting of replies in `QuorumCall.swift`.
+//
+// Known limits:
+// - No request is resent. A node that misses a write is left out until the next segment, and the writer stops if a
+//   request fails to reach a majority.
+// - A read can include unacknowledged edits of the last segment, which a later recovery may discard.
+// - The set of nodes is fixed, and their files are never compacted.
 
 import JournalProtocol
 import Vocabulary

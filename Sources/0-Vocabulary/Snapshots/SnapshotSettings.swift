@@ -6,8 +6,8 @@ public struct SnapshotSettings: Hashable, Sendable {
   /// The maximum number of snapshot bytes in one InstallSnapshot request. Keep it small enough that a chunk does not
   /// delay the heartbeats behind it. Values below 1 are treated as 1.
   public var chunkSize: Int
-  /// A limit on the log size, in bytes. A leader postpones compaction while a follower is receiving a snapshot, but
-  /// once the log reaches this size it compacts anyway, and the follower may need another snapshot.
+  /// The log size, in bytes, at which a leader stops postponing compaction for a follower that is receiving a snapshot.
+  /// That follower may then need another. Reaching this size does not itself trigger a snapshot.
   public var maxLogSize: Int
 
   /// Creates snapshot settings. The defaults are a snapshot every 4 MiB, 64 KiB chunks, and a log limit of 256 MiB.

@@ -17,7 +17,8 @@ public struct Client: ServiceClient {
   ///
   /// The client sends the request to the presumed leader: the server whose response most recently ended a request, or
   /// that was named in a redirect. If it knows no leader, it tries the members in any order, and then former members.
-  /// After trying each server once, it waits for the retry timer before it starts another round.
+  /// After trying each server once, it waits for the retry timer before it starts another round. If a member has
+  /// responded, one former member per round is enough.
   public mutating func call(_ command: [UInt8]) -> [ClientEffect] { [] }
 
   /// Handles a server's response.

@@ -51,7 +51,7 @@ import Vocabulary
 ///   `.resultNotKept` if the result exceeded the size limit. A command with a lower number gets no answer.
 /// - A command whose session does not exist is answered with `.expired`.
 /// - A session expires when it has been idle for longer than its lifetime, measured in log time. Leaders count time in
-///   heartbeats and write it into their entries. The log time never moves backward.
+///   heartbeats and write it into their entries. Each term continues from the log time, which never moves backward.
 /// - If there are too many sessions, the least recently used one is evicted. In a tie, the one that was opened first is
 ///   evicted.
 /// - Opening a session and executing a command count as using it. Duplicates and lower numbers do not.

@@ -81,9 +81,10 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// Handles an expired timer.
   ///
   /// If `settings.reads` enables leases, a leader with a valid lease answers reads immediately. A lease is valid once a
-  /// quorum has acknowledged a round of heartbeats. It starts when those heartbeats are sent and lasts for the minimum
-  /// election timeout, reduced by `clockDrift` percent. A `.refused` reply is not an acknowledgment, because it answers
-  /// a request from an earlier term. A leader that is no longer a voter has no lease.
+  /// quorum has acknowledged a round of heartbeats. It starts when those heartbeats are sent. Its timer runs for the
+  /// minimum election timeout, reduced by `clockDrift` percent, which is safe only if no server has a shorter timeout.
+  /// A `.refused` reply is not an acknowledgment, because it answers a request from an earlier term. A leader that is
+  /// no longer a voter has no lease.
   ///
   /// The host may pause between any two effects, so arm the lease's timer before the effects that send the heartbeats.
   ///
