@@ -1,8 +1,9 @@
 // The Classroom module is Raft as Figure 2 of the paper states it, in one file and with the paper's names.
 //
 // It elects leaders and replicates a log, and has none of the optimizations of the lessons. Read it with the figure
-// open: the sections below are the figure's boxes, and the numbered comments are its steps. Notes/guides/reading.md
-// explains what lesson 2 adds, and why.
+// open: the sections below are the figure's boxes, and the numbered comments are its steps.
+// `Notes/reference/figure-2.md` links each rule to the lessons, and `Notes/guides/reading.md` explains what lesson 2
+// adds, and why.
 //
 // The server does no I/O. Its host delivers one event at a time, saves `persistent`, and only then performs the
 // returned effects. That is the figure's "updated on stable storage before responding to RPCs".

@@ -47,6 +47,20 @@ struct AnnotatedFile {
     passages = passages.map { $0.withoutBlankEdges }.filter { !$0.onlyImports }
   }
 
+  /// Returns the passages that declare a name such as `Log`, `Log.store` or `Suite/test`, with properties last.
+  /// `handle(request)` selects the overloads with that parameter.
+  func passages(declaring name: String) -> [Passage] {
+    let parts = name.split { "():".contains($0) }
+    guard let base = parts.first?.split(whereSeparator: "./".contains).last.map(String.init) else { return [] }
+    let matches = passages.compactMap { passage -> (passage: Passage, isProperty: Bool)? in
+      let declarations = passage.code.filter { $0.containsBytes(base) }.compactMap { Declaration($0) }
+      guard let declaration = declarations.first(where: { $0.name == base }) else { return nil }
+      let signature = passage.code.joined().prefix { $0 != "{" }
+      return parts.dropFirst().allSatisfy { signature.contains($0) } ? (passage, declaration.isProperty) : nil
+    }
+    return (matches.filter { !$0.isProperty } + matches.filter(\.isProperty)).map(\.passage)
+  }
+
   private mutating func read(_ line: String, at number: Int) {
     let words = line.trimmed
     if words.hasPrefix("// MARK:") {
@@ -56,8 +70,10 @@ struct AnnotatedFile {
       let comment = words.drop { $0 == "/" }
       passages[passages.count - 1].comment.append(String(comment.first == " " ? comment.dropFirst() : comment))
     } else {
-      // A test's title serves as its comment.
-      if words.hasPrefix("@Test("), !passages[passages.count - 1].code.isEmpty { passages.append(Passage()) }
+      // A function without a comment has a passage too, so that it can be linked to.
+      let previous = passages[passages.count - 1].code.last
+      let beginsFunction = previous == "" && line.indentation.count <= 2 && Declaration(line)?.kind == "func"
+      if beginsFunction || words.hasPrefix("@Test(") && previous != nil { passages.append(Passage()) }
       guard !words.isEmpty || !passages[passages.count - 1].code.isEmpty else { return }
       if passages[passages.count - 1].code.isEmpty { passages[passages.count - 1].line = number }
       passages[passages.count - 1].code.append(line)
@@ -92,10 +108,13 @@ struct Declaration {
   private static let kinds: Set = ["func", "struct", "enum", "class", "protocol", "typealias", "var", "let", "case"]
   private static let modifiers: Set = [
     "public", "package", "private", "fileprivate", "static", "mutating", "final", "indirect", "borrowing", "consuming",
+    "set",
   ]
   private static let types: Set = ["struct", "enum", "class", "protocol", "typealias"]
 
   var isType: Bool { Self.types.contains(kind) }
+  /// Whether it declares a variable, a constant or a case.
+  var isProperty: Bool { ["var", "let", "case"].contains(kind) }
 
   init?(_ line: some StringProtocol) {
     let words = line.split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map { String($0) }

@@ -7,11 +7,12 @@ import Course
 /// bugs. It never shows the Swift files in `Labs/`, which hold the student's answers and the hidden servers.
 struct Book {
   private let checkout: Checkout
-  /// The lessons that have been handed out. `solutions`, `tests` and `handouts` have one element for each.
+  /// The lessons that have been handed out. `solutions`, `tests`, `breakages` and `handouts` have one element each.
   private let lessons: [Lesson]
   /// A withheld solution has no files.
   private let solutions: [SourcePage]
   private let tests: [SourcePage]
+  private let breakages: [Breakages]
   private let others: [SourcePage]
   private let notes: [Note]
   private let handouts: [Note]
@@ -19,10 +20,11 @@ struct Book {
   private let markdown: Markdown
   let challengeFiles: [ChallengeFile]
   /// The repository that readers are told to clone, if its address is known.
-  var repository: Repository?
+  private let repository: Repository?
 
   /// The modules other than the lessons that get a page, with the pages' titles.
   private static let surroundings = [
+    ("Classroom", "Figure 2 in one file"),
     ("Vocabulary", "Core types"), ("Simulator", "The simulator"), ("Checkers", "The rule checkers"),
     ("Linearizability", "The linearizability checker"), ("FileDisk", "File storage"), ("Wire", "The wire format"),
     ("Cluster", "The networked server"),
@@ -33,8 +35,9 @@ struct Book {
   /// The documentation's index. The front page replaces it.
   private static let index = "Notes/README.md"
 
-  init(of checkout: Checkout) throws {
+  init(of checkout: Checkout, repository: Repository? = nil) throws {
     self.checkout = checkout
+    self.repository = repository
     lessons = Lesson.all.filter { !checkout.lacks($0) }
     solutions = try lessons.map {
       try SourcePage(name: $0.page, title: $0.title, folder: $0.sourceFolder, lesson: $0, in: checkout)
@@ -44,6 +47,7 @@ struct Book {
       return try SourcePage(
         name: $0.testPage, title: title, folder: $0.testFolder, lesson: $0, isOfTests: true, in: checkout)
     }
+    breakages = try lessons.map { try Breakages(of: $0, in: checkout) }
     others = try Self.surroundings.filter { checkout.exists(Layout.folder(of: $0.0)) }.map { folder, title in
       try SourcePage(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
     }
@@ -57,7 +61,7 @@ struct Book {
       .map { Note(path: $0, text: try checkout.text(of: $0)) }.sorted { $0.page < $1.page }
     handouts = try lessons.map { Note(path: $0.handout, text: try checkout.text(of: $0.handout)) }
 
-    var documents: [String: References.Document] = [Self.rulesNote: References.Document(page: Rule.page)]
+    var documents = Self.substitutes(showing: solutions + others + tests, in: checkout)
     for note in notes {
       let files = solutions.first(where: { $0.name == note.page })?.files ?? []
       documents[note.path] = References.Document(page: note.page, anchors: note.anchors(files: files))
@@ -66,15 +70,35 @@ struct Book {
       documents[handout.path] = References.Document(page: lesson.handoutPage, anchors: handout.anchors(files: []))
     }
     for (note, _) in try RunPages.readStories(in: checkout) {
-      documents[note.path] = References.Document(page: note.runPage)
+      documents[note.path] = References.Document(page: note.runPage, anchors: note.stepAnchors)
     }
     figures = try checkout.files(in: Lesson.figureFolder, endingIn: ".svg").map { name in
       let (path, page) = ("\(Lesson.figureFolder)/\(name)", "figure-\(name.replacing("/", with: "-"))")
       documents[path] = References.Document(page: page)
       return SitePage(name: page, html: try checkout.text(of: path))
     }
-    markdown = Markdown(references: References(of: solutions + others + tests, documents: documents))
+    var references = References(of: solutions + others + tests, documents: documents)
+    references.checkout = checkout
+    references.repository = repository
+    for (lesson, (solution, bugs)) in zip(lessons, zip(solutions, breakages)) {
+      references.bugs[lesson.zooFolder] = bugs.addresses(in: solution)
+    }
+    markdown = Markdown(references: references)
     challengeFiles = try ChallengeFile.all(in: checkout, markdown: markdown)
+  }
+
+  /// The pages that stand in for a folder, or for a file that has no page of its own.
+  private static func substitutes(showing sources: [SourcePage], in checkout: Checkout) -> [String: References.Document]
+  {
+    var pages = [
+      rulesNote: Rule.page, index: SiteBar.home.address, StoryFile.folder: SiteBar.playground.address,
+      Lesson.challengeFolder: ChallengesPage.name,
+    ]
+    for source in sources { pages[source.folder] = source.name }
+    for path in checkout.files(below: Lesson.challengeFolder).filter(ChallengeFile.isScenario) {
+      pages[path] = "\(ChallengesPage.name)#\(Note(path: path, text: "").name)"
+    }
+    return pages.mapValues { References.Document(page: $0) }
   }
 
   /// The modules whose source code the book shows.
@@ -84,7 +108,6 @@ struct Book {
 
   /// Returns all files of the site, starting with the front page. Without servers, the playground plays recordings.
   func pages(with servers: LiveServers? = nil) throws -> [SitePage] {
-    let breakages = try lessons.map { try Breakages(of: $0, in: checkout) }
     let challenges = ChallengesPage(files: challengeFiles, liveLessons: servers?.lessons.map(\.number) ?? [])
     let runs = try RunPages(
       in: checkout, lessons: lessons, breakages: breakages, servers: servers, challenges: challenges.playable)

@@ -31,6 +31,12 @@ struct Breakages {
     bugs[file.path]?.filter { passage.lines.contains($0.line) }.map(\.bug) ?? []
   }
 
+  /// The address of each bug that the lesson's page shows, keyed by its ID.
+  func addresses(in source: SourcePage) -> [String: String] {
+    let shown = source.files.flatMap { file in file.passages.flatMap { bugs(in: $0, of: file) } }
+    return shown.reduce(into: [:]) { $0[$1.id] = "\(source.name)#bug-\($1.id)" }
+  }
+
   /// The page with the recorded run of a bug, or nil if there is no recording.
   func page(of bug: Bug) -> String? {
     runs.contains { $0.bug.id == bug.id } ? "bug-\(lesson.number)-\(bug.id).html" : nil

@@ -22,8 +22,14 @@ struct FrontPage {
     let chapters = lessons.map { lesson -> Markup in
       "<li><a href=\"\(lesson.page)\">\(lesson.title)</a>: \(lesson.teaches)</li>"
     }
-    let hasFoundations = groups.flatMap(\.articles).contains { $0.name == Self.foundations }
-    let foundations: Markup = hasFoundations ? "\(link(to: Self.foundations, "the foundations")) and " : ""
+    let pages = Set(groups.flatMap(\.articles).map(\.name) + sources.map(\.name))
+    let foundations: Markup =
+      pages.contains(Self.foundations) ? "\(link(to: Self.foundations, "the foundations")) and " : ""
+    let reading: Markup = """
+      <p>To study a finished Raft instead, read <a href="code-Classroom.html">Figure 2 in one file</a>, look up
+      <a href="note-figure-2.html">where each of its rules is implemented</a>, and then
+      <a href="note-walkthrough.html">follow a write and a read through the code</a>. These pages reveal solutions.</p>
+      """
     let course: Markup = """
       <h2>The course</h2>
       <p>You build Raft in Swift, one layer at a time. Each lesson explains an idea, shows it in scenarios that you can
@@ -32,6 +38,7 @@ struct FrontPage {
       <a href="\(Lesson.all[0].page)">lesson 1</a>. Each lesson names what to read with it, usually a few sections of
       <a href="https://raft.github.io/raft.pdf">the Raft paper</a>, such as §5.2.</p>
       <ol>\(chapters)</ol>
+      \(pages.isSuperset(of: ["code-Classroom.html", "note-figure-2.html", "note-walkthrough.html"]) ? reading : "")
       """
     let content: Markup = """
       <section class="hero">

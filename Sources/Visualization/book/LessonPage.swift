@@ -53,11 +53,12 @@ struct LessonPage {
 
   private func opening(_ title: String) -> Markup {
     let hunt: Markup = hasKnownBugs ? "<a href=\"\(lesson.huntPage)\">Find the bug</a>" : ""
+    let source: Markup = code.source.files.isEmpty ? "" : "<a href=\"#code\">The code</a>"
     return """
       <h1>\(title)</h1>
       <p class="lead">\(markdown.words(lesson.teaches)).</p>
       <p class="ways"><a href="#lab">Start the lab</a> <a href="\(lesson.handoutPage)">Handout</a>
-      <a href="\(lesson.testPage)">Tests</a> \(hunt)</p>
+      <a href="\(lesson.testPage)">Tests</a> \(source) \(hunt)</p>
       """
   }
 
@@ -80,13 +81,15 @@ struct LessonPage {
 
   private func markup(of story: RunPages.StoryPage, isOpen: Bool) -> Markup {
     let title = story.text.lines.first?.title ?? ""
+    // A story's headings are not sections of this page.
+    let transcript = story.text.lines.dropFirst().map { $0.hasPrefix("## ") ? "**\($0.title)**" : String($0) }
     let content: Markup = """
       <iframe src="\(story.page.name)" title="\(title)" loading="lazy"></iframe>
       <p><a href="\(story.page.name)">Open this scenario in its own page</a></p>
       <details><summary>Annotated transcript</summary>
       <p>Lines that begin with &gt; are commands. The prefix t2 marks a message from term 2, and 2.5 is the entry with
       term 2 at index 5. In a log, a vertical bar follows the last committed entry.</p>
-      \(markdown.at(story.path).markup(of: story.text.lines.dropFirst().joined(separator: "\n")))</details>
+      \(markdown.at(story.path).markup(of: transcript[...]))</details>
       """
     return Fold.section("<h3 id=\"scenario-\(title.anchor)\">\(markdown.words(title))</h3>", content, isOpen: isOpen)
   }
@@ -97,13 +100,16 @@ struct LessonPage {
   private var solution: Markup {
     let ofCode = note?.parts.first { $0.title == Note.codeTitle }?.ofFiles
     guard ofCode != nil || !code.source.files.isEmpty else { return "" }
-    let others = ofCode?.parts.filter { !code.source.files.contains(where: $0.isAbout) } ?? []
+    var code = code
+    code.commentary = Commentary(ofCode?.parts ?? [], about: code.source.files)
     return """
       <h2 id="code">The code</h2>
       \(warning)
+      \(code.overview ?? "")
       \(markdown.markup(of: ofCode?.introduction ?? ""))
-      \(code.markup(after: ofCode?.parts ?? []))
-      \(others.map { markdown.markup(of: $0.whole(level: 3)) })
+      \(code.lessonFiles)
+      \(code.commentary.otherParts.map { markdown.markup(of: $0.whole(level: 3)) })
+      \(code.commentary.unknownNames.map { markdown.warning("the lesson's code has no `\($0)`") })
       """
   }
 

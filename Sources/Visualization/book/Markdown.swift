@@ -5,13 +5,13 @@ import Course
 ///
 /// Code spans that name a type, a file, a note or a test become links to it, except in a table's columns about other
 /// systems. Elsewhere, qualify another system's name, as in `Foundation.Timer`. Relative links are redirected to the
-/// book's pages, and become plain text if the book does not contain their target.
+/// book's pages.
 struct Markdown {
   let references: References
   /// The lesson in which test names are looked up.
   private var lesson: Lesson?
   /// The path of the file that contains the text, against which relative links are resolved.
-  private var path: String?
+  private(set) var path: String?
   /// Whether the text is the label of a link. HTML does not allow links inside links.
   private var isInLink = false
   /// Whether the text is about another system, whose names may coincide with ours.
@@ -58,6 +58,12 @@ struct Markdown {
       return verbatim(code.joined(separator: "\n"))
     }
     let first = rest.removeFirst()
+    if rest.first == "```swift", case let quote = rest.dropFirst().prefix(while: { $0 != "```" }),
+      let excerpt = excerpt(quoting: Array(quote), captioned: first)
+    {
+      rest = rest.dropFirst(quote.count + 2)
+      return excerpt
+    }
     let paragraph = [first] + rest.take { !$0.trimmed.isEmpty && !$0.beginsBlock }
     return "<p>\(words(paragraph.joined(separator: " ")))</p>"
   }
@@ -137,20 +143,17 @@ extension Markdown {
     return (pieces + ["\(String(rest))"]).joined()
   }
 
-  /// A link to a file that is labeled with the name of a test leads to that test.
   private func link(labeled label: String, to target: String) -> Markup {
     var inLink = self
     inLink.isInLink = true
-    let name = target.hasSuffix(".swift") ? label.wholeMatch(of: /`(\w+\/\w+)`/)?.1 : nil
-    let test = name.flatMap { references.address(quoting: String($0), in: lesson) }
-    return link(inLink.words(label), to: test ?? references.address(of: target, from: path))
+    return link(inLink.words(label), labeled: label, to: target)
   }
 
   /// The site loads nothing from the network, so any image other than its own figures is replaced by its description.
   private func image(_ description: String, at target: String) -> Markup {
     let address = references.address(of: target, from: path)
     guard let address, address.hasSuffix(".svg"), !address.contains(":") else {
-      return link("\(description)", to: address)
+      return link("\(description)", labeled: description, to: target)
     }
     return "<img src=\"\(address)\" alt=\"\(description)\">"
   }

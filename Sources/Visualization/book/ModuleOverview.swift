@@ -1,6 +1,6 @@
 import Console
 
-/// The comment that introduces a module. It begins with "The Name module", and ends with the files to start with.
+/// The comment that introduces a module. It begins with "The Name module", and names the files to start with.
 struct ModuleOverview {
   let file: AnnotatedFile
   let passage: AnnotatedFile.Passage
@@ -16,7 +16,8 @@ struct ModuleOverview {
 
   /// The names of the files to read first, in order. "Below" and "this file" refer to the overview's own file.
   var firstFiles: [String] {
-    let advice = passage.comment.joined(separator: " ").firstMatch(of: /Start with .*/)?.0 ?? ""
+    let paragraphs = passage.comment.split(separator: "").map { $0.joined(separator: " ") }
+    let advice = paragraphs.lazy.compactMap { $0.firstMatch(of: /Start with .*/)?.0 }.first ?? ""
     return advice.matches(of: /([\w+]+\.swift)|below|this file/).map { $0.1.map(String.init) ?? file.name }
   }
 }

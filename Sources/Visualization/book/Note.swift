@@ -49,6 +49,21 @@ struct Note {
     }
     return anchors
   }
+
+  /// Maps the Markdown anchor of each heading in a story to the viewer's address for the step that follows it.
+  var stepAnchors: [String: String] {
+    var anchors: [String: String] = [:]
+    var step = 1
+    let blocks = text.lines.split(omittingEmptySubsequences: false) { $0.hasPrefix("```") }
+    for (offset, lines) in blocks.enumerated() {
+      if offset.isMultiple(of: 2) {
+        for line in lines where line.hasPrefix("## ") { anchors[line.title.slug] = "scenario=\(name)&step=\(step)" }
+      } else if lines.contains(where: { $0.hasPrefix(">") }) {
+        step += 1
+      }
+    }
+    return anchors
+  }
 }
 
 extension Note.Part {

@@ -3,7 +3,7 @@ import Course
 
 /// An index from the names and paths that a text can mention to their addresses in the book.
 struct References {
-  /// A Markdown file or a figure that the book publishes.
+  /// A Markdown file, a figure or a folder that the book publishes.
   struct Document {
     let page: String
     /// The element IDs on the page, keyed by the anchors that Markdown links use.
@@ -18,9 +18,14 @@ struct References {
   private(set) var taught: Set<String> = []
   /// The tests of each lesson, keyed by `Suite/function`.
   private var tests: [Lesson: [String: String]] = [:]
-  /// The Swift files, keyed by path.
-  private var sourceFiles: [String: String] = [:]
-  /// The Markdown files and figures, keyed by path.
+  /// The Swift files and their pages, keyed by path.
+  private(set) var sources: [String: (page: SourcePage, file: AnnotatedFile)] = [:]
+  /// The known bugs, keyed by their lesson's folder in the zoo and by their ID.
+  var bugs: [String: [String: String]] = [:]
+  /// Where the files without a page are.
+  var checkout: Checkout?
+  var repository: Repository?
+  /// The documents, keyed by path.
   private var documents: [String: Document] = [:]
 
   /// Creates an empty index.
@@ -33,7 +38,7 @@ struct References {
     for source in sources {
       for file in source.files {
         names[file.name, default: []].append(source.address(of: file))
-        sourceFiles[file.path] = source.address(of: file)
+        self.sources[file.path] = (source, file)
         for passage in file.passages { add(passage, of: file, in: source) }
       }
     }
@@ -75,11 +80,24 @@ struct References {
     let anchor = String(target.dropFirst(relative.count + 1))
     guard let origin else { return document(endingIn: relative)?.address(of: anchor) }
     guard let path = Self.resolve(relative, from: origin) else { return nil }
-    return documents[path]?.address(of: anchor) ?? sourceFiles[path]
+    return documents[path]?.address(of: anchor) ?? sources[path].map { $0.page.address(of: $0.file) }
+  }
+
+  /// Whether the site shows the declarations or the known bugs of a file.
+  func hasMembers(_ path: String) -> Bool { sources[path] != nil || knownBugs(in: path) != nil }
+
+  /// Returns the address of a declaration or a known bug in a file.
+  func address(of name: String, in path: String) -> String? {
+    guard let (page, file) = sources[path] else { return knownBugs(in: path)?[name] }
+    return file.passages(declaring: name).first.map { page.address(of: $0, in: file) }
+  }
+
+  private func knownBugs(in path: String) -> [String: String]? {
+    path.hasSuffix(".bugs") ? bugs.first { path.hasPrefix($0.key + "/") }?.value : nil
   }
 
   /// Resolves a path relative to the file at `origin`. Returns nil if the result is outside the package.
-  private static func resolve(_ relative: String, from origin: String) -> String? {
+  static func resolve(_ relative: String, from origin: String) -> String? {
     if relative.isEmpty { return origin }
     var components: [Substring] = Array(origin.split(separator: "/").dropLast())
     for component in relative.split(separator: "/") where component != "." {

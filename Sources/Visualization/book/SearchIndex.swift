@@ -32,6 +32,7 @@ struct SearchIndex {
   /// The other notes for learners. The rest are for instructors, operators and contributors.
   static let learnersNotes = [
     "students", "search", "swift", "tests", "marks", "challenges", "reading", "host", "departures", "systems",
+    "walkthrough", "figure-2",
   ].map { "note-\($0).html" }
 
   private static let topWeight = 1.2

@@ -4,6 +4,8 @@ import Console
 struct SiteLinks {
   /// A description of each broken link.
   let broken: [String]
+  /// The links and quotations in the notes that do not match the checkout. Their pages are usable all the same.
+  let warnings: [String]
 
   init(of pages: [SitePage]) {
     let names = Set(pages.map(\.name))
@@ -12,6 +14,7 @@ struct SiteLinks {
       let data = page.html.byteRanges(of: "<script type=\"application/json\"").first
       return SitePage(name: page.name, html: String(page.html[..<(data?.lowerBound ?? page.html.endIndex)]))
     }
+    warnings = pages.flatMap { $0.values(of: "data-warning") }.map { $0[...].unescaped }
     let places = Set(
       pages.flatMap { page in page.values(of: "id").map { "\(page.name)#\($0)" } })
     broken = pages.flatMap { page in

@@ -6,6 +6,7 @@ import Foundation
 struct SourcePage {
   let name: String
   let title: String
+  let folder: String
   let files: [AnnotatedFile]
   /// The lesson that the code belongs to, if any.
   let lesson: Lesson?
@@ -23,17 +24,18 @@ struct SourcePage {
   ) throws {
     self.name = name
     self.title = title
+    self.folder = folder
     self.lesson = lesson
     self.isOfTests = isOfTests
     let own = try checkout.sources(in: folder).filter { lesson?.isHiddenTest($0.path) != true }
     let all = try (own + (isOfTests ? Self.sharedScenarios(calledIn: own.map(\.text), in: checkout) : []))
       .map { AnnotatedFile(path: $0.path, text: $0.text) }
-    overview = lesson == nil ? all.lazy.compactMap(ModuleOverview.init).first : nil
+    overview = all.lazy.compactMap(ModuleOverview.init).first
     let leading = overview?.firstFiles ?? []
     func place(of file: AnnotatedFile) -> (Int, Int, Int, String) {
       let suite = isOfTests ? lesson?.place(ofChapter: String(file.name.prefix { $0 != "." })) : nil
       let group = Self.first.firstIndex { file.path.contains($0) }
-      return (file.firstHole, suite ?? leading.firstIndex(of: file.name) ?? .max, group ?? .max, file.path)
+      return (suite ?? leading.firstIndex(of: file.name) ?? .max, file.firstHole, group ?? .max, file.path)
     }
     files = all.sorted { place(of: $0) < place(of: $1) }
   }
@@ -59,7 +61,7 @@ struct SourcePage {
 }
 
 extension AnnotatedFile {
-  /// The number of the file's first hole. Files are shown in the order in which students fill their holes.
+  /// The number of the file's first hole. It orders the files that are not in the overview's reading order.
   fileprivate var firstHole: Int {
     passages.flatMap(\.holes).compactMap { Int($0.number.split(separator: ".").last ?? "") }.min() ?? .max
   }

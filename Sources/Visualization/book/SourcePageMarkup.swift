@@ -2,22 +2,27 @@ import Console
 import Course
 import KnownBugs
 
-/// Renders a `SourcePage`. Each passage has its comment, the rules that it enforces, and its known bugs.
+/// Renders a `SourcePage`. Each block of code has its explanation, the rules that it enforces, and its known bugs.
 struct SourcePageMarkup {
   let source: SourcePage
   let markdown: Markdown
   /// The level of each file's heading.
   let level: Int
   var breakages: Breakages?
+  var commentary = Commentary()
 
-  /// Renders a module or a test suite: its overview, the files to read first, and a fold for each of the others.
-  var article: Article {
-    let overview = source.overview.map { overview -> Markup in
+  /// The comment that introduces the module.
+  var overview: Markup? {
+    source.overview.map { overview in
       let text = markdown.at(overview.file.path).markup(of: overview.passage.comment[...])
       return "<div id=\"\(overview.file.anchor(of: overview.passage))\">\(text)</div>"
     }
+  }
+
+  /// Renders a module or a test suite: its overview, the files to read first, and a fold for each of the others.
+  var article: Article {
     let order: Markup = source.isOfTests ? "<p>The suites are in the order in which you get them to pass.</p>" : ""
-    let first = source.overview?.firstFiles ?? source.files.prefix(1).map(\.name)
+    let first = source.files.prefix(1).map(\.name) + (source.overview?.firstFiles ?? [])
     let files = source.files.map { file in
       Fold.section(heading(of: file), passages(of: file), isOpen: first.contains(file.name))
     }
@@ -30,22 +35,18 @@ struct SourcePageMarkup {
     return Article(name: source.name, title: source.title, content: content)
   }
 
-  /// Renders a lesson's files. A section of its note precedes the first file that it is about. Files with neither a
-  /// section nor a hole are folded.
-  func markup(after parts: [Note.Part]) -> Markup {
-    let files = source.files.map { file -> Markup in
-      let own = parts.filter { source.files.first(where: $0.isAbout)?.path == file.path }
-      if own.isEmpty, file.passages.allSatisfy(\.holes.isEmpty) {
+  /// A lesson's files. Those with neither commentary nor a hole are folded.
+  var lessonFiles: [Markup] {
+    source.files.map { file in
+      let anchors = [file.anchor] + file.passages.map(file.anchor(of:))
+      if anchors.allSatisfy({ commentary.texts[$0] == nil }), file.passages.allSatisfy(\.holes.isEmpty) {
         return Fold.section(heading(of: file), passages(of: file), isOpen: false)
       }
-      return """
-        \(heading(of: file))
-        \(own.map { markdown.markup(of: $0.text) })
-        \(passages(of: file))
-        """
+      return "\([heading(of: file), explanation(at: file.anchor), passages(of: file)])"
     }
-    return "\(files)"
   }
+
+  private func explanation(at anchor: String) -> Markup { markdown.markup(of: commentary.texts[anchor] ?? "") }
 
   private func heading(of file: AnnotatedFile) -> Markup {
     "<h\(level) id=\"\(file.anchor)\">\(file.name)</h\(level)>"
@@ -53,20 +54,33 @@ struct SourcePageMarkup {
 
   private func passages(of file: AnnotatedFile) -> Markup {
     let passages = file.passages.dropFirst(source.overview?.file.path == file.path ? 1 : 0)
-    return "\(passages.map { markup(of: $0, in: file) })"
+    let blocks = CodeBlock.all(in: passages) { commentary.texts[file.anchor(of: $0)] != nil }
+    return "\(blocks.map { markup(of: $0, in: file) })"
   }
 
-  private func markup(of passage: AnnotatedFile.Passage, in file: AnnotatedFile) -> Markup {
-    let bugs = breakages?.bugs(in: passage, of: file) ?? []
-    let title = passage.title.map { title -> Markup in "<h\(level + 1) class=\"mark\">\(title)</h\(level + 1)>" } ?? ""
-    let anchor = file.anchor(of: passage)
+  private func markup(of block: CodeBlock, in file: AnnotatedFile) -> Markup {
+    let first = block.first
+    let bugs = block.passages.flatMap { breakages?.bugs(in: $0, of: file) ?? [] }
+    let title = first.title.map { title -> Markup in "<h\(level + 1) class=\"mark\">\(title)</h\(level + 1)>" } ?? ""
+    let anchor = file.anchor(of: first)
+    let knownBugs = breaks(bugs, in: block, of: file)
+    let code = first.holes.isEmpty ? [listing(of: block, in: file), knownBugs] : listing(of: first, bugs: knownBugs)
     return """
-      \(title)<section class="passage" id="\(anchor)">
-      <div class="comment">\(markdown.at(file.path).markup(of: passage.comment[...]))\(rules(brokenBy: bugs))</div>
-      <div class="listing"><a class="place" href="#\(anchor)">\(passage.line)</a>\
-      \(listing(of: passage, bugs: breaks(bugs, in: passage, of: file)))</div>
-      </section>
+      \(title)<div class="explained" id="\(anchor)">\(explanation(at: anchor))<section class="passage">
+      <div class="comment">\(markdown.at(file.path).markup(of: block.prose[...]))\(rules(brokenBy: bugs))</div>
+      <div class="listing"><a class="place" href="#\(anchor)">\(file.name):\(first.line)</a>\(code)</div>
+      </section></div>
       """
+  }
+
+  /// The code of a block without holes. Each passage keeps its anchor.
+  private func listing(of block: CodeBlock, in file: AnnotatedFile) -> Markup {
+    guard !block.first.code.isEmpty else { return "" }
+    let pieces = zip(block.passages, block.texts).map { passage, text -> Markup in
+      let code = SwiftMarkup(references: markdown.references).markup(of: text)
+      return passage.line == block.first.line ? code : "<span id=\"\(file.anchor(of: passage))\">\(code)</span>"
+    }
+    return "<pre>\(pieces)</pre>"
   }
 
   /// The code with its solutions folded. The bugs of a passage describe its solution, so they are in the last fold.
@@ -83,7 +97,7 @@ struct SourcePageMarkup {
       pieces += [code(end..<hole.lines.lowerBound), fold]
       end = hole.lines.upperBound
     }
-    return pieces + [code(end..<passage.code.count), passage.holes.isEmpty ? bugs : ""]
+    return pieces + [code(end..<passage.code.count)]
   }
 
   /// The rules that a passage enforces, which are the rules that its bugs violate.
@@ -97,13 +111,13 @@ struct SourcePageMarkup {
     return "<p class=\"upholds\">Enforces: \(Markup.listed(links))</p>"
   }
 
-  private func breaks(_ bugs: [Bug], in passage: AnnotatedFile.Passage, of file: AnnotatedFile) -> Markup {
+  private func breaks(_ bugs: [Bug], in block: CodeBlock, of file: AnnotatedFile) -> Markup {
     guard !bugs.isEmpty, let lesson = source.lesson else { return "" }
     let label = "Show \(counted(bugs.count, "known bug"))"
     let content: Markup = "\(bugs.map { markup(of: $0, of: lesson, beside: file) })"
     // An edit that reaches beyond its passage can quote another passage's solution.
-    let code = UncommentedCode(passage.code.joined(separator: "\n")).text
-    guard !passage.holes.isEmpty || bugs.flatMap(\.edits).allSatisfy({ code.containsBytes($0.find.trimmed) }) else {
+    let code = UncommentedCode(block.passages.flatMap(\.code).joined(separator: "\n")).text
+    guard !block.first.holes.isEmpty || bugs.flatMap(\.edits).allSatisfy({ code.containsBytes($0.find.trimmed) }) else {
       return Fold.solution("\(label), which may quote a solution", content)
     }
     return "<details><summary>\(label)</summary>\n\(content)</details>"
@@ -118,7 +132,7 @@ struct SourcePageMarkup {
       breakages?.page(of: bug).map { "<a href=\"\($0)\">View a failing run</a>" }
       ?? "To reproduce it: <code>swift run lab bugs \(lesson.number) \(bug.id)</code>"
     return """
-      <p><strong>\(bug.name).</strong> \(bug.why ?? "") \(run)</p>
+      <p id="bug-\(bug.id)"><strong>\(bug.id): \(bug.name).</strong> \(bug.why ?? "") \(run)</p>
       \(DifferenceMarkup(lines: lines).markup)
       """
   }

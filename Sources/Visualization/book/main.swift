@@ -28,15 +28,15 @@ Program(name: "lab", help: help).run { words, terminal in
     return ExitCode(isGood: true)
   }
   let folder = arguments.operands.first ?? ".build/lab/book"
-  var book = try Book(of: context.checkout)
-  book.repository = Repository(in: ProcessInfo.processInfo.environment)
+  let book = try Book(of: context.checkout, repository: Repository(in: ProcessInfo.processInfo.environment))
   for story in try StoryFile.all(of: context.checkout, skip: { terminal.note($0) }) where story.recording == nil {
     terminal.note("\(story.path) has no up-to-date recording. Notes/reference/pages.md explains how to add one.")
   }
   let servers = arguments.has("--recorded") ? nil : try LiveServers(in: context.checkout, terminal: terminal)
   let pages = try book.pages(with: servers)
-  let broken = SiteLinks(of: pages).broken
-  guard broken.isEmpty else { throw CommandError.failed(broken.joined(separator: "\n")) }
+  let links = SiteLinks(of: pages)
+  for warning in links.warnings { terminal.note(warning) }
+  guard links.broken.isEmpty else { throw CommandError.failed(links.broken.joined(separator: "\n")) }
   let site = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true))
   for page in pages { try site.write(page.html, to: page.name) }
   let count = pages.count { $0.name.hasSuffix(".html") }

@@ -15,11 +15,28 @@ struct BookTests {
   static let challenges = Result { try Book(of: .own).challengeFiles.map(\.challenge) }
   private static let pages = Result { try Book(of: .own).pages() }
 
-  @Test("every link points to an existing page and anchor")
+  @Test("every link points to an existing page, anchor or declaration, and every quotation matches the source")
   func links() throws {
     let pages = try Self.pages.get()
-    #expect(SiteLinks(of: pages).broken == [])
+    let links = SiteLinks(of: pages)
+    #expect(links.broken + links.warnings == [])
     #expect(pages.first?.name == "index.html")
+  }
+
+  @Test(
+    "each rule of Figure 2 has its lines, function, test and bug, and each step of the walkthrough its lines and moment",
+    arguments: [
+      ("figure-2", ["code-Classroom.html#", "lesson-\\d.html#sources", "tests-\\d.html#", "lesson-\\d.html#bug-"]),
+      ("walkthrough", ["run-8-write-and-read.html#scenario=8-write-and-read&amp;step=\\d"]),
+    ])
+  func readersPages(name: String, links: [String]) throws {
+    let sections = try html(of: "note-\(name).html").components(separatedBy: "<h3").dropFirst()
+    #expect(sections.count > 10)
+    for section in sections {
+      #expect(try links.filter { try !section.contains(Regex("href=\"" + $0)) } == [], "\(section.prefix(60))")
+      let counts = ["<pre>", "class=\"excerpt\""].map { section.byteRanges(of: $0).count }
+      #expect(counts[0] > 0 && counts[0] == counts[1], "\(section.prefix(60))")
+    }
   }
 
   @Test("the home page and the lessons link to the challenges, and those to their rules and their code")
@@ -154,7 +171,7 @@ struct BookTests {
     let landmarks = [
       "id=\"the-problem\"", "id=\"the-idea\"", "id=\"watch\"", "playground.html#lesson=\(lesson.number)",
       "lab start \(lesson.number)", "id=\"common-mistakes\"", "id=\"questions\"", "class=\"warning\"",
-      "class=\"passage\"", "class=\"solution\"",
+      "The \(lesson.name) module", "Known limits:", "class=\"passage\"", "class=\"solution\"",
     ]
     let places = try landmarks.map { text in try #require(page.byteRanges(of: text).first, "\(text)").lowerBound }
     #expect(places == places.sorted())

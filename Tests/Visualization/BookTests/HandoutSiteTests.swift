@@ -28,11 +28,12 @@ struct HandoutSiteTests {
       return try Book(of: checkout).pages()
     }
 
-    #expect(SiteLinks(of: pages).broken == [])
+    let links = SiteLinks(of: pages)
+    #expect(links.broken + links.warnings == [])
     let names = pages.map(\.name)
     let expected = ["tour.html", "playground.html", "run-2-figure-8.html", "handout-2.html", "tests-2.html"]
     let missing: [String] = expected.filter { !names.contains($0) }
-    let unwanted: [String] = names.filter { $0.contains(/^(hunt|bug)-|-3\b/) }
+    let unwanted: [String] = names.filter { $0.contains(/^(hunt|bug)-|-3\b|Classroom|walkthrough|note-figure-2/) }
     #expect(missing == [])
     #expect(unwanted == [])
     func pageNames(containing text: String) -> [String] { pages.filter { $0.html.containsBytes(text) }.map(\.name) }

@@ -38,10 +38,29 @@ struct LinkTests {
     }
   }
 
-  @Test("a link whose target is not in the book becomes plain text, and links are not nested")
+  @Test("a file without a page is linked in the repository or named, and a missing one is reported")
+  func unpublishedFiles() {
+    var references = references
+    references.checkout = .own
+    func html(_ text: String) -> String { Markdown(references: references).at("Notes/a.md").words(text).text }
+    #expect(html("[it](../Package.swift)") == "it (<code>Package.swift</code> in the repository)")
+    references.repository = Repository(in: ["GITHUB_SERVER_URL": "https://a.b", "GITHUB_REPOSITORY": "c/d"])
+    #expect(html("[it](../Package.swift)") == "<a href=\"https://a.b/c/d/blob/HEAD/Package.swift\">it</a>")
+    let page = SitePage(name: "a.html", html: html("[it](<b>.md)"))
+    #expect(page.html.hasPrefix("it (<code>&lt;b&gt;.md</code>)"))
+    #expect(SiteLinks(of: [page]).warnings == ["Notes/a.md: the link to <b>.md leads to no file"])
+  }
+
+  @Test("a heading in a story leads to the next step, and a block without commands is no step")
+  func storySteps() {
+    let text = "# S\n## One\n```\n> a\n```\n```\n> b\n```\n```\ntext\n```\n## Step three\n```\n> c\n```\n"
+    let expected = ["one": "scenario=s&step=1", "step-three": "scenario=s&step=3"]
+    #expect(Note(path: "Notes/stories/s.md", text: text).stepAnchors == expected)
+  }
+
+  @Test("links are not nested")
   func renders() {
     let markdown = Markdown(references: references).at("Notes/reference/pages.md")
-    #expect(markdown.words("the [index](../README.md)").text == "the index")
     #expect(markdown.words("[`host.md`](host.md)").text == "<a href=\"note-host.html\"><code>host.md</code></a>")
   }
 

@@ -12,7 +12,7 @@ struct SpoilerTests {
     let lesson = Lesson.all[0]
     let source = try SourcePage(name: lesson.page, title: "", folder: lesson.sourceFolder, lesson: lesson, in: .own)
     let code = SourcePageMarkup(source: source, markdown: Markdown(references: References()), level: 3)
-    let pieces = code.markup(after: []).text.split(separator: "<details class=\"solution\"").dropFirst()
+    let pieces = code.lessonFiles.joined().text.split(separator: "<details class=\"solution\"").dropFirst()
     let solutions = source.files.flatMap(\.passages).flatMap { passage in
       passage.holes.map { "Solution to hole \($0.number)\n" + passage.code[$0.lines].joined(separator: "\n") }
     }

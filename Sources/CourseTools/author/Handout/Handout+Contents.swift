@@ -14,12 +14,12 @@ extension Handout {
     ]
     /// The real cluster's modules. They are handed out with the service, without which no cluster runs.
     private static let cluster: Set = ["Wire", "Cluster", "raft"]
-    /// The documents about those programs, and the pictures in the course's README.
+    /// The documents about those programs, those that quote solutions, and the pictures in the course's README.
     private static let notes: Set = [
       "architecture.md", "development.md", "systems.md", "grading.md", "operations.md", "cluster.svg",
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
       "website.md", "state-machine.md", "service-failures.md", "byte-api.md", "cluster-internals.md", "grader.md",
-      "README.md", "website.png",
+      "README.md", "website.png", "walkthrough.md", "figure-2.md",
     ]
     /// The folders in `Tests/` that all lessons share.
     private static let harness: Set = ["LabSuite", "SafetyScenarios", "CoverageHook", "Search"]
