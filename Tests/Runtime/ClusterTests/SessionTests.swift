@@ -112,7 +112,7 @@ struct SessionTests {
       return client.takeReply()
     }
     let first = try order("ADD 4")
-    clients.fireTimers(at: .now + .seconds(61))
+    clients.fireTimers(at: .now + .seconds(61), connected: [])
     #expect(reply().hasPrefix("-UNKNOWN the command timed out"))
     let second = try order("TRANSFER")
     clients.end(.done("the voters are others"), for: first)

@@ -32,7 +32,7 @@ struct StoreTests {
           if let outcome = caller.receive(response, from: sent.to) { outcomes.append(outcome) }
         }
         waits.append(caller.retry.map { $0 - .now } ?? .zero)
-        if let outcome = caller.retryTimerFired() { outcomes.append(outcome) }
+        if let outcome = caller.retryTimerFired(connected: []) { outcomes.append(outcome) }
       }
       guard case .refused(StoreFailure.noLeader) = outcomes[0] else { return #expect(Bool(false), "\(outcomes)") }
       #expect(waits.reduce(.zero, +) > NodeConfiguration.settings.election.timeout.upperBound * 2, "\(count) servers")

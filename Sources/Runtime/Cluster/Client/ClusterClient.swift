@@ -100,7 +100,7 @@ public final class ClusterClient {
       if let outcome = caller.receive(response, from: id) { return outcome }
     }
     guard let retry = caller.retry, retry <= .now else { return nil }
-    return caller.retryTimerFired()
+    return caller.retryTimerFired(connected: servers.connected)
   }
 
   private func receive(until deadline: MonotonicInstant?) -> [(frame: PeerFrame, from: ServerID)] {

@@ -56,6 +56,9 @@ package final class ServerConnections {
   /// Whether a server has accepted the client, and its connection is not known to be broken.
   package func isConnected(to id: ServerID) -> Bool { servers[id]?.hasAnswered == true && undecided[id] == nil }
 
+  /// The servers for which `isConnected` holds.
+  package var connected: ServerSet { ServerSet(servers.keys.filter(isConnected)) }
+
   /// Why a server rejected the client, if any did.
   package var refusal: String? { refusals.min { $0.key < $1.key }?.value }
 

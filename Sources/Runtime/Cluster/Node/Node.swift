@@ -146,7 +146,7 @@ public final class Node<Server: ProcessServer> {
       extendElectionTimer(of: hosted, at: arrival)
       hosted.fireTimers(at: arrival)
     }
-    clients.fireTimers(at: arrival)
+    clients.fireTimers(at: arrival, connected: network.connected.union([plan.id]))
     monitor(at: arrival)
     try drain()
     statusServer?.receive(sockets, describing: status)

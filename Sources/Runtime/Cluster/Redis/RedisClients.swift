@@ -201,9 +201,10 @@ final class RedisClients {
   }
 
   /// Handles timeouts of calls, admin commands and stalled clients.
-  func fireTimers(at now: MonotonicInstant) {
+  func fireTimers(at now: MonotonicInstant, connected: @autoclosure () -> ServerSet) {
     guard let deadline, deadline <= now else { return }
-    for group in reads.indices { end(reads[group].fireTimers(at: now) + writes[group].fireTimers(at: now)) }
+    let connected = connected()
+    for batcher in reads + writes { end(batcher.fireTimers(at: now, connected: connected)) }
     for (name, order) in openOrders where order.end <= now {
       end(.unknown("the command timed out but may still take effect; check RAFT STATUS"), for: name)
     }

@@ -116,10 +116,11 @@ final class RequestBatcher {
   }
 
   /// Handles expired retry timers. Returns the outcomes of the calls that timed out.
-  func fireTimers(at now: MonotonicInstant) -> [(ClientID, StoreOutcome)] {
-    calls.indices.flatMap { place in
+  func fireTimers(at now: MonotonicInstant, connected: ServerSet) -> [(ClientID, StoreOutcome)] {
+    calls.indices.flatMap { place -> [(ClientID, StoreOutcome)] in
       let caller = calls[place].caller
-      return caller.retry.map { $0 <= now } ?? false ? divide(caller.retryTimerFired(), ofCallAt: place) : []
+      guard let retry = caller.retry, retry <= now else { return [] }
+      return divide(caller.retryTimerFired(connected: connected), ofCallAt: place)
     }
   }
 

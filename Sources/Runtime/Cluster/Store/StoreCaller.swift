@@ -30,6 +30,8 @@ package final class StoreCaller {
   /// The number of timeouts in the current call.
   private var timeouts = 0
   private var hasGivenUp = false
+  /// The log index of the latest list of members.
+  private var membersIndex = Index.zero
   /// Whether the current call is a batch.
   private var isBatched = true
   /// The latest request of the current call, and its timeout.
@@ -84,6 +86,7 @@ package final class StoreCaller {
     guard !hasGivenUp else { return nil }
     // A redirect from an earlier attempt must not replace the request for the new leader before it has been sent.
     if case .redirected = response.answer, hasRequest { return nil }
+    if !response.members.isEmpty { membersIndex = max(membersIndex, response.membersIndex) }
     let effects = client.receive(response, from: server)
     let outcome = perform(effects)
     if outcome != nil, case .expired = response.answer { hasSession = false }
@@ -99,12 +102,19 @@ package final class StoreCaller {
   }
 
   /// Handles an expired retry timer. If no session was opened, the command was never sent.
-  package func retryTimerFired() -> CallOutcome? {
+  ///
+  /// The `connected` servers count as the members until a response lists the real ones. A list of addresses keeps the
+  /// servers that were replaced long ago, and each of those would cost another timeout.
+  package func retryTimerFired(connected: ServerSet) -> CallOutcome? {
     retry = nil
     timeouts += 1
     if let patience, timeouts >= patience {
       hasGivenUp = true
       return end(with: hasSession ? .unknown : .refused(StoreFailure.noLeader))
+    }
+    if let server = connected.min() {
+      // No request has the number 0, so this only updates the members.
+      _ = client.receive(Response(to: 0, .busy, members: connected, asOf: membersIndex), from: server)
     }
     let effects = client.retryTimerFired()
     return perform(effects)

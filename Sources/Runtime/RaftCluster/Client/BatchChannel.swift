@@ -43,7 +43,7 @@ final class BatchChannel: Channel {
   // MARK: Requests
 
   func advance() {
-    if let retry, retry <= .now { _ = caller.retryTimerFired() }
+    if let retry, retry <= .now { _ = caller.retryTimerFired(connected: servers.connected) }
     if caller.isFree, waiting.contains(where: { !$0.hasEnded }) { caller.call([], isBatched: false) }
     while let next = caller.takeRequest() {
       unsent = next
@@ -60,7 +60,7 @@ final class BatchChannel: Channel {
   /// That client learns the members only from responses, so all that it knows may have been replaced while it was idle.
   private func reachable(_ chosen: ServerID) -> ServerID? {
     if servers.isConnected(to: chosen) { return chosen }
-    return servers.ids.subtracting(caller.members).filter(servers.isConnected).randomElement()
+    return Array(servers.connected.subtracting(caller.members)).randomElement()
   }
 
   /// Replaces a request's placeholder with the batch.
