@@ -4,10 +4,11 @@
 // server votes once per term, and winning takes a majority, so a term has at most one leader. A server performs no I/O:
 // it handles one event at a time, and returns effects, such as messages to send, for its host to perform.
 //
-// Start with this file and `Quorum.swift`, which have the rules. `Elector.swift` adds the timers and messages, and
-// `ElectingServer.swift` routes events to it.
+// Start with `Election` below and `Quorum.swift`, which have the rules. `Elector.swift` adds the timers and messages,
+// and `ElectingServer.swift` routes events to it.
 //
-// You can skip joint configurations until lesson 5. Before that, `Configuration.groups` has a single set of voters.
+// On a first reading, skip the reason for `Configuration.groups`: a cluster has several sets of voters only in lesson
+// 5.
 //
 // Known limits:
 // - A leader that is cut off does not notice, and a server that returns from a partition can depose a healthy leader.

@@ -4,7 +4,7 @@
 // matches the leader's, and the leader backs up until it finds that point. The leader also decides when an entry is
 // *committed*, which means that no future leader can lack it. Only committed entries are applied.
 //
-// Start with this file, which is the follower's side. `Replication.swift` is the leader's, and ends with the commit
+// Start with `Log` below, which is the follower's side. `Replication.swift` is the leader's, and ends with the commit
 // rule. `Progress.swift` tracks one follower, and `ReplicatingServer.swift` connects them to lesson 1.
 //
 // On a first reading, skip what Figure 2 does without: conflict hints (`highestShared`), batch limits, the window and

@@ -4,10 +4,10 @@
 // after each event appends the changes to a journal file. At startup it replays that file, and has to tell a write that
 // a crash interrupted from real damage.
 //
-// Start with `saving(before:)` below. `SavedState.swift` finds what an event changed, `Journal.swift` appends it to the
+// Start with `Durable.saving` below. `SavedState.swift` finds what an event changed, `Journal.swift` appends it to the
 // file, and `Recovery.swift` reads it back.
 //
-// You can skip `TermRuns.swift`, an optimization; the encodings in `Record.swift` and `Checksum.swift`;
+// On a first reading, skip `TermRuns.swift`, an optimization; the encodings in `Record.swift` and `Checksum.swift`;
 // `Durable+Forwarding.swift`; and everything about format versions.
 //
 // Known limits:

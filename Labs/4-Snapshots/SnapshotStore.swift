@@ -3,8 +3,8 @@
 // Each server compacts its own log, and only through a committed entry. A follower may then need entries that the
 // leader has discarded, so the leader sends it the snapshot instead, in chunks.
 //
-// Start with this file, which takes and installs snapshots, and `Log+Compaction.swift`. `CompactedReplication.swift` is
-// the leader's side, and `CompactingServer.swift` adds both to lesson 2's server.
+// Start with `SnapshotStore` below, which takes and installs snapshots, and `Log+Compaction.swift`.
+// `CompactedReplication.swift` is the leader's side, and `CompactingServer.swift` adds both to lesson 2's server.
 //
 // On a first reading, skip the transport of chunks in `OutgoingSnapshot.swift` and `IncomingSnapshot.swift`, and
 // `SnapshotTrigger.swift`, which decides when to compact.

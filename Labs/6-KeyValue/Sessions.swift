@@ -3,8 +3,8 @@
 // A client that gets no response has to retry, so its command can be committed more than once. Sessions, which are part
 // of the replicated state, let every server recognize such a copy and execute the command only once.
 //
-// Start with this file. `Replica.swift` applies entries to the sessions and to a `StateMachine`. `ServiceServer.swift`
-// turns requests into entries and responses, and `Client.swift` retries until it has an outcome.
+// Start with `Sessions` below. `Replica.swift` applies entries to the sessions and to a `StateMachine`.
+// `ServiceServer.swift` turns requests into entries and responses, and `Client.swift` retries until it has an outcome.
 //
 // On a first reading, skip the search for the leader in `RouteTable.swift`, the example state machine in `Store.swift`,
 // the encodings, and the extensions of `ServiceServer`.

@@ -8,7 +8,7 @@
 //
 // Start with `JournalNode` below, then read `NodeState.swift`, `Writer.swift` and `Choice.swift`.
 //
-// You can skip the encoding in `NodeStorage.swift`, and the counting of replies in `QuorumCall.swift`.
+// On a first reading, skip the encoding in `NodeStorage.swift`, and the counting of replies in `QuorumCall.swift`.
 //
 // Known limits:
 // - No request is resent. A node that misses a write is left out until the next segment, and the writer stops if a

@@ -7,10 +7,10 @@
 // `ShardContents`. Groups never contact each other. A `ShardClient` finds a key's group with `ShardRouter`, and moves
 // shards for an administrator with `Mover` and `Migration`.
 //
-// Start with `execute` below, then read `ShardSlot.swift` and `Migration.swift`.
+// Start with `ShardMachine.execute` below, then read `ShardSlot.swift` and `Migration.swift`.
 //
-// You can skip the balancing in `ShardMap+Moves.swift`, the retries in `GroupConnections.swift`, and the other
-// extensions.
+// On a first reading, skip the balancing in `ShardMap+Moves.swift`, the retries in `GroupConnections.swift`, and the
+// other extensions.
 //
 // Known limits:
 // - A move cannot be canceled. A frozen shard is unavailable until its new group responds and a mover completes the

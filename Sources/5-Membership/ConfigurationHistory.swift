@@ -4,8 +4,8 @@
 // able to decide independently. A change therefore passes through a *joint* configuration, which needs a majority of
 // both, or else affects only one voter.
 //
-// Start with this file, which decides what configuration a server uses. `ChangeStep.swift` and `Leadership.swift` take
-// a change through its phases, and `ReconfigurableServer.swift` executes their steps.
+// Start with `ConfigurationHistory` below, which decides what configuration a server uses. `ChangeStep.swift` and
+// `Leadership.swift` take a change through its phases, and `ReconfigurableServer.swift` executes their steps.
 //
 // On a first reading, skip `CatchUp.swift` and `LeaderStickiness.swift`, which keep the cluster available during a
 // change, and `Durable+Changes.swift`.

@@ -137,7 +137,8 @@ public struct Client: ServiceClient {
   ///
   /// Former members are usually shut down, so each costs a timeout, and a long-lived client collects many of them. A
   /// round therefore includes only one, in rotation, whose timeout doubles as the pause before the next round. Only a
-  /// client that has never reached any of the current members tries them all.
+  /// client that has never reached any of the current members tries them all. The price is that if the members
+  /// fail and only one former member knows the leader, finding it takes several rounds.
   private mutating func chooseServer() -> ServerID? {
     guard let next = routes.nextServer(after: asked) else { return nil }
     let isFormerMember = next != routes.leader && !members.contains(next)

@@ -23,7 +23,7 @@ public protocol StateMachine: Hashable, Sendable {
   /// Executes committed commands in order and returns one result per command.
   ///
   /// Commands arrive in batches so that a state machine that writes to disk can do so once per batch. Batching must not
-  /// change any command's result. A restart begins with `init()` or a snapshot, so discard any earlier files there.
+  /// change any command's result. After a restart, the initializers must reset such files, because commands are replayed.
   ///
   /// If a command causes a fatal error, set `fatalErrorMessage` and return only the results of the commands before it.
   mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]]

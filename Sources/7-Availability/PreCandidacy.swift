@@ -1,13 +1,13 @@
 // The Availability module is lesson 7: the cluster keeps working through partial partitions and maintenance.
 //
 // Lesson 5's server is safe, but one badly connected server can keep it from making progress. With PreVote, a server
-// that cannot win starts no election. With CheckQuorum, a leader that cannot commit steps down. A leadership transfer
-// replaces a leader without waiting for a timeout.
+// that cannot win starts no election. With CheckQuorum, a leader that hears from no quorum steps down. A leadership
+// transfer replaces a leader without waiting for a timeout.
 //
-// Start with this file, then read `QuorumCheck.swift` and `LeadershipTransfer.swift`. `Tenure.swift` has the leader's
-// state, and `AvailableServer.swift` is best read as a diff from lesson 5's server.
+// Start with `PreCandidacy` below, then read `QuorumCheck.swift` and `LeadershipTransfer.swift`. `Tenure.swift` has
+// `LeaderState`, and `AvailableServer.swift` is best read as a diff from lesson 5's server.
 //
-// On a first reading, skip "Servers without PreVote" in this file, the backpressure in `UncommittedSize.swift`, and the
+// On a first reading, skip the section "Servers without PreVote", the backpressure in `UncommittedSize.swift`, and the
 // extensions of `Configuration` and `Durable`.
 //
 // Known limits:

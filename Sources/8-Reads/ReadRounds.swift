@@ -5,14 +5,15 @@
 // replaces the round with an assumption about clocks. A follower can serve a read by asking the leader how much of the
 // log it must apply first.
 //
-// Start with this file and `LeaderReads.swift`. `ReadingServer.swift` takes a read from its arrival to its response.
-// Then read the two refinements, `LeaderLease.swift` and `ForwardedReads.swift`.
+// Start with `ReadRounds` below and `LeaderReads.swift`. `ReadingServer.swift` takes a read from its arrival to its
+// response. Then read the two refinements, `LeaderLease.swift` and `ForwardedReads.swift`.
 //
-// You can skip `ReadingClient.swift`, which balances load, and the forwarding in `ReadingServer+Service.swift`.
+// On a first reading, skip `ReadingClient.swift`, which balances load, and the forwarding in
+// `ReadingServer+Service.swift`.
 //
 // Known limits:
-// - A lease can return a stale value if clocks drift too far, or if the servers' election timeouts differ.
-//   `LeaderLease` has the exact conditions. Leases are off by default, and ReadIndex depends on neither.
+// - A lease can return a stale value if clocks drift too far, or if a server's election timeout is shorter than the
+//   leader's (see `LeaderLease`). Leases are off by default, and ReadIndex assumes nothing about time.
 // - A read that bypasses the log does not keep its client's session alive.
 
 import LeaderElection

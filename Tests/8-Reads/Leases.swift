@@ -27,7 +27,7 @@ struct Leases {
   }
 
   @Test(
-    "A lease lasts for the minimum election timeout minus the clock drift", .graded("Thesis §6.4.1"),
+    "A lease lasts for the minimum election timeout minus the clock drift, at most", .graded("Thesis §6.4.1"),
     arguments: [0, 10, 50], [50, 100])
   func duration(drift: Int, interval: Int) {
     var settings = withLeases
@@ -59,8 +59,8 @@ struct Leases {
             step.served.contains(number) == isValid, isValid ? .convention(.lease) : .safety(.lease),
             """
             Expected \(leader) \(isValid ? "" : "not ")to answer a read immediately, but it \
-            \(isValid ? "did not" : "did"). The lease lasts \(lease). The last acknowledged heartbeat was sent \(age) \
-            ago, and \(follower) acknowledged it.
+            \(isValid ? "did not" : "did"). The lease lasts at most \(lease). The last acknowledged heartbeat was sent \
+            \(age) ago, and \(follower) acknowledged it.
             """)
           if !isValid { try expectNoRenewal(by: follower, of: leader, cluster) }
         }

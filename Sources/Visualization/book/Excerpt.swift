@@ -19,10 +19,11 @@ struct Excerpt {
 
   /// Returns nil unless the passage has the quoted lines, in that order.
   init?(of passage: AnnotatedFile.Passage, quoting quote: [String]) {
+    func isCode(_ line: String) -> Bool { !line.isEmpty && !line.hasPrefix("//") }
     let lines = passage.code.map(\.trimmed)
-    var rest = lines.indices.filter { !lines[$0].isEmpty && !lines[$0].hasPrefix("//") }
+    var rest = lines.indices.filter { isCode(lines[$0]) }
     var runs: [[Int]] = []
-    for run in quote.map(\.trimmed).filter({ !$0.isEmpty }).split(separator: Self.gap) {
+    for run in quote.map(\.trimmed).filter({ isCode($0) || $0 == Self.gap }).split(separator: Self.gap) {
       guard let range = rest.map({ lines[$0] }).firstRange(of: run) else { return nil }
       runs.append(Array(rest[range]))
       rest.removeFirst(range.upperBound)

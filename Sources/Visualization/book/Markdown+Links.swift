@@ -32,11 +32,15 @@ extension Markdown {
     else { return nil }
     let found = passages.lazy.compactMap { Excerpt(of: $0, quoting: quote) }.first
     let excerpt = found ?? Excerpt(of: first)
-    let warning = found == nil ? warning("`\(name)` does not have the quoted lines, so all of it is shown") : ""
+    var code: Markup = "<pre>\(SwiftMarkup(references: references).markup(of: excerpt.code))</pre>"
+    if found == nil {
+      let fold = Fold.solution("The quoted lines have changed. Show the whole declaration", code)
+      code = "\(fold)\(warning("`\(name)` does not have the quoted lines"))"
+    }
     let address = excerpt.hole.map { "\(page.name)#hole-\($0.number)" } ?? page.address(of: excerpt.passage, in: file)
     return """
-      <figure class="excerpt"><figcaption><a href="\(address)">\(name)</a> \(file.name), line \(excerpt.line)</figcaption>
-      <pre>\(SwiftMarkup(references: references).markup(of: excerpt.code))</pre>\(warning)</figure>
+      <figure class="excerpt"><figcaption><a href="\(address)">\(name)</a> \(file.name):\(excerpt.line)</figcaption>
+      \(code)</figure>
       """
   }
 

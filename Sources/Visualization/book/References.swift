@@ -14,8 +14,10 @@ struct References {
   private(set) var types: [String: String] = [:]
   /// The Swift files, keyed by name. Ambiguous names are omitted.
   private(set) var files: [String: String] = [:]
-  /// The types of the lessons and of `Vocabulary`. Only these are linked from prose.
-  private(set) var taught: Set<String> = []
+  /// The types of the lessons and of `Vocabulary`. Only these are linked from prose. The values are their paths.
+  private var taught: [String: String] = [:]
+  /// The scenarios that several lessons' tests call, keyed by the token `.name`.
+  private(set) var scenarios: [String: String] = [:]
   /// The tests of each lesson, keyed by `Suite/function`.
   private var tests: [Lesson: [String: String]] = [:]
   /// The Swift files and their pages, keyed by path.
@@ -51,22 +53,27 @@ struct References {
       if source.isOfTests, let lesson = source.lesson, declaration.kind == "func" {
         let suite = file.name.prefix { $0 != "." && $0 != "+" }
         tests[lesson, default: [:]]["\(suite)/\(declaration.name)"] = address
+        if suite == "Scenarios", scenarios[".\(declaration.name)"] == nil {
+          scenarios[".\(declaration.name)"] = address
+        }
       } else if source.isOfTests, declaration.kind == "typealias" {
         // Each lesson's tests define their own aliases, such as `Cluster`.
         continue
       } else if declaration.isType, declaration.isOutermost, types[declaration.name] == nil {
         types[declaration.name] = address
         if source.lesson != nil || Layout.module(containing: file.path) == "Vocabulary" {
-          taught.insert(declaration.name)
+          taught[declaration.name] = file.path
         }
       }
     }
   }
 
-  /// Returns the address of the type, file, note or test that a code span names, or nil if it names none of them.
+  /// Returns the address of the type, member, file, note or test that a code span names, if any.
   func address(quoting code: String, in lesson: Lesson?) -> String? {
-    (taught.contains(code) ? types[code] : nil) ?? files[code] ?? document(endingIn: code)?.page
-      ?? lesson.flatMap { tests[$0]?[code] }
+    if let file = files[code] { return file }
+    if taught[code] != nil { return types[code] }
+    if let path = taught[String(code.prefix { $0 != "." })] { return address(of: code, in: path) }
+    return document(endingIn: code)?.page ?? lesson.flatMap { tests[$0]?[code] }
   }
 
   /// Returns the address of a Markdown link's target, or nil if the target is a file that is not in the book.
@@ -75,7 +82,7 @@ struct References {
   ///
   /// - Parameter origin: the path of the file that contains the link, or nil if the text is not from a file.
   func address(of target: String, from origin: String?) -> String? {
-    if target.hasPrefix("http://") || target.hasPrefix("https://") { return target }
+    if ["http://", "https://", "mailto:"].contains(where: target.hasPrefix) { return target }
     let relative = String(target.prefix { $0 != "#" })
     let anchor = String(target.dropFirst(relative.count + 1))
     guard let origin else { return document(endingIn: relative)?.address(of: anchor) }

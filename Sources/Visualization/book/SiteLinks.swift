@@ -25,7 +25,9 @@ struct SiteLinks {
           // A fragment such as `#lesson=2` is a parameter of the viewer, not an anchor.
           let target = link.contains("=") ? String(link.prefix { $0 != "#" }) : link
           let address = target.hasPrefix("#") ? page.name + target : target
-          let isHere = names.contains(address) || places.contains(address) || address.hasPrefix("http")
+          let isHere =
+            names.contains(address) || places.contains(address)
+            || ["http", "mailto:"].contains(where: address.hasPrefix)
           return isHere ? nil : "\(page.name) links to \(address), which is not in the site"
         }
     }

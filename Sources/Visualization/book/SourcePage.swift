@@ -30,7 +30,7 @@ struct SourcePage {
     let own = try checkout.sources(in: folder).filter { lesson?.isHiddenTest($0.path) != true }
     let all = try (own + (isOfTests ? Self.sharedScenarios(calledIn: own.map(\.text), in: checkout) : []))
       .map { AnnotatedFile(path: $0.path, text: $0.text) }
-    overview = all.lazy.compactMap(ModuleOverview.init).first
+    overview = isOfTests ? nil : all.lazy.compactMap(ModuleOverview.init).first
     let leading = overview?.firstFiles ?? []
     func place(of file: AnnotatedFile) -> (Int, Int, Int, String) {
       let suite = isOfTests ? lesson?.place(ofChapter: String(file.name.prefix { $0 != "." })) : nil

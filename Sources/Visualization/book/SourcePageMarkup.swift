@@ -29,18 +29,19 @@ struct SourcePageMarkup {
     let content: Markup = """
       <h1>\(source.title)</h1>
       \(overview ?? order)
-      \(Fold.toggle(".section", "all files"))
+      \(files.count > 1 ? Fold.toggle(".section", "all files") : "")
       \(files)
       """
     return Article(name: source.name, title: source.title, content: content)
   }
 
-  /// A lesson's files. Those with neither commentary nor a hole are folded.
+  /// A lesson's files. Those with neither commentary nor a hole are folded, unless the reading order has them.
   var lessonFiles: [Markup] {
     source.files.map { file in
       let anchors = [file.anchor] + file.passages.map(file.anchor(of:))
       if anchors.allSatisfy({ commentary.texts[$0] == nil }), file.passages.allSatisfy(\.holes.isEmpty) {
-        return Fold.section(heading(of: file), passages(of: file), isOpen: false)
+        return Fold.section(
+          heading(of: file), passages(of: file), isOpen: source.overview?.firstFiles.contains(file.name) == true)
       }
       return "\([heading(of: file), explanation(at: file.anchor), passages(of: file)])"
     }

@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// Highlights Swift code and links the first mention of each type to its declaration.
+/// Highlights Swift code and links the first mention of each type or shared scenario to its declaration.
 struct SwiftMarkup {
   let references: References
 
@@ -18,7 +18,8 @@ struct SwiftMarkup {
     var seen: Set<Substring> = []
     for token in Tokenizer.tokens(of: code) {
       let isNew = seen.insert(token.text).inserted
-      pieces += [between(code[end..<token.range.lowerBound]), markup(of: token, mayLink: isNew)]
+      let names = code[..<token.range.lowerBound].hasSuffix("scenarios") ? references.scenarios : references.types
+      pieces += [between(code[end..<token.range.lowerBound]), markup(of: token, linking: isNew ? names : [:])]
       end = token.range.upperBound
     }
     return (pieces + [between(code[end...])]).joined()
@@ -29,12 +30,12 @@ struct SwiftMarkup {
     text.contains("/") ? "<i>\(String(text))</i>" : "\(String(text))"
   }
 
-  private func markup(of token: Token, mayLink: Bool) -> Markup {
+  private func markup(of token: Token, linking names: [String: String]) -> Markup {
     let text = String(token.text)
     switch token.kind {
     case .word where Self.keywords.contains(token.text): return "<b>\(text)</b>"
     case .word:
-      guard mayLink, let address = references.types[text] else { return "\(text)" }
+      guard let address = names[text] else { return "\(text)" }
       return "<a href=\"\(address)\">\(text)</a>"
     case .text: return "<q>\(text)</q>"
     case .number, .mark, .sign: return "\(text)"

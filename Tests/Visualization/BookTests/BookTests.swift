@@ -78,6 +78,14 @@ struct BookTests {
     #expect(page.contains("<code><a href=\"\(linked)\">Receiver/old</a>"))
   }
 
+  @Test("a member's name in prose, and a test's call of a shared scenario, lead to their code")
+  func memberLinks() throws {
+    let link = try #require(html(of: "lesson-7.html").firstMatch(of: /lesson-5.html#([^"]+)">\w+.mayStartElection/)).1
+    let target = try html(of: "lesson-5.html").components(separatedBy: "id=\"\(link)\"")[1]
+    #expect(target.firstMatch(of: /func<\/b> (\w+)/)?.1 == "mayStartElection")
+    #expect(try html(of: "tests-2.html").containsBytes(">.upToDateCandidate</a>"))
+  }
+
   private func html(of name: String) throws -> String {
     try #require(try Self.pages.get().first { $0.name == name }).html
   }

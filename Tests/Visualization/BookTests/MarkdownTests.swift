@@ -13,7 +13,10 @@ struct MarkdownTests {
     arguments: [
       ("![Two *\"logs\"*\nagree](figures/a.svg)", "<img src=\"figure-a.svg\" alt=\"Two *&quot;logs&quot;* agree\">"),
       ("Look! [Logs](figures/a.svg)", "Look! <a href=\"figure-a.svg\">Logs</a>"),
-      ("![Logs](figures/b.svg)", "Logs"),
+      (
+        "![Logs](b.svg)",
+        "Logs (<code>b.svg</code>)<span data-warning=\"Notes/a.md: the link to b.svg leads to no file\"></span>"
+      ),
       ("![Logs](https://example.org/a.svg)", "<a href=\"https://example.org/a.svg\">Logs</a>"),
     ])
   func images(text: String, html: String) {
@@ -36,9 +39,10 @@ struct MarkdownTests {
           + "<tr><td><code>x | y</code></td>\n<td><strong>c</strong></td></tr></table></div>"
       ),
       (
-        "See [the page](host.md), [none](a.txt) and `host.md`.",
-        "<p>See <a href=\"host.html\">the page</a>, none and <code><a href=\"host.html\">host.md</a></code>.</p>"
+        "See [the page](host.md) and `host.md`.",
+        "<p>See <a href=\"host.html\">the page</a> and <code><a href=\"host.html\">host.md</a></code>.</p>"
       ),
+      ("[a](mailto:b)", "<p><a href=\"mailto:b\">a</a></p>"),
       ("<details>\na\n\n</details>", "<details>\n<p>a</p>\n</details>"),
       ("See <https://a.b>, or b\n#66](x).", "<p>See <a href=\"https://a.b\">https://a.b</a>, or b #66](x).</p>"),
       ("`<b>` & \"c\"", "<p><code>&lt;b&gt;</code> &amp; &quot;c&quot;</p>"),

@@ -81,8 +81,8 @@ struct SourcePageTests {
       "check()\nadd()": 11, "check()\n// …\nfinish()": 11, "add()": 13, "func count(_ reply: Reply) { recount() }": 18,
     ])
   func excerpts(quote: String, line: Int) {
-    #expect(excerpt(quote)[...].plainText == "Vote.count Vote.swift, line \(line)\n\(quote)\nAfter.")
-    #expect(warnings(in: excerpt(quote)) == [])
+    #expect(excerpt(quote)[...].plainText == "Vote.count Vote.swift:\(line)\n\(quote)\nAfter.")
+    #expect(warnings(in: excerpt(quote) + excerpt("// A remark.\n" + quote)) == [])
   }
 
   @Test(
@@ -91,6 +91,6 @@ struct SourcePageTests {
   func outdated(quote: String) {
     let html = excerpt(quote)
     #expect(warnings(in: html).count == 1)
-    #expect(html.contains("Only once") && !html.contains("subtract"))
+    #expect(html.contains(/(?s)class="solution".*Only once/) && !html.contains("subtract"))
   }
 }

@@ -63,7 +63,7 @@ struct Handout: Equatable {
     }
   }
 
-  /// Replaces each Markdown link to a file that students do not receive with its label.
+  /// Replaces each Markdown link to a file that students do not receive with its label and a remark.
   private static func unlinkingWithheldFiles(in files: [File]) -> [File] {
     let paths = Set(files.map(\.path))
     return files.map { file in
@@ -71,7 +71,8 @@ struct Handout: Equatable {
       let broken = MarkdownLink.all(in: file.text, at: file.path).filter { link in
         !paths.contains(link.path) && !paths.contains { $0.hasPrefix(link.path + "/") }
       }
-      return File(path: file.path, text: broken.reduce(file.text) { $0.replacing($1.source, with: $1.label) })
+      let text = broken.reduce(file.text) { $0.replacing($1.source, with: "\($1.label) (not handed out)") }
+      return File(path: file.path, text: text)
     }
   }
 

@@ -151,13 +151,13 @@ struct HandoutTests {
     #expect(readme(last).contains("solutions for all lessons are in"))
   }
 
-  @Test("links to withheld files become plain text, and other links stay")
+  @Test("links to withheld files are marked as such, and other links stay")
   func links() throws {
     try withCourse { course in
       try course.write("[lab](../Labs/1-LeaderElection), [grader](guides/grading.md#a)\n", to: "Notes/a.md")
       try course.write("", to: "Notes/guides/grading.md")
       let note = try Handout(of: course, selection: LabSelection(through: 0)).files.first { $0.path == "Notes/a.md" }
-      #expect(note?.text == "[lab](../Labs/1-LeaderElection), grader\n")
+      #expect(note?.text == "[lab](../Labs/1-LeaderElection), grader (not handed out)\n")
     }
   }
 
