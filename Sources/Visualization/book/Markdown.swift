@@ -58,8 +58,8 @@ struct Markdown {
       return verbatim(code.joined(separator: "\n"))
     }
     let first = rest.removeFirst()
-    if rest.first == "```swift", case let quote = rest.dropFirst().prefix(while: { $0 != "```" }),
-      let excerpt = excerpt(quoting: Array(quote), captioned: first)
+    if rest.first?.trimmed == "```swift", case let quote = rest.dropFirst().prefix(while: { !$0.hasPrefix("```") }),
+      let excerpt = excerpt(quoting: Array(quote), captioned: first.trimmed)
     {
       rest = rest.dropFirst(quote.count + 2)
       return excerpt

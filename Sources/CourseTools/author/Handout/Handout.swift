@@ -71,7 +71,7 @@ struct Handout: Equatable {
       let broken = MarkdownLink.all(in: file.text, at: file.path).filter { link in
         !paths.contains(link.path) && !paths.contains { $0.hasPrefix(link.path + "/") }
       }
-      let text = broken.reduce(file.text) { $0.replacing($1.source, with: "\($1.label) (not handed out)") }
+      let text = broken.reduce(file.text) { $0.replacing($1.source, with: "\($1.label) (link omitted)") }
       return File(path: file.path, text: text)
     }
   }

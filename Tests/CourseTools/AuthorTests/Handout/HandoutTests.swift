@@ -157,7 +157,7 @@ struct HandoutTests {
       try course.write("[lab](../Labs/1-LeaderElection), [grader](guides/grading.md#a)\n", to: "Notes/a.md")
       try course.write("", to: "Notes/guides/grading.md")
       let note = try Handout(of: course, selection: LabSelection(through: 0)).files.first { $0.path == "Notes/a.md" }
-      #expect(note?.text == "[lab](../Labs/1-LeaderElection), grader (not handed out)\n")
+      #expect(note?.text == "[lab](../Labs/1-LeaderElection), grader (link omitted)\n")
     }
   }
 
