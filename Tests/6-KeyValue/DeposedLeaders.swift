@@ -68,6 +68,15 @@ struct DeposedLeaders {
         !answers.contains(where: \.isConclusive), .safety(.ownEntry),
         "Expected S1 to redirect \(client), whose entry was overwritten, but it answered \(words(answers)).")
     }
+    // A server may number its sessions differently, so a result counts as misdirected only if its client got none.
+    let served = responses.filter(\.response.answer.isConclusive).map(\.client)
+    for (client, wanted) in zip((1...8).map { ClientID($0) }, expected)
+    where wanted.isConclusive && !served.contains(client) {
+      let others = responses.filter { $0.response.answer == wanted }.map(\.client)
+      try require(
+        others.isEmpty, .safety(.ownEntry),
+        "Expected the answer \(words(wanted)) to go to \(client), whose entry it is for, but S1 sent it to \(others).")
+    }
     let clients = responses.map { $0.client }
     try require(
       clients == (1...8).map { ClientID($0) },
