@@ -37,7 +37,7 @@ extension Lab {
   private func outcome(of checks: () throws -> Void, in test: String) -> (violation: Violation?, evidence: Evidence) {
     let history = ExecutionHistory()
     let setup = SetupCheck()
-    let (violation, printed) = Printout.collect { () -> Violation? in
+    let (violation, printed) = OutputCapture.collect { () -> Violation? in
       do {
         try history.followingChecks {
           try Watchdog.shared.watch(test) { try setup.run { try throwingFailedExpectations(checks) } }

@@ -18,19 +18,19 @@ public final class Noted<Cases: Sequence>: Sequence, IteratorProtocol {
     self.place = place
   }
 
-  deinit { OpenLoops.note(nil, at: place) }
+  deinit { LoopTrace.note(nil, at: place) }
 
   /// Returns the next case.
   public func next() -> Cases.Element? {
     let current = rest.next()
-    OpenLoops.note(current.map { $0 as Any }, at: place)
+    LoopTrace.note(current.map { $0 as Any }, at: place)
     return current
   }
 }
 
 /// The active loops, outermost first. Each has one tab-separated line in the file: its source location, its current
 /// case, and the elements of that case if it is a tuple.
-private enum OpenLoops {
+private enum LoopTrace {
   private static let lines = Mutex<[String]>([])
 
   /// Records the current case. To save time, this happens only when a test is rerun with tracing.

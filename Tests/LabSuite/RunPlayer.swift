@@ -186,7 +186,7 @@ extension RunPlayer: Playable {
 
   /// Executes a command and discards the output of the code under test, which would corrupt the display.
   private mutating func executeQuietly(_ line: String) {
-    _ = Printout.discard { Watchdog.shared.watch(scenario.test) { execute(line) } }
+    _ = OutputCapture.discard { Watchdog.shared.watch(scenario.test) { execute(line) } }
   }
 
   /// Lays out the screen from top to bottom: the servers, the latest events, any violation, and the key bindings.

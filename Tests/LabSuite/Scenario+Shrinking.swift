@@ -25,7 +25,7 @@ extension Scenario {
     guard let moment = violation.moment else { return nil }
     var support = support
     if violation.property != .linearizability { support.checkHistory = nil }
-    return Printout.discard {
+    return OutputCapture.discard {
       let original = watch(run, trace: Trace(schedulingServers: run.servers), isRepetition: true).cluster
       var fresh = makeCluster(run, nil)
       fresh.simulation.adoptSetup(of: original.simulation)

@@ -15,7 +15,7 @@ struct Scenario<Server: RaftServer> {
   var shrinking: Shrinking?
 
   /// The result of a run.
-  typealias Played = (cluster: CheckedCluster<Server>, violation: Violation?)
+  typealias RunResult = (cluster: CheckedCluster<Server>, violation: Violation?)
 
   /// Returns the same scenario on a cluster that enforces other conventions.
   func enforcing(_ conventions: Conventions) -> Scenario {
@@ -29,11 +29,11 @@ struct Scenario<Server: RaftServer> {
   }
 
   /// Runs the scenario to its end or its first violation. Also returns the output of the code under test.
-  func play(_ run: Run, trace: Trace?, isRepetition: Bool = false) -> (result: Played, printed: String) {
+  func play(_ run: Run, trace: Trace?, isRepetition: Bool = false) -> (result: RunResult, printed: String) {
     EventStream.write(.run(run), of: test)
     var trace = trace
-    if trace?.observer == nil { trace?.observer = { _ in Printout.takeLines() } }
-    return Printout.collect { watch(run, trace: trace, isRepetition: isRepetition) }
+    if trace?.observer == nil { trace?.observer = { _ in OutputCapture.takeLines() } }
+    return OutputCapture.collect { watch(run, trace: trace, isRepetition: isRepetition) }
   }
 
   /// Returns whether a run is unsafe or crashes if it continues past all conventions.
@@ -42,12 +42,14 @@ struct Scenario<Server: RaftServer> {
   }
 
   /// Runs the scenario with tracing for the interactive player, optionally stopping after `end` events.
-  func record(of run: Run, until end: Int? = nil) -> Played {
-    let played = Printout.discard { watch(run, trace: Trace(servers: run.servers), isRepetition: true, until: end) }
+  func record(of run: Run, until end: Int? = nil) -> RunResult {
+    let played = OutputCapture.discard {
+      watch(run, trace: Trace(servers: run.servers), isRepetition: true, until: end)
+    }
     return (played.cluster, played.violation?.reported(after: Holes.reached))
   }
 
-  func watch(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> Played {
+  func watch(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> RunResult {
     Watchdog.shared.watch(test) {
       var cluster = makeCluster(run, trace)
       cluster.end = end
@@ -76,7 +78,7 @@ struct Scenario<Server: RaftServer> {
     let history = ExecutionHistory()
     trace.observer = { activity in
       if activity?.isEvent == true { history.startStep() }
-      return Printout.takeLines()
+      return OutputCapture.takeLines()
     }
     let ((cluster, second), printed) = play(run, trace: trace, isRepetition: true)
     // A test that creates its own servers leaves the cluster's trace empty.

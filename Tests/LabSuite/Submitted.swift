@@ -20,7 +20,7 @@ enum TestedCode {
     static let isRemote = true
 
     /// Returns whether this server type is a proxy for the code under test.
-    static func isReached<Server: RaftServer>(through kind: Server.Type) -> Bool { kind is any RemoteKind.Type }
+    static func isReached<Server: RaftServer>(through kind: Server.Type) -> Bool { kind is any RemoteServerMarker.Type }
 
     /// The tests that exceeded the time or memory limit. As in `lab test`, one with several cases counts once.
     private static let costlyTests = Mutex<Set<String?>>([])

@@ -35,7 +35,9 @@ extension Lab {
     if !bounds.checksReactions { blank.tolerateOldTermCommits() }
     EventStream.write(.run(Run(servers: servers, seed: 1)), of: test)
 
-    let prepared = Result { try Printout.discard { try Watchdog.shared.watch(test) { try start(blank, scenario) } } }
+    let prepared = Result {
+      try OutputCapture.discard { try Watchdog.shared.watch(test) { try start(blank, scenario) } }
+    }
     guard case .success(let start) = prepared else {
       // Run the scenario as a normal test, which reports why it fails.
       return examine(servers: servers, voters: voters, settings: settings, at: location) { cluster in
@@ -45,7 +47,7 @@ extension Lab {
       }
     }
     // Without a no-op, logs grow only by commands. Figure 8 needs two that differ.
-    if replicates, Printout.discard({ Watchdog.shared.watch(test) { omitsNoop(blank) } }) {
+    if replicates, OutputCapture.discard({ Watchdog.shared.watch(test) { omitsNoop(blank) } }) {
       let hasProposal = bounds.requests.contains { if case .proposal = $0 { true } else { false } }
       if !hasProposal { bounds.requests.append(.propose("x")) }
       if !bounds.checksReactions { bounds.requests.append(.propose("y")) }
@@ -61,7 +63,7 @@ extension Lab {
     var result: SearchResult {
       SearchResult(coverage: search.coverage, bounds: bounds, servers: servers, hasScenario: scenario != nil)
     }
-    while Printout.discard({ Watchdog.shared.watch(test, times: 4) { search.advance() } }) {
+    while OutputCapture.discard({ Watchdog.shared.watch(test, times: 4) { search.advance() } }) {
       EventStream.write(.status(result.progress), of: test)
     }
 

@@ -9,7 +9,7 @@ extension Benchmark {
   static func reads(by mode: ReadSettings.Mode) -> Benchmark {
     let count = 100_000
     return Benchmark(name: "reads \(mode.words), 64 clients", unit: "answers") {
-      Trio.reading(by: mode)
+      InMemoryCluster.reading(by: mode)
     } work: { trio in
       trio.serve(count) { client, number in .get("k\((client + number) % 1000)") }
       return count
@@ -19,7 +19,7 @@ extension Benchmark {
 
 /// Describes the cost of a read in messages between servers and in log entries.
 func costOfReads(by mode: ReadSettings.Mode) -> String {
-  var trio = Trio.reading(by: mode)
+  var trio = InMemoryCluster.reading(by: mode)
   let (count, messages, last) = (10_000, trio.messages, trio.servers[0].status.last.index)
   trio.serve(count) { client, _ in .get("k\(client)") }
   let entries = last.distance(to: trio.servers[0].status.last.index)
@@ -27,10 +27,10 @@ func costOfReads(by mode: ReadSettings.Mode) -> String {
   return "Cost per read \(mode.words): \(perRead(trio.messages - messages)) messages, \(perRead(entries)) log entries."
 }
 
-extension Trio where Server == Durable<ReadingServer<Store, AvailableServer>> {
+extension InMemoryCluster where Server == Durable<ReadingServer<Store, AvailableServer>> {
   /// Creates servers that use this read strategy, and 64 clients with one session each.
-  fileprivate static func reading(by mode: ReadSettings.Mode) -> Trio {
-    var trio = Trio(Server.self, settings: Settings(reads: ReadSettings(mode: mode)))
+  fileprivate static func reading(by mode: ReadSettings.Mode) -> InMemoryCluster {
+    var trio = InMemoryCluster(Server.self, settings: Settings(reads: ReadSettings(mode: mode)))
     trio.openSessions(64)
     // The heartbeats establish a lease, which never expires because no time passes.
     trio.sendHeartbeats()

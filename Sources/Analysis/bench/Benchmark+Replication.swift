@@ -31,7 +31,7 @@ extension Benchmark {
   /// How much memory this process holds after each million of entries that three servers have committed, which keep
   /// them on disks in memory and compact their logs. The first million is not counted: buffers find their size in it.
   static func memoryOfLongRun(millions: Int) -> [Int] {
-    var trio = Trio(Durable<ReconfigurableServer>.self)
+    var trio = InMemoryCluster(Durable<ReconfigurableServer>.self)
     return (0...millions).map { _ in
       trio.commit(1_000_000, inFlight: 100, command: [UInt8](repeating: 7, count: 16))
       return heapBytes()
@@ -50,7 +50,7 @@ extension Benchmark {
     // commands so few that they take no longer than small ones.
     let count = length == 0 ? min(200_000, (1 << 28) / payload) : 40_000
     return Benchmark(name: name, unit: "entries") {
-      var trio = Trio(type)
+      var trio = InMemoryCluster(type)
       if length > 0 { trio.commit(length, inFlight: 1000, command: command) }
       return trio
     } work: { trio in

@@ -7,7 +7,7 @@ extension Benchmark {
   static func service(clients: Int) -> Benchmark {
     let count = 100_000
     return Benchmark(name: "key-value service, \(clients) clients", unit: "answers") {
-      var trio = Trio(KeyValueServer.self)
+      var trio = InMemoryCluster(KeyValueServer.self)
       trio.openSessions(clients)
       return trio
     } work: { trio in
@@ -21,10 +21,10 @@ extension Benchmark {
 }
 
 /// Drives a service's clients, which all send their requests to the leader.
-extension Trio where Server: Service {
+extension InMemoryCluster where Server: Service {
   /// Opens a session for each of `count` clients.
   mutating func openSessions(_ count: Int) {
-    clients = Array(repeating: TrioClient(), count: count)
+    clients = Array(repeating: BenchmarkClient(), count: count)
     for place in clients.indices { send(.open, from: place) }
     deliverAll()
   }

@@ -11,9 +11,9 @@ struct Benchmark: Sendable {
   /// - Parameters:
   ///   - prepare: makes what the work begins with. It is not measured.
   ///   - work: does it for a while, and says how often.
-  init<Start>(
-    name: String, unit: String, prepare: @escaping @Sendable () -> Start,
-    work: @escaping @Sendable (inout Start) -> Int
+  init<Fixture>(
+    name: String, unit: String, prepare: @escaping @Sendable () -> Fixture,
+    work: @escaping @Sendable (inout Fixture) -> Int
   ) {
     self.name = name
     self.unit = unit

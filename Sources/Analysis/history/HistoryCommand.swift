@@ -8,7 +8,7 @@ struct HistoryCommand {
   private let files: [String]
   private let terminal: Terminal
   private var tally = Tally()
-  private var verdicts = Verdicts()
+  private var verdicts = JSONReport()
 
   /// Runs a command line. Exit code 0 stands for: all histories are linearizable.
   static func run(_ words: [String], on terminal: Terminal) throws -> ExitCode {
@@ -39,7 +39,7 @@ struct HistoryCommand {
     } catch {
       return add(error)
     }
-    let judgement = Judgement(history, options)
+    let judgement = HistoryResult(history, options)
     tally.add(judgement)
     verdicts.add(judgement, on: file)
     try say(Report.line(about: file, judgement, width: files.map(\.count).max() ?? 0))
@@ -47,7 +47,7 @@ struct HistoryCommand {
     if let violation = judgement.violation { try show(violation, of: place) }
   }
 
-  private mutating func show(_ violation: Judgement.Violation, of place: Int) throws {
+  private mutating func show(_ violation: HistoryResult.Violation, of place: Int) throws {
     try say("  \(violation.sentence)")
     if options.timeline || files.count == 1 { try say("\n\(violation.timeline)\n") }
     guard let folder = options.page else { return }

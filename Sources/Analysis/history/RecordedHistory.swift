@@ -13,14 +13,16 @@ struct RecordedHistory {
   /// Anything about the file that may affect the verdict.
   private(set) var notes: [String]
 
-  init(_ bytes: [UInt8]) throws(Unreadable) {
+  init(_ bytes: [UInt8]) throws(HistoryParseError) {
     let log = try EventLog.read(bytes)
     let schedule = try Schedule(log.events)
     isCollection = log.isCollection
     notes = log.notes + schedule.notes
     if schedule.operations.isEmpty {
       // Only a closing bracket proves that the file is complete and really has no operations.
-      guard isCollection else { throw Unreadable(line: 1, message: "no client invokes an operation in this file") }
+      guard isCollection else {
+        throw HistoryParseError(line: 1, message: "no client invokes an operation in this file")
+      }
       notes.append("the history has no client operations, so there was nothing to check")
     }
     workload =

@@ -10,7 +10,7 @@ struct Tally: Equatable {
   var operations = 0
   var time = Duration.zero
 
-  mutating func add(_ judgement: Judgement) {
+  mutating func add(_ judgement: HistoryResult) {
     switch judgement.verdict {
     case .linearizable: linearizable += 1
     case .notLinearizable: notLinearizable += 1
@@ -30,9 +30,10 @@ struct Tally: Equatable {
 /// Formats verdicts as text.
 enum Report {
   /// One history's line: its padded name, the verdict, the number of operations and the time taken.
-  static func line(about file: String, _ judgement: Judgement, width: Int) -> String {
+  static func line(about file: String, _ judgement: HistoryResult, width: Int) -> String {
     let columns = [
-      file.padded(to: width), judgement.verdict.rawValue.padded(to: Judgement.Verdict.notLinearizable.rawValue.count),
+      file.padded(to: width),
+      judgement.verdict.rawValue.padded(to: HistoryResult.Verdict.notLinearizable.rawValue.count),
       counted(judgement.operations, "operation").padded(to: 17), words(judgement.time),
     ]
     return columns.joined(separator: "  ") + (judgement.reason.map { "  \($0)" } ?? "")

@@ -15,7 +15,7 @@ package struct Git {
 
   /// The output of a git command; nil if it fails.
   package func text(answering question: [String]) throws -> String? {
-    try Child.output(of: program, ["-C", checkout.root.path] + question)
+    try ChildProcess.output(of: program, ["-C", checkout.root.path] + question)
   }
 
   /// The NUL-separated fields of a git command's output; nil if it fails.
@@ -28,7 +28,7 @@ package struct Git {
     if let text = try text(answering: question) { return text }
     let log = FileManager.default.temporaryDirectory.appending(path: "git-\(UUID().uuidString).txt")
     defer { try? FileManager.default.removeItem(at: log) }
-    _ = try Child(program: program, arguments: ["-C", checkout.root.path] + question, output: .file(log)).run()
+    _ = try ChildProcess(program: program, arguments: ["-C", checkout.root.path] + question, output: .file(log)).run()
     let message = ((try? String(contentsOf: log, encoding: .utf8)) ?? "").trimmed.excerpt(of: 1000)
     throw CommandError.environment("`git \(question[0])` failed in \(checkout.root.path):\n\(message)")
   }

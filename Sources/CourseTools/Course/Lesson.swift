@@ -17,7 +17,7 @@ package struct Lesson: Hashable, Sendable {
   package let title: String
   package let teaches: String
   /// The publication that the lesson follows.
-  package var text = Text.paper
+  package var text = Publication.paper
   /// The sections to read before starting. The handout has the full reading list.
   package let reading: String
   /// The suites of its tests, in the order in which a student gets them to pass.
@@ -59,16 +59,16 @@ package struct Lesson: Hashable, Sendable {
   }
 
   /// A publication that a lesson follows.
-  package struct Text: Hashable, Sendable {
+  package struct Publication: Hashable, Sendable {
     package let title: String
     package let address: String
 
-    static let paper = Text(title: "the Raft paper", address: "https://raft.github.io/raft.pdf")
-    static let thesis = Text(title: "Ongaro's thesis", address: "https://github.com/ongardie/dissertation")
-    static let hadoop = Text(
+    static let paper = Publication(title: "the Raft paper", address: "https://raft.github.io/raft.pdf")
+    static let thesis = Publication(title: "Ongaro's thesis", address: "https://github.com/ongardie/dissertation")
+    static let hadoop = Publication(
       title: "Hadoop's guide to the Quorum Journal Manager",
       address: "https://hadoop.apache.org/docs/stable/hadoop-project-dist/hadoop-hdfs/HDFSHighAvailabilityWithQJM.html")
-    static let spanner = Text(
+    static let spanner = Publication(
       title: "the Spanner paper",
       address: "https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett")
   }

@@ -14,7 +14,7 @@ package struct ViewerPage {
   }
 
   /// The location of the viewer's scripts and style sheet.
-  package enum Place {
+  package enum AssetLocation {
     /// Inlined in the page, which then needs no other file.
     case inside
     /// In separate files that the pages of a site share: see `files`.
@@ -73,7 +73,7 @@ package struct ViewerPage {
   }
 
   /// Renders the page with the checkout's viewer.
-  package func html(in checkout: Checkout, viewer: Place = .inside) throws -> String {
+  package func html(in checkout: Checkout, viewer: AssetLocation = .inside) throws -> String {
     let (style, script) =
       switch viewer {
       case .inside:

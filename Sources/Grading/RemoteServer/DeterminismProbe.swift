@@ -9,11 +9,11 @@ struct DeterminismProbe: Sendable {
   let call: any HostCall
   let answer: [UInt8]
   /// The server or client as it was before the call, retained for the replay; nil if the call creates one.
-  var origin: HeldValue?
+  var origin: RemoteHandle?
 }
 
 /// Selects the calls of a run to replay, and queues them.
-struct Rehearsals: Sendable {
+struct DeterminismProbeQueue: Sendable {
   /// The length of the queue. Delaying a replay gives any global state time to change.
   private static let most = 4
 

@@ -6,12 +6,12 @@ import Vocabulary
 /// Responses are untrusted input. They must decode, but the effects are not validated further here. Once the process
 /// has failed, every event returns no effects.
 package struct RemoteClient<Client: ServiceClient>: ServiceClient {
-  private var held: HeldValue
+  private var held: RemoteHandle
 
   /// Creates a client that knows these servers.
   package init(of servers: ServerSet, _ settings: ServiceSettings = ServiceSettings()) {
     let process = Submission.process(holding: "\(Client.self)")
-    held = HeldValue(in: process)
+    held = RemoteHandle(in: process)
     let call = ClientCall.make(knowing: servers, settings, as: held.number)
     if let answer = process.call(call) { process.rehearse(DeterminismProbe(call: call, answer: answer)) }
   }
@@ -28,7 +28,7 @@ package struct RemoteClient<Client: ServiceClient>: ServiceClient {
     let isShared = !isKnownUniquelyReferenced(&held)
     let (process, origin) = (held.process, held)
     let isRehearsed = process.isDueForRehearsal
-    if isShared || isRehearsed { held = HeldValue(in: process) }
+    if isShared || isRehearsed { held = RemoteHandle(in: process) }
     let call = ClientCall.handle(event, by: origin.number, as: held.number)
     guard let bytes = process.call(call), let effects: ClientEffects = process.decode(bytes) else { return [] }
     if isRehearsed { process.rehearse(DeterminismProbe(call: call, answer: bytes, origin: origin)) }

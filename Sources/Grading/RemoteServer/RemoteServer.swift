@@ -14,7 +14,7 @@ import Vocabulary
 import Wire
 
 /// Marks a server type whose code runs in another process.
-package protocol RemoteKind {}
+package protocol RemoteServerMarker {}
 
 /// A proxy for a server whose code runs in another process.
 ///
@@ -25,10 +25,10 @@ package protocol RemoteKind {}
 /// The proxy checks that a response is well formed, not that it is truthful or follows Raft: the state is whatever the
 /// submission reports, and the tests judge it. Once the process has failed, events have no effects and requests are
 /// refused, until `Submission.endRun` reports the failure.
-package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
+package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteServerMarker {
   package typealias Client = RemoteClient<Server.Client>
 
-  private var held: HeldValue
+  private var held: RemoteHandle
   package private(set) var status: Status
   package private(set) var base: LogPosition
   package private(set) var membership: MembershipStatus?
@@ -40,9 +40,9 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (RemoteServer, [Effect]) {
     let process = Submission.process(holding: "\(Server.self)")
-    var server = RemoteServer(HeldValue(in: process))
+    var server = RemoteServer(RemoteHandle(in: process))
     let call = ServerCall.boot(id, in: configuration, settings: settings, from: disk, as: server.held.number)
-    guard let bytes = process.call(call), let start: Start = process.decode(bytes) else { return (server, []) }
+    guard let bytes = process.call(call), let start: BootResult = process.decode(bytes) else { return (server, []) }
     process.rehearse(DeterminismProbe(call: call, answer: bytes))
     switch start {
     case .failed(let failure): throw failure
@@ -53,7 +53,7 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
   }
 
   /// Creates an inert placeholder, which remains in use if the process fails before the server starts.
-  private init(_ held: HeldValue) {
+  private init(_ held: RemoteHandle) {
     self.held = held
     status = Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
     base = .origin
@@ -82,7 +82,7 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteKind {
     let isShared = !isKnownUniquelyReferenced(&held)
     let (process, origin) = (held.process, held)
     let isRehearsed = process.isDueForRehearsal
-    if isShared || isRehearsed { held = HeldValue(in: process) }
+    if isShared || isRehearsed { held = RemoteHandle(in: process) }
     let call = ServerCall.handle(event, by: origin.number, as: held.number)
     guard let bytes = process.call(call), let outcome: Outcome = process.decode(bytes) else { return (.none, []) }
     if isRehearsed { process.rehearse(DeterminismProbe(call: call, answer: bytes, origin: origin)) }

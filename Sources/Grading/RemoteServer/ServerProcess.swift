@@ -40,7 +40,7 @@ package final class ServerProcess: Sendable {
   /// The pipes stay open as long as this object does.
   private let pipes: [Pipe]
   /// The calls that are queued for replay, to check determinism.
-  private let rehearsals = Mutex(Rehearsals())
+  private let rehearsals = Mutex(DeterminismProbeQueue())
   /// The allocator for the numbers of hosted values: the free list, and the lowest number that was never used.
   private let numbers = Mutex<(free: [Int], next: Int)>(([], 0))
 
@@ -137,14 +137,14 @@ package final class ServerProcess: Sendable {
   }
 
   /// Sends a call, and decodes the response. Returns nil if the process has failed or the response is malformed.
-  func ask<Answer: WireValue>(_ call: some HostCall, for kind: Answer.Type = Answer.self) -> Answer? {
+  func ask<Value: WireValue>(_ call: some HostCall, for kind: Value.Type = Value.self) -> Value? {
     self.call(call).flatMap { decode($0) }
   }
 
   /// Decodes an untrusted response. If it is malformed, fails the process and returns nil.
-  func decode<Answer: WireValue>(_ bytes: [UInt8]) -> Answer? {
+  func decode<Value: WireValue>(_ bytes: [UInt8]) -> Value? {
     do throws(Undecodable) {
-      return try Answer(decoding: bytes)
+      return try Value(decoding: bytes)
     } catch {
       fail(.nonsense(error))
       return nil
@@ -227,7 +227,7 @@ package final class ServerProcess: Sendable {
   /// Replays all queued calls, and resets the sampling for the next run.
   package func finishRehearsals() {
     let left = rehearsals.withLock { rehearsals in
-      defer { rehearsals = Rehearsals() }
+      defer { rehearsals = DeterminismProbeQueue() }
       return rehearsals.waiting
     }
     left.forEach(repeatCall)
@@ -238,7 +238,7 @@ package final class ServerProcess: Sendable {
   }
 
   private func repeatCall<Call: HostCall>(_ first: Call, answeredWith former: [UInt8]) {
-    let copy = HeldValue(in: self)
+    let copy = RemoteHandle(in: self)
     guard let answer = call(first.answered(as: copy.number)), answer != former else { return }
     fail(.changeable(call: "\(first)", first: Call.summary(of: former), second: Call.summary(of: answer)))
   }

@@ -10,7 +10,7 @@ import Synchronization
 /// from the judge, but not from each other.
 package enum Submission {
   /// Identifies the purpose of a process.
-  private struct Role: Hashable {
+  private struct ProcessKey: Hashable {
     let kind: String
     /// Whether the process repeats runs. Repetitions use a second process, whose hash tables have a different iteration
     /// order.
@@ -20,7 +20,7 @@ package enum Submission {
   private struct State {
     /// The program that hosts the servers, and its arguments. The grader supplies a command that enters the sandbox.
     var command = SuiteOptions.current.serverCommand ?? []
-    var processes: [Role: ServerProcess] = [:]
+    var processes: [ProcessKey: ServerProcess] = [:]
     var limits = ServerProcess.Limits()
     /// Whether the current run is a repetition.
     var isRepetition = false
@@ -42,7 +42,7 @@ package enum Submission {
   /// Returns the process that hosts a server type, and starts it on first use.
   static func process(holding kind: String) -> ServerProcess {
     state.withLock { state in
-      let role = Role(kind: kind, isRepetition: state.isRepetition)
+      let role = ProcessKey(kind: kind, isRepetition: state.isRepetition)
       if let process = state.processes[role] { return process }
       do {
         let process = try ServerProcess(state.command, holding: kind)

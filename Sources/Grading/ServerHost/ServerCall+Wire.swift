@@ -95,7 +95,7 @@ extension ServerCall.Event: WireValue {
   }
 }
 
-extension Start: WireValue {
+extension BootResult: WireValue {
   package func encode(into bytes: inout [UInt8]) {
     switch self {
     case .started(let outcome): bytes.encode(0, outcome)

@@ -19,7 +19,7 @@ package protocol HostCall: WireValue, Sendable, CustomStringConvertible {
 /// Everything in a call is visible to the submission, so calls do not carry the seed, the test's name or the simulated
 /// time.
 package enum ServerCall: Hashable, Sendable {
-  /// Starts a server. The response is a `Start`.
+  /// Starts a server. The response is a `BootResult`.
   case boot(ServerID, in: Configuration, settings: Settings, from: DiskImage, as: Int)
   /// Delivers an event to a server. The response is an `Outcome`.
   case handle(Event, by: Int, as: Int)
@@ -47,7 +47,7 @@ package enum ServerCall: Hashable, Sendable {
 // MARK: Responses
 
 /// The result of starting a server.
-package enum Start: Hashable, Sendable {
+package enum BootResult: Hashable, Sendable {
   case started(Outcome)
   /// The server cannot read its disk.
   case failed(BootFailure)
@@ -132,9 +132,11 @@ extension ServerCall: HostCall {
   }
 
   package static func summary(of answer: [UInt8]) -> String {
-    let start = try? Start(decoding: answer)
+    let start = try? BootResult(decoding: answer)
     if case .failed(let failure)? = start { return "failed to start: \(failure)" }
-    guard case .started(let outcome) = start ?? (try? Outcome(decoding: answer)).map(Start.started) else { return "?" }
+    guard case .started(let outcome) = start ?? (try? Outcome(decoding: answer)).map(BootResult.started) else {
+      return "?"
+    }
     let (status, effects) = (outcome.status, outcome.effects.count)
     return "\(status.role) in term \(status.term) with \(effects) effect\(effects == 1 ? "" : "s")"
   }

@@ -17,10 +17,10 @@ import Wire
 
 /// Hosts the servers of one type, each under a number, and executes the calls that another process sends.
 package struct ServerHost<Server: RaftServer> {
-  private var servers: [HeldServer<Server>?] = []
-  private let abilities: Abilities<Server>
+  private var servers: [ServerSlot<Server>?] = []
+  private let abilities: OptionalEventHandlers<Server>
 
-  fileprivate init(_ abilities: Abilities<Server>) {
+  fileprivate init(_ abilities: OptionalEventHandlers<Server>) {
     self.abilities = abilities
   }
 
@@ -44,17 +44,17 @@ package struct ServerHost<Server: RaftServer> {
     }
   }
 
-  private func server(_ number: Int) throws(Undecodable) -> HeldServer<Server> {
+  private func server(_ number: Int) throws(Undecodable) -> ServerSlot<Server> {
     guard number < servers.count, let held = servers[number] else { throw Undecodable("there is no server \(number)") }
     return held
   }
 
   private mutating func start(
     _ id: ServerID, in configuration: Configuration, _ settings: Settings, from disk: DiskImage, as number: Int
-  ) -> Start {
+  ) -> BootResult {
     do throws(BootFailure) {
       let (server, effects) = try Server.boot(id, in: configuration, settings: settings, from: disk)
-      return .started(keep(HeldServer(server: server, shown: PersistentState()), as: number, .none, effects))
+      return .started(keep(ServerSlot(server: server, shown: PersistentState()), as: number, .none, effects))
     } catch {
       return .failed(error)
     }
@@ -80,11 +80,11 @@ package struct ServerHost<Server: RaftServer> {
 
   /// Stores a server under its number, and returns its reply, effects and observable state.
   private mutating func keep(
-    _ held: HeldServer<Server>, as number: Int, _ reply: Outcome.Reply, _ effects: [Effect]
+    _ held: ServerSlot<Server>, as number: Int, _ reply: Outcome.Reply, _ effects: [Effect]
   ) -> Outcome {
     let (server, state) = (held.server, held.server.persistent)
     while servers.count <= number { servers.append(nil) }
-    servers[number] = HeldServer(server: server, shown: state)
+    servers[number] = ServerSlot(server: server, shown: state)
     return Outcome(
       reply: reply, effects: effects, status: server.status, base: server.base, membership: server.membership,
       change: StateChange(from: held.shown, to: state))
@@ -92,13 +92,13 @@ package struct ServerHost<Server: RaftServer> {
 }
 
 /// A server, and the persistent state that was last reported for it.
-private struct HeldServer<Server: RaftServer> {
+private struct ServerSlot<Server: RaftServer> {
   var server: Server
   var shown: PersistentState
 }
 
 /// Handles the events that only the servers of later lessons support.
-private struct Abilities<Server: RaftServer> {
+private struct OptionalEventHandlers<Server: RaftServer> {
   /// Returns nil for an event that the server does not support.
   let handle: (ServerCall.Event, inout Server) -> (Outcome.Reply, [Effect])?
 }
@@ -107,23 +107,23 @@ private struct Abilities<Server: RaftServer> {
 
 /// Hosts servers of this type until the other process exits, if the command line names the type.
 package func hold<Server: RaftServer>(_ kind: Server.Type) {
-  ServerHost<Server>(Abilities { _, _ in nil }).run()
+  ServerHost<Server>(OptionalEventHandlers { _, _ in nil }).run()
 }
 
 /// Hosts servers that replicate commands.
 package func hold<Server: ReplicatedLog>(_ kind: Server.Type) {
-  ServerHost<Server>(Abilities { event, server in propose(event, to: &server) }).run()
+  ServerHost<Server>(OptionalEventHandlers { event, server in propose(event, to: &server) }).run()
 }
 
 /// Hosts servers that support membership changes.
 package func hold<Server: Reconfigurable>(_ kind: Server.Type) {
-  ServerHost<Server>(Abilities { event, server in change(event, of: &server) }).run()
+  ServerHost<Server>(OptionalEventHandlers { event, server in change(event, of: &server) }).run()
 }
 
 /// Hosts servers that support leadership transfer.
 package func hold<Server: LeadershipTransferring>(_ kind: Server.Type) {
   ServerHost<Server>(
-    Abilities { event, server in
+    OptionalEventHandlers { event, server in
       guard case .transfer(let target) = event else { return change(event, of: &server) }
       let (answer, effects) = server.transferLeadership(to: target)
       return (.transfer(answer), effects)

@@ -1,6 +1,6 @@
 // The grader program implements `lab grade`, which turns a class's submissions into grades and reports.
 //
-// `SubmissionList` finds the submissions, and `Batch` grades them in parallel. `Examiner` passes each lab to a
+// `SubmissionList` finds the submissions, and `Batch` grades them in parallel. `SubmissionGrader` passes each lab to a
 // `LabTester`, which builds it and runs the judge, a trusted process that starts the submitted servers in a sandbox.
 // `GradeReports` stores each `SubmissionGrade`, and `Gradebook` combines the grades with the roster.
 //

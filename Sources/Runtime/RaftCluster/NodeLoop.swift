@@ -68,11 +68,11 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
   }
 
   private func run(_ node: TypedNode, _ id: ServerID, log: (String) -> Void) throws(ClusterFailure) {
-    var (pace, hasLoggedInitialState) = (ObservationPace(), false)
+    var (pace, hasLoggedInitialState) = (ObservationThrottle(), false)
     while !state.withLock({ $0.isStopping }) {
-      let start = pace.isObserved ? ObservationPace.threadTime : nil
+      let start = pace.isObserved ? ObservationThrottle.threadTime : nil
       try node.turn(waitingAtMost: min(Self.pollInterval, pace.delay(at: .now) ?? Self.pollInterval))
-      if let start { pace.recordRound(costing: ObservationPace.threadTime - start) }
+      if let start { pace.recordRound(costing: ObservationThrottle.threadTime - start) }
 
       publish(RaftStatus(of: node, id))
       guard let version = node.withServer({ $0.server.stateVersion }) else { continue }

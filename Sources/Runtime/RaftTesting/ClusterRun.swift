@@ -12,10 +12,10 @@ import Vocabulary
 struct ClusterRun<Machine: ReadableMachine> {
   private typealias Recorder = RecordingMachine<Machine>
 
-  private let subject: Subject<Machine>
+  private let subject: MachineFormatter<Machine>
   private var cluster: CheckedCluster<Durable<ReadingServer<Recorder, AvailableServer>>>
 
-  init(_ subject: Subject<Machine>, seed: UInt64) {
+  init(_ subject: MachineFormatter<Machine>, seed: UInt64) {
     self.subject = subject
     // Sessions keep every result, so that each call has a known outcome.
     let service = ServiceSettings(sessions: SessionLimits(resultSize: 1 << 30))
@@ -24,13 +24,13 @@ struct ClusterRun<Machine: ReadableMachine> {
     cluster.add((1...4).map { _ in ReadingClient<Recorder>(of: [1, 2, 3], service) })
   }
 
-  mutating func check(_ calls: [[UInt8]]) throws(Mistake) -> Coverage {
+  mutating func check(_ calls: [[UInt8]]) throws(CheckFailure) -> Coverage {
     do { try run(calls) } catch {
       // Raft's rules also notice a faulty state machine, but they would blame the event that revealed it.
       try ReplicaChecks(subject).check(executedCommands)
       try compareWithReplay()
       let explanation = [error.property.name, error.explanation].joined(separator: ": ")
-      throw Mistake(.cluster, "The simulated cluster failed. \(explanation)", advice: Self.clusterAdvice)
+      throw CheckFailure(.cluster, "The simulated cluster failed. \(explanation)", advice: Self.clusterAdvice)
     }
     try compareWithReplay()
     try checkRealTimeOrder()
@@ -83,7 +83,7 @@ struct ClusterRun<Machine: ReadableMachine> {
   }
 
   /// Replays the executed commands one at a time, and compares each result and each server's state with the replay.
-  private func compareWithReplay() throws(Mistake) {
+  private func compareWithReplay() throws(CheckFailure) {
     let (commands, replicas) = (executedCommands, replicas)
     let calls = Dictionary(grouping: cluster.calls) { outcome(of: $0)?.position }
     var (model, latest) = (Machine(), [UInt8]())
@@ -104,8 +104,8 @@ struct ClusterRun<Machine: ReadableMachine> {
     }
   }
 
-  private func divergence(_ what: String, at position: Int, _ evidence: Mistake.Evidence) -> Mistake {
-    Mistake(
+  private func divergence(_ what: String, at position: Int, _ evidence: CheckFailure.Evidence) -> CheckFailure {
+    CheckFailure(
       .nondeterminism, "\(what) differs from a sequential replay at position \(position).", evidence,
       advice: """
         The state machine depends on something other than its commands, such as a clock, a property that its snapshots
@@ -114,7 +114,7 @@ struct ClusterRun<Machine: ReadableMachine> {
   }
 
   /// Checks that each command was executed once, and that each call took effect after all that ended before it began.
-  private func checkRealTimeOrder() throws(Mistake) {
+  private func checkRealTimeOrder() throws(CheckFailure) {
     let (commands, initial) = (executedCommands, Machine())
     var (unclaimed, floors, floor) = (Set(commands.indices.map { $0 + 1 }), [Int: Int](), 0)
     for moment in cluster.simulation.clients.moments {
@@ -134,7 +134,7 @@ struct ClusterRun<Machine: ReadableMachine> {
     if let position = unclaimed.min() { throw notLinearizable("no call accounts for command \(position)") }
   }
 
-  private func notLinearizable(_ reason: String) -> Mistake {
-    Mistake(.cluster, "The calls are not linearizable: \(reason).", advice: Self.clusterAdvice)
+  private func notLinearizable(_ reason: String) -> CheckFailure {
+    CheckFailure(.cluster, "The calls are not linearizable: \(reason).", advice: Self.clusterAdvice)
   }
 }

@@ -28,7 +28,7 @@ struct Difference {
   }
 
   /// Both values, shortened to the region of their first difference.
-  func evidence(_ labels: (String, String)) -> Mistake.Evidence {
+  func evidence(_ labels: (String, String)) -> CheckFailure.Evidence {
     let common = zip(values.0, values.1).prefix { $0 == $1 }.count
     let start = max(values.0.count, values.1.count) <= maxExcerpt ? 0 : max(0, common - maxExcerpt / 3)
     return [(labels.0, values.0), (labels.1, values.1)].map { ("\(path), \($0)", excerpt(of: $1, from: start)) }

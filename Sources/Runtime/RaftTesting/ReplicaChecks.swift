@@ -3,15 +3,15 @@ import Reads
 
 /// Checks a state machine's contract by executing the same calls on several replicas, without a cluster.
 struct ReplicaChecks<Machine: ReadableMachine> {
-  private let subject: Subject<Machine>
+  private let subject: MachineFormatter<Machine>
 
   /// Each instance of a `Set` has its own order, so every further replica makes a dependence on it likelier to show.
   private static var otherReplicas: Int { 2 }
 
-  init(_ subject: Subject<Machine>) { self.subject = subject }
+  init(_ subject: MachineFormatter<Machine>) { self.subject = subject }
 
   /// Checks determinism first, because the other checks would blame its absence on a snapshot or a query.
-  func check(_ calls: [[UInt8]]) throws(Mistake) {
+  func check(_ calls: [[UInt8]]) throws(CheckFailure) {
     var (machine, others) = (Machine(), (0..<Self.otherReplicas).map { _ in Machine() })
     for other in others { try requireSameState(machine, other, after: "`init()`") }
     for (index, call) in calls.enumerated() {
@@ -34,13 +34,15 @@ struct ReplicaChecks<Machine: ReadableMachine> {
   }
 
   /// Executes a call as a server would.
-  private func execute(_ call: [UInt8], named name: String, on machine: inout Machine) throws(Mistake) -> [UInt8] {
+  private func execute(_ call: [UInt8], named name: String, on machine: inout Machine) throws(CheckFailure) -> [UInt8] {
     if let answer = machine.read(call) { return answer }
     let results = machine.apply([call])
     if let cause = machine.fatalErrorMessage {
-      throw Mistake(.workload, "The state machine failed at \(name): \(cause).")
+      throw CheckFailure(.workload, "The state machine failed at \(name): \(cause).")
     }
-    guard results.count == 1 else { throw Mistake(.workload, "`apply` returned \(results.count) results for \(name).") }
+    guard results.count == 1 else {
+      throw CheckFailure(.workload, "`apply` returned \(results.count) results for \(name).")
+    }
     return results[0]
   }
 
@@ -57,34 +59,35 @@ struct ReplicaChecks<Machine: ReadableMachine> {
     "Encode sets and dictionaries in sorted order. If you use `JSONEncoder`, `.sortedKeys` sorts only objects."
   }
 
-  private func requireSame(_ one: [UInt8], _ other: [UInt8], of call: [UInt8], named name: String) throws(Mistake) {
+  private func requireSame(_ one: [UInt8], _ other: [UInt8], of call: [UInt8], named name: String) throws(CheckFailure)
+  {
     guard one != other else { return }
-    throw Mistake(
+    throw CheckFailure(
       .nondeterminism, "The state machine is not deterministic: two replicas disagree on the result of \(name).",
       subject.differences(one, other, of: call, labels: ("replica 1", "replica 2")), advice: Self.determinismAdvice)
   }
 
-  private func requireSameState(_ one: Machine, _ other: Machine, after name: String) throws(Mistake) {
+  private func requireSameState(_ one: Machine, _ other: Machine, after name: String) throws(CheckFailure) {
     let (snapshots, labels) = ((one.serialized, other.serialized), ("replica 1", "replica 2"))
     guard snapshots.0 != snapshots.1 else { return }
     guard subject.areAlike(one, other) else {
-      throw Mistake(
+      throw CheckFailure(
         .nondeterminism, "The state machine is not deterministic: two replicas differ after \(name).",
         subject.differences(one, other, labels: labels), advice: Self.determinismAdvice)
     }
-    throw Mistake(
+    throw CheckFailure(
       .snapshot, "Snapshots are not deterministic: two equal states have different snapshots after \(name).",
       subject.differences(snapshots: snapshots.0, snapshots.1, labels: labels), advice: Self.encodingAdvice)
   }
 
   // MARK: Reads
 
-  private func checkRead(_ call: [UInt8], named name: String, in machine: Machine) throws(Mistake) {
+  private func checkRead(_ call: [UInt8], named name: String, in machine: Machine) throws(CheckFailure) {
     guard let answer = machine.read(call) else { return }
     var copy = machine
     let result = copy.apply([call]).first ?? []
     guard answer != result || copy.serialized != machine.serialized else { return }
-    throw Mistake(
+    throw CheckFailure(
       .query, "`read` disagrees with `apply` on \(name).",
       answer != result
         ? subject.differences(result, answer, of: call, labels: ("apply", "read"))
@@ -97,18 +100,20 @@ struct ReplicaChecks<Machine: ReadableMachine> {
   /// Executes a call, and checks that a replica restored just before it behaves like the original.
   ///
   /// Comparing behavior finds a property that the snapshot omits, but accepts a cache that is rebuilt on demand.
-  private func checkSnapshot(of machine: inout Machine, executing call: [UInt8], named name: String) throws(Mistake) {
+  private func checkSnapshot(of machine: inout Machine, executing call: [UInt8], named name: String)
+    throws(CheckFailure)
+  {
     let (original, snapshot) = (machine, machine.serialized)
     let restored: Machine
     do { restored = try Machine(serialized: snapshot) } catch {
-      throw Mistake(.snapshot, "A snapshot cannot be restored before \(name).", [("error", "\(error)")])
+      throw CheckFailure(.snapshot, "A snapshot cannot be restored before \(name).", [("error", "\(error)")])
     }
     let labels = ("original", "restored")
     var copy = restored
     let isSame = restored.serialized == snapshot
     let expected = try execute(call, named: name, on: &machine)
     guard original.serialized == snapshot else {
-      throw Mistake(
+      throw CheckFailure(
         .snapshot, "An earlier copy of the state changed during \(name).",
         subject.differences(snapshots: snapshot, original.serialized, labels: ("before", "after")),
         advice:
@@ -122,7 +127,7 @@ struct ReplicaChecks<Machine: ReadableMachine> {
       try requireSame(expected, actual, of: call, named: name)
       try requireSameState(machine, copy, after: name)
     }
-    throw Mistake(
+    throw CheckFailure(
       .snapshot, "A snapshot does not restore the state before \(name).",
       subject.differences(original, restored, labels: labels)
         + (actual == expected ? [] : subject.differences(expected, actual, of: call, labels: labels)),

@@ -35,12 +35,12 @@ extension ReplicatedStateMachine {
   ) throws(SimulationFailure) -> SimulationReport {
     var (report, workload) = (SimulationReport(), TypedWorkload<Self>())
     for seed in seeds {
-      try SimulationFailure.attribute(to: seed) { () throws(Mistake) in
+      try SimulationFailure.attribute(to: seed) { () throws(CheckFailure) in
         let list = try workload.generate(calls, seed: seed, commands, queries, postcondition)
         try report.add(list, to: workload.subject, seed: seed)
       }
     }
-    try SimulationFailure.attribute(to: seeds.lowerBound) { () throws(Mistake) in
+    try SimulationFailure.attribute(to: seeds.lowerBound) { () throws(CheckFailure) in
       if !queriesAreConstant { try workload.checkThatAnswersChange() }
     }
     return report
@@ -66,8 +66,8 @@ extension ReadableMachine {
         _ = machine.apply([command])
         list.append(command)
       }
-      try SimulationFailure.attribute(to: seed) { () throws(Mistake) in
-        try report.add(list, to: Subject<Self>(), seed: seed)
+      try SimulationFailure.attribute(to: seed) { () throws(CheckFailure) in
+        try report.add(list, to: MachineFormatter<Self>(), seed: seed)
       }
     }
     return report
@@ -96,11 +96,12 @@ public struct SimulationReport: Hashable, Sendable {
   public private(set) var installedSnapshots = 0
 
   /// Runs all checks on one seed's calls.
-  fileprivate mutating func add<Machine>(_ list: [[UInt8]], to subject: Subject<Machine>, seed: UInt64) throws(Mistake)
+  fileprivate mutating func add<Machine>(_ list: [[UInt8]], to subject: MachineFormatter<Machine>, seed: UInt64)
+    throws(CheckFailure)
   {
-    guard !list.isEmpty else { throw Mistake(.workload, "No valid call was generated, so nothing was tested.") }
+    guard !list.isEmpty else { throw CheckFailure(.workload, "No valid call was generated, so nothing was tested.") }
     if let size = list.map(\.count).max(), case let limit = ClusterClient.maxCommandSize, size > limit {
-      throw Mistake(.workload, "A command cannot be sent: it has \(size) bytes, but the limit is \(limit).")
+      throw CheckFailure(.workload, "A command cannot be sent: it has \(size) bytes, but the limit is \(limit).")
     }
     try ReplicaChecks(subject).check(list)
     var run = ClusterRun(subject, seed: seed)

@@ -29,7 +29,7 @@ public struct SimulationFailure: Error, Hashable, CustomStringConvertible, Local
   public var errorDescription: String? { description }
 
   /// Runs one seed's checks.
-  static func attribute(to seed: UInt64, _ checks: () throws(Mistake) -> Void) throws(SimulationFailure) {
+  static func attribute(to seed: UInt64, _ checks: () throws(CheckFailure) -> Void) throws(SimulationFailure) {
     do { try checks() } catch {
       let replay = "The seed is \(seed). To repeat only this run, pass `seeds: \(seed)...\(seed)`."
       throw SimulationFailure(kind: error.kind, seed: seed, description: "\(error.text)\n\(replay)")
@@ -38,7 +38,7 @@ public struct SimulationFailure: Error, Hashable, CustomStringConvertible, Local
 }
 
 /// A failure that does not know its seed yet.
-struct Mistake: Error {
+struct CheckFailure: Error {
   /// Labelled values, such as two differing results.
   typealias Evidence = [(label: String, value: String)]
 

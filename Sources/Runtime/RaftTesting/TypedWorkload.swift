@@ -6,11 +6,11 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
   /// The description of each generated call.
   private var names: [[UInt8]: String] = [:]
   /// The latest query with its answer and state, unless some answer has differed from that in the initial state.
-  private var constantQuery: Mistake.Evidence?
+  private var constantQuery: CheckFailure.Evidence?
   private var hasAnswerChanged = false
 
-  var subject: Subject<TypedMachine<Machine>> {
-    Subject(
+  var subject: MachineFormatter<TypedMachine<Machine>> {
+    MachineFormatter(
       call: { [names] in names[$0] ?? "an unknown call" }, result: Self.describe, state: { $0.machine },
       headerSize: TypedMachine<Machine>.headerSize)
   }
@@ -20,8 +20,8 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
     _ count: Int, seed: UInt64, _ commands: (Machine, inout SeededRandom) -> Machine.Command,
     _ queries: ((Machine, inout SeededRandom) -> Machine.Query)?,
     _ postcondition: (Machine.Command, Machine.Output, Machine) -> Bool
-  ) throws(Mistake) -> [[UInt8]] {
-    guard !(Machine.self is AnyClass) else { throw Mistake(.snapshot, "\(Machine.self) must not be a class.") }
+  ) throws(CheckFailure) -> [[UInt8]] {
+    guard !(Machine.self is AnyClass) else { throw CheckFailure(.snapshot, "\(Machine.self) must not be a class.") }
     var (machine, random, position, calls) = (Machine(), SeededRandom(seed: seed), 0, [[UInt8]]())
     try checkSnapshot(of: machine)
     while calls.count < count {
@@ -37,7 +37,7 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
       try checkSnapshot(of: machine)
       guard postcondition(command, output, machine) else {
         let changes = Difference.all(between: generated, command, at: "command").prefix(4)
-        throw Mistake(
+        throw CheckFailure(
           .postcondition, "The postcondition is false after call \(calls.count), \(name(of: command)).",
           [("result", name(of: output)), ("state", name(of: machine))]
             + changes.flatMap { $0.evidence(("generated", "decoded")) })
@@ -51,7 +51,7 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
   /// Appends the encoding of a call to `calls`, and returns the call as a server receives it.
   private mutating func send<Call: Codable>(
     _ call: Call, as kind: CallBatch.Kind, appendingTo calls: inout [[UInt8]]
-  ) throws(Mistake) -> Call {
+  ) throws(CheckFailure) -> Call {
     let (received, json) = try transmit(call, isCommand: kind == .commands, limit: CallBatch.maxCallSize)
     let bytes = CallBatch(kind, [json]).bytes
     names[bytes] = (kind == .queries ? "the query " : "") + name(of: received)
@@ -62,22 +62,22 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
   /// Encodes a call or a result, and decodes it as its receiver would.
   private func transmit<Value: Codable>(
     _ value: Value, isCommand: Bool = false, limit: Int = CallBatch.maxResultSize
-  ) throws(Mistake) -> (value: Value, json: [UInt8]) {
+  ) throws(CheckFailure) -> (value: Value, json: [UInt8]) {
     do {
       let json = try isCommand ? CanonicalJSON.encodeCommand(value) : CanonicalJSON.encode(value)
       guard json.count <= limit else { throw Undecodable("it has \(json.count) bytes, but the limit is \(limit)") }
       return (try isCommand ? CanonicalJSON.decodeCommand(json) : CanonicalJSON.decode(json), json)
     } catch {
-      throw Mistake(.workload, "\(name(of: value)) cannot be sent: \(CanonicalJSON.explanation(of: error)).")
+      throw CheckFailure(.workload, "\(name(of: value)) cannot be sent: \(CanonicalJSON.explanation(of: error)).")
     }
   }
 
   /// Makes the check that a server makes before it discards its log.
-  private func checkSnapshot(of machine: Machine) throws(Mistake) {
+  private func checkSnapshot(of machine: Machine) throws(CheckFailure) {
     do throws(Undecodable) { _ = try SnapshotCheck(machine) } catch {
       let restored = try? Machine(snapshot: machine.snapshot())
       let changes = restored.map { Difference.all(between: machine, $0) } ?? []
-      throw Mistake(
+      throw CheckFailure(
         .snapshot, "A server would reject its snapshot, because \(error).",
         [("state", name(of: machine))] + changes.prefix(4).flatMap { $0.evidence(("original", "restored")) })
     }
@@ -85,7 +85,7 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
 
   // MARK: Queries
 
-  private mutating func observe(_ query: Machine.Query, in machine: Machine) throws(Mistake) {
+  private mutating func observe(_ query: Machine.Query, in machine: Machine) throws(CheckFailure) {
     let (answer, encoded) = try transmit(machine.answer(query))
     guard !hasAnswerChanged else { return }
     hasAnswerChanged = try encoded != transmit(Machine().answer(query)).json
@@ -93,9 +93,9 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
   }
 
   /// A query that ignores the state agrees with itself, so no comparison of replicas can expose it.
-  func checkThatAnswersChange() throws(Mistake) {
+  func checkThatAnswersChange() throws(CheckFailure) {
     guard !hasAnswerChanged, let constantQuery else { return }
-    throw Mistake(
+    throw CheckFailure(
       .query, "No command affected any query: each answer was the same as in the initial state.", constantQuery,
       advice: """
         Check that `answer` reads what `apply` writes, and that the generated queries ask about it.

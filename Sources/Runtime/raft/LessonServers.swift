@@ -35,14 +35,14 @@ enum LessonServers {
   private typealias WithStore<Server: LeadershipTransferring> = Stored<
     ServiceServer<Batched<RedisStore>, Paced<Server>>
   >
-  private typealias Paced<Server: LeadershipTransferring> = PacedServer<WholeEntries, Server>
+  private typealias Paced<Server: LeadershipTransferring> = PacedServer<PassthroughExecutor, Server>
   private typealias Fixed<Server: ReplicatedLog> = WithStore<WithoutTransfers<WithoutChanges<Server>>>
 
   /// The last lesson that has a server, which is the default for `--lesson`.
   static var last: Int { (1...).first { eventLoop(of: $0 + 1) == nil } ?? 1 }
 
   /// Returns the function that runs a lesson's server; nil if the program was built without it.
-  static func eventLoop(of lesson: Int) -> ((Serving) throws -> Void)? {
+  static func eventLoop(of lesson: Int) -> ((ServeCommand) throws -> Void)? {
     switch lesson {
     case 1: return { try $0.serve(Fixed<WithoutLog<ElectingServer>>.self) }
     #if !WITHOUT_LESSON_2

@@ -27,9 +27,9 @@ struct LocalCluster {
       help: CommandName.raft.helpCommand)
     try arguments.refuseOperands(after: 0)
     wanted = try arguments.number("--servers", atLeast: 1, atMost: LocalFolders.maxServers)
-    groups = try Serving.groups(in: arguments)
+    groups = try ServeCommand.groups(in: arguments)
     killInterval = try arguments.number("--kill-every", atLeast: 1, unit: "s")
-    lesson = try Serving.lesson(in: arguments)
+    lesson = try ServeCommand.lesson(in: arguments)
     trustsFolder = arguments.has("--trust-folder")
     data = arguments.text("--data")
     password = try arguments.password().map { ($0, arguments.text("--password-file") ?? "") }

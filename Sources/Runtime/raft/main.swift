@@ -1,12 +1,12 @@
 // The raft program, also available as `lab cluster`, runs Raft servers as separate processes with real disks and
 // sockets.
 //
-// `Serving` runs one server in the current process, on a `Node` from the Cluster module. `LocalCluster`, the default
-// command, starts one such process per server. `Administration` sends admin commands to a running cluster, and
+// `ServeCommand` runs one server in the current process, on a `Node` from the Cluster module. `LocalCluster`, the default
+// command, starts one such process per server. `AdminSubcommand` sends admin commands to a running cluster, and
 // `BackupCommands` verifies and restores backups. `Trial` checks linearizability under injected faults and operator
 // actions, `Bench` measures throughput and latency, and `Endurance` checks for resource leaks.
 //
-// Start with Serving.swift.
+// Start with ServeCommand.swift.
 
 import Cluster
 import Console
@@ -24,7 +24,7 @@ CommandName.raft.program(help: help).run { words, terminal in
 private func run(_ words: [String], on terminal: Terminal) throws -> Bool {
   let rest = Array(words.dropFirst())
   if words.first == "serve" {
-    try Serving(rest).run()
+    try ServeCommand(rest).run()
   } else if words.first == "verify" {
     try BackupCommands.verify(rest, on: terminal)
   } else if words.first == "restore" {
@@ -35,8 +35,8 @@ private func run(_ words: [String], on terminal: Terminal) throws -> Bool {
     return try Endurance(rest).run(on: terminal)
   } else if words.first == Bench.name {
     try Bench(rest).run(on: terminal)
-  } else if let word = words.first, Administration.orders.contains(word) {
-    try Administration(words).run(on: terminal)
+  } else if let word = words.first, AdminSubcommand.orders.contains(word) {
+    try AdminSubcommand(words).run(on: terminal)
   } else {
     try LocalCluster(words).run(on: terminal)
   }

@@ -38,7 +38,7 @@ package struct Audit: Auditor {
   private var candidacies: CandidacyRules
   private var clients: ClientRules
   /// The contacts of each server in the last term in which it was the leader, indexed by server number minus one.
-  private var contacts: [Contacts]
+  private var contacts: [FollowerAcknowledgments]
   /// The number of steps so far.
   private var count = 0
 
@@ -50,7 +50,7 @@ package struct Audit: Auditor {
     transfers = TransferRules(servers: servers)
     candidacies = CandidacyRules(servers: servers)
     clients = ClientRules(servers: servers)
-    contacts = Array(repeating: Contacts(term: .zero), count: servers)
+    contacts = Array(repeating: FollowerAcknowledgments(term: .zero), count: servers)
   }
 
   package mutating func enforce(_ conventions: Conventions) {
@@ -94,7 +94,7 @@ package struct Audit: Auditor {
   private mutating func recordContacts(in step: Step, _ reply: Step.Reply?) {
     let place = step.server.number - 1
     if let after = step.after, after.isLeader, contacts[place].term != after.term {
-      contacts[place] = Contacts(term: after.term)
+      contacts[place] = FollowerAcknowledgments(term: after.term)
     }
     if step.before?.isLeader == true || step.after?.isLeader == true {
       contacts[place].record(step, number: count, reply)

@@ -18,7 +18,7 @@ struct ReadRules: Sendable {
   let conventions: Conventions
 
   /// Checks a read that `step.server` served as the leader. The read first reached a server in step `arrival`.
-  func check(_ read: ReadID, since arrival: Int, in step: Step, _ contacts: Contacts) throws(Violation) {
+  func check(_ read: ReadID, since arrival: Int, in step: Step, _ contacts: FollowerAcknowledgments) throws(Violation) {
     let id = step.server
     let current = step.after?.configuration ?? .none
     let configurations = [current] + contacts.configurations(sinceStep: arrival)

@@ -54,7 +54,7 @@ package struct LogRules: Sendable {
   /// The servers that lost their disks and start without a configuration.
   var wipedServers: ServerSet = []
   /// The request numbers for each pair of leader and follower.
-  var numbers: [Numbers]
+  var numbers: [RequestNumberState]
   /// The committed configuration entries and their indexes.
   package private(set) var configurations: [(index: Index, configuration: Configuration)] = []
   /// The number of configurations in each prefix of `committed`, indexed by the prefix's length.
@@ -86,7 +86,7 @@ package struct LogRules: Sendable {
     unknown = ServerSet(first: count)
     incoming = Array(repeating: IncomingSnapshot(), count: count)
     transferTerms = terms
-    numbers = Array(repeating: Numbers(), count: count * ServerID.allowedNumbers.upperBound)
+    numbers = Array(repeating: RequestNumberState(), count: count * ServerID.allowedNumbers.upperBound)
   }
 
   /// Checks a step. `isWaiting` is true if the server is still waiting for its disk. `state` is the server's persistent

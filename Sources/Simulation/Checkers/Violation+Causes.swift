@@ -2,7 +2,7 @@ import Simulator
 import Vocabulary
 
 /// An earlier event that a later one contradicts.
-enum Precedent: Hashable {
+enum ConflictingEvent: Hashable {
   /// A server voted in a term.
   case vote(by: ServerID, in: Term)
   /// A leader was elected in a term.
@@ -22,7 +22,7 @@ enum Precedent: Hashable {
 
 /// Throws a violation unless `condition` is true. The violation contradicts `precedent`.
 func require(
-  _ condition: Bool, _ check: @autoclosure () -> Check, after precedent: @autoclosure () -> Precedent,
+  _ condition: Bool, _ check: @autoclosure () -> Check, after precedent: @autoclosure () -> ConflictingEvent,
   _ explanation: @autoclosure () -> String, file: StaticString = #filePath, line: Int = #line
 ) throws(Violation) {
   guard !condition else { return }

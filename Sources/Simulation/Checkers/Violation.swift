@@ -18,7 +18,7 @@ public struct Violation: Error, Hashable {
   /// The time of the offending event, or nil if no single event caused the violation.
   public package(set) var moment: Instant?
   /// The earlier event that the offending one conflicts with, if the rule is about two events.
-  var precedent: Precedent?
+  var precedent: ConflictingEvent?
   /// Where to look for the bug. It is the offending event, unless that only revealed the bug.
   var origin: String?
   /// The advice of this particular check, which takes the place of the property's.

@@ -12,13 +12,13 @@ struct Frontier {
     let isFirstTurn: Bool
   }
 
-  private var deepest = Walk(lists: 1)
-  private var cheapest: Walk?
+  private var deepest = Traversal(lists: 1)
+  private var cheapest: Traversal?
   private var isTurnOfCheapest = false
 
   /// Creates the frontier for a history with this many pending operations.
   init(pendingCount: Int) {
-    cheapest = pendingCount == 0 ? nil : Walk(lists: pendingCount + 1)
+    cheapest = pendingCount == 0 ? nil : Traversal(lists: pendingCount + 1)
   }
 
   /// Adds a node to the current walk, unless that walk has already seen it. `pendingCount` is the number of pending
@@ -44,7 +44,7 @@ struct Frontier {
 }
 
 /// A traversal that takes nodes from the lowest non-empty list, most recently added first.
-private struct Walk {
+private struct Traversal {
   private enum Progress: UInt8 {
     case unknown, waiting, begun
   }

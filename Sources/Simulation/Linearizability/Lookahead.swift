@@ -3,7 +3,7 @@
 /// All future outputs are known from the history. A node is a dead end if the operations that can be linearized before
 /// some response cannot lead from the node's state to that response's output.
 struct Lookahead {
-  private let stages: Stages
+  private let stages: ResponsePoints
   private let numbered: NumberedOperations
   private let transitions: Transitions
   private let successors: SuccessorTable
@@ -31,7 +31,7 @@ struct Lookahead {
   private static var none: Int { -1 }
 
   init(
-    _ stages: Stages, _ numbered: NumberedOperations, _ transitions: Transitions, _ successors: SuccessorTable
+    _ stages: ResponsePoints, _ numbered: NumberedOperations, _ transitions: Transitions, _ successors: SuccessorTable
   ) {
     self.stages = stages
     self.numbered = numbered

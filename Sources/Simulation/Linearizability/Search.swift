@@ -1,6 +1,6 @@
 /// Searches for a linearization of a history.
 ///
-/// The search advances from one response to the next (`Stages`). An operation is open between its invocation and its
+/// The search advances from one response to the next (`ResponsePoints`). An operation is open between its invocation and its
 /// response. If the responding operation is not linearized yet, the search linearizes it, possibly after other open
 /// operations. A node consists of a stage, the set of linearized open operations, and the state. The rest of the search
 /// depends only on the node, so each node is visited once (Wing and Gong 1993, Lowe 2017).
@@ -39,7 +39,7 @@ struct Search {
     let isLookedAhead: Bool
   }
 
-  private let stages: Stages
+  private let stages: ResponsePoints
   private let numbered: NumberedOperations
   private let transitions: Transitions
   /// For each pending operation, the previous one with the same input, or -1 if there is none.
@@ -74,7 +74,7 @@ struct Search {
 
   /// Creates a search over the operations in `numbered`.
   init(_ numbered: NumberedOperations, _ transitions: Transitions, stepsBeforeLookahead: Int) {
-    stages = Stages(numbered)
+    stages = ResponsePoints(numbered)
     self.numbered = numbered
     self.transitions = transitions
     successors = SuccessorTable(transitions)

@@ -1,7 +1,7 @@
 import Vocabulary
 
 /// The part of a server's state that Raft's safety properties relate to other servers.
-struct Facts: Hashable {
+struct SafetyState: Hashable {
   let id: ServerID
   let term: Term
   let isLeader: Bool
@@ -32,7 +32,7 @@ struct Histories {
     var commits: [Int: Commit] = [:]
 
     /// Adds a server's state. Returns false if it contradicts the history.
-    mutating func add(_ facts: Facts) -> Bool {
+    mutating func add(_ facts: SafetyState) -> Bool {
       if facts.isLeader, leaders[facts.term] != facts.id {
         guard leaders.updateValue(facts.id, forKey: facts.term) == nil else { return false }
         for (index, commit) in commits where commit.term < facts.term && index > facts.base {
@@ -55,7 +55,7 @@ struct Histories {
   init() { _ = histories.number(of: History()) }
 
   /// Returns a history extended by a server's state, or nil if that state contradicts it.
-  mutating func adding(_ facts: Number, from all: borrowing Numbering<Facts>, to history: Number) -> Number? {
+  mutating func adding(_ facts: Number, from all: borrowing Numbering<SafetyState>, to history: Number) -> Number? {
     if let known = successors.value(for: history, facts) { return known == .max ? nil : known }
     var extended = histories[history]
     let successor = extended.add(all[facts]) ? histories.number(of: extended) : nil

@@ -23,14 +23,14 @@ final class ServerModel<Server: RaftServer> {
   // MARK: Reactions
 
   /// Returns how a node reacts to an input, or nil if the input is impossible or the server fails to restart.
-  func react(_ node: Number, to input: Input) -> Reaction? {
+  func react(_ node: Number, to input: Input) -> ServerTransition? {
     let id = input.server
     bench.install(nodes[node])
     bench.world.manual = ManualControl(crash: input.crash)
     let handler = requests.handler(for: input.event)
     let result = handler.map { $0(&bench, input.event, id) } ?? bench.perform(input.event, at: id).map { ($0, nil) }
     guard let (step, reply) = result else { return nil }
-    var (steps, parcels) = ([step], [Parcel]())
+    var (steps, parcels) = ([step], [AnyMessage]())
     var snapshots = takeOutput(into: &parcels)
     if !bench.world.isUp(id) {
       guard let restart = try? bench.boot(id) else { return nil }
@@ -51,13 +51,15 @@ final class ServerModel<Server: RaftServer> {
     for step in steps { step.addSignature(to: &signature) }
     // Without a disk, a crash between two effects is the same as a crash after the event and lost messages.
     let effects = Server.writesToDisk ? step.effects.count : 0
-    return summary(of: id).map { Reaction(node: $0, sent: sent, effects: effects, signature: signature.finalize()) }
+    return summary(of: id).map {
+      ServerTransition(node: $0, sent: sent, effects: effects, signature: signature.finalize())
+    }
   }
 
   private static var maxSnapshots: Int { 4 }
 
   /// Collects the sent messages, and returns the snapshots that were taken.
-  private func takeOutput(into parcels: inout [Parcel]) -> [Step.Event] {
+  private func takeOutput(into parcels: inout [AnyMessage]) -> [Step.Event] {
     defer { bench.world.manual = ManualControl(crash: nil) }
     parcels += bench.world.manual?.parcels ?? []
     return bench.world.manual?.snapshots ?? []
@@ -66,7 +68,7 @@ final class ServerModel<Server: RaftServer> {
   private func summary(of id: ServerID) -> NodeSummary? {
     guard let view = bench.status(id), let state = bench.persistentState(of: id) else { return nil }
     let node = bench.node(id)
-    let facts = Facts(
+    let facts = SafetyState(
       id: id, term: view.term, isLeader: view.isLeader, base: Int(clamping: state.base.index.number),
       terms: state.entries.map { $0.term }, commitIndex: Int(clamping: view.commitIndex.number))
     return NodeSummary(number: nodes.number(of: node), facts: facts, timers: node.timers)

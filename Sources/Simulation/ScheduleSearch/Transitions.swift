@@ -13,12 +13,12 @@ struct Input: Hashable {
 /// What the search needs to know about a node.
 struct NodeSummary {
   let number: Number
-  let facts: Facts
+  let facts: SafetyState
   let timers: [Timer]
 }
 
 /// How a node reacts to an input.
-struct Reaction {
+struct ServerTransition {
   let node: NodeSummary
   let sent: [Input]
   /// The number of effects between which the server can crash.
@@ -56,7 +56,7 @@ struct Transitions {
   private(set) var inputs = Numbering<Input>()
   /// The zero-based server of each input.
   private(set) var receivers: [Int] = []
-  private(set) var facts = Numbering<Facts>()
+  private(set) var facts = Numbering<SafetyState>()
   private(set) var nodes: [NodeDetails] = []
   private(set) var choices: [Choice] = []
   private(set) var sent: [Number] = []
@@ -65,9 +65,9 @@ struct Transitions {
   private var crashing = PairTable()
   private var signatures: Set<Int> = []
   private let bounds: SearchBounds
-  private let react: (Number, Input) -> Reaction?
+  private let react: (Number, Input) -> ServerTransition?
 
-  init(_ bounds: SearchBounds, react: @escaping (Number, Input) -> Reaction?) {
+  init(_ bounds: SearchBounds, react: @escaping (Number, Input) -> ServerTransition?) {
     (self.bounds, self.react) = (bounds, react)
   }
 

@@ -31,7 +31,7 @@ package struct ScheduleRunner<Server: RaftServer> {
   /// Executes a command, or skips it if it is impossible in the current state.
   package mutating func execute(_ command: ScheduledCommand) throws(Violation) {
     var command = command
-    var parcel: Parcel?
+    var parcel: AnyMessage?
     if case .deliver(let route, let origin) = command.action {
       guard command.server.map(cluster.simulation.world.isUp) != false, let message = messages.take(route, origin)
       else { return }
@@ -53,7 +53,7 @@ package struct ScheduleRunner<Server: RaftServer> {
   }
 
   /// Returns false if the action is impossible.
-  private mutating func perform(_ action: ScheduledCommand.Action, _ parcel: Parcel?) throws(Violation) -> Bool {
+  private mutating func perform(_ action: ScheduledCommand.Action, _ parcel: AnyMessage?) throws(Violation) -> Bool {
     switch action {
     case .handle(let event, let id): return try perform(event, at: id)
     case .retry(let client): return cluster.simulation.retry(client)

@@ -4,7 +4,7 @@ import Vocabulary
 /// All messages that the commands of a schedule have sent. Each can be delivered any number of times.
 package struct SentMessages {
   struct Item {
-    let parcel: Parcel
+    let parcel: AnyMessage
     let route: ScheduledCommand.Route
     let origin: ScheduledCommand.Origin
     var isDelivered = false
@@ -17,7 +17,7 @@ package struct SentMessages {
   private static let substitutes = 32
 
   /// Adds a message and returns its origin.
-  mutating func add(_ parcel: Parcel, sentBy command: Int) -> ScheduledCommand.Origin {
+  mutating func add(_ parcel: AnyMessage, sentBy command: Int) -> ScheduledCommand.Origin {
     let route = parcel.route
     let origin = ScheduledCommand.Origin(command: command, ordinal: items(of: command).count { $0.route == route })
     items.append(Item(parcel: parcel, route: route, origin: origin))

@@ -4,7 +4,7 @@ import Vocabulary
 struct Machine: Sendable {
   /// Whether the server is running.
   var isUp = false
-  var alarms = Alarms()
+  var alarms = TimerTable()
   var disk = MemoryDisk()
   var applier: Applier
   /// The factor applied to timer durations. At 2, timers take twice as long.

@@ -28,7 +28,7 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
   private(set) var kept: PersistentState
   /// The number of changes and syncs requested so far.
   public private(set) var writes = 0, syncs = 0
-  private var durable: Files
+  private var durable: MemoryFiles
   private var unsynced: [DiskWrite] = []
   /// The error from an invalid change. Every operation fails with it until the next crash.
   private var refusal: DiskFailure?
@@ -36,7 +36,7 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
   /// Creates a disk with the given contents.
   public init(_ image: DiskImage = DiskImage()) {
     kept = image.savedState
-    durable = Files(image.files)
+    durable = MemoryFiles(image.files)
   }
 
   /// Returns all files, including unsynced changes.

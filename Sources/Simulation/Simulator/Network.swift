@@ -46,7 +46,7 @@ public struct Link: Hashable, Sendable {
 /// Maps links to array indices. The links between servers come first, followed by the links of each client.
 ///
 /// Clients have no links to each other, so the array grows linearly and can support thousands of clients.
-struct LinkPlaces: Hashable, Sendable {
+struct LinkIndex: Hashable, Sendable {
   let servers: Int
   var clients = 0
 
@@ -64,12 +64,12 @@ struct LinkPlaces: Hashable, Sendable {
 
 /// All links between servers and between clients and servers. Each direction is a separate link.
 public struct Network: Hashable, Sendable {
-  private(set) var places: LinkPlaces
+  private(set) var places: LinkIndex
   private var links: [Link]
   private let healthy: Link
 
   init(servers: Int, each link: Link) {
-    places = LinkPlaces(servers: servers)
+    places = LinkIndex(servers: servers)
     healthy = link
     links = Array(repeating: link, count: places.count)
   }

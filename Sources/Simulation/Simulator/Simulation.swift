@@ -107,13 +107,13 @@ public struct Simulation<Server: RaftServer>: Sendable {
   }
 
   /// An event at a server or at a client.
-  package enum Turn {
+  package enum HandledEvent {
     case server(Step)
     case client
   }
 
   /// Like `step(until:)`, but also returns after an event at a client.
-  package mutating func turn(until end: Instant) -> Turn? {
+  package mutating func turn(until end: Instant) -> HandledEvent? {
     switch world.next(until: end) {
     case .server(let event, let id)?: return .server(handle(event, by: id))
     case .response(let response, let server, let client)?: deliver(response, from: server, to: client)

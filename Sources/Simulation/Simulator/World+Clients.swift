@@ -10,7 +10,7 @@ extension World {
     guard count > clients else { return }
     network.setClients(count)
     usage += Array(repeating: LinkUsage(), count: network.places.count - usage.count)
-    retryAlarms += Array(repeating: Alarm(), count: count - retryAlarms.count)
+    retryAlarms += Array(repeating: TimerState(), count: count - retryAlarms.count)
     trace?.setClients(count)
   }
 
@@ -58,7 +58,7 @@ extension World {
 
   // MARK: Events
 
-  mutating func arrive(_ envelope: ClientEnvelope) -> Occurrence? {
+  mutating func arrive(_ envelope: ClientEnvelope) -> DueEvent? {
     switch envelope.content {
     case .request(let request): return arrive(request, envelope)
     case .response(let response):
@@ -67,7 +67,7 @@ extension World {
     }
   }
 
-  private mutating func arrive(_ request: Request, _ envelope: ClientEnvelope) -> Occurrence? {
+  private mutating func arrive(_ request: Request, _ envelope: ClientEnvelope) -> DueEvent? {
     let server = envelope.server
     guard machines[server.position].isUp else {
       lose(envelope, because: .receiverIsDown)
@@ -81,7 +81,7 @@ extension World {
     return .server(.request(request, from: envelope.client), server)
   }
 
-  mutating func fire(_ client: ClientID) -> Occurrence? {
+  mutating func fire(_ client: ClientID) -> DueEvent? {
     switch retryAlarms[client.position].ring(at: now) {
     case .outdated: return nil
     case .postponed(let due):

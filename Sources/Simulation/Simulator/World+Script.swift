@@ -87,7 +87,7 @@ extension World {
   mutating func crash(_ id: ServerID, keeping kept: PersistentState, unperformed: Int) {
     coverage[.crash] += 1
     var crash = ScheduledCommand.Crash(unperformed: unperformed + machines[id.position].unperformed.count)
-    crash.disk = ScheduledCommand.DiskFate(faults: machines[id.position].disk.faults, random: random)
+    crash.disk = ScheduledCommand.DiskCrashParameters(faults: machines[id.position].disk.faults, random: random)
     trace?.recorder?.add(crash, of: id, at: now)
     if manual == nil {
       machines[id.position].crash(keeping: kept, &random)

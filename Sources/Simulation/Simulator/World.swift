@@ -35,10 +35,10 @@ public struct World: Sendable {
   var queue = EventQueue()
   /// The only source of randomness.
   public var random: Random
-  /// The usage of each link, indexed as in `LinkPlaces`.
+  /// The usage of each link, indexed as in `LinkIndex`.
   var usage: [LinkUsage]
   /// The clients' retry timers.
-  var retryAlarms: [Alarm] = []
+  var retryAlarms: [TimerState] = []
 
   init(machines count: Int, link: Link, seed: UInt64) {
     network = Network(servers: count, each: link)
@@ -80,7 +80,7 @@ public struct World: Sendable {
 
   /// An event for a server or client to handle.
   @usableFromInline
-  enum Occurrence {
+  enum DueEvent {
     /// An event for a server.
     case server(Step.Event, ServerID)
     /// A response arrives at a client.
@@ -92,7 +92,7 @@ public struct World: Sendable {
   /// Advances time to the next event for a server or client. If there is none by `end`, advances to `end` (unless it is
   /// `distantFuture`) and returns nil.
   @usableFromInline
-  mutating func next(until end: Instant) -> Occurrence? {
+  mutating func next(until end: Instant) -> DueEvent? {
     while let time = queue.nextTime, time <= end {
       now = time
       if let event = queue.takeNext(), let occurrence = process(event) { return occurrence }
@@ -102,7 +102,7 @@ public struct World: Sendable {
   }
 
   /// Processes a queued event. Returns nil if there is nothing to deliver, for example because the receiver is down.
-  private mutating func process(_ event: Event) -> Occurrence? {
+  private mutating func process(_ event: Event) -> DueEvent? {
     switch event {
     case .arrival(let envelope): arrive(envelope)
     case .clientArrival(let envelope): arrive(envelope)
@@ -114,7 +114,7 @@ public struct World: Sendable {
     }
   }
 
-  private mutating func work(of id: ServerID) -> Occurrence? {
+  private mutating func work(of id: ServerID) -> DueEvent? {
     // After a crash, this event may be left over from the previous state machine. It then either does nothing or
     // completes a task of the new state machine early.
     finishWork(of: id)
@@ -122,7 +122,7 @@ public struct World: Sendable {
     return nil
   }
 
-  private mutating func deliverSnapshot(_ snapshot: [UInt8], through index: Index, to id: ServerID) -> Occurrence? {
+  private mutating func deliverSnapshot(_ snapshot: [UInt8], through index: Index, to id: ServerID) -> DueEvent? {
     guard machines[id.position].isUp else { return nil }
     if let until = machines[id.position].stalledUntil {
       queue.plan(.snapshot(through: index, snapshot, of: id), at: until)
@@ -131,7 +131,7 @@ public struct World: Sendable {
     return .server(.snapshot(through: index, snapshot), id)
   }
 
-  private mutating func arrive(_ envelope: Envelope) -> Occurrence? {
+  private mutating func arrive(_ envelope: Envelope) -> DueEvent? {
     let receiver = envelope.receiver
     guard machines[receiver.position].isUp else {
       lose(envelope, because: .receiverIsDown)
@@ -145,7 +145,7 @@ public struct World: Sendable {
     return .server(.message(envelope.message, from: envelope.sender), receiver)
   }
 
-  private mutating func fire(_ slot: Int, of id: ServerID) -> Occurrence? {
+  private mutating func fire(_ slot: Int, of id: ServerID) -> DueEvent? {
     let earliest = machines[id.position].stalledUntil ?? .start
     switch machines[id.position].alarms[slot].ring(at: now, notBefore: earliest) {
     case .outdated: return nil
@@ -158,7 +158,7 @@ public struct World: Sendable {
     }
   }
 
-  private mutating func resume(_ id: ServerID) -> Occurrence? {
+  private mutating func resume(_ id: ServerID) -> DueEvent? {
     guard (machines[id.position].stalledUntil ?? now) == now else { return nil }
     machines[id.position].stalledUntil = nil
     return isWaiting(id) ? .server(.resumption, id) : nil

@@ -5,10 +5,10 @@ package struct Markup: ExpressibleByStringInterpolation {
   package let text: String
 
   package init(stringLiteral text: String) { self.text = text }
-  package init(stringInterpolation parts: Parts) { text = parts.text }
+  package init(stringInterpolation parts: Interpolation) { text = parts.text }
 
   /// Builds the fragment from a string interpolation.
-  package struct Parts: StringInterpolationProtocol {
+  package struct Interpolation: StringInterpolationProtocol {
     private(set) var text = ""
 
     package init(literalCapacity: Int, interpolationCount: Int) { text.reserveCapacity(literalCapacity) }

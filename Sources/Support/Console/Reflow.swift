@@ -4,12 +4,12 @@ extension String {
   /// Paragraphs, list items and option descriptions are rewrapped if they do not fit. Other indented lines are
   /// commands, code or diagrams, and are left unchanged.
   package func reflowed(to width: Int) -> String {
-    var passages: [Passage] = []
+    var passages: [WrappedBlock] = []
     for line in lines {
       if passages.last?.goesOn(in: line) == true {
         passages[passages.count - 1].lines.append(line)
       } else {
-        passages.append(Passage(beginningWith: line))
+        passages.append(WrappedBlock(beginningWith: line))
       }
     }
     return passages.map { $0.text(within: width) }.joined(separator: "\n")
@@ -17,7 +17,7 @@ extension String {
 }
 
 /// Lines that are wrapped together.
-private struct Passage {
+private struct WrappedBlock {
   /// The prefix of the first line, such as a dash or an option; nil if the lines must not be rewrapped.
   private let lead: Substring?
   var lines: [Substring]
@@ -30,7 +30,7 @@ private struct Passage {
 
   func goesOn(in line: Substring) -> Bool {
     guard let lead, !line.isEmpty else { return false }
-    return lead.isEmpty ? Passage(beginningWith: line).lead == "" : line.indentation.count >= lead.count
+    return lead.isEmpty ? WrappedBlock(beginningWith: line).lead == "" : line.indentation.count >= lead.count
   }
 
   func text(within width: Int) -> String {

@@ -116,11 +116,11 @@ package struct Terminal: Sendable {
   }
 
   /// Colors the text if colors are enabled.
-  package func paint(_ text: String, _ colour: Colour) -> String {
+  package func paint(_ text: String, _ colour: Style) -> String {
     colours ? "\u{1B}[\(colour.rawValue)m\(text)\u{1B}[0m" : text
   }
 
-  package enum Colour: Int, Sendable {
+  package enum Style: Int, Sendable {
     case bold = 1
     case faint = 2
     case red = 31

@@ -1,22 +1,22 @@
 import Console
 
 /// The color and weight of text on a terminal.
-package struct Look: Hashable, Sendable {
+package struct TextStyle: Hashable, Sendable {
   /// The ANSI SGR parameters; empty for plain text.
   package let code: String
 
-  package static let plain = Look(code: "")
-  package static let strong = Look(code: "1")
-  package static let faint = Look(code: "2")
-  package static let good = Look(code: "1;32")
-  package static let warning = Look(code: "1;33")
-  package static let bad = Look(code: "1;31")
-  package static let notice = Look(code: "36")
+  package static let plain = TextStyle(code: "")
+  package static let strong = TextStyle(code: "1")
+  package static let faint = TextStyle(code: "2")
+  package static let good = TextStyle(code: "1;32")
+  package static let warning = TextStyle(code: "1;33")
+  package static let bad = TextStyle(code: "1;31")
+  package static let notice = TextStyle(code: "36")
 
   /// The style of a log entry. Consecutive terms have different colors, and committed entries are bold.
-  package static func entry(of term: UInt64, isCommitted: Bool) -> Look {
+  package static func entry(of term: UInt64, isCommitted: Bool) -> TextStyle {
     let colours = [36, 33, 35, 32]
-    return Look(code: "\(isCommitted ? "1;" : "")\(colours[Int(term % UInt64(colours.count))])")
+    return TextStyle(code: "\(isCommitted ? "1;" : "")\(colours[Int(term % UInt64(colours.count))])")
   }
 }
 
@@ -24,7 +24,7 @@ package struct Look: Hashable, Sendable {
 package struct Line: Hashable, Sendable {
   private struct Span: Hashable, Sendable {
     let text: String
-    let look: Look
+    let look: TextStyle
 
     /// Whether the span contains only spaces, which need no escape codes.
     var isBlank: Bool { text.allSatisfy { $0 == " " } }
@@ -32,7 +32,7 @@ package struct Line: Hashable, Sendable {
 
   private var spans: [Span] = []
 
-  package init(_ text: String = "", _ look: Look = .plain) {
+  package init(_ text: String = "", _ look: TextStyle = .plain) {
     add(text, look)
   }
 
@@ -48,17 +48,17 @@ package struct Line: Hashable, Sendable {
   }
 
   /// Appends text.
-  package mutating func add(_ text: String, _ look: Look = .plain) {
+  package mutating func add(_ text: String, _ look: TextStyle = .plain) {
     if !text.isEmpty { spans.append(Span(text: text.inKnownCharacters, look: look)) }
   }
 
   /// Appends text, left-aligned in a column of the given width and truncated to fit.
-  package mutating func add(_ text: String, _ look: Look = .plain, in width: Int) {
+  package mutating func add(_ text: String, _ look: TextStyle = .plain, in width: Int) {
     add(text.cut(to: width).padded(to: width), look)
   }
 
   /// Appends text, right-aligned in a column of the given width.
-  package mutating func add(_ text: String, _ look: Look = .plain, atRightOf width: Int) {
+  package mutating func add(_ text: String, _ look: TextStyle = .plain, atRightOf width: Int) {
     add(text.cut(to: width).alignedRight(in: width), look)
   }
 

@@ -2,7 +2,7 @@
 // both use it.
 //
 // `ServerTable` reads a `CheckedCluster` and produces one styled `Line` per server. `LogStrip` draws the end of each
-// server's log, and `Sides` determines which servers can communicate during a partition. The module performs no I/O.
+// server's log, and `PartitionSides` determines which servers can communicate during a partition. The module performs no I/O.
 // Start with `ServerTable` below.
 
 import Checkers
@@ -14,7 +14,7 @@ import Vocabulary
 package struct ServerTable<Server: RaftServer> {
   private let cluster: CheckedCluster<Server>
   private let servers: ServerSet
-  private let sides: Sides
+  private let sides: PartitionSides
   private let lastSeen: [ServerView?]
   private let newcomers: ServerSet
   private let columns: Int
@@ -28,7 +28,7 @@ package struct ServerTable<Server: RaftServer> {
     (self.cluster, self.lastSeen, self.columns) = (cluster, lastSeen, columns)
     self.servers = servers ?? cluster.servers
     self.newcomers = newcomers ?? cluster.groups.reduce(cluster.servers) { $0.subtracting($1.configuration.voters) }
-    sides = Sides(of: self.servers, in: cluster.simulation.world.network)
+    sides = PartitionSides(of: self.servers, in: cluster.simulation.world.network)
   }
 
   /// A header and the servers' rows, under a title for each Raft group if there are several.
@@ -99,7 +99,7 @@ extension ServerTable {
     return line
   }
 
-  private func role(of id: ServerID, _ status: ServerView?) -> (String, Look) {
+  private func role(of id: ServerID, _ status: ServerView?) -> (String, TextStyle) {
     guard let status else { return ("down", .bad) }
     if let name = cluster.wording.names?.server { return (name, .plain) }
     let voters = (status.configuration ?? cluster.group(of: id)?.configuration)?.voters ?? cluster.servers

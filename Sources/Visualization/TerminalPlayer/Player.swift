@@ -7,9 +7,9 @@
 // Start with Playable.swift, then read `play()` below.
 
 /// Plays a `Playable` on an interactive terminal.
-package struct Player<Show: Playable> {
+package struct Player<Content: Playable> {
   /// The reason why playback ended.
-  package enum Ending: Equatable {
+  package enum StopReason: Equatable {
     /// Playback finished, or the user quit.
     case over
     /// The terminal was closed.
@@ -18,7 +18,7 @@ package struct Player<Show: Playable> {
     case signal(Int32)
   }
 
-  package private(set) var show: Show
+  package private(set) var show: Content
   package private(set) var pace: Pace
   private var parser = KeyParser()
   private var screen: Screen
@@ -30,7 +30,7 @@ package struct Player<Show: Playable> {
   /// The minimum time between frames, which limits the rate to 30 per second.
   private static var frameTime: Duration { .milliseconds(34) }
 
-  package init(_ show: Show, at pace: Pace, hasColours: Bool) {
+  package init(_ show: Content, at pace: Pace, hasColours: Bool) {
     self.show = show
     self.pace = pace
     screen = Screen(hasColours: hasColours)
@@ -40,7 +40,7 @@ package struct Player<Show: Playable> {
   /// Plays until the end and restores the terminal.
   ///
   /// - Throws: any error that the `Playable` throws.
-  package mutating func play() throws -> Ending {
+  package mutating func play() throws -> StopReason {
     Signals.note()
     defer { Signals.release() }
     guard terminal.take() else { return .closed }
@@ -87,7 +87,7 @@ package struct Player<Show: Playable> {
   }
 
   /// Handles a signal by ending playback, or by suspending the process until it is continued.
-  private mutating func heed(_ number: Int32) -> Ending? {
+  private mutating func heed(_ number: Int32) -> StopReason? {
     guard Signals.isStop(number) else { return .signal(number) }
     terminal.restore()
     Signals.stop()

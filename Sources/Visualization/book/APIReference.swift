@@ -47,7 +47,7 @@ struct APIReference {
     let program = try Toolchain.find().program(name)
     let log = folder.appending(path: "\(name).txt")
     var progress = BuildProgress(log: log, on: terminal)
-    let ending = try progress.follow(Child(program: program, arguments: arguments, output: .file(log)))
+    let ending = try progress.follow(ChildProcess(program: program, arguments: arguments, output: .file(log)))
     let words = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
     guard ending == .exited(0) else { throw CommandError.environment("\(name) failed:\n\(words.lastLines)") }
     return words

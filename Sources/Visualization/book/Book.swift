@@ -12,7 +12,7 @@ struct Book {
   /// A withheld solution has no files.
   private let solutions: [SourcePage]
   private let tests: [SourcePage]
-  private let breakages: [Breakages]
+  private let breakages: [KnownBugIndex]
   private let others: [SourcePage]
   private let notes: [Note]
   private let handouts: [Note]
@@ -47,7 +47,7 @@ struct Book {
       return try SourcePage(
         name: $0.testPage, title: title, folder: $0.testFolder, lesson: $0, isOfTests: true, in: checkout)
     }
-    breakages = try lessons.map { try Breakages(of: $0, in: checkout) }
+    breakages = try lessons.map { try KnownBugIndex(of: $0, in: checkout) }
     others = try Self.surroundings.filter { checkout.exists(Layout.folder(of: $0.0)) }.map { folder, title in
       try SourcePage(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
     }
@@ -137,7 +137,8 @@ struct Book {
   }
 
   /// A lesson's page, its handout and its tests.
-  private func chapter(at index: Int, breakages: Breakages, runs: RunPages, challenges: ChallengesPage) -> [Article] {
+  private func chapter(at index: Int, breakages: KnownBugIndex, runs: RunPages, challenges: ChallengesPage) -> [Article]
+  {
     let (lesson, handout) = (lessons[index], handouts[index])
     let code = SourcePageMarkup(
       source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, breakages: breakages)

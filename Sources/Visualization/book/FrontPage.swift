@@ -49,7 +49,7 @@ struct FrontPage {
       <a class="button" href="\(ChallengesPage.name)">Solve a challenge</a></p>
       <iframe src="overview.html" title="Five servers elect a leader and survive its crash"></iframe>
       </section>
-      \(Layers(lessons: lessons).markup(beside: course))
+      \(LayerDiagram(lessons: lessons).markup(beside: course))
       <h2 id="start">Get started</h2>
       \(LabSetup.first(of: lessons, in: checkout, from: repository).markup)
       <h2>Notes</h2>

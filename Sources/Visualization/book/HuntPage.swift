@@ -8,7 +8,7 @@ struct HuntPage {
   let lesson: Lesson
   let hunts: [Hunt]
   let markdown: Markdown
-  private let breakages: Breakages
+  private let breakages: KnownBugIndex
   /// The recordings of failing runs, keyed by the bug's identifier.
   private let recordings: [String: String]
 
@@ -16,7 +16,7 @@ struct HuntPage {
   static let maxHunts = 10
 
   /// Selects bugs in distinct functions. It prefers bugs that have a recorded run, and then smaller changes.
-  init(lesson: Lesson, breakages: Breakages, markdown: Markdown, in checkout: Checkout) throws {
+  init(lesson: Lesson, breakages: KnownBugIndex, markdown: Markdown, in checkout: Checkout) throws {
     self.lesson = lesson
     self.markdown = markdown
     self.breakages = breakages
@@ -68,7 +68,7 @@ struct HuntPage {
       <p class="verdict" role="status"></p>
       <ol class="lines">\(lines.joined())</ol>
       <div class="answer" hidden><p>\(hunt.bug.name). \(hunt.bug.why ?? "") Here is the fix:</p>
-      \(DifferenceMarkup(lines: difference).markup)</div>
+      \(DiffMarkup(lines: difference).markup)</div>
       </details>
       """
   }

@@ -39,7 +39,7 @@ struct LessonPage {
       \(explanation.map(section))
       \(scenarios)
       <h2 id="lab">Start the lab</h2>
-      \(Layers(lessons: lessons, lit: lesson).markup(beside: setup.markup))
+      \(LayerDiagram(lessons: lessons, lit: lesson).markup(beside: setup.markup))
       \(parts.dropFirst(explanation.count).map(section))
       \(solution)
       \(step ?? "")
@@ -144,7 +144,7 @@ struct LessonPage {
       <h2 id="step">What changed in the server</h2>
       <p>The diff from <code>\(names[0])</code> to <code>\(names[1])</code>, ignoring comments: \
       \(counted(step.added, "line")) added, \(step.removed) removed.</p>
-      \(Fold.solution("The diff, which includes solutions", DifferenceMarkup(lines: step.lines).markup))
+      \(Fold.solution("The diff, which includes solutions", DiffMarkup(lines: step.lines).markup))
       """
   }
 }

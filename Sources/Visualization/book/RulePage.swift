@@ -6,7 +6,7 @@ struct RulePage {
   let rules: [Rule]
   let markdown: Markdown
   /// Each lesson's code and known bugs.
-  let places: [(source: SourcePage, breakages: Breakages)]
+  let places: [(source: SourcePage, breakages: KnownBugIndex)]
 
   var article: Article {
     let content: Markup = """

@@ -20,7 +20,7 @@ struct RunPages {
   private let others: [SitePage]
 
   init(
-    in checkout: Checkout, lessons: [Lesson], breakages: [Breakages], servers: LiveServers?,
+    in checkout: Checkout, lessons: [Lesson], breakages: [KnownBugIndex], servers: LiveServers?,
     challenges: [Playgrounds.Challenge] = []
   ) throws {
     func page(_ name: String, _ title: String, _ content: ViewerPage.Content) throws -> SitePage {

@@ -8,7 +8,7 @@ struct SourcePageMarkup {
   let markdown: Markdown
   /// The level of each file's heading.
   let level: Int
-  var breakages: Breakages?
+  var breakages: KnownBugIndex?
   var commentary = Commentary()
 
   /// The comment that introduces the module.
@@ -134,7 +134,7 @@ struct SourcePageMarkup {
       ?? "To reproduce it: <code>swift run lab bugs \(lesson.number) \(bug.id)</code>"
     return """
       <p id="bug-\(bug.id)"><strong>\(bug.id): \(bug.name).</strong> \(bug.why ?? "") \(run)</p>
-      \(DifferenceMarkup(lines: lines).markup)
+      \(DiffMarkup(lines: lines).markup)
       """
   }
 }

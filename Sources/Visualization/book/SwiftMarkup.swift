@@ -44,7 +44,7 @@ struct SwiftMarkup {
 }
 
 /// Renders a diff, in which removed lines begin with `-` and added lines with `+`.
-struct DifferenceMarkup {
+struct DiffMarkup {
   let lines: [String]
 
   var markup: Markup {

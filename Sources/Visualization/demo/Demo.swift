@@ -116,7 +116,7 @@ struct Demo: Sendable {
 
 extension DemoCluster {
   /// Describes an event in a few words.
-  fileprivate func words(for moment: Moment) -> String {
+  fileprivate func words(for moment: Event) -> String {
     switch moment {
     case .call(let place): "\(cluster.calls[place].client) calls \(cluster.request(of: cluster.calls[place]))"
     case .step(let step): "\(step.server) " + words(for: step.event)

@@ -20,6 +20,6 @@ Program(name: "lab", help: help).run { words, terminal in
     return ExitCode(isGood: try ScriptRunner(path: path, lesson: lesson).run(on: terminal))
   }
   options.source = environment[CommandName.labVariable, default: ""]
-  let manner = Manner(options, environment: environment, isTerminal: RawTerminal.isThere)
+  let manner = OutputMode(options, environment: environment, isTerminal: RawTerminal.isThere)
   return ExitCode(isGood: try DemoRunner(options, on: terminal).play(as: manner))
 }

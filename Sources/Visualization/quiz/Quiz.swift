@@ -61,7 +61,7 @@ struct Quiz {
 }
 
 /// The rounds that the user has completed.
-struct Rounds {
+struct ScoreHistory {
   struct Round {
     let seed: UInt64
     let right: Int

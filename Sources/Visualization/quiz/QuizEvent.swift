@@ -6,14 +6,14 @@ import Vocabulary
 
 /// An event in a run that the quiz can ask about, with the state of the cluster before it.
 struct QuizEvent {
-  enum Happening {
+  enum Kind {
     /// An event that the server handles.
     case event(Step)
     /// An injected action: the server restarts, or its state machine returns a snapshot.
     case injected(ServerID, before: ServerView, after: ServerView, wasDown: Bool)
   }
 
-  let happening: Happening
+  let happening: Kind
   /// The state of the cluster, one line per server.
   let state: [String]
 

@@ -96,7 +96,7 @@ struct CommandTests {
 
   /// The exit code of a command line, and the lines that it prints about verdicts and about problems.
   private func run(_ words: [String]) -> (code: Int32, said: [String], problems: [String]) {
-    let printed = Printed()
+    let printed = CapturedOutput()
     let code = Program(name: "lab").exitCode(of: words, on: printed.terminal) {
       try HistoryCommand.run($0, on: $1)
     }
@@ -166,7 +166,7 @@ struct CommandTests {
 
   @Test("a report line shows the name, verdict, operation count and time")
   func reports() throws {
-    let judgement = Judgement(try RecordedHistory(Array(bad.utf8)), Options())
+    let judgement = HistoryResult(try RecordedHistory(Array(bad.utf8)), Options())
     let line = Report.line(about: "a.log", judgement, width: 8)
     #expect(line.hasPrefix("a.log     not-linearizable  1 operation        "))
     #expect(line.hasSuffix("s"))
@@ -188,7 +188,7 @@ struct CommandTests {
     let calls = writers.map { line($0, "invoke", "put", "\"\($0)\"") }
     let gets = [0, 1, 0].flatMap { [line(20, "invoke", "get", "nil"), line(20, "ok", "get", "\"\($0)\"")] }
     let log = (calls + gets + writers.map { line($0, "ok", "put", "\"\($0)\"") }).joined()
-    let judgement = Judgement(try RecordedHistory(Array(log.utf8)), options)
+    let judgement = HistoryResult(try RecordedHistory(Array(log.utf8)), options)
     #expect(judgement.verdict == .unknown)
     #expect(judgement.reason == "the search reached its memory limit of 1 MiB")
     #expect(

@@ -41,7 +41,7 @@ struct FormatTests {
     for encoding in [String.Encoding.utf8, .utf16LittleEndian, .utf16BigEndian] {
       for mark in ["", "\u{FEFF}"] {
         let history = try RecordedHistory(Array(try #require((mark + text).data(using: encoding))))
-        #expect(history.count == 5 && Judgement(history, Options()).verdict == .notLinearizable)
+        #expect(history.count == 5 && HistoryResult(history, Options()).verdict == .notLinearizable)
       }
     }
   }
@@ -95,7 +95,7 @@ struct FormatTests {
       0\t:invoke\t:write\t2
       Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻
       """
-    for (value, verdict) in [(3, Judgement.Verdict.linearizable), (2, .notLinearizable)] {
+    for (value, verdict) in [(3, HistoryResult.Verdict.linearizable), (2, .notLinearizable)] {
       let judgement = try judge(register(reading: value).map { noise + format.text([$0]) }.joined() + analysis)
       #expect(judgement.operations == 5 && judgement.verdict == verdict)
     }

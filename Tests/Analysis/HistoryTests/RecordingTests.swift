@@ -38,7 +38,7 @@ struct RecordingTests {
   private func expect(_ verdict: String, of file: String, with flagSets: [[String]]) throws {
     let history = try Files.history(in: file)
     for flags in flagSets {
-      let judgement = Judgement(history, try Options(parsing: [file] + flags))
+      let judgement = HistoryResult(history, try Options(parsing: [file] + flags))
       #expect(judgement.verdict.rawValue == verdict, "\(file) \(flags)")
       #expect((judgement.violation == nil) == (verdict == "linearizable"), "\(file) \(flags)")
     }

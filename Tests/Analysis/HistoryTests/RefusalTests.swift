@@ -77,7 +77,7 @@ struct RefusalTests {
 
   @Test("invalid UTF-8 is rejected", arguments: [[0xFF, 0xFE, 0x00], [0x7B, 0xC3, 0x28], [0x7B, 0x80]])
   func refusesBytes(bytes: [UInt8]) throws {
-    let unreadable = try #require(throws: Unreadable.self) { try RecordedHistory(Array("{}\n".utf8) + bytes) }
+    let unreadable = try #require(throws: HistoryParseError.self) { try RecordedHistory(Array("{}\n".utf8) + bytes) }
     #expect(unreadable.line == 2 && unreadable.message.contains("not UTF-8"))
   }
 

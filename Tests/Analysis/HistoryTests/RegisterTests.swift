@@ -7,7 +7,7 @@ import Testing
 struct RegisterTests {
   @Test("a failed :cas is ignored, unless --strict-cas treats it as an observation", arguments: Format.allCases)
   func failedCAS(format: Format) throws {
-    let strictVerdicts: [(String, Judgement.Verdict)] = [
+    let strictVerdicts: [(String, HistoryResult.Verdict)] = [
       ("", .notLinearizable), (" | nil", .notLinearizable), (" | :timeout", .linearizable),
       (" | [:precondition-failed \"expected 1\"]", .notLinearizable),
       (" | [:key-does-not-exist nil]", .notLinearizable),
@@ -30,7 +30,7 @@ struct RegisterTests {
 
   @Test("a write may take effect later unless it failed", arguments: Format.allCases)
   func incompleteWrites(format: Format) throws {
-    func verdict(_ write: [String]) throws -> Judgement.Verdict {
+    func verdict(_ write: [String]) throws -> HistoryResult.Verdict {
       try judge(format.text(write + operation("read", "nil", by: "1") + operation("read", "1", by: "1"))).verdict
     }
     #expect(try verdict(operation("write", "1", as: "fail")) == .notLinearizable)

@@ -43,12 +43,12 @@ func operation(_ function: String, _ value: String, as type: String = "ok", by p
   return ["\(process) :invoke :\(function) \(argument)", "\(process) :\(type) :\(function) \(value)"]
 }
 
-func judge(_ text: String, _ flags: String...) throws -> Judgement {
-  Judgement(try RecordedHistory(Array(text.utf8)), try Options(parsing: ["file"] + flags))
+func judge(_ text: String, _ flags: String...) throws -> HistoryResult {
+  HistoryResult(try RecordedHistory(Array(text.utf8)), try Options(parsing: ["file"] + flags))
 }
 
-func refusal(of text: String, sourceLocation: SourceLocation = #_sourceLocation) throws -> Unreadable {
-  try #require(throws: Unreadable.self, "\(text)", sourceLocation: sourceLocation) {
+func refusal(of text: String, sourceLocation: SourceLocation = #_sourceLocation) throws -> HistoryParseError {
+  try #require(throws: HistoryParseError.self, "\(text)", sourceLocation: sourceLocation) {
     try RecordedHistory(Array(text.utf8))
   }
 }

@@ -83,7 +83,7 @@ struct EditorTests {
       for (path, text) in try [lesson.sourceFolder, lesson.emptyServerFolder].flatMap(checkout.sources) {
         try student.write(text, to: path)
       }
-      let printed = Printed()
+      let printed = CapturedOutput()
       func value(after command: some Command) throws -> String? {
         _ = try command.run(in: Context(checkout: student, terminal: printed.terminal))
         return EditedLab.value(in: try student.text(of: "Package.swift"))

@@ -106,7 +106,7 @@ struct AdministratorTests {
       (.done(), nil), (.failed("x"), 1), (.tooEarly("x"), 70), (.unknown("x"), 75),
     ] as [(AdminResult, Int32?)] {
       var problem: CommandError?
-      do { try Administration.report(outcome, on: terminal) } catch { problem = error as? CommandError }
+      do { try AdminSubcommand.report(outcome, on: terminal) } catch { problem = error as? CommandError }
       #expect(problem?.kind.rawValue == code)
     }
   }
@@ -128,7 +128,7 @@ private final class Command: Sendable {
       let terminal = Terminal { [self] text, _ in if !text.contains("Retrying: ") { output.withLock { $0 += text } } }
       let end: CommandEnd
       do {
-        try Administration(words).run(on: terminal)
+        try AdminSubcommand(words).run(on: terminal)
         end = .done(output.withLock { $0 })
       } catch {
         end = .problem(error as? CommandError ?? .environment("\(error)"))

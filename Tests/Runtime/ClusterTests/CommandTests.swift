@@ -57,8 +57,8 @@ struct CommandTests {
 
   @Test("the endurance check detects growth in memory use and open files")
   func growth() {
-    func use(_ memory: Int, _ descriptors: Int) -> Endurance.Use {
-      Endurance.Use(memory: memory << 20, descriptors: descriptors)
+    func use(_ memory: Int, _ descriptors: Int) -> Endurance.Usage {
+      Endurance.Usage(memory: memory << 20, descriptors: descriptors)
     }
     #expect(Endurance.growth(in: [[use(10, 9)], [use(100, 20)], [use(105, 20)], [use(160, 19)]]) == nil)
     #expect(

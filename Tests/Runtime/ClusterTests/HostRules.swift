@@ -8,7 +8,7 @@ import Vocabulary
 /// The rules of a `CheckedCluster` compare each event with its effects, which group commit separates. These rules hold
 /// whatever the order of the effects. They need syncs that take time, so that a sync is always the last effect of a step.
 struct HostRules {
-  struct Broken: Error, CustomStringConvertible {
+  struct RuleViolation: Error, CustomStringConvertible {
     let rule: String
     let description: String
   }
@@ -44,7 +44,7 @@ struct HostRules {
   }
 
   private func require(_ holds: Bool, _ rule: String, _ details: @autoclosure () -> String) throws {
-    if !holds { throw Broken(rule: rule, description: "\(rule): \(details())") }
+    if !holds { throw RuleViolation(rule: rule, description: "\(rule): \(details())") }
   }
 
   private mutating func check(_ message: Message, of id: ServerID) throws {

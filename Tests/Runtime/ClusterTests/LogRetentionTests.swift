@@ -7,7 +7,7 @@ import Vocabulary
 /// A leader whose clients write 200 units per second, and a follower of limited speed. A unit is 64 KiB.
 private struct Model {
   var retention = LogRetention(NodeConfiguration.settings.snapshots)
-  var endings: [LogRetention.Ending] = []
+  var endings: [LogRetention.EndReason] = []
   var log = PersistentState(term: 1)
   var isConnected = true
   /// What the follower has received of the snapshot and the log.
@@ -73,8 +73,9 @@ struct LogRetentionTests {
   }
 
   @Test(
-    "the leader gives up once, with the reason", arguments: [LogRetention.Ending.disconnected, .stalled, .logTooLong])
-  func givesUp(ending: LogRetention.Ending) {
+    "the leader gives up once, with the reason",
+    arguments: [LogRetention.EndReason.disconnected, .stalled, .logTooLong])
+  func givesUp(ending: LogRetention.EndReason) {
     var model = Model(snapshot: 400, entries: 0)
     model.run(speed: 100)
     model.isConnected = ending != .disconnected

@@ -40,7 +40,7 @@ struct LoggingTests {
 
   @Test("a snapshot that hangs is reported at growing intervals")
   func hungSnapshot() throws {
-    let (disk, clock) = (HeldDisk(), TestClock())
+    let (disk, clock) = (BlockingDisk(), TestClock())
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
     defer { withExtendedLifetime(cluster) { disk.release() } }
     cluster.nodes[1]?.execute(.snapshot, in: 0, from: 1)

@@ -191,7 +191,7 @@ private final class TestProcess {
   var notes: [String] { log.lines }
   private(set) var received: [PeerFrame] = []
   let network: NodeNetwork
-  private var names: ClientNames
+  private var names: ClientIDAllocator
   private let clock: TestClock
 
   init(_ id: ServerID, at addresses: [ServerID: Address], _ clock: TestClock) throws {
@@ -200,7 +200,7 @@ private final class TestProcess {
     self.clock = clock
     let registry = PeerRegistry(FolderRecord(for: plan, number: UInt64(id.number)), for: plan, logs: [])
     network = try NodeNetwork(plan, registry) { [log] in log.lines.append($0) }
-    names = ClientNames(at: id, startedAt: 0)
+    names = ClientIDAllocator(at: id, startedAt: 0)
   }
 
   var connected: ServerSet { network.connected }

@@ -139,7 +139,7 @@ struct PeerTests {
     let metadata = SnapshotMetadata(last: .origin, configuration: Configuration(voters: [1, 2]))
     let chunk = InstallSnapshot(
       term: 1, snapshot: metadata, offset: 0, data: [UInt8](repeating: 1, count: 1000), isLast: false)
-    var pace = SnapshotPace(heartbeatInterval: .milliseconds(100))
+    var pace = SnapshotThrottle(heartbeatInterval: .milliseconds(100))
     let now = MonotonicInstant.now
     pace.add(chunk, of: 0, to: 2, at: now)
     #expect(pace.takeDue(at: now, bytesPerSecond: 1).count == 1)

@@ -105,11 +105,11 @@ struct ProtocolTests {
     let (second, day) = (1_000_000_000, 86_400_000_000_000)
     for id in [1, 33, 64] as [ServerID] {
       var (before, after) = (
-        ClientNames(at: id, startedAt: 400 * day), ClientNames(at: id, startedAt: 400 * day + second)
+        ClientIDAllocator(at: id, startedAt: 400 * day), ClientIDAllocator(at: id, startedAt: 400 * day + second)
       )
       let names = [before.take(), before.take(), after.take()]
       #expect(Set(names).count == 3)
-      #expect(names.allSatisfy { ClientNames.server(of: $0) == id })
+      #expect(names.allSatisfy { ClientIDAllocator.server(of: $0) == id })
       let frames = names.map { PeerFrame.response(Response(to: 1, .busy, members: [], asOf: .zero), to: $0) }
       #expect(try frames.map { try PeerFrame.first(in: $0.bytes[...])?.frame } == frames)
     }

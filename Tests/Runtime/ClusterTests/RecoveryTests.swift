@@ -51,7 +51,7 @@ struct RecoveryTests {
 
   @Test("the entries that arrive during a snapshot are copied in bounded writes, and survive a restart")
   func longSnapshot() throws {
-    let disk = HeldDisk()
+    let disk = BlockingDisk()
     let largest = Atomic(0)
     var calls = disk.calls
     calls.write = { file, bytes, offset throws(SystemError) in

@@ -89,7 +89,7 @@ struct SessionTests {
   func lateOutcomes() throws {
     let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     let clients = try RedisClients(NodeConfiguration(1, of: "test", at: [1: address], redis: address, folder: ""))
-    var names = ClientNames(at: 1, startedAt: 0)
+    var names = ClientIDAllocator(at: 1, startedAt: 0)
     let client = RedisProbe(Connection(try #require(Socket.connecting(to: try address.resolved()))))
     /// Sends an order, and returns its name.
     func order(_ words: String) throws -> ClientID {

@@ -86,7 +86,7 @@ struct SimulatedHostTests {
 
   @Test("an unsafe order of effects is detected", arguments: Mistake.allCases)
   func wrong(mistake: Mistake) {
-    let broken = #expect(throws: HostRules.Broken.self) {
+    let broken = #expect(throws: HostRules.RuleViolation.self) {
       for seed in 1...12 as ClosedRange<UInt64> {
         var run = HostRun(seed: seed, mistake.schedule)
         try run.play()
@@ -160,7 +160,8 @@ private struct HostRun {
     }
     let pending = simulation.clients.calls.count - simulation.clients.ended
     guard pending == 0, simulation.clients.ended > 0 else {
-      throw HostRules.Broken(rule: "Every call completes", description: "\(pending) calls are pending after the faults")
+      throw HostRules.RuleViolation(
+        rule: "Every call completes", description: "\(pending) calls are pending after the faults")
     }
     try RedisModel.check(simulation)
   }
@@ -246,7 +247,7 @@ private enum RedisModel {
     }
     let verdict = LinearizabilityChecker(KeyValueModel(), bounds: Bounds(steps: 3_000_000)).check(history)
     guard case .linearizable = verdict else {
-      throw HostRules.Broken(rule: "Linearizability", description: "\(verdict)")
+      throw HostRules.RuleViolation(rule: "Linearizability", description: "\(verdict)")
     }
   }
 

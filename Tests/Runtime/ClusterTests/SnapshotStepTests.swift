@@ -20,7 +20,7 @@ struct SnapshotStepTests {
 
   @Test("chunks fill a link without delaying a heartbeat by an interval", arguments: [5e5, 1e7, 1e9], [0.0, 0.2])
   func chunkSizes(bytesPerSecond: Double, latency: Double) throws {
-    var pace = SnapshotPace(heartbeatInterval: .milliseconds(100))
+    var pace = SnapshotThrottle(heartbeatInterval: .milliseconds(100))
     var (now, offset, size) = (MonotonicInstant.now, 0, 0)
     let data = [UInt8](repeating: 0, count: 1 << 21)
     for _ in 1...20 {

@@ -47,7 +47,7 @@ struct StoreTests {
     var settings = ServiceSettings()
     settings.sessions = SessionLimits(lifetime: .milliseconds(2))
     let calls = RequestBatcher(of: 0, at: [1], settings)
-    var names = ClientNames(at: 1, startedAt: 0)
+    var names = ClientIDAllocator(at: 1, startedAt: 0)
     /// Has a get executed, and returns the caller's name.
     func get() throws -> ClientID {
       calls.add(StoreWork(pipeline: BatchedRequest.Pipeline(commands: [KeyCommand(.count)]), client: 9))

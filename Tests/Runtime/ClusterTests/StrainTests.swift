@@ -43,7 +43,7 @@ struct StrainTests {
 
   @Test("a server keeps following the leader while it installs a snapshot", arguments: [false, true])
   func installation(underNextLeader: Bool) throws {
-    let disk = HeldDisk()
+    let disk = BlockingDisk()
     let cluster = try TestCluster(of: 3, on: [.posix, .posix, disk.calls])
     cluster.kill(3)
     let client = try cluster.connect(to: 1)

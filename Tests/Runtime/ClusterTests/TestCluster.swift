@@ -12,7 +12,7 @@ import Vocabulary
 /// The servers of a cluster, with real disks and sockets, all in one thread: each goes one round after the other. So no
 /// test waits for a moment in time; it waits for a state.
 final class TestCluster {
-  typealias Server = Durable<ReadingServer<Batched<RedisStore>, PacedServer<WholeEntries, AvailableServer>>>
+  typealias Server = Durable<ReadingServer<Batched<RedisStore>, PacedServer<PassthroughExecutor, AvailableServer>>>
   /// The same server for the simulator, whose rules require that committed entries are applied at once.
   typealias UnpacedServer = Durable<ReadingServer<Batched<RedisStore>, AvailableServer>>
 

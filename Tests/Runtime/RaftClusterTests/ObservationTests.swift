@@ -70,7 +70,7 @@ struct ObservationTests {
 
   @Test("an expensive copy postpones the next state")
   func pace() {
-    var pace = ObservationPace()
+    var pace = ObservationThrottle()
     let start = MonotonicInstant.now
     #expect(pace.delay(at: start) == nil)
     pace.recordDelivery(at: start)

@@ -156,7 +156,7 @@ package final class SimulatedSystem: Sendable {
   }
 }
 
-private struct Node {
+private struct Inode {
   var kind = FileKind.file
   var bytes: [UInt8] = []
   var names: [String: Int] = [:]
@@ -182,7 +182,7 @@ private struct OpenFile {
 
 private struct State {
   /// The nodes by number. Node 0 is the folder around the server's folder.
-  var nodes = [Node(kind: .folder)]
+  var nodes = [Inode(kind: .folder)]
   var files: [Int32: OpenFile] = [:]
   var lastDescriptor: Int32 = 2
   var locked: [Int: Int32] = [:]
@@ -220,7 +220,7 @@ extension State {
   }
 
   fileprivate mutating func change(
-    _ number: Int32, _ change: (inout Node) -> Void
+    _ number: Int32, _ change: (inout Inode) -> Void
   ) throws(SystemError) {
     let node = try node(number)
     change(&nodes[node])
@@ -228,7 +228,7 @@ extension State {
   }
 
   fileprivate mutating func add(_ kind: FileKind, _ name: String, _ folder: Int32) throws(SystemError) -> Int {
-    nodes.append(Node(kind: kind))
+    nodes.append(Inode(kind: kind))
     let node = nodes.count - 1
     try change(folder) { $0.names[name] = node }
     return node

@@ -4,7 +4,7 @@ import Testing
 import Vocabulary
 
 /// Responds to every request with its own number as the result, twice if the number is even.
-private enum Echo: Behaviour {
+private enum Echo: StubBehaviour {
   typealias Client = Caller
 
   static func receives(_ request: Request, from client: ClientID, _ id: ServerID) -> [Effect] {
@@ -39,7 +39,7 @@ private struct Caller: ServiceClient {
 
 @Suite("Simulated clients", .deadline)
 struct ClientTests {
-  private typealias Cluster = Simulation<Puppet<Echo>>
+  private typealias Cluster = Simulation<StubServer<Echo>>
 
   private func cluster(clients: Int, link: Link = Link(), seed: UInt64 = 1) throws -> Cluster {
     var cluster = Cluster(servers: 3, link: link, seed: seed)

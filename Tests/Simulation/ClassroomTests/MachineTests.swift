@@ -5,7 +5,7 @@ import Vocabulary
 @testable import Simulator
 
 /// Answers every message with five effects: writes and syncs that stand ahead of a promise.
-private enum Writer: Behaviour {
+private enum Writer: StubBehaviour {
   static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] {
     [.arm(.election, for: .milliseconds(100)), .arm(.heartbeat, for: .milliseconds(30))]
   }
@@ -25,7 +25,7 @@ private enum Writer: Behaviour {
 }
 
 /// Has two timers of its own. The first starts again after the second.
-private enum Namer: Behaviour {
+private enum Namer: StubBehaviour {
   static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] {
     [.arm(Timer("tea"), for: .milliseconds(10)), .arm(Timer("cake"), for: .milliseconds(20)), .disarm(Timer("milk"))]
   }
@@ -37,7 +37,7 @@ private enum Namer: Behaviour {
 
 @Suite("Simulated machines", .deadline)
 struct MachineTests {
-  private typealias Cluster = Simulation<Puppet<Writer>>
+  private typealias Cluster = Simulation<StubServer<Writer>>
 
   private func cluster() throws -> Cluster {
     var cluster = Cluster(servers: 2, seed: 1)
@@ -74,7 +74,7 @@ struct MachineTests {
 
   @Test("timers can have any name and are independent of each other")
   func names() throws {
-    var cluster = Simulation<Puppet<Namer>>(servers: 1, seed: 1)
+    var cluster = Simulation<StubServer<Namer>>(servers: 1, seed: 1)
     _ = try cluster.boot(1)
     var fired: [Step.Event] = []
     while let step = cluster.step(until: .start + .seconds(1)) { fired.append(step.event) }
@@ -114,7 +114,7 @@ struct MachineTests {
 
   @Test("pending events keep their order when a pause is extended")
   func longerPause() throws {
-    var cluster = Simulation<Puppet<Namer>>(servers: 1, seed: 1)
+    var cluster = Simulation<StubServer<Namer>>(servers: 1, seed: 1)
     _ = try cluster.boot(1)
     // The first timer waits from 10 ms on, the second one from 20 ms on.
     cluster.world.pause(1, for: .milliseconds(25))

@@ -4,7 +4,7 @@ import Testing
 import Vocabulary
 
 /// S1 sends a beat to S2 every 10 ms, a hundred times, and one to a server that does not exist. It counts in terms.
-private enum Drummer: Behaviour {
+private enum Drummer: StubBehaviour {
   static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] {
     id == 1 ? [.arm(.heartbeat, for: .milliseconds(10))] : []
   }
@@ -22,7 +22,7 @@ struct NetworkTests {
   private func arrivals(
     link: Link = Link(), seed: UInt64 = 1, _ prepare: (inout World) -> Void = { _ in }
   ) throws -> (times: [Instant], coverage: Coverage) {
-    var simulation = Simulation<Puppet<Drummer>>(servers: 2, link: link, seed: seed)
+    var simulation = Simulation<StubServer<Drummer>>(servers: 2, link: link, seed: seed)
     prepare(&simulation.world)
     for id in simulation.world.servers { _ = try simulation.boot(id) }
     var times: [Instant] = []
@@ -89,7 +89,7 @@ struct NetworkTests {
 
   @Test("a message to a crashed or nonexistent server is lost")
   func unknownReceiver() throws {
-    var simulation = Simulation<Puppet<Drummer>>(servers: 2, seed: 1)
+    var simulation = Simulation<StubServer<Drummer>>(servers: 2, seed: 1)
     _ = try simulation.boot(1)
     while simulation.step(until: .start + .milliseconds(105)) != nil {}
     #expect(simulation.world.coverage[.message] == 20)

@@ -7,7 +7,7 @@ import Testing
 import Vocabulary
 
 /// Waits for an election, as every server does, and then misbehaves in a way of its own.
-private protocol Misfit: Behaviour {}
+private protocol Misfit: StubBehaviour {}
 
 extension Misfit {
   static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] { [.wait] }
@@ -174,16 +174,16 @@ private enum CalmsDown: Misfit {
 @Suite("Election rules", .deadline)
 struct RuleTests {
   /// What a story with S1 alone finds it guilty of.
-  private func guilt<Acts: Behaviour>(
-    of acts: Acts.Type, _ story: (inout CheckedCluster<Puppet<Acts>>) throws -> Void
+  private func guilt<Acts: StubBehaviour>(
+    of acts: Acts.Type, _ story: (inout CheckedCluster<StubServer<Acts>>) throws -> Void
   ) -> Property? { violation(by: acts, story)?.property }
 
   /// Plays a story with S1 alone, and returns what is wrong with it.
-  private func violation<Acts: Behaviour>(
-    by acts: Acts.Type, _ story: (inout CheckedCluster<Puppet<Acts>>) throws -> Void
+  private func violation<Acts: StubBehaviour>(
+    by acts: Acts.Type, _ story: (inout CheckedCluster<StubServer<Acts>>) throws -> Void
   ) -> Violation? {
     let settings = Settings(election: ElectionSettings(timeout: .milliseconds(100) ... .milliseconds(200)))
-    var cluster = CheckedCluster<Puppet<Acts>>(of: 3, settings: settings, seed: 1)
+    var cluster = CheckedCluster<StubServer<Acts>>(of: 3, settings: settings, seed: 1)
     do {
       try cluster.startAll(except: [2, 3])
       try story(&cluster)

@@ -63,7 +63,7 @@ struct SearchTests {
 
   @Test("servers that multiply messages stop the search before they exhaust the memory")
   func stopsFloods() throws {
-    struct Doubling: Behaviour {
+    struct Doubling: StubBehaviour {
       static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] {
         [.arm(.election, ElectionSettings().timeout)]
       }
@@ -74,7 +74,7 @@ struct SearchTests {
         [.send(message, to: 1), .send(message, to: 2)]
       }
     }
-    var start = ScheduleRunner(CheckedCluster<Puppet<Doubling>>(of: 2, seed: 1), requests: RequestHandlers())
+    var start = ScheduleRunner(CheckedCluster<StubServer<Doubling>>(of: 2, seed: 1), requests: RequestHandlers())
     for id in start.cluster.servers {
       try start.execute(ScheduledCommand(id: id.number, time: .start, .handle(.boot, id)))
     }
@@ -88,10 +88,10 @@ struct SearchTests {
   @Test("the history notices a second leader, a leader without a committed entry, and a conflicting commit")
   func tracksHistory() {
     func contradicts(_ states: (id: ServerID, term: Term, leads: Bool, log: [Term], committed: Int)...) -> Bool {
-      var (histories, facts, history) = (Histories(), Numbering<Facts>(), Number?.some(0))
+      var (histories, facts, history) = (Histories(), Numbering<SafetyState>(), Number?.some(0))
       for (id, term, leads, log, committed) in states {
         let number = facts.number(
-          of: Facts(id: id, term: term, isLeader: leads, base: 0, terms: log, commitIndex: committed))
+          of: SafetyState(id: id, term: term, isLeader: leads, base: 0, terms: log, commitIndex: committed))
         history = history.flatMap { histories.adding(number, from: facts, to: $0) }
       }
       return history == nil

@@ -7,7 +7,7 @@ struct Oracle<Model: SequentialModel> {
 
   /// Whether the events have a linearization, or their prefix up to a moment.
   func explains(_ events: [Event<Model>], until moment: Int = .max) -> Bool {
-    let operations = Moments(events).operations.filter { $0.call <= moment }.map { operation in
+    let operations = TimedOperations(events).operations.filter { $0.call <= moment }.map { operation in
       var known = operation
       if operation.end > moment { (known.end, known.output) = (.max, nil) }
       return known
@@ -17,11 +17,11 @@ struct Oracle<Model: SequentialModel> {
 
   /// The end of the shortest prefix that has no linearization.
   func firstMoment(in events: [Event<Model>]) -> Int? {
-    let ends = Moments(events).operations.map(\.end).filter { $0 < .max }.sorted()
+    let ends = TimedOperations(events).operations.map(\.end).filter { $0 < .max }.sorted()
     return ends.first { !explains(events, until: $0) }
   }
 
-  private func explains(_ rest: ArraySlice<Moments<Model>.Operation>, after state: Model.State) -> Bool {
+  private func explains(_ rest: ArraySlice<TimedOperations<Model>.Operation>, after state: Model.State) -> Bool {
     guard let deadline = rest.map(\.end).min(), deadline < .max else { return true }
     return rest.indices.contains { place in
       // An operation that is invoked after another has responded cannot precede it.
@@ -35,7 +35,7 @@ struct Oracle<Model: SequentialModel> {
 
 /// The operations of a script with the moments of their invocations and responses, counted as a history counts them.
 /// Withdrawn operations are left out.
-struct Moments<Model: SequentialModel> {
+struct TimedOperations<Model: SequentialModel> {
   struct Operation {
     let input: Model.Input
     let call: Int
@@ -66,7 +66,7 @@ struct Moments<Model: SequentialModel> {
 }
 
 /// Draws scripts of a few operations. Most answers are right, so that many histories are nearly linearizable.
-struct ScriptMaker<Model: SequentialModel> {
+struct ScriptGenerator<Model: SequentialModel> {
   let model: Model
   var random: Random
   let draw: (inout Random) -> Model.Input

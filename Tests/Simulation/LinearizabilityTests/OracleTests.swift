@@ -7,9 +7,9 @@ import Testing
 /// The checker and the oracle agree on thousands of tiny histories.
 @Suite("Linearizability: comparison with a brute-force oracle", .deadline)
 struct OracleTests {
-  private func registerScripts(seed: UInt64) -> ScriptMaker<RegisterModel> {
+  private func registerScripts(seed: UInt64) -> ScriptGenerator<RegisterModel> {
     let model = RegisterModel()
-    return ScriptMaker(
+    return ScriptGenerator(
       model: model, random: Random(seed: seed),
       draw: { random in
         switch random.below(4) {
@@ -27,9 +27,9 @@ struct OracleTests {
       })
   }
 
-  private func storeScripts(seed: UInt64) -> ScriptMaker<KeyValueModel> {
+  private func storeScripts(seed: UInt64) -> ScriptGenerator<KeyValueModel> {
     let model = KeyValueModel()
-    return ScriptMaker(
+    return ScriptGenerator(
       model: model, random: Random(seed: seed),
       draw: { random in
         let (key, value) = (random.chance(0.6) ? "x" : "y", random.chance(0.5) ? "1" : "2")
@@ -50,9 +50,9 @@ struct OracleTests {
       })
   }
 
-  private func counterScripts(seed: UInt64) -> ScriptMaker<CounterModel> {
+  private func counterScripts(seed: UInt64) -> ScriptGenerator<CounterModel> {
     let model = CounterModel()
-    return ScriptMaker(
+    return ScriptGenerator(
       model: model, random: Random(seed: seed), draw: { $0.chance(0.7) ? .increase : .read },
       answer: { model.answer(to: $0, in: $1) }, guess: { Int($1.below(4)) })
   }

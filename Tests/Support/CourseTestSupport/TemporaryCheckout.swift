@@ -24,7 +24,7 @@ extension Checkout {
 }
 
 /// What a command prints.
-package final class Printed: Sendable {
+package final class CapturedOutput: Sendable {
   private let texts = Mutex<[Terminal.Stream: String]>([:])
 
   package init() {}

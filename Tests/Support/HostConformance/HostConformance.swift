@@ -31,7 +31,7 @@ private enum CannotStart: ProbeScript {
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] { [] }
 }
 
-private enum SendsAtOnce: ProbeScript {
+private enum SendsOnBoot: ProbeScript {
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] {
     guard case .boot = event, id == 1 else { return [] }
     return (1...3).map { .send(.requestVote(RequestVote(term: Term($0), last: .origin)), to: 2) }
@@ -49,7 +49,7 @@ extension HostConformance {
         try expect(running.server(1) == nil, "Expected S1 to be down, but it is running.")
       },
       HostConformance(description: "the host persists the state of a server that does not write to disk") {
-        var running = try host.make(servers: 2, of: Probe<SendsAtOnce>.self)
+        var running = try host.make(servers: 2, of: Probe<SendsOnBoot>.self)
         try running.start(2)
         try running.start(1)
         try running.run(for: .seconds(1))
@@ -91,7 +91,7 @@ private enum Disarms: ProbeScript {
   }
 }
 
-private enum ArmsInItsFirstLife: ProbeScript {
+private enum ArmsOnFirstBoot: ProbeScript {
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] {
     guard case .boot(let disk) = event, disk.savedState.term == .zero else { return [] }
     return [.arm(first, .milliseconds(60) ... .milliseconds(60))]
@@ -141,7 +141,7 @@ extension HostConformance {
           "Expected varying timer durations, but got \(steps.dropLast()) in units of 5 ms.")
       },
       HostConformance(description: "a timer does not survive a crash") {
-        var running = try host.make(servers: 1, of: Probe<ArmsInItsFirstLife>.self)
+        var running = try host.make(servers: 1, of: Probe<ArmsOnFirstBoot>.self)
         try running.start(1)
         try running.run(for: .milliseconds(20))
         try running.crash(1)
@@ -227,7 +227,7 @@ extension HostConformance {
 
 // MARK: Snapshots
 
-private enum AppliesAndAsks: ProbeScript {
+private enum RequestsSnapshot: ProbeScript {
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] {
     guard case .boot = event else { return [] }
     return (1...3).map { .apply(Entry(term: 1, .command([UInt8($0)])), at: Index($0)) } + [.takeSnapshot(through: 3)]
@@ -236,14 +236,14 @@ private enum AppliesAndAsks: ProbeScript {
 
 private enum HoldsAStateMachine: ProbeScript {
   static var holdsStateMachine: Bool { true }
-  static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] { AppliesAndAsks.effects(of: event, at: id) }
+  static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] { RequestsSnapshot.effects(of: event, at: id) }
 }
 
 extension HostConformance {
   private static func snapshotRules<Host: HostUnderTest>(_ host: Host) -> [HostConformance] {
     [
       HostConformance(description: "a snapshot covers all applied entries and is returned to the server") {
-        var running = try host.make(servers: 1, of: Probe<AppliesAndAsks>.self)
+        var running = try host.make(servers: 1, of: Probe<RequestsSnapshot>.self)
         try running.start(1)
         try running.run(for: .seconds(1))
         guard case .snapshot(let index, _)? = running.server(1)?.events.last else {

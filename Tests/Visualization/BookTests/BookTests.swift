@@ -189,7 +189,7 @@ struct BookTests {
     "each lesson has bugs to find in several files, and runs whose titles do not name them",
     arguments: TestSize.choose(quick: Lesson.all.suffix(2), full: Lesson.all[...]))
   func hunts(lesson: Lesson) throws {
-    let breakages = try Breakages(of: lesson, in: .own)
+    let breakages = try KnownBugIndex(of: lesson, in: .own)
     let markdown = Markdown(references: References())
     let hunts = try HuntPage(lesson: lesson, breakages: breakages, markdown: markdown, in: .own).hunts
     #expect(hunts.count >= 8)

@@ -10,7 +10,7 @@ struct DocumentTests {
   @Test("every line is a JSON document, and the last one is the verdict")
   func writesDocuments() throws {
     let options = try Options(parsing: ["--story", "crash", "--format", "json"])
-    let printed = Printed()
+    let printed = CapturedOutput()
     let isGood = try DemoRunner(options, on: printed.terminal).play(as: .documents)
     let documents = try printed.results.split(separator: "\n").map { line in
       try #require(try JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any])

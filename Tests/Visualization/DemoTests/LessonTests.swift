@@ -149,7 +149,7 @@ struct LessonTests {
 
   @Test("the recorded run matches the demo's output")
   func recordedRun() throws {
-    let printed = Printed()
+    let printed = CapturedOutput()
     _ = try DemoRunner(Options(), on: printed.terminal).play(as: .lines)
     let file = Checkout.own.url("Notes/stories/demo-run.txt")
     let isSame = try String(contentsOf: file, encoding: .utf8) == printed.results

@@ -53,8 +53,8 @@ struct OptionTests {
 
   @Test("the full-screen display needs a capable terminal, and NO_COLOR disables colors")
   func manners() throws {
-    func manner(_ line: String, _ environment: [String: String], isTerminal: Bool = true) throws -> Manner {
-      Manner(try parse(line), environment: environment, isTerminal: isTerminal)
+    func manner(_ line: String, _ environment: [String: String], isTerminal: Bool = true) throws -> OutputMode {
+      OutputMode(try parse(line), environment: environment, isTerminal: isTerminal)
     }
     #expect(try manner("", ["TERM": "xterm"]) == .pictures(hasColours: true))
     #expect(try manner("", ["NO_COLOR": ""]) == .pictures(hasColours: true))

@@ -14,7 +14,7 @@ import Vocabulary
 @Suite("Running the demo", .deadline)
 struct PlayTests {
   private func lines(of options: Options) throws -> (text: String, isGood: Bool) {
-    let printed = Printed()
+    let printed = CapturedOutput()
     let isGood = try DemoRunner(options, on: printed.terminal).play(as: .lines)
     return (printed.results, isGood)
   }
@@ -88,7 +88,7 @@ struct PlayTests {
 
   @Test("a violation is reported with the command that reproduces it")
   func broken() throws {
-    let printed = Printed()
+    let printed = CapturedOutput()
     var options = try Options(parsing: ["--seed", "7", "--story", "crash"])
     options.source = " --mine"
     try DemoRunner(options, on: printed.terminal).report(Violation(.oneVote, "S1 votes twice."))

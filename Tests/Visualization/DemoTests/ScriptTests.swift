@@ -12,7 +12,7 @@ struct ScriptTests {
   private let header = "Lesson 1, 3 servers, seed 1.\n\n"
 
   private func run(_ path: String, lesson: Int) throws -> (succeeded: Bool, output: String) {
-    let printed = Printed()
+    let printed = CapturedOutput()
     return (try ScriptRunner(path: path, lesson: lesson).run(on: printed.terminal), printed.results)
   }
 

@@ -25,7 +25,7 @@ struct QuizTests {
   @Test("correct answers are counted, and invalid input repeats the prompt")
   func play() throws {
     let quiz = try Quiz(lesson: Lesson.all[0], seed: 1)
-    let printed = Printed()
+    let printed = CapturedOutput()
     var answers = quiz.questions.flatMap { question in
       ["9", "yes"] + [question.answers.firstIndex(of: question.right).map { "\($0 + 1)" } ?? ""]
     }
@@ -38,10 +38,10 @@ struct QuizTests {
   @Test("the next round uses a new seed, and the score is saved")
   func rounds() throws {
     try withCheckout(of: []) { checkout in
-      let first = Rounds(of: Lesson.all[0], in: checkout)
+      let first = ScoreHistory(of: Lesson.all[0], in: checkout)
       #expect(first.next == 1)
-      try first.add(Rounds.Round(seed: 1, right: 6, of: 8))
-      let second = Rounds(of: Lesson.all[0], in: checkout)
+      try first.add(ScoreHistory.Round(seed: 1, right: 6, of: 8))
+      let second = ScoreHistory(of: Lesson.all[0], in: checkout)
       #expect(second.next == 2)
       #expect(second.summary == "Your score so far is 6 of 8.")
     }

@@ -50,7 +50,7 @@ struct Browser {
     let arguments = options + extra + [tried.absoluteString + link]
     let end = SuspendingClock.now + Self.timeLimit
     // Chrome on macOS may keep running after it has printed the page.
-    _ = try Child(program: program, arguments: arguments, output: .result(output)).run(while: { _ in
+    _ = try ChildProcess(program: program, arguments: arguments, output: .result(output)).run(while: { _ in
       .now < end && (try? String(contentsOf: output, encoding: .utf8))?.hasSuffix("</html>\n") != true
     })
     guard .now < end else { return "the browser did not finish within \(Self.timeLimit)" }

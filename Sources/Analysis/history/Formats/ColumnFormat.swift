@@ -5,7 +5,7 @@
 ///
 /// The error is free text and may continue on the following lines.
 enum ColumnFormat {
-  static func events(in lines: [SourceText.Line]) throws(Unreadable) -> [Event] {
+  static func events(in lines: [SourceText.Line]) throws(HistoryParseError) -> [Event] {
     var events: [Event] = []
     var isInError = false
     for (number, line) in lines.lazy.map({ ($0.number, $0.bytes) }) {
@@ -14,7 +14,7 @@ enum ColumnFormat {
         if let event { events.append(event) }
         isInError = event.map { $0.error != .nil } ?? (line.count { $0 == 0x09 } >= 4)
       } else if !isInError || containsOperation(line) {
-        throw Unreadable(
+        throw HistoryParseError(
           line: number,
           message: "expected an operation from history.edn, history.txt or jepsen.log, found \(excerpt(of: line))")
       }

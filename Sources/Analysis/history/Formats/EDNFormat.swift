@@ -21,12 +21,12 @@ struct EDNFormat {
     }
   }
 
-  static func read(_ text: SourceText) throws(Unreadable) -> EventLog {
+  static func read(_ text: SourceText) throws(HistoryParseError) -> EventLog {
     var format = EDNFormat(bytes: text.bytes, reader: EDNReader(text.bytes[...]))
     do {
       try format.readEntries()
     } catch {
-      throw Unreadable(line: format.line, message: error.message)
+      throw HistoryParseError(line: format.line, message: error.message)
     }
     return format.log
   }

@@ -6,12 +6,12 @@ struct EventLog {
   /// Anything about the file that may affect the verdict.
   var notes: [String] = []
 
-  static func read(_ data: [UInt8]) throws(Unreadable) -> EventLog {
+  static func read(_ data: [UInt8]) throws(HistoryParseError) -> EventLog {
     let text = try SourceText(data)
     if EDNFormat.matches(text) { return try EDNFormat.read(text) }
     let lines = text.lines
     guard let first = lines.first, let last = lines.last else {
-      throw Unreadable(line: 1, message: "the file is empty")
+      throw HistoryParseError(line: 1, message: "the file is empty")
     }
     let isLog = !ColumnFormat.startsLikeEntry(first.bytes) && lines.contains { LogFormat.message(in: $0.bytes) != nil }
     var log = EventLog(events: isLog ? try LogFormat.events(in: lines) : try ColumnFormat.events(in: lines))

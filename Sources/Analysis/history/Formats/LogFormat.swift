@@ -19,7 +19,7 @@ struct LogFormat {
   /// The line on which a second run starts.
   private var secondRun: Int?
 
-  static func events(in lines: [SourceText.Line]) throws(Unreadable) -> [Event] {
+  static func events(in lines: [SourceText.Line]) throws(HistoryParseError) -> [Event] {
     var format = LogFormat()
     for line in lines {
       try atLine(line.number) { () throws(LineError) in try format.read(line) }

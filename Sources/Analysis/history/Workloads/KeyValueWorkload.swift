@@ -8,7 +8,7 @@ import Linearizability
 enum KeyValueWorkload {
   private typealias Model = KeyValueModel
 
-  static func history(of schedule: Schedule) throws(Unreadable) -> History<KeyValueModel> {
+  static func history(of schedule: Schedule) throws(HistoryParseError) -> History<KeyValueModel> {
     var inputs: [Model.Input] = []
     var outcomes: [Schedule.Outcome<Model.Output>] = []
     for operation in schedule.operations {

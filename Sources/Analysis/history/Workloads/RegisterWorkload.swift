@@ -38,7 +38,7 @@ struct RegisterWorkload {
   var count: Int { operations.count }
   var isKeyed: Bool { (addressing?.style ?? .single) != .single }
 
-  init(_ schedule: Schedule) throws(Unreadable) {
+  init(_ schedule: Schedule) throws(HistoryParseError) {
     self.schedule = schedule
     for recorded in schedule.operations {
       var operation = try atLine(recorded.invocation.line) { () throws(LineError) in try parse(recorded) }

@@ -24,7 +24,7 @@ struct Schedule {
   /// An index into `operations` for each event: the first occurrence is the invocation, the second the completion.
   private var order: [Int] = []
 
-  init(_ events: [Event]) throws(Unreadable) {
+  init(_ events: [Event]) throws(HistoryParseError) {
     let names = numberNamedProcesses(in: events)
     var open: [Int: Int] = [:]
     var skipped = 0

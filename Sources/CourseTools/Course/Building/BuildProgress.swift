@@ -23,7 +23,7 @@ package struct BuildProgress {
   }
 
   /// Runs a child that writes to the log, and reports its progress until it ends.
-  package mutating func follow(_ child: Child) throws -> Child.Ending {
+  package mutating func follow(_ child: ChildProcess) throws -> ChildProcess.ExitStatus {
     defer { terminal.endProgress() }
     return try child.run(while: { _ in
       update()

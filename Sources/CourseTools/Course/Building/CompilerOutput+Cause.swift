@@ -33,7 +33,7 @@ extension CompilerOutput {
   }
 
   /// Throws if the machine caused the failure of a build that wrote to `folder`.
-  package func throwIfMachineFailed(_ ending: Child.Ending, in folder: URL) throws {
+  package func throwIfMachineFailed(_ ending: ChildProcess.ExitStatus, in folder: URL) throws {
     if let machineFault { throw failure("the build failed because \(machineFault)") }
     // On a full disk, the error may be missing from the log too.
     if errors.isEmpty, Platform.freeMebibytes(at: folder) == 0 {

@@ -52,7 +52,7 @@ package struct PackageBuild: Sendable {
 
   private func attempt(_ arguments: [String], on terminal: Terminal) throws -> CompilerOutput? {
     _ = try Checkout(root: folder.log.deletingLastPathComponent()).makeFolder(".")
-    let child = Child(
+    let child = ChildProcess(
       program: toolchain.swift, arguments: ["build"] + arguments + options + tuning, environment: environment,
       output: .file(folder.log))
     var progress = BuildProgress(log: folder.log, on: terminal)
@@ -87,7 +87,7 @@ package struct PackageBuild: Sendable {
   }
 
   private func findProducts() throws -> URL {
-    guard let path = try Child.output(of: toolchain.swift, ["build", "--show-bin-path"] + options) else {
+    guard let path = try ChildProcess.output(of: toolchain.swift, ["build", "--show-bin-path"] + options) else {
       throw CommandError.environment("`swift build --show-bin-path` failed, so the built programs cannot be found")
     }
     return URL(filePath: path.trimmed)

@@ -51,7 +51,7 @@ package struct ServersModule {
       var environment = ProcessInfo.processInfo.environment
       environment["PATH"] = "\(try Toolchain.find().programs.path):\(environment["PATH"] ?? "")"
       // Run the script through bash, because an archive may not have preserved its executable bit.
-      let script = Child(
+      let script = ChildProcess(
         program: URL(filePath: "/usr/bin/env"),
         arguments: ["bash", checkout.url(Self.script).path, folder.path, exports] + modules,
         environment: environment, output: .file(log))

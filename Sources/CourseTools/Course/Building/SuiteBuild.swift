@@ -233,8 +233,10 @@ extension SuiteBuild {
 }
 
 extension SuiteBuild.Launcher {
-  func child(running tests: [String], environment variables: [String: String], output: Child.Output) -> Child {
-    Child(
+  func child(running tests: [String], environment variables: [String: String], output: ChildProcess.Output)
+    -> ChildProcess
+  {
+    ChildProcess(
       program: program, arguments: arguments + tests, environment: variables.merging(environment) { $1 }, output: output
     )
   }

@@ -75,7 +75,7 @@ package struct Toolchain: Sendable {
   /// Whether SwiftPM accepts Swift Build, but not the native build system, which Swift 6.4 deprecates.
   func lacksNativeBuildSystem() throws -> Bool {
     func accepts(_ system: BuildFolder.System) throws -> Bool {
-      try Child.output(of: swift, ["build", "--version", "--build-system", system.rawValue]) != nil
+      try ChildProcess.output(of: swift, ["build", "--version", "--build-system", system.rawValue]) != nil
     }
     return try !accepts(.native) && accepts(.swiftbuild)
   }
@@ -104,7 +104,7 @@ extension Toolchain {
     let folder = swift.resolvingSymlinksInPath().deletingLastPathComponent()
     let files = FileManager.default
     let isProxy = !["swift-frontend", "../lib/swift"].allSatisfy { files.fileExists(atPath: "\(folder.path)/\($0)") }
-    guard isProxy, let json = try? Child.output(of: swift, ["-print-target-info"]),
+    guard isProxy, let json = try? ChildProcess.output(of: swift, ["-print-target-info"]),
       let info = try? JSONDecoder().decode(TargetInfo.self, from: Data(json.utf8))
     else { return folder.deletingLastPathComponent() }
     return URL(filePath: info.paths.runtimeResourcePath).deletingLastPathComponent().deletingLastPathComponent()
@@ -130,7 +130,7 @@ extension Toolchain {
 
   /// The path that `xcrun` prints; nil if it fails or is not installed.
   private static func xcrun(_ arguments: String...) -> URL? {
-    guard let xcrun = onPath("xcrun"), let path = try? Child.output(of: xcrun, arguments) else { return nil }
+    guard let xcrun = onPath("xcrun"), let path = try? ChildProcess.output(of: xcrun, arguments) else { return nil }
     return URL(filePath: path.trimmed)
   }
 }

@@ -6,7 +6,7 @@ package struct Cutter {
   package init(lesson: Int) { self.lesson = lesson }
 
   /// An invalid hole marker and its location.
-  package struct Fault: Equatable, Encodable {
+  package struct MarkerDiagnostic: Equatable, Encodable {
     package let file: String
     package let line: Int
     package let message: String
@@ -36,21 +36,23 @@ package struct Cutter {
   }
 
   /// Checks the syntax of a lesson's hole markers, and that their numbers are unique and consecutive.
-  package func faults(in files: [(path: String, text: String)]) -> [Fault] {
-    var faults: [Fault] = []
-    var places: [Int: Fault] = [:]
+  package func faults(in files: [(path: String, text: String)]) -> [MarkerDiagnostic] {
+    var faults: [MarkerDiagnostic] = []
+    var places: [Int: MarkerDiagnostic] = [:]
     for file in files {
       let marks = HoleMarkers(in: file.text)
-      faults += marks.errors.map { Fault(file: file.path, line: $0.line, message: $0.message) }
+      faults += marks.errors.map { MarkerDiagnostic(file: file.path, line: $0.line, message: $0.message) }
       for mark in marks.marks {
-        let place = Fault(file: file.path, line: mark.lines.lowerBound + 1, message: "")
+        let place = MarkerDiagnostic(file: file.path, line: mark.lines.lowerBound + 1, message: "")
         faults += record(mark, at: place, in: &places)
       }
     }
     return faults + gaps(in: places)
   }
 
-  private func record(_ mark: MarkedHole, at place: Fault, in places: inout [Int: Fault]) -> [Fault] {
+  private func record(_ mark: MarkedHole, at place: MarkerDiagnostic, in places: inout [Int: MarkerDiagnostic])
+    -> [MarkerDiagnostic]
+  {
     let numbers = mark.hole.split(separator: ".").compactMap { Int($0) }
     guard numbers.count == 2, numbers[0] == lesson, numbers[1] > 0 else {
       return [place.saying("hole \(mark.hole) is not a valid number in this lesson, whose holes start at \(lesson).1")]
@@ -62,7 +64,7 @@ package struct Cutter {
     return []
   }
 
-  private func gaps(in places: [Int: Fault]) -> [Fault] {
+  private func gaps(in places: [Int: MarkerDiagnostic]) -> [MarkerDiagnostic] {
     guard let last = places.keys.max(), let end = places[last] else { return [] }
     return (1...last).filter { places[$0] == nil }.map {
       end.saying("there is a hole \(lesson).\(last) but no hole \(lesson).\($0); hole numbers must be consecutive")
@@ -70,8 +72,8 @@ package struct Cutter {
   }
 }
 
-extension Cutter.Fault {
-  fileprivate func saying(_ message: String) -> Cutter.Fault {
-    Cutter.Fault(file: file, line: line, message: message)
+extension Cutter.MarkerDiagnostic {
+  fileprivate func saying(_ message: String) -> Cutter.MarkerDiagnostic {
+    Cutter.MarkerDiagnostic(file: file, line: line, message: message)
   }
 }

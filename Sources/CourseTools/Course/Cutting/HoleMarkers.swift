@@ -12,7 +12,7 @@ package struct MarkedHole: Equatable {
 }
 
 /// An invalid marker and its location.
-struct MarkError: Equatable {
+struct MarkerError: Equatable {
   /// The line, counted from 1.
   package let line: Int
   package let message: String
@@ -25,15 +25,15 @@ struct MarkError: Equatable {
 ///     // end of hole 1.2
 package struct HoleMarkers: Equatable {
   package private(set) var marks: [MarkedHole] = []
-  private(set) var errors: [MarkError] = []
+  private(set) var errors: [MarkerError] = []
 
   /// Whether a line is a marker, including a malformed one.
-  package static func isMark(_ line: some StringProtocol) -> Bool { Word(line) != nil }
+  package static func isMark(_ line: some StringProtocol) -> Bool { ParsedMarker(line) != nil }
 
   package init(in text: String) {
     var open: MarkedHole?
     for (number, line) in text.lines.enumerated() {
-      guard let word = Word(line) else { continue }
+      guard let word = ParsedMarker(line) else { continue }
       switch word {
       case .malformed(let reason):
         report(reason, at: number)
@@ -62,13 +62,13 @@ package struct HoleMarkers: Equatable {
   }
 
   private mutating func report(_ message: String, at number: Int) {
-    errors.append(MarkError(line: number + 1, message: message))
+    errors.append(MarkerError(line: number + 1, message: message))
   }
 }
 
 extension HoleMarkers {
   /// The parsed marker on one line.
-  private enum Word {
+  private enum ParsedMarker {
     case begins(String, value: String?)
     case ends(String)
     case malformed(String)

@@ -9,7 +9,7 @@ package struct LabFiles {
   }
 
   /// The invalid hole markers in the solution.
-  package func faults() throws -> [Cutter.Fault] {
+  package func faults() throws -> [Cutter.MarkerDiagnostic] {
     Cutter(lesson: lesson.number).faults(in: try checkout.sources(in: lesson.sourceFolder))
   }
 

@@ -47,7 +47,7 @@ package struct CounterMap: Sendable {
   var functions: Set<SourceFunction> { Set(owners.compactMap(\.function)) }
 
   /// Returns the function that contains a frame of a backtrace, whose path is relative to `folder`.
-  func function(at call: CallStack.Call, in folder: URL) -> SourceFunction? {
+  func function(at call: CallStack.StackFrame, in folder: URL) -> SourceFunction? {
     owners.compactMap(\.function).first {
       ($0.line...$0.lastLine).contains(call.line) && $0.path(in: folder) == call.path
     }
@@ -86,8 +86,9 @@ extension CounterMap {
   init?(profile: URL, program: URL, toolchain: Toolchain) throws {
     let merged = profile.deletingPathExtension().appendingPathExtension("profdata")
     guard FileManager.default.fileExists(atPath: profile.path),
-      try Child.output(of: toolchain.program("llvm-profdata"), ["merge", profile.path, "-o", merged.path]) != nil,
-      let json = try Child.output(
+      try ChildProcess.output(of: toolchain.program("llvm-profdata"), ["merge", profile.path, "-o", merged.path])
+        != nil,
+      let json = try ChildProcess.output(
         of: toolchain.program("llvm-cov"), ["export", "-skip-expansions", "-instr-profile", merged.path, program.path]),
       let export = try? JSONDecoder().decode(Export.self, from: Data(json.utf8))
     else { return nil }

@@ -28,13 +28,13 @@ extension SuiteRunner {
     let addresses = Set(stacks.flatMap(\.addresses)).sorted()
     let options = ["--obj=\((program ?? build.folder.testCode(of: build.testTarget)).path)", "--output-style=JSON"]
     guard !addresses.isEmpty, let symbolizer = try? build.toolchain.program("llvm-symbolizer"),
-      let json = try Child.output(of: symbolizer, options + ["--functions=none"] + addresses.map { "\($0)" }),
+      let json = try ChildProcess.output(of: symbolizer, options + ["--functions=none"] + addresses.map { "\($0)" }),
       let symbols = try? JSONDecoder().decode([Symbol].self, from: Data(json.utf8))
     else { return [:] }
     let (frames, root) = (Dictionary(uniqueKeysWithValues: zip(addresses, symbols)), build.package.path + "/")
     return stacks.reduce(into: [:]) { statements, stack in
       let calls = stack.addresses.flatMap { frames[$0]?.frames ?? [] }.filter { $0.file.hasPrefix(root) && $0.line > 0 }
-        .map { CallStack.Call(function: "", path: String($0.file.dropFirst(root.count)), line: $0.line) }
+        .map { CallStack.StackFrame(function: "", path: String($0.file.dropFirst(root.count)), line: $0.line) }
       statements[stack.test] = CallStack(calls).inTest?.place
     }
   }

@@ -31,7 +31,7 @@ extension SuiteRunner {
   }
 
   /// Runs the student's chosen tests.
-  package func runOwnTests(_ choice: Choice) throws -> [TestResult] {
+  package func runOwnTests(_ choice: RunRequest) throws -> [TestResult] {
     defer { terminal.endProgress() }
     return try ownTests(chosenBy: choice.only).flatMap { test in
       var single = choice

@@ -31,6 +31,6 @@ package struct FolderTree {
     guard let program = Toolchain.onPath(name) else {
       throw CommandError.environment("cannot find `\(name)` on the PATH")
     }
-    return try Child.result(of: program, arguments).output
+    return try ChildProcess.result(of: program, arguments).output
   }
 }

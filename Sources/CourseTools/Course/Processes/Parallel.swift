@@ -11,7 +11,7 @@ package enum Parallel {
   ) throws {
     let interrupts = Interrupts.hold()
     defer { interrupts.release() }
-    let problem = FirstProblem()
+    let problem = FirstError()
     let group = DispatchGroup()
     for element in elements {
       group.enter()
@@ -34,7 +34,7 @@ package enum Parallel {
     try problem.throwIfAny()
   }
 
-  private final class FirstProblem: Sendable {
+  private final class FirstError: Sendable {
     private let first = Mutex<(any Error)?>(nil)
 
     func note(_ error: any Error) { first.withLock { $0 = $0 ?? error } }

@@ -36,29 +36,29 @@ package struct ProcessTree {
 
   /// Sends SIGTERM to the root, so that it can stop its own children. Terminates the whole tree if it does not exit in
   /// time.
-  package static func ask(_ root: pid_t, within seconds: Int) -> Child.Ending {
+  package static func ask(_ root: pid_t, within seconds: Int) -> ChildProcess.ExitStatus {
     kill(root, SIGTERM)
     for _ in 0..<seconds * 100 {
-      if let ending = Child.ending(of: root) { return ending }
+      if let ending = ChildProcess.ending(of: root) { return ending }
       usleep(10_000)
     }
     return end(root)
   }
 
   /// Terminates a process and its descendants with SIGTERM, followed by SIGKILL after half a second.
-  package static func end(_ root: pid_t) -> Child.Ending {
+  package static func end(_ root: pid_t) -> ChildProcess.ExitStatus {
     let members = ProcessTree(root: root).suspend()
     for signal in [SIGTERM, SIGCONT] { members.forEach { kill($0, signal) } }
-    var ending: Child.Ending?
+    var ending: ChildProcess.ExitStatus?
     for _ in 0..<50 where ending == nil {
       usleep(10_000)
-      ending = Child.ending(of: root)
+      ending = ChildProcess.ending(of: root)
     }
     // A process may outlive the root that started it.
     members.dropFirst(ending == nil ? 0 : 1).forEach { kill($0, SIGKILL) }
     while ending == nil {
       usleep(10_000)
-      ending = Child.ending(of: root)
+      ending = ChildProcess.ending(of: root)
     }
     return ending ?? .signalled(SIGKILL)
   }

@@ -3,7 +3,7 @@ import Foundation
 
 /// The backtrace that the Swift runtime printed for a crash, innermost frame first.
 package struct CallStack: Equatable {
-  package struct Call: Equatable {
+  package struct StackFrame: Equatable {
     /// The function with its labels, as in `Log.receive(_:into:)`.
     package let function: String
     /// The file, by its path in the package.
@@ -23,9 +23,9 @@ package struct CallStack: Equatable {
   }
 
   /// The calls that are in files of the package.
-  package let calls: [Call]
+  package let calls: [StackFrame]
 
-  package init(_ calls: [Call] = []) { self.calls = calls }
+  package init(_ calls: [StackFrame] = []) { self.calls = calls }
 
   /// Parses the backtrace in a process's output. It is empty if the process did not crash.
   ///
@@ -36,17 +36,17 @@ package struct CallStack: Equatable {
       guard let match = line.firstMatch(of: /^ *\d+ .*?0x[0-9a-f]+ (.+?)(?: \+ \d+)? in \S+ at (.+?):(\d+)(?::\d+)?$/),
         match.2.hasPrefix(root), let number = Int(match.3)
       else { return nil }
-      return Call(function: String(match.1), path: String(match.2.dropFirst(root.count)), line: number)
+      return StackFrame(function: String(match.1), path: String(match.2.dropFirst(root.count)), line: number)
     }
   }
 
   /// The innermost frame in the student's files, or else in the course's sources.
-  package var inLesson: Call? {
+  package var inLesson: StackFrame? {
     calls.first { $0.path.hasPrefix("Labs/") } ?? calls.first { $0.path.hasPrefix("Sources/") }
   }
 
   /// The statement in the test that led to the crash, skipping the test's own helper functions.
-  package var inTest: Call? { calls.drop { !$0.isInTest }.prefix { $0.isInTest }.last }
+  package var inTest: StackFrame? { calls.drop { !$0.isInTest }.prefix { $0.isInTest }.last }
 
   /// The value of `SWIFT_BACKTRACE` that produces this format.
   static let settings =

@@ -10,7 +10,7 @@ extension SuiteRunner {
   ///
   /// - Parameter known: the result of a test that has already run on this build.
   package func runInParallel(
-    _ choice: Choice, of total: Int, reusing known: TestResult? = nil,
+    _ choice: RunRequest, of total: Int, reusing known: TestResult? = nil,
     jobs: Int = ProcessInfo.processInfo.activeProcessorCount
   ) throws -> Outcome {
     guard total > 1, known?.exceededLimit != true, (try? build.launcher(of: program)) != nil else {
@@ -33,7 +33,7 @@ extension SuiteRunner {
     return outcome
   }
 
-  private func run(_ shares: [Choice], from queue: TestQueue, of total: Int) throws -> [Outcome] {
+  private func run(_ shares: [RunRequest], from queue: TestQueue, of total: Int) throws -> [Outcome] {
     defer { terminal.endProgress() }
     var worker = SuiteRunner(build: build, terminal: .silent, program: program)
     worker.ownTests = ownTests
@@ -67,7 +67,7 @@ extension SuiteRunner {
   }
 }
 
-extension SuiteRunner.Choice {
+extension SuiteRunner.RunRequest {
   /// Returns the choice of each of `count` workers.
   fileprivate func divided(by count: Int, through queue: TestQueue) -> [Self] {
     (1...count).map { number in

@@ -8,7 +8,7 @@ extension SuiteRunner {
       return nil
     }
     defer { terminal.endProgress() }
-    var choice = Choice(only: result.test, run: original.run)
+    var choice = RunRequest(only: result.test, run: original.run)
     (choice.options.shrinks, choice.outputFile) = (true, "shrinking.txt")
     let failures = try runProcess(choice).results.first?.failures ?? []
     guard var short = failures.first(where: { $0.property == original.property && $0.diagnosis?.shrinking != nil }),

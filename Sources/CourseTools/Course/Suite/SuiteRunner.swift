@@ -5,7 +5,7 @@ import Foundation
 /// process.
 package struct SuiteRunner: Sendable {
   /// The tests and seeds to run.
-  package struct Choice: Sendable {
+  package struct RunRequest: Sendable {
     /// A test or a suite; nil for all.
     package var only: String?
     /// The runner adds the options that follow from the build, the terminal and the sandbox.
@@ -47,16 +47,16 @@ package struct SuiteRunner: Sendable {
     /// The last output of a process that failed without reporting a failing test.
     package var unexplained: String?
     /// The reason why some tests did not run, if any.
-    package var cut: Cut?
+    package var cut: StopReason?
 
-    package enum Cut: Equatable, Sendable {
+    package enum StopReason: Equatable, Sendable {
       /// The time for all tests ran out.
       case time
       /// This many tests hung.
       case hangs(Int)
     }
 
-    package init(results: [TestResult] = [], unexplained: String? = nil, cut: Cut? = nil) {
+    package init(results: [TestResult] = [], unexplained: String? = nil, cut: StopReason? = nil) {
       (self.results, self.unexplained, self.cut) = (results, unexplained, cut)
     }
   }
@@ -83,7 +83,7 @@ package struct SuiteRunner: Sendable {
   /// Runs the chosen tests until each has a verdict.
   ///
   /// - Parameter total: how many tests there are, if that is known.
-  package func run(_ choice: Choice, of total: Int? = nil) throws -> Outcome {
+  package func run(_ choice: RunRequest, of total: Int? = nil) throws -> Outcome {
     defer { terminal.endProgress() }
     var choice = choice
     var outcome = Outcome()
@@ -111,18 +111,19 @@ package struct SuiteRunner: Sendable {
   /// Runs one process, and repeats it if it was killed from outside. Tests are deterministic, so a fault of the code
   /// under test recurs.
   ///
-  /// - Throws: a `MachineFault`, if the tests of a submission remain stalled or are killed again.
-  private func runUndisturbed(_ choice: Choice, skipping done: [String], of total: Int?) throws -> TestProcessResult {
+  /// - Throws: a `MachineFailure`, if the tests of a submission remain stalled or are killed again.
+  private func runUndisturbed(_ choice: RunRequest, skipping done: [String], of total: Int?) throws -> TestProcessResult
+  {
     var round = try runProcess(choice, skipping: done, of: total)
     if round.wasKilled { round = try runProcess(choice, skipping: done, of: total) }
-    if round.stop == .stalled { throw MachineFault.stall }
-    if round.wasKilled, round.isSupervised { throw MachineFault.killed }
+    if round.stop == .stalled { throw MachineFailure.stall }
+    if round.wasKilled, round.isSupervised { throw MachineFailure.killed }
     return round
   }
 
   /// Runs the chosen tests in one process.
   package func runProcess(
-    _ choice: Choice, skipping done: [String] = [], of total: Int? = nil
+    _ choice: RunRequest, skipping done: [String] = [], of total: Int? = nil
   ) throws -> TestProcessResult {
     let sandbox = try makeSandbox?()
     let round = Result { try runProcess(choice, skipping: done, of: total, in: sandbox) }
@@ -131,7 +132,7 @@ package struct SuiteRunner: Sendable {
   }
 
   private func runProcess(
-    _ choice: Choice, skipping done: [String], of total: Int?, in sandbox: (any TestSandbox)?
+    _ choice: RunRequest, skipping done: [String], of total: Int?, in sandbox: (any TestSandbox)?
   ) throws -> TestProcessResult {
     let ledger = try EventStreamFile(at: (sandbox?.folder ?? build.scratch).appending(path: choice.eventFile))
     defer { ledger.close() }
@@ -143,7 +144,8 @@ package struct SuiteRunner: Sendable {
     defer { records?.close() }
     let arguments = tests(choice, skipping: done) + (records.map { TestingRecords.arguments(writingTo: $0.url) } ?? [])
     let child = try child(running: arguments, with: options, output: output, in: sandbox)
-    var watch = watch(choice, options, ledger, TestProcessMonitor.Count(done: done.count, of: total), in: sandbox)
+    var watch = watch(
+      choice, options, ledger, TestProcessMonitor.ProgressCounter(done: done.count, of: total), in: sandbox)
     defer { if sandbox != nil { watch.endStragglers() } }
     let ending = try child.run(
       while: { watch.mayGoOn($0) }, endingWith: { sandbox?.end($0) ?? ProcessTree.end($0) })
@@ -159,7 +161,7 @@ package struct SuiteRunner: Sendable {
   }
 
   /// Opens one of a test's runs in the interactive player: a failing run if `isFailing` is set, and otherwise any run.
-  package func open(_ choice: Choice, isFailing: Bool) throws -> Child.Ending {
+  package func open(_ choice: RunRequest, isFailing: Bool) throws -> ChildProcess.ExitStatus {
     var options = try options(choice, in: nil)
     options.player = isFailing ? .failing : .any
     return try build.launcher()
@@ -167,7 +169,8 @@ package struct SuiteRunner: Sendable {
   }
 
   private func watch(
-    _ choice: Choice, _ options: SuiteOptions, _ ledger: EventStreamFile, _ count: TestProcessMonitor.Count,
+    _ choice: RunRequest, _ options: SuiteOptions, _ ledger: EventStreamFile,
+    _ count: TestProcessMonitor.ProgressCounter,
     in sandbox: (any TestSandbox)?
   ) -> TestProcessMonitor {
     // A student's own test may not use the harness, and then this is its only time limit.
@@ -176,7 +179,7 @@ package struct SuiteRunner: Sendable {
     watch.budget = choice.budget
     watch.isEnough = choice.isEnough
     guard let sandbox else { return watch }
-    (watch.limits, watch.folder, watch.maxStall) = (sandbox.limits, sandbox.folder, MachineFault.maxStall)
+    (watch.limits, watch.folder, watch.maxStall) = (sandbox.limits, sandbox.folder, MachineFailure.maxStall)
     watch.check = { (try? SuiteEvent(line: $0)) != nil }
     return watch
   }
@@ -191,19 +194,19 @@ package struct SuiteRunner: Sendable {
 
   private func child(
     running tests: [String], with options: SuiteOptions, output: URL, in sandbox: (any TestSandbox)?
-  ) throws -> Child {
+  ) throws -> ChildProcess {
     let environment = try environment(with: options)
     if let sandbox { return try sandbox.child(running: tests, with: build.launcher(of: program), environment) }
     if let launcher = try? build.launcher(of: program) {
       return launcher.child(running: tests, environment: environment, output: .file(output))
     }
-    return Child(
+    return ChildProcess(
       program: build.toolchain.swift, arguments: ["test", "--skip-build"] + tests + build.options,
       environment: environment, output: .file(output))
   }
 
   /// The filter options that select the tests. Both `swift test` and the test executable accept them.
-  private func tests(_ choice: Choice, skipping done: [String]) -> [String] {
+  private func tests(_ choice: RunRequest, skipping done: [String]) -> [String] {
     let (module, done) = (build.testTarget, done + ownTests.filter { $0 != choice.only })
     let filter =
       choice.only.map { TestPattern.named($0, in: module) } ?? choice.among.map { TestPattern.exactly($0, in: module) }
@@ -212,7 +215,7 @@ package struct SuiteRunner: Sendable {
       + (done.isEmpty ? [] : ["--skip", TestPattern.exactly(done, in: module)])
   }
 
-  private func options(_ choice: Choice, in sandbox: (any TestSandbox)?) throws -> SuiteOptions {
+  private func options(_ choice: RunRequest, in sandbox: (any TestSandbox)?) throws -> SuiteOptions {
     var options = choice.options
     options.runsExercises = choice.only != nil
     options.isOwnTest = choice.only.map(ownTests.contains)

@@ -4,7 +4,7 @@ import Foundation
 /// Monitors a test process: shows its progress, and decides when it must be terminated.
 struct TestProcessMonitor {
   /// Counts the tests that have started.
-  struct Count {
+  struct ProgressCounter {
     /// The number of tests that earlier processes finished.
     let done: Int
     /// The total number of tests, if it is known.
@@ -53,7 +53,7 @@ struct TestProcessMonitor {
   /// Returns whether a failing test is sufficient, so that the process can be terminated.
   var isEnough: ((TestResult) -> Bool)?
 
-  private(set) var stop: TestProcessResult.Stop?
+  private(set) var stop: TestProcessResult.KillReason?
   private var size = 0
   private var looks = 0
   private var isForged = false
@@ -61,9 +61,9 @@ struct TestProcessMonitor {
   private var members: [pid_t] = []
   private(set) var clock = ActivityClock()
   private var lastChange = Duration.zero
-  private var count: Count
+  private var count: ProgressCounter
 
-  init(ledger: EventStreamFile, patience: Int, count: Count, terminal: Terminal) {
+  init(ledger: EventStreamFile, patience: Int, count: ProgressCounter, terminal: Terminal) {
     self.ledger = ledger
     self.patience = patience
     self.count = count
@@ -87,7 +87,7 @@ struct TestProcessMonitor {
     for process in members.dropFirst() where kill(process, 0) == 0 { kill(process, SIGKILL) }
   }
 
-  private mutating func reasonToStop(_ statuses: [ProcessStatus]) -> TestProcessResult.Stop? {
+  private mutating func reasonToStop(_ statuses: [ProcessStatus]) -> TestProcessResult.KillReason? {
     if isForged { return .forged }
     if hasEnough { return .enough }
     if let maxStall, clock.stalled > maxStall { return .stalled }

@@ -4,7 +4,7 @@ import Foundation
 /// The events, output and termination status of one test process.
 package struct TestProcessResult {
   /// The reason why the monitor terminated the process.
-  enum Stop: Equatable {
+  enum KillReason: Equatable {
     /// It reported no event within the timeout.
     case silent(seconds: Int)
     /// It used too much memory.
@@ -24,10 +24,10 @@ package struct TestProcessResult {
   }
 
   let events: [SuiteEvent]
-  package let ending: Child.Ending
+  package let ending: ChildProcess.ExitStatus
   /// What the process printed.
   package let output: String
-  var stop: Stop?
+  var stop: KillReason?
   /// Whether the code under test wrote to the event stream.
   var isForged = false
   /// Whether the process ran under a supervisor, not under `swift test`.

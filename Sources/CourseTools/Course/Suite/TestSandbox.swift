@@ -12,9 +12,9 @@ package protocol TestSandbox {
   func serverCommand() throws -> [String]?
   /// Creates the process that runs the given tests in the sandbox.
   func child(running tests: [String], with launcher: SuiteBuild.Launcher, _ environment: [String: String]) throws
-    -> Child
+    -> ChildProcess
   /// Terminates the process and its descendants.
-  func end(_ process: pid_t) -> Child.Ending
+  func end(_ process: pid_t) -> ChildProcess.ExitStatus
   /// Removes the folder.
   func remove() throws
 }

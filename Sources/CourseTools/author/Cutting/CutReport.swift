@@ -14,7 +14,7 @@ struct CutReport: Encodable, Equatable {
   /// Whether `--check` was given.
   let isCheck: Bool
   /// The invalid hole markers. Nothing is generated if there are any.
-  var faults: [Cutter.Fault] = []
+  var faults: [Cutter.MarkerDiagnostic] = []
   var differences: [Difference] = []
 
   /// Whether the command succeeded.

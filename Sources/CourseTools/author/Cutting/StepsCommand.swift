@@ -28,7 +28,7 @@ struct StepsCommand {
     let (checkout, terminal) = (context.checkout, context.terminal)
     let (table, rubric) = try (checkout.testNames(of: lesson), checkout.settings(for: [lesson]).rubric)
     terminal.note("Building the package for lesson \(lesson.number) …")
-    let base = try ZooBase(Zoo(lesson: lesson, checkout: checkout), on: terminal)
+    let base = try BaselineBuild(Zoo(lesson: lesson, checkout: checkout), on: terminal)
     let runners = try base.runners(BugsRequest.processors, terminal)
     let paths = checkout.files(in: lesson.sourceFolder, endingIn: ".swift").map { "\(lesson.sourceFolder)/\($0)" }
     let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })

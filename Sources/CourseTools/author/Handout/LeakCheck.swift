@@ -26,9 +26,9 @@ struct LeakCheck {
   /// The lines that students are given anyway.
   private let known: Set<String>
   /// The positions at which each line occurs in the solutions.
-  private let places: [String: [Place]]
+  private let places: [String: [SolutionPosition]]
 
-  private struct Place {
+  private struct SolutionPosition {
     let solution: Int
     let line: Int
   }
@@ -37,9 +37,11 @@ struct LeakCheck {
   init(of sources: [String], given labs: [Handout.File]) {
     solutions = sources.flatMap(Self.solutions)
     known = Set(labs.flatMap { Quotation.all(in: $0.text).map(\.code) })
-    var places: [String: [Place]] = [:]
+    var places: [String: [SolutionPosition]] = [:]
     for (solution, (_, lines)) in solutions.enumerated() {
-      for (line, code) in lines.enumerated() { places[code, default: []].append(Place(solution: solution, line: line)) }
+      for (line, code) in lines.enumerated() {
+        places[code, default: []].append(SolutionPosition(solution: solution, line: line))
+      }
     }
     self.places = places
   }

@@ -57,7 +57,7 @@ struct HuntCommand: Equatable {
   private func runSuite(_ hunt: Hunt, in context: Context) throws -> String {
     context.terminal.note("Building lesson \(lesson.number) with a planted bug …")
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
-    var runner = try ZooBase(zoo, on: context.terminal).runners(1, context.terminal)[0]
+    var runner = try BaselineBuild(zoo, on: context.terminal).runners(1, context.terminal)[0]
     let texts = try zoo.edited(hunt.bug)
     guard case .played(let results) = try runner.runTests(texts, on: .allScripts, until: { _ in true }),
       let focus = results.reportedFailure

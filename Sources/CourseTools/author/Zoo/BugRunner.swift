@@ -10,7 +10,7 @@ struct BugRunner: Sendable {
     case played([TestResult])
   }
 
-  let base: ZooBase
+  let base: BaselineBuild
   /// Nil on platforms where the tests are not a standalone executable.
   let linker: Linker?
   /// The kind of every test in the lesson, keyed by name.
@@ -24,7 +24,7 @@ struct BugRunner: Sendable {
   private var program: URL { compiler.folder.appending(path: "tests") }
 
   /// The tests to run for an edit.
-  enum Extent: Equatable {
+  enum TestScope: Equatable {
     /// Run the tests until one of them fails in a way that settles the verdict.
     case untilEnough
     /// Run all non-randomized tests, and the randomized ones only if the verdict is still unsettled. The reported
@@ -43,7 +43,7 @@ struct BugRunner: Sendable {
   ///   - likely: the tests to run first, because one of them is likely to settle the verdict.
   ///   - isEnough: returns whether a failing test makes the remaining tests unnecessary.
   mutating func runTests(
-    _ texts: [String: String], on extent: Extent = .untilEnough, likely: [String] = [],
+    _ texts: [String: String], on extent: TestScope = .untilEnough, likely: [String] = [],
     until isEnough: @escaping @Sendable (TestResult) -> Bool
   ) throws -> Outcome {
     let isLast = extent == .untilEnough ? isEnough : nil
@@ -53,12 +53,12 @@ struct BugRunner: Sendable {
     case .compiled(let objects): try linker.link(objects, to: program)
     }
     let runner = try suiteRunner()
-    if case .only(let test) = extent { return .played(try runner.run(SuiteRunner.Choice(only: test)).results) }
+    if case .only(let test) = extent { return .played(try runner.run(SuiteRunner.RunRequest(only: test)).results) }
     var results: [TestResult] = []
     // Starting a process is cheap, so run the slow tests only if the fast ones miss the edit.
     let certain = tests.keys.filter { tests[$0] != .random }
     if extent == .allRandom {
-      var choice = SuiteRunner.Choice()
+      var choice = SuiteRunner.RunRequest()
       (choice.among, choice.maxHangs) = (tests.keys.filter { tests[$0] == .random }, 1)
       return .played(try runner.run(choice).results)
     }
@@ -78,8 +78,8 @@ struct BugRunner: Sendable {
     throw CommandError.environment("the test process for lesson \(lesson.number) exited before \(missing) ran")
   }
 
-  private func choice(until isEnough: (@Sendable (TestResult) -> Bool)?) -> SuiteRunner.Choice {
-    var choice = SuiteRunner.Choice(isEnough: isEnough)
+  private func choice(until isEnough: (@Sendable (TestResult) -> Bool)?) -> SuiteRunner.RunRequest {
+    var choice = SuiteRunner.RunRequest(isEnough: isEnough)
     choice.options.onlyFixedSeeds = onlyFixedSeeds
     return choice
   }

@@ -4,13 +4,13 @@ import KnownBugs
 
 /// `lab bugs --shrink`, `--search` and `--hints`: measures shrinking, search and hints on the known bugs.
 struct BugSurvey {
-  enum Subject: String, CaseIterable {
+  enum Metric: String, CaseIterable {
     case shrink = "--shrink"
     case search = "--search"
     case hints = "--hints"
   }
 
-  let subject: Subject
+  let subject: Metric
   let request: BugsRequest
   let context: Context
 
@@ -46,7 +46,7 @@ struct BugSurvey {
     let chosen: [Bug] = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
     let bugs = chosen.filter(isSurveyed)
     terminal.note("Building the package for lesson \(lesson.number) …")
-    let base = try ZooBase(zoo, isInstrumented: true, isSearch: subject == .search, on: terminal)
+    let base = try BaselineBuild(zoo, isInstrumented: true, isSearch: subject == .search, on: terminal)
     let runners = try base.runners(request.jobs, terminal)
     guard runners[0].linker != nil else { throw CommandError.environment("\(subject.rawValue) requires Linux") }
     if subject == .hints { return try repairSolutions(with: chosen, in: zoo, runners) }
@@ -54,7 +54,7 @@ struct BugSurvey {
       if !observation.text.isEmpty { try terminal.say("\(lesson.number) \(bug.id.padded(to: 4))  \(observation.text)") }
     }
     return try queue.run(with: runners) { runner, bug in
-      let extent = subject == .search ? BugRunner.Extent.untilEnough : .allRandom
+      let extent = subject == .search ? BugRunner.TestScope.untilEnough : .allRandom
       switch try runner.runTests(try zoo.edited(bug), on: extent, until: { _ in true }) {
       case .doesNotCompile(let output): throw CommandError.failed("\(bug.id) does not compile:\n\(output.summary)")
       case .played(let results):

@@ -3,7 +3,7 @@ import Course
 import KnownBugs
 
 /// The test that catches a bug most reliably: it reports an expected rule on the largest share of its seeds.
-struct Catch: Equatable, Sendable {
+struct KillingTest: Equatable, Sendable {
   let test: String
   /// The reported rule, with its section in the paper.
   let property: String
@@ -26,16 +26,16 @@ struct Catch: Equatable, Sendable {
     (self.test, self.property, self.failing, self.played) = (test, property, failing, played)
   }
 
-  private static func all(of bug: Bug, in result: TestResult) -> [Catch] {
+  private static func all(of bug: Bug, in result: TestResult) -> [KillingTest] {
     let failures = result.failures.filter { bug.isNamed(by: [$0.property]) }.map { failure in
       let section = failure.section.isEmpty ? "" : " (\(failure.section))"
-      return Catch(
+      return KillingTest(
         test: result.test, property: failure.property + section, failing: failure.failing, played: failure.played)
     }
     guard let death = result.death, bug.isNamed(by: [death.property]) else { return failures }
     // The process terminates on the first failing seed. Seeds start at 1.
     let played = result.lastRun.map { Int(clamping: max(1, $0.seed)) } ?? 1
-    return failures + [Catch(test: result.test, property: death.property, failing: 1, played: played)]
+    return failures + [KillingTest(test: result.test, property: death.property, failing: 1, played: played)]
   }
 
   /// A description such as `Votes/late: Election Safety (§5.2), on 3 of 7 seeds`.
@@ -48,7 +48,7 @@ struct Catch: Equatable, Sendable {
 /// The outcome of running the suite on a bug.
 enum BugVerdict: Equatable, Sendable {
   /// A test reported an expected rule. If all tests ran, `tests` is the number that failed.
-  case caught(Catch, tests: Int?)
+  case caught(KillingTest, tests: Int?)
   /// Tests failed, but none of them reported an expected rule.
   case misnamed(tests: Int, first: String, properties: [String])
   /// Tests failed, but not in the category of the bug.
@@ -83,7 +83,7 @@ enum BugVerdict: Equatable, Sendable {
     } else if let expected = bug.category, !failing.isEmpty, !bug.agrees(with: failing.flatMap(\.categories)) {
       self = .miscategorized(
         expected: expected, found: Failure.Category.allCases.filter(failing.flatMap(\.categories).contains))
-    } else if let best = Catch(of: bug, in: failing) {
+    } else if let best = KillingTest(of: bug, in: failing) {
       self = .caught(best, tests: areAll ? failing.count : nil)
     } else if let first = failing.first {
       var names: [String] = []
@@ -130,7 +130,7 @@ enum BugVerdict: Equatable, Sendable {
 extension Bug {
   /// Whether a failing test settles the verdict, so that the other tests need not be run.
   func isSettled(by result: TestResult) -> Bool {
-    equivalence != nil || Catch(of: self, in: [result])?.isOften == true && agrees(with: result.categories)
+    equivalence != nil || KillingTest(of: self, in: [result])?.isOften == true && agrees(with: result.categories)
   }
 
   /// Whether these failures fit the bug's category. Only a safety bug may be reported as unsafe. A broken convention

@@ -11,7 +11,7 @@ struct BugsCheck {
   private var terminal: Terminal { context.terminal }
 
   /// An error in one bug file.
-  struct Fault: Equatable, Encodable {
+  struct BugFileError: Equatable, Encodable {
     let file: String
     let message: String
   }
@@ -20,14 +20,14 @@ struct BugsCheck {
   struct Document: Encodable {
     let lesson: Int
     let bugs: Int
-    let faults: [Fault]
+    let faults: [BugFileError]
   }
 
   func run() throws -> Bool {
     var documents: [Document] = []
     for (built, lessons) in Self.builds(for: request.lessons) {
       terminal.note("Building lesson \(built.number) and its dependencies …")
-      let base = try ZooBase(Zoo(lesson: built, checkout: context.checkout), on: terminal)
+      let base = try BaselineBuild(Zoo(lesson: built, checkout: context.checkout), on: terminal)
       for lesson in lessons {
         let document = try check(lesson, against: base)
         documents.append(document)
@@ -55,15 +55,15 @@ struct BugsCheck {
     return "Lesson \(document.lesson): \(counted(document.bugs, "bug")), \(faults)"
   }
 
-  private func check(_ lesson: Lesson, against base: ZooBase) throws -> Document {
+  private func check(_ lesson: Lesson, against base: BaselineBuild) throws -> Document {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
     let entries = try request.chosen(from: try zoo.entries(), of: lesson)
     let unreadable = entries.compactMap { entry in
-      if case .failure(let problem) = entry.bug { Fault(of: entry, problem) } else { nil }
+      if case .failure(let problem) = entry.bug { BugFileError(of: entry, problem) } else { nil }
     }
     let duplicates = try Self.duplicates(among: entries, in: zoo)
     try tell(unreadable + duplicates)
-    let queue = WorkQueue<BugGroup, [Fault]>(BugGroup.groups(of: entries, in: zoo)) { [terminal] group, faults in
+    let queue = WorkQueue<BugGroup, [BugFileError]>(BugGroup.groups(of: entries, in: zoo)) { [terminal] group, faults in
       terminal.progress(group.entries.map(\.id).joined(separator: " "))
       try tell(faults)
     }
@@ -74,7 +74,7 @@ struct BugsCheck {
   }
 
   /// The entries that produce the same code as another bug of their lesson, apart from spacing and comments.
-  static func duplicates(among entries: [Zoo.Entry], in zoo: Zoo) throws -> [Fault] {
+  static func duplicates(among entries: [Zoo.Entry], in zoo: Zoo) throws -> [BugFileError] {
     let bugs = try zoo.entries().compactMap { try? $0.bug.get() }
     let groups = try Dictionary(grouping: bugs) {
       try zoo.edited($0).mapValues { Tokenizer.tokens(of: $0).map(\.text) }
@@ -83,22 +83,23 @@ struct BugsCheck {
     return entries.compactMap { entry in
       guard let others = twins.first(where: { $0.contains(entry.id) })?.filter({ $0 != entry.id }) else { return nil }
       let message = "\(entry.id) makes the same edit as \(listed(others)); keep only one of them"
-      return Fault(file: entry.path, message: message)
+      return BugFileError(file: entry.path, message: message)
     }
   }
 
-  private func tell(_ faults: [Fault]) throws {
+  private func tell(_ faults: [BugFileError]) throws {
     guard request.format == .text, !faults.isEmpty else { return }
     terminal.endProgress()
     for fault in faults { try terminal.say("\(fault.file): \(fault.message)") }
   }
 
   /// The bugs of a group that do not compile. If the group does not compile, each half is compiled alone.
-  private static func faults(in group: BugGroup, _ zoo: Zoo, _ compiler: inout ModuleCompiler) throws -> [Fault] {
+  private static func faults(in group: BugGroup, _ zoo: Zoo, _ compiler: inout ModuleCompiler) throws -> [BugFileError]
+  {
     guard let output = try compiler.check(group.texts) else { return [] }
     if group.entries.count == 1 {
       let entry = group.entries[0]
-      return [Fault(file: entry.path, message: "\(entry.id) does not compile\n\(output.summary)")]
+      return [BugFileError(file: entry.path, message: "\(entry.id) does not compile\n\(output.summary)")]
     }
     let half = group.entries.count / 2
     let halves = [group.entries.prefix(half), group.entries.dropFirst(half)]
@@ -106,7 +107,7 @@ struct BugsCheck {
   }
 }
 
-extension BugsCheck.Fault {
+extension BugsCheck.BugFileError {
   /// A bug that could not be loaded.
   fileprivate init(of entry: Zoo.Entry, _ problem: CommandError) {
     // The error may already start with the file's path.

@@ -11,7 +11,7 @@ struct BugsCommand {
   private var terminal: Terminal { context.terminal }
 
   /// The outcome of testing one bug.
-  private struct Judged {
+  private struct Evaluation {
     let bug: Bug
     var verdict: BugVerdict
     /// A failing test, preferably one with a recorded run.
@@ -51,17 +51,17 @@ struct BugsCommand {
     return documents.allSatisfy { $0.bugs.allSatisfy(\.right) }
   }
 
-  private func runBugs(_ lesson: Lesson) throws -> [Judged] {
+  private func runBugs(_ lesson: Lesson) throws -> [Evaluation] {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
     let bugs = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
     terminal.note("Building the package for lesson \(lesson.number) …")
-    let base = try ZooBase(zoo, isInstrumented: request.runsAll, on: terminal)
+    let base = try BaselineBuild(zoo, isInstrumented: request.runsAll, on: terminal)
     let runners = try base.runners(request.jobs, terminal)
     let catchers = KillingTestCache(of: "bugs", in: lesson, of: context.checkout)
     let openForm = try context.checkout.openFormTests(of: lesson)
     // Save the cache even if a later bug throws an error.
     defer { try? catchers.save() }
-    let queue = WorkQueue<Bug, Judged>(bugs) { try show($0, $1.verdict) }
+    let queue = WorkQueue<Bug, Evaluation>(bugs) { try show($0, $1.verdict) }
     let judged = try queue.run(with: runners) { runner, bug in
       let file = bug.edits[0].file
       let likely = catchers.likely(for: bug.id, in: file)
@@ -77,12 +77,12 @@ struct BugsCommand {
   }
 
   /// Runs tests on a bug until one catches it. A safety bug must be caught whatever the seed base is.
-  private static func judge(_ bug: Bug, in zoo: Zoo, runner: inout BugRunner, likely: [String]) throws -> Judged {
+  private static func judge(_ bug: Bug, in zoo: Zoo, runner: inout BugRunner, likely: [String]) throws -> Evaluation {
     func outcome(onlyFixedSeeds: Bool) throws -> BugRunner.Outcome {
       runner.onlyFixedSeeds = onlyFixedSeeds
       return try runner.runTests(try zoo.edited(bug), likely: likely, until: { bug.isSettled(by: $0) })
     }
-    var judged = Judged(bug, try outcome(onlyFixedSeeds: bug.category == .safety), areAll: false)
+    var judged = Evaluation(bug, try outcome(onlyFixedSeeds: bug.category == .safety), areAll: false)
     if bug.category == .safety, !judged.verdict.isRight, case .played(let results) = try outcome(onlyFixedSeeds: false)
     {
       judged.verdict = BugVerdict(ofElusive: bug, from: results)
@@ -94,12 +94,12 @@ struct BugsCommand {
   /// open form's tests have not yet caught an externally visible bug.
   private static func judge(
     _ bug: Bug, in zoo: Zoo, runner: inout BugRunner, openForm: Set<String>
-  ) throws -> Judged {
+  ) throws -> Evaluation {
     let outside = bug.inside == nil ? openForm : nil
     let outcome = try runner.runTests(try zoo.edited(bug), on: .allScripts) { result in
       bug.isSettled(by: result) && outside?.contains(result.test) != false
     }
-    var judged = Judged(bug, outcome, areAll: true)
+    var judged = Evaluation(bug, outcome, areAll: true)
     if case .played(let results) = outcome {
       judged.run = BrokenRun(of: bug, in: results)
       let shown = try ShownFailure(of: [bug], in: zoo, from: results, runner: runner)
@@ -135,7 +135,7 @@ struct BugsCommand {
   }
 
   /// Saves the example runs for the book.
-  private func keepRuns(of judged: [Judged], in lesson: Lesson) throws {
+  private func keepRuns(of judged: [Evaluation], in lesson: Lesson) throws {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
     let runs = try judged.compactMap { one in
       try one.run.flatMap { run in try zoo.place(of: one.bug).map { (one.bug, $0, run) } }
@@ -147,7 +147,7 @@ struct BugsCommand {
   private func conclude(_ reports: [BugReport], of lesson: Lesson) throws {
     guard request.format == .text, !reports.isEmpty else { return }
     try terminal.say(reports.accuracy)
-    try terminal.say(OpenFormCatch(reports, tests: try context.checkout.openFormTests(of: lesson)).text)
+    try terminal.say(OpenFormCatchRate(reports, tests: try context.checkout.openFormTests(of: lesson)).text)
   }
 }
 

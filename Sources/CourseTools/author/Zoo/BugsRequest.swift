@@ -17,8 +17,8 @@ struct BugsRequest: Equatable {
   /// Whether tests continue to run after one has caught the bug.
   var runsAll = false
   /// What to measure instead of running the suites, if anything.
-  var survey: BugSurvey.Subject?
-  /// Whether to update the table in `BugFigures.file`.
+  var survey: BugSurvey.Metric?
+  /// Whether to update the table in `BugStatistics.file`.
   var writes = false
   /// The number of bugs to compile and test in parallel.
   var jobs = BugsRequest.processors
@@ -50,7 +50,7 @@ extension BugsRequest {
     }
     jobs = try arguments.number("--jobs", atLeast: 1, atMost: 64) ?? Self.processors
     format = try arguments.format()
-    let surveys = BugSurvey.Subject.allCases.filter { arguments.has($0.rawValue) }
+    let surveys = BugSurvey.Metric.allCases.filter { arguments.has($0.rawValue) }
     survey = surveys.first
     guard surveys.isEmpty || surveys.count == 1 && !isCheck && !runsAll && !writes && format == .text else {
       throw CommandError.usage("\(surveys[0].rawValue) can only be combined with bug IDs, --sample and --jobs")

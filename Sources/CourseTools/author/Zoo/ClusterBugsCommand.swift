@@ -76,7 +76,7 @@ private struct PackageTests {
     let output = compiler.folder.appending(path: "output.txt")
     // Run the tests at full size, because a sample may miss the case that exposes the bug.
     let environment = ProcessInfo.processInfo.environment.merging(["RAFTLABS_FULL_SIZE": "1"]) { $1 }
-    let child = Child(program: program, arguments: arguments, environment: environment, output: .file(output))
+    let child = ChildProcess(program: program, arguments: arguments, environment: environment, output: .file(output))
     return try child.run() == .exited(0)
   }
 }

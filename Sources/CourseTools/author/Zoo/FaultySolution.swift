@@ -91,7 +91,7 @@ struct FaultySolution: Sendable {
   }
 
   private func results(
-    with bugs: [Bug], on extent: BugRunner.Extent = .allScripts, _ runner: inout BugRunner
+    with bugs: [Bug], on extent: BugRunner.TestScope = .allScripts, _ runner: inout BugRunner
   ) throws -> [TestResult] {
     switch try runner.runTests(texts(with: bugs), on: extent, until: { _ in false }) {
     case .played(let results): return results

@@ -18,7 +18,7 @@ struct Linker: Sendable {
     let options = ["-use-ld=lld", "-v"] + (keepsLines ? [] : ["-Xlinker", "--strip-debug"])
     // Use a separate output path, so that the build's own executable is not overwritten.
     let output = ["-o", folder.appending(path: "linked").path]
-    let driver = Child(
+    let driver = ChildProcess(
       program: URL(filePath: tests.command[0]), arguments: options + tests.command.dropFirst() + output,
       output: .file(log))
     // On a busy machine, the driver occasionally omits the libraries from the linker command, so retry.
@@ -40,7 +40,7 @@ struct Linker: Sendable {
     let log = program.appendingPathExtension("txt")
     // The linker uses the last `-o` option.
     let arguments = beginning.dropFirst() + objects + end + ["-o", program.path]
-    let linker = Child(program: URL(filePath: beginning[0]), arguments: Array(arguments), output: .file(log))
+    let linker = ChildProcess(program: URL(filePath: beginning[0]), arguments: Array(arguments), output: .file(log))
     guard try linker.run() == .exited(0) else { throw Self.failure(log) }
   }
 

@@ -34,7 +34,7 @@ struct ModuleCompiler {
   }
 
   /// Thrown when compilation fails.
-  private struct Refusal: Error {
+  private struct CompileFailure: Error {
     let output: CompilerOutput
   }
 
@@ -47,7 +47,7 @@ struct ModuleCompiler {
     let replacements = try write(texts)
     do {
       return .compiled(try compile(replacing: replacements))
-    } catch let refusal as Refusal {
+    } catch let refusal as CompileFailure {
       return .broken(refusal.output)
     }
   }
@@ -64,7 +64,7 @@ struct ModuleCompiler {
           ] + sources)
       }
       return nil
-    } catch let refusal as Refusal {
+    } catch let refusal as CompileFailure {
       return refusal.output
     }
   }
@@ -138,7 +138,7 @@ extension ModuleCompiler {
       let interface = try compile(source, of: module, replacing: [:], to: originals).interface
       interfaces[source] = interface
       return interface
-    } catch let refusal as Refusal {
+    } catch let refusal as CompileFailure {
       throw CommandError.failed("\(module.name) does not compile even without edits:\n\(refusal.output.summary)")
     }
   }
@@ -149,7 +149,7 @@ extension ModuleCompiler {
     if let known = commands[source] { return known }
     let list = folder.appending(path: "commands.txt")
     let arguments = module.settings + ["-c", "-driver-print-jobs"] + module.sources
-    _ = try Child(program: URL(filePath: module.command[0]), arguments: arguments, output: .result(list)).run()
+    _ = try ChildProcess(program: URL(filePath: module.command[0]), arguments: arguments, output: .result(list)).run()
     for line in ((try? String(contentsOf: list, encoding: .utf8)) ?? "").lines {
       var words = line.shellWords
       guard let file = words.firstIndex(of: "-primary-file"), let output = words.lastIndex(of: "-o") else { continue }
@@ -182,13 +182,13 @@ extension ModuleCompiler {
     let log = folder.appending(path: "compiler.txt")
     // Give the compiler a private temporary folder, which no other process cleans up.
     let environment = ProcessInfo.processInfo.environment.merging(["TMPDIR": temporaries.path]) { $1 }
-    let compiler = Child(
+    let compiler = ChildProcess(
       program: URL(filePath: command[0]), arguments: Array(command.dropFirst()), environment: environment,
       output: .file(log))
     let ending = try compiler.run()
     guard ending != .exited(0) else { return }
     let output = CompilerOutput(contentsOf: log, of: edits.path)
     try output.throwIfMachineFailed(ending, in: folder)
-    throw Refusal(output: output)
+    throw CompileFailure(output: output)
   }
 }

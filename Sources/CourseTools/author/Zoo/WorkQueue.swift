@@ -3,7 +3,7 @@ import Foundation
 import Synchronization
 
 /// Distributes a list of jobs among several workers, and reports the results in list order.
-final class WorkQueue<Thing: Sendable, Result: Sendable>: Sendable {
+final class WorkQueue<WorkItem: Sendable, Result: Sendable>: Sendable {
   private struct State {
     var next = 0
     var results: [Int: Result] = [:]
@@ -12,11 +12,11 @@ final class WorkQueue<Thing: Sendable, Result: Sendable>: Sendable {
     var hasFailed = false
   }
 
-  private let things: [Thing]
-  private let tell: @Sendable (Thing, Result) throws -> Void
+  private let things: [WorkItem]
+  private let tell: @Sendable (WorkItem, Result) throws -> Void
   private let state = Mutex(State())
 
-  init(_ things: [Thing], telling tell: @escaping @Sendable (Thing, Result) throws -> Void) {
+  init(_ things: [WorkItem], telling tell: @escaping @Sendable (WorkItem, Result) throws -> Void) {
     self.things = things
     self.tell = tell
   }
@@ -25,7 +25,7 @@ final class WorkQueue<Thing: Sendable, Result: Sendable>: Sendable {
   ///
   /// - Throws: the first error from a worker, after all workers have stopped, or `Interrupted`.
   func run<Worker: Sendable>(
-    with workers: [Worker], _ body: @escaping @Sendable (inout Worker, Thing) throws -> Result
+    with workers: [Worker], _ body: @escaping @Sendable (inout Worker, WorkItem) throws -> Result
   ) throws -> [Result] {
     try Parallel.forEach(workers) { worker in
       var worker = worker
@@ -39,7 +39,7 @@ final class WorkQueue<Thing: Sendable, Result: Sendable>: Sendable {
     return state.withLock { state in things.indices.compactMap { state.results[$0] } }
   }
 
-  private func takeNext() throws -> (Int, Thing)? {
+  private func takeNext() throws -> (Int, WorkItem)? {
     if Interrupts.arePending { throw Interrupted() }
     return state.withLock { state in
       guard state.next < things.count, !state.hasFailed else { return nil }

@@ -97,7 +97,7 @@ extension Tool {
     let settings = usesTerminal ? Self.terminalSettings : nil
     let variables = environment(for: selection, in: context.checkout).merging([CommandName.labVariable: source.option])
     { $1 }
-    let child = Child(
+    let child = ChildProcess(
       program: program, arguments: (isOneOfSeveral ? [name] : []) + words,
       environment: ProcessInfo.processInfo.environment.merging(variables) { $1 },
       output: usesTerminal ? .terminal : .inherited)

@@ -11,14 +11,14 @@ struct ComparisonText {
 
   var text: String { comparison.passages.map(text(of:)).joined(separator: "\n\n") }
 
-  private func text(of passage: Passage) -> String {
+  private func text(of passage: DiffHunk) -> String {
     let title = terminal.paint("\(name(of: passage)), \(passage.file):\(passage.line)", .bold)
     let rows = Alignment(passage.own, passage.solution).rows
     let lines = terminal.columns >= Self.wide ? sideBySide(rows) : oneAfterTheOther(rows)
     return ([title] + lines).joined(separator: "\n")
   }
 
-  private func name(of passage: Passage) -> String {
+  private func name(of passage: DiffHunk) -> String {
     guard !passage.holes.isEmpty else { return "Outside the holes" }
     return "Hole\(passage.holes.count == 1 ? "" : "s") \(listed(passage.holes))"
   }
@@ -31,7 +31,7 @@ struct ComparisonText {
     }
   }
 
-  private func signed(_ lines: [String], _ sign: String, _ colour: Terminal.Colour) -> [String] {
+  private func signed(_ lines: [String], _ sign: String, _ colour: Terminal.Style) -> [String] {
     lines.map { terminal.paint($0.isEmpty ? sign : "\(sign) \($0)", colour) }
   }
 

@@ -5,7 +5,7 @@ import Course
 /// order, followed by changes outside the holes.
 struct SolutionComparison: Encodable {
   let lesson: Int
-  let passages: [Passage]
+  let passages: [DiffHunk]
 
   /// Compares the hole or file that `word` names, or the whole lesson if `word` is nil.
   init(of lesson: Lesson, in checkout: Checkout, only word: String? = nil) throws {
@@ -23,7 +23,7 @@ struct SolutionComparison: Encodable {
           + " \(holes.last ?? "none"), and its files are \(listed(names))")
     }
     let passages = try solutions.flatMap { name, solution in
-      Passage.passages(
+      DiffHunk.passages(
         in: try text(lesson.labFolder, name), solution: solution, file: "\(lesson.labFolder)/\(name)")
     }
     let wanted = passages.filter { passage in

@@ -4,13 +4,13 @@ import Course
 extension CourseMap {
   var document: Document {
     Document(
-      lessons: places.map { Document.Part($0, state: state(of: $0), progress: progress) },
+      lessons: places.map { Document.LessonSummary($0, state: state(of: $0), progress: progress) },
       totals: totals, missing: losses.map(\.folder), next: next)
   }
 
   /// The JSON representation of the map.
   struct Document: Encodable {
-    struct Part: Encodable {
+    struct LessonSummary: Encodable {
       struct Test: Encodable {
         let test: String
         let passed: Bool
@@ -43,7 +43,7 @@ extension CourseMap {
       let results: [Test]
     }
 
-    let lessons: [Part]
+    let lessons: [LessonSummary]
     let totals: Totals
     /// The expected folders that do not exist.
     let missing: [String]
@@ -51,8 +51,8 @@ extension CourseMap {
   }
 }
 
-extension CourseMap.Document.Part {
-  fileprivate init(_ place: CourseMap.Place, state: LessonStatus.State, progress: Progress) {
+extension CourseMap.Document.LessonSummary {
+  fileprivate init(_ place: CourseMap.LessonEntry, state: LessonStatus.State, progress: Progress) {
     let lesson = place.lesson
     let own = place.standing ?? LessonStatus(lesson: lesson, open: [], holes: nil, tests: [])
     self.init(

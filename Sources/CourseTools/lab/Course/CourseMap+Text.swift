@@ -11,7 +11,7 @@ extension CourseMap {
   }
 
   /// Formats a lesson as two lines: the student's progress, and the lesson's topic.
-  private func row(of place: Place, on terminal: Terminal) -> String {
+  private func row(of place: LessonEntry, on terminal: Terminal) -> String {
     let (lesson, standing) = place
     let title = "\("\(lesson.number)".alignedRight(in: digits))  \(lesson.title)"
     let state = state(of: place)
@@ -67,7 +67,7 @@ extension LessonStatus {
     /// The state as the text output shows it.
     var label: String { self == .begun ? "in progress" : rawValue }
 
-    var colour: Terminal.Colour {
+    var colour: Terminal.Style {
       switch self {
       case .lost, .broken: .red
       case .begun, .changed, .outdated: .yellow

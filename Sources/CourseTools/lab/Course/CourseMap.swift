@@ -3,13 +3,13 @@ import Course
 /// An overview of the lessons, the student's progress, and the next step.
 struct CourseMap {
   /// A lesson and its status, which is nil if the lesson's files are missing.
-  typealias Place = (lesson: Lesson, standing: LessonStatus?)
+  typealias LessonEntry = (lesson: Lesson, standing: LessonStatus?)
 
   let checkout: Checkout
   let progress: Progress
   /// The missing folders, in lesson order.
   let losses: [MissingFiles]
-  let places: [Place]
+  let places: [LessonEntry]
 
   init(of checkout: Checkout) throws {
     self.checkout = checkout
@@ -38,21 +38,21 @@ struct CourseMap {
   }
 
   /// Whether a lesson counts toward the student's progress.
-  func isAssigned(_ place: Place) -> Bool { !isGiven(place) && !isOptional(place) }
+  func isAssigned(_ place: LessonEntry) -> Bool { !isGiven(place) && !isOptional(place) }
 
   /// Whether a lesson is optional and the student has not started it, unless all required lessons are given.
-  private func isOptional(_ place: Place) -> Bool {
+  private func isOptional(_ place: LessonEntry) -> Bool {
     place.lesson.isOptional(among: places.map(\.lesson)) && place.standing?.hasBegun == false
       && places.contains { !$0.lesson.isOptional && !isGiven($0) }
   }
 
   /// Whether the student repository includes a lesson's solution, and the student has not started the lesson anyway.
-  private func isGiven(_ place: Place) -> Bool {
+  private func isGiven(_ place: LessonEntry) -> Bool {
     checkout.gives(place.lesson) && place.standing?.hasBegun != true
   }
 
   /// The state to show for a lesson.
-  func state(of place: Place) -> LessonStatus.State {
+  func state(of place: LessonEntry) -> LessonStatus.State {
     if isGiven(place) { return .given }
     return place.standing?.state ?? .lost
   }

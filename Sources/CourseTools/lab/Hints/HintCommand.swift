@@ -8,7 +8,7 @@ struct HintCommand: Command {
   static let purpose = "show the next hint for hole 1.3"
 
   /// The hole or lesson that the user selected.
-  enum Subject: Equatable {
+  enum HintTarget: Equatable {
     /// The hole to fill next.
     case next
     /// Lists the holes in a lesson.
@@ -17,7 +17,7 @@ struct HintCommand: Command {
   }
 
   /// How many hints are shown.
-  enum Extent: Equatable {
+  enum RevealMode: Equatable {
     /// One more hint than last time.
     case further
     /// The same hints as last time.
@@ -34,8 +34,8 @@ struct HintCommand: Command {
     }
   }
 
-  var subject = Subject.next
-  var extent = Extent.further
+  var subject = HintTarget.next
+  var extent = RevealMode.further
   var format = OutputFormat.text
 
   func run(in context: Context) throws -> Bool {
@@ -85,7 +85,7 @@ struct HintCommand: Command {
     }
     if try !checkout.pagesToCome(of: lesson).isEmpty { try context.require(lesson, from: .labs) }
     record(shown, for: hole, in: context)
-    let answer = HintAnswer(
+    let answer = HintReport(
       hints: hints, shown: shown, lesson: lesson, place: try checkout.openHoles(of: lesson).first { $0.number == hole },
       hasSolution: checkout.exists(lesson.sourceFolder),
       isLost: try !LessonFiles(of: lesson, in: checkout).missing.isEmpty,
@@ -125,7 +125,7 @@ extension HintCommand {
   init(parsing words: ArraySlice<String>) throws {
     let arguments = try Arguments(words, of: Self.name, flags: ["--again", "--all"], values: ["--format"])
     try arguments.refuseOperands(after: 1)
-    subject = try arguments.operands.first.map(Subject.init(naming:)) ?? .next
+    subject = try arguments.operands.first.map(HintTarget.init(naming:)) ?? .next
     format = try arguments.format()
     switch (arguments.has("--again"), arguments.has("--all")) {
     case (true, true):
@@ -160,7 +160,7 @@ extension HintCommand {
     """
 }
 
-extension HintCommand.Subject {
+extension HintCommand.HintTarget {
   /// Parses a hole number or a lesson number.
   init(naming word: String) throws {
     let numbers = word.split(separator: ".", omittingEmptySubsequences: false)

@@ -109,8 +109,8 @@ struct SearchCommand: Command {
     return report
   }
 
-  private func choice(of test: String) -> SuiteRunner.Choice {
-    var choice = SuiteRunner.Choice(only: test)
+  private func choice(of test: String) -> SuiteRunner.RunRequest {
+    var choice = SuiteRunner.RunRequest(only: test)
     (choice.options.maxStates, choice.options.maxFaults, choice.options.shrinks) = (maxStates, maxFaults, true)
     return choice
   }

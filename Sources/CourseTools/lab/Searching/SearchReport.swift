@@ -30,17 +30,17 @@ struct SearchReport {
       "Lesson \(lesson.number), \(lesson.title.lowercased()): \(command.source.words(for: lesson, own: own))"
     let presets = results.filter(\.passed).map { result in
       let title = "\(result.shortName): \(result.title)".wrapped(to: columns, after: "      ").trimmed
-      return Sheet.Element.text(
+      return FittedReport.Element.text(
         "\(terminal.paint("ok", .green))    \(title)\n\(result.status.wrapped(to: columns, after: "      "))")
     }
     let conclusion = finding.map(elements(of:)) ?? [.text(Self.caveat.wrapped(to: columns))]
     let elements = [.text(heading.wrapped(to: columns)), .blank] + presets + [.blank] + conclusion
     // A shrunk schedule is shown in full, but the trace of a crash is not shrunk.
-    return Sheet(elements: elements, terminal: terminal).text(
+    return FittedReport(elements: elements, terminal: terminal).text(
       fitting: postMortem == nil ? .max : 40 + 4 * presets.count)
   }
 
-  private func elements(of finding: TestResult) -> [Sheet.Element] {
+  private func elements(of finding: TestResult) -> [FittedReport.Element] {
     let summary = FailureSummary(result: finding, postMortem: postMortem, terminal: terminal)
     let rest = skipped.isEmpty ? "" : " Not searched: \(skipped.joined(separator: ", "))."
     let status = finding.death == nil ? finding.status : ""

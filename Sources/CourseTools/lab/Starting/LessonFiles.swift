@@ -25,7 +25,7 @@ struct LessonFiles {
   let files: [File]
 
   init(of lesson: Lesson, in checkout: Checkout) throws {
-    let first = try FirstTexts(lesson: lesson, checkout: checkout).texts()
+    let first = try OriginalFiles(lesson: lesson, checkout: checkout).texts()
     let here = checkout.files(in: lesson.labFolder, endingIn: ".swift").map { "\(lesson.labFolder)/\($0)" }
     files = Set(here).union(first.keys).sorted().map { path in
       guard checkout.exists(path) else { return File(path: path, state: .missing, text: first[path]) }
@@ -69,7 +69,7 @@ extension Checkout {
 
 /// Finds the original contents of a lesson's files. They are generated from the reference solution if the checkout has
 /// it, and otherwise read from `.handout.json` or git.
-private struct FirstTexts {
+private struct OriginalFiles {
   let lesson: Lesson
   let checkout: Checkout
 

@@ -57,7 +57,7 @@ struct SubmissionReceipt {
     Document(
       archive: archive, version: manifest.version, files: manifest.files,
       lessons: standings.map {
-        Document.Part(
+        Document.LessonSummary(
           lesson: $0.lesson.number, tests: $0.testCount, passed: $0.passed.count, points: $0.earned, of: $0.points,
           mark: $0.tests.isEmpty && !$0.isBroken ? nil : $0.mark?.value,
           openHoles: $0.open.map(\.number))
@@ -66,7 +66,7 @@ struct SubmissionReceipt {
   }
 
   struct Document: Encodable {
-    struct Part: Encodable {
+    struct LessonSummary: Encodable {
       let lesson: Int
       let tests: Int
       let passed: Int
@@ -79,7 +79,7 @@ struct SubmissionReceipt {
     let archive: String
     let version: String?
     let files: [String]
-    let lessons: [Part]
+    let lessons: [LessonSummary]
     let warnings: [String]
   }
 }

@@ -5,7 +5,7 @@ struct EditorProblems {
   let grade: Grade
   /// The crash diagnostics for the reported test, if it terminated its process.
   var postMortem: PostMortem?
-  var places = TestPlaces()
+  var places = TestLocations()
 
   /// One diagnostic per line; empty if there are none.
   var text: String { (holes + traps + failures).joined(separator: "\n") }

@@ -6,23 +6,23 @@ struct FailureSummary {
   let result: TestResult
   /// The crash diagnostics, if the test terminated its process.
   var postMortem: PostMortem?
-  var places = LikelyPlaces()
+  var places = SuspectFunctions()
   /// The location in the test, if the failed check is elsewhere.
   var caller: String?
   let terminal: Terminal
 
-  var elements: [Sheet.Element] {
+  var elements: [FittedReport.Element] {
     let mark = result.verdict.label(on: terminal)
     let name = "\(result.test): \(result.shownTitle)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
     let body = postMortem?.elements(columns: terminal.reportColumns) ?? result.shownFailure.map(elements(of:)) ?? []
     return [.text("\(mark)  \(terminal.paint(name, .bold))")] + body + [.text(places.text)]
   }
 
-  private func elements(of failure: Failure) -> [Sheet.Element] {
+  private func elements(of failure: Failure) -> [FittedReport.Element] {
     let diagnosis = failure.diagnosis ?? Diagnosis()
     let output = diagnosis.printed.lines.map { String($0).inOneLine.shortened(to: terminal.reportColumns - 2) }
     let lastOutput = ((output.count > 6 ? ["…"] : []) + output.suffix(6)).joined(separator: "\n")
-    let printed = Sheet.Element.text(Self.block("Your code printed:", lastOutput), .printed)
+    let printed = FittedReport.Element.text(Self.block("Your code printed:", lastOutput), .printed)
     guard result.verdict == .failed else { return [.text(wrapped(result.summary)), printed] }
     let category = failure.category.map { "; \($0.rawValue)" } ?? ""
     let events = EventList(of: failure, showsSeed: failure.played > 1, on: terminal)
@@ -51,9 +51,9 @@ struct FailureSummary {
   }
 }
 
-extension Sheet.Element {
+extension FittedReport.Element {
   /// A labeled command or path. It is never wrapped, so that it can be copied.
-  static func step(_ label: String, _ command: String?, _ part: Sheet.Part? = nil) -> Sheet.Element {
+  static func step(_ label: String, _ command: String?, _ part: FittedReport.Part? = nil) -> FittedReport.Element {
     .text(command.map { "\(label):".padded(to: 9) + $0 } ?? "", part)
   }
 }

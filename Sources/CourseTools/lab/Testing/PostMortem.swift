@@ -5,7 +5,7 @@ import Foundation
 /// Diagnostics from rerunning a test that crashed, hung or exited its process.
 struct PostMortem: Equatable {
   /// The outcome of the rerun.
-  enum Repeat: Equatable {
+  enum RerunOutcome: Equatable {
     /// The process terminated again, after this trace. The trace is empty if the test calls the student's code
     /// directly.
     case died(trace: [String])
@@ -16,7 +16,7 @@ struct PostMortem: Equatable {
   let result: TestResult
   let lesson: Int
   let source: CodeSource
-  let again: Repeat
+  let again: RerunOutcome
   /// The backtrace of the crash, if there is one.
   var stack = CallStack()
   /// The statement in the test that called the student's code.
@@ -24,12 +24,12 @@ struct PostMortem: Equatable {
   /// What the student's code printed after the last line of the trace.
   var printed: [String] = []
   /// The function that loops forever, if the coverage counters show it.
-  var loop: CallStack.Call?
+  var loop: CallStack.StackFrame?
   /// The open holes that the run had reached.
   var holes: [String] = []
 
   /// The location of the endless loop or the crash.
-  var culprit: CallStack.Call? { loop ?? stack.inLesson }
+  var culprit: CallStack.StackFrame? { loop ?? stack.inLesson }
 
   /// The maximum number of trace lines and output lines to show.
   private static let lines = 25
@@ -39,11 +39,11 @@ struct PostMortem: Equatable {
   var text: String { ([headline] + caveat + details).joined(separator: "\n\n") }
 
   /// The short form of the text output.
-  func elements(columns: Int) -> [Sheet.Element] {
-    let opening: [Sheet.Element] = ([headline] + caveat).map { .text($0.wrapped(to: columns)) } + [.blank]
+  func elements(columns: Int) -> [FittedReport.Element] {
+    let opening: [FittedReport.Element] = ([headline] + caveat).map { .text($0.wrapped(to: columns)) } + [.blank]
     guard case .died(let trace) = again else { return opening + [.text(details.joined().wrapped(to: columns))] }
     let events = trace.dropFirst().map { $0.shortened(to: columns) }
-    let list = Sheet.Element.events { limit in
+    let list = FittedReport.Element.events { limit in
       let lines = trace.prefix(1) + events.suffix(1 + limit)
       return (["The run stopped during the last of these events:"] + lines).joined(separator: "\n")
     }
@@ -119,7 +119,7 @@ extension SuiteRunner {
     }
     defer { terminal.endProgress() }
     let trace = try emptyTrace()
-    var choice = Choice(only: result.test, run: result.lastRun, trace: trace)
+    var choice = RunRequest(only: result.test, run: result.lastRun, trace: trace)
     (choice.options.maxStates, choice.options.maxFaults) = (options.maxStates, options.maxFaults)
     choice.options.isPostMortem = true
     let round = try runProcess(choice)
@@ -136,7 +136,7 @@ extension SuiteRunner {
     }
     postMortem.printed = Array(Trace.printed(during: trace).dropFirst(lines.count(where: Trace.isOutput)))
     if !result.spinning.isEmpty, let function = try counterMap()?.loopingFunction(spinning: result.spinning) {
-      postMortem.loop = CallStack.Call(
+      postMortem.loop = CallStack.StackFrame(
         function: function.name, path: function.path(in: build.package), line: function.line)
     }
     return postMortem

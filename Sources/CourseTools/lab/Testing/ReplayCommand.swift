@@ -84,7 +84,7 @@ struct ReplayCommand: Command {
   private func simulate(_ run: Run?, with runner: SuiteRunner, shrinks: Bool) throws -> (replay: Replay, page: RunPage?)
   {
     var trace = try runner.emptyTrace()
-    var choice = SuiteRunner.Choice(only: test, run: run, trace: trace)
+    var choice = SuiteRunner.RunRequest(only: test, run: run, trace: trace)
     choice.options.shrinks = shrinks
     let round = try runner.runProcess(choice)
     runner.terminal.endProgress()
@@ -113,7 +113,7 @@ struct ReplayCommand: Command {
     }
     let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
     let runner = try SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal)
-    var choice = SuiteRunner.Choice(only: test, run: run)
+    var choice = SuiteRunner.RunRequest(only: test, run: run)
     choice.options.shrinks = replay.shrinking != nil
     try runner.play(choice, isFailing: replay.breaksRule, verdict: replay.verdict)
     return replay.passed

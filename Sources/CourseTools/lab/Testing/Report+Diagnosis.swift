@@ -18,7 +18,7 @@ extension Report {
     }
     warnings = runner.build.warnings.filter { !starter.causes($0, openHoles: grade.openHoles) }
     let located = command.tellsEditor ? grade.allResults : [grade.focus].compactMap(\.self)
-    testPlaces = TestPlaces(
+    testPlaces = TestLocations(
       files: checkout.files(below: grade.lesson.testFolder),
       statements: try runner.failingStatements(of: located.filter { $0.verdict == .failed }))
   }

@@ -8,12 +8,12 @@ extension Report {
 
   /// Returns a summary of at most `height` rows.
   func summary(fitting height: Int) -> String {
-    let score: [Sheet.Element] = [
+    let score: [FittedReport.Element] = [
       .text(heading.wrapped(to: terminal.reportColumns), .extras), .text(suites, .suites), .text(total),
       .text(otherOwnFailures, .extras), .text(ownTestErrors.map { terminal.cutting($0.screenful, to: 8) } ?? ""),
       .blank,
     ]
-    return Sheet(elements: score + (focus.map(nextStep) ?? success), terminal: terminal).text(fitting: height)
+    return FittedReport(elements: score + (focus.map(nextStep) ?? success), terminal: terminal).text(fitting: height)
   }
 
   /// The number of passed tests in each suite.
@@ -33,13 +33,13 @@ extension Report {
     return lines.joined(separator: "\n")
   }
 
-  private var success: [Sheet.Element] {
-    printouts.flatMap { [Sheet.Element.text($0), .blank] } + [
+  private var success: [FittedReport.Element] {
+    printouts.flatMap { [FittedReport.Element.text($0), .blank] } + [
       .text(finishedHole), .text(next?.reflowed(to: terminal.reportColumns) ?? ""),
     ]
   }
 
-  private func nextStep(_ focus: TestResult) -> [Sheet.Element] {
+  private func nextStep(_ focus: TestResult) -> [FittedReport.Element] {
     var failure = FailureSummary(
       result: focus, postMortem: postMortem, places: places, caller: testPlaces.caller(of: focus), terminal: terminal
     ).elements

@@ -11,8 +11,8 @@ struct Report {
   /// The crash diagnostics for the reported test, if it terminated its process.
   var postMortem: PostMortem?
   /// The functions most likely to contain the bug.
-  var places = LikelyPlaces()
-  var testPlaces = TestPlaces()
+  var places = SuspectFunctions()
+  var testPlaces = TestLocations()
   /// The compiler's warnings about the code that the student has written.
   var warnings: [CompilerWarning] = []
   /// The errors because of which the student's own tests were left out.

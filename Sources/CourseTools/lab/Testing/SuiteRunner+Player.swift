@@ -3,7 +3,7 @@ import Foundation
 
 extension SuiteRunner {
   /// Opens a run in the terminal player. If the code under test ends the player, prints `verdict`.
-  func play(_ choice: Choice, isFailing: Bool, verdict: String) throws {
+  func play(_ choice: RunRequest, isFailing: Bool, verdict: String) throws {
     var modes = termios()
     let isTerminal = tcgetattr(STDOUT_FILENO, &modes) == 0
     guard try open(choice, isFailing: isFailing) != .exited(0) else { return }

@@ -115,8 +115,8 @@ struct TestRun {
     command.only != nil || settings.rubric?.withdraws(result.test, inLab: lesson.number) != true
   }
 
-  private func choice(only: String?) -> SuiteRunner.Choice {
-    var choice = SuiteRunner.Choice(only: only, seeds: command.seeds, seedBase: command.seedBase)
+  private func choice(only: String?) -> SuiteRunner.RunRequest {
+    var choice = SuiteRunner.RunRequest(only: only, seeds: command.seeds, seedBase: command.seedBase)
     choice.maxHangs = Self.maxHangs
     choice.options.points = suite.points
     return choice

@@ -20,7 +20,7 @@ struct WatchCommand: Command {
     let attempt = try TestRun(test, in: context)
     let checkout = context.checkout
     let lessons = checkout.ownLessons(for: test.lesson, test.source)
-    var watch = FolderWatch(
+    var watch = FolderWatcher(
       look: { Platform.withAutoreleasePool { checkout.labState(of: lessons, andTestsOf: test.lesson) } },
       wait: { usleep(Self.interval) == 0 })
     var changes: [String]? = []

@@ -121,7 +121,7 @@ extension CourseSource {
     }
     var environment = ProcessInfo.processInfo.environment
     if log != nil { environment["GIT_TERMINAL_PROMPT"] = "0" }
-    let child = Child(
+    let child = ChildProcess(
       program: program, arguments: arguments, environment: environment, output: log.map { .file($0) } ?? .terminal)
     guard try child.run() != .exited(0) else { return }
     let output = log.flatMap { try? String(contentsOf: $0, encoding: .utf8) }.map {

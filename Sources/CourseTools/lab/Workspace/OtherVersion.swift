@@ -16,7 +16,7 @@ extension Context {
     }
     terminal.note("This checkout is version \(version) of RaftLabs, so the command is forwarded to `swift run lab`.")
     let arguments = ["run", "--package-path", checkout.root.path, "lab"] + words
-    let child = Child(program: try Toolchain.find().swift, arguments: arguments, output: .terminal)
+    let child = ChildProcess(program: try Toolchain.find().swift, arguments: arguments, output: .terminal)
     guard case .exited(let code) = try child.run() else { throw Interrupted() }
     return ExitCode(code)
   }

@@ -11,7 +11,7 @@ struct TarReader {
   func entries() throws(Unreadable) -> [Archive.Entry] {
     var entries: [Archive.Entry] = []
     var (place, listed) = (0, 0)
-    var announced = TarAnnouncement()
+    var announced = TarExtendedHeader()
     while let header = try TarHeader(in: bytes, at: place) {
       listed += 1
       try limits.accept(listed: listed)
@@ -24,7 +24,7 @@ struct TarReader {
       case "g", "K": break
       default:
         let entry = entry(header, announced, data)
-        announced = TarAnnouncement()
+        announced = TarExtendedHeader()
         if Archive.isOutOfSight(entry.path) { break }
         try limits.accept(path: entry.path)
         entries.append(entry)
@@ -36,7 +36,7 @@ struct TarReader {
   }
 
   private func entry(
-    _ header: TarHeader, _ announced: TarAnnouncement, _ data: ArraySlice<UInt8>
+    _ header: TarHeader, _ announced: TarExtendedHeader, _ data: ArraySlice<UInt8>
   ) -> Archive.Entry {
     let path = announced.path ?? header.path
     let limit = limits.fileBytes
@@ -49,7 +49,7 @@ struct TarReader {
 }
 
 /// Metadata for the next entry that does not fit into its header.
-struct TarAnnouncement {
+struct TarExtendedHeader {
   var path: String?
   private(set) var size: Int?
   /// Whether the entry is a GNU sparse file, of which only some ranges are stored.

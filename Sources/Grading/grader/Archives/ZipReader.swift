@@ -87,7 +87,7 @@ extension ZipReader {
       let extraLength = fixed.number(at: 30, bytes: 2)
       path = String(decoding: try bytes.part(at: place + 46, count: nameLength), as: UTF8.self)
       kind = Self.kind(mode: fixed.number(at: 40, bytes: 2), path: path)
-      var wide = WideNumbers(in: try bytes.part(at: place + 46 + nameLength, count: extraLength))
+      var wide = Zip64ExtraField(in: try bytes.part(at: place + 46 + nameLength, count: extraLength))
       size = wide.number(for: fixed.number(at: 24, bytes: 4))
       packedSize = wide.number(for: fixed.number(at: 20, bytes: 4))
       headerPlace = lead + wide.number(for: fixed.number(at: 42, bytes: 4))
@@ -108,7 +108,7 @@ extension ZipReader {
 
 /// The zip64 extra field, which follows the name and contains the values that overflow an entry's fields, in field
 /// order (4.5.3).
-private struct WideNumbers {
+private struct Zip64ExtraField {
   private var rest: ArraySlice<UInt8> = []
 
   init(in extra: ArraySlice<UInt8>) {

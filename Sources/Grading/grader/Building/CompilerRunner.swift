@@ -28,10 +28,10 @@ struct CompilerRunner {
   /// Runs a command that writes `product`. A failure that no source location explains is tried three times, because
   /// the compiler driver occasionally fails on a busy machine.
   ///
-  /// - Throws: a `BuildFailure`, or a `MachineFault`.
+  /// - Throws: a `BuildFailure`, or a `MachineFailure`.
   mutating func run(_ command: [String], writing product: URL) throws {
     let environment = ProcessInfo.processInfo.environment.merging(["TMPDIR": folder.path]) { $1 }
-    let child = Child(
+    let child = ChildProcess(
       program: URL(filePath: command[0]), arguments: command.dropFirst() + ["-o", product.path],
       environment: environment, output: .file(log))
     for attempt in 1... {
@@ -43,12 +43,12 @@ struct CompilerRunner {
       if let problem { throw problem }
       if hasWrittenTooMuch { throw diskLimit }
       if ending == .exited(0) { return }
-      try MachineFault.requireFreeSpace(at: folder)
+      try MachineFailure.requireFreeSpace(at: folder)
       let output = try output()
       if output.files.isEmpty, attempt < 3 { continue }
-      guard case .exited = ending else { throw MachineFault.killed }
+      guard case .exited = ending else { throw MachineFailure.killed }
       // With `#error`, a submission can make the compiler print any text.
-      if output.files.isEmpty, let fault = output.machineFault { throw MachineFault(fault) }
+      if output.files.isEmpty, let fault = output.machineFault { throw MachineFailure(fault) }
       throw BuildFailure.errors(output.summary)
     }
   }
@@ -60,7 +60,7 @@ struct CompilerRunner {
     guard clock.nextSample <= .now else { return nil }
     let statuses = ProcessTree(root: process).statuses
     clock.sample(statuses)
-    if clock.stalled > MachineFault.maxStall { return MachineFault.stall }
+    if clock.stalled > MachineFailure.maxStall { return MachineFailure.stall }
     if clock.elapsed > .seconds(limits.seconds) {
       return BuildFailure.limit("the compiler did not finish within \(limits.seconds) s")
     }

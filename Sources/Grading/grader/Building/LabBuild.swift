@@ -39,7 +39,7 @@ struct LabBuild {
   /// Builds programs from the labs' files. The hidden tests are left out if only they do not compile.
   ///
   /// - Parameter reference: the build of the reference solution; nil if this is that build.
-  /// - Throws: a `BuildFailure`, or a `MachineFault`.
+  /// - Throws: a `BuildFailure`, or a `MachineFailure`.
   mutating func build(_ programs: [Program], from files: [String: String], reference: LabBuild?) throws {
     for (path, text) in files { try Checkout(root: folder).write(text, to: path) }
     let form = modules.exam.lesson.form(of: files)

@@ -4,7 +4,7 @@ import Foundation
 
 /// The modules of a `CourseBuild` from which a lab's programs are made.
 struct LabModules: Sendable {
-  let exam: Exam
+  let exam: GradingTarget
   let plan: CompilePlan
   let package: Checkout
   /// The modules that a submission replaces, in dependency order.
@@ -14,7 +14,7 @@ struct LabModules: Sendable {
   /// The lab's tests; nil if only the judge runs tests.
   let tests: CompilePlan.Module?
 
-  init(of exam: Exam, in plan: CompilePlan, package: Checkout) throws {
+  init(of exam: GradingTarget, in plan: CompilePlan, package: Checkout) throws {
     func module(_ name: String) throws -> CompilePlan.Module {
       guard let module = plan.modules.first(where: { $0.name == name }) else {
         throw CommandError.environment("the build plan has no module \(name)")

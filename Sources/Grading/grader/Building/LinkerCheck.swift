@@ -27,7 +27,7 @@ struct LinkerCheck {
       // Process the files in batches, because the length of a command line is limited.
       for start in stride(from: 0, to: files.count, by: 500) {
         let some = Array(files[start..<min(start + 500, files.count)])
-        let ending = try Child(program: extract, arguments: some, output: .result(output)).run()
+        let ending = try ChildProcess(program: extract, arguments: some, output: .result(output)).run()
         guard ending == .exited(0) else {
           throw CommandError.environment("\(extract.lastPathComponent) failed: \(ending)")
         }

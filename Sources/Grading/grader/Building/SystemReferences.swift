@@ -44,8 +44,8 @@ struct SystemReferences {
   /// Reads the symbols of object files. Definitions count too if they replace a system function.
   init(in objectFiles: [URL]) throws {
     func output(of tool: String, _ arguments: [String]) throws -> [String] {
-      guard let text = try Child.output(of: Toolchain.find().program(tool), arguments) else {
-        throw MachineFault("`\(tool)` could not list the symbols of the compiled code")
+      guard let text = try ChildProcess.output(of: Toolchain.find().program(tool), arguments) else {
+        throw MachineFailure("`\(tool)` could not list the symbols of the compiled code")
       }
       return text.lines.filter { !$0.isEmpty }.map(String.init)
     }

@@ -5,7 +5,7 @@ import Foundation
 extension GradeSettings {
   /// Reads the course's settings, with the changes in the assignment's file. The course's serve all assignments, so
   /// those that do not apply to this one are dropped. In the assignment's own file, they are errors.
-  init(_ options: BookOptions, labs: [Int]) throws {
+  init(_ options: GradebookOptions, labs: [Int]) throws {
     let path = options.settings ?? CourseSettings.file
     guard let data = options.settings == nil ? Data("{}".utf8) : try? Data(contentsOf: URL(filePath: path)) else {
       throw CommandError.usage("cannot read the settings file \(path)")

@@ -22,7 +22,7 @@ struct ReceivedSubmission: Codable, Equatable {
 }
 
 extension ReceivedSubmission {
-  init(_ place: SubmissionList.Place, isInThisShard: Bool) {
+  init(_ place: SubmissionList.Entry, isInThisShard: Bool) {
     var attempt = place.attempt
     // Another shard grades its own copy of the file, which has another modification time.
     if !isInThisShard { attempt.changed = 0 }

@@ -15,14 +15,14 @@ final class Batch: Sendable {
     var begin = ContinuousClock.now
   }
 
-  let places: [SubmissionList.Place]
+  let places: [SubmissionList.Entry]
   private let options: GradeOptions
   private let course: Checkout
   private let reports: GradeReports
   private let terminal: Terminal
   private let state = Mutex(State())
 
-  init(places: [SubmissionList.Place], options: GradeOptions, reports: GradeReports, context: Context) {
+  init(places: [SubmissionList.Entry], options: GradeOptions, reports: GradeReports, context: Context) {
     self.places = places
     self.options = options
     self.reports = reports
@@ -39,7 +39,7 @@ final class Batch: Sendable {
   /// submission, and no new one starts.
   ///
   /// - Throws: the grader's error, or `Interrupted`.
-  func grade(with examiner: Examiner, jobs: Int) throws {
+  func grade(with examiner: SubmissionGrader, jobs: Int) throws {
     state.withLock { $0.begin = .now }
     defer { terminal.endProgress() }
     let earlier = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
@@ -92,7 +92,7 @@ final class Batch: Sendable {
   }
 
   private func grade(
-    _ place: SubmissionList.Place, _ number: Int, _ examiner: Examiner,
+    _ place: SubmissionList.Entry, _ number: Int, _ examiner: SubmissionGrader,
     _ earlier: [String: SubmissionGrade]
   ) throws {
     let submission = try Submission(at: place.url, and: place.others, of: course, limits: options.archives)
@@ -119,7 +119,7 @@ final class Batch: Sendable {
     }
   }
 
-  private func takeNext() -> (Int, SubmissionList.Place)? {
+  private func takeNext() -> (Int, SubmissionList.Entry)? {
     state.withLock { state in
       guard state.next < places.count, !state.hasFailed, !Interrupts.arePending else { return nil }
       defer { state.next += 1 }

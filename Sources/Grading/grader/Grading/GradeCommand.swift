@@ -29,7 +29,7 @@ struct GradeCommand {
     var options = options
     options.book = try options.book.inheriting(from: reports, on: terminal)
     try options.book.useCourseSettings(isNewFolder: stored == nil || reports.readBookOptions() == nil, in: context)
-    let keeper = try BookKeeper(options.book, labs: options.labs.map(\.number), reports: reports)
+    let keeper = try GradebookWriter(options.book, labs: options.labs.map(\.number), reports: reports)
     let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: scratch) }
     let ungraded = try reports.readUngraded(counting: options.book.rule)
@@ -63,7 +63,7 @@ struct GradeCommand {
     try grade(batch, by: plan, in: workspace, keeper, reports)
   }
 
-  private func listSubmissions(_ book: BookOptions, unpackingInto scratch: URL) throws -> [SubmissionList.Place] {
+  private func listSubmissions(_ book: GradebookOptions, unpackingInto scratch: URL) throws -> [SubmissionList.Entry] {
     let list = try SubmissionList(
       options.submissions, output: options.output, ignoring: [book.roster, book.settings].compactMap(\.self),
       counting: book.rule, scratch: scratch)
@@ -78,8 +78,8 @@ struct GradeCommand {
   }
 
   /// Records when the submissions arrived. Those that an interrupted command left ungraded keep that command's time.
-  private func recordingArrival(of places: [SubmissionList.Place], resuming ungraded: [ReceivedSubmission])
-    -> [SubmissionList.Place]
+  private func recordingArrival(of places: [SubmissionList.Entry], resuming ungraded: [ReceivedSubmission])
+    -> [SubmissionList.Entry]
   {
     guard options.shard == nil else { return places }
     let now = Int(Date.now.timeIntervalSince1970)
@@ -90,7 +90,7 @@ struct GradeCommand {
     }
   }
 
-  private func rubric(with book: BookOptions, for plan: GradingPlan?, of places: [SubmissionList.Place]) throws
+  private func rubric(with book: GradebookOptions, for plan: GradingPlan?, of places: [SubmissionList.Entry]) throws
     -> Rubric?
   {
     func origins() -> [SubmissionOrigin?] {
@@ -114,14 +114,14 @@ struct GradeCommand {
   }
 
   private func grade(
-    _ batch: Batch, by plan: GradingPlan, in workspace: Workspace, _ keeper: BookKeeper, _ reports: GradeReports
+    _ batch: Batch, by plan: GradingPlan, in workspace: Workspace, _ keeper: GradebookWriter, _ reports: GradeReports
   ) throws {
     // The judge and a submission's servers alternate, so each job uses one CPU.
     let machine = ProcessInfo.processInfo
     let mebibytes = Int(machine.physicalMemory >> 20)
     let capacity = min(machine.activeProcessorCount, max(1, mebibytes / Limits.enoughMebibytes))
     let jobs = min(batch.places.count, options.jobs ?? capacity)
-    let examiner = try Examiner(
+    let examiner = try SubmissionGrader(
       plan: plan, in: workspace, limits: options.limits.fitting(mebibytes: mebibytes / jobs), context: context)
     let result = Result { try batch.grade(with: examiner, jobs: jobs) }
     if Isolation.current.landlock == 0 { try batch.discardAlteredGrades() }
@@ -149,13 +149,13 @@ struct GradeCommand {
     }
   }
 
-  private func conclude(after count: Int, _ keeper: BookKeeper, _ reports: GradeReports) throws {
+  private func conclude(after count: Int, _ keeper: GradebookWriter, _ reports: GradeReports) throws {
     let earlier = reports.gradeFiles.count - count
     if earlier > 0 { terminal.note("\(options.output) also contains \(counted(earlier, "earlier grade")).") }
     try keeper.publish(book(keeper, reports), options.format, in: context)
   }
 
-  private func book(_ keeper: BookKeeper, _ reports: GradeReports) throws -> Gradebook {
+  private func book(_ keeper: GradebookWriter, _ reports: GradeReports) throws -> Gradebook {
     if keeper.options.missing == .zero { try reports.requireReadableGrades() }
     return try keeper.book(
       reports.readAbridgedGrades(), received: reports.readUngraded(counting: keeper.options.rule),

@@ -26,7 +26,7 @@ struct GradeOptions: Equatable, Sendable {
   var archives = ArchiveLimits()
   /// When Gradescope shows the test results to students.
   var visibility = GradescopeResults.Visibility.visible
-  var book = BookOptions()
+  var book = GradebookOptions()
   /// The folder for the grades.
   let output: String
   var format = OutputFormat.text
@@ -38,7 +38,7 @@ extension GradeOptions {
     [
       "--labs", "--seeds", "--seed-base", "--jobs", "--time-limit", "--memory-limit", "--archive-limit", "--shard",
       "--visibility", "--output", "--format",
-    ] + BookOptions.values
+    ] + GradebookOptions.values
 
   init(parsing words: [String]) throws {
     let arguments = try Arguments(words, of: "grade", flags: Self.flags, values: Self.values)
@@ -68,7 +68,7 @@ extension GradeOptions {
     visibility =
       try arguments.choice("--visibility", of: GradescopeResults.Visibility.allCases.map(\.rawValue))
       .flatMap(GradescopeResults.Visibility.init) ?? .visible
-    book = try BookOptions(arguments)
+    book = try GradebookOptions(arguments)
     format = try arguments.format()
   }
 }

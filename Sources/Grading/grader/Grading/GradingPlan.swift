@@ -43,14 +43,15 @@ struct GradingPlan: Codable, Equatable {
   var lessons: [Lesson] { Lesson.all.filter { labs.contains($0.number) } }
 
   /// Each lab, with each set of earlier lessons that it is graded on.
-  var exams: [Exam] {
+  var exams: [GradingTarget] {
     let own = isCumulative ? lessons.dropFirst(lessons.first?.number == 1 ? 1 : 0) : []
-    return lessons.map { Exam(lesson: $0, stack: .reference) } + own.map { Exam(lesson: $0, stack: .own) }
+    return lessons.map { GradingTarget(lesson: $0, stack: .reference) }
+      + own.map { GradingTarget(lesson: $0, stack: .own) }
   }
 }
 
 /// A lab, and the implementation of the earlier lessons that it is built on.
-struct Exam: Hashable {
+struct GradingTarget: Hashable {
   let lesson: Lesson
   let stack: LabGrade.Stack
 
@@ -139,7 +140,7 @@ extension GradingPlan {
 extension Toolchain {
   /// The compiler's version string.
   fileprivate func version() throws -> String {
-    guard let version = try Child.output(of: swift, ["--version"]) else {
+    guard let version = try ChildProcess.output(of: swift, ["--version"]) else {
       throw CommandError.environment("`swift --version` failed")
     }
     return version.trimmed

@@ -5,7 +5,7 @@ import Foundation
 /// Builds and tests the submissions of one lab. Several jobs can use it at once.
 struct LabTester: Sendable {
   /// The result of a lab: the compiler's errors, the reason why it was not tested, or its test results.
-  enum Finding {
+  enum LabResult {
     case notCompiled(String)
     case notTested(String)
     case tested(SuiteRunner.Outcome, SystemReferences? = nil)
@@ -14,7 +14,7 @@ struct LabTester: Sendable {
   /// Tests that run in the same process.
   private typealias Group = (program: LabBuild.Program, tests: [TestResult])
 
-  let exam: Exam
+  let exam: GradingTarget
   let workspace: Workspace
   let plan: GradingPlan
   /// The limits of one job. They may allow more time than the plan's.
@@ -22,7 +22,7 @@ struct LabTester: Sendable {
   let suite: PointsTable
   let modules: LabModules
 
-  init(of exam: Exam, in workspace: Workspace, plan: GradingPlan, limits: Limits) throws {
+  init(of exam: GradingTarget, in workspace: Workspace, plan: GradingPlan, limits: Limits) throws {
     (self.exam, self.workspace, self.plan, self.limits) = (exam, workspace, plan, limits)
     suite = try workspace.shared.package.testNames(of: exam.lesson)
     modules = try LabModules(of: exam, in: workspace.compilePlan, package: workspace.shared.package)
@@ -31,8 +31,8 @@ struct LabTester: Sendable {
   /// Builds and tests a lab with a submission's files.
   ///
   /// - Parameter seedBase: the first seed of the randomized tests.
-  /// - Throws: a `MachineFault`, if there is no result through no certain fault of the submission.
-  func test(_ files: [String: String], from seedBase: UInt64, reference: ReferenceResults) throws -> Finding {
+  /// - Throws: a `MachineFailure`, if there is no result through no certain fault of the submission.
+  func test(_ files: [String: String], from seedBase: UInt64, reference: ReferenceResults) throws -> LabResult {
     let groups = groups(of: reference)
     let programs = LabBuild.Program.allCases.filter(groups.map(\.program).contains)
     return try workspace.withTemporaryFolder { folder in
@@ -60,7 +60,7 @@ struct LabTester: Sendable {
       do {
         try build.build(programs, from: workspace.course.solutions(of: exam.own), reference: referenceBuild)
       } catch is BuildFailure {
-        throw MachineFault("even the reference solution no longer builds; check Swift, and delete \(Workspace.path)")
+        throw MachineFailure("even the reference solution no longer builds; check Swift, and delete \(Workspace.path)")
       }
     }
   }
@@ -96,7 +96,7 @@ struct LabTester: Sendable {
   func run(
     _ program: LabBuild.Program, of build: LabBuild, among tests: [String]?, from seedBase: UInt64
   ) throws -> SuiteRunner.Outcome {
-    var choice = SuiteRunner.Choice(seeds: plan.seeds, seedBase: seedBase)
+    var choice = SuiteRunner.RunRequest(seeds: plan.seeds, seedBase: seedBase)
     (choice.among, choice.maxHangs, choice.budget) = (tests, 3, .seconds(limits.seconds))
     // Tests in the sandbox cannot read the package.
     (choice.options.points, choice.options.hiddenTests) = (suite.points, suite.hidden)
@@ -112,7 +112,7 @@ struct LabTester: Sendable {
         try Sandbox(in: folder, servers: isJudged ? url : nil, limits: limits)
       }
       let outcome = try runner.run(choice)
-      try MachineFault.requireFreeSpace(at: folder)
+      try MachineFailure.requireFreeSpace(at: folder)
       return outcome
     }
   }

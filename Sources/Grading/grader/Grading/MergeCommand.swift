@@ -12,11 +12,11 @@ struct MergeCommand {
   private let folders: [String]
   private let output: String
   private let format: OutputFormat
-  private let book: BookOptions
+  private let book: GradebookOptions
 
   init(parsing words: some Sequence<String>) throws {
     let arguments = try Arguments(
-      words, of: "grade merge", values: ["--output", "--format"] + BookOptions.values,
+      words, of: "grade merge", values: ["--output", "--format"] + GradebookOptions.values,
       help: "swift run lab help grade")
     guard !arguments.operands.isEmpty, let output = arguments.text("--output") else {
       throw CommandError.usage(
@@ -25,7 +25,7 @@ struct MergeCommand {
     folders = arguments.operands
     self.output = output
     format = try arguments.format()
-    book = try BookOptions(arguments)
+    book = try GradebookOptions(arguments)
   }
 
   func run(in context: Context) throws {
@@ -39,7 +39,7 @@ struct MergeCommand {
     let rubric = try RubricChoice(given: book, inherited: options, in: context).rubric(for: common)
     let isNewFolder = try reports.readPlan() == nil
     let plan = try common.applying(rubric, isNewFolder: isNewFolder)
-    let keeper = try BookKeeper(options, labs: plan.labs, reports: reports, parts: parts)
+    let keeper = try GradebookWriter(options, labs: plan.labs, reports: reports, parts: parts)
     let stored = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
     let sources = merge(parts, into: reports, stored, options)
     let grades = try sources.map { source in
@@ -79,7 +79,8 @@ struct MergeCommand {
   }
 
   private func merge(
-    _ parts: [GradeReports], into reports: GradeReports, _ stored: [String: SubmissionGrade], _ options: BookOptions
+    _ parts: [GradeReports], into reports: GradeReports, _ stored: [String: SubmissionGrade],
+    _ options: GradebookOptions
   ) -> [Source] {
     var merged = stored
     var origins: [String: (folder: GradeReports, name: String)] = [:]

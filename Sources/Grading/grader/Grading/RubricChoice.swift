@@ -9,7 +9,7 @@ struct RubricChoice {
   private let isRequested: Bool
   private let context: Context
 
-  init(given: BookOptions, inherited: BookOptions, in context: Context) {
+  init(given: GradebookOptions, inherited: GradebookOptions, in context: Context) {
     file = inherited.settings.map { URL(filePath: $0) }
     isRequested = given.settings != nil
     self.context = context

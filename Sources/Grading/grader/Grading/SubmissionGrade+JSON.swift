@@ -92,13 +92,13 @@ extension LabGrade.State: Codable {
     case state, detail
   }
 
-  private enum Word: String, Codable {
+  private enum Kind: String, Codable {
     case graded, missing, notCompiled, stopped, withheld
   }
 
   func encode(to encoder: any Encoder) throws {
     var fields = encoder.container(keyedBy: Key.self)
-    let (word, detail): (Word, String?) =
+    let (word, detail): (Kind, String?) =
       switch self {
       case .graded: (.graded, nil)
       case .missing: (.missing, nil)
@@ -112,7 +112,7 @@ extension LabGrade.State: Codable {
 
   init(from decoder: any Decoder) throws {
     let fields = try decoder.container(keyedBy: Key.self)
-    switch try fields.decode(Word.self, forKey: .state) {
+    switch try fields.decode(Kind.self, forKey: .state) {
     case .graded: self = .graded
     case .missing: self = .missing
     case .notCompiled: self = .notCompiled(try fields.decode(String.self, forKey: .detail))

@@ -65,7 +65,7 @@ extension SubmissionList {
   }
 
   /// Whether the names seem to start with a course and a term, like `cs_2026_101_ann` and `cs_2026_102_ben`.
-  private func imitateCanvas(_ group: [Place]) -> Bool {
+  private func imitateCanvas(_ group: [Entry]) -> Bool {
     let student = group[0].attempt.student
     guard group[0].attempt.system == .canvas else { return false }
     let files = group.compactMap { UploadName($0.name)?.file.replacing(/(-\d{1,2})+$/, with: "") }

@@ -4,7 +4,7 @@ import Foundation
 
 /// Finds the submissions in the command's operands, and determines their names and authors.
 struct SubmissionList: Equatable {
-  struct Place: Equatable {
+  struct Entry: Equatable {
     /// The unique name of the folder, or of the archive without its extension.
     var name: String
     /// The archive or folder, or the first of several files that were uploaded together.
@@ -18,7 +18,7 @@ struct SubmissionList: Equatable {
   /// The file in a Gradescope export that is not a submission.
   static let gradescopeMetadata = "submission_metadata.yml"
 
-  private(set) var places: [Place] = []
+  private(set) var places: [Entry] = []
   /// The class downloads that were unpacked.
   private(set) var downloads: [URL] = []
 
@@ -119,18 +119,18 @@ extension SubmissionList {
 
   /// Groups the files that a student uploaded individually into one submission. If none of them is a Swift file, each
   /// archive is a submission, and other files, such as a report, are ignored.
-  private static func places(of found: [URL]) -> [Place] {
+  private static func places(of found: [URL]) -> [Entry] {
     var uploads = Dictionary(grouping: Set(found), by: \.upload)
     return found.compactMap { uploads.removeValue(forKey: $0.upload) }.flatMap { upload in
       let files = upload.sorted { $0.path < $1.path }
       let archives = files.filter(\.isArchive)
       let isLoose = archives.isEmpty || files.contains { $0.pathExtension == "swift" }
-      return isLoose ? [Place(of: files)] : archives.map { Place(of: [$0]) }
+      return isLoose ? [Entry(of: files)] : archives.map { Entry(of: [$0]) }
     }
   }
 }
 
-extension SubmissionList.Place {
+extension SubmissionList.Entry {
   /// Creates the submission for these files. A folder with one archive and no Swift files is graded as that archive,
   /// under the folder's name.
   fileprivate init(of files: [URL]) {
@@ -196,7 +196,7 @@ extension SubmissionList {
 
   /// Drops the superseded submissions. The gradebook chooses among the rest.
   private mutating func keepLatest() throws {
-    var latest: [Place] = []
+    var latest: [Entry] = []
     for var place in places {
       for other in latest where other.attempt.hasAuthor(of: place.attempt) {
         try Self.checkOrder(of: other, and: place)
@@ -213,7 +213,7 @@ extension SubmissionList {
     places = latest
   }
 
-  private static func checkOrder(of one: Place, and other: Place) throws {
+  private static func checkOrder(of one: Entry, and other: Entry) throws {
     guard one.attempt.system == .brightspace, one.attempt.number == 0 || other.attempt.number == 0,
       UploadName(one.name)?.upload != UploadName(other.name)?.upload
     else { return }

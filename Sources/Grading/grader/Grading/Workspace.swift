@@ -31,7 +31,7 @@ struct Workspace: Sendable {
   }
 
   /// The folder with the reference solution's build and results for a lab.
-  func referenceFolder(of exam: Exam) -> URL { folder.url("references/\(exam.name)") }
+  func referenceFolder(of exam: GradingTarget) -> URL { folder.url("references/\(exam.name)") }
 
   /// Runs `body` with a new folder, which is removed afterwards.
   func withTemporaryFolder<Result>(_ body: (URL) throws -> Result) throws -> Result {
@@ -49,9 +49,9 @@ struct Workspace: Sendable {
   func guardingSharedFiles<Result>(_ body: () throws -> Result) throws -> Result {
     guard Isolation.current.landlock == 0 else { return try body() }
     let folders = ["package", "builds", "references"].map(folder.url)
-    let before = Inventory(of: folders)
+    let before = FolderSnapshot(of: folders)
     let result = Swift.Result(catching: body)
-    if Inventory(of: folders) == before { return try result.get() }
+    if FolderSnapshot(of: folders) == before { return try result.get() }
     for folder in folders { try? FolderTree(folder).remove() }
     throw Modified()
   }

@@ -17,7 +17,7 @@ struct FeedbackWriter {
     let upload: FeedbackUpload?
   }
 
-  private struct Written: Codable {
+  private struct CacheEntry: Codable {
     let inputs: String
     /// The CRC-32 of the file for upload.
     let checksum: UInt32
@@ -46,14 +46,14 @@ struct FeedbackWriter {
 
   private func update(
     _ grade: SubmissionGrade, _ rows: [Gradebook.Row], _ upload: FeedbackUpload?, in folder: String
-  ) throws -> Written {
+  ) throws -> CacheEntry {
     let settings = book.settings
     let inputs = try Inputs(
       author: grade.author, students: rows.map(\.student), results: rows.map(\.result), daysLate: rows.map(\.daysLate),
       manual: rows.map(\.manual), weights: settings.weights,
       lateRule: [settings.late?.percentPerDay, settings.late?.atMost], upload: upload
     ).jsonLine()
-    let cache = ReportCache<Written>(
+    let cache = ReportCache<CacheEntry>(
       folder: "\(output.root.path)/\(folder)", name: ".page.cache",
       files: [GradeReports.document, "index.html", "results.json", Self.uploadFile])
     if let written = cache.read(), written.inputs == inputs { return written }
@@ -67,7 +67,7 @@ struct FeedbackWriter {
     try output.write(results.json() + "\n", to: "\(folder)/results.json")
     let bytes = try upload?.contents(page: page.redacted?.html ?? html)
     if let bytes { try Data(bytes).write(to: output.url("\(folder)/\(Self.uploadFile)"), options: .atomic) }
-    let written = Written(inputs: inputs, checksum: CRC32.of(bytes ?? []))
+    let written = CacheEntry(inputs: inputs, checksum: CRC32.of(bytes ?? []))
     reports.cacheGrade(in: "\(folder)/\(GradeReports.document)")
     cache.write(written)
     return written

@@ -63,7 +63,7 @@ struct GradeReports: Sendable {
   }
 
   /// Stores the options, with copies of the roster and the settings: the folder may be merged on another machine.
-  func write(_ options: BookOptions) throws {
+  func write(_ options: GradebookOptions) throws {
     try output.write(options.json() + "\n", to: Self.bookOptions)
     for case (let role, let path?) in [("roster", options.roster), ("settings", options.settings)] {
       let copy = Self.copy(of: path, role)
@@ -74,8 +74,8 @@ struct GradeReports: Sendable {
 
   /// The stored options; nil if there are none. A roster or settings file that no longer exists is replaced by its
   /// copy.
-  func readBookOptions() throws -> BookOptions? {
-    guard var options: BookOptions = try read(Self.bookOptions) else { return nil }
+  func readBookOptions() throws -> GradebookOptions? {
+    guard var options: GradebookOptions = try read(Self.bookOptions) else { return nil }
     func existing(_ path: String, _ role: String) -> String {
       let copy = Self.copy(of: path, role)
       return FileManager.default.fileExists(atPath: path) || !output.exists(copy)

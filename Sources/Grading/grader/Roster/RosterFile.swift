@@ -50,8 +50,8 @@ struct RosterFile {
     return try table(in: others.first { !readings(of: $0, settings).isEmpty } ?? decoded, isAssumed: true, settings)
   }
 
-  private static func readings(of decoded: DecodedText, _ settings: GradeSettings) -> [Reading] {
-    ValueTable.readings(of: decoded.text).compactMap { Reading($0, settings) }
+  private static func readings(of decoded: DecodedText, _ settings: GradeSettings) -> [CandidateParse] {
+    ValueTable.readings(of: decoded.text).compactMap { CandidateParse($0, settings) }
   }
 
   private static func table(
@@ -74,7 +74,7 @@ struct RosterFile {
     if sheets.isEmpty, let wanted = settings.sheet {
       throw Unreadable("it has no sheet \(wanted.quoted), only \(listed(all.map(\.name.quoted)))")
     }
-    let rosters = sheets.compactMap { sheet in Reading(sheet.table, settings).map { (sheet.name.quoted, $0) } }
+    let rosters = sheets.compactMap { sheet in CandidateParse(sheet.table, settings).map { (sheet.name.quoted, $0) } }
     guard let (name, reading) = rosters.first else { throw noHeader(in: sheets.map(\.table), settings) }
     guard rosters.count == 1 else {
       throw Unreadable(
@@ -109,7 +109,7 @@ struct RosterFile {
   }
 
   /// A table, and its row that looks most like a header.
-  private struct Reading {
+  private struct CandidateParse {
     private let whole: ValueTable
     private let header: Int
     /// Higher is better: the number of known headings, whether the rows fit the header, and the number of headings.

@@ -9,25 +9,25 @@ import Foundation
   /// on writing keep a member from raising the limits or leaving.
   struct ControlGroup {
     /// The directory of a cgroup, and that of the cgroup that this process was in before it joined.
-    private struct Place: Hashable {
+    private struct JoinedGroup: Hashable {
       let folder: URL
       let former: URL
     }
 
     /// One entry per controller, because cgroup v1 can mount each controller as a separate hierarchy.
-    private let places: [Place]
+    private let places: [JoinedGroup]
 
     /// A controller: its name, and the file that sets its limit in cgroup v1 (`old`) and v2 (`new`).
-    private struct Kind {
+    private struct Controller {
       let name: String
       let old: String
       let new: String
     }
 
-    private static let memory = Kind(name: "memory", old: "memory.limit_in_bytes", new: "memory.max")
-    private static let tasks = Kind(name: "pids", old: "pids.max", new: "pids.max")
+    private static let memory = Controller(name: "memory", old: "memory.limit_in_bytes", new: "memory.max")
+    private static let tasks = Controller(name: "pids", old: "pids.max", new: "pids.max")
     /// Caps CPU bandwidth, so that a submission with many threads cannot starve those that are graded in parallel.
-    private static let processors = Kind(name: "cpu", old: "cpu.cfs_quota_us", new: "cpu.max")
+    private static let processors = Controller(name: "cpu", old: "cpu.cfs_quota_us", new: "cpu.max")
 
     /// Whether this process can create a cgroup. The check briefly moves the process into one with generous limits.
     static var isAvailable: Bool {
@@ -53,7 +53,7 @@ import Foundation
 
     /// Sets a controller's limit in the first candidate cgroup that accepts it, and moves this process there. Returns
     /// nil if none does.
-    private static func place(with kind: Kind, _ value: Int) -> Place? {
+    private static func place(with kind: Controller, _ value: Int) -> JoinedGroup? {
       candidates(for: kind).first { place, file in
         try? FileManager.default.createDirectory(at: place.folder, withIntermediateDirectories: false)
         if write(value, to: place.folder.appending(path: file)) && write(getpid(), to: place.folder.members) {
@@ -74,23 +74,23 @@ import Foundation
     }
 
     /// The directories in which to try creating a cgroup for a controller, each with the name of its limit file.
-    private static func candidates(for kind: Kind) -> [(place: Place, file: String)] {
+    private static func candidates(for kind: Controller) -> [(place: JoinedGroup, file: String)] {
       let system = URL(filePath: "/sys/fs/cgroup")
       let name = "raftlabs-\(getpid())"
       // A line has the form `4:memory:/user` in cgroup v1, and `0::/user` in v2.
       let lines = ((try? String(contentsOfFile: "/proc/self/cgroup", encoding: .utf8)) ?? "").split(separator: "\n")
-      return lines.flatMap { line -> [(Place, String)] in
+      return lines.flatMap { line -> [(JoinedGroup, String)] in
         let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
         guard parts.count == 3 else { return [] }
         let own = system.appending(path: "\(parts[1])\(parts[2])")
         if parts[1].split(separator: ",").contains(Substring(kind.name)) {
-          return [(Place(folder: own.appending(path: name), former: own), kind.old)]
+          return [(JoinedGroup(folder: own.appending(path: name), former: own), kind.old)]
         }
         guard parts[1].isEmpty else { return [] }
         // In v2, a non-root cgroup that contains processes cannot enable the memory controller for its children, so try
         // a sibling first. A sibling is not subject to the limits of this process's current cgroup.
         return [own.deletingLastPathComponent(), own].map {
-          (Place(folder: $0.appending(path: name), former: own), kind.new)
+          (JoinedGroup(folder: $0.appending(path: name), former: own), kind.new)
         }
       }
     }

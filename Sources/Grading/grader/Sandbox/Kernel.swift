@@ -4,10 +4,10 @@ import Foundation
   /// Wrappers for `syscall` and `prctl`, and the process attributes that the sandbox sets with them. Swift does not
   /// import variadic C functions, so both are resolved with `dlsym`.
   enum Kernel {
-    private typealias Call = @convention(c) (Int, Int, Int, Int, Int, Int) -> Int
+    private typealias Function = @convention(c) (Int, Int, Int, Int, Int, Int) -> Int
 
-    private static func named(_ name: String) -> Call? {
-      dlsym(nil, name).map { unsafeBitCast($0, to: Call.self) }
+    private static func named(_ name: String) -> Function? {
+      dlsym(nil, name).map { unsafeBitCast($0, to: Function.self) }
     }
 
     /// Makes a system call by number. Returns -1 if it fails.

@@ -42,7 +42,8 @@ struct Sandbox: TestSandbox {
   }
 
   /// Returns the supervisor process that runs the tests. They are confined only if they contain submitted code.
-  func child(running tests: [String], with launcher: SuiteBuild.Launcher, _ variables: [String: String]) throws -> Child
+  func child(running tests: [String], with launcher: SuiteBuild.Launcher, _ variables: [String: String]) throws
+    -> ChildProcess
   {
     let grader = try Self.ownProgram.path
     let command = [launcher.program.path] + launcher.arguments + tests
@@ -52,12 +53,12 @@ struct Sandbox: TestSandbox {
       // read /proc because it reveals the seeds, but this process already knows them.
       let readable = [launcher.program, URL(filePath: "/proc")]
       let policy = policy(writing: [folder], reading: readable)
-      return Child(
+      return ChildProcess(
         program: URL(filePath: grader),
         arguments: Supervisor.words(starting: [grader] + confined(command, by: policy), within: limits),
         environment: environment, output: .file(output))
     }
-    return Child(
+    return ChildProcess(
       program: URL(filePath: grader), arguments: Supervisor.words(starting: command, within: limits),
       environment: environment, output: .file(output))
   }
@@ -73,7 +74,7 @@ struct Sandbox: TestSandbox {
       processorSeconds: limits.seconds * 4)
   }
 
-  func end(_ process: pid_t) -> Child.Ending { ProcessTree.ask(process, within: 3) }
+  func end(_ process: pid_t) -> ChildProcess.ExitStatus { ProcessTree.ask(process, within: 3) }
 
   func remove() throws { try FolderTree(folder).remove() }
 

@@ -36,12 +36,12 @@ struct Supervisor {
 
   /// Runs the program, and returns its exit code, or 128 plus the number of the signal that killed it.
   func run() throws -> ExitCode {
-    // Block termination signals, so that the supervisor can clean up before it exits. `Child.run` polls for them.
+    // Block termination signals, so that the supervisor can clean up before it exits. `ChildProcess.run` polls for them.
     _ = Interrupts.hold()
     Kernel.adoptOrphans()
     let group = ControlGroup(mebibytes: mebibytes, tasks: tasks)
     defer { group?.remove() }
-    let child = Child(
+    let child = ChildProcess(
       program: URL(filePath: command[0]), arguments: Array(command.dropFirst()), output: .inherited)
     let ending = Result {
       try child.run(endingWith: { _ in

@@ -13,7 +13,7 @@ struct SubmissionFilter {
   private typealias Candidate = (path: SubmittedPath, entry: Archive.Entry)
 
   private let course: Checkout
-  private let placement: Placement
+  private let placement: LabLocator
   private let limits: ArchiveLimits
   private var omissions = Omissions()
   /// The paths of the course's lab files, keyed by their lowercase form.
@@ -36,7 +36,7 @@ struct SubmissionFilter {
     let found = Self.ordinaryFiles(among: Self.inSight(in: archive, &omissions), &omissions)
     origin = SubmissionOrigin(among: found)
     let names = Dictionary(uniqueKeysWithValues: Lesson.all.map { ($0, course.fileNames(of: $0)) })
-    placement = Placement(of: found.map(\.path).filter(\.isSwift), knowing: names)
+    placement = LabLocator(of: found.map(\.path).filter(\.isSwift), knowing: names)
     let own = names.flatMap { lesson, names in names.map { "\(lesson.labFolder)/\($0)" } }
     proper = Dictionary(own.map { ($0.lowercased(), $0) }) { first, _ in first }
     self.omissions = omissions

@@ -67,7 +67,7 @@ final class FirstRelease: Sendable {
     let (grades, log) = (work.url("grades"), work.url("log.txt"))
     // The program looks for the course in its working directory.
     let shell = ["-c", #"cd "$0" && exec "$@""#, package.root.path, lab.path]
-    let child = Child(
+    let child = ChildProcess(
       program: URL(filePath: "/bin/sh"),
       arguments: shell + ["grade", work.url("submission").path, "--output", grades.path] + options,
       environment: try Self.environment(within: limits), output: .file(log))
@@ -120,7 +120,8 @@ final class FirstRelease: Sendable {
         "this checkout's Git history lacks that release (\(Self.commit.prefix(7))). Run `git fetch --unshallow` if it"
           + " is a shallow clone, or else use a full `git clone` of the course; then run `lab grade` there again")
     }
-    guard let tar = Toolchain.onPath("tar"), try Child.output(of: tar, ["-xf", archive, "-C", folder.path]) != nil
+    guard let tar = Toolchain.onPath("tar"),
+      try ChildProcess.output(of: tar, ["-xf", archive, "-C", folder.path]) != nil
     else { throw CommandError.environment("`tar` cannot unpack \(archive). Install it, or free some disk space") }
     for patch in Self.patches { try patch.apply(in: package) }
   }

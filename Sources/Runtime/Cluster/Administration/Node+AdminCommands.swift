@@ -11,7 +11,7 @@ extension Node {
     }
     if order.isForLeader, !servers[group].server.status.isLeader { return handOn(order, in: group, from: client) }
     switch order {
-    case .status where ClientNames.server(of: client) != plan.id:
+    case .status where ClientIDAllocator.server(of: client) != plan.id:
       // A peer's survey needs only the fields of the group, which are cheap to compute.
       report(.done(NodeStatus(servers[group], of: plan, process: [], settings: []).text), to: client)
     case .status: report(.done(status(of: group).text), to: client)
@@ -50,7 +50,7 @@ extension Node {
 
   private func handOn(_ order: AdminCommand, in group: GroupID, from client: ClientID) {
     // The command may have waited here during a pause, while its client completed it elsewhere and moved on.
-    guard ClientNames.server(of: client) == plan.id else {
+    guard ClientIDAllocator.server(of: client) == plan.id else {
       return report(.tooEarly("\(plan.id) is no longer the leader"), to: client)
     }
     // Followers keep following a crashed leader until their election timers expire, so check the connection too.
@@ -143,7 +143,7 @@ extension Node {
 
   /// Sends the result of an admin command to the administrator.
   func report(_ outcome: AdminResult, to client: ClientID) {
-    let home = ClientNames.server(of: client)
+    let home = ClientIDAllocator.server(of: client)
     if home == plan.id {
       deliver(outcome, to: client)
     } else {
@@ -158,7 +158,7 @@ extension Node {
 }
 
 /// The clients waiting for an admin command. At most one membership change and one transfer can be in progress.
-struct WaitingOrders {
+struct PendingAdminCommands {
   var snapshot: [ClientID] = []
   var change: ClientID?
   var transfer: ClientID?

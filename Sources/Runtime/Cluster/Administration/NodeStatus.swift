@@ -73,8 +73,8 @@ struct NodeStatus: Sendable {
       .number("client_backlog", "Unsent replies to Redis clients, in bytes", clients.backlog),
       .number("refused_connections", "Connections closed because of invalid or rejected input", refusals),
       .number("evicted_clients", "Redis clients disconnected to enforce the memory limit", clients.evictions),
-      .number("memory", "Peak memory use of the process, in bytes", ProcessUse.peakMemory),
-      .number("descriptors", "Open file descriptors", ProcessUse.descriptors),
+      .number("memory", "Peak memory use of the process, in bytes", ResourceUsage.peakMemory),
+      .number("descriptors", "Open file descriptors", ResourceUsage.descriptors),
     ]
   }
 

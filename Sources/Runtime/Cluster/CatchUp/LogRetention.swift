@@ -6,7 +6,7 @@ import Vocabulary
 /// snapshot. Only compaction waits for it. Clients never do (§5.3), so a slower follower stays behind.
 struct LogRetention {
   /// Why the leader no longer keeps its log for a follower.
-  enum Ending { case caughtUp, disconnected, stalled, logTooLong }
+  enum EndReason { case caughtUp, disconnected, stalled, logTooLong }
 
   private struct Follower {
     var matchIndex: Index
@@ -52,7 +52,7 @@ struct LogRetention {
   /// Accounts for the followers' progress, and returns those that are no longer awaited.
   mutating func update(
     _ status: Status, log: PersistentState, connected: ServerSet, at now: MonotonicInstant
-  ) -> [(ServerID, Ending)] {
+  ) -> [(ServerID, EndReason)] {
     for follower in status.followers where connected.contains(follower.id) {
       update(follower, log: log, commitIndex: status.commitIndex, at: now)
     }

@@ -29,7 +29,7 @@ package protocol EntryExecutor: Hashable, Sendable {
 }
 
 /// Leaves the execution to the service. That suffices if the state machine limits the cost of each entry.
-package struct WholeEntries: EntryExecutor {
+package struct PassthroughExecutor: EntryExecutor {
   package init() {}
   package func step(_ entry: Entry, at index: Index, log: () -> PersistentState) -> Entry? { entry }
   package func restore(_ snapshot: Snapshot) {}

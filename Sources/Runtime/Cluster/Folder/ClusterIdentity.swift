@@ -36,7 +36,7 @@ package struct ClusterIdentity: Hashable, Sendable {
   var reset = Reset()
 
   /// Decides whether `server`, which has this identity, can work with `peer`, which has `other`.
-  func verdict(of server: ServerID, on peer: ServerID, with other: ClusterIdentity, advice: Advice = Advice())
+  func verdict(of server: ServerID, on peer: ServerID, with other: ClusterIdentity, advice: OptionNames = OptionNames())
     -> Verdict
   {
     if isEstablished, other.isEstablished {

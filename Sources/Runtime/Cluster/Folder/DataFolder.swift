@@ -149,7 +149,7 @@ struct DataFolder {
     return (0..<record.groups).map(Self.journal) + (record.groups > 1 ? [SharedJournal.file] : [])
   }
 
-  private var advice: Advice { plan.advice }
+  private var advice: OptionNames { plan.advice }
 
   private var rejection: String {
     isBackup ? "\(plan.folder) is not a valid backup" : "\(plan.id) cannot start from \(plan.folder)"

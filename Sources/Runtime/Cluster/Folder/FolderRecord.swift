@@ -109,13 +109,13 @@ extension FolderRecord {
     (server, cluster, identity) = (1, "", ClusterIdentity(folders: [:]))
     hasOwnFormat = Self.format(of: bytes) == Self.openFormFormat
     for line in bytes[..<end].split(separator: 0x0A).dropFirst() {
-      var words = Words(rest: line.split(separator: 0x20).map { String(decoding: $0, as: UTF8.self) }[...])
+      var words = FieldReader(rest: line.split(separator: 0x20).map { String(decoding: $0, as: UTF8.self) }[...])
       try read(&words)
     }
     guard identity.folders[server] != nil, groups >= 1 else { throw Undecodable("it is incomplete") }
   }
 
-  private mutating func read(_ words: inout Words) throws(Undecodable) {
+  private mutating func read(_ words: inout FieldReader) throws(Undecodable) {
     switch try words.next() as String {
     case "server": server = try words.server()
     case "cluster": cluster = words.text()
@@ -145,7 +145,7 @@ extension FolderRecord {
 }
 
 /// The unread words of a line.
-private struct Words {
+private struct FieldReader {
   var rest: ArraySlice<String>
 
   mutating func next<Value: LosslessStringConvertible>() throws(Undecodable) -> Value {

@@ -127,7 +127,7 @@ package final class Socket {
   }
 
   /// The result of a read.
-  enum Arrival {
+  enum ReadResult {
     /// The number of bytes read, or zero if no data is available.
     case bytes(Int)
     /// The peer has closed its sending side, but may still be reading.
@@ -137,7 +137,7 @@ package final class Socket {
   }
 
   /// Reads available data into `buffer`.
-  func read(into buffer: UnsafeMutableRawBufferPointer) -> Arrival {
+  func read(into buffer: UnsafeMutableRawBufferPointer) -> ReadResult {
     let count = recv(descriptor, buffer.baseAddress, buffer.count, 0)
     if count > 0 { return .bytes(count) }
     return count == 0 ? .end : Self.mayGoOn ? .bytes(0) : .failure

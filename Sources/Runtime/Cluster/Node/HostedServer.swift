@@ -17,7 +17,7 @@ final class HostedServer<Server: ProcessServer> {
   /// The effects waiting for the next group commit.
   var effects: GroupCommit
   /// The administrators waiting for a result.
-  var waiting = WaitingOrders()
+  var waiting = PendingAdminCommands()
   /// Set while the server is kept out of elections, because its folder is a copy.
   var quarantine: Quarantine?
   /// The reset in progress, and the survey of the peers on which it or the quarantine is waiting.

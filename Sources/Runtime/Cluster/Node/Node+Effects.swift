@@ -76,7 +76,7 @@ extension Node {
   }
 
   private func respond(_ response: Response, to client: ClientID) {
-    let home = ClientNames.server(of: client)
+    let home = ClientIDAllocator.server(of: client)
     if home != plan.id {
       network.send(.response(response, to: client), to: home)
     } else if !network.reply(.response(response, to: client), to: client) {

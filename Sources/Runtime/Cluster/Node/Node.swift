@@ -40,10 +40,10 @@ public final class Node<Server: ProcessServer> {
   let registry: PeerRegistry
   let network: NodeNetwork
   let clients: RedisClients
-  var names: ClientNames
+  var names: ClientIDAllocator
   private var sockets = WatchedSockets()
   private var statusServer: StatusServer?
-  var running: RunningSettings
+  var running: RuntimeSettings
   /// The servers that the quarantine was last logged to be waiting for, or nil if no group is in quarantine.
   var quarantineAwaits: ServerSet?
   /// The members whose missing address has been logged.
@@ -54,7 +54,7 @@ public final class Node<Server: ProcessServer> {
   var leaseBlockers: ServerSet = []
   private var nextMonitoring: MonotonicInstant?
   var chance = FastRandom()
-  var snapshotPace: SnapshotPace
+  var snapshotPace: SnapshotThrottle
   /// The serial queue that takes and installs snapshots.
   let snapshotQueue = DispatchQueue(label: "snapshots")
 
@@ -79,8 +79,8 @@ public final class Node<Server: ProcessServer> {
     self.plan = plan
     LogOutput.ignoreClosedPipesOnce
     self.log = EventLog(now: plan.now, write: log)
-    running = try RunningSettings(plan)
-    snapshotPace = SnapshotPace(heartbeatInterval: plan.settings.election.heartbeatInterval)
+    running = try RuntimeSettings(plan)
+    snapshotPace = SnapshotThrottle(heartbeatInterval: plan.settings.election.heartbeatInterval)
     var folder: DataFolder
     do throws(DiskFailure) {
       disk = try FileDisk(folder: plan.folder, calls: plan.calls)
@@ -96,7 +96,7 @@ public final class Node<Server: ProcessServer> {
     }
     log("\(plan.id) of cluster \(plan.cluster.printable) is using \(folder.isNew ? "a new" : "its existing") folder")
     for line in servers.beginning(inNewFolder: folder.isNew) { log("\(plan.id) \(line)") }
-    names = ClientNames(at: plan.id, startedAt: systemNanoseconds())
+    names = ClientIDAllocator(at: plan.id, startedAt: systemNanoseconds())
     network = try NodeNetwork(plan, registry, takesBatches: Server.self is any TakesBatches.Type, log: log)
     clients = try RedisClients(plan, hasKeys: Server.self is any HasKeySpace.Type)
     if let address = plan.status { statusServer = try StatusServer(at: address, groups: servers.indices) }

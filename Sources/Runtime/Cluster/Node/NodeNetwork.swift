@@ -7,7 +7,7 @@ import Vocabulary
 /// piggyback its acknowledgments on data packets.
 final class NodeNetwork {
   /// An inbound connection.
-  private struct Arrival {
+  private struct InboundConnection {
     let connection: Connection
     let begin: MonotonicInstant
     var handshake: Handshake
@@ -51,7 +51,7 @@ final class NodeNetwork {
   private let takesBatches: Bool
   private let listener: Socket
   private var peers: [ServerID: Peer] = [:]
-  private var arrivals: [Arrival] = []
+  private var arrivals: [InboundConnection] = []
   /// The admitted inbound connections, by sender.
   private var servers: [ServerID: Connection] = [:]
   private var clients: [ClientID: Connection] = [:]
@@ -184,10 +184,10 @@ final class NodeNetwork {
   // MARK: Receiving
 
   /// A handler for a frame from a server.
-  typealias Delivery = (PeerFrame, _ from: ServerID) -> Void
+  typealias FrameHandler = (PeerFrame, _ from: ServerID) -> Void
 
   /// Delivers the frames received from admitted servers and clients.
-  func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, deliver: Delivery) {
+  func receive(_ sockets: WatchedSockets, naming names: inout ClientIDAllocator, deliver: FrameHandler) {
     let now = plan.now()
     for (id, peer) in peers { receiveReplies(of: peer, id, sockets, at: now, deliver) }
     var introduced: [ServerAddress] = []
@@ -220,13 +220,13 @@ final class NodeNetwork {
         arrivals.remove(at: oldest)
       }
       let handshake = Handshake(as: .acceptor, acceptor: plan.id, password: plan.password)
-      arrivals.append(Arrival(connection: Connection(socket), begin: now, handshake: handshake))
+      arrivals.append(InboundConnection(connection: Connection(socket), begin: now, handshake: handshake))
     }
   }
 
   /// Delivers the replies received on an outbound connection.
   private func receiveReplies(
-    of peer: Peer, _ id: ServerID, _ sockets: WatchedSockets, at now: MonotonicInstant, _ deliver: Delivery
+    of peer: Peer, _ id: ServerID, _ sockets: WatchedSockets, at now: MonotonicInstant, _ deliver: FrameHandler
   ) {
     let hadAnswered = peer.hasAnswered
     do throws(Undecodable) {
@@ -257,7 +257,7 @@ final class NodeNetwork {
 
   /// Drops inbound connections that are closed or have not sent a greeting in time.
   private func forgetConnections(at now: MonotonicInstant) {
-    func isOver(_ arrival: Arrival) -> Bool {
+    func isOver(_ arrival: InboundConnection) -> Bool {
       !arrival.connection.isOpen || (arrival.sender == nil && now - arrival.begin > Peer.greetingTimeout)
     }
     guard arrivals.contains(where: isOver) else { return }
@@ -297,7 +297,7 @@ final class NodeNetwork {
   }
 
   private func readFrames(
-    at place: Int, _ introduced: inout [ServerAddress], _ names: inout ClientNames, _ deliver: Delivery
+    at place: Int, _ introduced: inout [ServerAddress], _ names: inout ClientIDAllocator, _ deliver: FrameHandler
   ) throws(Undecodable) {
     let connection = arrivals[place].connection
     var request: PeerFrame?

@@ -88,7 +88,7 @@ final class RedisClients {
   }
 
   /// Removes and returns the requests to send to servers.
-  func takeRequests(naming names: inout ClientNames) -> [StoreRequest] {
+  func takeRequests(naming names: inout ClientIDAllocator) -> [StoreRequest] {
     var requests: [StoreRequest] = []
     for group in reads.indices {
       reads[group].takeRequests(into: &requests, naming: &names)
@@ -98,7 +98,7 @@ final class RedisClients {
   }
 
   /// Removes and returns the next few admin commands.
-  func takeOrders(naming names: inout ClientNames) -> [(AdminCommand, in: GroupID, name: ClientID)] {
+  func takeOrders(naming names: inout ClientIDAllocator) -> [(AdminCommand, in: GroupID, name: ClientID)] {
     guard !orders.isEmpty else { return [] }
     defer { orders.removeFirst(min(orders.count, Self.ordersPerRound)) }
     return orders.prefix(Self.ordersPerRound).map { order, group, client in
@@ -165,7 +165,7 @@ final class RedisClients {
   // MARK: Events
 
   /// Accepts new clients, and queues those whose sockets are ready.
-  func receive(_ sockets: WatchedSockets, naming names: inout ClientNames, atMost maxClients: Int) {
+  func receive(_ sockets: WatchedSockets, naming names: inout ClientIDAllocator, atMost maxClients: Int) {
     for client in clients.values {
       let connection = client.session.connection
       if sockets.isReadable(connection.socket) {

@@ -28,7 +28,7 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   /// Whether the work installs a leader's snapshot, instead of taking the server's own.
   let isInstalling: Bool
   /// That snapshot, until the background thread takes it.
-  private let arrived: Mutex<ArrivingSnapshot?>
+  private let arrived: Mutex<SnapshotChunkBuffer?>
   /// The outcome, or nil until the work has finished.
   let outcome = Mutex<Outcome?>(nil)
   /// The digest of the snapshot that was taken. It is set before the outcome.
@@ -47,7 +47,7 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   /// Queues the work with a copy of the server: installing `arrived`, or taking a snapshot if that is nil. All earlier
   /// writes to the disk must have been synced.
   init(
-    installing arrived: ArrivingSnapshot?, of server: Server, in group: GroupID, on disk: FileDisk,
+    installing arrived: SnapshotChunkBuffer?, of server: Server, in group: GroupID, on disk: FileDisk,
     by queue: DispatchQueue
   ) {
     self.queue = queue

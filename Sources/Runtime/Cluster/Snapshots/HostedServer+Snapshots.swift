@@ -28,7 +28,7 @@ extension HostedServer {
     }
     if snapshots.arriving?.includes(chunk) != true {
       discardArrivingSnapshot()
-      snapshots.arriving = ArrivingSnapshot(like: chunk, from: sender)
+      snapshots.arriving = SnapshotChunkBuffer(like: chunk, from: sender)
     }
     snapshots.arriving?.add(chunk)
     guard snapshots.arriving?.isComplete == true else { return snapshots.arriving?.count }

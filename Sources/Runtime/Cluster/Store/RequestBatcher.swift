@@ -67,7 +67,7 @@ final class RequestBatcher {
   private var isListingKeys: Bool { calls.contains { $0.listsKeys && !$0.caller.isFree } }
 
   /// Starts as many calls as possible and appends the requests to send.
-  func takeRequests(into requests: inout [StoreRequest], naming names: inout ClientNames) {
+  func takeRequests(into requests: inout [StoreRequest], naming names: inout ClientIDAllocator) {
     while hasReadyWork, let place = freeCaller(&names) {
       calls[place].work = takeWork()
       calls[place].listsKeys = calls[place].work.contains(where: \.listsKeys)
@@ -76,7 +76,7 @@ final class RequestBatcher {
     for (caller, _, _) in calls { while let request = caller.takeRequest() { requests.append(request) } }
   }
 
-  private func freeCaller(_ names: inout ClientNames) -> Int? {
+  private func freeCaller(_ names: inout ClientIDAllocator) -> Int? {
     calls.removeAll { $0.caller.isSpent }
     if let place = calls.firstIndex(where: { $0.caller.isFree }) { return place }
     guard calls.count < Self.maxCalls else { return nil }

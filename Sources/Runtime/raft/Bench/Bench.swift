@@ -26,7 +26,7 @@ struct Bench {
   }
 
   func run(on terminal: Terminal) throws {
-    let cluster = try MeasuredCluster(of: count, spareDelay: spareDelay)
+    let cluster = try BenchCluster(of: count, spareDelay: spareDelay)
     defer { cluster.stop() }
     let leader = try cluster.leader()
     try terminal.say("\(counted(count, "server")), spare delay \(spareDelay) ms")
@@ -67,7 +67,7 @@ struct Bench {
 
   private func measure(
     _ clients: Int, _ commands: Int, _ exchange: BenchLoad.Exchange, at leader: Address, _ terminal: Terminal
-  ) throws -> BenchLoad.Figures {
+  ) throws -> BenchLoad.Statistics {
     terminal.progress("measuring \(exchange.name) with \(counted(clients, "client"))")
     defer { terminal.endProgress() }
     return try BenchLoad(of: clients, sending: commands, exchange, to: leader).run(for: duration)

@@ -15,7 +15,7 @@ struct BenchLoad {
     static let get = Exchange(name: "GET", command: "GET key", reply: "$3\r\nabc")
   }
 
-  struct Figures {
+  struct Statistics {
     /// The throughput, in commands per second.
     let rate: Double
     /// The median latency of a pipeline.
@@ -43,7 +43,7 @@ struct BenchLoad {
   }
 
   /// Runs the load for `duration`. It can be called again to continue.
-  func run(for duration: Duration) throws -> Figures {
+  func run(for duration: Duration) throws -> Statistics {
     let start = MonotonicInstant.now
     var began = Array(repeating: start, count: connections.count)
     var waits: [Duration] = []
@@ -65,7 +65,7 @@ struct BenchLoad {
       }
     }
     guard !waits.isEmpty else { throw CommandError.failed("no reply within \(Self.patience)") }
-    return Figures(rate: Double(waits.count * commands) / (duration / .seconds(1)), median: waits.median)
+    return Statistics(rate: Double(waits.count * commands) / (duration / .seconds(1)), median: waits.median)
   }
 
   private func hasAllReplies(_ connection: Connection) throws -> Bool {

@@ -7,7 +7,7 @@ struct Endurance {
   static let name = "endurance"
 
   /// A server's resource usage.
-  struct Use: Equatable {
+  struct Usage: Equatable {
     /// The peak memory, in bytes.
     let memory: Int
     /// The number of open file descriptors.
@@ -27,10 +27,10 @@ struct Endurance {
 
   /// Returns whether resource usage was stable during the second half of the run.
   func run(on terminal: Terminal) throws -> Bool {
-    let cluster = try MeasuredCluster(of: count)
+    let cluster = try BenchCluster(of: count)
     defer { cluster.stop() }
     let load = try BenchLoad(of: 64, sending: 16, .set, to: cluster.leader())
-    var uses: [[Use]] = []
+    var uses: [[Usage]] = []
     for minute in 1...minutes {
       let figures = try load.run(for: .seconds(60))
       uses.append(try cluster.servers.map { try Self.use(of: $0) })
@@ -50,7 +50,7 @@ struct Endurance {
   private static let snapshotFiles = 2
 
   /// Describes a resource that grew during the second half of the run, or returns nil if none did.
-  static func growth(in uses: [[Use]]) -> String? {
+  static func growth(in uses: [[Usage]]) -> String? {
     guard let last = uses.last else { return nil }
     for (place, (before, after)) in zip(uses[(uses.count - 1) / 2], last).enumerated() {
       if after.memory > before.memory + before.memory / 10 + log {
@@ -63,7 +63,7 @@ struct Endurance {
     return nil
   }
 
-  private static func use(of server: LocalServer) throws -> Use {
+  private static func use(of server: LocalServer) throws -> Usage {
     let status = try Administrator(at: server.redisAddress).status()
     func number(_ name: String) -> Int? {
       status.split(whereSeparator: \.isNewline).first { $0.hasPrefix("\(name):") }
@@ -72,6 +72,6 @@ struct Endurance {
     guard let memory = number("memory"), let descriptors = number("descriptors") else {
       throw CommandError.failed("S\(server.number) did not report its resource usage")
     }
-    return Use(memory: memory, descriptors: descriptors)
+    return Usage(memory: memory, descriptors: descriptors)
   }
 }

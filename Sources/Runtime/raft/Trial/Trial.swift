@@ -36,7 +36,7 @@ struct Trial {
     let (faults, all) = (TrialCluster.Fault.allCases, TrialOperator.Action.allCases)
     let always = try arguments.choice("--always", of: faults.map(\.rawValue) + all.map(\.rawValue) + ["operator"])
     constant = faults.first { $0.rawValue == always }
-    let lesson = try Serving.lesson(in: arguments)
+    let lesson = try ServeCommand.lesson(in: arguments)
     let wanted = all.filter { always == nil || always == "operator" || always == $0.rawValue }
     (self.lesson, actions) = (lesson, wanted.filter { $0.refusal(inLesson: lesson) == nil })
     let refusal =

@@ -169,7 +169,7 @@ final class TrialCluster {
   }
 
   /// Sets the condition of all traffic from one server to another, regardless of which one opened the connection.
-  private func set(_ passage: TrialLink.Passage, from sender: Int, to receiver: Int) {
+  private func set(_ passage: TrialLink.LinkState, from sender: Int, to receiver: Int) {
     links[sender][receiver]?.requests = passage
     links[receiver][sender]?.replies = passage
   }

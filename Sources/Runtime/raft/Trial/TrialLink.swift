@@ -3,7 +3,7 @@ import Cluster
 /// A TCP proxy for the connections from one server to another. It can block, delay or drop them.
 final class TrialLink {
   /// The condition of one direction of the link.
-  enum Passage: Equatable {
+  enum LinkState: Equatable {
     case open
     /// All data is delayed by the given duration.
     case delayed(Duration)
@@ -13,8 +13,8 @@ final class TrialLink {
 
   let port: UInt16
   /// The conditions of the direction from the connecting server, and of the direction back to it.
-  var requests = Passage.open
-  var replies = Passage.open
+  var requests = LinkState.open
+  var replies = LinkState.open
   /// Whether connections are dropped at random.
   var isFlapping = false
   /// The number of request bytes forwarded.
@@ -31,7 +31,7 @@ final class TrialLink {
 
     /// Reads new data and forwards the data that is due. Returns the number of bytes forwarded.
     @discardableResult
-    mutating func forward(through passage: Passage, _ sockets: WatchedSockets) -> Int {
+    mutating func forward(through passage: LinkState, _ sockets: WatchedSockets) -> Int {
       if sockets.isReadable(source.socket) {
         source.receive(limit: 1 << 20)
         let delay = if case .delayed(let delay) = passage { delay } else { Duration.zero }

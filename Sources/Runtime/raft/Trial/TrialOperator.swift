@@ -17,7 +17,7 @@ final class TrialOperator {
 
   private let cluster: TrialCluster
   private let load: TrialLoad
-  private let ledger: TrialLedger
+  private let ledger: AcknowledgedWrites
   private var random = TrialRandom(seed: 0)
   /// The positions of the members, in the random order of the current action.
   private var places: [Int] = []
@@ -25,7 +25,7 @@ final class TrialOperator {
   private var folderCount = 0
 
   init(of cluster: TrialCluster, under load: TrialLoad) {
-    (self.cluster, self.load, ledger) = (cluster, load, TrialLedger(of: cluster, under: load))
+    (self.cluster, self.load, ledger) = (cluster, load, AcknowledgedWrites(of: cluster, under: load))
     nextID = cluster.members.count + 1
   }
 

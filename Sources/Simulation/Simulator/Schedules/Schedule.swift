@@ -38,12 +38,12 @@ package struct ScheduledCommand: Sendable {
     /// The number of effects, counted from the end of the event, that the crash prevents.
     package let unperformed: Int
     /// What decides which unsynced writes survive. If it is nil, none do.
-    var disk: DiskFate?
+    var disk: DiskCrashParameters?
 
     package init(unperformed: Int) { self.unperformed = unperformed }
   }
 
-  struct DiskFate: Hashable, Sendable {
+  struct DiskCrashParameters: Hashable, Sendable {
     let faults: MemoryDisk.Faults
     let random: Random
   }

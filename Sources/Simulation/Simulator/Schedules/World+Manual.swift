@@ -1,7 +1,7 @@
 import Vocabulary
 
 /// A message between servers, or between a client and a server.
-package enum Parcel: Sendable {
+package enum AnyMessage: Sendable {
   case server(Envelope)
   case client(ClientEnvelope)
 
@@ -25,7 +25,7 @@ package struct ManualControl: Sendable {
   /// The crash that ends the command, if any.
   let crash: ScheduledCommand.Crash?
   /// The messages that were sent. They do not enter the network.
-  package internal(set) var parcels: [Parcel] = []
+  package internal(set) var parcels: [AnyMessage] = []
   /// The snapshots that the state machine has taken, and that the server has yet to receive.
   package internal(set) var snapshots: [Step.Event] = []
 
@@ -54,7 +54,7 @@ extension World {
   package func armedTimers(of id: ServerID) -> [Timer] { machines[id.position].alarms.armed }
 
   /// Puts a message in flight until the given time, or reports it as lost if the time is nil.
-  package mutating func dispatch(_ parcel: Parcel, arriving time: Instant?) {
+  package mutating func dispatch(_ parcel: AnyMessage, arriving time: Instant?) {
     switch (parcel, time) {
     case (_, let time?): queue.plan(parcel.arrival, at: time)
     case (.server(let envelope), nil): lose(envelope, because: .dropped)
@@ -63,7 +63,7 @@ extension World {
   }
 
   /// Removes a message from the network, if it is in flight.
-  package mutating func withhold(_ parcel: Parcel) {
+  package mutating func withhold(_ parcel: AnyMessage) {
     _ = queue.cancel(parcel.arrival)
   }
 

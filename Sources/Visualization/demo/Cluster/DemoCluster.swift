@@ -34,7 +34,7 @@ struct DemoCluster: Sendable {
   // MARK: Time
 
   /// An event of the demo.
-  enum Moment: Sendable {
+  enum Event: Sendable {
     /// A server handled an event.
     case step(Step)
     /// A user made the call with this index.
@@ -42,7 +42,7 @@ struct DemoCluster: Sendable {
   }
 
   /// Processes the next event if it is due by `end`. Otherwise advances the clock to `end` and returns nil.
-  mutating func step(until end: Instant) throws -> Moment? {
+  mutating func step(until end: Instant) throws -> Event? {
     if let step = try cluster.step(until: min(end, max(cluster.now, users.nextCall ?? end))) {
       see(step)
       return .step(step)

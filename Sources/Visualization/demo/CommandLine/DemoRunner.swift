@@ -24,13 +24,13 @@ struct DemoRunner {
   }
 
   /// Runs the demo and returns whether it passed all checks.
-  func play(as manner: Manner) throws -> Bool {
+  func play(as manner: OutputMode) throws -> Bool {
     let isGood = try playToTheEnd(as: manner)
     try recording?.expectComplete()
     return isGood
   }
 
-  private func playToTheEnd(as manner: Manner) throws -> Bool {
+  private func playToTheEnd(as manner: OutputMode) throws -> Bool {
     do {
       let demo = try makeDemo(as: manner)
       switch manner {
@@ -45,7 +45,7 @@ struct DemoRunner {
   }
 
   /// Creates the selected scenario or a lesson's tour. With a keyboard, a tour ends with an interactive scene.
-  private func makeDemo(as manner: Manner) throws -> Demo {
+  private func makeDemo(as manner: OutputMode) throws -> Demo {
     guard let lesson = options.lesson else {
       return try Demo(options.story, servers: options.servers, seed: options.seed, trace: trace)
     }
@@ -97,7 +97,7 @@ struct DemoRunner {
     let end = demo.isOver ? "Finished at" : "Stopped in scene \(demo.place + 1) of \(demo.scenes.count) at"
     let lines = [
       "\(end) \(cluster.now) ms after \(counted(cluster.coverage.events, "event")), all checked against the rules.",
-      Tally(of: cluster).words.joined(separator: ". ") + ".",
+      RunStatistics(of: cluster).words.joined(separator: ". ") + ".",
     ]
     try terminal.say(([""] + lines.map { $0.wrapped() } + [verdict.text]).joined(separator: "\n"))
     return verdict.isGood

@@ -83,7 +83,7 @@ extension Options {
 }
 
 /// The demo's output mode.
-enum Manner: Equatable {
+enum OutputMode: Equatable {
   /// Lines of text.
   case lines
   /// One JSON document per line.

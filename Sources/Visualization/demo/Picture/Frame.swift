@@ -17,7 +17,7 @@ struct Frame {
   /// The servers that have a row.
   let servers: ServerSet
   /// The sides of the network partition, if there is one.
-  let sides: Sides
+  let sides: PartitionSides
 
   /// Creates a frame for a terminal of the given size.
   init(of demo: Demo, at pace: Pace, in size: Size = .least) {
@@ -25,7 +25,7 @@ struct Frame {
     self.pace = pace
     self.size = size
     servers = demo.stage.shown
-    sides = Sides(of: servers, in: demo.stage.cluster.world.network)
+    sides = PartitionSides(of: servers, in: demo.stage.cluster.world.network)
   }
 
   /// The frame's lines, cropped to the terminal.
@@ -97,7 +97,7 @@ struct Frame {
     return lines + Array(repeating: Line(), count: count - lines.count)
   }
 
-  private var totals: Line { Line(" " + Tally(of: cluster).words.joined(separator: "; "), .faint) }
+  private var totals: Line { Line(" " + RunStatistics(of: cluster).words.joined(separator: "; "), .faint) }
 
   private var lastEvent: Line { Line(" event  \(demo.lastEvent)".cut(to: width), .warning) }
 
@@ -114,7 +114,7 @@ struct Frame {
 }
 
 extension Note.Kind {
-  fileprivate var look: Look {
+  fileprivate var look: TextStyle {
     switch self {
     case .scene, .log: .plain
     case .role: .good

@@ -14,7 +14,7 @@ struct CutReportTests {
     #expect(CutReport(isCheck: true).isGood)
     #expect(!CutReport(isCheck: true, differences: [stranger]).isGood)
     #expect(CutReport(isCheck: false, differences: [changed, stranger]).isGood)
-    let fault = Cutter.Fault(file: "A.swift", line: 3, message: "no end")
+    let fault = Cutter.MarkerDiagnostic(file: "A.swift", line: 3, message: "no end")
     #expect(!CutReport(isCheck: false, faults: [fault]).isGood)
     #expect(CutReport(isCheck: false, faults: [fault]).text == "A.swift:3: no end")
   }

@@ -34,7 +34,7 @@ struct HandoutByLabTests {
       let folder = place.root.appending(path: "handout")
       _ = try HandoutCommand(parsing: [folder.path, "--labs", lessons]).make(from: Self.course)
       let handout = Checkout(root: folder)
-      try body(handout, Context(checkout: handout, terminal: Printed().terminal))
+      try body(handout, Context(checkout: handout, terminal: CapturedOutput().terminal))
     }
   }
 

@@ -61,7 +61,7 @@ struct LabSelectionTests {
       #expect(handout.files(below: "").filter { path in omitted.contains { $0.owns(path) } } == [])
       let map = try CourseMap(of: handout)
       #expect(map.places.filter(map.isAssigned).map(\.lesson).asOption == "3,9")
-      let context = Context(checkout: handout, terminal: Printed().terminal)
+      let context = Context(checkout: handout, terminal: CapturedOutput().terminal)
       let problem = #expect(throws: CommandError.self) { try StartCommand(lesson: omitted[0]).run(in: context) }
       #expect(problem?.message == "lesson 4 has not been handed out; this repository has lessons 1 to 3 and 9")
       let next = NextSteps(lesson: try Lesson.named("3"), checkout: handout, areAll: true, areOtherSeeds: true).text

@@ -112,7 +112,7 @@ struct UpdateTests {
       }
       #expect(handout.exists("\(first.labFolder)/New.swift"))
 
-      #expect(try ResetCommand(lesson: first).run(in: Context(checkout: handout, terminal: Printed().terminal)))
+      #expect(try ResetCommand(lesson: first).run(in: Context(checkout: handout, terminal: CapturedOutput().terminal)))
       for path in paths { #expect(try handout.text(of: path).hasPrefix("// corrected")) }
       #expect(try update(handout, from: course).withheld == [])
     }
@@ -155,7 +155,7 @@ struct UpdateTests {
   @Test("an unlocked server stays unlocked, and the shelved guided files of an open-form lab are corrected")
   func keepsState() throws {
     try withHandout { course, handout in
-      let context = Context(checkout: handout, terminal: Printed().terminal)
+      let context = Context(checkout: handout, terminal: CapturedOutput().terminal)
       #expect(try StartCommand(lesson: second, isEarly: true).run(in: context))
       try FormChange(lesson: first, checkout: handout).make(.open)
       try course.write(Self.code("2.2", given: "// corrected"), to: "\(second.sourceFolder)/Server.swift")

@@ -55,7 +55,7 @@ struct HuntTests {
     let hunt = try #require(Hunt(bug("    vote == nil\n", "    true\n"), in: original))
     let command = HuntCommand(lesson: Lesson.all[0])
     func play(_ answers: [String]) throws -> (isFound: Bool, text: String) {
-      let printed = Printed()
+      let printed = CapturedOutput()
       var rest = answers[...]
       let isFound = try command.ask(about: hunt, on: printed.terminal) { rest.popFirst() }
       return (isFound, printed.results)

@@ -10,8 +10,8 @@ import Testing
 @Suite("The table of known bugs", .deadline)
 struct BugFigureTests {
   private let rows = [
-    BugFigures.Row(lesson: 1, bugs: 122, caught: 121, rare: 3, equivalent: 1),
-    BugFigures.Row(lesson: 3, bugs: 69, caught: 69, rare: 0, equivalent: 0),
+    BugStatistics.Row(lesson: 1, bugs: 122, caught: 121, rare: 3, equivalent: 1),
+    BugStatistics.Row(lesson: 3, bugs: 69, caught: 69, rare: 0, equivalent: 0),
   ]
   private let frame = """
     # A
@@ -24,18 +24,18 @@ struct BugFigureTests {
 
   @Test("a written table can be parsed again, and the rest of the document is unchanged")
   func writes() throws {
-    let text = try BugFigures(rows: rows).written(to: frame)
-    let read = try BugFigures(in: text)
+    let text = try BugStatistics(rows: rows).written(to: frame)
+    let read = try BugStatistics(in: text)
     #expect(read.rows == rows)
     #expect(text.hasPrefix("# A\n") && text.hasSuffix("\n| 7 | 7 | 7 | 7 | 7 |\n") && !text.contains("old"))
-    let again = try BugFigures(in: text).written(to: text)
+    let again = try BugStatistics(in: text).written(to: text)
     #expect(again == text)
   }
 
   @Test("updating a lesson's row leaves the other rows unchanged")
   func replaces() {
-    var figures = BugFigures(rows: rows)
-    let new = BugFigures.Row(lesson: 2, bugs: 1, caught: 1, rare: 0, equivalent: 0)
+    var figures = BugStatistics(rows: rows)
+    let new = BugStatistics.Row(lesson: 2, bugs: 1, caught: 1, rare: 0, equivalent: 0)
     figures.replace(new)
     figures.replace(new)
     #expect(figures.rows == [rows[0], new, rows[1]])
@@ -43,13 +43,13 @@ struct BugFigureTests {
 
   @Test("a document without the markers is rejected")
   func refuses() {
-    #expect(throws: CommandError.self) { _ = try BugFigures(in: "# A\n") }
+    #expect(throws: CommandError.self) { _ = try BugStatistics(in: "# A\n") }
   }
 
   @Test("the table in Notes/reference/benchmarks.md counts every bug of each lesson")
   func areAll() throws {
     let checkout = Checkout.own
-    let figures = try BugFigures(in: try checkout.text(of: BugFigures.file))
+    let figures = try BugStatistics(in: try checkout.text(of: BugStatistics.file))
     for row in figures.rows {
       let lesson = try Lesson.named("\(row.lesson)")
       let count = try Zoo(lesson: lesson, checkout: checkout).entries().count

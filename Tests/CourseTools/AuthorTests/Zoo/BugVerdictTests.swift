@@ -66,7 +66,7 @@ struct BugVerdictTests {
     var result = passing
     result.death = Termination(kind: .trapped, words: "trapped")
     result.lastRun = Run(servers: 3, seed: 4)
-    let best = try #require(Catch(of: bug, in: [result]))
+    let best = try #require(KillingTest(of: bug, in: [result]))
     #expect((best.failing, best.played) == (1, 4))
   }
 
@@ -93,10 +93,10 @@ struct BugVerdictTests {
 
   @Test("a passing test never stops the suite early")
   func passingIsNeverEnough() {
-    let choice = SuiteRunner.Choice(isEnough: { _ in true })
+    let choice = SuiteRunner.RunRequest(isEnough: { _ in true })
     #expect(!choice.ends(with: [passing]))
     #expect(choice.ends(with: [passing, failing("Pace")]))
-    #expect(!SuiteRunner.Choice().ends(with: [failing("Pace")]))
+    #expect(!SuiteRunner.RunRequest().ends(with: [failing("Pace")]))
   }
 
   @Test("an equivalent edit is accepted unless a test fails")

@@ -27,7 +27,7 @@ struct ModuleCompilerTests {
         modules: [module("A", importing: []), module("B", importing: ["A"])],
         tests: CompilePlan.Link(
           command: [], objects: ["/old/A.build/A.swift.o", "/old/A.build/Other.swift.o", "/old/B.build/B.swift.o"]))
-      let ending = try Child(
+      let ending = try ChildProcess(
         program: URL(filePath: swiftc),
         arguments: [
           "-module-name", "A", "-parse-as-library", "-emit-module", "-o", built.appending(path: "A.swiftmodule").path,

@@ -53,7 +53,7 @@ struct SurvivorTests {
   @Test("the run succeeds only if every survivor is explained and no explanation is stale")
   func compares() throws {
     let survivors = try Survivors(parsing: text)
-    func report(_ fates: [MutantFate], areAll: Bool = true) -> MutationReport {
+    func report(_ fates: [MutantOutcome], areAll: Bool = true) -> MutationReport {
       MutationReport(lesson: Lesson.all[0], mutants: mutants, fates: fates, survivors: survivors, areAll: areAll)
     }
     try #require(mutants.count == 2)

@@ -63,7 +63,7 @@ struct BuildFingerprintTests {
       try checkout.write("public let answer = Answer.bitWidth", to: "\(Self.folder)/B.swift")
       let date = try FileManager.default.attributesOfItem(atPath: path)[.modificationDate]
       let build = try SuiteBuild(of: checkout, lesson: Lesson.all[0], source: .reference)
-      let printed = Printed()
+      let printed = CapturedOutput()
       for number in [1, 2, 1] {
         let file = try #require(FileHandle(forWritingAtPath: path))
         try file.write(contentsOf: Data(Self.text(number).utf8))
@@ -72,7 +72,7 @@ struct BuildFingerprintTests {
         let output = try build.build(on: printed.terminal)
         #expect(output == nil, "\(output?.summary ?? "")")
         let log = checkout.url("tests.txt")
-        let ending = try Child(
+        let ending = try ChildProcess(
           program: build.toolchain.swift, arguments: ["test", "--skip-build"] + build.options,
           environment: build.environment, output: .file(log)
         ).run()

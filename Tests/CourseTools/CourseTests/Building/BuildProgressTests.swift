@@ -24,7 +24,7 @@ struct BuildProgressTests {
 
   @Test("a pipe gets the latest step every few seconds, and nothing for a short build")
   func lines() throws {
-    let printed = Printed()
+    let printed = CapturedOutput()
     try show(
       [
         (4, "[1/9] Compiling A\n"), (5, "[2/9] Compiling B\nB.swift:1:1: warning: unused\n"),

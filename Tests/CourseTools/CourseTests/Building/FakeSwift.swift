@@ -20,7 +20,8 @@ func withSwift(_ script: String, _ body: (PackageBuild, Checkout) throws -> Void
     try checkout.write(text, to: "bin/script")
     // A file that this process has just written may still be open in a child, and then cannot be executed.
     let install = try #require(Toolchain.onPath("install"))
-    try #require(try Child.output(of: install, ["bin/script", "bin/swift"].map { checkout.url($0).path }) != nil)
+    try #require(
+      try ChildProcess.output(of: install, ["bin/script", "bin/swift"].map { checkout.url($0).path }) != nil)
     var build = try PackageBuild(of: checkout.root, in: BuildFolder(checkout.url(".build")), environment: [:])
     build.toolchain = Toolchain(swift: checkout.url("bin/swift"))
     try body(build, checkout)

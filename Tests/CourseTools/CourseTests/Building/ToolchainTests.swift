@@ -17,7 +17,7 @@ struct ToolchainTests {
   @Test("a static link that fails falls back to a dynamic one, and is not tried again")
   func fallsBack() throws {
     try withSwift("case \"$*\" in *--static*) echo 'error: link command failed'; exit 1;; esac") { build, checkout in
-      let printed = Printed()
+      let printed = CapturedOutput()
       let outputs = try (1...2).map { _ in try build.runLinkingStatically([], on: printed.terminal) }
       #expect(outputs.allSatisfy { $0 == nil })
       #expect(try staticLinks(in: checkout) == [true, false, false])

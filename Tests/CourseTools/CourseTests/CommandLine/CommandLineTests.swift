@@ -181,7 +181,7 @@ struct CommandLineTests {
     try withCheckout(of: ["Sources/Visualization/demo/main.swift"]) { checkout in
       try checkout.write("    0.000  S1 starts\n   20.000  S1 leads\n", to: RecordedRun.path)
       try checkout.write("func f() { hole(\"1.1\") }\n", to: "Labs/1-LeaderElection/A.swift")
-      let printed = Printed()
+      let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try Tool.demo.run([], in: context) == ExitCode(isGood: true))
       #expect(printed.results.contains("0.000  S1 starts\n   20.000  S1 leads"))
@@ -200,7 +200,7 @@ struct CommandLineTests {
       for path in [story, StoryFile.recordingPath(of: story)] {
         try checkout.write(Checkout.own.text(of: path), to: path)
       }
-      let printed = Printed()
+      let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try Tool.demo.run(["10", "--script", story], in: context) == ExitCode(isGood: true))
       #expect(printed.results.contains("C2 reports to its user: the value \"old\""))
@@ -216,7 +216,7 @@ struct CommandLineTests {
     "a tool says which lessons it applies to",
     arguments: [(Tool.quiz, ["9"]), (.demo, ["9", "--plain"]), (.cluster, ["--lesson", "9"])])
   func electives(tool: Tool, words: [String]) throws {
-    let context = Context(checkout: .own, terminal: Printed().terminal)
+    let context = Context(checkout: .own, terminal: CapturedOutput().terminal)
     let problem = try #require(throws: CommandError.self) { try tool.run(words, in: context) }
     #expect(problem.message.contains("covers lessons 1 to 8, but not lesson 9 (quorum journal)"))
   }

@@ -19,7 +19,7 @@ struct OwnStackTests {
         try checkout.write("| \(number).1 | |\n", to: lesson.handout)
         try checkout.write(code, to: "\(isOpen ? lesson.openFolder : lesson.labFolder)/A.swift")
       }
-      try body(Context(checkout: checkout, terminal: Printed().terminal))
+      try body(Context(checkout: checkout, terminal: CapturedOutput().terminal))
     }
   }
 

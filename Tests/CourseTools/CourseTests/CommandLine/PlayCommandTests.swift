@@ -31,7 +31,7 @@ struct PlayCommandTests {
       try checkout.write("echo install swiftly; exit 3", to: "\(Layout.folder(of: "WebAssembly"))/build")
       let command = PlayCommand(lesson: Lesson.all[0], source: .reference)
       let error = try #require(throws: CommandError.self) {
-        try command.run(in: Context(checkout: checkout, terminal: Printed().terminal))
+        try command.run(in: Context(checkout: checkout, terminal: CapturedOutput().terminal))
       }
       #expect(error.message.hasPrefix("install swiftly\nUntil then, .build/lab/play.html shows recordings"))
       let page = try checkout.text(of: ".build/lab/play.html")

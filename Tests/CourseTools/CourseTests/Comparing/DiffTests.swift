@@ -25,8 +25,8 @@ struct DiffTests {
     }
     """
 
-  private func passages(_ own: String) -> [Passage] {
-    Passage.passages(in: own, solution: solution, file: "A.swift")
+  private func passages(_ own: String) -> [DiffHunk] {
+    DiffHunk.passages(in: own, solution: solution, file: "A.swift")
   }
 
   private func file(one: String, two: String = "    work()", more: String = "") -> String {
@@ -44,11 +44,11 @@ struct DiffTests {
     let own = "    if true {\n      return 1\n    }\n    return 2"
     #expect(
       passages(file(one: own, two: "")) == [
-        Passage(
+        DiffHunk(
           file: "A.swift", line: 3, holes: ["1.1"],
           own: ["    if true {", "      return 1", "    }", "    return 2"],
           solution: ["    let a = 1", "    return a"]),
-        Passage(file: "A.swift", line: 10, holes: ["1.2"], own: [""], solution: ["    work()"]),
+        DiffHunk(file: "A.swift", line: 10, holes: ["1.2"], own: [""], solution: ["    work()"]),
       ])
   }
 
@@ -121,7 +121,7 @@ struct DiffTests {
   }
 
   private func diff(spoil: Bool, in checkout: Checkout) throws -> Bool {
-    let context = Context(checkout: checkout, terminal: Printed().terminal)
+    let context = Context(checkout: checkout, terminal: CapturedOutput().terminal)
     return try DiffCommand(lesson: Lesson.all[0], spoil: spoil).run(in: context)
   }
 

@@ -137,7 +137,7 @@ struct MarkTests {
       var grade = Grade(lesson: lesson, source: .labs, results: results)
       grade.rubric = Rubric()
       grade.mark = Mark(of: try checkout.testNames(of: lesson).markedTests(with: results), inLab: 1, by: Rubric())
-      let printed = Printed()
+      let printed = CapturedOutput()
       _ = try SubmitCommand(lessons: [lesson]).run(in: Context(checkout: checkout, terminal: printed.terminal))
       for text in [printed.results, Report(grade: grade, terminal: printed.terminal).total] {
         #expect(text.matches(of: /\d+ of 100/).map(\.0) == ["60 of 100"])

@@ -56,7 +56,7 @@ struct VersionTests {
   func refusesNewer() throws {
     let json = #"{"courseVersion": 99, "lessons": "in another shape"}"#
     try withProgress(json) { checkout in
-      let context = Context(checkout: checkout, terminal: Printed().terminal)
+      let context = Context(checkout: checkout, terminal: CapturedOutput().terminal)
       let problem = try #require(throws: CommandError.self) { try MapCommand().run(in: context) }
       #expect(problem.message.hasPrefix(".progress.json is from a newer version of RaftLabs (99;"))
       #expect(throws: problem) { try context.updateProgress { $0.begin(lesson) } }
@@ -67,7 +67,7 @@ struct VersionTests {
   @Test("a damaged progress file is set aside before a new one is written")
   func keepsDamaged() throws {
     try withProgress("<<<<<<< HEAD") { checkout in
-      let printed = Printed()
+      let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try MapCommand().run(in: context))
       #expect(printed.notes.contains("no results are shown"))
@@ -90,7 +90,7 @@ struct VersionTests {
     try withCheckout(of: []) { folder in
       let run = try fixtures.text(of: "run-1.jsonl")
       let view = ViewCommand(recording: folder.url("run.jsonl").path, output: folder.url("run.html"))
-      let context = Context(checkout: .own, terminal: Printed().terminal)
+      let context = Context(checkout: .own, terminal: CapturedOutput().terminal)
       try folder.write(run, to: "run.jsonl")
       #expect(try view.run(in: context))
       #expect(try folder.text(of: "run.html").contains(run.trimmed))
@@ -101,7 +101,7 @@ struct VersionTests {
 
   @Test("lab prints its version, and a submission records it")
   func records() throws {
-    #expect(try Child.output(of: builtProgram("lab"), ["--version"]) == "RaftLabs \(CourseVersion.current)\n")
+    #expect(try ChildProcess.output(of: builtProgram("lab"), ["--version"]) == "RaftLabs \(CourseVersion.current)\n")
     try withProgress("{}") { checkout in
       let manifest = try SubmissionArchive(of: [lesson], in: checkout).manifest.json()
       #expect(CourseVersion(recordedIn: Data(manifest.utf8)) == .current)

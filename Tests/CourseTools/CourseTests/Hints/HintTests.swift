@@ -33,7 +33,7 @@ struct HintTests {
 
   @Test("a hint file is parsed")
   func reads() throws {
-    let page = HintPage(Self.page)
+    let page = HintFile(Self.page)
     #expect(page.faults == [])
     #expect(page.holes.map(\.hole) == ["1.1", "1.2"])
     let hints = try #require(page.hints(for: "1.1"))
@@ -44,7 +44,7 @@ struct HintTests {
 
   @Test("prose is wrapped, and code is not")
   func shows() throws {
-    let hints = try #require(HintPage(Self.page).hints(for: "1.1"))
+    let hints = try #require(HintFile(Self.page).hints(for: "1.1"))
     #expect(hints.text(through: 1) == "  1. A question, one to three sentences, that goes on.")
     #expect(hints.text(through: 2).hasSuffix("\n\n  2. A pointer."))
     #expect(
@@ -63,22 +63,22 @@ struct HintTests {
       ("## 1.1 A\n   a\n", "line 2: \"   a\" is not part of a hint"),
     ])
   func namesFaults(text: String, fault: String) {
-    #expect(HintPage(text).faults.contains(fault))
+    #expect(HintFile(text).faults.contains(fault))
   }
 
   @Test("each request reveals one more hint, up to the last")
   func goesFurther() {
-    #expect((0...4).map { HintCommand.Extent.further.shown(after: $0) } == [1, 2, 3, 3, 3])
-    #expect((0...4).map { HintCommand.Extent.again.shown(after: $0) } == [0, 1, 2, 3, 3])
-    #expect((0...4).map { HintCommand.Extent.all.shown(after: $0) } == [3, 3, 3, 3, 3])
+    #expect((0...4).map { HintCommand.RevealMode.further.shown(after: $0) } == [1, 2, 3, 3, 3])
+    #expect((0...4).map { HintCommand.RevealMode.again.shown(after: $0) } == [0, 1, 2, 3, 3])
+    #expect((0...4).map { HintCommand.RevealMode.all.shown(after: $0) } == [3, 3, 3, 3, 3])
   }
 
   @Test("the last hint refers to the note, and to the solution if it is available")
   func endsWithNote() throws {
-    let hints = try #require(HintPage(Self.page).hints(for: "1.2"))
+    let hints = try #require(HintFile(Self.page).hints(for: "1.2"))
     let place = OpenHole(number: "1.2", file: "A.swift", line: 3)
     func text(shown: Int, hasSolution: Bool, place: OpenHole? = place, isLost: Bool = false) -> String {
-      HintAnswer(
+      HintReport(
         hints: hints, shown: shown, lesson: Lesson.all[0], place: place, hasSolution: hasSolution, isLost: isLost
       ).text(on: Terminal())
     }
@@ -109,7 +109,7 @@ struct HintTests {
     let holes = try checkout.files(in: lesson.sourceFolder, endingIn: ".swift").flatMap {
       HoleMarkers(in: try checkout.text(of: "\(lesson.sourceFolder)/\($0)")).marks.map(\.hole)
     }
-    let page = HintPage(try checkout.text(of: lesson.hints))
+    let page = HintFile(try checkout.text(of: lesson.hints))
     #expect(page.faults == [])
     #expect(page.holes.map(\.hole) == holes.sorted(by: OpenHole.precedes))
     #expect(try checkout.text(of: lesson.hints).lines.allSatisfy { $0.count <= 120 })

@@ -39,7 +39,8 @@ struct ActivityClockTests {
     ])
   func states(script: String, expected: ProcessStatus.State) throws {
     var (matches, polls) = (0, 0)
-    _ = try Child(program: URL(filePath: "/bin/sh"), arguments: ["-c", script], output: .inherited).run { process in
+    _ = try ChildProcess(program: URL(filePath: "/bin/sh"), arguments: ["-c", script], output: .inherited).run {
+      process in
       let status = ProcessStatus(of: process)
       (matches, polls) = (status.state() == expected && status.residentBytes > 0 ? matches + 1 : 0, polls + 1)
       return matches < 8 && polls < 1000

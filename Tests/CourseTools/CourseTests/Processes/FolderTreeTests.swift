@@ -15,7 +15,7 @@ struct FolderTreeTests {
         name=$(printf '%200s' d | tr ' ' d); for i in $(seq 40); do mkdir $name; cd -P $name; done
         printf '%100000s' x > large
         """
-      let shell = Child(
+      let shell = ChildProcess(
         program: URL(filePath: "/bin/bash"), arguments: ["-c", script, "bash", checkout.root.path],
         output: .file(checkout.url("said.txt")))
       #expect(try shell.run() == .exited(0))

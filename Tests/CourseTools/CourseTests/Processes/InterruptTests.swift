@@ -17,7 +17,7 @@ struct InterruptTests {
       _ = Interrupts.hold()
       let result = Result {
         try Parallel.forEach([1, 2]) { _ in
-          _ = try Child(program: URL(filePath: "/bin/sleep"), arguments: ["60"], output: .inherited).run()
+          _ = try ChildProcess(program: URL(filePath: "/bin/sleep"), arguments: ["60"], output: .inherited).run()
         } whileWaiting: {
           pthread_kill(pthread_self(), SIGINT)
         }

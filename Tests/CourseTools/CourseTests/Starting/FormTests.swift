@@ -20,7 +20,7 @@ struct FormTests {
         try checkout.write("read", to: lesson.handout)
         try checkout.write("empty", to: "\(lesson.emptyServerFolder)/Server.swift")
       }
-      try body(checkout, Context(checkout: checkout, terminal: Printed().terminal))
+      try body(checkout, Context(checkout: checkout, terminal: CapturedOutput().terminal))
     }
   }
 

@@ -31,7 +31,9 @@ struct GrowingServerTests {
     }
   }
 
-  private func context(_ checkout: Checkout) -> Context { Context(checkout: checkout, terminal: Printed().terminal) }
+  private func context(_ checkout: Checkout) -> Context {
+    Context(checkout: checkout, terminal: CapturedOutput().terminal)
+  }
 
   private func start(_ number: Int, in checkout: Checkout) throws {
     #expect(try StartCommand(lesson: lesson(number), form: .open).run(in: context(checkout)))
@@ -123,7 +125,7 @@ struct GrowingServerTests {
   func unanswered() throws {
     try withServer(in: 7) { checkout in
       try checkout.write("Answer in a few sentences each:\n  1. Why?\n", to: lesson(4).handout)
-      let printed = Printed()
+      let printed = CapturedOutput()
       let command = try SubmitCommand(parsing: ["4", "--latest"])
       #expect(try command.run(in: Context(checkout: checkout, terminal: printed.terminal)))
       #expect(printed.results.contains("lesson 4: found no answer to question 1"))

@@ -22,7 +22,7 @@ struct StartTests {
   private func git(_ words: String..., in checkout: Checkout) throws {
     let options = ["-C", checkout.root.path, "-c", "user.name=A", "-c", "user.email=a@example.org"]
     let log = try checkout.makeFolder(".build").appending(path: "log.txt")
-    let child = Child(
+    let child = ChildProcess(
       program: try #require(Toolchain.onPath("git")), arguments: options + words, output: .file(log))
     try #require(try child.run() == .exited(0))
   }
@@ -86,7 +86,7 @@ struct StartTests {
     arguments: ["answers.md", "Answers.md"])
   func answersFile(name: String) throws {
     try withRepository { checkout in
-      let context = Context(checkout: checkout, terminal: Printed().terminal)
+      let context = Context(checkout: checkout, terminal: CapturedOutput().terminal)
       try checkout.write("Answer in a few sentences each:\n  1. Why?\n", to: lesson.handout)
       try checkout.write("Votes/late 100\n", to: "\(lesson.testFolder)/points.txt")
       #expect(try StartCommand(lesson: lesson).run(in: context))
@@ -103,7 +103,7 @@ struct StartTests {
   @Test("a reset restores the original files and backs up the student's versions", .requires("git"))
   func resets() throws {
     try withRepository { checkout in
-      let printed = Printed()
+      let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try ResetCommand(lesson: lesson, names: ["A.swift"]).run(in: context))
       #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == untouched)
@@ -128,7 +128,7 @@ struct StartTests {
   func refusesReset() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write("mine", to: "Labs/1-LeaderElection/A.swift")
-      let context = Context(checkout: checkout, terminal: Printed().terminal)
+      let context = Context(checkout: checkout, terminal: CapturedOutput().terminal)
       let problem = try #require(throws: CommandError.self) { try ResetCommand(lesson: lesson).run(in: context) }
       #expect(problem.kind == .environment)
       #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == "mine")

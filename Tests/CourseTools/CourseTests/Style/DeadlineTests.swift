@@ -28,7 +28,7 @@ struct DeadlineTests {
     let result = try await #require(processExitsWith: .exitCode(124), observing: [\.standardErrorContent]) {
       try await HangDetector.shared.watch("Sleepy/forever", seconds: 1) {
         let script = ["-c", "sleep 30; echo survived >&2"]
-        _ = try Child(program: URL(filePath: "/bin/sh"), arguments: script, output: .inherited).run()
+        _ = try ChildProcess(program: URL(filePath: "/bin/sh"), arguments: script, output: .inherited).run()
         sleep(30)
       }
     }

@@ -25,7 +25,7 @@ struct LayoutTests {
     try withCheckout(of: []) { scratch in
       let options = ["--package-path", package.root.path, "--scratch-path", scratch.url("build").path]
       let log = scratch.url("log")
-      let child = Child(
+      let child = ChildProcess(
         program: try Toolchain.find().swift, arguments: ["package"] + options + [command],
         environment: PackageBuild.inheritedEnvironment, output: command == "describe" ? .file(log) : .result(log))
       return (try child.run() == .exited(0), try scratch.text(of: "log"))

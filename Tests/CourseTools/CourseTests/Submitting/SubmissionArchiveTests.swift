@@ -63,7 +63,7 @@ struct SubmissionArchiveTests {
   func isUnderstood() throws {
     try withWork { checkout in
       try SubmissionArchive(of: [lesson], in: checkout).write(to: checkout.url("mine.zip"), force: false)
-      let unzip = Child(
+      let unzip = ChildProcess(
         program: try #require(Toolchain.onPath("unzip")),
         arguments: ["-q", checkout.url("mine.zip").path, "-d", checkout.url("out").path],
         output: .file(checkout.url("log.txt")))

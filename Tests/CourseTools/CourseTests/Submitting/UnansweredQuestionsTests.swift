@@ -96,7 +96,7 @@ struct UnansweredQuestionsTests {
       for lesson in lessons.prefix(3) { try checkout.write(Self.handout, to: lesson.handout) }
       try checkout.write(Self.filled("Yes.", "", "Two."), to: lessons[0].answers)
       try checkout.write("1. Yes.\n2. Never.\n3. Two.", to: "\(lessons[2].labFolder)/Answers.md")
-      let printed = Printed()
+      let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try SubmitCommand(lessons: lessons, format: .json).run(in: context))
       let receipt = try JSONDecoder().decode(Receipt.self, from: Data(printed.results.utf8))

@@ -36,7 +36,7 @@ struct EditorFileTests {
   @Test("editor files do not break any command, and are neither submitted nor reset")
   func areIgnored() throws {
     try withLitter { checkout throws in
-      let context = Context(checkout: checkout, terminal: Printed().terminal)
+      let context = Context(checkout: checkout, terminal: CapturedOutput().terminal)
       #expect(try MapCommand().run(in: context))
       #expect(try StartCommand(lesson: lesson).run(in: context))
       #expect(try checkout.openHoles(of: lesson) == [])

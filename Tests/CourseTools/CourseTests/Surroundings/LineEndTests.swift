@@ -45,7 +45,7 @@ struct LineEndTests {
   @Test("hints and progress are read, and a comparison ignores line endings")
   func showsHints() throws {
     try withWindowsCheckout { checkout in
-      let printed = Printed()
+      let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try HintCommand(subject: .hole("1.1", of: lesson), extent: .all).run(in: context))
       #expect(printed.results.contains("  3. More:\n\n         a\n"))

@@ -14,7 +14,7 @@ struct LockTests {
   func waits() throws {
     try withCheckout(of: []) { checkout in
       let folder = try checkout.makeFolder(".build/lab")
-      let printed = Printed()
+      let printed = CapturedOutput()
       let first = try #require(try FolderLock(folder))
       let isReleased = Mutex(false)
       // The note is the only sign that the second command is waiting.
@@ -46,7 +46,7 @@ struct LockTests {
   @Test("concurrent progress updates are all kept")
   func keepsProgress() throws {
     try withCheckout(of: []) { checkout throws in
-      let context = Context(checkout: checkout, terminal: Printed().terminal)
+      let context = Context(checkout: checkout, terminal: CapturedOutput().terminal)
       DispatchQueue.concurrentPerform(iterations: 20) { number in
         try? context.updateProgress { $0.recordHints(shown: 1, for: "1.\(number)") }
       }

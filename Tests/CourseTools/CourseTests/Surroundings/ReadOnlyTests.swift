@@ -13,14 +13,14 @@ struct ReadOnlyTests {
 
   /// Simulates a read-only checkout with files in place of folders and a folder in place of a file. Permissions would
   /// not work, because the tests may run as root.
-  private func withReadOnlyCheckout(_ body: (Context, Printed) throws -> Void) throws {
+  private func withReadOnlyCheckout(_ body: (Context, CapturedOutput) throws -> Void) throws {
     let zoo = Lesson.all.map { "\($0.zooFolder)/E01.bug" }
     try withCheckout(of: [".build", "\(Progress.file)/.keep"] + zoo) { checkout in
       try checkout.write("// hole 1.1\nx\n// end of hole 1.1\n", to: "Sources/1-LeaderElection/A.swift")
       try checkout.write("hole(\"1.1\")\n", to: "Labs/1-LeaderElection/A.swift")
       try checkout.write("| 1.1 | a |\n", to: "Labs/1-LeaderElection/README.md")
       try checkout.write("## 1.1 A majority\n1. a\n2. b\n3. c\n", to: lesson.hints)
-      let printed = Printed()
+      let printed = CapturedOutput()
       let before = checkout.entries(in: "")
       try body(Context(checkout: checkout, terminal: printed.terminal), printed)
       #expect(checkout.entries(in: "") == before)

@@ -45,7 +45,7 @@ struct EventStreamTests {
 
   @Test("the progress line shows the running test and the total")
   func countsWhileRunning() {
-    var count = TestProcessMonitor.Count(done: 3, of: 40)
+    var count = TestProcessMonitor.ProgressCounter(done: 3, of: 40)
     let entries = [began("A/a"), ended("A/a"), began("A/a"), ended("A/a"), began("A/b"), run("A/b", seed: 1)].map {
       $0[...]
     }

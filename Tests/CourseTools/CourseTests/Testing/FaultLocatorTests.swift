@@ -78,7 +78,7 @@ struct FaultLocatorTests {
     var trap = passing("B/a", [])
     trap.death = Termination(kind: .trapped, words: "")
     func suspects(lines: Int...) -> [String] {
-      let stack = CallStack(lines.map { CallStack.Call(function: "", path: "A.swift", line: $0) })
+      let stack = CallStack(lines.map { CallStack.StackFrame(function: "", path: "A.swift", line: $0) })
       return locator([failing("A/a", [0]), trap]).suspects(ofTerminated: trap, stack: stack, in: URL(filePath: "/p"))
         .functions.map(\.name)
     }

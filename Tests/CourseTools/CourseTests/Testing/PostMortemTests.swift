@@ -34,7 +34,7 @@ struct PostMortemTests {
     #expect(stack.calls.count == 6)
     #expect(
       stack.inLesson
-        == CallStack.Call(function: "Log.receive(_:into:)", path: "Labs/2-LogReplication/Log.swift", line: 88))
+        == CallStack.StackFrame(function: "Log.receive(_:into:)", path: "Labs/2-LogReplication/Log.swift", line: 88))
     #expect(stack.inTest?.place == "Tests/2-LogReplication/Logs.swift:212")
     #expect(CallStack(in: output, of: URL(filePath: "/q")) == CallStack())
     #expect(CallStack(in: "nothing of the kind", of: URL(filePath: "/p")).inLesson == nil)
@@ -99,7 +99,9 @@ struct PostMortemTests {
       openHoles: [OpenHole(number: "2.1", file: "Labs/2-LogReplication/Log.swift", line: 30)])
     var postMortem = PostMortem(result: bad, lesson: 2, source: .labs, again: .died(trace: []))
     postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
-    let places = TestPlaces(files: ["Tests/2-LogReplication/LongLogs.swift", "Tests/2-LogReplication/Parts/Logs.swift"])
+    let places = TestLocations(files: [
+      "Tests/2-LogReplication/LongLogs.swift", "Tests/2-LogReplication/Parts/Logs.swift",
+    ])
     #expect(
       EditorProblems(grade: grade, postMortem: postMortem, places: places).text == """
         Labs/2-LogReplication/Log.swift:30:1: warning: hole 2.1 is open

@@ -29,7 +29,7 @@ struct SummaryTests {
       TestResult(test: "Votes/good", title: "", points: 1, section: ""),
       TestResult(test: "LongRuns/bad", title: "a title", points: 1, section: "", failures: [failure], sizes: [3]),
     ]
-    let places = LikelyPlaces(
+    let places = SuspectFunctions(
       places: [.init(path: "Labs/A.swift", lines: 9...20, function: "vote", hole: "1.4")], hole: "1.4")
     return Report(
       grade: Grade(lesson: lesson, source: .labs, results: results), invitation: "", places: places, hasHints: true,

@@ -22,15 +22,16 @@ struct InitTests {
   }
 
   private func shell(_ script: String, in folder: Checkout) throws {
-    let output = try Child.output(of: URL(filePath: "/bin/sh"), ["-ec", "cd \"$0\"; \(script)", folder.root.path])
+    let output = try ChildProcess.output(
+      of: URL(filePath: "/bin/sh"), ["-ec", "cd \"$0\"; \(script)", folder.root.path])
     try #require(output != nil, "\(script)")
   }
 
   private static let commit = "cd 'my course'; git init; git add -A; git -c user.name=a -c user.email=a@b commit -m a"
 
   @discardableResult
-  private func initialize(from source: String, in folder: Checkout) throws -> Printed {
-    let printed = Printed()
+  private func initialize(from source: String, in folder: Checkout) throws -> CapturedOutput {
+    let printed = CapturedOutput()
     let source = source.replacing("$", with: folder.root.path)
     try InitCommand(parsing: [folder.url("new/raft").path, "--from", source]).run(on: printed.terminal)
     return printed

@@ -60,7 +60,7 @@ struct ChangedSettingsTests {
       #expect(grade.mark == 100 && grade.labs[0].causes.isEmpty && grade.labs[0].markNotices.isEmpty)
       #expect(try !(GradePage(grade: grade).html + GradescopeResults(grade).json()).contains("two leaders"))
 
-      let (stored, options) = try (reports.readPlan(), BookOptions().inheriting(from: reports, on: .silent))
+      let (stored, options) = try (reports.readPlan(), GradebookOptions().inheriting(from: reports, on: .silent))
       let choice = RubricChoice(given: options, inherited: options, in: Context(checkout: folder, terminal: .silent))
       let next = try plan(choice.rubric(for: #require(stored)), kept: stored)
       let submission = Submission(name: "ann", files: [:], remarks: [])

@@ -12,12 +12,13 @@ struct DefaultSettingsTests {
   private let lessons = [Lesson.all[0]]
 
   private func withSettings<Value>(
-    course: String = "rubric: { safetyCap: 40 }", file: String? = nil, _ body: (BookOptions, Context) throws -> Value
+    course: String = "rubric: { safetyCap: 40 }", file: String? = nil,
+    _ body: (GradebookOptions, Context) throws -> Value
   ) throws -> Value {
     try withCheckout(of: []) { folder in
       try folder.write("{ \(course) }", to: CourseSettings.file)
       try folder.write("A/a 100", to: "\(Lesson.all[2].testFolder)/points.txt")
-      var options = BookOptions()
+      var options = GradebookOptions()
       if let file {
         try folder.write("{ \(file) }", to: "s.json")
         options.settings = folder.url("s.json").path
@@ -52,7 +53,7 @@ struct DefaultSettingsTests {
   @Test("the course's late rule needs lateness data only to fill in a roster")
   func lateRule() throws {
     try SampleFolder.with(["ann": 80]) { folder in
-      var options = BookOptions()
+      var options = GradebookOptions()
       options.courseSettings = "{ late: { percentPerDay: 10 } }"
       try GradeReports(in: folder.files.url("grades")).write(options)
       #expect(try folder.merge().contains("The late rule was not applied") && folder.column() == ["80.00"])
@@ -95,7 +96,7 @@ struct DefaultSettingsTests {
       let reports = GradeReports(in: context.checkout.url("grades"))
       try reports.write(options)
       try context.checkout.write("{ late: { percentPerDay: 50 } }", to: CourseSettings.file)
-      var later = try BookOptions().inheriting(from: reports, on: .silent)
+      var later = try GradebookOptions().inheriting(from: reports, on: .silent)
       try later.useCourseSettings(isNewFolder: false, in: context)
       let settings = try GradeSettings(later, labs: [1])
       try settings.checkWithoutRoster()

@@ -100,7 +100,7 @@ struct RosterFormatTests {
         ("_rels/workbook.xml.rels", "<Relationships>\(links)</Relationships>"),
         ("styles.xml", "<styleSheet>\(styles)</styleSheet>"), ("sharedStrings.xml", "<sst>\(strings)</sst>"),
       ] + zip(numbers, sheets).map { ("worksheets/\($0).xml", "<worksheet>\($1)</worksheet>") }
-    return ZipMaker.archive(parts.map { .init(path: "xl/\($0)", bytes: Array($1.utf8)) })
+    return ZipBuilder.archive(parts.map { .init(path: "xl/\($0)", bytes: Array($1.utf8)) })
   }
 
   private let sheet = """
@@ -127,7 +127,7 @@ struct RosterFormatTests {
     #expect(try SampleClass(grades, uncalculated).refusal.contains("cell C5"))
     #expect(try SampleClass(grades, workbook("<sheetData>")).refusal.contains("not valid XML"))
     #expect(try SampleClass(grades, [0xD0, 0xCF, 0x11, 0xE0, 0]).refusal.contains("an xls file"))
-    #expect(try SampleClass(grades, ZipMaker.archive([.init(path: "content.xml")])).refusal.contains("ods"))
+    #expect(try SampleClass(grades, ZipBuilder.archive([.init(path: "content.xml")])).refusal.contains("ods"))
   }
 
   @Test(

@@ -46,7 +46,7 @@ struct SampleClass {
         try Data(bytes).write(to: folder.url(name))
         words += ["--\(name)", folder.url(name).path]
       }
-      let printed = Printed()
+      let printed = CapturedOutput()
       do {
         try MergeCommand(parsing: words).run(in: Context(checkout: folder, terminal: printed.terminal))
       } catch let problem as CommandError {

@@ -32,7 +32,7 @@ struct SampleFolder {
       try files.write(text, to: name)
       words += ["--\(name)", files.url(name).path]
     }
-    let printed = Printed()
+    let printed = CapturedOutput()
     do {
       try MergeCommand(parsing: words).run(in: Context(checkout: files, terminal: printed.terminal))
     } catch let problem as CommandError {

@@ -22,8 +22,9 @@ struct AutograderTests {
       try folder.write(metadata, to: "submission_metadata.json")
       let script = Gradescope.autograder.replacing("/autograder/", with: folder.root.path + "/")
       try folder.write("\(setup)\n\(script)", to: "run")
-      let output = Child.Output.file(folder.url("output"))
-      _ = try Child(program: URL(filePath: "/bin/bash"), arguments: [folder.url("run").path], output: output).run()
+      let output = ChildProcess.Output.file(folder.url("output"))
+      _ = try ChildProcess(program: URL(filePath: "/bin/bash"), arguments: [folder.url("run").path], output: output)
+        .run()
 
       let words = ((try? folder.text(of: "words")) ?? "").lines.map(String.init)
       if let operand = words.first {

@@ -21,12 +21,12 @@ struct BatchTests {
       // A file stands where the grade of one is to be written.
       try folder.write("", to: "grades/\(GradeReports.folder(of: "ben"))")
 
-      let printed = Printed()
+      let printed = CapturedOutput()
       let batch = Batch(
         places: try SubmissionList(options.submissions, output: output, scratch: folder.root).places, options: options,
         reports: GradeReports(in: URL(filePath: output)), context: Context(checkout: folder, terminal: printed.terminal)
       )
-      let examiner = Examiner(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+      let examiner = SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
       try batch.grade(with: examiner, jobs: 1)
       let problem = #expect(throws: CommandError.self) { try batch.expectAllGraded() }
       #expect(problem?.message.contains("ben") == true)
@@ -47,7 +47,7 @@ struct BatchTests {
       var options = try GradeOptions(parsing: [folder.url("ann").path, "--output", "grades"])
       options.labs = []
       let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), kept: nil)
-      let examiner = Examiner(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+      let examiner = SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
       let reports = GradeReports(in: folder.url("grades"))
       let arrivals = try ["a", "a", "b"].enumerated().flatMap { time, code in
         try folder.write(code, to: "ann/\(Lesson.all[0].labFolder)/Election.swift")

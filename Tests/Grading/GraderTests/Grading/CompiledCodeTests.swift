@@ -50,8 +50,8 @@ struct CompiledCodeTests {
   @Test("a compiler that fails by itself is retried, and one that is always killed is not the student's fault")
   func compilerFaults() throws {
     try compile(#"[ -e "$1" ] || { touch "$1"; exit 1; }"#)
-    #expect(throws: MachineFault.killed) { try compile("kill -9 $$") }
-    #expect(throws: MachineFault("the disk quota is exceeded")) {
+    #expect(throws: MachineFailure.killed) { try compile("kill -9 $$") }
+    #expect(throws: MachineFailure("the disk quota is exceeded")) {
       try compile("echo error: cannot write A.o: Disk quota exceeded; exit 1")
     }
     #expect(throws: BuildFailure.errors("A.swift:1:1: error: no")) {

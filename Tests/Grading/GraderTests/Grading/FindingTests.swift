@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Converting test results to points", .deadline)
 struct FindingTests {
-  private let exam = Exam(lesson: Lesson.all[0], stack: .reference)
+  private let exam = GradingTarget(lesson: Lesson.all[0], stack: .reference)
   private let reference = ReferenceResults(
     judged: ["A/a", "A/b"].map { test in
       var result = TestResult(test: test, title: test, points: 50, section: "§5")
@@ -27,7 +27,7 @@ struct FindingTests {
     return result
   }
 
-  private func grade(_ results: [TestResult], cut: SuiteRunner.Outcome.Cut? = nil) throws -> LabGrade {
+  private func grade(_ results: [TestResult], cut: SuiteRunner.Outcome.StopReason? = nil) throws -> LabGrade {
     LabGrade(
       exam, .tested(SuiteRunner.Outcome(results: results, cut: cut)),
       reference: reference, plan: try plan(), remarks: [], seconds: 1)

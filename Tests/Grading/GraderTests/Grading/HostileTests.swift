@@ -17,7 +17,7 @@ import Testing
 struct HostileTests {
   @Test("RAFTLABS_HOSTILE names only known submissions")
   func names() throws {
-    let known = ["1"] + HostileSubmission.all.map(\.name) + StrangeArchive.all.map(\.submission)
+    let known = ["1"] + HostileSubmission.all.map(\.name) + HostileArchive.all.map(\.submission)
     let names = try #require(Wanted.names).map(String.init)
     #expect(!names.isEmpty && names.allSatisfy(known.contains), "known names: \(known.joined(separator: ", "))")
   }
@@ -28,12 +28,12 @@ struct HostileTests {
   func all(countsParts: Bool) throws {
     let clean = HostileSubmission.clean
     let wanted = HostileSubmission.all.filter { Wanted.contains($0.name) && $0.countsParts == countsParts }
-    let stranges = StrangeArchive.all.filter { Wanted.contains($0.submission) && !countsParts }
+    let stranges = HostileArchive.all.filter { Wanted.contains($0.submission) && !countsParts }
     // The clean one is always graded with the others, to see that they do it no harm.
     try expectGrades(of: wanted + [clean], stranges, countsParts ? ["--parts"] : [])
   }
 
-  private func expectGrades(of hostiles: [HostileSubmission], _ stranges: [StrangeArchive], _ options: [String]) throws
+  private func expectGrades(of hostiles: [HostileSubmission], _ stranges: [HostileArchive], _ options: [String]) throws
   {
     let folder = FileManager.default.temporaryDirectory.appending(path: "hostile-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -73,12 +73,12 @@ struct HostileTests {
       })
   }
 
-  private func grade(_ submissions: URL, into output: URL, _ options: [String]) throws -> Child.Ending {
+  private func grade(_ submissions: URL, into output: URL, _ options: [String]) throws -> ChildProcess.ExitStatus {
     let grader = builtProgram("grader")
     // The expected points are those without a rubric, where `--parts` decides which tests run.
     let settings = output.deletingLastPathComponent().appending(path: "settings.json")
     try Data("{ rubric: null }".utf8).write(to: settings)
-    return try Child(
+    return try ChildProcess(
       program: grader,
       arguments: [
         submissions.path, "--labs", "1", "--seeds", "5", "--time-limit", "180", "--memory-limit", "512",
@@ -119,7 +119,7 @@ private enum Wanted {
   static var partsOptions: [Bool] {
     let needed =
       HostileSubmission.all.filter { contains($0.name) }.map(\.countsParts)
-      + StrangeArchive.all.filter { contains($0.submission) }.map { _ in false }
+      + HostileArchive.all.filter { contains($0.submission) }.map { _ in false }
     return [false, true].filter(needed.contains)
   }
 

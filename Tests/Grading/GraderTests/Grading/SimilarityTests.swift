@@ -31,7 +31,7 @@ struct SimilarityTests {
       for (name, files) in submissions {
         for (file, text) in files { try folder.write(text, to: "\(name)/\(Lesson.all[0].labFolder)/\(file)") }
       }
-      let printed = Printed()
+      let printed = CapturedOutput()
       try SimilarCommand(parsing: [folder.root.path, "--format", format])
         .run(in: Context(checkout: .own, terminal: printed.terminal))
       return printed.results

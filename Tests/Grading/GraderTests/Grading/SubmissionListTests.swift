@@ -11,7 +11,7 @@ import Testing
 struct SubmissionListTests {
   private func places(
     _ operands: [String], among files: [String], counting rule: AttemptRule = .latest
-  ) throws -> [SubmissionList.Place] {
+  ) throws -> [SubmissionList.Entry] {
     try withCheckout(of: files) { checkout in
       // Each file is a minute older than the next.
       for (place, file) in files.enumerated() {

@@ -25,7 +25,8 @@ struct WorkflowTests {
       \(script.replacing("${{ matrix.part }}", with: "2"))
       touch succeeded
       """
-    _ = try Child(program: URL(filePath: "/bin/sh"), arguments: ["-ec", text], output: .file(folder.url("log"))).run()
+    _ = try ChildProcess(program: URL(filePath: "/bin/sh"), arguments: ["-ec", text], output: .file(folder.url("log")))
+      .run()
     return (
       try folder.text(of: "calls").split(separator: "\n").map { $0.components(separatedBy: " ") },
       folder.exists("succeeded")

@@ -11,7 +11,7 @@ import Testing
     try withCheckout(of: []) { folder in
       let file = folder.url("output.txt")
       let words = [Confinement.name] + SandboxPolicy().words + ["--", "/bin/bash", "-c", script]
-      _ = try Child(program: builtProgram("grader"), arguments: words, output: .file(file)).run()
+      _ = try ChildProcess(program: builtProgram("grader"), arguments: words, output: .file(file)).run()
       return try String(contentsOf: file, encoding: .utf8)
     }
   }

@@ -13,7 +13,7 @@ struct SupervisorTests {
     try withCheckout(of: []) { folder in
       let program = builtProgram("grader")
       let file = folder.url("output.txt")
-      let child = Child(
+      let child = ChildProcess(
         program: program, arguments: [Supervisor.name, "4096", "\(tasks)", "/bin/sh", "-c", script],
         output: .file(file))
       _ = try child.run()

@@ -9,36 +9,36 @@ import Testing
 @Suite("Zip archives", .deadline)
 struct ZipTests {
   private func entries(
-    _ files: ZipMaker.File..., limits: ArchiveLimits = ArchiveLimits()
+    _ files: ZipBuilder.File..., limits: ArchiveLimits = ArchiveLimits()
   ) throws -> [Archive.Entry] {
-    try Archive.entries(of: ZipMaker.archive(files), limits: limits)
+    try Archive.entries(of: ZipBuilder.archive(files), limits: limits)
   }
 
   @Test("compressed and stored files are read")
   func reads() throws {
-    let squares = ZipMaker.File(
-      path: "squares", bytes: PackedSample.deflatedSquares, method: 8, size: PackedSample.squares.count,
-      checksum: CRC32.of(PackedSample.squares))
-    let found = try entries(ZipMaker.File(path: "a", bytes: [1, 2]), squares, ZipMaker.File(path: "Größe/"))
+    let squares = ZipBuilder.File(
+      path: "squares", bytes: CompressedSample.deflatedSquares, method: 8, size: CompressedSample.squares.count,
+      checksum: CRC32.of(CompressedSample.squares))
+    let found = try entries(ZipBuilder.File(path: "a", bytes: [1, 2]), squares, ZipBuilder.File(path: "Größe/"))
     #expect(found.map(\.path) == ["a", "squares", "Größe/"])
     #expect(found.map(\.kind) == [.file, .file, .folder])
     #expect(try found[0].contents() == [1, 2])
-    #expect(try found[1].contents() == PackedSample.squares)
+    #expect(try found[1].contents() == CompressedSample.squares)
   }
 
   @Test("a streamed archive, whose sizes follow the file data, is read")
   func readsStreamed() throws {
-    let found = try Archive.entries(of: PackedSample.streamedZip, limits: ArchiveLimits())
+    let found = try Archive.entries(of: CompressedSample.streamedZip, limits: ArchiveLimits())
     #expect(found.map(\.path) == ["Labs/1-LeaderElection/Election.swift"])
     #expect(try found[0].contents() == Array(String(repeating: "struct Election {}\n", count: 3).utf8))
   }
 
   @Test("large build products are ignored, and the limits for other files can be raised")
   func buildProducts() throws {
-    let product = ZipMaker.File(path: ".build/a.o", bytes: Array(repeating: 0, count: 70 << 20), checksum: 0)
-    let source = ZipMaker.File(path: "a", bytes: Array(repeating: 0, count: 1 << 20 + 1))
+    let product = ZipBuilder.File(path: ".build/a.o", bytes: Array(repeating: 0, count: 70 << 20), checksum: 0)
+    let source = ZipBuilder.File(path: "a", bytes: Array(repeating: 0, count: 1 << 20 + 1))
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID().uuidString).zip")
-    try Data(ZipMaker.archive([product, source])).write(to: file)
+    try Data(ZipBuilder.archive([product, source])).write(to: file)
     defer { try? FileManager.default.removeItem(at: file) }
     #expect(try Archive(at: file, limits: ArchiveLimits()).entries.map(\.path) == ["a"])
     #expect(try entries(source, limits: ArchiveLimits(mebibytes: 128))[0].contents().count == 1 << 20 + 1)
@@ -47,34 +47,34 @@ struct ZipTests {
   @Test("links and devices are not treated as files")
   func kinds() throws {
     let found = try entries(
-      ZipMaker.File(path: "link", mode: 0o120777), ZipMaker.File(path: "pipe", mode: 0o010644),
-      ZipMaker.File(path: "folder", mode: 0o040755))
+      ZipBuilder.File(path: "link", mode: 0o120777), ZipBuilder.File(path: "pipe", mode: 0o010644),
+      ZipBuilder.File(path: "folder", mode: 0o040755))
     #expect(found.map(\.kind) == [.link, .other, .folder])
   }
 
   @Test(
     "an unreadable file is rejected with the reason",
     arguments: [
-      (ZipMaker.File(path: "a", flags: 1), "it is encrypted"),
-      (ZipMaker.File(path: "a", method: 12), "it uses the unsupported compression method 12"),
-      (ZipMaker.File(path: "a", bytes: [1], checksum: 7), "it is damaged (checksum mismatch)"),
-      (ZipMaker.File(path: "a", bytes: [1], size: 2), "it is damaged (size mismatch)"),
-      (ZipMaker.File(path: "a", size: 0xFFFF_FFFF), "it is too large (the limit is 1000 bytes)"),
-      (ZipMaker.File(path: "a", size: 2000), "it is too large (the limit is 1000 bytes)"),
+      (ZipBuilder.File(path: "a", flags: 1), "it is encrypted"),
+      (ZipBuilder.File(path: "a", method: 12), "it uses the unsupported compression method 12"),
+      (ZipBuilder.File(path: "a", bytes: [1], checksum: 7), "it is damaged (checksum mismatch)"),
+      (ZipBuilder.File(path: "a", bytes: [1], size: 2), "it is damaged (size mismatch)"),
+      (ZipBuilder.File(path: "a", size: 0xFFFF_FFFF), "it is too large (the limit is 1000 bytes)"),
+      (ZipBuilder.File(path: "a", size: 2000), "it is too large (the limit is 1000 bytes)"),
       // A bomb that says it is small.
       (
-        ZipMaker.File(path: "a", bytes: stored([UInt8](repeating: 0, count: 1001)), method: 8, size: 10),
+        ZipBuilder.File(path: "a", bytes: stored([UInt8](repeating: 0, count: 1001)), method: 8, size: 10),
         "it is too large (the limit is 1000 bytes)"
       ),
     ])
-  func refuses(file: ZipMaker.File, reason: String) throws {
+  func refuses(file: ZipBuilder.File, reason: String) throws {
     let found = try entries(file, limits: ArchiveLimits(fileBytes: 1000))
     #expect(throws: Unreadable(reason)) { try found[0].contents() }
   }
 
   @Test("a zip bomb with overlapping entries is rejected")
   func refusesOverlap() {
-    var archive = ZipMaker.archive([ZipMaker.File(path: "a", bytes: [UInt8](repeating: 1, count: 400))])
+    var archive = ZipBuilder.archive([ZipBuilder.File(path: "a", bytes: [UInt8](repeating: 1, count: 400))])
     let directory = archive.count - 22 - 47
     let entry = archive[directory..<directory + 47]
     archive.replaceSubrange(directory..., with: entry + entry + entry + archive[(directory + 47)...])
@@ -86,18 +86,20 @@ struct ZipTests {
 
   @Test("an archive that exceeds the path or entry limit is rejected before any file is read")
   func limits() {
-    let files = ["a", "b", "long/path"].map { ZipMaker.File(path: $0) }
+    let files = ["a", "b", "long/path"].map { ZipBuilder.File(path: $0) }
     #expect(throws: Unreadable("it contains more than 2 files and folders")) {
-      try Archive.entries(of: ZipMaker.archive(files), limits: ArchiveLimits(entries: 2))
+      try Archive.entries(of: ZipBuilder.archive(files), limits: ArchiveLimits(entries: 2))
     }
     #expect(throws: Unreadable("it contains a path longer than 8 bytes")) {
-      try Archive.entries(of: ZipMaker.archive(files), limits: ArchiveLimits(pathBytes: 8))
+      try Archive.entries(of: ZipBuilder.archive(files), limits: ArchiveLimits(pathBytes: 8))
     }
   }
 
   @Test("data before and after an archive is ignored")
   func surroundings() throws {
-    let archive = ZipMaker.archive([ZipMaker.File(path: "a", bytes: [1, 2]), ZipMaker.File(path: "b", bytes: [3])])
+    let archive = ZipBuilder.archive([
+      ZipBuilder.File(path: "a", bytes: [1, 2]), ZipBuilder.File(path: "b", bytes: [3]),
+    ])
     for bytes in [Array("#!/bin/sh\n".utf8) + archive, archive + [0, 0, 7], [9] + archive + archive.prefix(20)] {
       let found = try Archive.entries(of: bytes, limits: ArchiveLimits())
       #expect(found.map(\.path) == ["a", "b"])
@@ -107,7 +109,7 @@ struct ZipTests {
 
   @Test("small files may use zip64 fields")
   func wideNumbers() throws {
-    let found = try Archive.entries(of: ZipMaker.wideArchive("a", [1, 2]), limits: ArchiveLimits())
+    let found = try Archive.entries(of: ZipBuilder.wideArchive("a", [1, 2]), limits: ArchiveLimits())
     #expect(found.map(\.path) == ["a"])
     #expect(try found[0].contents() == [1, 2])
   }
@@ -115,7 +117,7 @@ struct ZipTests {
   @Test("a missing or invalid central directory, and a split archive, are rejected with the reason")
   func directory() {
     func refusal(_ change: (inout [UInt8]) -> Void) -> String? {
-      var archive = ZipMaker.archive([ZipMaker.File(path: "a", bytes: [1])])
+      var archive = ZipBuilder.archive([ZipBuilder.File(path: "a", bytes: [1])])
       change(&archive)
       do { _ = try Archive.entries(of: archive, limits: ArchiveLimits()) } catch { return error.reason }
       return nil
@@ -139,9 +141,9 @@ struct TarTests {
   @Test("files, folders, links and devices are recognized, with or without gzip")
   func reads() throws {
     let archive =
-      TarMaker.entry("a", [1, 2, 3]) + TarMaker.entry("b", type: "5") + TarMaker.entry("c", type: "2")
-      + TarMaker.entry("d", type: "1") + TarMaker.entry("e", type: "3") + TarMaker.entry("f", prefix: "p")
-    for archive in [archive, archive + TarMaker.end, gzipped(archive + TarMaker.end)] {
+      TarBuilder.entry("a", [1, 2, 3]) + TarBuilder.entry("b", type: "5") + TarBuilder.entry("c", type: "2")
+      + TarBuilder.entry("d", type: "1") + TarBuilder.entry("e", type: "3") + TarBuilder.entry("f", prefix: "p")
+    for archive in [archive, archive + TarBuilder.end, gzipped(archive + TarBuilder.end)] {
       let found = try entries(archive)
       #expect(found.map(\.path) == ["a", "b", "c", "d", "e", "p/f"])
       #expect(found.map(\.kind) == [.file, .folder, .link, .link, .other, .file])
@@ -154,8 +156,8 @@ struct TarTests {
     let record = "path=\(long)\n"
     let pax = Array("\(record.utf8.count + 4) \(record)".utf8)
     let archive =
-      TarMaker.entry("x", pax, type: "x") + TarMaker.entry("short", [1]) + TarMaker.entry("next", [2])
-      + TarMaker.entry("L", Array(long.utf8) + [0], type: "L") + TarMaker.entry("short", [3])
+      TarBuilder.entry("x", pax, type: "x") + TarBuilder.entry("short", [1]) + TarBuilder.entry("next", [2])
+      + TarBuilder.entry("L", Array(long.utf8) + [0], type: "L") + TarBuilder.entry("short", [3])
     let found = try entries(archive)
     #expect(found.map(\.path) == [long, "next", long])
     #expect(try found.map { try $0.contents() } == [[1], [2], [3]])
@@ -166,22 +168,23 @@ struct TarTests {
 
   @Test("sizes in pax headers are read, and a sparse file is not treated as a regular file")
   func sizes() throws {
-    let sized = TarMaker.entry("x", Array("9 size=3\n".utf8), type: "x") + TarMaker.entry("a", [1, 2, 3], size: "0")
+    let sized =
+      TarBuilder.entry("x", Array("9 size=3\n".utf8), type: "x") + TarBuilder.entry("a", [1, 2, 3], size: "0")
     #expect(try entries(sized)[0].contents() == [1, 2, 3])
     let sparse = Array("22 GNU.sparse.major=1\n".utf8)
-    #expect(try entries(TarMaker.entry("x", sparse, type: "x") + TarMaker.entry("a"))[0].kind == .other)
+    #expect(try entries(TarBuilder.entry("x", sparse, type: "x") + TarBuilder.entry("a"))[0].kind == .other)
   }
 
   @Test("a malformed archive is rejected with the reason")
   func refuses() {
     let archives: [([UInt8], String)] = [
-      (TarMaker.entry("a", size: "77777777777"), "it is damaged (unexpected end of data)"),
-      (TarMaker.entry("a", size: "9"), "it is neither a folder nor"),
-      (TarMaker.entry("a", size: "-1"), "it is neither a folder nor"),
-      (TarMaker.entry("a") + [1, 2, 3], "it is damaged (unexpected end of data)"),
-      (TarMaker.entry("a") + [UInt8](repeating: 7, count: 512), "it is damaged (invalid number)"),
-      (TarMaker.entry("x", Array("99999 path=a\n".utf8), type: "x"), "it is damaged (invalid pax header)"),
-      (TarMaker.entry("x", Array("10 size=-3\n".utf8), type: "x"), "it is damaged (invalid pax header)"),
+      (TarBuilder.entry("a", size: "77777777777"), "it is damaged (unexpected end of data)"),
+      (TarBuilder.entry("a", size: "9"), "it is neither a folder nor"),
+      (TarBuilder.entry("a", size: "-1"), "it is neither a folder nor"),
+      (TarBuilder.entry("a") + [1, 2, 3], "it is damaged (unexpected end of data)"),
+      (TarBuilder.entry("a") + [UInt8](repeating: 7, count: 512), "it is damaged (invalid number)"),
+      (TarBuilder.entry("x", Array("99999 path=a\n".utf8), type: "x"), "it is damaged (invalid pax header)"),
+      (TarBuilder.entry("x", Array("10 size=-3\n".utf8), type: "x"), "it is damaged (invalid pax header)"),
       (gzipped(Array("no tar".utf8)), "it is gzipped, but does not contain a tar archive"),
       ([], "it is neither a folder nor"),
       (Array("struct Election {}".utf8), "it is neither a folder nor"),
@@ -198,7 +201,7 @@ struct TarTests {
 
   @Test("decompression stops at the size limit, and an oversized file is not read")
   func limits() throws {
-    let archive = TarMaker.entry("a", [UInt8](repeating: 0, count: 5000)) + TarMaker.entry("b", [1])
+    let archive = TarBuilder.entry("a", [UInt8](repeating: 0, count: 5000)) + TarBuilder.entry("b", [1])
     #expect(throws: Unreadable("it is too large (the limit is 5000 bytes)")) {
       try entries(gzipped(archive), limits: ArchiveLimits(allBytes: 5000))
     }
@@ -227,14 +230,17 @@ struct DamageTests {
 
   private static let archives: [String: [UInt8]] = {
     let tar =
-      TarMaker.entry("x", Array("12 path=abc\n".utf8), type: "x") + TarMaker.entry("a", [1, 2, 3])
-      + TarMaker.entry("L", Array("name".utf8), type: "L") + TarMaker.entry("b", PackedSample.squares)
-    let zip = ZipMaker.archive([
-      ZipMaker.File(path: "a.swift", bytes: [1, 2, 3]),
-      ZipMaker.File(path: "b.swift", bytes: PackedSample.deflatedSquares, method: 8, size: PackedSample.squares.count),
+      TarBuilder.entry("x", Array("12 path=abc\n".utf8), type: "x") + TarBuilder.entry("a", [1, 2, 3])
+      + TarBuilder.entry("L", Array("name".utf8), type: "L") + TarBuilder.entry("b", CompressedSample.squares)
+    let zip = ZipBuilder.archive([
+      ZipBuilder.File(path: "a.swift", bytes: [1, 2, 3]),
+      ZipBuilder.File(
+        path: "b.swift", bytes: CompressedSample.deflatedSquares, method: 8, size: CompressedSample.squares.count),
     ])
-    let wide = ZipMaker.wideArchive("a.swift", [1, 2, 3])
-    return ["zip": zip, "zip64": wide, "streamed zip": PackedSample.streamedZip, "tar": tar, "tar.gz": gzipped(tar)]
+    let wide = ZipBuilder.wideArchive("a.swift", [1, 2, 3])
+    return [
+      "zip": zip, "zip64": wide, "streamed zip": CompressedSample.streamedZip, "tar": tar, "tar.gz": gzipped(tar),
+    ]
   }()
 
   @Test(
@@ -255,7 +261,7 @@ struct DamageTests {
   @Test("random corruption of raw DEFLATE data never exceeds the output limit")
   func damagedInflate() {
     var chance = Chance(state: 1951)
-    for packed in [PackedSample.deflatedSquares, PackedSample.deflatedRose] {
+    for packed in [CompressedSample.deflatedSquares, CompressedSample.deflatedRose] {
       for _ in 0..<TestSize.choose(quick: 400, full: 4000) {
         var bytes = packed
         Self.damage(&bytes, &chance)

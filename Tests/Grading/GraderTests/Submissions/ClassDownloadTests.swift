@@ -13,8 +13,9 @@ struct ClassDownloadTests {
 
   /// A zip archive in which each archive and each Swift file holds a lab.
   private func download(_ paths: [String]) -> [UInt8] {
-    let inner = ZipMaker.archive([.init(path: Self.lab, bytes: Array("// code".utf8))])
-    return ZipMaker.archive(paths.map { .init(path: $0, bytes: $0.hasSuffix(".zip") ? inner : Array("// code".utf8)) })
+    let inner = ZipBuilder.archive([.init(path: Self.lab, bytes: Array("// code".utf8))])
+    return ZipBuilder.archive(
+      paths.map { .init(path: $0, bytes: $0.hasSuffix(".zip") ? inner : Array("// code".utf8)) })
   }
 
   /// The students in these archives, each with the number of files that would be graded.
@@ -64,7 +65,7 @@ struct ClassDownloadTests {
 
   @Test("a damaged download is rejected, so that no submission is silently lost")
   func refusesDamage() throws {
-    let damaged = ZipMaker.archive([.init(path: "ada_4101_901_a.zip", bytes: [1], checksum: 0)])
+    let damaged = ZipBuilder.archive([.init(path: "ada_4101_901_a.zip", bytes: [1], checksum: 0)])
     let problem = #expect(throws: CommandError.self) { try students(in: ["download.zip": damaged]) }
     #expect(problem?.message.contains("ada_4101_901_a.zip from download.zip: it is damaged") == true)
   }

@@ -13,9 +13,9 @@ struct ClassLayoutTests {
   private static let lab = "Labs/1-LeaderElection/Election.swift"
 
   /// Each file contains its own path, and each archive except `slides.zip` contains a lab.
-  private func files(_ layout: String) -> [ZipMaker.File] {
+  private func files(_ layout: String) -> [ZipBuilder.File] {
     layout.split(separator: " ").map { path in
-      let inner = ZipMaker.archive([.init(path: path.hasSuffix("slides.zip") ? "a.pdf" : Self.lab, bytes: [65])])
+      let inner = ZipBuilder.archive([.init(path: path.hasSuffix("slides.zip") ? "a.pdf" : Self.lab, bytes: [65])])
       return .init(
         path: String(path).replacing("@", with: Self.lab), bytes: path.hasSuffix(".zip") ? inner : Array(path.utf8))
     }
@@ -28,7 +28,7 @@ struct ClassLayoutTests {
         try folder.write("", to: "all/\(file.path)")
         try Data(file.bytes).write(to: folder.url("all/\(file.path)"))
       }
-      try Data(ZipMaker.archive(files(layout))).write(to: folder.url("all.zip"))
+      try Data(ZipBuilder.archive(files(layout))).write(to: folder.url("all.zip"))
       return try SubmissionList(operands.map { folder.url($0).path }, output: "", scratch: folder.url("new")).places.map
       {
         let submission = try Submission(at: $0.url, and: $0.others, of: folder)

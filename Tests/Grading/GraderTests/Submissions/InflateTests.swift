@@ -14,8 +14,8 @@ struct InflateTests {
 
   @Test("all three block types are decompressed correctly")
   func blocks() throws {
-    #expect(try inflate(PackedSample.deflatedSquares) == PackedSample.squares)
-    #expect(try inflate(PackedSample.deflatedRose) == Array("a rose is a rose is a rose".utf8))
+    #expect(try inflate(CompressedSample.deflatedSquares) == CompressedSample.squares)
+    #expect(try inflate(CompressedSample.deflatedRose) == Array("a rose is a rose is a rose".utf8))
     let long = (0..<100_000).map { UInt8(truncatingIfNeeded: $0 * $0) }
     #expect(try inflate(stored(long)) == long)
     #expect(try inflate([3, 0]) == [])
@@ -23,16 +23,16 @@ struct InflateTests {
 
   @Test("the end of the compressed data is reported")
   func end() throws {
-    let packed = PackedSample.deflatedSquares
+    let packed = CompressedSample.deflatedSquares
     #expect(try Inflate((packed + [1, 2, 3])[...], limit: 1 << 20).end == packed.count)
     #expect(try Inflate(([9, 9] + packed)[2...], limit: 1 << 20).end == packed.count + 2)
   }
 
   @Test("the output may reach the limit but not exceed it")
   func limit() throws {
-    let count = PackedSample.squares.count
-    #expect(try inflate(PackedSample.deflatedSquares, limit: count) == PackedSample.squares)
-    for packed in [PackedSample.deflatedSquares, stored(PackedSample.squares)] {
+    let count = CompressedSample.squares.count
+    #expect(try inflate(CompressedSample.deflatedSquares, limit: count) == CompressedSample.squares)
+    for packed in [CompressedSample.deflatedSquares, stored(CompressedSample.squares)] {
       #expect(throws: Unreadable("it is too large (the limit is \(count - 1) bytes)")) {
         try inflate(packed, limit: count - 1)
       }
@@ -41,7 +41,7 @@ struct InflateTests {
 
   @Test("truncated data is rejected")
   func cutOff() {
-    for packed in [PackedSample.deflatedSquares, PackedSample.deflatedRose, stored([1, 2, 3])] {
+    for packed in [CompressedSample.deflatedSquares, CompressedSample.deflatedRose, stored([1, 2, 3])] {
       for count in 0..<packed.count {
         #expect(throws: Unreadable.self) { try inflate(Array(packed[..<count])) }
       }

@@ -17,7 +17,7 @@ struct OpenFormTests {
       "course/Labs/.guided/2-LogReplication/Log.swift",
     ]
     let submitted = try paths.map { try SubmittedPath($0) }
-    let placement = Placement(of: submitted, knowing: [:])
+    let placement = LabLocator(of: submitted, knowing: [:])
     #expect(placement.place(of: submitted[0])?.path == "Labs/1-LeaderElection/Open/Server.swift")
     #expect(placement.place(of: submitted[1]) == nil && placement.place(of: submitted[2]) == nil)
   }

@@ -20,7 +20,7 @@ struct OtherPackersTests {
         try course.write(text(of: number), to: "student/\(path)")
       }
       let archive = course.url("packed")
-      let shell = Child(
+      let shell = ChildProcess(
         program: URL(fileURLWithPath: "/bin/sh"),
         arguments: ["-c", "cd \"$2\" && " + command, "sh", archive.path, course.url("student").path],
         output: .file(course.url("said.txt")))

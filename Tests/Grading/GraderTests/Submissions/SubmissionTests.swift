@@ -29,7 +29,7 @@ struct SubmissionTests {
 
   /// What is found in a zip archive of these files, each of which holds its own path.
   private func submission(of paths: String...) throws -> Submission {
-    try submission(ZipMaker.archive(paths.map { ZipMaker.File(path: $0, bytes: Array($0.utf8)) }))
+    try submission(ZipBuilder.archive(paths.map { ZipBuilder.File(path: $0, bytes: Array($0.utf8)) }))
   }
 
   /// Which file of the submission was taken for each of the course's.
@@ -39,7 +39,7 @@ struct SubmissionTests {
 
   @Test("a submission is named after its archive, without the extension")
   func name() throws {
-    let empty = ZipMaker.archive([])
+    let empty = ZipBuilder.archive([])
     #expect(try submission(empty, named: "alice.zip").name == "alice")
     #expect(try submission(empty, named: "Bob B. 2.TAR.GZ").name == "Bob B. 2")
     #expect(try submission(empty, named: "carol.backup").name == "carol.backup")
@@ -140,9 +140,9 @@ struct SubmissionTests {
   @Test("hidden tool folders do not count toward the limits")
   func hiddenFiles() throws {
     let paths = [Self.election] + (0..<50).flatMap { ["R/.build/debug/\($0)", "__MACOSX/\($0)", "DerivedData/\($0)"] }
-    let files = paths.map { ZipMaker.File(path: $0, bytes: Array($0.utf8)) }
-    let tar = files.flatMap { TarMaker.entry($0.path, $0.bytes) }
-    for archive in [ZipMaker.archive(files), tar] {
+    let files = paths.map { ZipBuilder.File(path: $0, bytes: Array($0.utf8)) }
+    let tar = files.flatMap { TarBuilder.entry($0.path, $0.bytes) }
+    for archive in [ZipBuilder.archive(files), tar] {
       let found = try submission(archive, limits: ArchiveLimits(entries: 1))
       #expect(Set(found.files.keys) == [Self.election])
       #expect(found.remarks == [])
@@ -153,13 +153,13 @@ struct SubmissionTests {
   func links() throws {
     let code = Array("struct Log {}".utf8)
     let archive = [
-      ZipMaker.File(path: Self.log, bytes: code),
-      ZipMaker.File(path: "Labs/1-LeaderElection", bytes: Array("/etc".utf8), mode: 0o120777),
-      ZipMaker.File(path: Self.election, bytes: code),
-      ZipMaker.File(path: "Labs/2-LogReplication/Progress.swift", bytes: Array("/etc/passwd".utf8), mode: 0o120777),
-      ZipMaker.File(path: "Labs/2-LogReplication/Pipe.swift", mode: 0o010644),
+      ZipBuilder.File(path: Self.log, bytes: code),
+      ZipBuilder.File(path: "Labs/1-LeaderElection", bytes: Array("/etc".utf8), mode: 0o120777),
+      ZipBuilder.File(path: Self.election, bytes: code),
+      ZipBuilder.File(path: "Labs/2-LogReplication/Progress.swift", bytes: Array("/etc/passwd".utf8), mode: 0o120777),
+      ZipBuilder.File(path: "Labs/2-LogReplication/Pipe.swift", mode: 0o010644),
     ]
-    let found = try submission(ZipMaker.archive(archive))
+    let found = try submission(ZipBuilder.archive(archive))
     #expect(found.files == [Self.log: code])
     #expect(found.remarks.count == 2)
     #expect(
@@ -174,14 +174,14 @@ struct SubmissionTests {
   @Test("duplicate, non-text, oversized and damaged files are reported")
   func contents() throws {
     let files = [
-      ZipMaker.File(path: Self.election, bytes: [65]), ZipMaker.File(path: Self.election, bytes: [66]),
-      ZipMaker.File(path: Self.log, bytes: [65]),
-      ZipMaker.File(path: "Labs/2-LogReplication/LOG.swift", bytes: [66]),
-      ZipMaker.File(path: "Labs/1-LeaderElection/Latin.swift", bytes: [0xE4, 65]),
-      ZipMaker.File(path: "Labs/1-LeaderElection/Large.swift", bytes: [UInt8](repeating: 65, count: 101)),
-      ZipMaker.File(path: "Labs/1-LeaderElection/Broken.swift", bytes: [65], checksum: 1),
+      ZipBuilder.File(path: Self.election, bytes: [65]), ZipBuilder.File(path: Self.election, bytes: [66]),
+      ZipBuilder.File(path: Self.log, bytes: [65]),
+      ZipBuilder.File(path: "Labs/2-LogReplication/LOG.swift", bytes: [66]),
+      ZipBuilder.File(path: "Labs/1-LeaderElection/Latin.swift", bytes: [0xE4, 65]),
+      ZipBuilder.File(path: "Labs/1-LeaderElection/Large.swift", bytes: [UInt8](repeating: 65, count: 101)),
+      ZipBuilder.File(path: "Labs/1-LeaderElection/Broken.swift", bytes: [65], checksum: 1),
     ]
-    let found = try submission(ZipMaker.archive(files), limits: ArchiveLimits(fileBytes: 100))
+    let found = try submission(ZipBuilder.archive(files), limits: ArchiveLimits(fileBytes: 100))
     #expect(found.files == [Self.election: [66], Self.log: [65]])
     #expect(
       found.remarks == [
@@ -195,18 +195,18 @@ struct SubmissionTests {
 
   @Test("files that are read and then skipped still count toward the limits")
   func endsReading() throws {
-    let latin = (1...5).map { ZipMaker.File(path: "Labs/1-LeaderElection/\($0).swift", bytes: [0xE4, 0xF6]) }
-    let many = try submission(ZipMaker.archive(latin), limits: ArchiveLimits(allBytes: 8))
+    let latin = (1...5).map { ZipBuilder.File(path: "Labs/1-LeaderElection/\($0).swift", bytes: [0xE4, 0xF6]) }
+    let many = try submission(ZipBuilder.archive(latin), limits: ArchiveLimits(allBytes: 8))
     #expect(many.remarks == ["alice.zip cannot be read: it is too large (the limit is 8 bytes)"])
     let broken = (1...101).map {
-      ZipMaker.File(path: "Labs/1-LeaderElection/\($0).swift", bytes: [65], checksum: 1)
+      ZipBuilder.File(path: "Labs/1-LeaderElection/\($0).swift", bytes: [65], checksum: 1)
     }
     #expect(
-      try submission(ZipMaker.archive(broken)).remarks == [
+      try submission(ZipBuilder.archive(broken)).remarks == [
         "alice.zip cannot be read: it contains more than 100 unreadable files (last error: it is damaged (checksum"
           + " mismatch))"
       ])
-    #expect(try submission(ZipMaker.archive(broken.dropLast())).remarks.count == 1)
+    #expect(try submission(ZipBuilder.archive(broken.dropLast())).remarks.count == 1)
   }
 
   @Test("file names match case-insensitively, and look-alike letters from other alphabets are reported")
@@ -229,14 +229,14 @@ struct SubmissionTests {
     #expect(word.files.isEmpty)
     #expect(
       word.remarks == ["essay.pdf cannot be read: it is neither a folder nor a .zip, .tar, .tar.gz or .tgz archive"])
-    let archive = ZipMaker.archive([Self.election, Self.log].map { ZipMaker.File(path: $0, bytes: [65, 66]) })
+    let archive = ZipBuilder.archive([Self.election, Self.log].map { ZipBuilder.File(path: $0, bytes: [65, 66]) })
     let small = [ArchiveLimits(archiveBytes: 100), ArchiveLimits(entries: 1), ArchiveLimits(allBytes: 3)]
     for limits in small {
       let found = try submission(archive, limits: limits)
       #expect(found.files.isEmpty)
       #expect(found.remarks.first?.hasPrefix("alice.zip cannot be read: ") == true)
     }
-    #expect(try submission(ZipMaker.archive([])).remarks == ["the submission contains no lab"])
+    #expect(try submission(ZipBuilder.archive([])).remarks == ["the submission contains no lab"])
   }
 
   @Test("a nonexistent path is an error")
@@ -275,20 +275,20 @@ struct SubmissionTests {
 
   @Test("the digest depends on the files, not on how they are archived")
   func digest() throws {
-    let files = [Self.election, Self.log].map { ZipMaker.File(path: $0, bytes: Array($0.utf8)) }
-    let one = try submission(ZipMaker.archive(files)).digest
-    let tar = files.reversed().flatMap { TarMaker.entry("R/" + $0.path, $0.bytes) }
+    let files = [Self.election, Self.log].map { ZipBuilder.File(path: $0, bytes: Array($0.utf8)) }
+    let one = try submission(ZipBuilder.archive(files)).digest
+    let tar = files.reversed().flatMap { TarBuilder.entry("R/" + $0.path, $0.bytes) }
     #expect(one.count == 64)
     #expect(try submission(gzipped(tar), named: "other.tgz").digest == one)
     #expect(try submission(of: Self.election).digest != one)
-    #expect(try submission(ZipMaker.archive([])).digest != one)
+    #expect(try submission(ZipBuilder.archive([])).digest != one)
   }
 
   @Test("Windows line endings are converted to line feeds")
   func lineEnds() throws {
     let text = "func f() {}\r\nfunc g() {}\r\n"
     let submission = try submission(
-      ZipMaker.archive([ZipMaker.File(path: Self.election, bytes: Array(text.utf8))]))
+      ZipBuilder.archive([ZipBuilder.File(path: Self.election, bytes: Array(text.utf8))]))
     #expect(submission.files(of: Lesson.all[0]) == [Self.election: "func f() {}\nfunc g() {}\n"])
   }
 }

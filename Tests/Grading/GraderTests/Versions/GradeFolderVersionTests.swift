@@ -26,7 +26,7 @@ struct GradeFolderVersionTests {
   @discardableResult
   private func run(_ line: String, in folder: Checkout) throws -> String {
     let words = line.split(separator: " ").map { $0.hasPrefix("@") ? folder.url("\($0.dropFirst())").path : "\($0)" }
-    let printed = Printed()
+    let printed = CapturedOutput()
     let context = Context(checkout: folder, terminal: printed.terminal)
     switch words[0] {
     case "merge": try MergeCommand(parsing: words.dropFirst()).run(in: context)
@@ -48,9 +48,9 @@ struct GradeFolderVersionTests {
 
   /// The message of a command that fails without changing a file.
   private func refusal(of line: String, in folder: Checkout) -> String {
-    let before = Inventory(of: [folder.root])
+    let before = FolderSnapshot(of: [folder.root])
     let problem = #expect(throws: CommandError.self) { try run(line, in: folder) }
-    #expect(Inventory(of: [folder.root]) == before)
+    #expect(FolderSnapshot(of: [folder.root]) == before)
     return problem?.message ?? ""
   }
 

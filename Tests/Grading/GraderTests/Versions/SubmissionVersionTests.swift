@@ -16,10 +16,10 @@ struct SubmissionVersionTests {
   }
 
   /// An examiner in a folder without Git history.
-  private func examiner(_ options: [String] = ["--labs", "1"], in folder: Checkout) throws -> Examiner {
+  private func examiner(_ options: [String] = ["--labs", "1"], in folder: Checkout) throws -> SubmissionGrader {
     let options = try GradeOptions(parsing: ["a", "--output", "b", "--seed-base", "7"] + options)
     let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), kept: nil)
-    return Examiner(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+    return SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
   }
 
   /// Grades files with a manifest. The current tests find that nothing compiles.
@@ -156,7 +156,7 @@ struct SubmissionVersionTests {
       let options = try GradeOptions(parsing: [Fixture.url("archive-1.zip").path, "--output", output.path])
       let (examiner, reports) = (try examiner(in: folder), GradeReports(in: output))
       func isReused() throws -> Bool {
-        let printed = Printed()
+        let printed = CapturedOutput()
         let places = try SubmissionList(options.submissions, output: output.path, scratch: folder.root).places
         let context = Context(checkout: folder, terminal: printed.terminal)
         try Batch(places: places, options: options, reports: reports, context: context).grade(with: examiner, jobs: 1)

@@ -7,7 +7,7 @@ import Vocabulary
 public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransferring>: Service {
   /// The service inside.
   public private(set) var service: ServiceServer<Machine, Server>
-  private var office: Office?
+  private var office: LeaderReadState?
   /// The reads about which the leader is asked.
   private var asked: [Read] = []
   /// Whether a leader may rely on a heartbeat that the server received before it restarted.
@@ -158,7 +158,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     let own = office?.reads.filter { $0.server == id } ?? []
     office = nil
     if status.isLeader {
-      office = Office(of: id, in: status.term, first: status.last.index, taking: asked)
+      office = LeaderReadState(of: id, in: status.term, first: status.last.index, taking: asked)
       asked = []
     }
     return own.map { respond(.redirected(to: status.role.followed), to: $0) }

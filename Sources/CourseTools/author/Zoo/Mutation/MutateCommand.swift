@@ -55,14 +55,14 @@ struct MutateCommand {
     return request.sample?.of(mutants) ?? mutants
   }
 
-  private func runMutants(_ mutants: [Mutant], _ survivors: Survivors) throws -> [MutantFate] {
+  private func runMutants(_ mutants: [Mutant], _ survivors: Survivors) throws -> [MutantOutcome] {
     terminal.note("Building the package for lesson \(request.lesson.number) …")
-    let base = try ZooBase(zoo, on: terminal)
+    let base = try BaselineBuild(zoo, on: terminal)
     let runners = try base.runners(request.jobs, terminal)
     let catchers = KillingTestCache(of: "mutations", in: request.lesson, of: context.checkout)
     // Save the cache even if a later edit throws an error.
     defer { try? catchers.save() }
-    let queue = WorkQueue<Mutant, MutantFate>(mutants) { try show($0, $1, survivors) }
+    let queue = WorkQueue<Mutant, MutantOutcome>(mutants) { try show($0, $1, survivors) }
     let fates = try queue.run(with: runners) { (runner: inout BugRunner, mutant) in
       try runMutant(mutant, with: &runner, catchers)
     }
@@ -72,7 +72,7 @@ struct MutateCommand {
 
   private func runMutant(
     _ mutant: Mutant, with runner: inout BugRunner, _ catchers: KillingTestCache
-  ) throws -> MutantFate {
+  ) throws -> MutantOutcome {
     let (file, edit) = (mutant.file, "\(mutant.file):\n\(mutant.mutation.edit)")
     let texts = [zoo.path(of: file): mutant.mutation.text]
     let likely = catchers.likely(for: edit, in: file)
@@ -86,7 +86,7 @@ struct MutateCommand {
   }
 
   /// Updates the progress line, and prints the mutation if it is an unexplained survivor.
-  private func show(_ mutant: Mutant, _ fate: MutantFate, _ survivors: Survivors) throws {
+  private func show(_ mutant: Mutant, _ fate: MutantOutcome, _ survivors: Survivors) throws {
     terminal.progress("\(mutant.file):\(mutant.mutation.line)  \(mutant.mutation.kind)")
     let isExplained = survivors.reason(for: mutant.mutation, in: mutant.file) != nil
     guard fate == .survived, !isExplained, request.format == .text else { return }
@@ -100,7 +100,7 @@ struct MutateCommand {
 }
 
 /// The outcome of testing a mutation.
-enum MutantFate: Equatable, Sendable {
+enum MutantOutcome: Equatable, Sendable {
   case doesNotCompile
   case killed(by: String)
   case survived

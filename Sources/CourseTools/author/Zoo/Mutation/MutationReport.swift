@@ -32,7 +32,7 @@ struct MutationReport {
 
   /// - Parameter areAll: whether `mutants` contains all of the lesson's mutations. If not, an explanation for an
   ///   untested edit is not considered stale.
-  init(lesson: Lesson, mutants: [MutateCommand.Mutant], fates: [MutantFate], survivors: Survivors, areAll: Bool) {
+  init(lesson: Lesson, mutants: [MutateCommand.Mutant], fates: [MutantOutcome], survivors: Survivors, areAll: Bool) {
     self.lesson = lesson
     let pairs = Array(zip(mutants, fates))
     let alive = pairs.filter { $0.1 == .survived }.map(\.0)

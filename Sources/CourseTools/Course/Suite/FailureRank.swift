@@ -1,0 +1,69 @@
+/// Ranks failures for display: safety first, and then by how directly they point to their cause.
+package struct FailureRank: Comparable {
+  /// The failed check concerns safety.
+  var isUnsafe = false
+  /// The test wrote a message of the unsafe run. A run of only the student's servers is more convincing.
+  var hasScriptedPeer = false
+  /// The test hung, or was skipped after a hang. Another test may identify the violated rule.
+  var isEndless = false
+  /// The run was too slow or too expensive. Many bugs have that symptom, whereas a violated rule identifies a cause.
+  var isSymptom = false
+  /// The failure occurs on only some seeds.
+  let isRare: Bool
+  /// The test is randomized. A scripted test fails in the same few steps every time.
+  let isRandom: Bool
+  var events = 0
+  let servers: Int
+
+  private var drawbacks: [Bool] { [!isUnsafe, hasScriptedPeer, isEndless, isSymptom, isRare, isRandom] }
+  private var ranks: [Int] { drawbacks.map { $0 ? 1 : 0 } + [events, servers] }
+
+  package static func < (one: FailureRank, other: FailureRank) -> Bool {
+    one.ranks.lexicographicallyPrecedes(other.ranks)
+  }
+}
+
+extension Failure {
+  /// Whether the run only reached an open hole, without violating an invariant.
+  package var isUnjudged: Bool { property == Self.unjudged }
+
+  private static let symptoms = ["Bounded cost", "Liveness", "Coverage"]
+
+  var closeness: FailureRank {
+    FailureRank(
+      isUnsafe: category == .safety || inconclusive == .hole, hasScriptedPeer: scriptedPeer != nil,
+      isEndless: played == 0, isSymptom: run != nil && Self.symptoms.contains(property),
+      isRare: failing < played, isRandom: played > 1,
+      events: events, servers: run?.servers ?? 0)
+  }
+}
+
+extension TestResult {
+  /// The failures that no open hole explains.
+  private var judged: [Failure] { failures.filter(\.holes.isEmpty) }
+
+  /// Whether the test has a failure that no open hole explains. A crash does not count, because the holes that it
+  /// reached are unknown.
+  package var isJudged: Bool { !judged.isEmpty }
+
+  /// The most informative failure, preferring those that did not reach an open hole.
+  package var shownFailure: Failure? {
+    (judged.isEmpty ? failures : judged).min { $0.closeness < $1.closeness }
+  }
+
+  /// The run that shows the failure. There is none if the test simulates nothing, or if no single run is at fault.
+  package var failingRun: Run? {
+    guard death == nil else { return lastRun }
+    return shownFailure.flatMap { $0.property == "Coverage" ? nil : $0.run }
+  }
+
+  /// The rank of the test's failure. A crash in the first run ranks like the failure of a scripted test.
+  package var closeness: FailureRank {
+    if let failure = shownFailure { return failure.closeness }
+    let isLater = lastRun.map { $0.seed > 1 } ?? false
+    let isEndless = death?.kind == .endless
+    // Prefer a hang in a simulated run, because its trace shows the event that caused it.
+    let servers = lastRun?.servers ?? (isEndless ? .max : 0)
+    return FailureRank(isEndless: isEndless, isRare: isLater, isRandom: isLater, servers: servers)
+  }
+}

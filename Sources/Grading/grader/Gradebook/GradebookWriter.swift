@@ -1,0 +1,71 @@
+import Console
+import Course
+import Foundation
+
+/// Checks and writes the gradebook of a grade folder.
+struct GradebookWriter {
+  let options: GradebookOptions
+  private let settings: GradeSettings
+  private let roster: Roster?
+  private let reports: GradeReports
+  /// The folders that are merged into this one.
+  private let parts: [GradeReports]
+
+  /// Reads the files that the options name.
+  init(_ options: GradebookOptions, labs: [Int], reports: GradeReports, parts: [GradeReports] = []) throws {
+    (self.options, self.reports, self.parts) = (options, reports, parts)
+    let settings = try GradeSettings(options, labs: labs)
+    self.settings = settings
+    roster = try options.roster.map {
+      try Roster(RosterFile(reading: URL(filePath: $0), settings: settings), settings: settings, points: options.points)
+    }
+  }
+
+  /// Builds the gradebook. If it cannot be trusted, this prints how the roster was read, and throws.
+  ///
+  /// - Parameter isShard: whether this is one part of a class, whose roster may only be given when it is merged.
+  @discardableResult
+  func book(
+    _ grades: [SubmissionGrade], received: [ReceivedSubmission], isShard: Bool = false, on terminal: Terminal
+  ) throws -> Gradebook {
+    let ungraded = received.latestOfEach.filter { !$0.isGraded(among: grades, counting: options.rule) }
+    let book = Gradebook(
+      grades, ungraded: ungraded, counting: options.attempts, by: settings, of: roster, manual: try manualFile())
+    do {
+      if !isShard || roster != nil { try book.check(missing: options.missing ?? .keep) }
+    } catch let problem as CommandError {
+      if roster != nil { terminal.note(RosterReport(book: book).text + "\n") }
+      throw CommandError(kind: problem.kind, message: "\(problem.message). No marks were written.")
+    }
+    return book
+  }
+
+  /// Reads the manual points for each gradebook, because the instructor may enter them during a long run.
+  private func manualFile() throws -> ManualFile? {
+    let others = try parts.compactMap { try $0.readManualFile(encoding: settings.encoding) }
+    let file = try reports.readManualFile(encoding: settings.encoding) ?? others.max { $0.rows.count < $1.rows.count }
+    for other in others { try file?.requireContents(of: other) }
+    return file
+  }
+
+  /// Writes the table, the overview page and the import file, and returns the report on them.
+  func write(_ book: Gradebook) throws -> RosterReport {
+    if let file = book.manual?.file { try reports.adopt(file) }
+    try reports.writeOverview(book)
+    try reports.write(options)
+    guard let roster else { return RosterReport(book: book) }
+    let file = ImportFile(roster, outcomes: book.outcomes, missing: options.missing ?? .keep)
+    return RosterReport(book: book, written: (try reports.write(file), file))
+  }
+
+  /// Writes the gradebook, and prints the summary and the report. In JSON format, the report goes to standard error.
+  func publish(_ book: Gradebook, _ format: OutputFormat, in context: Context) throws {
+    let report = try [write(book).text, FeedbackReport(book: book, folder: reports.output).text]
+      .filter { !$0.isEmpty }.joined(separator: "\n\n")
+    let summary = GradeSummary(terminal: context.terminal).text(of: book.grades)
+    let maxima = LabMaxima(of: book.grades).text
+    let text = [summary, maxima, report].filter { !$0.isEmpty }.joined(separator: "\n\n")
+    try context.show(format, text: text, document: format == .json ? book.grades.map(reports.unabridged) : [])
+    if format == .json, !report.isEmpty { context.terminal.note(report) }
+  }
+}

@@ -1,0 +1,129 @@
+import Console
+import Course
+
+/// Converts test results into points.
+extension LabGrade {
+  /// The grade of a lab whose tests ran, or could not run.
+  ///
+  /// - Parameters:
+  ///   - reference: the reference solution's results, which list all tests that count and their points.
+  ///   - remarks: the remarks so far.
+  init(
+    _ exam: GradingTarget, _ finding: LabTester.LabResult, reference: ReferenceResults, plan: GradingPlan,
+    remarks: [String],
+    seconds: Double
+  ) {
+    var remarks = remarks
+    let state: State
+    var tests = TestGrade.notRun(reference)
+    switch finding {
+    case .notCompiled(let output): state = .notCompiled(output.cut(to: 20_000))
+    case .notTested(let why): state = .stopped(why)
+    case .tested(let outcome, _):
+      state = Self.state(of: outcome, tests: reference.all.count, plan)
+      tests = zip(tests, reference.all).map { test, reference in
+        guard var result = outcome.results.first(where: { $0.test == test.test }) else { return test }
+        // A rubric marks behavior, so reaching a placeholder is not a failure in itself.
+        if plan.rubric != nil { result.failures.removeAll(where: \.isUnjudged) }
+        return TestGrade(test, result, reference, exam)
+      }
+      // A remark may contain text from the submission's process, which can read the hidden tests that it runs.
+      let visible = outcome.results.filter { reference.traits[$0.test]?.contains(.hidden) != true }
+      if tests.contains(where: { $0.rule == TestResult.interfaceRule }) {
+        remarks.append("the hidden component tests do not compile with these files, so they count as failed")
+      }
+      remarks += Self.remarks(on: visible) + (plan.rubric == nil ? Self.remarks(on: tests) : [])
+    }
+    self.init(
+      lesson: exam.lesson.number, title: exam.lesson.title, stack: exam.stack, state: state, tests: tests,
+      remarks: remarks, seconds: seconds)
+  }
+
+  /// The grade of a lab for which no files were submitted.
+  init(missing exam: GradingTarget, reference: ReferenceResults) {
+    self.init(
+      lesson: exam.lesson.number, title: exam.lesson.title, stack: exam.stack, state: .missing,
+      tests: TestGrade.notRun(reference))
+  }
+
+  private static func state(of outcome: SuiteRunner.Outcome, tests count: Int, _ plan: GradingPlan) -> State {
+    switch outcome.cut {
+    case .time: return .stopped("the tests did not finish within \(plan.limits.seconds) s")
+    case .hangs(let number) where outcome.results.count < count:
+      return .stopped("\(counted(number, "test")) \(afterHangs)")
+    case .hangs, nil: break
+    }
+    if outcome.results.isEmpty {
+      return .stopped("the test process exited before the first test, or its results were destroyed")
+    }
+    return outcome.results.count < count ? .stopped("the test process was terminated between two tests") : .graded
+  }
+
+  private static func remarks(on results: [TestResult]) -> [String] {
+    let deaths = Dictionary(grouping: results.compactMap(\.death), by: \.summary)
+    let counts = deaths.sorted { $0.key < $1.key }.map { "\(counted($1.count, "test")): \($0)" }
+    let changeable = results.count { $0.properties.contains("Determinism") }
+    return counts + (changeable == 0 ? [] : ["not deterministic in \(counted(changeable, "test"))"])
+  }
+
+  private static func remarks(on tests: [TestGrade]) -> [String] {
+    let reported = tests.filter(\.isReported).reduce(0) { $0 + $1.points }
+    return reported == 0 ? [] : ["\(counted(reported, "point")) from self-reported results, which can be forged"]
+  }
+}
+
+extension TestGrade {
+  /// All tests that count, marked as not run.
+  static func notRun(_ reference: ReferenceResults) -> [TestGrade] {
+    reference.judged.map { TestGrade(notRun: $0, isReported: false, in: reference) }
+      + reference.reported.map { TestGrade(notRun: $0, isReported: true, in: reference) }
+  }
+
+  private init(notRun test: TestResult, isReported: Bool, in reference: ReferenceResults) {
+    self.init(
+      test: test.test, title: test.title, section: test.section, passed: false, of: test.points, seeds: 0, seconds: 0,
+      isReported: isReported, traits: reference.traits[test.test] ?? [], inconclusive: .notRun)
+  }
+
+  /// The grade of a test that ran. Its points come from the reference results, not from the submission's.
+  fileprivate init(_ test: TestGrade, _ result: TestResult, _ reference: TestResult, _ exam: GradingTarget) {
+    self.init(
+      test: test.test, title: test.title, section: test.section,
+      passed: result.passed && result.digests.count == reference.digests.count, of: test.of, seeds: result.seeds,
+      seconds: result.seconds, isReported: test.isReported, traits: test.traits)
+    guard !passed else { return }
+    category = result.category ?? .progress
+    inconclusive = result.passed ? .notRun : result.inconclusive
+    scriptedPeer = result.shownFailure?.scriptedPeer?.cut(to: 500)
+    headline = (result.death.map { "the run \($0.words)" } ?? result.headline ?? Self.incomplete).cut(to: 500)
+    report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).cut(to: 20_000) }
+    failedRuns = result.failures.compactMap(\.run) + (result.death == nil ? [] : result.lastRun.map { [$0] } ?? [])
+    rule = (result.death?.property ?? result.shownFailure?.property)?.cut(to: 100)
+    let reached = inconclusive == .hole && category != .safety ? result.limitingHoles : result.shownFailure?.holes
+    holes = reached?.prefix(100).map { $0.cut(to: 10) } ?? []
+    guard !traits.contains(.hidden) else { return }
+    replay = result.failingRun?.replayCommand(
+      lesson: exam.lesson.number, test: test.test, sourceOption: exam.source.option)
+  }
+
+  private static let incomplete = "the test reported success without completing all of its runs"
+}
+
+extension Termination {
+  /// A description that groups similar terminations for the instructor. It names the limit, but not the location.
+  fileprivate var summary: String {
+    switch kind {
+    case .trapped: "trapped"
+    case .exited: "the code under test exited the process"
+    case .endless: "did not finish within the time limit"
+    case .crowded, .memory, .forged: words
+    }
+  }
+}
+
+extension String {
+  /// Truncates the text and notes its full size. A submission can produce text of any length.
+  fileprivate func cut(to length: Int) -> String {
+    utf8.count <= length ? self : prefix(length) + " … (truncated from \(utf8.count) bytes)"
+  }
+}

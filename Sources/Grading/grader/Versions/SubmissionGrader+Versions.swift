@@ -1,0 +1,64 @@
+import Console
+import Course
+
+/// Grades each lab with the version of the course that it was written for, or withholds its mark.
+extension SubmissionGrader {
+  /// - Parameter gradeCurrent: grades a lab with the current tests.
+  func gradeByVersion(
+    _ submission: Submission, from seedBase: UInt64, on terminal: Terminal,
+    gradeCurrent: (GradingTarget) throws -> LabGrade
+  ) throws -> [LabGrade] {
+    if let newer = submission.newerVersion {
+      return plan.exams.map { withhold($0, newer.refusal(of: "the submission")) }
+    }
+    let submitted = Lesson.all.filter { !submission.files(of: $0).isEmpty }
+    let versions = Dictionary(
+      uniqueKeysWithValues: submitted.map { ($0, LabVersion(of: submission.files(of: $0), in: $0)) })
+    let oldGrades = try gradeOld(plan.lessons.filter { versions[$0] == .first }, of: submission, seedBase, terminal)
+    let hasLastOldLab = versions.contains { $0.number == LabVersion.firstLabs.upperBound && $1 == .first }
+    return try plan.exams.map { exam in
+      let version = versions[exam.lesson]
+      if version == nil, hasLastOldLab, !LabVersion.firstLabs.contains(exam.lesson.number) {
+        return withhold(exam, "written for course version 1, which ends with lab 6. Grade it with --labs 1-6")
+      }
+      if version != nil, Set(exam.own.compactMap { versions[$0] }.map { $0 == .first }).count > 1 {
+        return withhold(exam, "its labs were written for different versions of the course")
+      }
+      let grade = try oldGrades[exam] ?? gradeCurrent(exam)
+      guard case .mixed(let oldFiles) = version, grade.compilerOutput != nil else { return grade }
+      return withhold(
+        exam,
+        "it does not compile, and mixes current files with files of course version 1 (\(shortList(oldFiles)))."
+          + " Keep the files of one version, and grade it again")
+    }
+  }
+
+  /// The grades of all exams of these lessons, from the tests of version 1.
+  private func gradeOld(
+    _ lessons: [Lesson], of submission: Submission, _ seedBase: UInt64, _ terminal: Terminal
+  ) throws -> [GradingTarget: LabGrade] {
+    guard !lessons.isEmpty else { return [:] }
+    terminal.note("Grading the labs that were written for course version 1 …")
+    var labs: [LabGrade] = []
+    var failure = "that version's grader returned no grade"
+    do {
+      labs = try firstRelease.grade(lessons, of: submission, by: plan, from: seedBase)
+    } catch let problem as CommandError {
+      failure = problem.message
+    }
+    return plan.exams.filter { lessons.contains($0.lesson) }.reduce(into: [:]) { grades, exam in
+      let lab = labs.first { $0.lesson == exam.lesson.number && $0.stack == exam.stack }
+      grades[exam] =
+        lab?.scaled(to: maximum(of: exam.lesson))
+        ?? withhold(exam, "written for course version 1, but \(failure)")
+    }
+  }
+
+  private func maximum(of lesson: Lesson) -> Int {
+    plan.rubric == nil ? references[lesson]?.all.reduce(0) { $0 + $1.points } ?? 0 : 100
+  }
+
+  private func withhold(_ exam: GradingTarget, _ reason: String) -> LabGrade {
+    LabGrade(withheld: exam, because: reason, reference: references[exam.lesson] ?? ReferenceResults())
+  }
+}

@@ -1,0 +1,36 @@
+import Vocabulary
+
+/// The names of options and procedures in messages. The key-value store is configured with the flags of `raft serve`,
+/// and other services with a `NodeConfiguration`.
+struct OptionNames {
+  var service = ServiceKind.keyValue
+
+  var id: String { option("--id", "id") }
+  var cluster: String { option("--cluster", "cluster") }
+  var folder: String { option("--data", "folder") }
+  var servers: String { option("--servers", "addresses") }
+  var join: String { option("--join", "isJoining") }
+  var trust: String { option("--trust-folder", "trustsFolder") }
+  var password: String { option("--password-file", "password") }
+
+  func groups(_ count: Int) -> String { option("--groups \(count)", "groups = \(count)") }
+  func lesson(_ number: Int) -> String { option("--lesson \(number)", "lesson = \(number)") }
+
+  private func option(_ flag: String, _ property: String) -> String { service == .keyValue ? flag : "`\(property)`" }
+
+  func addAddress(of server: ServerID) -> String { "add \(server.number)=HOST:PORT to \(servers)" }
+
+  /// How to replace a server whose folder cannot be used.
+  func replace(_ server: ServerID) -> String {
+    let (remove, add) =
+      service == .typed
+      ? ("call `changeMembership(.remove(\(server.number)))`", "`changeMembership(.add(id))`")
+      : ("run `raft remove \(server.number)`", "`raft add`")
+    return "To replace \(server), \(remove), start a new server with \(join), an unused \(id) and an empty folder, and "
+      + "add it with \(add) (see Notes/guides/operations.md)"
+  }
+}
+
+extension NodeConfiguration {
+  var advice: OptionNames { OptionNames(service: service) }
+}

@@ -1,0 +1,84 @@
+import Vocabulary
+
+/// The state of one timer. The queue has at most one live event for it, which is rescheduled if it comes due too early.
+/// This keeps a timer that restarts on every heartbeat from filling the queue.
+struct TimerState: Hashable, Sendable {
+  /// When the timer expires, or `never` if it is not armed.
+  var deadline = Instant.never
+  /// When the queued event is due, or `never` if there is none.
+  var planned = Instant.never
+
+  /// The result of processing a timer's queued event.
+  enum Expiration {
+    /// The event is obsolete: the timer was canceled, or the event belongs to an earlier deadline.
+    case outdated
+    /// The timer expires later than the event was scheduled.
+    case postponed(to: Instant)
+    /// The timer expires now.
+    case fired
+  }
+
+  /// Processes the timer's queued event. The timer cannot expire before `earliest`.
+  mutating func ring(at now: Instant, notBefore earliest: Instant = .start) -> Expiration {
+    guard planned == now else { return .outdated }
+    planned = .never
+    guard deadline != .never else { return .outdated }
+    let due = max(deadline, earliest)
+    guard due <= now else {
+      planned = due
+      return .postponed(to: due)
+    }
+    deadline = .never
+    return .fired
+  }
+
+  /// Sets the deadline, and returns whether the caller must schedule a new event.
+  mutating func set(to deadline: Instant) -> Bool {
+    self.deadline = deadline
+    guard planned > deadline else { return false }
+    planned = deadline
+    return true
+  }
+}
+
+/// The timers of one server. Each timer is assigned a slot when it is first armed.
+///
+/// A server has only a few timers, so a linear search is faster than a hash table.
+struct TimerTable: Sendable {
+  private var timers: [Timer] = []
+  private var alarms: [TimerState] = []
+
+  /// Returns the timer's slot, or nil if the timer was never armed.
+  func slot(of timer: Timer) -> Int? { timers.firstIndex(of: timer) }
+
+  /// Returns the timer's slot, assigning one if necessary.
+  mutating func slot(for timer: Timer) -> Int {
+    if let slot = slot(of: timer) { return slot }
+    timers.append(timer)
+    alarms.append(TimerState())
+    return timers.count - 1
+  }
+
+  /// Returns the timer in a slot.
+  func timer(in slot: Int) -> Timer { timers[slot] }
+
+  /// The armed timers, sorted by name.
+  var armed: [Timer] {
+    timers.indices.filter { alarms[$0].deadline != .never }.map { timers[$0] }.sorted { $0.name < $1.name }
+  }
+
+  subscript(slot: Int) -> TimerState {
+    get { alarms[slot] }
+    _modify { yield &alarms[slot] }
+  }
+
+  /// Records that the events due at `moment` were moved to `later`.
+  mutating func postpone(from moment: Instant, to later: Instant) {
+    for slot in alarms.indices where alarms[slot].planned == moment { alarms[slot].planned = later }
+  }
+
+  /// Cancels all timers. They keep their slots, because queued events still refer to them.
+  mutating func stopAll() {
+    for slot in alarms.indices { alarms[slot] = TimerState() }
+  }
+}

@@ -1,0 +1,34 @@
+import Console
+import LessonPlaygrounds
+import Simulator
+import Vocabulary
+
+/// Counts of the calls, messages and elections in a run.
+struct RunStatistics {
+  private let cluster: any AnyPlayground
+
+  init(of cluster: any AnyPlayground) {
+    self.cluster = cluster
+  }
+
+  private func number(_ isMeant: (CallOutcome?) -> Bool) -> Int { cluster.calls.count { isMeant($0.outcome) } }
+
+  /// One phrase per count.
+  var words: [String] { (cluster.clients.isEmpty ? [] : [calls]) + [messages, elections] }
+
+  /// The calls and their outcomes.
+  private var calls: String {
+    let done = number { if case .done? = $0 { true } else { false } }
+    let refused = number { if case .refused? = $0 { true } else { false } }
+    let open = number { $0 == nil }
+    let others = [(number { $0 == .unknown }, "unknown"), (refused, "refused"), (open, "pending")]
+    return "\(counted(cluster.calls.count, "call")): \(done) completed"
+      + others.filter { $0.0 > 0 }.map { ", \($0.0) \($0.1)" }.joined()
+  }
+
+  private var messages: String {
+    "\(counted(cluster.coverage[.message], "message")), \(cluster.coverage[.lostMessage]) lost"
+  }
+
+  private var elections: String { counted(cluster.coverage[.election], "election") }
+}

@@ -1,0 +1,96 @@
+// The C library's `stdout` has no concurrency annotations.
+@preconcurrency import Foundation
+import SuiteProtocol
+import Synchronization
+
+/// Captures the output of the code under test for the report of the current run.
+///
+/// During a run, standard output is redirected to a file. This requires tests to run serially, as they do under `lab`.
+package enum OutputCapture {
+  /// The number of trailing lines to show.
+  private static let lines = 12
+  /// The number of trailing bytes to keep.
+  private static let length = 8192
+
+  /// Whether standard output is line-buffered. It must be, or a line could be lost when the next statement traps.
+  private static let isWrittenAtOnce = setvbuf(stdout, nil, _IOLBF, 0) == 0
+
+  /// The capture file of the current run, and the number of bytes that `takeLines` has returned.
+  private static let current = Mutex<(file: Int32, taken: off_t)?>(nil)
+
+  /// Returns the lines that the current run has printed since the last call. An unfinished line is ended first.
+  static func takeLines() -> [String] {
+    current.withLock { current in
+      guard let (file, taken) = current, fflush(stdout) == 0, case let size = lseek(file, 0, SEEK_END), size > taken
+      else { return [] }
+      var bytes = [UInt8](repeating: 0, count: Int(size - taken))
+      guard pread(file, &bytes, bytes.count, taken) == bytes.count else { return [] }
+      current?.taken = size + (bytes.last == 0x0A ? 0 : off_t(write(file, "\n", 1)))
+      return bytes.split(separator: 0x0A).map { String(decoding: $0, as: UTF8.self) }
+    }
+  }
+
+  /// Runs `body` and returns its result and the last lines that it printed.
+  static func collect<Result>(_ body: () throws -> Result) rethrows -> (result: Result, printed: String) {
+    guard SuiteOptions.current.ledger != nil, isWrittenAtOnce, let file = makeFile() else { return (try body(), "") }
+    current.withLock { $0 = (file, 0) }
+    defer {
+      current.withLock { $0 = nil }
+      close(file)
+    }
+    fflush(nil)
+    let former = dup(1)
+    dup2(file, 1)
+    func restore() {
+      fflush(nil)
+      dup2(former, 1)
+      close(former)
+    }
+    do {
+      let result = try body()
+      restore()
+      return (result, end(of: file))
+    } catch {
+      restore()
+      throw error
+    }
+  }
+
+  /// Runs `body` and discards its output.
+  package static func discard<Result>(_ body: () throws -> Result) rethrows -> Result {
+    fflush(nil)
+    let (former, nowhere) = (dup(1), open("/dev/null", O_WRONLY))
+    dup2(nowhere, 1)
+    defer {
+      fflush(nil)
+      dup2(former, 1)
+      close(former)
+      close(nowhere)
+    }
+    return try body()
+  }
+
+  /// Opens the capture file. With tracing, `lab` reads the file if the process crashes. Otherwise the file is unlinked.
+  private static func makeFile() -> Int32? {
+    let folder = FileManager.default.temporaryDirectory.path
+    let path = SuiteOptions.current.trace.map { $0 + ".printed" } ?? "\(folder)/printed-\(getpid())"
+    let file = open(path, O_RDWR | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, 0o600)
+    if SuiteOptions.current.trace == nil { unlink(path) }
+    return file < 0 ? nil : file
+  }
+
+  /// Copies the file to standard output and returns its last lines.
+  private static func end(of file: Int32) -> String {
+    var bytes = [UInt8](repeating: 0, count: length)
+    var text: [UInt8] = []
+    var place: off_t = 0
+    while case let count = pread(file, &bytes, length, place), count > 0 {
+      write(1, bytes, count)
+      text = Array((text + bytes[..<count]).suffix(length))
+      place += off_t(count)
+    }
+    let all = String(decoding: text, as: UTF8.self).split(separator: "\n")
+    let isCut = all.count > lines || place > off_t(length)
+    return ((isCut ? ["…"] : []) + all.suffix(lines)).joined(separator: "\n")
+  }
+}

@@ -1,0 +1,29 @@
+import Dispatch
+import FileDisk
+import Foundation
+import Synchronization
+
+/// The system's disk, on which no snapshot is written before it is released.
+final class BlockingDisk: Sendable {
+  private let held = Atomic(false)
+  private let gate = DispatchSemaphore(value: 0)
+
+  /// Whether a server waits.
+  var isHeld: Bool { held.load(ordering: .relaxed) }
+
+  /// Lets this write go on, and all later ones.
+  func release() { gate.signal() }
+
+  var calls: SystemCalls {
+    var calls = SystemCalls.posix
+    calls.open = { [self] name, folder, flags throws(SystemError) in
+      if name == "journal.prepared", flags != O_RDONLY {
+        held.store(true, ordering: .relaxed)
+        gate.wait()
+        gate.signal()
+      }
+      return try SystemCalls.posix.open(name, folder, flags)
+    }
+    return calls
+  }
+}
