@@ -10,7 +10,7 @@ import Vocabulary
 @Suite("Crashes")
 struct Crashes {
   /// Runs a short scenario: an election, three commands, a partition that isolates the leader, and a second election.
-  private func play(_ cluster: inout Cluster) throws {
+  private func runScenario(_ cluster: inout Cluster) throws {
     try cluster.startAll()
     try cluster.run(for: .milliseconds(350))
     for number in 1...3 {
@@ -39,7 +39,7 @@ struct Crashes {
           // The crash point is counted from the first effect of startup.
           try copy.start(victim)
           copy.world { $0.crash(victim, afterEffects: effects) }
-          try play(&copy)
+          try runScenario(&copy)
           try copy.recover()
           cluster.simulation.world.coverage = copy.coverage
         }
@@ -76,28 +76,30 @@ struct Crashes {
     lab.examine(servers: voters.count, absent: voters) { _ in
       var files: [String: [UInt8]] = [:]
       for term: Term in [1, 2] {
-        let life = try live(from: files, in: term, voters)
-        for left in try remains(of: life.effects, on: files, endsInZeros) {
-          let next = try live(from: left, in: 5, voters)
-          for left in try remains(of: next.effects, on: left, endsInZeros) { _ = try start(from: left, voters) }
-          let found = try start(from: next.files, voters).server.status.term
+        let firstRun = try startAndSaveTerm(from: files, in: term, voters)
+        for crashState in try crashStates(of: firstRun.effects, on: files, endsInZeros) {
+          let next = try startAndSaveTerm(from: crashState, in: 5, voters)
+          for crashState in try crashStates(of: next.effects, on: crashState, endsInZeros) {
+            _ = try start(from: crashState, voters)
+          }
+          let recoveredTerm = try start(from: next.files, voters).server.status.term
           try require(
-            found >= 5, .safety(.recovery),
+            recoveredTerm >= 5, .safety(.recovery),
             """
             S1 crashed during a write, restarted, saved term 5, and crashed again. Expected it to restart in term 5, \
-            but it is in term \(found).
+            but it is in term \(recoveredTerm).
             """)
         }
-        files = life.files
+        files = firstRun.files
       }
-      let operations = try start(from: files, [1, 2, 3]).effects.filter { $0 == .sync }.count
+      let syncs = try start(from: files, [1, 2, 3]).effects.filter { $0 == .sync }.count
       try require(
-        operations == 0, .convention(.cost), "Expected no sync when S1 starts with nothing to save, but it synced.")
+        syncs == 0, .convention(.cost), "Expected no sync when S1 starts with nothing to save, but it synced.")
     }
   }
 
   /// Starts S1 from `files` and makes it save `term`. Returns its effects and the resulting files.
-  private func live(
+  private func startAndSaveTerm(
     from files: [String: [UInt8]], in term: Term, _ voters: ServerSet
   ) throws -> (effects: [Effect], files: [String: [UInt8]]) {
     var (server, effects) = try start(from: files, voters)
@@ -113,11 +115,11 @@ struct Crashes {
     do {
       return try lab.start(1, in: Configuration(voters: voters), from: DiskImage(files: files))
     } catch {
-      let left = files.sorted { $0.key < $1.key }.map { "\($0.value.count) bytes of \($0.key)" }
+      let fileSizes = files.sorted { $0.key < $1.key }.map { "\($0.value.count) bytes of \($0.key)" }
       throw Violation(
         .progress(.recovery),
         """
-        A crash left \(left.isEmpty ? "no files" : left.joined(separator: ", ")) on S1's disk. Expected S1 to restart, \
+        A crash left \(fileSizes.isEmpty ? "no files" : fileSizes.joined(separator: ", ")) on S1's disk. Expected S1 to restart, \
         but it failed: \(error)
         """)
     }
@@ -125,26 +127,26 @@ struct Crashes {
 
   /// Returns the disk contents that a crash during `effects` can leave: a prefix of each write, with or without the
   /// earlier unsynced writes. With `endsInZeros`, the rest of the write is zero-filled, as on some file systems.
-  private func remains(
+  private func crashStates(
     of effects: [Effect], on files: [String: [UInt8]], _ endsInZeros: Bool
   ) throws -> [[String: [UInt8]]] {
     var disk = MemoryDisk(DiskImage(files: files))
-    var (synced, found) = (disk, [files])
+    var (synced, states) = (disk, [files])
     for effect in effects {
       if effect == .sync { synced = disk }
       guard case .write(let write) = effect else { continue }
       if case .bytes(let bytes, let file, let offset) = write {
         for length in [1, bytes.count / 2, bytes.count - 1, bytes.count] {
           let zeros = [UInt8](repeating: 0, count: endsInZeros ? bytes.count - length : 0)
-          for var left in [disk, synced] {
-            try left.perform(.bytes(bytes.prefix(length) + zeros, of: file, at: offset))
-            found.append(left.files())
+          for var crashedDisk in [disk, synced] {
+            try crashedDisk.perform(.bytes(bytes.prefix(length) + zeros, of: file, at: offset))
+            states.append(crashedDisk.files())
           }
         }
       }
       try disk.perform(write)
     }
-    return found
+    return states
   }
 
   @Test("A server stops when its disk fails, and sends no more messages", .graded("Figure 2"), arguments: [1, 3])
@@ -153,7 +155,7 @@ struct Crashes {
       for operations in 0..<16 {
         var copy = cluster
         copy.setDisk(of: 1) { $0.operationsBeforeFailure = operations }
-        try play(&copy)
+        try runScenario(&copy)
         let disk = copy.simulation.world.disk(of: 1)
         try require(
           !copy.running.contains(1) || disk.writes + disk.syncs <= operations, .safety(.durability),
@@ -176,11 +178,11 @@ struct Crashes {
         "Expected S2 to have saved the three committed entries, but it wrote no file.")
       var tolerated: Violation?
       for (file, bytes) in files.sorted(by: { $0.key < $1.key }) {
-        for place in stride(from: 0, to: bytes.count, by: 3) {
+        for offset in stride(from: 0, to: bytes.count, by: 3) {
           var copy = cluster
-          copy.world { $0.changeDisk(of: 2) { $0.damage(file) { $0[place] ^= 0x10 } } }
+          copy.world { $0.changeDisk(of: 2) { $0.damage(file) { $0[offset] ^= 0x10 } } }
           guard (try? copy.simulation.boot(2)) != nil else { continue }
-          let story = "Expected S2 to refuse to start because byte \(place) of its file \"\(file)\" is damaged"
+          let story = "Expected S2 to refuse to start because byte \(offset) of its file \"\(file)\" is damaged"
           try require(copy.state(2) == saved, .safety(.recovery), "\(story), but it started with a different state.")
           tolerated = tolerated ?? Violation(.convention(.recovery), "\(story), but it started.")
         }

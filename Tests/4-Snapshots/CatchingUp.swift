@@ -29,7 +29,7 @@ struct CatchingUp {
     "A follower that needs a snapshot catches up under load", .graded("§7; consul #6186"),
     arguments: [16, 64, 256], [100, 1000])
   func underLoad(chunks: Int, absence: Int) {
-    lab.examine(servers: 3, settings: onRequest, link: link, covering: .installedSnapshot) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: link, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
       let last = ServerID(leader.number % 3 + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(16 * chunks, of: id) } }
@@ -53,7 +53,7 @@ struct CatchingUp {
 
   @Test("A follower that crashes during a transfer does not block compaction", .graded("§7"))
   func goesDown() {
-    lab.examine(servers: 3, seeds: 2, settings: onRequest, link: link) { cluster in
+    lab.examine(servers: 3, seeds: 2, settings: manualSnapshots, link: link) { cluster in
       let leader = try cluster.awaitLeader()
       let last = ServerID(leader.number % 3 + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(16 * 64, of: id) } }
@@ -63,7 +63,7 @@ struct CatchingUp {
       _ = try work(&cluster, for: 300)
       try cluster.crash(last)
       _ = try work(&cluster, for: 1000)
-      let held = cluster.held(leader).count
+      let held = cluster.retainedTerms(leader).count
       try require(
         held <= 50, .convention(.compaction),
         """

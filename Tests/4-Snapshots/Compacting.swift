@@ -11,7 +11,7 @@ import Vocabulary
 struct Compacting {
   @Test("The cluster keeps working through repeated compactions", .graded("§7"), arguments: [1, 2, 3, 5])
   func basic(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, settings: onRequest, covering: .compaction) { cluster in
+    lab.examine(servers: servers, seeds: 3, settings: manualSnapshots, covering: .compaction) { cluster in
       for round in 1...3 {
         for number in 1...4 { try cluster.commit(command(10 * round + number)) }
         for id in cluster.servers {
@@ -41,7 +41,7 @@ struct Compacting {
     "Leaders and followers both request snapshots, so every log stays small", .graded("§7"), arguments: [1, 3])
   func policy(servers: Int) {
     lab.excusingSoleVoter.examine(
-      servers: servers, seeds: 2, settings: often, link: inOrder, covering: .snapshot, .compaction
+      servers: servers, seeds: 2, settings: frequentSnapshots, link: inOrder, covering: .snapshot, .compaction
     ) {
       cluster in
       for number in 1...150 {
@@ -98,9 +98,11 @@ struct Compacting {
 
   @Test("A snapshot is requested after the entries that it covers are applied", .graded("§7"))
   func request() {
-    lab.enforcing(.compaction).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
+    lab.enforcing(.compaction).examine(servers: 3, seeds: 8, settings: frequentSnapshots) {
+      try $0.proposeUnderFaults()
+    }
     lab.examine(servers: 1, absent: [1]) { _ in
-      var leader = try StandaloneLeader(settings: often)
+      var leader = try StandaloneLeader(settings: frequentSnapshots)
       var applied = Index(1)
       for number in 1...40 {
         for effect in try leader.commit(command(number)) {
@@ -130,7 +132,7 @@ struct Compacting {
     lab.examine(servers: 1, absent: [1]) { _ in
       let kept = PersistentState(term: 1, entries: entries([Term](repeating: 1, count: 8)))
       var server = try lab.start(
-        2, in: Configuration(voters: [1, 2, 3]), settings: often, from: DiskImage(savedState: kept)
+        2, in: Configuration(voters: [1, 2, 3]), settings: frequentSnapshots, from: DiskImage(savedState: kept)
       ).server
       let heartbeat = AppendEntries(term: 1, previous: at(1, 8), commitIndex: 8)
       let effects = server.receive(.appendEntries(heartbeat), from: 1)
@@ -146,7 +148,7 @@ struct Compacting {
 
   @Test("A server without a snapshot interval never requests a snapshot", .graded("§7"))
   func never() {
-    lab.examine(servers: 3, settings: onRequest) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots) { cluster in
       for number in 1...30 { try cluster.commit(command(number)) }
       let found = cluster.coverage[.snapshot]
       try require(
@@ -159,7 +161,7 @@ struct Compacting {
   @Test("A server requests another snapshot if the host never delivers one", .graded("§7"))
   func again() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      var leader = try StandaloneLeader(settings: often)
+      var leader = try StandaloneLeader(settings: frequentSnapshots)
       var asked: [Index] = []
       for number in 1...60 {
         for case .takeSnapshot(let index) in try leader.commit(command(number)) { asked.append(index) }
@@ -176,7 +178,9 @@ struct Compacting {
 
   @Test("Entries stay in the log until a slow state machine has applied them", .graded("§7"), arguments: [1, 3])
   func waiting(servers: Int) {
-    lab.excusingSoleVoter.examine(servers: servers, seeds: 3, settings: often, covering: .compaction, .restart) {
+    lab.excusingSoleVoter.examine(
+      servers: servers, seeds: 3, settings: frequentSnapshots, covering: .compaction, .restart
+    ) {
       cluster in
       for id in cluster.servers {
         cluster.world { $0.setApplyTime(.milliseconds(20) ... .milliseconds(60), of: id) }

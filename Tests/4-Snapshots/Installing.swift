@@ -34,7 +34,7 @@ struct Installing {
 
   @Test("Every chunk from the current leader restarts the election timer", .graded("§5.2; Figure 13, caption"))
   func patience() {
-    lab.enforcing(.electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: often) {
+    lab.enforcing(.electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: frequentSnapshots) {
       try $0.proposeUnderFaults()
     }
     scenarios.examineInstallation { cluster, chunks in

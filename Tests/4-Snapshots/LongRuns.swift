@@ -12,7 +12,7 @@ struct LongRuns {
   @Test("The cluster commits commands and takes snapshots under random faults", .graded("§7"), arguments: 1...7)
   func faults(servers: Int) {
     durableLab.excusingSoleVoter.examine(
-      servers: servers, seeds: 8, settings: often, covering: .crash, .restart, .compaction
+      servers: servers, seeds: 8, settings: frequentSnapshots, covering: .crash, .restart, .compaction
     ) {
       cluster in
       for id in cluster.servers {
@@ -46,7 +46,7 @@ struct LongRuns {
   @Test("Restarted servers catch up from snapshots", .graded("§7"), arguments: [3, 5])
   func comingAndGoing(servers: Int) {
     durableLab.examine(
-      servers: servers, seeds: 6, settings: often, covering: .crash, .restart, .installedSnapshot
+      servers: servers, seeds: 6, settings: frequentSnapshots, covering: .crash, .restart, .installedSnapshot
     ) { cluster in
       var number = 0
       for round in 1...8 {

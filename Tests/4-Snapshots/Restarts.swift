@@ -39,7 +39,7 @@ struct Restarts {
   @Test("Every restart recovers the latest snapshot and the entries after it", .graded("§7"), arguments: [1, 3])
   func generations(servers: Int) {
     durableLab.excusingSoleVoter.examine(
-      servers: servers, seeds: 3, settings: onRequest, covering: .restart, .compaction
+      servers: servers, seeds: 3, settings: manualSnapshots, covering: .restart, .compaction
     ) { cluster in
       for round in 1...3 {
         for number in 1...3 { try cluster.commit(command(10 * round + number)) }
@@ -59,7 +59,7 @@ struct Restarts {
 
   @Test("A rewritten journal contains the term and the vote", .graded("Figure 2, §7"))
   func vote() {
-    durableLab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest, covering: .restart) { cluster in
+    durableLab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, covering: .restart) { cluster in
       try cluster.start(2)
       try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 2), from: 1, to: 2)
       try cluster.endStickiness()
@@ -110,7 +110,8 @@ struct Restarts {
     "A crash after any effect on any server loses no state", .graded("Figure 2, §7"), arguments: [1, 3])
   func anywhere(servers: Int) {
     durableLab.excusingSoleVoter.examine(
-      servers: servers, absent: ServerSet(first: servers), settings: onRequest, covering: .crash, .restart, .compaction
+      servers: servers, absent: ServerSet(first: servers), settings: manualSnapshots, covering: .crash, .restart,
+      .compaction
     ) { cluster in
       for victim in cluster.servers {
         for effects in 0..<(servers == 1 ? 40 : 75) {
@@ -129,7 +130,7 @@ struct Restarts {
     "A crash at any point during compaction loses no state", .graded("Figure 2, §7"),
     arguments: [1, 2, 3, 4])
   func compaction(seed: Int) {
-    durableLab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .crash, .restart) { cluster in
+    durableLab.examine(servers: 3, settings: manualSnapshots, link: inOrder, covering: .crash, .restart) { cluster in
       for id in cluster.servers {
         var faults = MemoryDisk.Faults()
         faults.tearsWrites = seed % 2 == 0
@@ -173,7 +174,8 @@ struct Restarts {
     "A crash at any point during installation loses no acknowledged snapshot", .graded("Figure 2, §7")
   )
   func installation() {
-    durableLab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest, covering: .crash, .restart) { cluster in
+    durableLab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, covering: .crash, .restart) {
+      cluster in
       let chunks = try chunksForS2(&cluster)
       for effects in 0...10 {
         var copy = cluster
@@ -195,7 +197,7 @@ struct Restarts {
 
   @Test("After compaction, the journal is appended to rather than rewritten", .graded("Figure 2, §7"))
   func cost() {
-    durableLab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .compaction) { cluster in
+    durableLab.examine(servers: 3, settings: manualSnapshots, link: inOrder, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.compactAll()
       try cluster.run(for: .milliseconds(200))

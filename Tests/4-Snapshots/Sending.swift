@@ -11,7 +11,8 @@ import Vocabulary
 struct Sending {
   @Test("A follower that was partitioned receives the snapshot and then the log", .graded("§7"), arguments: [3, 4, 5])
   func behind(servers: Int) {
-    lab.examine(servers: servers, seeds: 5, settings: onRequest, covering: .compaction, .installedSnapshot) { cluster in
+    lab.examine(servers: servers, seeds: 5, settings: manualSnapshots, covering: .compaction, .installedSnapshot) {
+      cluster in
       let leader = try cluster.awaitLeader()
       let last = ServerID(leader.number % cluster.servers.count + 1)
       try cluster.leaveBehind(last)
@@ -24,8 +25,10 @@ struct Sending {
 
   @Test("An up-to-date follower is not sent a snapshot", .graded("§7"))
   func ahead() {
-    lab.enforcing(.snapshotSending).examine(servers: 3, seeds: 8, settings: often) { try $0.proposeUnderFaults() }
-    lab.examine(servers: 3, seeds: 3, settings: onRequest, link: inOrder, covering: .compaction) { cluster in
+    lab.enforcing(.snapshotSending).examine(servers: 3, seeds: 8, settings: frequentSnapshots) {
+      try $0.proposeUnderFaults()
+    }
+    lab.examine(servers: 3, seeds: 3, settings: manualSnapshots, link: inOrder, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.run(for: .milliseconds(200))
       try cluster.compactAll()
@@ -46,7 +49,7 @@ struct Sending {
 
   /// Runs a scenario in which the leader, S1, has just sent the first chunk of its snapshot to S3. S3 lacks five
   /// entries that S1 has compacted, and a sixth that is still in S1's log. S2 is up to date.
-  private func begin(settings: Settings = onRequest, _ story: @escaping (inout Cluster) throws -> Void) {
+  private func begin(settings: Settings = manualSnapshots, _ story: @escaping (inout Cluster) throws -> Void) {
     lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
@@ -128,7 +131,7 @@ struct Sending {
 
   @Test("A leader that learns of a higher term sends no snapshot", .graded("§5.1, §7"))
   func deposed() {
-    lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
@@ -145,7 +148,7 @@ struct Sending {
 
   @Test("Log replication resumes immediately after the last chunk", .graded("§7"))
   func takesOver() {
-    lab.enforcing(.followerProgress, .requestNumbers).examine(servers: 3, seeds: 8, settings: often) {
+    lab.enforcing(.followerProgress, .requestNumbers).examine(servers: 3, seeds: 8, settings: frequentSnapshots) {
       try $0.proposeUnderFaults()
     }
     begin { cluster in
@@ -188,7 +191,7 @@ struct Sending {
 
   @Test("Several followers receive snapshots concurrently while heartbeats continue", .graded("§7"), arguments: [5, 7])
   func several(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, settings: onRequest, link: inOrder, covering: .installedSnapshot) {
+    lab.examine(servers: servers, seeds: 3, settings: manualSnapshots, link: inOrder, covering: .installedSnapshot) {
       cluster in
       let leader = try cluster.awaitLeader()
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(2000, of: id) } }
@@ -214,7 +217,7 @@ struct Sending {
   @Test("A lost chunk or reply does not stop a transfer", .graded("§5.1, §7"), arguments: [0, 1, 2])
   func lost(number: Int) {
     for kind in [Message.Kind.installSnapshot, .installSnapshotReply] {
-      lab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .lostMessage, .installedSnapshot) {
+      lab.examine(servers: 3, settings: manualSnapshots, link: inOrder, covering: .lostMessage, .installedSnapshot) {
         cluster in
         let leader = try cluster.awaitLeader()
         let last = ServerID(leader.number % 3 + 1)
@@ -241,7 +244,7 @@ struct Sending {
 
   @Test("A follower that crashes during a transfer still catches up", .graded("§7"))
   func followerCrashes() {
-    lab.examine(servers: 3, seeds: 5, settings: onRequest, covering: .restart, .installedSnapshot) { cluster in
+    lab.examine(servers: 3, seeds: 5, settings: manualSnapshots, covering: .restart, .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
       let last = ServerID(leader.number % 3 + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(400, of: id) } }
@@ -258,7 +261,7 @@ struct Sending {
 
   @Test("A follower catches up when the leader changes during a transfer", .graded("§7"), arguments: [3, 5])
   func leaderChanges(servers: Int) {
-    lab.examine(servers: servers, seeds: 5, settings: onRequest, covering: .installedSnapshot) { cluster in
+    lab.examine(servers: servers, seeds: 5, settings: manualSnapshots, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
       let last = ServerID(leader.number % servers + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(600, of: id) } }
@@ -282,7 +285,8 @@ struct Sending {
   @Test("Transfers complete despite lost, duplicated and delayed messages", .graded("§7"), arguments: [3, 5])
   func badLinks(servers: Int) {
     lab.examine(
-      servers: servers, seeds: 10, settings: onRequest, covering: .installedSnapshot, .lostMessage, .duplicateMessage
+      servers: servers, seeds: 10, settings: manualSnapshots, covering: .installedSnapshot, .lostMessage,
+      .duplicateMessage
     ) { cluster in
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(150, of: id) } }
       for number in 1...3 { try cluster.commit(command(number)) }

@@ -10,7 +10,7 @@ extension CheckSite {
   }
 
   /// The file and line, such as `Tests/1-LeaderElection/Votes.swift:33`.
-  var place: String { CodeOrigin.place(path, line) }
+  var fileAndLine: String { CodeOrigin.fileAndLine(path, line) }
 
   /// Whether the harness itself failed the test, for example because of an unexpected error.
   var isInHarness: Bool { ["Lab", "Scenario"].contains { path.hasSuffix("/LabSuite/\($0).swift") } }

@@ -18,7 +18,7 @@ extension CheckedCluster {
     until isReached: (CheckedCluster) -> Bool
   ) throws -> Int {
     var (conflicts, idleHeartbeats) = (0, 0)
-    var known = status(leader)?.followers
+    var lastProgress = status(leader)?.followers
     for _ in 1...10_000 {
       if isReached(self) { return conflicts }
       if let next = nextMessage(between: leader, and: followers) {
@@ -26,8 +26,8 @@ extension CheckedCluster {
         if case .conflict? = step.answer?.outcome { conflicts += 1 }
         continue
       }
-      idleHeartbeats = status(leader)?.followers == known ? idleHeartbeats + 1 : 0
-      known = status(leader)?.followers
+      idleHeartbeats = status(leader)?.followers == lastProgress ? idleHeartbeats + 1 : 0
+      lastProgress = status(leader)?.followers
       guard leads(leader), idleHeartbeats < Self.maxIdleHeartbeats else { break }
       try fire(.heartbeat, of: leader)
     }

@@ -31,13 +31,13 @@ extension CheckedCluster {
 
   /// Delivers messages between a leader and a follower until none are in flight. Returns the number of conflicts.
   public mutating func converse(_ leader: ServerID, with follower: ServerID) throws -> Int {
-    var refusals = 0
+    var conflicts = 0
     for _ in 1...10_000 {
       let requests = inFlight(.appendEntries).filter { $0.sender == leader && $0.receiver == follower }
-      guard !requests.isEmpty else { return refusals }
+      guard !requests.isEmpty else { return conflicts }
       for _ in requests {
         let step = try deliver(.appendEntries, from: leader, to: follower)
-        if case .conflict? = step.answer?.outcome { refusals += 1 }
+        if case .conflict? = step.answer?.outcome { conflicts += 1 }
       }
       for reply in inFlight(.appendEntriesReply).filter({ $0.sender == follower && $0.receiver == leader }) {
         try deliver(reply.message.kind, from: follower, to: leader)

@@ -11,7 +11,7 @@ enum CodeOrigin {
   /// Whether the code under test is the reference solution, which must pass some checks that earn no points.
   static let isReference =
     SuiteOptions.current.isReference
-    ?? (SuiteOptions.current.ledger == nil && mine.isEmpty && labs.allSatisfy { exists("Sources/\($0)") })
+    ?? (SuiteOptions.current.ledger == nil && studentLessons.isEmpty && labs.allSatisfy { exists("Sources/\($0)") })
 
   private static var labs: [String] {
     let names = try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: "Labs").path)
@@ -23,7 +23,7 @@ enum CodeOrigin {
   }
 
   /// Formats a source location, with a path that is relative to the package.
-  static func place(_ file: String, _ line: Int) -> String { "\(file.trimmingPrefix(root.path + "/")):\(line)" }
+  static func fileAndLine(_ file: String, _ line: Int) -> String { "\(file.trimmingPrefix(root.path + "/")):\(line)" }
 
   /// Prints a line before a lesson's first test. Prints nothing when the suite is run by `lab`, which reports this
   /// itself.
@@ -32,7 +32,7 @@ enum CodeOrigin {
       let lab = labs.first(where: { $0.hasPrefix("\(lesson)-") })
     else { return }
     let solution = "Sources/\(lab)"
-    if mine.contains(lesson) || !exists(solution) {
+    if studentLessons.contains(lesson) || !exists(solution) {
       print("Lesson \(lesson): testing your files in Labs/\(lab).")
     } else {
       print("Lesson \(lesson): testing the solution in \(solution). `swift run lab test \(lesson)` tests your files.")
@@ -43,14 +43,14 @@ enum CodeOrigin {
   static func sourceOption(of lesson: Int) -> String? {
     // Only a plain `swift test` leaves it to this process to find out whose code it tests.
     guard SuiteOptions.current.isReference == nil else { return SuiteOptions.current.sourceOption }
-    if mine.contains(lesson) { return mine.contains { $0 < lesson } ? " --mine" : "" }
+    if studentLessons.contains(lesson) { return studentLessons.contains { $0 < lesson } ? " --mine" : "" }
     return labs.contains { $0.hasPrefix("\(lesson)-") && exists("Sources/\($0)") } ? " --reference" : ""
   }
 
   /// The lessons that are built from `Labs/`. The list is read at run time, because a compiler flag would force this
   /// module to be rebuilt whenever the list changes.
-  private static let mine: [Int] = {
-    if let mine = SuiteOptions.current.mine { return mine }
+  private static let studentLessons: [Int] = {
+    if let studentLessons = SuiteOptions.current.mine { return studentLessons }
     let package = try? String(contentsOf: root.appending(path: "Package.swift"), encoding: .utf8)
     let list = package?.firstMatch(of: /let mine: Set<Int> = \[(.*)\]/)?.1 ?? ""
     let isEditing = ProcessInfo.processInfo.environment["RAFTLABS_SUITES"] == nil

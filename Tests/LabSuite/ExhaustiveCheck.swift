@@ -138,7 +138,7 @@ package struct ExhaustiveCheck<State: Hashable> {
     var mismatches: [Mismatch] = []
 
     /// Makes a call, and returns the new state if the result is right.
-    func make(_ call: Call, on state: State, after path: Path, expecting cell: ResultTable.Cell) -> (State, Path)? {
+    func perform(_ call: Call, on state: State, after path: Path, expecting cell: ResultTable.Cell) -> (State, Path)? {
       var (state, path) = (state, path)
       path.append(call)
       for calls in noted([path]) {
@@ -154,20 +154,22 @@ package struct ExhaustiveCheck<State: Hashable> {
       return nil
     }
 
-    var place = 0
-    while place < queue.count {
-      let (visit, path) = queue[place]
-      let (row, known) = (rows[visit.row], mismatches.count)
-      place += 1
+    var head = 0
+    while head < queue.count {
+      let (visit, path) = queue[head]
+      let (row, earlierMismatches) = (rows[visit.row], mismatches.count)
+      head += 1
       for case (let query, let cell?) in zip(queries, row) {
-        _ = make(query, on: visit.state, after: path, expecting: cell)
+        _ = perform(query, on: visit.state, after: path, expecting: cell)
       }
-      guard mismatches.count == known, path.calls.count < depth, expansions[visit.row] < Self.maxStatesPerRow else {
+      guard mismatches.count == earlierMismatches, path.calls.count < depth,
+        expansions[visit.row] < Self.maxStatesPerRow
+      else {
         continue
       }
       expansions[visit.row] += 1
       for case (let call, let cell?) in zip(calls, row.dropFirst(queries.count)) {
-        guard let (state, path) = make(call, on: visit.state, after: path, expecting: cell) else { continue }
+        guard let (state, path) = perform(call, on: visit.state, after: path, expecting: cell) else { continue }
         let next = Visit(row: visit.row + cell.offset, state: state)
         if seen.insert(next).inserted { queue.append((next, path)) }
       }

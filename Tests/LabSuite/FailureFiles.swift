@@ -11,13 +11,13 @@ enum FailureFiles {
   static func suffix(for test: String) -> String { counts.withLock { $0[test].map { "-\($0 + 1)" } ?? "" } }
 
   /// Counts a failure. If there is a trace, copies its files to names that include the failure's zero-based number.
-  static func keep(_ trace: String?, of test: String) {
+  static func save(_ trace: String?, of test: String) {
     let number = counts.withLock { $0.updateValue($0[test, default: 0] + 1, forKey: test) ?? 0 }
     guard let trace else { return }
-    for ending in ["", ".jsonl", ".printed"] {
-      let copy = "\(trace).\(number)\(ending)"
+    for fileExtension in ["", ".jsonl", ".printed"] {
+      let copy = "\(trace).\(number)\(fileExtension)"
       try? FileManager.default.removeItem(atPath: copy)
-      try? FileManager.default.copyItem(atPath: trace + ending, toPath: copy)
+      try? FileManager.default.copyItem(atPath: trace + fileExtension, toPath: copy)
     }
   }
 }

@@ -37,12 +37,12 @@ struct FailureReport {
   let check: String
   /// The seeds on which the test failed.
   let failingSeeds: [UInt64]
-  let seedsPlayed: Int
+  let seedCount: Int
   /// The open holes that the runs reached.
   let holes: [String]
 
   /// The number of failing seeds. A coverage failure counts for every seed.
-  private var seedsFailing: Int { failingSeeds.isEmpty ? seedsPlayed : failingSeeds.count }
+  private var failingSeedCount: Int { failingSeeds.isEmpty ? seedCount : failingSeeds.count }
 
   private var category: Check.Category? {
     violation.property == .expectation ? nil : violation.reported(after: holes).category
@@ -53,14 +53,14 @@ struct FailureReport {
     return violation.category == .safety && !holes.isEmpty ? .hole : nil
   }
 
-  private var harm: String? { category == .safety ? violation.property.harm.map { "Harm: \($0)" } : nil }
+  private var harm: String? { category == .safety ? violation.property.consequence.map { "Harm: \($0)" } : nil }
 
   private var scriptedPeer: String? { category == .safety ? evidence.scriptedMessage?.explanation : nil }
 
   /// The failure as it is written to the event stream.
   var failure: Failure {
     var failure = Failure(
-      run: run.isSimulated ? run : nil, failing: seedsFailing, played: seedsPlayed, property: violation.property.name,
+      run: run.isSimulated ? run : nil, failing: failingSeedCount, played: seedCount, property: violation.property.name,
       section: violation.property.section, category: category.map(Failure.Category.init), holes: holes,
       headline: violation.explanation, report: text,
       recording: evidence.recording, events: evidence.events)
@@ -96,7 +96,7 @@ struct FailureReport {
     parts += [harm, scriptedPeer].compactMap { $0?.wrapped }
     if let drawing = violation.drawing { parts.append(drawing) }
     parts.append("Check: \(check)" + (violation.checkTitle.map { "\n" + "(\($0))".wrapped } ?? ""))
-    if let chart = evidence.chart { parts.append("The last events, with \(circumstances):\n\n\(chart)") }
+    if let chart = evidence.chart { parts.append("The last events, with \(runDescription):\n\n\(chart)") }
     if !evidence.logs.isEmpty {
       let heading = "The logs at that point, one term per entry, with committed entries to the left of the bar:"
       parts.append("\(heading.wrapped)\n\n\(evidence.logs.indented)")
@@ -116,13 +116,13 @@ struct FailureReport {
     return parts.joined(separator: "\n\n")
   }
 
-  private var circumstances: String {
+  private var runDescription: String {
     let servers = run.servers == 1 ? "1 server" : "\(run.servers) servers"
     if let shrinking = evidence.shrinking {
       return "\(servers), shrunk from \(shrinking.from) events to \(shrinking.to)"
     }
-    guard seedsPlayed > 1 else { return servers }
-    return "\(servers) and seed \(run.seed) (\(seedsFailing) of \(seedsPlayed) seeds fail)"
+    guard seedCount > 1 else { return servers }
+    return "\(servers) and seed \(run.seed) (\(failingSeedCount) of \(seedCount) seeds fail)"
   }
 
   private var replayCommand: String? {

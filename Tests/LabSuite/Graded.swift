@@ -37,20 +37,20 @@ public struct Graded: TestTrait, TestScoping {
 
   /// Reports the start and end of a test case.
   private func report(_ test: Test, _ body: @Sendable () async throws -> Void) async throws {
-    let began = ContinuousClock.now
-    let place = "\(test.sourceLocation.fileName):\(test.sourceLocation.line)"
+    let start = ContinuousClock.now
+    let location = "\(test.sourceLocation.fileName):\(test.sourceLocation.line)"
     let points = try allPoints()[test.shortName] ?? defaultPoints
     if points == nil, CodeOrigin.isReference || SuiteOptions.current.ledger != nil {
       let message = "\(test.shortName) has no points. Add it to the \(PointsTable.fileName) in its folder."
       Issue.record("\(message)", sourceLocation: test.sourceLocation)
     }
     EventStream.write(
-      .began(title: test.title, points: points ?? 0, section: section, place: place), of: test.shortName)
+      .began(title: test.title, points: points ?? 0, section: section, location: location), of: test.shortName)
     saveReachedHoles()
     let counts = ExecutionCounts()
     try await body()
     if ExecutionCounts.areAvailable { EventStream.write(.executed(counts.increased), of: test.shortName) }
-    let time = ContinuousClock.now - began
+    let time = ContinuousClock.now - start
     let seconds = Double(time.components.seconds) + Double(time.components.attoseconds) / 1e18
     EventStream.write(.ended(seconds: seconds), of: test.shortName)
   }

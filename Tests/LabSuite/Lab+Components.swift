@@ -22,16 +22,16 @@ extension Lab {
     EventStream.write(.run(.direct), of: test)
     // Components cannot be called directly when the code under test runs in another process.
     guard !TestedCode.isRemote else { return }
-    let whole = outcome(of: story, in: test)
-    keep(whole.evidence.printed, of: test)
-    guard let violation = whole.violation else { return }
-    let isOpen = !Holes.reached.isEmpty
-    fail(test, .direct, violation, [], of: 1, leaving: whole.evidence, at: location)
-    guard isOpen else { return }
+    let fullRun = outcome(of: story, in: test)
+    reportOutput(fullRun.evidence.printed, of: test)
+    guard let violation = fullRun.violation else { return }
+    let reachedHole = !Holes.reached.isEmpty
+    fail(test, .direct, violation, [], of: 1, with: fullRun.evidence, at: location)
+    guard reachedHole else { return }
 
-    let part = PartialRun.$isActive.withValue(true) { outcome(of: partial, in: test) }
-    guard let mistake = part.violation, Holes.reached.isEmpty else { return Holes.forget() }
-    fail(test, .direct, mistake, [], of: 1, leaving: part.evidence, at: location)
+    let partialRun = PartialRun.$isActive.withValue(true) { outcome(of: partial, in: test) }
+    guard let partialViolation = partialRun.violation, Holes.reached.isEmpty else { return Holes.forget() }
+    fail(test, .direct, partialViolation, [], of: 1, with: partialRun.evidence, at: location)
   }
 
   private func outcome(of checks: () throws -> Void, in test: String) -> (violation: Violation?, evidence: Evidence) {
@@ -42,7 +42,7 @@ extension Lab {
         try history.followingChecks {
           try Watchdog.shared.watch(test) { try setup.run { try throwingFailedExpectations(checks) } }
         }
-        return openHole
+        return openHoleViolation
       } catch {
         return Violation(error)
       }

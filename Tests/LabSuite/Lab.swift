@@ -24,11 +24,11 @@ import Vocabulary
 public struct Lab<Server: RaftServer>: Sendable {
   package let lesson: Int
   /// The additional commands that the servers support in an interactive replay.
-  private let abilities: [Ability<Server>]
+  private let customCommands: [Ability<Server>]
   package private(set) var schedules: ScheduleSupport<Server>
   /// Creates the cluster of a run, if the servers do not follow Raft's rules.
   private var makeCluster: ClusterFactory?
-  private var wording = Wording()
+  private var formatter = Wording()
   /// The conventions that end a run. The reference solution is held to all of them.
   package private(set) var conventions = CodeOrigin.isReference ? Conventions.all : .ignored
   /// The seeds that a randomized scenario runs whatever the seed base is.
@@ -49,14 +49,14 @@ public struct Lab<Server: RaftServer>: Sendable {
   private var options: SuiteOptions { .current }
 
   /// The number of failing runs after which a test stops trying seeds. The most severe one is reported.
-  private static var enoughFailures: Int { 3 }
+  private static var maxFailures: Int { 3 }
 
   /// Creates the harness for a lesson.
   public init(lesson: Int) { self.init(lesson, [], RequestHandlers()) }
 
-  init(_ lesson: Int, _ abilities: [Ability<Server>], _ requests: RequestHandlers<Server>) {
+  init(_ lesson: Int, _ customCommands: [Ability<Server>], _ requests: RequestHandlers<Server>) {
     self.lesson = lesson
-    self.abilities = abilities
+    self.customCommands = customCommands
     schedules = ScheduleSupport(requests: requests)
   }
 
@@ -69,9 +69,9 @@ public struct Lab<Server: RaftServer>: Sendable {
   }
 
   /// Returns a harness whose traces and recordings describe the clients' messages in this way.
-  package func describing(with wording: Wording) -> Lab {
+  package func describing(with formatter: Wording) -> Lab {
     var lab = self
-    lab.wording = wording
+    lab.formatter = formatter
     return lab
   }
 
@@ -150,7 +150,8 @@ public struct Lab<Server: RaftServer>: Sendable {
     let initial = voters.map { Configuration(voters: $0, learners: hasLearners ? ServerSet(first: run.servers) : []) }
     let group = RaftGroup(ServerSet(first: run.servers), configuration: initial)
     return makeCluster?(run.servers, settings, link, run.seed, trace)
-      ?? CheckedCluster(groups: [group], wording: wording, settings: settings, link: link, seed: run.seed, trace: trace)
+      ?? CheckedCluster(
+        groups: [group], wording: formatter, settings: settings, link: link, seed: run.seed, trace: trace)
   }
 
   /// Runs a scenario once for each seed.
@@ -208,34 +209,34 @@ public struct Lab<Server: RaftServer>: Sendable {
     CodeOrigin.announce(lesson)
     CheckSite.recordCallers()
     // A server type that the test defines itself runs in the test's process, together with the code that it wraps.
-    guard TestedCode.isReached(through: Server.self) else { return inspect {} }
+    guard TestedCode.isReachable(through: Server.self) else { return inspect {} }
     let runs = options.runs(servers: servers, seeds: seeds, fixedSeeds: fixedSeeds)
     let scenario = scenario.enforcing(conventions)
     if let player = options.player {
       return runs.prefix(1).forEach { open(scenario, $0, isRandom: seeds > 1, for: player) }
     }
-    if let refusal = TestedCode.refusal, let run = runs.first {
-      return fail(scenario.test, run, refusal, [], of: 0, at: location)
+    if let skipReason = TestedCode.skipReason, let run = runs.first {
+      return fail(scenario.test, run, skipReason, [], of: 0, at: location)
     }
     var (coverage, combinations) = (Coverage(), Combinations())
-    var gap: Violation? {
-      options.playsWholeTests ? unseen(counters, in: coverage) ?? pairs?.gap(in: combinations) : nil
+    var coverageGap: Violation? {
+      options.runsAllSeeds ? missingCoverage(counters, in: coverage) ?? pairs?.coverageGap(in: combinations) : nil
     }
-    var played = 0
+    var runCount = 0
     var digest = Digest()
-    var (outline, printed) = ("", "")
+    var (fingerprint, printed) = ("", "")
     var failed: [(run: Run, violation: Violation, events: Int)] = []
-    func play(_ run: Run) {
-      let ((cluster, violation), output) = scenario.play(run, trace: streamedTrace(of: run))
+    func execute(_ run: Run) {
+      let ((cluster, violation), output) = scenario.execute(run, trace: streamedTrace(of: run))
       coverage += cluster.coverage
       if let audit = cluster.audit { combinations.formUnion(audit.combinations) }
-      played += 1
-      if run == runs.first { (outline, printed) = (cluster.outline, output) }
-      digest.add(cluster.outline)
+      runCount += 1
+      if run == runs.first { (fingerprint, printed) = (cluster.fingerprint, output) }
+      digest.add(cluster.fingerprint)
       if let violation { failed.append((run, violation, cluster.coverage.events)) }
     }
-    for run in runs where failed.count < Self.enoughFailures && !failed.contains(where: \.violation.endsTest) {
-      play(run)
+    for run in runs where failed.count < Self.maxFailures && !failed.contains(where: \.violation.endsTest) {
+      execute(run)
     }
     // A run that ends at a convention must not hide a safety failure, later in that run or on another seed.
     if !failed.isEmpty, failed.allSatisfy({ $0.violation.category == .convention }), conventions != .ignored,
@@ -245,20 +246,22 @@ public struct Lab<Server: RaftServer>: Sendable {
       lenient.conventions = .ignored
       return lenient.examine(scenario, servers: servers, seeds: seeds, covering: counters, pairs, at: location)
     }
-    for run in options.furtherRuns(after: runs) where failed.isEmpty && gap != nil { play(run) }
-    EventStream.write(.played(seeds: played, digest: "\(digest)"), of: scenario.test)
-    keep(printed, of: scenario.test)
-    if failed.contains(where: \.violation.isCrash) { failed.removeAll { !$0.violation.limitsMark } }
+    for run in options.extraRuns(after: runs) where failed.isEmpty && coverageGap != nil { execute(run) }
+    EventStream.write(.simulated(seeds: runCount, digest: "\(digest)"), of: scenario.test)
+    reportOutput(printed, of: scenario.test)
+    if failed.contains(where: \.violation.isCrash) { failed.removeAll { !$0.violation.capsMark } }
     if let (run, found, _) = failed.min(by: { ($0.violation.category, $0.events) < ($1.violation.category, $1.events) })
     {
       let (violation, evidence) = explain(found, in: run, of: scenario, isRandom: seeds > 1)
-      fail(scenario.test, run, violation, failed.map(\.run.seed), of: played, leaving: evidence, at: location)
-    } else if let run = runs.first, let violation = gap {
-      fail(scenario.test, run, violation, [], of: played, leaving: Evidence(printed: printed), at: location)
-    } else if TestedCode.isRemote, let run = runs.first, let violation = scenario.repetition(of: run, as: outline) {
+      fail(scenario.test, run, violation, failed.map(\.run.seed), of: runCount, with: evidence, at: location)
+    } else if let run = runs.first, let violation = coverageGap {
+      fail(scenario.test, run, violation, [], of: runCount, with: Evidence(printed: printed), at: location)
+    } else if TestedCode.isRemote, let run = runs.first,
+      let violation = scenario.checkDeterminism(of: run, as: fingerprint)
+    {
       fail(scenario.test, run, violation, [run.seed], of: runs.count, at: location)
-    } else if let run = runs.first, let violation = openHole {
-      fail(scenario.test, run, violation, [], of: played, leaving: Evidence(printed: printed), at: location)
+    } else if let run = runs.first, let violation = openHoleViolation {
+      fail(scenario.test, run, violation, [], of: runCount, with: Evidence(printed: printed), at: location)
     }
   }
 
@@ -271,20 +274,20 @@ public struct Lab<Server: RaftServer>: Sendable {
       test: Test.current?.shortName ?? "?", absent: [], makeCluster: { start.tracing($1) }, story: { _ in })
     let scenario = blank.following(schedule, setup: start.simulation, schedules)
     if let player = options.player { return open(scenario, run, isRandom: true, for: player) }
-    if options.trace != nil { _ = scenario.play(run, trace: streamedTrace(of: run)) }
+    if options.trace != nil { _ = scenario.execute(run, trace: streamedTrace(of: run)) }
     var (violation, evidence) = explain(found, in: run, of: scenario, isRandom: true)
     evidence.isFromSearch = true
-    fail(scenario.test, run, violation, [run.seed], of: 1, leaving: evidence, at: location)
+    fail(scenario.test, run, violation, [run.seed], of: 1, with: evidence, at: location)
   }
 
   /// Repeats a failing run to collect evidence. The run is shrunk first if that was requested and is possible.
   private func explain(
     _ found: Violation, in run: Run, of scenario: Scenario<Server>, isRandom: Bool
   ) -> (Violation, Evidence) {
-    let short = isRandom ? shrink(found, in: run, of: scenario) : nil
-    if let (short, _) = short, options.trace != nil { _ = short.play(run, trace: streamedTrace(of: run)) }
-    let (shown, expected) = short ?? (scenario, found)
-    let recording = recordingFile(about: scenario.test + (short == nil ? "" : "-short"), run)
+    let shrunk = isRandom ? shrink(found, in: run, of: scenario) : nil
+    if let (shrunk, _) = shrunk, options.trace != nil { _ = shrunk.execute(run, trace: streamedTrace(of: run)) }
+    let (shown, expected) = shrunk ?? (scenario, found)
+    let recording = recordingFile(about: scenario.test + (shrunk == nil ? "" : "-short"), run)
     var (violation, evidence) = shown.replay(run, expected, recordedIn: recording)
     evidence.canShrink = isRandom && violation.moment != nil && Holes.reached.isEmpty
     return (violation, evidence)
@@ -302,10 +305,10 @@ public struct Lab<Server: RaftServer>: Sendable {
 
   /// Opens a run in the interactive player and then exits. Passing runs are skipped unless `wanted` is `.any`.
   private func open(_ scenario: Scenario<Server>, _ run: Run, isRandom: Bool, for wanted: SuiteOptions.Player) {
-    var player = RunPlayer(scenario, run, abilities: abilities, advice: advice)
+    var player = RunPlayer(scenario, run, customCommands: customCommands, advice: advice)
     guard wanted == .any || player.violation != nil else { return }
-    if isRandom, let (short, _) = player.violation.flatMap({ shrink($0, in: run, of: scenario) }) {
-      player = RunPlayer(short, run, abilities: abilities, advice: advice)
+    if isRandom, let (shrunk, _) = player.violation.flatMap({ shrink($0, in: run, of: scenario) }) {
+      player = RunPlayer(shrunk, run, customCommands: customCommands, advice: advice)
     }
     player.play()
     _exit(0)
@@ -319,7 +322,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   }
 
   /// Reports the output of the code under test, so that it can be shown even if the test passes.
-  func keep(_ printed: String, of test: String) {
+  func reportOutput(_ printed: String, of test: String) {
     if !printed.isEmpty { EventStream.write(.printed(printed), of: test) }
   }
 
@@ -338,30 +341,31 @@ public struct Lab<Server: RaftServer>: Sendable {
   // MARK: Judging
 
   /// A test that reached an unfilled hole cannot pass, even if it found no violation.
-  var openHole: Violation? {
+  var openHoleViolation: Violation? {
     Holes.reached.isEmpty
       ? nil : Violation(.progress(.unjudged), "Not judged yet: this test also needs \(Holes.reached.holes).")
   }
 
-  private func unseen(_ counters: [Coverage.Counter], in coverage: Coverage) -> Violation? {
+  private func missingCoverage(_ counters: [Coverage.Counter], in coverage: Coverage) -> Violation? {
     guard let missing = counters.first(where: { coverage[$0] == 0 }) else { return nil }
     return Violation(.progress(.coverage), "Expected \(missing) in at least one run of this test, but none occurred.")
   }
 
   func fail(
     _ test: String, _ run: Run, _ violation: Violation, _ failing: [UInt64], of count: Int,
-    leaving evidence: Evidence = Evidence(), at location: SourceLocation
+    with evidence: Evidence = Evidence(), at location: SourceLocation
   ) {
     // A rule's advice refers to the events of a run, which a component test does not have.
     let advice = run.isSimulated ? advice(for: violation) : violation.advice(replacingDefault: "")
-    let check = violation.site.isInHarness ? CodeOrigin.place(location.filePath, location.line) : violation.site.place
+    let check =
+      violation.site.isInHarness ? CodeOrigin.fileAndLine(location.filePath, location.line) : violation.site.fileAndLine
     let failure = FailureReport(
       lesson: lesson, test: test, run: run, violation: violation, evidence: evidence, advice: advice, check: check,
       failingSeeds: failing,
-      seedsPlayed: count, holes: Holes.reached
+      seedCount: count, holes: Holes.reached
     ).failure
     Holes.forget()
-    FailureFiles.keep(options.trace, of: test)
+    FailureFiles.save(options.trace, of: test)
     EventStream.write(.failed(failure), of: test)
     // For a student's own test, `lab` reads Swift Testing's issues too, and would report the failure twice.
     if options.isOwnTest != true { Issue.record("\(failure.report)", sourceLocation: location) }

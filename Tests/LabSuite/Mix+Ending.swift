@@ -16,9 +16,11 @@ extension CheckedCluster where Server: Reconfigurable {
     for _ in 1...10 {
       let voters = leaderConfiguration?.voters ?? []
       let change = servers.subtracting(voters).min().map(MembershipChange.add) ?? .remove(ServerID(servers.count))
-      let known = simulation.world.outcomes.count
+      let earlierOutcomes = simulation.world.outcomes.count
       let isAccepted = try self.change(change, at: leader ?? 1) == .accepted
-      _ = try run(until: { $0.simulation.world.outcomes.count > known }, within: isAccepted ? patience : .seconds(1))
+      _ = try run(
+        until: { $0.simulation.world.outcomes.count > earlierOutcomes },
+        within: isAccepted ? settleTimeout : .seconds(1))
       try awaitStability()
       if case .notCaughtUp = simulation.world.outcomes.last { continue }
       if isAccepted { return }
@@ -53,26 +55,26 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   private mutating func awaitStability() throws {
-    let end = now + patience
+    let end = now + settleTimeout
     while !isStable, now < end {
       try ensureEntryInTerm()
       try run(for: .milliseconds(50))
     }
-    let owing = owingOutcome
+    let pending = serversWithPendingOutcome
     try require(
-      owing.isEmpty, .progress(.changesComplete),
+      pending.isEmpty, .progress(.changesComplete),
       """
-      Expected every accepted change or transfer to have an outcome \(patience) after all faults had healed, but \
-      \(owing) reported none.
+      Expected every accepted change or transfer to have an outcome \(settleTimeout) after all faults had healed, but \
+      \(pending) reported none.
       """)
-    let leading = leader.flatMap { status($0) }
+    let leaderStatus = leader.flatMap { status($0) }
     try require(
       isStable,
-      leading == nil
+      leaderStatus == nil
         ? .progress(.liveness)
-        : leading?.configuration?.isJoint == true ? .progress(.changesComplete) : .progress(.replication),
+        : leaderStatus?.configuration?.isJoint == true ? .progress(.changesComplete) : .progress(.replication),
       """
-      Expected all members to follow one leader and commit its whole log \(patience) after all faults had healed, but \
+      Expected all members to follow one leader and commit its whole log \(settleTimeout) after all faults had healed, but \
       they did not. Current state: \(summary(of: servers)).
       """)
   }
@@ -80,12 +82,14 @@ extension CheckedCluster where Server: Reconfigurable {
   /// The current leader's configuration, or nil if there is no leader.
   package var leaderConfiguration: Configuration? { leader.flatMap { status($0)?.configuration } }
 
-  private var owingOutcome: ServerSet { ServerSet(servers.filter { audit?.owesOutcome($0) == true }) }
+  private var serversWithPendingOutcome: ServerSet {
+    ServerSet(servers.filter { audit?.hasPendingOutcome($0) == true })
+  }
 
   /// Whether no request is in progress, and all members follow the leader and have committed its whole log.
   private var isStable: Bool {
     guard let leader, let status = status(leader), let configuration = status.configuration else { return false }
-    return !configuration.isJoint && status.last.term == status.term && owingOutcome.isEmpty
+    return !configuration.isJoint && status.last.term == status.term && serversWithPendingOutcome.isEmpty
       && agree(configuration.members) && configuration.members.allSatisfy { commitIndex($0) == status.last.index }
   }
 }
@@ -102,28 +106,29 @@ extension CheckedCluster where Server: Service {
     try awaitAnswers()
   }
 
-  /// Cuts one member off from the other servers, but not from the clients, and calls `act` with that member. Requires
+  /// Cuts one member off from the other servers, but not from the clients, and calls `action` with that member. Requires
   /// that every call and every read still finishes.
   ///
   /// Only the reference solution is tested this way. The code that makes it pass is not part of any exercise.
-  package mutating func finishCallsWithoutOneMember(_ act: (inout CheckedCluster, ServerID) throws -> Void) throws {
+  package mutating func finishCallsWithoutOneMember(_ action: (inout CheckedCluster, ServerID) throws -> Void) throws {
     guard CodeOrigin.isReference, let configuration = leaderConfiguration else { return }
     let dispensable = configuration.voters.count >= 3 ? configuration.members : configuration.learners
     guard let id = simulation.world.random.element(of: Array(dispensable)) else { return }
     isolate(id)
-    try act(&self, id)
+    try action(&self, id)
     try awaitAnswers()
     reconnect()
   }
 
   private mutating func awaitAnswers() throws {
-    try awaitEnd(of: calls.indices.filter { calls[$0].outcome == nil }, within: patience)
-    let end = now + patience
+    try awaitEnd(of: calls.indices.filter { calls[$0].outcome == nil }, within: settleTimeout)
+    let end = now + settleTimeout
     for id in running {
       while let read = audit?.unansweredReads(at: id).first {
         try require(
           now < end, .progress(.callsComplete),
-          "Expected \(id) to answer or redirect the read \(read) within \(patience), but the read is still waiting.")
+          "Expected \(id) to answer or redirect the read \(read) within \(settleTimeout), but the read is still waiting."
+        )
         try run(for: .milliseconds(100))
       }
     }
@@ -131,4 +136,4 @@ extension CheckedCluster where Server: Service {
 }
 
 /// How long a healed cluster may take to finish its work. Tiny limits can make catching up very slow.
-private let patience = Duration.seconds(20)
+private let settleTimeout = Duration.seconds(20)

@@ -29,42 +29,42 @@ extension CheckedCluster where Server: Reconfigurable {
     // Leases require the clock drift to stay within the 10 % that the settings allow. A paused leader may correctly use
     // its lease for a read that arrived during the pause, but the audit cannot tell when that was.
     if simulation.settings.reads.mode == .lease { faults.disturbances.removeAll { $0 == .wrongClock || $0 == .pause } }
-    for id in servers { drawMachine(of: id) }
+    for id in servers { randomizeMachine(of: id) }
     world { $0.setLinks(faults) }
     let all = actions + Action.faults(faults).filter { _ in chance(0.7) } + [.repair]
     let choices = all.flatMap { Array(repeating: $0, count: $0.weight) }
-    let filters = chance(0.7)
+    let usesFilters = chance(0.7)
     var filter: MessageFilter?
     while now < end {
-      if filters, chance(0.3) { filter = filter == nil ? drawFilter() : nil }
-      let quiet = Duration.milliseconds(number(in: 1...120))
-      let turningPoint = try runToTurningPoint(until: min(end, now + quiet), through: filter)
+      if usesFilters, chance(0.3) { filter = filter == nil ? randomFilter() : nil }
+      let interval = Duration.milliseconds(number(in: 1...120))
+      let changedServer = try runToMajorTransition(until: min(end, now + interval), through: filter)
       for _ in 1...number(in: 1...3) {
-        let obvious = chance(0.7) ? turningPoint ?? leader : nil
+        let target = chance(0.7) ? changedServer ?? leader : nil
         let action = choices[number(in: 0...choices.count - 1)]
-        try action.perform(&self, obvious ?? anyServer())
+        try action.perform(&self, target ?? anyServer())
       }
     }
   }
 
   /// Runs until a server's role, configuration or snapshot changes, and returns that server. Skips half of these
   /// turning points. Returns nil at `end`.
-  private mutating func runToTurningPoint(until end: Instant, through filter: MessageFilter?) throws -> ServerID? {
+  private mutating func runToMajorTransition(until end: Instant, through filter: MessageFilter?) throws -> ServerID? {
     if let filter { drop(filter) }
     while let step = try step(until: end) {
       if let filter, step.sent.contains(where: filter.matches) { drop(filter) }
-      if step.isTurningPoint, chance(0.5) { return step.server }
+      if step.isMajorTransition, chance(0.5) { return step.server }
     }
     return nil
   }
 
-  private mutating func drawFilter() -> MessageFilter {
+  private mutating func randomFilter() -> MessageFilter {
     let kind = chance(0.5) ? .appendEntries : Message.Kind.allCases[number(in: 0...Message.Kind.allCases.count - 1)]
     return MessageFilter(kind, to: someServers(chance(0.4) ? 1 : 0.3))
   }
 
   /// Gives a server's machine a random disk, clock and state machine speed.
-  private mutating func drawMachine(of id: ServerID) {
+  private mutating func randomizeMachine(of id: ServerID) {
     var disk = MemoryDisk.Faults()
     disk.tearsWrites = chance(0.5)
     disk.forgetsAnyWrite = chance(0.5)

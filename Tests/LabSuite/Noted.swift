@@ -10,20 +10,20 @@ public func noted<Cases: Sequence>(_ cases: Cases, file: String = #filePath, lin
 
 /// A sequence that writes its current element to a file, which `lab` reads after the process has exited.
 public final class Noted<Cases: Sequence>: Sequence, IteratorProtocol {
-  private var rest: Cases.Iterator
-  private let place: String
+  private var iterator: Cases.Iterator
+  private let location: String
 
-  fileprivate init(_ cases: Cases, at place: String) {
-    rest = cases.makeIterator()
-    self.place = place
+  fileprivate init(_ cases: Cases, at location: String) {
+    iterator = cases.makeIterator()
+    self.location = location
   }
 
-  deinit { LoopTrace.note(nil, at: place) }
+  deinit { LoopTrace.record(nil, at: location) }
 
   /// Returns the next case.
   public func next() -> Cases.Element? {
-    let current = rest.next()
-    LoopTrace.note(current.map { $0 as Any }, at: place)
+    let current = iterator.next()
+    LoopTrace.record(current.map { $0 as Any }, at: location)
     return current
   }
 }
@@ -34,23 +34,23 @@ private enum LoopTrace {
   private static let lines = Mutex<[String]>([])
 
   /// Records the current case. To save time, this happens only when a test is rerun with tracing.
-  static func note(_ current: Any?, at place: String) {
+  static func record(_ current: Any?, at location: String) {
     guard let trace = SuiteOptions.current.trace else { return }
     let line = current.map { current in
       let mirror = Mirror(reflecting: current)
       let parts = mirror.displayStyle == .tuple ? mirror.children.map(\.value) : []
-      return ([place] + ([current] + parts).map(words)).joined(separator: "\t")
+      return ([location] + ([current] + parts).map(describe)).joined(separator: "\t")
     }
     lines.withLock { lines in
-      lines.removeAll { $0.hasPrefix(place + "\t") }
+      lines.removeAll { $0.hasPrefix(location + "\t") }
       if let line { lines.append(line) }
       try? Data(lines.joined(separator: "\n").utf8).write(to: URL(filePath: trace + ".cases"))
     }
   }
 
-  private static func words(_ value: Any) -> String {
+  private static func describe(_ value: Any) -> String {
     let mirror = Mirror(reflecting: value)
-    if mirror.displayStyle == .optional { return mirror.children.first.map { words($0.value) } ?? "nil" }
+    if mirror.displayStyle == .optional { return mirror.children.first.map { describe($0.value) } ?? "nil" }
     return "\(value)".split(whereSeparator: \.isWhitespace).joined(separator: " ").replacing("Vocabulary.", with: "")
   }
 }

@@ -8,12 +8,12 @@ import Synchronization
 /// During a run, standard output is redirected to a file. This requires tests to run serially, as they do under `lab`.
 package enum OutputCapture {
   /// The number of trailing lines to show.
-  private static let lines = 12
+  private static let maxLines = 12
   /// The number of trailing bytes to keep.
-  private static let length = 8192
+  private static let maxBytes = 8192
 
   /// Whether standard output is line-buffered. It must be, or a line could be lost when the next statement traps.
-  private static let isWrittenAtOnce = setvbuf(stdout, nil, _IOLBF, 0) == 0
+  private static let isLineBuffered = setvbuf(stdout, nil, _IOLBF, 0) == 0
 
   /// The capture file of the current run, and the number of bytes that `takeLines` has returned.
   private static let current = Mutex<(file: Int32, taken: off_t)?>(nil)
@@ -32,24 +32,24 @@ package enum OutputCapture {
 
   /// Runs `body` and returns its result and the last lines that it printed.
   static func collect<Result>(_ body: () throws -> Result) rethrows -> (result: Result, printed: String) {
-    guard SuiteOptions.current.ledger != nil, isWrittenAtOnce, let file = makeFile() else { return (try body(), "") }
+    guard SuiteOptions.current.ledger != nil, isLineBuffered, let file = makeFile() else { return (try body(), "") }
     current.withLock { $0 = (file, 0) }
     defer {
       current.withLock { $0 = nil }
       close(file)
     }
     fflush(nil)
-    let former = dup(1)
+    let savedStdout = dup(1)
     dup2(file, 1)
     func restore() {
       fflush(nil)
-      dup2(former, 1)
-      close(former)
+      dup2(savedStdout, 1)
+      close(savedStdout)
     }
     do {
       let result = try body()
       restore()
-      return (result, end(of: file))
+      return (result, tail(of: file))
     } catch {
       restore()
       throw error
@@ -59,13 +59,13 @@ package enum OutputCapture {
   /// Runs `body` and discards its output.
   package static func discard<Result>(_ body: () throws -> Result) rethrows -> Result {
     fflush(nil)
-    let (former, nowhere) = (dup(1), open("/dev/null", O_WRONLY))
-    dup2(nowhere, 1)
+    let (savedStdout, devNull) = (dup(1), open("/dev/null", O_WRONLY))
+    dup2(devNull, 1)
     defer {
       fflush(nil)
-      dup2(former, 1)
-      close(former)
-      close(nowhere)
+      dup2(savedStdout, 1)
+      close(savedStdout)
+      close(devNull)
     }
     return try body()
   }
@@ -80,17 +80,17 @@ package enum OutputCapture {
   }
 
   /// Copies the file to standard output and returns its last lines.
-  private static func end(of file: Int32) -> String {
-    var bytes = [UInt8](repeating: 0, count: length)
+  private static func tail(of file: Int32) -> String {
+    var bytes = [UInt8](repeating: 0, count: maxBytes)
     var text: [UInt8] = []
-    var place: off_t = 0
-    while case let count = pread(file, &bytes, length, place), count > 0 {
+    var offset: off_t = 0
+    while case let count = pread(file, &bytes, maxBytes, offset), count > 0 {
       write(1, bytes, count)
-      text = Array((text + bytes[..<count]).suffix(length))
-      place += off_t(count)
+      text = Array((text + bytes[..<count]).suffix(maxBytes))
+      offset += off_t(count)
     }
     let all = String(decoding: text, as: UTF8.self).split(separator: "\n")
-    let isCut = all.count > lines || place > off_t(length)
-    return ((isCut ? ["…"] : []) + all.suffix(lines)).joined(separator: "\n")
+    let isTruncated = all.count > maxLines || offset > off_t(maxBytes)
+    return ((isTruncated ? ["…"] : []) + all.suffix(maxLines)).joined(separator: "\n")
   }
 }

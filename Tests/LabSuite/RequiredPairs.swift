@@ -9,7 +9,7 @@ struct RequiredPairs {
   let scope: Audit.Scope
 
   /// Returns a violation that names a missing pair, or nil if all have occurred.
-  func gap(in combinations: Combinations) -> Violation? {
+  func coverageGap(in combinations: Combinations) -> Violation? {
     let impossible: [Situation] = scope.contains(.availability) ? [] : [.learner, .hasLearners, .transfer]
     for feature in Feature.allCases where feature.isAvailable(in: scope) {
       let required = feature.situations.filter { !impossible.contains($0) }
@@ -37,8 +37,8 @@ extension Feature {
   }
 
   fileprivate var situations: [Situation] {
-    let usual: [Situation] = [.joint, .uncommitted, .compacted, .voterDown, .hasLearners]
-    let anyServer = usual + [.singleVoter, .outside, .learner]
+    let common: [Situation] = [.joint, .uncommitted, .compacted, .voterDown, .hasLearners]
+    let anyServer = common + [.singleVoter, .outside, .learner]
     return switch self {
     case .changeRequest, .transferRequest, .postponement, .commit, .compaction, .redirect, .read, .readIndexRequest,
       .staleRead:
@@ -47,17 +47,17 @@ extension Feature {
     case .forwardedRead: anyServer + [.unknownSender]
     case .installation:
       [.joint, .uncommitted, .compacted, .hasLearners, .singleVoter, .outside, .learner, .unknownSender]
-    case .vote: usual + [.unknownSender, .transfer]
-    case .preVote: usual + [.unknownSender]
-    case .victory: usual + [.singleVoter, .outside]
+    case .vote: common + [.unknownSender, .transfer]
+    case .preVote: common + [.unknownSender]
+    case .victory: common + [.singleVoter, .outside]
     case .change: [.singleVoter, .compacted, .voterDown, .hasLearners]
-    case .result: usual + [.singleVoter, .outside, .newLeader, .transfer]
-    case .busy: usual + [.outside, .learner, .newLeader, .transfer]
+    case .result: common + [.singleVoter, .outside, .newLeader, .transfer]
+    case .busy: common + [.outside, .learner, .newLeader, .transfer]
     case .expiry: [.uncommitted, .singleVoter, .compacted, .hasLearners]
-    case .quorumLoss: usual + [.newLeader]
+    case .quorumLoss: common + [.newLeader]
     case .timeoutNow: [.uncommitted, .singleVoter, .unknownSender, .compacted, .voterDown, .hasLearners]
     case .confirmedRead: anyServer + [.transfer]
-    case .leaseRead, .leaseReadIndex: usual
+    case .leaseRead, .leaseReadIndex: common
     }
   }
 }

@@ -14,44 +14,44 @@ struct RunPlayer<Server: RaftServer> {
   let violation: Violation?
   private let scenario: Scenario<Server>
   private let run: Run
-  private let abilities: [Ability<Server>]
+  private let customCommands: [Ability<Server>]
   private let advice: (Violation) -> String
   /// The number of events in the test's run.
-  private let length: Int
+  private let totalEvents: Int
   private var playground: Playground<Server>
   /// Whether the user has taken control.
-  private var isOwn = false
+  private var isManual = false
   /// The last event of the test's run that was shown.
-  private var branch: Int
+  private var branchPoint: Int
   /// The playback time that the cluster has yet to simulate.
-  private var owed = Duration.zero
+  private var pendingTime = Duration.zero
   /// Whether the user has switched from the full-screen player to typed commands.
-  private(set) var isOver = false
+  private(set) var isFinished = false
 
   /// Creates a player positioned before the last event of a failing run, or after the first event of a passing run.
   init(
-    _ scenario: Scenario<Server>, _ run: Run, abilities: [Ability<Server>],
+    _ scenario: Scenario<Server>, _ run: Run, customCommands: [Ability<Server>],
     advice: @escaping (Violation) -> String = \.advice
   ) {
     self.advice = advice
-    (self.scenario, self.run, self.abilities) = (scenario, run, abilities)
+    (self.scenario, self.run, self.customCommands) = (scenario, run, customCommands)
     let (cluster, violation) = scenario.record(of: run)
     self.violation = violation
-    length = cluster.coverage.events
-    branch = violation == nil ? 1 : max(1, length - 1)
-    playground = Playground(from: scenario.record(of: run, until: branch).cluster, abilities: abilities)
+    totalEvents = cluster.coverage.events
+    branchPoint = violation == nil ? 1 : max(1, totalEvents - 1)
+    playground = Playground(from: scenario.record(of: run, until: branchPoint).cluster, abilities: customCommands)
   }
 
   var cluster: CheckedCluster<Server> { playground.cluster }
 
   /// The number of events so far.
-  private var place: Int { cluster.coverage.events }
+  private var position: Int { cluster.coverage.events }
 
   /// Whether playback has reached the end of the test's run.
-  private var isAtEnd: Bool { !isOwn && place >= length }
+  private var isAtEnd: Bool { !isManual && position >= totalEvents }
 
   /// The violation in the current state, if any.
-  private var broken: Violation? { isAtEnd ? violation : playground.violation }
+  private var currentViolation: Violation? { isAtEnd ? violation : playground.violation }
 
   // MARK: Commands
 
@@ -59,47 +59,47 @@ struct RunPlayer<Server: RaftServer> {
   mutating func execute(_ line: String) -> String {
     let words = line.split(separator: " ")
     if words.first == "to" {
-      guard words.count == 2, let event = Int(words[1]), (1...length).contains(event) else {
-        return "Choose an event from 1 to \(length)."
+      guard words.count == 2, let event = Int(words[1]), (1...totalEvents).contains(event) else {
+        return "Choose an event from 1 to \(totalEvents)."
       }
-      go(to: event)
-      return picture()
+      seek(to: event)
+      return stateDescription()
     }
-    let known = cluster.trace?.records.count ?? 0
-    if words.isEmpty, !isOwn, !isAtEnd {
-      go(to: place + 1)
-    } else if broken?.moment != nil {
+    let shownRecords = cluster.trace?.records.count ?? 0
+    if words.isEmpty, !isManual, !isAtEnd {
+      seek(to: position + 1)
+    } else if currentViolation?.moment != nil {
       return
-        "The run cannot continue after a rule violation. Go back first, for example with `to \(max(1, length - 1))`."
+        "The run cannot continue after a rule violation. Go back first, for example with `to \(max(1, totalEvents - 1))`."
     } else {
       guard let command = playgroundCommand(for: line), playground.execute(command) > 0 else {
         return "That command is unknown, or not possible in the current state."
       }
-      isOwn = true
+      isManual = true
     }
-    return picture(after: known)
+    return stateDescription(after: shownRecords)
   }
 
   /// Reruns the test up to the given event.
-  private mutating func go(to event: Int) {
-    playground = Playground(from: scenario.record(of: run, until: event).cluster, abilities: abilities)
-    (isOwn, branch) = (false, event)
+  private mutating func seek(to event: Int) {
+    playground = Playground(from: scenario.record(of: run, until: event).cluster, abilities: customCommands)
+    (isManual, branchPoint) = (false, event)
   }
 
   /// Parses a key or a typed line into a command. An empty line runs the next event.
   private func playgroundCommand(for line: String) -> PlaygroundCommand? {
-    if let key = Key(typed: line) { return key.order(in: cluster, proposing: "x") }
+    if let key = Key(typed: line) { return key.playgroundCommand(in: cluster, proposing: "x") }
     return line.isEmpty ? .step : PlaygroundCommand(line)
   }
 
   // MARK: Output
 
-  /// Describes the events after the first `known` trace records, the state of the servers, and any violation.
-  private func picture(after known: Int = 0) -> String {
+  /// Describes the events after the first `shownRecords` trace records, the state of the servers, and any violation.
+  private func stateDescription(after shownRecords: Int = 0) -> String {
     let columns = SuiteOptions.current.columns
-    let chart = cluster.trace?.chart(last: known == 0 ? 8 : 24, after: known, columns: columns) ?? ""
+    let chart = cluster.trace?.chart(last: shownRecords == 0 ? 8 : 24, after: shownRecords, columns: columns) ?? ""
     let servers = ServerTable(of: cluster, columns: columns).lines.map(\.text).joined(separator: "\n")
-    let verdict = broken.map { violation in
+    let verdict = currentViolation.map { violation in
       [violation.title + "\n" + violation.explanation.wrapped]
         + (advice(violation).isEmpty ? [] : ["Where to look: \(advice(violation))".wrapped])
     }
@@ -107,9 +107,11 @@ struct RunPlayer<Server: RaftServer> {
   }
 
   /// The input prompt, which shows the current position in the run.
-  var prompt: String { whereabouts + "> " }
+  var prompt: String { positionText + "> " }
 
-  private var whereabouts: String { "\(cluster.now) ms, \(isOwn ? "manual control" : "event \(place) of \(length)")" }
+  private var positionText: String {
+    "\(cluster.now) ms, \(isManual ? "manual control" : "event \(position) of \(totalEvents)")"
+  }
 
   /// The help text and the current state.
   private var introduction: String {
@@ -123,7 +125,7 @@ struct RunPlayer<Server: RaftServer> {
 
     You can also type any command listed in Notes/reference/pages.md, such as `deliver S1 S2` or `fire S3 election`.
 
-    \(picture())
+    \(stateDescription())
     """
   }
 
@@ -131,12 +133,12 @@ struct RunPlayer<Server: RaftServer> {
 
   /// Starts the full-screen player. Falls back to typed commands if there is no terminal or the user requests them.
   mutating func play() {
-    guard RawTerminal.isThere else { return executeLines() }
+    guard RawTerminal.isAvailable else { return executeLines() }
     let hasColours = ProcessInfo.processInfo.environment["NO_COLOR", default: ""].isEmpty
     var player = Player(self, at: Pace(isPaused: true), hasColours: hasColours)
     _ = try? player.play()
-    self = player.show
-    if isOver { executeLines() }
+    self = player.content
+    if isFinished { executeLines() }
   }
 
   /// Executes commands from standard input until the input ends or the user types `q`.
@@ -156,31 +158,33 @@ struct RunPlayer<Server: RaftServer> {
 extension RunPlayer: Playable {
   /// Advances playback. The test's run stops at its last event, and a user-controlled run stops at a violation.
   mutating func play(for duration: Duration) {
-    guard duration > .zero, !isAtEnd, broken == nil else { return }
-    owed += duration
-    let (start, end) = (cluster.now, cluster.now + max(.zero, owed))
-    if isOwn {
-      executeQuietly("run \(Int(owed / .milliseconds(1)))")
+    guard duration > .zero, !isAtEnd, currentViolation == nil else { return }
+    pendingTime += duration
+    let (start, end) = (cluster.now, cluster.now + max(.zero, pendingTime))
+    if isManual {
+      executeQuietly("run \(Int(pendingTime / .milliseconds(1)))")
     } else {
       // Each seek reruns the test from the start, so the step size doubles to limit the number of reruns.
-      let first = branch
-      while cluster.now < end, branch < length { go(to: min(length, branch + max(1, branch - first))) }
+      let first = branchPoint
+      while cluster.now < end, branchPoint < totalEvents {
+        seek(to: min(totalEvents, branchPoint + max(1, branchPoint - first)))
+      }
     }
-    owed -= cluster.now.duration(since: start)
+    pendingTime -= cluster.now.duration(since: start)
   }
 
   mutating func press(_ key: Key) {
-    owed = .zero
+    pendingTime = .zero
     switch key {
     case .step: executeQuietly("")
-    case .back: go(to: isOwn ? branch : max(1, branch - 1))
-    case .nextScene: go(to: isAtEnd ? 1 : length)
+    case .back: seek(to: isManual ? branchPoint : max(1, branchPoint - 1))
+    case .nextScene: seek(to: isAtEnd ? 1 : totalEvents)
     case .server(let number): executeQuietly("\(number)")
-    case .cut: executeQuietly("c")
-    case .stall: executeQuietly("w")
+    case .partition: executeQuietly("c")
+    case .pauseLeader: executeQuietly("w")
     case .propose: executeQuietly("p")
-    case .orders: isOver = true
-    case .pause, .faster, .slower, .end: break
+    case .commandPrompt: isFinished = true
+    case .pause, .faster, .slower, .quit: break
     }
   }
 
@@ -190,29 +194,29 @@ extension RunPlayer: Playable {
   }
 
   /// Lays out the screen from top to bottom: the servers, the latest events, any violation, and the key bindings.
-  func picture(at pace: Pace, in size: Size) -> [Line] {
+  func render(at pace: Pace, in size: Size) -> [Line] {
     func lines(_ text: String) -> [Line] { text.split(separator: "\n").map { Line(String($0)) } }
-    let title = Line(" \(scenario.test): \(whereabouts), \(pace.isPaused ? "paused" : "speed \(pace.speed)")", .strong)
+    let title = Line(" \(scenario.test): \(positionText), \(pace.isPaused ? "paused" : "speed \(pace.speed)")", .bold)
     let top = [title] + ServerTable(of: cluster, columns: size.columns).lines + [Line()]
-    let verdict = broken.map { [Line(), Line($0.title, .bad)] + lines($0.explanation.wrapped) } ?? []
+    let verdict = currentViolation.map { [Line(), Line($0.title, .bad)] + lines($0.explanation.wrapped) } ?? []
     let bottom = verdict + keys(at: pace)
-    let room = max(1, size.lines - top.count - bottom.count)
+    let chartHeight = max(1, size.lines - top.count - bottom.count)
     // The player uses two columns for an arrow.
-    let chart = lines(cluster.trace?.chart(last: room, columns: size.columns - 2) ?? "")
-    let events = chart.prefix(1) + chart.dropFirst().suffix(room - 1)
-    let all = top + events + Array(repeating: Line(), count: room - events.count) + bottom
-    return all.suffix(size.lines).map { $0.cut(to: size.columns) }
+    let chart = lines(cluster.trace?.chart(last: chartHeight, columns: size.columns - 2) ?? "")
+    let events = chart.prefix(1) + chart.dropFirst().suffix(chartHeight - 1)
+    let all = top + events + Array(repeating: Line(), count: chartHeight - events.count) + bottom
+    return all.suffix(size.lines).map { $0.truncated(to: size.columns) }
   }
 
   private func keys(at pace: Pace) -> [Line] {
-    let moves = [
+    let playbackKeys = [
       ("space", pace.isPaused ? "play" : "pause"), ("n", "step"), ("b", "back"), ("+-", "speed"),
       ("s", isAtEnd ? "first event" : "last event"), ("q", "quit"),
     ]
-    let faults = [
+    let faultKeys = [
       ("1-\(min(9, run.servers))", "crash"), ("c", cluster.isPartitioned ? "heal" : "cut"), ("w", "stall"),
       ("p", "send"), (":", "command"),
     ]
-    return [Line(keys: moves), Line(keys: faults)]
+    return [Line(keys: playbackKeys), Line(keys: faultKeys)]
   }
 }

@@ -10,7 +10,7 @@ extension Scenario {
     Scenario(test: test, absent: setup.world.servers, makeCluster: makeCluster) { cluster in
       cluster.simulation.adoptSetup(of: setup)
       var runner = ScheduleRunner(cluster, requests: support.requests)
-      runner.plan = schedule
+      runner.fullSchedule = schedule
       defer { cluster = runner.cluster }
       for command in schedule { try runner.execute(command) }
       try support.checkHistory?(runner.cluster)
@@ -26,7 +26,7 @@ extension Scenario {
     var support = support
     if violation.property != .linearizability { support.checkHistory = nil }
     return OutputCapture.discard {
-      let original = watch(run, trace: Trace(schedulingServers: run.servers), isRepetition: true).cluster
+      let original = executeWithWatchdog(run, trace: Trace(schedulingServers: run.servers), isRepetition: true).cluster
       var fresh = makeCluster(run, nil)
       fresh.simulation.adoptSetup(of: original.simulation)
       let schedule = Shrinker.shrink(
@@ -36,12 +36,12 @@ extension Scenario {
         Watchdog.shared.watch(test, replay)
         return isUsable()
       }
-      guard var short = schedule.map({ following($0, setup: original.simulation, support) }),
-        case (let cluster, let found?) = short.watch(run, trace: nil, isRepetition: true),
+      guard var shortened = schedule.map({ following($0, setup: original.simulation, support) }),
+        case (let cluster, let found?) = shortened.executeWithWatchdog(run, trace: nil, isRepetition: true),
         found.check == violation.check
       else { return nil }
-      short.shrinking = Shrinking(from: original.length, to: cluster.length)
-      return (short, found)
+      shortened.shrinking = Shrinking(from: original.eventCount, to: cluster.eventCount)
+      return (shortened, found)
     }
   }
 }
@@ -62,5 +62,5 @@ extension CheckedCluster {
   }
 
   /// The number of events so far, including crashes.
-  fileprivate var length: Int { coverage.events + coverage[.crash] }
+  fileprivate var eventCount: Int { coverage.events + coverage[.crash] }
 }

@@ -29,32 +29,32 @@ struct Scenario<Server: RaftServer> {
   }
 
   /// Runs the scenario to its end or its first violation. Also returns the output of the code under test.
-  func play(_ run: Run, trace: Trace?, isRepetition: Bool = false) -> (result: RunResult, printed: String) {
+  func execute(_ run: Run, trace: Trace?, isRepetition: Bool = false) -> (result: RunResult, printed: String) {
     EventStream.write(.run(run), of: test)
     var trace = trace
     if trace?.observer == nil { trace?.observer = { _ in OutputCapture.takeLines() } }
-    return OutputCapture.collect { watch(run, trace: trace, isRepetition: isRepetition) }
+    return OutputCapture.collect { executeWithWatchdog(run, trace: trace, isRepetition: isRepetition) }
   }
 
   /// Returns whether a run is unsafe or crashes if it continues past all conventions.
   func isUnsafeWithoutConventions(_ run: Run) -> Bool {
-    enforcing(.ignored).play(run, trace: nil).result.violation?.limitsMark == true
+    enforcing(.ignored).execute(run, trace: nil).result.violation?.capsMark == true
   }
 
   /// Runs the scenario with tracing for the interactive player, optionally stopping after `end` events.
   func record(of run: Run, until end: Int? = nil) -> RunResult {
-    let played = OutputCapture.discard {
-      watch(run, trace: Trace(servers: run.servers), isRepetition: true, until: end)
+    let result = OutputCapture.discard {
+      executeWithWatchdog(run, trace: Trace(servers: run.servers), isRepetition: true, until: end)
     }
-    return (played.cluster, played.violation?.reported(after: Holes.reached))
+    return (result.cluster, result.violation?.reported(after: Holes.reached))
   }
 
-  func watch(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> RunResult {
+  func executeWithWatchdog(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> RunResult {
     Watchdog.shared.watch(test) {
       var cluster = makeCluster(run, trace)
       cluster.end = end
       var violation: Violation?
-      let failure = TestedCode.play(isRepetition: isRepetition) {
+      let failure = TestedCode.execute(isRepetition: isRepetition) {
         do {
           try cluster.startAll(except: absent)
           try throwingFailedExpectations { try story(&cluster) }
@@ -72,7 +72,7 @@ struct Scenario<Server: RaftServer> {
   /// Repeats a failed run to chart its last events and, if `file` is set, record it. If the result differs from the
   /// first run, the violation says so.
   func replay(_ run: Run, _ violation: Violation, recordedIn file: String?) -> (Violation, Evidence) {
-    guard !violation.isCostly, violation.property != .determinism else { return (violation, Evidence()) }
+    guard !violation.exceededLimit, violation.property != .determinism else { return (violation, Evidence()) }
     var trace = Trace(servers: run.servers)
     trace.recording = file.flatMap { Recording(of: run, to: $0) }
     let history = ExecutionHistory()
@@ -80,18 +80,18 @@ struct Scenario<Server: RaftServer> {
       if activity?.isEvent == true { history.startStep() }
       return OutputCapture.takeLines()
     }
-    let ((cluster, second), printed) = play(run, trace: trace, isRepetition: true)
+    let ((cluster, repeatedViolation), printed) = execute(run, trace: trace, isRepetition: true)
     // A test that creates its own servers leaves the cluster's trace empty.
-    let seen = cluster.trace.flatMap { $0.records.isEmpty ? nil : $0 }
-    let chart = seen?.chart(last: 24, until: violation.moment, columns: SuiteOptions.current.columns)
+    let recordedTrace = cluster.trace.flatMap { $0.records.isEmpty ? nil : $0 }
+    let chart = recordedTrace?.chart(last: 24, until: violation.moment, columns: SuiteOptions.current.columns)
     var evidence = Evidence(chart: chart, printed: printed, recording: file, events: cluster.coverage.events)
     evidence.executed = history.steps
-    evidence.timeline = seen.map { violation.timeline(in: $0, isShrunk: shrinking != nil) } ?? []
+    evidence.timeline = recordedTrace.map { violation.timeline(in: $0, isShrunk: shrinking != nil) } ?? []
     evidence.shrinking = shrinking
     evidence.scriptedMessage = cluster.scriptedMessage
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }
-    guard second != violation, !violation.isCrash else { return (violation, evidence) }
-    let difference = second.map { "it failed differently: \($0.explanation)" } ?? "it passed."
+    guard repeatedViolation != violation, !violation.isCrash else { return (violation, evidence) }
+    let difference = repeatedViolation.map { "it failed differently: \($0.explanation)" } ?? "it passed."
     let explanation = """
       The run failed: \(violation.explanation) Expected the same failure when the run was repeated, but \(difference)
       """
@@ -100,9 +100,9 @@ struct Scenario<Server: RaftServer> {
   }
 
   /// Repeats a passing run, and returns a determinism violation if it behaves differently.
-  func repetition(of run: Run, as outline: String) -> Violation? {
-    let (cluster, violation) = play(run, trace: nil, isRepetition: true).result
-    guard violation != nil || cluster.outline != outline else { return nil }
+  func checkDeterminism(of run: Run, as fingerprint: String) -> Violation? {
+    let (cluster, violation) = execute(run, trace: nil, isRepetition: true).result
+    guard violation != nil || cluster.fingerprint != fingerprint else { return nil }
     let difference = violation.map { "it failed: \($0.explanation)" } ?? "the servers behaved differently."
     return Violation(
       .progress(.determinism), "The run passed. Expected the same behavior when the run was repeated, but \(difference)"
@@ -126,23 +126,23 @@ extension CheckedCluster {
   fileprivate var logs: String {
     let lines = servers.filter { !log($0).isEmpty }.map { id in
       let snapshot = state(id)?.snapshot.map { "  (snapshot through \($0.last.index))" } ?? ""
-      return "\(id)  \(outline(of: log(id), committed: status(id)?.commitIndex))\(snapshot)"
+      return "\(id)  \(termSummary(of: log(id), committed: status(id)?.commitIndex))\(snapshot)"
     }
     return lines.joined(separator: "\n")
   }
 
   /// Formats the terms of a log's last entries, with `|` after the commit index.
-  private func outline(of log: [Entry], committed: Index?) -> String {
+  private func termSummary(of log: [Entry], committed: Index?) -> String {
     let first = max(0, log.count - 16)
     let beginning = first > 0 ? ["from index \(first + 1):"] : []
-    let terms = log.indices.dropFirst(first).flatMap { place in
-      ["\(log[place].term)"] + (committed?.number == UInt64(place + 1) ? ["|"] : [])
+    let terms = log.indices.dropFirst(first).flatMap { offset in
+      ["\(log[offset].term)"] + (committed?.number == UInt64(offset + 1) ? ["|"] : [])
     }
     return (beginning + terms).joined(separator: " ")
   }
 
   /// A one-line fingerprint of the run. Identical runs have the same fingerprint, and different runs almost never do.
-  var outline: String {
+  var fingerprint: String {
     var random = simulation.world.random
     let servers = simulation.world.servers.map {
       simulation.status($0).map { "\($0.term) \($0.last) \($0.commitIndex)" } ?? "down"
@@ -154,7 +154,7 @@ extension CheckedCluster {
 extension Violation {
   /// Converts any error to a violation.
   package init(_ error: any Error) {
-    let what = error is BootFailure ? "A server failed to start" : "Unexpected error"
-    self = error as? Violation ?? Violation(.progress(.recovery), "\(what): \(error)")
+    let summary = error is BootFailure ? "A server failed to start" : "Unexpected error"
+    self = error as? Violation ?? Violation(.progress(.recovery), "\(summary): \(error)")
   }
 }

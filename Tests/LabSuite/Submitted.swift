@@ -20,20 +20,22 @@ enum TestedCode {
     static let isRemote = true
 
     /// Returns whether this server type is a proxy for the code under test.
-    static func isReached<Server: RaftServer>(through kind: Server.Type) -> Bool { kind is any RemoteServerMarker.Type }
+    static func isReachable<Server: RaftServer>(through kind: Server.Type) -> Bool {
+      kind is any RemoteServerMarker.Type
+    }
 
     /// The tests that exceeded the time or memory limit. As in `lab test`, one with several cases counts once.
-    private static let costlyTests = Mutex<Set<String?>>([])
+    private static let testsOverLimit = Mutex<Set<String?>>([])
 
     /// The reason to skip the current test's remaining runs, or nil.
-    static var refusal: Violation? {
-      guard costlyTests.withLock({ $0.count >= 3 || $0.contains(Test.current?.shortName) }) else { return nil }
+    static var skipReason: Violation? {
+      guard testsOverLimit.withLock({ $0.count >= 3 || $0.contains(Test.current?.shortName) }) else { return nil }
       return Violation(
         .progress(.termination), "This run was skipped, because earlier runs ran out of time or memory.")
     }
 
     /// Executes a run and returns a violation if the servers' process failed. A repetition uses a different process.
-    static func play(isRepetition: Bool, _ run: () -> Void) -> Violation? {
+    static func execute(isRepetition: Bool, _ run: () -> Void) -> Violation? {
       var limits = ServerProcess.Limits()
       // Allow extra time for interprocess communication.
       limits.run = .seconds(2 * SuiteOptions.current.timeLimit)
@@ -41,15 +43,15 @@ enum TestedCode {
       Submission.beginRun(within: limits, isRepetition: isRepetition)
       run()
       let violation = Submission.endRun().map { Violation($0) }
-      if violation?.isCostly == true { _ = costlyTests.withLock { $0.insert(Test.current?.shortName) } }
+      if violation?.exceededLimit == true { _ = testsOverLimit.withLock { $0.insert(Test.current?.shortName) } }
       return violation
     }
   #else
     static let isRemote = false
-    static func isReached<Server: RaftServer>(through kind: Server.Type) -> Bool { true }
-    static var refusal: Violation? { nil }
+    static func isReachable<Server: RaftServer>(through kind: Server.Type) -> Bool { true }
+    static var skipReason: Violation? { nil }
 
-    static func play(isRepetition: Bool, _ run: () -> Void) -> Violation? {
+    static func execute(isRepetition: Bool, _ run: () -> Void) -> Violation? {
       run()
       return nil
     }
@@ -58,13 +60,13 @@ enum TestedCode {
 
 extension Violation {
   /// Whether the run exceeded its time or memory limit. Repeating such a run would only exceed the limit again.
-  var isCostly: Bool { property == .termination }
+  var exceededLimit: Bool { property == .termination }
 
   /// Whether the servers' separate process ended. In the test's own process, that would have ended the test.
   var isCrash: Bool { property == .termination || property == .process }
 
   /// Whether the violation keeps the mark at or below the cap.
-  var limitsMark: Bool { category == .safety || isCrash }
+  var capsMark: Bool { category == .safety || isCrash }
 
   /// Whether the violation is conclusive enough to skip the test's remaining runs.
   var endsTest: Bool { isCrash || property == .determinism }
@@ -89,11 +91,11 @@ extension Property {
     fileprivate init(_ failure: SubmissionFailure) {
       let property: Property =
         switch failure {
-        case .changeable: .determinism
-        case .endless, .memory: .termination
-        case .ended, .silent, .nonsense: .process
+        case .nondeterministic: .determinism
+        case .timedOut, .memoryLimitExceeded: .termination
+        case .terminated, .pipeClosed, .malformedResponse: .process
         }
-      self.init(.progress(property), "The run \(failure.words)")
+      self.init(.progress(property), "The run \(failure.message)")
     }
   }
 #endif

@@ -10,11 +10,11 @@ extension SuiteOptions {
   }
 
   /// Extra runs for a test that has not yet observed what it must cover, such as a crash, which depends on the seed.
-  func furtherRuns(after runs: [Run]) -> [Run] {
-    guard playsWholeTests, runs.count > 1, let last = runs.last else { return [] }
+  func extraRuns(after runs: [Run]) -> [Run] {
+    guard runsAllSeeds, runs.count > 1, let last = runs.last else { return [] }
     return (1...UInt64(4 * runs.count)).map { Run(servers: last.servers, seed: last.seed &+ $0) }
   }
 
   /// Whether every test simulates all of its usual runs.
-  var playsWholeTests: Bool { onlyRun == nil && seeds == nil && onlyFixedSeeds != true }
+  var runsAllSeeds: Bool { onlyRun == nil && seeds == nil && onlyFixedSeeds != true }
 }

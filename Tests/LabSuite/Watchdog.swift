@@ -20,33 +20,33 @@ package final class Watchdog: Sendable {
     var clock = ThreadClock()
 
     /// Remote code has its own, shorter limit and can be stopped without terminating this process.
-    var isLate: Bool { clock.elapsed > .seconds(seconds * (TestedCode.isRemote ? 3 : 1)) }
+    var isOverdue: Bool { clock.elapsed > .seconds(seconds * (TestedCode.isRemote ? 3 : 1)) }
   }
 
   private let watches = Mutex<[Int: Watch]>([:])
   private let clock = Mutex(ActivityClock())
-  private let number = Atomic<Int>(0)
+  private let lastID = Atomic<Int>(0)
   private let queue = DispatchQueue(label: "watchdog", qos: .userInteractive)
 
   private init() {
-    lookAgain()
+    schedulePoll()
     // A call to `exit` during a test must not look like a normal end of the suite.
-    atexit { Watchdog.shared.exitIsCalled() }
+    atexit { Watchdog.shared.handleExit() }
   }
 
   /// Runs `body`, and terminates the process if it exceeds the time limit, or the given multiple of it.
   package func watch<Result>(_ test: String, times: Int = 1, _ body: () throws -> Result) rethrows -> Result {
-    let ticket = number.add(1, ordering: .relaxed).newValue
+    let id = lastID.add(1, ordering: .relaxed).newValue
     let watch = Watch(test: test, seconds: SuiteOptions.current.timeLimit * times)
-    watches.withLock { $0[ticket] = watch }
-    defer { watches.withLock { _ = $0.removeValue(forKey: ticket) } }
+    watches.withLock { $0[id] = watch }
+    defer { watches.withLock { _ = $0.removeValue(forKey: id) } }
     return try body()
   }
 
-  private func lookAgain() {
+  private func schedulePoll() {
     queue.asyncAfter(deadline: .now() + .milliseconds(250)) {
-      Watchdog.shared.look()
-      Watchdog.shared.lookAgain()
+      Watchdog.shared.poll()
+      Watchdog.shared.schedulePoll()
     }
   }
 
@@ -59,39 +59,39 @@ package final class Watchdog: Sendable {
     // The lock is not held during the samples, because a test that waits for it would appear to sleep.
     let statuses = watches.withLock { $0 }.mapValues { ThreadStatus(of: $0.threadID) }
     watches.withLock { watches in
-      for (ticket, status) in statuses {
-        watches[ticket]?.clock.advance(by: step, sharedBy: statuses.count, status: status)
+      for (id, status) in statuses {
+        watches[id]?.clock.advance(by: step, sharedBy: statuses.count, status: status)
       }
     }
   }
 
-  private func look() {
+  private func poll() {
     advanceClocks()
-    if let late = watches.withLock({ $0.values.first(where: \.isLate) }) {
-      stop(late, .endless, "did not finish within \(late.seconds) s")
+    if let overdue = watches.withLock({ $0.values.first(where: \.isOverdue) }) {
+      stop(overdue, .endless, "did not finish within \(overdue.seconds) s")
     }
     if peakMemoryMiB() > SuiteOptions.current.memoryLimit, let watch = watches.withLock({ $0.values.first }) {
       stop(watch, .memory, "used more than \(SuiteOptions.current.memoryLimit) MiB of memory")
     }
   }
 
-  private func exitIsCalled() {
+  private func handleExit() {
     if let watch = watches.withLock({ $0.values.first }) { stop(watch, .exited, "called exit") }
   }
 
-  private func stop(_ watch: Watch, _ kind: Termination.Kind, _ why: String) -> Never {
+  private func stop(_ watch: Watch, _ kind: Termination.Kind, _ reason: String) -> Never {
     if ExecutionCounts.areAvailable, kind != .exited {
       let counts = ExecutionCounts()
       usleep(100_000)
       EventStream.write(.spinning(counts.increased), of: watch.test)
     }
-    EventStream.write(.stopped(Termination(kind: kind, words: why)), of: watch.test)
+    EventStream.write(.stopped(Termination(kind: kind, words: reason)), of: watch.test)
     if SuiteOptions.current.trace != nil, kind != .exited {
       // A thread that traps makes Swift print its backtrace and exit. macOS refuses to signal a Dispatch worker thread.
       if pthread_kill(watch.thread, SIGILL) == 0 { sleep(30) }
     }
     let advice = "To see which event was being handled, use `swift run lab test` or `swift run lab replay`."
-    FileHandle.standardError.write(Data("\(watch.test): the run \(why). \(advice)\n".utf8))
+    FileHandle.standardError.write(Data("\(watch.test): the run \(reason). \(advice)\n".utf8))
     _exit(124)
   }
 }

@@ -149,7 +149,7 @@ extension Scenarios where Server: ReplicatedLog {
     prepare: @escaping (inout CheckedCluster<Server>) -> Void = { _ in },
     work: @escaping (inout MessageReplay<Server>, inout CheckedCluster<Server>) throws -> Void = { _, _ in }
   ) {
-    lab.examine(servers: 5, settings: onRequest, link: inOrder) { cluster in
+    lab.examine(servers: 5, settings: manualSnapshots, link: inOrder) { cluster in
       var replay = MessageReplay<Server>()
       prepare(&cluster)
       try replay.elect(1, in: &cluster)

@@ -32,7 +32,7 @@ extension Lab {
     var blank = CheckedCluster<Server>(of: servers, voters: voters, settings: settings, seed: 1)
     blank.conventions = conventions
     if let audit { blank.startAudit(audit) }
-    if !bounds.checksReactions { blank.tolerateOldTermCommits() }
+    if !bounds.checksTransitions { blank.tolerateOldTermCommits() }
     EventStream.write(.run(Run(servers: servers, seed: 1)), of: test)
 
     let prepared = Result {
@@ -50,7 +50,7 @@ extension Lab {
     if replicates, OutputCapture.discard({ Watchdog.shared.watch(test) { omitsNoop(blank) } }) {
       let hasProposal = bounds.requests.contains { if case .proposal = $0 { true } else { false } }
       if !hasProposal { bounds.requests.append(.propose("x")) }
-      if !bounds.checksReactions { bounds.requests.append(.propose("y")) }
+      if !bounds.checksTransitions { bounds.requests.append(.propose("y")) }
     }
     let tracer = { [self, blank] in
       let trace = streamedTrace(of: Run(servers: servers, seed: 1))

@@ -11,7 +11,7 @@ struct Search2 {
   @Test("Committed entries survive lost messages and four elections", .exercise("§5.4.2, Figure 8"))
   func figure8() {
     var bounds = SearchBounds(.loss, faults: 4, term: 4, maxStates: 1_000_000)
-    bounds.checksReactions = false
+    bounds.checksTransitions = false
     lab.search(bounds)
   }
 

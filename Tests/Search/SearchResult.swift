@@ -11,7 +11,7 @@ struct SearchResult {
   let hasScenario: Bool
 
   /// The progress line.
-  var progress: String { "\(states), \(faults(current))" }
+  var progress: String { "\(states), \(faults(currentFaultCount))" }
 
   /// The description of a search that found a violation.
   var finding: String { "Found a violation within \(states). \(limits)" }
@@ -19,11 +19,11 @@ struct SearchResult {
   /// The description of a search without a finding.
   var covered: String {
     let complete = coverage.faults.map { "every schedule with \($0 == 0 ? "" : "at most ")\(faults($0))" }
-    let cut = coverage.cutOff.map {
+    let cutOffNote = coverage.cutOff.map {
       " Cut off by the limit on \($0 == .states ? "states" : $0 == .memory ? "memory" : "messages in flight")"
-        + " among the schedules with \(faults(current))."
+        + " among the schedules with \(faults(currentFaultCount))."
     }
-    return "Covered \(complete ?? "only some schedules") (\(states)).\(cut ?? "") \(limits)"
+    return "Covered \(complete ?? "only some schedules") (\(states)).\(cutOffNote ?? "") \(limits)"
   }
 
   /// Throws if a search without a finding proves nothing.
@@ -45,7 +45,7 @@ struct SearchResult {
   }
 
   /// The number of faults in the schedules that are being explored.
-  private var current: Int { coverage.faults.map { $0 + 1 } ?? 0 }
+  private var currentFaultCount: Int { coverage.faults.map { $0 + 1 } ?? 0 }
 
   private var states: String { "\(grouped(coverage.states)) state\(coverage.states == 1 ? "" : "s")" }
 
@@ -65,7 +65,8 @@ struct SearchResult {
       bounds.timeouts == 0 ? "no other timeouts" : count(bounds.timeouts, "other timeout"),
     ]
     let rules =
-      bounds.checksReactions ? "" : " Only Election Safety, Leader Completeness and State Machine Safety were checked."
+      bounds.checksTransitions
+      ? "" : " Only Election Safety, Leader Completeness and State Machine Safety were checked."
     return "Bounds: \((parts + requests).joined(separator: ", ")).\(rules)"
   }
 
@@ -79,8 +80,8 @@ struct SearchResult {
     }
   }
 
-  private func count(_ number: Int, _ one: String, _ many: String? = nil) -> String {
-    "\(number) \(number == 1 ? one : many ?? one + "s")"
+  private func count(_ number: Int, _ singular: String, _ plural: String? = nil) -> String {
+    "\(number) \(number == 1 ? singular : plural ?? singular + "s")"
   }
 
   /// Formats a number with thousands separators.

@@ -4,11 +4,11 @@ import Simulator
 
 extension Benchmark {
   /// A long history, which the checker partitions by key.
-  static let historyInParts = history(
+  static let partitionedHistory = history(
     named: "history in parts, 100 keys", of: 100_000, clients: 50, keys: 100, by: KeyValueModel())
 
   /// A short history that is checked as one partition, to show the cost of a model without partitions.
-  static let historyAsWhole = history(
+  static let unpartitionedHistory = history(
     named: "history as one whole, 10 keys", of: 350, clients: 10, keys: 10, by: KeyValueModel(partitionsByKey: false))
 
   private static func history(

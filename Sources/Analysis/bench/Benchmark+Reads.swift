@@ -8,10 +8,10 @@ extension Benchmark {
   /// Measures the gets that a three-server key-value service answers for 64 clients, all of which contact the leader.
   static func reads(by mode: ReadSettings.Mode) -> Benchmark {
     let count = 100_000
-    return Benchmark(name: "reads \(mode.words), 64 clients", unit: "answers") {
+    return Benchmark(name: "reads \(mode.label), 64 clients", unit: "answers") {
       InMemoryCluster.reading(by: mode)
-    } work: { trio in
-      trio.serve(count) { client, number in .get("k\((client + number) % 1000)") }
+    } work: { cluster in
+      cluster.serve(count) { client, number in .get("k\((client + number) % 1000)") }
       return count
     }
   }
@@ -19,27 +19,28 @@ extension Benchmark {
 
 /// Describes the cost of a read in messages between servers and in log entries.
 func costOfReads(by mode: ReadSettings.Mode) -> String {
-  var trio = InMemoryCluster.reading(by: mode)
-  let (count, messages, last) = (10_000, trio.messages, trio.servers[0].status.last.index)
-  trio.serve(count) { client, _ in .get("k\(client)") }
-  let entries = last.distance(to: trio.servers[0].status.last.index)
+  var cluster = InMemoryCluster.reading(by: mode)
+  let (count, messages, last) = (10_000, cluster.messages, cluster.servers[0].status.last.index)
+  cluster.serve(count) { client, _ in .get("k\(client)") }
+  let entries = last.distance(to: cluster.servers[0].status.last.index)
   let perRead = { (number: Int) in Double(number * 100 / count) / 100 }
-  return "Cost per read \(mode.words): \(perRead(trio.messages - messages)) messages, \(perRead(entries)) log entries."
+  return
+    "Cost per read \(mode.label): \(perRead(cluster.messages - messages)) messages, \(perRead(entries)) log entries."
 }
 
 extension InMemoryCluster where Server == Durable<ReadingServer<Store, AvailableServer>> {
   /// Creates servers that use this read strategy, and 64 clients with one session each.
   fileprivate static func reading(by mode: ReadSettings.Mode) -> InMemoryCluster {
-    var trio = InMemoryCluster(Server.self, settings: Settings(reads: ReadSettings(mode: mode)))
-    trio.openSessions(64)
+    var cluster = InMemoryCluster(Server.self, settings: Settings(reads: ReadSettings(mode: mode)))
+    cluster.openSessions(64)
     // The heartbeats establish a lease, which never expires because no time passes.
-    trio.sendHeartbeats()
-    return trio
+    cluster.sendHeartbeats()
+    return cluster
   }
 }
 
 extension ReadSettings.Mode {
-  fileprivate var words: String {
+  fileprivate var label: String {
     switch self {
     case .log: "through the log"
     case .readIndex: "by ReadIndex"

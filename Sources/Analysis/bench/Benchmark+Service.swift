@@ -7,11 +7,11 @@ extension Benchmark {
   static func service(clients: Int) -> Benchmark {
     let count = 100_000
     return Benchmark(name: "key-value service, \(clients) clients", unit: "answers") {
-      var trio = InMemoryCluster(KeyValueServer.self)
-      trio.openSessions(clients)
-      return trio
-    } work: { trio in
-      trio.serve(count) { client, number in
+      var cluster = InMemoryCluster(KeyValueServer.self)
+      cluster.openSessions(clients)
+      return cluster
+    } work: { cluster in
+      cluster.serve(count) { client, number in
         StoreCommand.put(
           "k\((client + number) % 1000)", [UInt8](repeating: UInt8(truncatingIfNeeded: number), count: 16))
       }
@@ -25,28 +25,30 @@ extension InMemoryCluster where Server: Service {
   /// Opens a session for each of `count` clients.
   mutating func openSessions(_ count: Int) {
     clients = Array(repeating: BenchmarkClient(), count: count)
-    for place in clients.indices { send(.open, from: place) }
+    for clientIndex in clients.indices { send(.open, from: clientIndex) }
     deliverAll()
   }
 
   /// Runs the clients in a closed loop until this many calls have completed.
   mutating func serve(_ count: Int, _ command: (_ client: Int, _ number: Int) -> StoreCommand) {
-    let goal = answered + count
+    let target = completed + count
     idle = Array(clients.indices.reversed())
     repeat {
-      while answered < goal, let place = idle.popLast() { call(command(place, answered), by: place) }
-    } while answered < goal && deliver()
+      while completed < target, let clientIndex = idle.popLast() {
+        call(command(clientIndex, completed), by: clientIndex)
+      }
+    } while completed < target && deliver()
     deliverAll()
     idle = []
   }
 
-  private mutating func call(_ command: StoreCommand, by place: Int) {
-    guard let session = clients[place].session else { return }
-    send(.command(command.bytes, in: session), from: place)
+  private mutating func call(_ command: StoreCommand, by clientIndex: Int) {
+    guard let session = clients[clientIndex].session else { return }
+    send(.command(command.bytes, in: session), from: clientIndex)
   }
 
-  private mutating func send(_ call: Request.Call, from place: Int) {
-    clients[place].number += 1
-    request(Request(number: clients[place].number, call), from: place)
+  private mutating func send(_ call: Request.Call, from clientIndex: Int) {
+    clients[clientIndex].number += 1
+    request(Request(number: clients[clientIndex].number, call), from: clientIndex)
   }
 }

@@ -25,7 +25,7 @@ extension Benchmark {
     + [durableMembership(inFlight: 10, payload: 1 << 10), durableMembership(inFlight: 10, payload: 1 << 16)]
     + [10, 100, 1000].map { durableMembership(inFlight: $0, groupCommit: true) }
     + [service(clients: 1), service(clients: 60)] + ReadSettings.Mode.allCases.map { reads(by: $0) }
-    + [.historyInParts, .historyAsWhole]
+    + [.partitionedHistory, .unpartitionedHistory]
 
   /// The baseline and the benchmarks whose names contain the text, or all benchmarks if it is nil.
   static func all(named text: String?) throws -> [Benchmark] {

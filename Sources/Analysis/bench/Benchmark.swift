@@ -18,10 +18,10 @@ struct Benchmark: Sendable {
     self.name = name
     self.unit = unit
     measure = {
-      var start = prepare()
-      let before = processorSeconds()
-      let count = work(&start)
-      return (count, processorSeconds() - before)
+      var fixture = prepare()
+      let before = cpuSeconds()
+      let count = work(&fixture)
+      return (count, cpuSeconds() - before)
     }
   }
 
@@ -38,7 +38,7 @@ struct Benchmark: Sendable {
 }
 
 /// How long this process has kept a processor busy. Unlike the time on a clock it does not depend on what else runs.
-private func processorSeconds() -> Double {
+private func cpuSeconds() -> Double {
   var time = timespec()
   clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &time)
   return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9

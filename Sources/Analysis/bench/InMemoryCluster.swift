@@ -21,20 +21,20 @@ struct InMemoryCluster<Server: ReplicatedLog> {
   /// The clients of a service, those that are idle, and how many calls have completed.
   var clients: [BenchmarkClient] = []
   var idle: [Int] = []
-  private(set) var answered = 0
+  private(set) var completed = 0
   /// How many messages the servers have sent each other.
   private(set) var messages = 0
 
   /// A cluster that S1 leads.
   init(_: Server.Type, settings: Settings = Settings()) {
     let configuration = Configuration(voters: [1, 2, 3])
-    for place in 0..<3 {
+    for serverIndex in 0..<3 {
       guard
         let (server, effects) = try? Server.boot(
-          ServerID(place + 1), in: configuration, settings: settings, from: disks[place].image)
+          ServerID(serverIndex + 1), in: configuration, settings: settings, from: disks[serverIndex].image)
       else { preconditionFailure("a server does not start from an empty disk") }
       servers.append(server)
-      perform(effects, of: place)
+      perform(effects, of: serverIndex)
     }
     perform(servers[0].timerFired(.election), of: 0)
     deliverAll()
@@ -43,11 +43,11 @@ struct InMemoryCluster<Server: ReplicatedLog> {
   /// Commits this many entries, with this many proposals waiting to be committed at any time. With group commit,
   /// proposals that are made one right after the other share a write and a sync.
   mutating func commit(_ count: Int, inFlight: Int, command: [UInt8], groupCommit: Bool = false) {
-    let goal = applied + count
+    let target = applied + count
     var proposed = applied
-    while applied < goal {
+    while applied < target {
       var group = GroupCommit()
-      while proposed < min(goal, applied + inFlight) {
+      while proposed < min(target, applied + inFlight) {
         // Every client sends bytes of its own.
         var bytes = command
         bytes[0] = UInt8(truncatingIfNeeded: proposed)
@@ -69,7 +69,7 @@ struct InMemoryCluster<Server: ReplicatedLog> {
   private mutating func receive(_ response: Response, at client: Int) {
     guard response.number == clients[client].number else { return }
     if case .opened(let session) = response.answer { clients[client].session = session }
-    answered += 1
+    completed += 1
     idle.append(client)
   }
 
@@ -96,27 +96,27 @@ struct InMemoryCluster<Server: ReplicatedLog> {
     return true
   }
 
-  private mutating func perform(_ effects: [Effect], of place: Int) {
+  private mutating func perform(_ effects: [Effect], of serverIndex: Int) {
     for effect in effects {
       switch effect {
       case .respond(let response, let client): receive(response, at: client.number - 1)
       case .send(let message, let receiver):
         messages += 1
-        sent.append(Envelope(message: message, sender: place, receiver: receiver.number - 1))
-      case .write(let write): try? disks[place].perform(write)
-      case .sync: try? disks[place].sync()
-      case .apply: if place == 0 { applied += 1 }
-      case .takeSnapshot(let index): compact(place, through: index)
+        sent.append(Envelope(message: message, sender: serverIndex, receiver: receiver.number - 1))
+      case .write(let write): try? disks[serverIndex].perform(write)
+      case .sync: try? disks[serverIndex].sync()
+      case .apply: if serverIndex == 0 { applied += 1 }
+      case .takeSnapshot(let index): compact(serverIndex, through: index)
       case .arm, .disarm, .restore, .announce, .reportTransfer: break
       }
     }
   }
 
   /// Returns a snapshot: of the state machine that is part of the server, or of one that does nothing but count.
-  private mutating func compact(_ place: Int, through index: Index) {
-    let (last, data) = servers[place].stateMachineSnapshot ?? (index, [UInt8](repeating: 0, count: 16))
-    let (_, effects) = servers[place].compact(through: last, data)
-    perform(effects, of: place)
+  private mutating func compact(_ serverIndex: Int, through index: Index) {
+    let (last, data) = servers[serverIndex].stateMachineSnapshot ?? (index, [UInt8](repeating: 0, count: 16))
+    let (_, effects) = servers[serverIndex].compact(through: last, data)
+    perform(effects, of: serverIndex)
   }
 }
 

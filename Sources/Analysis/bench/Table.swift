@@ -20,8 +20,8 @@ struct Table {
     return ([heading] + rows).joined(separator: "\n")
   }
 
-  private func row(_ name: String, _ figures: String...) -> String {
-    (name + " ").padded(to: 46) + figures.map { (" " + $0).alignedRight(in: 11) }.joined()
+  private func row(_ name: String, _ values: String...) -> String {
+    (name + " ").padded(to: 46) + values.map { (" " + $0).alignedRight(in: 11) }.joined()
   }
 
   private func millions(_ number: Double) -> String { decimals(number / 1e6, 3) + " M" }

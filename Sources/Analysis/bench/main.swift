@@ -11,9 +11,9 @@ import Console
 import Vocabulary
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
-Program(name: "lab", help: help).run { words, terminal in
-  let arguments = try Arguments(words, of: "bench", values: ["--format", "--runs"])
-  try arguments.refuseOperands(after: 1)
+Program(name: "lab", help: help).run { commandLine, terminal in
+  let arguments = try Arguments(commandLine, of: "bench", values: ["--format", "--runs"])
+  try arguments.rejectOperands(after: 1)
   let format = try arguments.format()
   let runs = try arguments.number("--runs", atLeast: 1) ?? 5
   let name = arguments.operands.first
@@ -22,14 +22,14 @@ Program(name: "lab", help: help).run { words, terminal in
   let measurements = Measurement.all(of: benchmarks, runs: runs)
   switch format {
   case .text:
-    try terminal.say(Table(measurements).text)
+    try terminal.printLine(Table(measurements).text)
     guard name == nil else { break }
-    try terminal.say("")
-    for mode in ReadSettings.Mode.allCases { try terminal.say(costOfReads(by: mode)) }
-    try terminal.say("Memory per log entry with a 16-byte command: \(bytesPerEntry) bytes.")
+    try terminal.printLine("")
+    for mode in ReadSettings.Mode.allCases { try terminal.printLine(costOfReads(by: mode)) }
+    try terminal.printLine("Memory per log entry with a 16-byte command: \(bytesPerEntry) bytes.")
     let sizes = Benchmark.memoryOfLongRun(millions: 4).map { "\($0 >> 20)" }.joined(separator: ", ")
-    try terminal.say("Memory of three servers with log compaction, after 1 to 5 million entries: \(sizes) MiB.")
-  case .json: try terminal.say(measurements.json())
+    try terminal.printLine("Memory of three servers with log compaction, after 1 to 5 million entries: \(sizes) MiB.")
+  case .json: try terminal.printLine(measurements.json())
   }
-  return ExitCode(isGood: true)
+  return ExitCode(isSuccess: true)
 }

@@ -8,7 +8,7 @@ import Wire
 /// The checksums are always correct, because otherwise the code behind the checksum test would never run.
 struct FrameFuzzer {
   private var random: Random
-  private var counts = (read: 0, refused: 0)
+  private var counts = (accepted: 0, rejected: 0)
 
   private static let voters = Configuration(voters: [1, 2, 3])
   private static let frames: [PeerFrame] = [
@@ -28,14 +28,14 @@ struct FrameFuzzer {
           offset: 7, data: [1, 2], isLast: true))),
     .message(.requestVote(RequestVote(term: 3, last: LogPosition(term: 2, index: 9)))),
     .request(Request(number: 7, .command([1, 2], in: 5), consistency: .linearizable), from: 99),
-    .response(Response(to: 7, .done([3]), members: [1, 2], asOf: 4), to: 99), .order(["ADD", "4"], from: 7),
-    .outcome(.done("OK"), to: 7),
+    .response(Response(to: 7, .done([3]), members: [1, 2], asOf: 4), to: 99), .adminCommand(["ADD", "4"], from: 7),
+    .adminResult(.done("OK"), to: 7),
   ]
   private static let commands = ["*2\r\n$3\r\nGET\r\n$1\r\na\r\n", "SET a 1\r\n", "*1\r\n$4\r\nPING\r\n"]
 
   init(seed: UInt64) { random = Random(seed: seed) }
 
-  var summary: String { "frames: \(counts.read) accepted, \(counts.refused) rejected" }
+  var summary: String { "frames: \(counts.accepted) accepted, \(counts.rejected) rejected" }
 
   /// Tests the next input, and returns a description of the failure, if there is one.
   mutating func tryNext() -> String? {
@@ -46,10 +46,10 @@ struct FrameFuzzer {
     let contents = mutated(random.element(of: Self.frames)?.encoded ?? [])
     let bytes = PeerFrame.framed(contents)
     guard let (frame, count) = try? PeerFrame.first(in: bytes[...]) else {
-      counts.refused += 1
+      counts.rejected += 1
       return nil
     }
-    counts.read += 1
+    counts.accepted += 1
     return count == bytes.count && frame.bytes == bytes
       ? nil : "\(frame) does not encode to the bytes that it was decoded from"
   }
@@ -58,12 +58,12 @@ struct FrameFuzzer {
   private mutating func mutated(_ bytes: [UInt8]) -> [UInt8] {
     var bytes = bytes
     for _ in 0..<random.below(4) where !bytes.isEmpty {
-      let place = Int(random.below(UInt64(bytes.count)))
+      let offset = Int(random.below(UInt64(bytes.count)))
       switch random.below(4) {
-      case 0: bytes[place] = UInt8(random.below(256))
-      case 1: bytes[place] ^= 1 << UInt8(random.below(8))
-      case 2: bytes.removeSubrange(place...)
-      default: bytes.insert(UInt8(random.below(256)), at: place)
+      case 0: bytes[offset] = UInt8(random.below(256))
+      case 1: bytes[offset] ^= 1 << UInt8(random.below(8))
+      case 2: bytes.removeSubrange(offset...)
+      default: bytes.insert(UInt8(random.below(256)), at: offset)
       }
     }
     return bytes

@@ -7,7 +7,7 @@ struct JournalFuzzer {
   private var random: Random
   /// The valid journals that are mutated.
   private var seeds: [[UInt8]] = []
-  private var counts = (read: 0, torn: 0, refused: 0)
+  private var counts = (accepted: 0, torn: 0, rejected: 0)
 
   init(seed: UInt64) {
     random = Random(seed: seed)
@@ -15,37 +15,37 @@ struct JournalFuzzer {
   }
 
   var summary: String {
-    "Journals: \(counts.read) accepted, \(counts.torn) torn and repaired, \(counts.refused) rejected"
+    "Journals: \(counts.accepted) accepted, \(counts.torn) torn and repaired, \(counts.rejected) rejected"
   }
 
   /// Tests the next input, and returns a description of the failure, if there is one.
   mutating func tryNext() -> String? {
     let bytes = drawInput()
-    if let complaint = tryRecord(bytes) { return complaint }
+    if let failure = tryRecord(bytes) { return failure }
     let recovery: Recovery
     do {
       recovery = try Recovery(of: bytes)
     } catch {
-      counts.refused += 1
+      counts.rejected += 1
       return (0...bytes.count).contains(error.offset)
         ? nil : "the error's offset, \(error.offset), is outside the input"
     }
-    if recovery.repair.isEmpty { counts.read += 1 } else { counts.torn += 1 }
-    return complaint(about: recovery, of: bytes)
+    if recovery.repair.isEmpty { counts.accepted += 1 } else { counts.torn += 1 }
+    return failure(about: recovery, of: bytes)
   }
 
   /// Decodes a slice of the input as a bare record, which bypasses the checksum.
   private mutating func tryRecord(_ bytes: [UInt8]) -> String? {
     let start = Int(random.below(UInt64(bytes.count) + 1))
-    var piece = bytes[start...].prefix(Int(random.below(80)))
-    if random.chance(0.5), !piece.isEmpty { piece[start] = UInt8(random.below(6)) }
-    guard case .append(let entries, _) = try? Record(decoding: piece) else { return nil }
-    return entries.count <= piece.count / 9
-      ? nil : "\(entries.count) entries were decoded from only \(piece.count) bytes"
+    var slice = bytes[start...].prefix(Int(random.below(80)))
+    if random.chance(0.5), !slice.isEmpty { slice[start] = UInt8(random.below(6)) }
+    guard case .append(let entries, _) = try? Record(decoding: slice) else { return nil }
+    return entries.count <= slice.count / 9
+      ? nil : "\(entries.count) entries were decoded from only \(slice.count) bytes"
   }
 
   /// Checks that the recovered state is no larger than the input, and survives the repair and a further write.
-  private func complaint(about recovery: Recovery, of bytes: [UInt8]) -> String? {
+  private func failure(about recovery: Recovery, of bytes: [UInt8]) -> String? {
     guard recovery.state.entries.count <= bytes.count / 9 else {
       return "\(recovery.state.entries.count) entries were decoded from only \(bytes.count) bytes"
     }
@@ -76,17 +76,17 @@ struct JournalFuzzer {
 
   private mutating func mutate(_ bytes: inout [UInt8]) {
     guard !bytes.isEmpty else { return }
-    let place = Int(random.below(UInt64(bytes.count)))
-    let length = min(Int(random.below(24)), bytes.count - place)
+    let offset = Int(random.below(UInt64(bytes.count)))
+    let length = min(Int(random.below(24)), bytes.count - offset)
     switch random.below(8) {
-    case 0: bytes[place] ^= 1 << UInt8(random.below(8))
-    case 1: bytes[place] = UInt8(random.below(256))
-    case 2: bytes.insert(contentsOf: drawBytes(below: 24), at: place)
-    case 3: bytes.removeSubrange(place..<(place + length))
-    case 4: bytes.removeLast(bytes.count - place)
+    case 0: bytes[offset] ^= 1 << UInt8(random.below(8))
+    case 1: bytes[offset] = UInt8(random.below(256))
+    case 2: bytes.insert(contentsOf: drawBytes(below: 24), at: offset)
+    case 3: bytes.removeSubrange(offset..<(offset + length))
+    case 4: bytes.removeLast(bytes.count - offset)
     case 5: bytes += Array(repeating: 0, count: Int(random.below(40)))
-    case 6: for byte in place..<(place + length) { bytes[byte] = 0 }
-    default: bytes.insert(contentsOf: bytes[place..<(place + length)], at: Int(random.below(UInt64(bytes.count))))
+    case 6: for byte in offset..<(offset + length) { bytes[byte] = 0 }
+    default: bytes.insert(contentsOf: bytes[offset..<(offset + length)], at: Int(random.below(UInt64(bytes.count))))
     }
   }
 

@@ -7,19 +7,19 @@
 import Console
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
-Program(name: "fuzz", help: help).run { words, terminal in
-  let arguments = try Arguments(words, of: "fuzz", values: ["--inputs", "--seed"], help: "swift run fuzz --help")
-  try arguments.refuseOperands(after: 0)
+Program(name: "fuzz", help: help).run { commandLine, terminal in
+  let arguments = try Arguments(commandLine, of: "fuzz", values: ["--inputs", "--seed"], help: "swift run fuzz --help")
+  try arguments.rejectOperands(after: 0)
   let inputs: UInt64 = try arguments.number("--inputs", atLeast: 1) ?? 1_000_000
   let seed: UInt64 = try arguments.number("--seed", atLeast: 0) ?? 1
   var (journals, frames) = (JournalFuzzer(seed: seed), FrameFuzzer(seed: seed))
   let start = ContinuousClock.now
   for number in 0..<inputs {
-    if number % 1_000_000 == 0, number > 0 { try terminal.say("\(number) inputs …") }
-    if let complaint = number % 2 == 0 ? journals.tryNext() : frames.tryNext() {
-      throw CommandError.failed("input \(number) with seed \(seed): \(complaint)")
+    if number % 1_000_000 == 0, number > 0 { try terminal.printLine("\(number) inputs …") }
+    if let failure = number % 2 == 0 ? journals.tryNext() : frames.tryNext() {
+      throw CommandError.failed("input \(number) with seed \(seed): \(failure)")
     }
   }
-  try terminal.say("\(journals.summary); \(frames.summary); elapsed: \(ContinuousClock.now - start)")
-  return ExitCode(isGood: true)
+  try terminal.printLine("\(journals.summary); \(frames.summary); elapsed: \(ContinuousClock.now - start)")
+  return ExitCode(isSuccess: true)
 }

@@ -34,25 +34,25 @@ struct CallRecording {
 
   private let lines: [Line]
 
-  init<Model>(of found: Counterexample<Model>) {
-    let moments = found.moments()
-    let beginning = Line(is: "run", format: 1, servers: 0, order: true, structured: true)
-    let calls = zip(1..., moments).map { place, moment in
+  init<Model>(of counterexample: Counterexample<Model>) {
+    let moments = counterexample.moments()
+    let header = Line(is: "run", format: 1, servers: 0, order: true, structured: true)
+    let calls = zip(1..., moments).map { position, moment in
       let name = "C\(moment.client)"
       let text = moment.isResponse ? "\(name): \(moment.words)" : "\(name) calls: \(moment.words)"
       let (type, kind, field) = moment.isResponse ? ("return", "done", "answer") : ("call", "command", "command")
-      return Line(is: type, by: name, at: place, text: text, kind: kind, fields: [field: moment.words])
+      return Line(is: type, by: name, at: position, text: text, kind: kind, fields: [field: moment.words])
     }
-    let bars = found.bars(last: 4).map { bar in
+    let bars = counterexample.bars(last: 4).map { bar in
       Bar(
         by: "C\(bar.operation.client)", text: bar.text, start: bar.span.lowerBound, end: bar.span.upperBound,
         pending: bar.operation.response == nil, conflict: bar.isInConflict)
     }
     // So wide is the panel beside the diagram.
     let end = Line(
-      is: "violation", cause: moments.count, property: "Linearizability", text: found.description,
-      drawing: found.timeline(width: 66), calls: bars)
-    lines = [beginning] + calls + [end]
+      is: "violation", cause: moments.count, property: "Linearizability", text: counterexample.description,
+      drawing: counterexample.timeline(width: 66), calls: bars)
+    lines = [header] + calls + [end]
   }
 
   /// The recording. No `<` is left in it, which could end the data in a page.

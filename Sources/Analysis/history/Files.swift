@@ -62,13 +62,13 @@ enum Files {
 
   /// Writes a web page, and returns its path.
   static func write(_ page: String, named name: String, in folder: String) throws(CommandError) -> String {
-    let place = URL(fileURLWithPath: folder, isDirectory: true).appending(path: name)
+    let url = URL(fileURLWithPath: folder, isDirectory: true).appending(path: name)
     do {
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
-      try Data(page.utf8).write(to: place, options: .atomic)
+      try Data(page.utf8).write(to: url, options: .atomic)
     } catch {
       throw .environment("cannot write \(name) to \(folder): \(error.localizedDescription)")
     }
-    return place.relativePath
+    return url.relativePath
   }
 }

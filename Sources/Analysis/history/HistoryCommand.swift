@@ -8,11 +8,11 @@ struct HistoryCommand {
   private let files: [String]
   private let terminal: Terminal
   private var tally = Tally()
-  private var verdicts = JSONReport()
+  private var jsonReport = JSONReport()
 
   /// Runs a command line. Exit code 0 stands for: all histories are linearizable.
-  static func run(_ words: [String], on terminal: Terminal) throws -> ExitCode {
-    let options = try Options(parsing: words)
+  static func run(_ arguments: [String], on terminal: Terminal) throws -> ExitCode {
+    let options = try Options(parsing: arguments)
     var command = HistoryCommand(options: options, files: try Files.named(by: options.paths), terminal: terminal)
     return try command.run()
   }
@@ -24,53 +24,53 @@ struct HistoryCommand {
   }
 
   private mutating func run() throws -> ExitCode {
-    for place in files.indices { try judge(place) }
-    if options.format == .json { try terminal.say(verdicts.json()) }
-    if files.count > 1 { try say(Report.summary(of: tally)) }
+    for index in files.indices { try check(index) }
+    if options.format == .json { try terminal.printLine(jsonReport.json()) }
+    if files.count > 1 { try printText(Report.summary(of: tally)) }
     return tally.exitCode
   }
 
   /// Checks a file. One that cannot be read is a problem, and the others are checked anyway.
-  private mutating func judge(_ place: Int) throws {
-    let file = files[place]
+  private mutating func check(_ index: Int) throws {
+    let file = files[index]
     let history: RecordedHistory
     do throws(CommandError) {
       history = try Files.history(in: file)
     } catch {
       return add(error)
     }
-    let judgement = HistoryResult(history, options)
-    tally.add(judgement)
-    verdicts.add(judgement, on: file)
-    try say(Report.line(about: file, judgement, width: files.map(\.count).max() ?? 0))
-    for note in judgement.notes { try say("  note: \(note)") }
-    if let violation = judgement.violation { try show(violation, of: place) }
+    let result = HistoryResult(history, options)
+    tally.add(result)
+    jsonReport.add(result, on: file)
+    try printText(Report.line(about: file, result, width: files.map(\.count).max() ?? 0))
+    for note in result.notes { try printText("  note: \(note)") }
+    if let violation = result.violation { try show(violation, of: index) }
   }
 
-  private mutating func show(_ violation: HistoryResult.Violation, of place: Int) throws {
-    try say("  \(violation.sentence)")
-    if options.timeline || files.count == 1 { try say("\n\(violation.timeline)\n") }
-    guard let folder = options.page else { return }
-    let title = URL(fileURLWithPath: files[place]).lastPathComponent
+  private mutating func show(_ violation: HistoryResult.Violation, of index: Int) throws {
+    try printText("  \(violation.explanation)")
+    if options.timeline || files.count == 1 { try printText("\n\(violation.timeline)\n") }
+    guard let folder = options.pageDirectory else { return }
+    let title = URL(fileURLWithPath: files[index]).lastPathComponent
     let page = ViewerPage(title: title, content: .run(try violation.recording.text()))
     let html = try page.html(in: Context.current(terminal).checkout)
     let path: String
     do throws(CommandError) {
-      path = try Files.write(html, named: Report.pageNames(for: files)[place], in: folder)
+      path = try Files.write(html, named: Report.pageNames(for: files)[index], in: folder)
     } catch {
       return add(error)
     }
-    try say("  \(path)")
+    try printText("  \(path)")
   }
 
   private mutating func add(_ problem: CommandError) {
     tally.problems += 1
-    verdicts.problems.append(problem.message)
-    terminal.note("\(CommandName.history.prefix): \(problem.message)")
+    jsonReport.problems.append(problem.message)
+    terminal.printStatus("\(CommandName.history.prefix): \(problem.message)")
   }
 
   /// Prints a line for a person.
-  private func say(_ line: String) throws {
-    if options.format == .text { try terminal.say(line) }
+  private func printText(_ line: String) throws {
+    if options.format == .text { try terminal.printLine(line) }
   }
 }

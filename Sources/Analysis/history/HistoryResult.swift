@@ -12,7 +12,7 @@ struct HistoryResult {
   struct Violation {
     /// The index of the operation whose result can't be explained.
     let operation: Int?
-    let sentence: String
+    let explanation: String
     let timeline: String
     /// The calls as a run, for a page: see `Notes/reference/pages.md`.
     let recording: CallRecording
@@ -37,7 +37,7 @@ struct HistoryResult {
       if history.isCollection, !workload.isKeyed { retryFromZero(workload, options) }
       noteAssumptions(workload, options)
     case .keyValue(let history):
-      self.init(history, KeyValueModel(partitionsByKey: !options.whole), options)
+      self.init(history, KeyValueModel(partitionsByKey: !options.isUnpartitioned), options)
       if options.semantics.initial != nil || options.semantics.ignoresNilReads {
         notes.append("--initial and --ignore-nil-reads apply only to registers, and had no effect")
       }
@@ -65,17 +65,18 @@ struct HistoryResult {
     var bounds = Bounds(
       steps: options.seconds == nil ? nil : .max, deadline: options.seconds.map { start + .seconds($0) })
     if let mebibytes = options.mebibytes { bounds.bytes = mebibytes << 20 }
-    let outcome = LinearizabilityChecker(model, bounds: bounds, isSplitting: !options.whole).check(history)
+    let outcome = LinearizabilityChecker(model, bounds: bounds, isSplitting: !options.isUnpartitioned).check(history)
     time = clock.now - start
     operations = history.operations.count
     switch outcome {
     case .linearizable: verdict = .linearizable
-    case .unknown(let words): (verdict, reason) = (.unknown, words)
-    case .notLinearizable(let found):
+    case .unknown(let message): (verdict, reason) = (.unknown, message)
+    case .notLinearizable(let counterexample):
       verdict = .notLinearizable
       violation = Violation(
-        operation: history.operations.firstIndex { $0.response == found.moment }, sentence: found.description,
-        timeline: found.timeline(), recording: CallRecording(of: found))
+        operation: history.operations.firstIndex { $0.response == counterexample.moment },
+        explanation: counterexample.description,
+        timeline: counterexample.timeline(), recording: CallRecording(of: counterexample))
     }
   }
 
@@ -102,8 +103,8 @@ struct HistoryResult {
     if options.semantics.initial == nil, let value = workload.possibleInitialValue(observedBy: operation),
       value != .nil, recheck(workload, options, { $0.initial = value }).verdict == .linearizable
     {
-      let word = value.description.contains("\"") ? "'\(value)'" : "\(value)"
-      notes.append("this assumes that registers start at nil; with --initial \(word) the history is linearizable")
+      let argument = value.description.contains("\"") ? "'\(value)'" : "\(value)"
+      notes.append("this assumes that registers start at nil; with --initial \(argument) the history is linearizable")
     }
   }
 

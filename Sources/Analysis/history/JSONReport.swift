@@ -19,11 +19,11 @@ struct JSONReport: Encodable {
   /// The reasons why files have no verdict, or one that could not be shown.
   var problems: [String] = []
 
-  mutating func add(_ judgement: HistoryResult, on file: String) {
+  mutating func add(_ result: HistoryResult, on file: String) {
     histories.append(
       History(
-        file: file, verdict: judgement.verdict.rawValue, operations: judgement.operations,
-        seconds: judgement.time / .seconds(1), reason: judgement.reason, violation: judgement.violation?.sentence,
-        timeline: judgement.violation?.timeline, notes: judgement.notes.isEmpty ? nil : judgement.notes))
+        file: file, verdict: result.verdict.rawValue, operations: result.operations,
+        seconds: result.time / .seconds(1), reason: result.reason, violation: result.violation?.explanation,
+        timeline: result.violation?.timeline, notes: result.notes.isEmpty ? nil : result.notes))
   }
 }

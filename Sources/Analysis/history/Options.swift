@@ -5,11 +5,11 @@ struct Options: Equatable {
   /// Files, and folders that stand for the files in them.
   var paths: [String] = []
   /// Whether the partitions of a history, such as keys, are checked together.
-  var whole = false
+  var isUnpartitioned = false
   /// Whether every violation is drawn, also where there are many files.
   var timeline = false
   /// The folder for pages about violations.
-  var page: String?
+  var pageDirectory: String?
   /// The time limit of a search.
   var seconds: Int?
   /// The memory limit of a search.
@@ -19,17 +19,17 @@ struct Options: Equatable {
 }
 
 extension Options {
-  init(parsing words: [String]) throws {
+  init(parsing commandLine: [String]) throws {
     let arguments = try Arguments(
-      words, of: "history", flags: ["--whole", "--timeline", "--strict-cas", "--ignore-nil-reads"],
+      commandLine, of: "history", flags: ["--whole", "--timeline", "--strict-cas", "--ignore-nil-reads"],
       values: ["--page", "--seconds", "--mebibytes", "--format", "--initial"], help: CommandName.history.helpCommand)
     guard !arguments.operands.isEmpty else {
       throw CommandError.usage("history needs a file or a folder, as in `\(CommandName.history.command) history.edn`")
     }
     paths = arguments.operands
-    whole = arguments.has("--whole")
+    isUnpartitioned = arguments.has("--whole")
     timeline = arguments.has("--timeline")
-    page = arguments.text("--page")
+    pageDirectory = arguments.text("--page")
     seconds = try Self.bound("--seconds", in: arguments)
     mebibytes = try Self.bound("--mebibytes", in: arguments)
     format = try arguments.format()

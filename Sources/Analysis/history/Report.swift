@@ -10,33 +10,32 @@ struct Tally: Equatable {
   var operations = 0
   var time = Duration.zero
 
-  mutating func add(_ judgement: HistoryResult) {
-    switch judgement.verdict {
+  mutating func add(_ result: HistoryResult) {
+    switch result.verdict {
     case .linearizable: linearizable += 1
     case .notLinearizable: notLinearizable += 1
     case .unknown: unknown += 1
     }
-    operations += judgement.operations
-    time += judgement.time
+    operations += result.operations
+    time += result.time
   }
 
   /// 0 if all histories are linearizable, 70 if a file could not be read, 1 otherwise.
   var exitCode: ExitCode {
     problems > 0
-      ? ExitCode(CommandError.Kind.environment.rawValue) : ExitCode(isGood: notLinearizable + unknown == 0)
+      ? ExitCode(CommandError.Kind.environment.rawValue) : ExitCode(isSuccess: notLinearizable + unknown == 0)
   }
 }
 
 /// Formats verdicts as text.
 enum Report {
   /// One history's line: its padded name, the verdict, the number of operations and the time taken.
-  static func line(about file: String, _ judgement: HistoryResult, width: Int) -> String {
+  static func line(about file: String, _ result: HistoryResult, width: Int) -> String {
     let columns = [
-      file.padded(to: width),
-      judgement.verdict.rawValue.padded(to: HistoryResult.Verdict.notLinearizable.rawValue.count),
-      counted(judgement.operations, "operation").padded(to: 17), words(judgement.time),
+      file.padded(to: width), result.verdict.rawValue.padded(to: HistoryResult.Verdict.notLinearizable.rawValue.count),
+      counted(result.operations, "operation").padded(to: 17), formatted(result.time),
     ]
-    return columns.joined(separator: "  ") + (judgement.reason.map { "  \($0)" } ?? "")
+    return columns.joined(separator: "  ") + (result.reason.map { "  \($0)" } ?? "")
   }
 
   /// The summary line for all histories.
@@ -45,7 +44,7 @@ enum Report {
     let problems = tally.problems > 0 ? "; \(counted(tally.problems, "error")) (see above)" : ""
     return """
       \(histories): \(tally.linearizable) linearizable, \(tally.notLinearizable) not linearizable, \
-      \(tally.unknown) unknown; \(counted(tally.operations, "operation")) in \(words(tally.time))\(problems)
+      \(tally.unknown) unknown; \(counted(tally.operations, "operation")) in \(formatted(tally.time))\(problems)
       """
   }
 
@@ -62,10 +61,10 @@ enum Report {
     }
   }
 
-  private static func words(_ time: Duration) -> String {
+  private static func formatted(_ time: Duration) -> String {
     let milliseconds = Double(time / .milliseconds(1))
-    let (figure, unit) = milliseconds < 1000 ? (milliseconds, "ms") : (milliseconds / 1000, "s")
-    let tenths = Int((figure * 10).rounded())
+    let (value, unit) = milliseconds < 1000 ? (milliseconds, "ms") : (milliseconds / 1000, "s")
+    let tenths = Int((value * 10).rounded())
     return "\(tenths / 10).\(tenths % 10) \(unit)"
   }
 }

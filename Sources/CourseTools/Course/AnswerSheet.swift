@@ -27,18 +27,18 @@ struct AnswerSheet {
   private var preamble: [String] = []
   private var sections: [Int: [String]] = [:]
   /// The numbers that have a label other than a list item.
-  private let headed: Set<Int>
+  private let numbersWithHeading: Set<Int>
 
   /// Divides the lines of a file. `questions` has the text of each question, by number.
   init(_ lines: [String], questions: [Int: String]) {
     let labels = lines.map { Label($0) }
-    let headed = Set(labels.compactMap { $0 }.filter { !$0.isListItem }.flatMap(\.numbers))
-    (self.questions, self.headed) = (questions, headed)
+    let numbersWithHeading = Set(labels.compactMap { $0 }.filter { !$0.isListItem }.flatMap(\.numbers))
+    (self.questions, self.numbersWithHeading) = (questions, numbersWithHeading)
     var current: [Int] = []
     for (line, label) in zip(lines, labels) {
       var text = line
       if let label, label.numbers.allSatisfy({ questions[$0] != nil }),
-        !label.isListItem || headed.isDisjoint(with: label.numbers)
+        !label.isListItem || numbersWithHeading.isDisjoint(with: label.numbers)
       {
         (current, text) = (label.numbers, label.rest)
       }
@@ -51,7 +51,7 @@ struct AnswerSheet {
   var unanswered: [Int] {
     let numbers = questions.keys.sorted()
     let wordCount = preamble.filter { !$0.hasPrefix("#") }.flatMap(Self.words).count(where: Self.isContent)
-    if headed.isEmpty, wordCount > (sections.isEmpty ? 0 : Self.maxTitleWords) { return [] }
+    if numbersWithHeading.isEmpty, wordCount > (sections.isEmpty ? 0 : Self.maxTitleWords) { return [] }
     let open = numbers.filter { !isAnswered($0) }
     // The answers may form one list above or below an otherwise untouched template.
     guard let last = numbers.last, open.starts(with: numbers.dropLast()) else { return open }

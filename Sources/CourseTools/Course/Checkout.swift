@@ -8,7 +8,7 @@ package struct Checkout: Sendable {
   package init(root: URL) { self.root = root }
 
   /// Finds the checkout that contains a folder: the nearest ancestor whose `Package.swift` declares RaftLabs.
-  package static func around(_ folder: URL) throws -> Checkout {
+  package static func containing(_ folder: URL) throws -> Checkout {
     var candidate = folder.standardizedFileURL
     while true {
       if Checkout(root: candidate).isCourse { return Checkout(root: candidate) }
@@ -105,7 +105,7 @@ extension Checkout {
   ///
   /// The build system can miss an edit made immediately after a build. The modification time is therefore set two
   /// seconds ahead, which is later than both the end of any build and the previous edit.
-  package func bring(_ text: String, to path: String) throws {
+  package func writeIfChanged(_ text: String, to path: String) throws {
     if exists(path), try self.text(of: path) == text { return }
     try write(text, to: path)
     do {
@@ -141,8 +141,8 @@ extension Checkout {
 
 extension Checkout {
   /// Whether this checkout has a lesson's folder in `Labs/`.
-  package func holds(_ lesson: Lesson) -> Bool { exists(lesson.labFolder) }
+  package func hasLab(_ lesson: Lesson) -> Bool { exists(lesson.labFolder) }
 
   /// Whether a lesson has not been released yet: the checkout has neither its lab nor its solution.
-  package func lacks(_ lesson: Lesson) -> Bool { !holds(lesson) && !exists(lesson.sourceFolder) }
+  package func isUnreleased(_ lesson: Lesson) -> Bool { !hasLab(lesson) && !exists(lesson.sourceFolder) }
 }

@@ -44,13 +44,13 @@ extension CourseVersion {
   }
 
   /// Throws if a JSON document was written by a newer version. Call it before decoding the document.
-  package static func refuseNewer(_ document: Data, named name: String) throws {
+  package static func rejectNewer(_ document: Data, named name: String) throws {
     guard let version = CourseVersion(recordedIn: document), version > current else { return }
-    throw CommandError.environment(version.refusal(of: name))
+    throw CommandError.environment(version.tooNewMessage(of: name))
   }
 
   /// The message for data of this version, if it is newer than the running program.
-  package func refusal(of name: String) -> String {
+  package func tooNewMessage(of name: String) -> String {
     "\(name) is from a newer version of RaftLabs (\(self); this is version \(Self.current)). Update the course to use it"
   }
 }

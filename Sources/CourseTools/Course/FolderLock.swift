@@ -30,12 +30,12 @@ package struct FolderLock {
   package func release() { close(descriptor) }
 
   /// Runs `body` while holding the lock. If another process holds it, prints a message once and waits.
-  package static func hold<Result>(
+  package static func withLock<Result>(
     _ folder: URL, on terminal: Terminal, _ body: () throws -> Result
   ) throws -> Result {
     var lock = try FolderLock(folder)
     if lock == nil {
-      terminal.note("Waiting for another `lab` command that is using \(folder.path) …")
+      terminal.printStatus("Waiting for another `lab` command that is using \(folder.path) …")
     }
     while lock == nil {
       if Interrupts.arePending { throw Interrupted() }

@@ -13,7 +13,7 @@ extension Lesson {
   package var openFolder: String { "\(labFolder)/Open" }
 
   /// The folder that stores a form's files while the other form is active.
-  package func shelf(of form: Form) -> String { "Labs/.\(form.rawValue)/\(number)-\(name)" }
+  package func stashFolder(of form: Form) -> String { "Labs/.\(form.rawValue)/\(number)-\(name)" }
 
   /// The template from which the open form starts.
   package var emptyServerFolder: String { "\(Layout.folder(of: "EmptyServers"))/\(number)-\(name)" }
@@ -21,7 +21,7 @@ extension Lesson {
   /// Whether a file, given relative to the lab folder, belongs to a form. The handout, the answers and the code that
   /// connects the lesson to other lessons belong to both forms.
   package func has(_ file: String, in form: Form) -> Bool {
-    file == "README.md" || file.lowercased() == Self.answersFile || shared.contains(file)
+    file == "README.md" || file.lowercased() == Self.answersFile || sharedFiles.contains(file)
       || (form == .open) == file.hasPrefix("Open/")
   }
 
@@ -54,20 +54,20 @@ extension Checkout {
   /// A guided lesson imports the components of earlier lessons. An open-form solution does not have them, so the
   /// reference solution replaces it when a guided lesson builds on it.
   package func ownLessons(for lesson: Lesson, _ source: CodeSource) -> [Lesson] {
-    ownLessons(for: lesson, asking: source.ownLessons(for: lesson))
+    ownLessons(for: lesson, requesting: source.ownLessons(for: lesson))
   }
 
   /// Like `ownLessons(for:_:)`, for any set of requested labs.
-  package func ownLessons(for lesson: Lesson, asking asked: [Lesson]) -> [Lesson] {
+  package func ownLessons(for lesson: Lesson, requesting requested: [Lesson]) -> [Lesson] {
     lesson.stack.filter {
       guard exists($0.sourceFolder) else { return true }
-      return asked.contains($0) && (form(of: $0) == .guided || !hasGuided(above: $0, in: lesson, asked))
+      return requested.contains($0) && (form(of: $0) == .guided || !hasGuided(above: $0, in: lesson, requested))
     }
   }
 
   /// An open-form lesson whose components a later guided lesson needs, and that has no reference solution to replace
   /// it.
-  package func missingParts(for lesson: Lesson, _ source: CodeSource) -> Lesson? {
+  package func lessonLackingComponents(for lesson: Lesson, _ source: CodeSource) -> Lesson? {
     lesson.stack.first {
       !exists($0.sourceFolder) && form(of: $0) == .open
         && hasGuided(above: $0, in: lesson, source.ownLessons(for: lesson))
@@ -75,10 +75,10 @@ extension Checkout {
   }
 
   /// Whether any lesson that builds on `base`, up to `lesson`, uses the guided design.
-  private func hasGuided(above base: Lesson, in lesson: Lesson, _ asked: [Lesson]) -> Bool {
+  private func hasGuided(above base: Lesson, in lesson: Lesson, _ requested: [Lesson]) -> Bool {
     lesson.stack.contains {
       $0 != base && $0.stack.contains(base)
-        && (form(of: $0) == .guided || (exists($0.sourceFolder) && !asked.contains($0)))
+        && (form(of: $0) == .guided || (exists($0.sourceFolder) && !requested.contains($0)))
     }
   }
 }

@@ -22,7 +22,7 @@ package struct HandoutRecord: Codable, Equatable {
   package init?(in checkout: Checkout, at path: String = Self.file) throws {
     guard checkout.exists(path) else { return nil }
     let data = Data(try checkout.bytes(of: path))
-    try CourseVersion.refuseNewer(data, named: checkout.url(path).path)
+    try CourseVersion.rejectNewer(data, named: checkout.url(path).path)
     guard let record = try? JSONDecoder().decode(Self.self, from: data) else {
       throw CommandError.environment("\(checkout.url(path).path) is damaged; restore it from git or from the download")
     }

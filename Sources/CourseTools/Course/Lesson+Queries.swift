@@ -25,8 +25,8 @@ extension Lesson {
     isOptional && Lesson.required.allSatisfy(lessons.contains)
   }
 
-  /// The position of a suite in `chapters`. Unlisted suites come last.
-  package func place(ofChapter chapter: String) -> Int { chapters.firstIndex(of: chapter) ?? chapters.count }
+  /// The position of a suite in `suiteOrder`. Unlisted suites come last.
+  package func index(ofSuite suite: String) -> Int { suiteOrder.firstIndex(of: suite) ?? suiteOrder.count }
 }
 
 // MARK: Tools
@@ -39,15 +39,15 @@ extension Lesson {
   package func require(_ tool: Tool) throws {
     guard !tools.contains(tool) else { return }
     throw CommandError.usage(
-      "\(tool.title) covers \(Lesson.all(with: tool).inWords), but not lesson \(number) (\(title.lowercased()))."
+      "\(tool.title) covers \(Lesson.all(with: tool).phrase), but not lesson \(number) (\(title.lowercased()))."
         + " To watch its servers, run `swift run lab play \(number)`, or `swift run lab demo \(number) --script FILE`"
         + " with a scenario from \(StoryFile.folder)")
   }
 
   /// Fills in the lessons that a help text refers to: `{required}`, or those of a tool, as in `{quiz}`.
   package static func expanding(_ help: String) -> String {
-    Tool.allCases.reduce(help.replacing("{required}", with: required.inWords)) { help, tool in
-      help.replacing("{\(tool.rawValue)}", with: all(with: tool).inWords)
+    Tool.allCases.reduce(help.replacing("{required}", with: required.phrase)) { help, tool in
+      help.replacing("{\(tool.rawValue)}", with: all(with: tool).phrase)
     }
   }
 }
@@ -68,9 +68,9 @@ extension Lesson.Tool {
 
 extension Lesson {
   /// Looks up a lesson by its number, as given on the command line.
-  package static func named(_ word: String) throws -> Lesson {
-    guard let lesson = all.first(where: { String($0.number) == word }) else {
-      throw CommandError.usage("there is no lesson \"\(word)\"; lessons are numbered 1 to \(all.count)")
+  package static func named(_ argument: String) throws -> Lesson {
+    guard let lesson = all.first(where: { String($0.number) == argument }) else {
+      throw CommandError.usage("there is no lesson \"\(argument)\"; lessons are numbered 1 to \(all.count)")
     }
     return lesson
   }
@@ -78,8 +78,8 @@ extension Lesson {
   /// Parses the value of `--labs`, such as `1,3-5`, and returns the lessons in course order.
   package static func list(_ text: String) throws -> [Lesson] {
     let numbers = try text.split(separator: ",", omittingEmptySubsequences: false).flatMap { part in
-      let ends = part.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
-      guard (1...2).contains(ends.count), let first = ends[0], let last = ends[ends.count - 1], first <= last,
+      let bounds = part.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
+      guard (1...2).contains(bounds.count), let first = bounds[0], let last = bounds[bounds.count - 1], first <= last,
         first >= 1, last <= all.count
       else {
         throw CommandError.usage(
@@ -96,7 +96,7 @@ extension [Lesson] {
   package var withPrerequisites: [Lesson] { Lesson.all.filter(Set(flatMap(\.stack)).contains) }
 
   /// The lessons as a phrase, such as `lessons 1 to 5 and 7`.
-  package var inWords: String {
+  package var phrase: String {
     let parts = ranges.flatMap { $0.count > 2 ? ["\($0.lowerBound) to \($0.upperBound)"] : $0.map { "\($0)" } }
     return "lesson\(count == 1 ? "" : "s") \(listed(parts))"
   }

@@ -17,13 +17,13 @@ package struct Lesson: Hashable, Sendable {
   package let title: String
   package let teaches: String
   /// The publication that the lesson follows.
-  package var text = Publication.paper
+  package var publication = Publication.paper
   /// The sections to read before starting. The handout has the full reading list.
   package let reading: String
   /// The suites of its tests, in the order in which a student gets them to pass.
-  var chapters: [String] = []
+  var suiteOrder: [String] = []
   /// The student's files that belong to both forms of the lesson.
-  package var shared: [String] = []
+  package var sharedFiles: [String] = []
   /// The numbers of the lessons that it directly builds on.
   package var requires: [Int] = []
   /// The part of a server that the lesson builds.
@@ -61,16 +61,16 @@ package struct Lesson: Hashable, Sendable {
   /// A publication that a lesson follows.
   package struct Publication: Hashable, Sendable {
     package let title: String
-    package let address: String
+    package let url: String
 
-    static let paper = Publication(title: "the Raft paper", address: "https://raft.github.io/raft.pdf")
-    static let thesis = Publication(title: "Ongaro's thesis", address: "https://github.com/ongardie/dissertation")
+    static let paper = Publication(title: "the Raft paper", url: "https://raft.github.io/raft.pdf")
+    static let thesis = Publication(title: "Ongaro's thesis", url: "https://github.com/ongardie/dissertation")
     static let hadoop = Publication(
       title: "Hadoop's guide to the Quorum Journal Manager",
-      address: "https://hadoop.apache.org/docs/stable/hadoop-project-dist/hadoop-hdfs/HDFSHighAvailabilityWithQJM.html")
+      url: "https://hadoop.apache.org/docs/stable/hadoop-project-dist/hadoop-hdfs/HDFSHighAvailabilityWithQJM.html")
     static let spanner = Publication(
       title: "the Spanner paper",
-      address: "https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett")
+      url: "https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett")
   }
 
   /// Student repositories and the website never contain the files in this folder.
@@ -93,12 +93,12 @@ package struct Lesson: Hashable, Sendable {
   /// The lab's README.
   package var handout: String { "\(labFolder)/README.md" }
   /// The lecture note, to be read when the lesson is done.
-  package var note: String { "Notes/\(page)" }
+  package var note: String { "Notes/\(noteFileName)" }
   /// Three hints for each hole.
-  package var hints: String { "Notes/Hints/\(page)" }
+  package var hints: String { "Notes/Hints/\(noteFileName)" }
   /// Model answers to the handout's exercise and written questions, for instructors.
-  package var answerKey: String { "\(Self.answerKeyFolder)/\(page)" }
-  private var page: String { "\(number)-\(title.lowercased().replacing(" ", with: "-")).md" }
+  package var answerKey: String { "\(Self.answerKeyFolder)/\(noteFileName)" }
+  private var noteFileName: String { "\(number)-\(title.lowercased().replacing(" ", with: "-")).md" }
   /// The known bugs that its suite must catch.
   package var zooFolder: String { "Tests/Zoo/\(number)-\(name)" }
   /// The suite that grades it.
@@ -117,7 +117,7 @@ package struct Lesson: Hashable, Sendable {
       number: 1, name: "LeaderElection", title: "Leader election",
       teaches: "Terms, votes and timers: at most one leader per term (§5.1, §5.2)",
       reading: "§5 through §5.2, §5.4.1, and Figure 2",
-      chapters: [
+      suiteOrder: [
         "Quorums", "Rules", "Electors", "FirstLeader", "Votes", "SplitVotes", "Timers", "NewerTerms", "Reelection",
         "Restarts", "BadNetworks", "LongRuns",
       ], tools: [.demo, .quiz, .cluster, .search]),
@@ -125,7 +125,7 @@ package struct Lesson: Hashable, Sendable {
       number: 2, name: "LogReplication", title: "Log replication",
       teaches: "Replicating a log, and deciding when an entry is committed (§5.3, §5.4)",
       reading: "§5.3 and §5.4 with Figures 2, 6, 7 and 8, and the paragraph on the no-op entry in §8",
-      chapters: [
+      suiteOrder: [
         "Logs", "Followers", "Commitment", "Leaderships", "Agreement", "Receiver", "Figures", "Repair", "LateReplies",
         "Pipelines", "Elections", "Failures", "Safety", "BadNetworks", "LongRuns",
       ], requires: [1], components: [1], tools: [.demo, .quiz, .cluster, .search]),
@@ -133,68 +133,69 @@ package struct Lesson: Hashable, Sendable {
       number: 3, name: "Persistence", title: "Persistence",
       teaches: "The state that a server must save to disk before it replies (Figure 2)",
       reading: "the persistent state in Figure 2, §5.5, and §3.8 of Ongaro's thesis",
-      chapters: [
+      suiteOrder: [
         "Changes", "Frames", "Replays", "Recoveries", "Formats", "Writes", "Rewriting", "Restarts", "Crashes", "Safety",
         "LongRuns",
-      ], shared: ["Durable+Forwarding.swift"], requires: [2], layer: .journal, runsWith: [2],
+      ], sharedFiles: ["Durable+Forwarding.swift"], requires: [2], layer: .journal, runsWith: [2],
       tools: [.demo, .quiz, .cluster, .search],
       libraries: ["Format1"]),
     Lesson(
       number: 4, name: "Snapshots", title: "Snapshots",
       teaches: "Compacting the log so that it does not grow forever (§7)",
       reading: "§7 with Figures 12 and 13",
-      chapters: [
+      suiteOrder: [
         "LogCompaction", "SnapshotTriggers", "IncomingSnapshots", "SnapshotStores", "OutgoingSnapshots",
         "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "Safety", "LongRuns",
-      ], shared: ["Durable+Compaction.swift"], requires: [3], runsWith: [3], components: [1, 2],
+      ], sharedFiles: ["Durable+Compaction.swift"], requires: [3], runsWith: [3], components: [1, 2],
       tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 5, name: "Membership", title: "Membership",
       teaches: "Adding and removing servers while the cluster is running (§6)",
       reading: "all of §6, and §4.1 to §4.3 of Ongaro's thesis",
-      chapters: [
+      suiteOrder: [
         "ConfigurationHistories", "ChangeSteps", "CatchUps", "Stickiness", "Leaderships", "Votes", "Requests",
         "NewServers", "Changes", "RemovedLeaders", "RemovedServers", "WipedServers", "Interruptions", "Restarts",
         "Safety",
         "LongRuns",
-      ], shared: ["Durable+Changes.swift"], requires: [4], runsWith: [3], components: [1, 2, 4],
+      ], sharedFiles: ["Durable+Changes.swift"], requires: [4], runsWith: [3], components: [1, 2, 4],
       tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 6, name: "KeyValue", title: "Key-value service",
       teaches: "Client sessions, retries and exactly-once execution (§8)",
       reading: "all of §8, and §6.1 to §6.3 of Ongaro's thesis",
-      chapters: [
+      suiteOrder: [
         "Stores", "SessionTable", "Replicas", "Routes", "Calls", "Requests", "SessionStories", "DeposedLeaders",
         "ClientStories", "Partitions", "Restarts", "ClusterChanges", "OtherServices", "Safety", "LongRuns", "Stalls",
       ],
-      shared: [
+      sharedFiles: [
         "KeyValueServer.swift", "ServiceServer+Forwarding.swift", "StateMachine.swift", "StoreCommand.swift",
         "StoreResult.swift",
       ], requires: [5], layer: .service, runsWith: [3, 5], tools: [.demo, .fullDemo, .quiz, .cluster]),
     Lesson(
       number: 7, name: "Availability", title: "Availability",
       teaches: "PreVote, CheckQuorum and leadership transfer (thesis §3.10, §6.2, §9.6)",
-      text: .thesis, reading: "§3.10, §4.2.1, §4.2.3, §6.2 and §9.6",
-      chapters: [
+      publication: .thesis, reading: "§3.10, §4.2.1, §4.2.3, §6.2 and §9.6",
+      suiteOrder: [
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
         "Transfers", "Successors", "Learners", "Limits", "MixedClusters", "ForcedResets", "HealthyClusters",
         "EarlierLessons", "Safety", "LongRuns", "Stalls", "Priorities",
-      ], shared: ["Durable+Transfer.swift"], requires: [5], runsWith: [3], components: [1, 2, 4, 5],
+      ], sharedFiles: ["Durable+Transfer.swift"], requires: [5], runsWith: [3], components: [1, 2, 4, 5],
       tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 8, name: "Reads", title: "Reads",
       teaches: "Linearizable reads that bypass the log (thesis §6.4)",
-      text: .thesis, reading: "§6.4 and §6.4.1",
-      chapters: [
+      publication: .thesis, reading: "§6.4 and §6.4.1",
+      suiteOrder: [
         "ReadCommands", "Rounds", "LeaseParts", "ForwardedParts", "LeaderReading", "ReadingAnywhere", "Leases",
         "StaleReads", "Safety", "LongRuns", "Detours", "Stalls", "Compositions",
-      ], shared: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"], requires: [6, 7],
+      ], sharedFiles: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"],
+      requires: [6, 7],
       layer: .reads, runsWith: [3, 6, 7], components: [1, 5, 6, 7], tools: [.demo, .quiz, .cluster]),
     Lesson(
       number: 9, name: "QuorumJournal", title: "Quorum journal",
       teaches: "The edit log of HDFS, which has epochs but no elections",
-      text: .hadoop, reading: "the sections Background and Architecture",
-      chapters: [
+      publication: .hadoop, reading: "the sections Background and Architecture",
+      suiteOrder: [
         "Promises", "Segments", "Acceptors", "Choices", "Epochs", "Writing", "Recoveries", "Reading", "Interruptions",
         "LongRuns",
       ], requires: [3], layer: .journalNode, components: [1, 3], isOptional: true, libraries: ["JournalProtocol"],
@@ -202,11 +203,11 @@ package struct Lesson: Hashable, Sendable {
     Lesson(
       number: 10, name: "Shards", title: "Shards",
       teaches: "Dividing a store among Raft groups, and moving its shards",
-      text: .spanner, reading: "§2 through §2.2 (optional)",
-      chapters: [
+      publication: .spanner, reading: "§2 through §2.2 (optional)",
+      suiteOrder: [
         "Maps", "Contents", "Slots", "Directories", "Owners", "Duplicates", "Versions", "Restarts", "Routers",
         "Clients", "Migrations", "Movers", "Reconfigurations", "Interruptions", "Safety", "LongRuns", "ServerLists",
-      ], shared: ["ShardServer+Forwarding.swift", "StoreCommand+Shards.swift"], requires: [8], layer: .shards,
+      ], sharedFiles: ["ShardServer+Forwarding.swift", "StoreCommand+Shards.swift"], requires: [8], layer: .shards,
       runsWith: [3, 6, 7, 8], components: [6, 7, 8], isOptional: true, libraries: ["ShardProtocol"],
       checkers: ["ShardRules"]),
   ]

@@ -19,7 +19,7 @@ package struct MissingFiles: Equatable {
     guard hasFiles || hasSolution || checkout.exists(lesson.testFolder) else { return nil }
     if !hasFiles {
       (part, folder) = (.files, lesson.labFolder)
-    } else if !hasSolution && !checkout.withholds(lesson) {
+    } else if !hasSolution && !checkout.withholdsSolution(lesson) {
       (part, folder) = (.solution, lesson.sourceFolder)
     } else {
       return nil
@@ -41,11 +41,13 @@ package struct MissingFiles: Equatable {
 extension Checkout {
   /// Whether this is a student repository that omits the lesson's solution. Such a repository has no known bugs for the
   /// lesson either.
-  package func withholds(_ lesson: Lesson) -> Bool { !exists(lesson.sourceFolder) && !exists(lesson.zooFolder) }
+  package func withholdsSolution(_ lesson: Lesson) -> Bool { !exists(lesson.sourceFolder) && !exists(lesson.zooFolder) }
 
   /// Whether this is a student repository that includes the lesson's solution, but not those of all lessons.
-  package func gives(_ lesson: Lesson) -> Bool { exists(lesson.sourceFolder) && Lesson.all.contains(where: withholds) }
+  package func providesSolution(_ lesson: Lesson) -> Bool {
+    exists(lesson.sourceFolder) && Lesson.all.contains(where: withholdsSolution)
+  }
 
   /// Whether this is a student repository that has the lesson's lab without its solution.
-  package func assigns(_ lesson: Lesson) -> Bool { holds(lesson) && withholds(lesson) }
+  package func assigns(_ lesson: Lesson) -> Bool { hasLab(lesson) && withholdsSolution(lesson) }
 }

@@ -6,7 +6,7 @@ package struct RunPage {
   /// The default path of the page, relative to the checkout.
   package static let path = ".build/lab/run.html"
   /// The line with which a report points to the page.
-  package var invitation = "View the run in a browser: \(path)"
+  package var browserHint = "View the run in a browser: \(path)"
   package let title: String
   package let lines: String
 

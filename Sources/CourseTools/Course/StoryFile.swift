@@ -43,14 +43,16 @@ package struct StoryFile: Encodable {
     in folder: String = folder, of checkout: Checkout, skip: (String) -> Void = { _ in }
   ) throws -> [StoryFile] {
     // Without the extension, a story sorts before its variants.
-    func order(_ name: String) -> (Int, Substring) { (Int(name.prefix(while: \.isNumber)) ?? .max, name.dropLast(3)) }
-    return try checkout.files(in: folder, endingIn: ".md").sorted { order($0) < order($1) }.map { "\(folder)/\($0)" }
-      .filter { folder == tourFolder || !$0.hasPrefix(tourFolder + "/") }
-      .compactMap { path in
-        if let story = try StoryFile(at: path, in: checkout) { return story }
-        skip("Skipping \(path): a scenario needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
-        return nil
-      }
+    func sortKey(_ name: String) -> (Int, Substring) { (Int(name.prefix(while: \.isNumber)) ?? .max, name.dropLast(3)) }
+    return try checkout.files(in: folder, endingIn: ".md").sorted { sortKey($0) < sortKey($1) }.map {
+      "\(folder)/\($0)"
+    }
+    .filter { folder == tourFolder || !$0.hasPrefix(tourFolder + "/") }
+    .compactMap { path in
+      if let story = try StoryFile(at: path, in: checkout) { return story }
+      skip("Skipping \(path): a scenario needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
+      return nil
+    }
   }
 
   /// The text without the comments that direct the viewer, such as `<!-- setup -->`.

@@ -16,9 +16,9 @@ package struct ViewerPage {
   /// The location of the viewer's scripts and style sheet.
   package enum AssetLocation {
     /// Inlined in the page, which then needs no other file.
-    case inside
+    case inline
     /// In separate files that the pages of a site share: see `files`.
-    case beside
+    case external
   }
 
   package let title: String
@@ -73,12 +73,12 @@ package struct ViewerPage {
   }
 
   /// Renders the page with the checkout's viewer.
-  package func html(in checkout: Checkout, viewer: AssetLocation = .inside) throws -> String {
+  package func html(in checkout: Checkout, viewer: AssetLocation = .inline) throws -> String {
     let (style, script) =
       switch viewer {
-      case .inside:
+      case .inline:
         ("<style>\(try Self.style(in: checkout))</style>", "<script>\(try Self.script(in: checkout))</script>")
-      case .beside: ("<link rel=\"stylesheet\" href=\"viewer.css\">", "<script src=\"viewer.js\"></script>")
+      case .external: ("<link rel=\"stylesheet\" href=\"viewer.css\">", "<script src=\"viewer.js\"></script>")
       }
     let heading: Markup = "\(title)"
     let parts = [

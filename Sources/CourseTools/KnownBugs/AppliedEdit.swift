@@ -23,14 +23,14 @@ struct AppliedEdit {
       return
     }
     // An instructor's own bug may depend on a comment to identify its place.
-    guard source.byteRanges(of: edit.find).count == 1, case let whole = UncommentedCode(source, isVerbatim: true),
-      let match = whole.text.byteRanges(of: edit.find).first
+    guard source.byteRanges(of: edit.find).count == 1, case let verbatim = UncommentedCode(source, isVerbatim: true),
+      let match = verbatim.text.byteRanges(of: edit.find).first
     else {
       let line = edit.find.trimmed.lines.first ?? ""
       throw CommandError.failed(
         "\"\(line)\" … occurs \(counted(matches.count, "time")) in \(edit.file); it must occur exactly once")
     }
-    self.init(replacing: match, in: whole, with: edit.replacement)
+    self.init(replacing: match, in: verbatim, with: edit.replacement)
   }
 
   private init(replacing match: Range<String.Index>, in code: UncommentedCode, with replacement: String) {
@@ -46,15 +46,18 @@ struct AppliedEdit {
     let tail = code.source[old[old.count - 1].trailingComment.endIndex...].dropLast()
     text = "\(head)\(commented.joined(separator: "\n"))\(tail)"
 
-    let same = zip(old, new).prefix { $0.code == $1 }.count
-    let rest = zip(old[same...].reversed(), new[same...].reversed()).prefix { $0.code == $1 }.count
-    originalLine = old[min(same, old.count - 1)].number
+    let commonPrefix = zip(old, new).prefix { $0.code == $1 }.count
+    let commonSuffix = zip(old[commonPrefix...].reversed(), new[commonPrefix...].reversed()).prefix { $0.code == $1 }
+      .count
+    originalLine = old[min(commonPrefix, old.count - 1)].number
     let linesAbove = first == 0 ? 0 : code.lines[first - 1].number
     func lastLine(ofFirst count: Int) -> Int {
       commented.prefix(count).reduce(linesAbove) { $0 + "\($1)\n".lines.count }
     }
-    let start = same + rest == new.count ? lastLine(ofFirst: same) + 1 : lastLine(ofFirst: same + 1)
-    changedLines = start...max(start, lastLine(ofFirst: new.count - rest))
+    let start =
+      commonPrefix + commonSuffix == new.count
+      ? lastLine(ofFirst: commonPrefix) + 1 : lastLine(ofFirst: commonPrefix + 1)
+    changedLines = start...max(start, lastLine(ofFirst: new.count - commonSuffix))
   }
 
   /// Gives each new line the comments of the old line that it equals or replaces.

@@ -4,7 +4,7 @@ import Course
 extension Zoo {
   /// The first lesson function that a bug changes, as `File.swift: name`. Nil if it changes only constants or code
   /// outside the lessons, such as the simulated disk.
-  package func place(of bug: Bug) throws -> String? {
+  package func location(of bug: Bug) throws -> String? {
     for edit in bug.edits {
       let path = path(of: edit.file)
       guard Lesson.all.contains(where: { path.hasPrefix($0.sourceFolder + "/") }),

@@ -11,8 +11,8 @@ extension Bug {
     for (number, line) in zip(firstLine..., lines) {
       do {
         try reader.read(String(line))
-      } catch let problem as CommandError {
-        throw CommandError.failed("line \(number): \(problem.message)")
+      } catch let error as CommandError {
+        throw CommandError.failed("line \(number): \(error.message)")
       }
     }
     self = try reader.bug()
@@ -21,7 +21,7 @@ extension Bug {
   /// An incremental, line-by-line parser for one bug.
   private struct Reader {
     private enum Part {
-      case title, head, find, replacement
+      case title, header, find, replacement
     }
 
     private var part = Part.title
@@ -34,11 +34,11 @@ extension Bug {
 
     mutating func read(_ line: String) throws {
       switch (line, part) {
-      case ("---- find", .head), ("---- find", .replacement): try beginEdit()
+      case ("---- find", .header), ("---- find", .replacement): try beginEdit()
       case ("---- replace", .find): part = .replacement
       case ("---- find", _), ("---- replace", _): throw CommandError.failed("\"\(line)\" is out of order")
       case (_, .title): try readTitle(line)
-      case (_, .head): try readField(line)
+      case (_, .header): try readField(line)
       case (_, .find): find.append(line)
       case (_, .replacement): try readReplacement(line)
       }
@@ -50,7 +50,7 @@ extension Bug {
           "a bug must start with an ID and a title, as in \"E01: Timer reset on a refused RequestVote\"")
       }
       title = (String(match.1), String(match.2))
-      part = .head
+      part = .header
     }
 
     private mutating func readField(_ line: String) throws {
@@ -73,7 +73,7 @@ extension Bug {
       }
       endEdit()
       fields["file"] = String(match.1)
-      part = .head
+      part = .header
     }
 
     private mutating func beginEdit() throws {
@@ -95,8 +95,10 @@ extension Bug {
       guard edits.allSatisfy({ !$0.find.isEmpty }) else { throw CommandError.failed("a ---- find section is empty") }
       let properties = (fields["property"] ?? "").split(separator: "/").map { $0.trimmed }.filter { !$0.isEmpty }
       guard !properties.isEmpty else { throw CommandError.failed("the property: line is missing or empty") }
-      let why = fields["why"].map { $0.trimmed }
-      let equivalence = why.flatMap { $0.hasPrefix("equivalent:") ? $0.dropFirst("equivalent:".count).trimmed : nil }
+      let explanation = fields["why"].map { $0.trimmed }
+      let equivalence = explanation.flatMap {
+        $0.hasPrefix("equivalent:") ? $0.dropFirst("equivalent:".count).trimmed : nil
+      }
       let category = try fields["category"].map { name in
         guard let category = Failure.Category(rawValue: name.trimmed) else {
           throw CommandError.failed("the category must be safety, progress or convention, not \"\(name)\"")
@@ -104,7 +106,8 @@ extension Bug {
         return category
       }
       return Bug(
-        id: title.0, name: title.1, properties: properties, category: category, why: why, inside: fields["inside"],
+        id: title.0, name: title.1, properties: properties, category: category, explanation: explanation,
+        componentOnlyReason: fields["inside"],
         equivalence: equivalence, test: fields["test"], edits: edits)
     }
   }

@@ -26,9 +26,9 @@ package struct Bug: Equatable, Sendable {
   package let properties: [String]
   /// The worst consequence of the bug, if the file states it. The suite must report that category.
   package var category: Failure.Category?
-  package var why: String?
+  package var explanation: String?
   /// If only a component test can detect the bug, the reason why it does not affect a server's behavior in this lesson.
-  package var inside: String?
+  package var componentOnlyReason: String?
   /// If the edit is equivalent to correct code, the reason why.
   package var equivalence: String?
   /// The test that catches the bug. Only bugs in the real cluster have one, because its tests do not report rules.
@@ -36,15 +36,15 @@ package struct Bug: Equatable, Sendable {
   package let edits: [Edit]
 
   /// Whether this is the bug's primary rule. Text in parentheses is ignored.
-  package func breaks(_ property: String) -> Bool { Self.bare(properties[0]) == Self.bare(property) }
+  package func breaks(_ property: String) -> Bool { Self.normalized(properties[0]) == Self.normalized(property) }
 
   /// Whether any of these rule names is one of the bug's rules.
   package func isNamed(by names: [String]) -> Bool {
-    let wanted = Set(properties.map(Self.bare))
-    return names.contains { wanted.contains(Self.bare($0)) }
+    let wanted = Set(properties.map(Self.normalized))
+    return names.contains { wanted.contains(Self.normalized($0)) }
   }
 
-  private static func bare(_ name: String) -> String {
+  private static func normalized(_ name: String) -> String {
     name.split(separator: "(", omittingEmptySubsequences: false)[0].trimmed.lowercased()
   }
 }

@@ -48,8 +48,8 @@ struct BugText {
   func parsed<Result>(_ body: (Bug) throws -> Result) throws(CommandError) -> Result {
     do {
       return try body(try Bug(parsing: lines, from: firstLine))
-    } catch let problem as CommandError {
-      throw CommandError(kind: problem.kind, message: "\(path): \(id): \(problem.message)")
+    } catch let error as CommandError {
+      throw CommandError(kind: error.kind, message: "\(path): \(id): \(error.message)")
     } catch {
       throw .failed("\(path): \(id): \(error.localizedDescription)")
     }

@@ -9,11 +9,11 @@ enum FunctionName {
     var indentation = Int.max
     var function: String?
     for line in text.lines.prefix(line).reversed() where !line.trimmed.isEmpty {
-      let own = line.prefix { $0 == " " }.count
-      guard own < indentation else { continue }
+      let lineIndentation = line.prefix { $0 == " " }.count
+      guard lineIndentation < indentation else { continue }
       function = declared(in: line) ?? function
       // A closing bracket belongs to a line with the same indentation.
-      indentation = line.trimmed.hasPrefix(")") || line.trimmed.hasPrefix("}") ? own + 1 : own
+      indentation = line.trimmed.hasPrefix(")") || line.trimmed.hasPrefix("}") ? lineIndentation + 1 : lineIndentation
     }
     return function
   }

@@ -51,7 +51,7 @@ package struct UncommentedCode: Sendable {
 
   /// Returns a line without its comment; nil if it has nothing else.
   private static func code(in line: Substring) -> Substring? {
-    guard line.containsBytes("//"), !HoleMarkers.isMark(line),
+    guard line.containsBytes("//"), !HoleMarkers.isMarker(line),
       let comment = line.indices.first(where: { line[$0...].hasPrefix("//") && !endsInLiteral(line[..<$0]) })
     else { return line }
     return line[..<comment].lastIndex { !$0.isWhitespace }.map { line[...$0] }

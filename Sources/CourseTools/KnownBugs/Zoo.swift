@@ -89,10 +89,10 @@ package struct Zoo: Sendable {
         try? FileManager.default.removeItem(at: copy.url(path))
       }
       for path in checkout.files(below: folder) where try !own.contains(path) && belongsInCopy(path) {
-        try copy.bring(try checkout.text(of: path), to: path)
+        try copy.writeIfChanged(try checkout.text(of: path), to: path)
       }
     }
-    try copy.bring(try checkout.text(of: "Package.swift"), to: "Package.swift")
+    try copy.writeIfChanged(try checkout.text(of: "Package.swift"), to: "Package.swift")
     return copy
   }
 

@@ -10,11 +10,11 @@
 import Console
 import Course
 
-Program(name: "lab").run { words, terminal in
-  let rest = words.dropFirst()
+Program(name: "lab").run { arguments, terminal in
+  let rest = arguments.dropFirst()
   let context = try Context.current(terminal)
-  let isGood =
-    switch words.first {
+  let isSuccess =
+    switch arguments.first {
     case "cut": try CutCommand(parsing: rest).run(in: context)
     case "steps": try StepsCommand(parsing: rest).run(in: context)
     case "handout": try HandoutCommand(parsing: rest).run(in: context)
@@ -24,5 +24,5 @@ Program(name: "lab").run { words, terminal in
     case "hunt": try HuntCommand(parsing: rest).run(in: context)
     default: throw CommandError.usage("expected one of the commands cut, steps, handout, bugs, mutate or hunt")
     }
-  return ExitCode(isGood: isGood)
+  return ExitCode(isSuccess: isSuccess)
 }

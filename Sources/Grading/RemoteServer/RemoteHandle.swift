@@ -8,7 +8,7 @@ final class RemoteHandle: Sendable {
   /// Reserves a number for a value that a later call creates or copies.
   init(in process: ServerProcess) {
     self.process = process
-    number = process.takeNumber()
+    number = process.allocateNumber()
   }
 
   deinit { process.release(number) }

@@ -28,7 +28,7 @@ package protocol RemoteServerMarker {}
 package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteServerMarker {
   package typealias Client = RemoteClient<Server.Client>
 
-  private var held: RemoteHandle
+  private var remote: RemoteHandle
   package private(set) var status: Status
   package private(set) var base: LogPosition
   package private(set) var membership: MembershipStatus?
@@ -39,12 +39,12 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteServerMarker 
   package static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (RemoteServer, [Effect]) {
-    let process = Submission.process(holding: "\(Server.self)")
+    let process = Submission.process(hosting: "\(Server.self)")
     var server = RemoteServer(RemoteHandle(in: process))
-    let call = ServerCall.boot(id, in: configuration, settings: settings, from: disk, as: server.held.number)
-    guard let bytes = process.call(call), let start: BootResult = process.decode(bytes) else { return (server, []) }
-    process.rehearse(DeterminismProbe(call: call, answer: bytes))
-    switch start {
+    let call = ServerCall.boot(id, in: configuration, settings: settings, from: disk, as: server.remote.number)
+    guard let bytes = process.call(call), let result: BootResult = process.decode(bytes) else { return (server, []) }
+    process.scheduleReplay(DeterminismProbe(call: call, response: bytes))
+    switch result {
     case .failed(let failure): throw failure
     case .started(let outcome):
       let effects = server.adopt(outcome)
@@ -53,8 +53,8 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteServerMarker 
   }
 
   /// Creates an inert placeholder, which remains in use if the process fails before the server starts.
-  private init(_ held: RemoteHandle) {
-    self.held = held
+  private init(_ remote: RemoteHandle) {
+    self.remote = remote
     status = Status(term: .zero, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)
     base = .origin
   }
@@ -79,13 +79,13 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteServerMarker 
 
   private mutating func handle(_ event: ServerCall.Event) -> (reply: Outcome.Reply, effects: [Effect]) {
     // The process may mutate its server in place unless another copy still needs the current state.
-    let isShared = !isKnownUniquelyReferenced(&held)
-    let (process, origin) = (held.process, held)
-    let isRehearsed = process.isDueForRehearsal
-    if isShared || isRehearsed { held = RemoteHandle(in: process) }
-    let call = ServerCall.handle(event, by: origin.number, as: held.number)
+    let isShared = !isKnownUniquelyReferenced(&remote)
+    let (process, origin) = (remote.process, remote)
+    let shouldReplay = process.isDueForReplay
+    if isShared || shouldReplay { remote = RemoteHandle(in: process) }
+    let call = ServerCall.handle(event, by: origin.number, as: remote.number)
     guard let bytes = process.call(call), let outcome: Outcome = process.decode(bytes) else { return (.none, []) }
-    if isRehearsed { process.rehearse(DeterminismProbe(call: call, answer: bytes, origin: origin)) }
+    if shouldReplay { process.scheduleReplay(DeterminismProbe(call: call, response: bytes, origin: origin)) }
     return (outcome.reply, adopt(outcome))
   }
 
@@ -93,10 +93,10 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteServerMarker 
   /// fails the process instead.
   private mutating func adopt(_ outcome: Outcome) -> [Effect] {
     do throws(Undecodable) {
-      guard outcome.isCountable else { throw Undecodable("it contains a number that is too large") }
-      try persistent.make(outcome.change)
+      guard outcome.hasNumbersInRange else { throw Undecodable("it contains a number that is too large") }
+      try persistent.apply(outcome.change)
     } catch {
-      held.process.fail(.nonsense(error))
+      remote.process.fail(.malformedResponse(error))
       return []
     }
     (status, base, membership) = (outcome.status, outcome.base, outcome.membership)
@@ -112,7 +112,7 @@ extension RemoteServer {
   package static var holdsStateMachine: Bool { Server.holdsStateMachine }
 
   package var stateMachineSnapshot: (last: Index, data: [UInt8])? {
-    let answer: StateMachineSnapshot?? = held.process.ask(ServerCall.snapshot(of: held.number))
+    let answer: StateMachineSnapshot?? = remote.process.query(ServerCall.snapshot(of: remote.number))
     return answer.flatMap(\.self).map { ($0.last, $0.data) }
   }
 }
@@ -158,8 +158,8 @@ extension RemoteServer {
   /// Asks the remote process whether the two servers are equal. Both must be hosted by the same process, and its answer
   /// is not verified.
   package static func == (one: RemoteServer, other: RemoteServer) -> Bool {
-    one.held === other.held
-      || one.held.process.ask(ServerCall.compare(one.held.number, with: other.held.number)) ?? false
+    one.remote === other.remote
+      || one.remote.process.query(ServerCall.compare(one.remote.number, with: other.remote.number)) ?? false
   }
 
   /// Hashes only the observable state, which equal servers have in common.

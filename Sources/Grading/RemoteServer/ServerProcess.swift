@@ -19,7 +19,7 @@ package final class ServerProcess: Sendable {
     /// The time for all calls of the current run.
     package var run = Duration.seconds(10)
     /// The time for the next bytes of a response. It is far longer than an event takes.
-    package var answer = Duration.seconds(5)
+    package var response = Duration.seconds(5)
     /// The maximum resident memory, in MiB.
     package var mebibytes = 4096
 
@@ -40,35 +40,35 @@ package final class ServerProcess: Sendable {
   /// The pipes stay open as long as this object does.
   private let pipes: [Pipe]
   /// The calls that are queued for replay, to check determinism.
-  private let rehearsals = Mutex(DeterminismProbeQueue())
+  private let probes = Mutex(DeterminismProbeQueue())
   /// The allocator for the numbers of hosted values: the free list, and the lowest number that was never used.
   private let numbers = Mutex<(free: [Int], next: Int)>(([], 0))
 
-  /// Starts a program that hosts the server or client type named `kind`.
+  /// Starts a program that hosts the server or client type named `typeName`.
   ///
-  /// - Parameter command: the program's absolute path, and its arguments. `kind` is appended as the last argument.
-  package init(_ command: [String], holding kind: String) throws {
+  /// - Parameter command: the program's absolute path, and its arguments. `typeName` is appended as the last argument.
+  package init(_ command: [String], hosting typeName: String) throws {
     // Otherwise the child could kill the judge by closing its end of the pipe.
     signal(SIGPIPE, SIG_IGN)
-    let (calls, answers) = (Pipe(), Pipe())
-    output = try Self.unnamedFile()
+    let (calls, responses) = (Pipe(), Pipe())
+    output = try Self.makeAnonymousFile()
     process.executableURL = URL(filePath: command[0])
-    process.arguments = command.dropFirst() + [kind]
+    process.arguments = command.dropFirst() + [typeName]
     process.environment = Self.environment
     process.standardInput = calls
-    process.standardOutput = answers
+    process.standardOutput = responses
     process.standardError = output
     try process.run()
-    pipes = [calls, answers]
+    pipes = [calls, responses]
     state = Mutex(
       State(
         pipe: FramePipe(
-          input: answers.fileHandleForReading.fileDescriptor, output: calls.fileHandleForWriting.fileDescriptor)))
+          input: responses.fileHandleForReading.fileDescriptor, output: calls.fileHandleForWriting.fileDescriptor)))
   }
 
-  deinit { end() }
+  deinit { terminate() }
 
-  private func end() {
+  private func terminate() {
     if process.isRunning { kill(process.processIdentifier, SIGKILL) }
   }
 
@@ -80,7 +80,7 @@ package final class ServerProcess: Sendable {
   }
 
   /// Creates a temporary file and unlinks it. Unlike a pipe, it never blocks the writer, so it needs no draining.
-  private static func unnamedFile() throws -> FileHandle {
+  private static func makeAnonymousFile() throws -> FileHandle {
     let url = FileManager.default.temporaryDirectory.appending(path: "submission-\(UUID().uuidString).txt")
     try Data().write(to: url)
     defer { try? FileManager.default.removeItem(at: url) }
@@ -96,7 +96,7 @@ package final class ServerProcess: Sendable {
   /// Records a failure, unless there is an earlier one, and kills the process.
   package func fail(_ failure: SubmissionFailure) {
     state.withLock { $0.failure = $0.failure ?? failure }
-    end()
+    terminate()
   }
 
   // MARK: Calls
@@ -113,23 +113,23 @@ package final class ServerProcess: Sendable {
   private func exchange(_ fill: (inout [UInt8]) -> Void) -> [UInt8]? {
     let failure = state.withLock { state -> Result<[UInt8], SubmissionFailure> in
       if let failure = state.failure { return .failure(failure) }
-      var late: SubmissionFailure?
+      var waitFailure: SubmissionFailure?
       let limits = state.limits
       var clock = state.clock
       defer { state.clock = clock }
-      guard state.pipe.send(fill) else { return .failure(self.ending) }
+      guard state.pipe.send(fill) else { return .failure(self.terminationFailure) }
       do throws(Undecodable) {
-        let answer = try state.pipe.receive {
-          late = self.wait(within: limits, on: &clock)
-          return late == nil
+        let response = try state.pipe.receive {
+          waitFailure = self.wait(within: limits, on: &clock)
+          return waitFailure == nil
         }
-        return answer.map { .success(Array(copying: $0)) } ?? .failure(late ?? self.ending)
+        return response.map { .success(Array(copying: $0)) } ?? .failure(waitFailure ?? self.terminationFailure)
       } catch {
-        return .failure(.nonsense(error))
+        return .failure(.malformedResponse(error))
       }
     }
     switch failure {
-    case .success(let answer): return answer
+    case .success(let response): return response
     case .failure(let failure):
       fail(failure)
       return nil
@@ -137,7 +137,7 @@ package final class ServerProcess: Sendable {
   }
 
   /// Sends a call, and decodes the response. Returns nil if the process has failed or the response is malformed.
-  func ask<Value: WireValue>(_ call: some HostCall, for kind: Value.Type = Value.self) -> Value? {
+  func query<Value: WireValue>(_ call: some HostCall, for type: Value.Type = Value.self) -> Value? {
     self.call(call).flatMap { decode($0) }
   }
 
@@ -146,7 +146,7 @@ package final class ServerProcess: Sendable {
     do throws(Undecodable) {
       return try Value(decoding: bytes)
     } catch {
-      fail(.nonsense(error))
+      fail(.malformedResponse(error))
       return nil
     }
   }
@@ -154,7 +154,7 @@ package final class ServerProcess: Sendable {
   /// Waits until the response pipe is readable. Returns a failure if the process exceeds a limit or exits first.
   private func wait(within limits: Limits, on clock: inout ActivityClock) -> SubmissionFailure? {
     var file = pollfd(fd: pipes[1].fileHandleForReading.fileDescriptor, events: Int16(POLLIN), revents: 0)
-    let end = min(limits.run, clock.elapsed + limits.answer)
+    let deadline = min(limits.run, clock.elapsed + limits.response)
     while true {
       let wait = max(.zero, clock.nextSample - .now)
       // `poll` returns 0 on timeout and -1 if a signal interrupts it. In both cases there is nothing to read yet.
@@ -163,16 +163,16 @@ package final class ServerProcess: Sendable {
       let status = ProcessStatus(of: process.processIdentifier)
       // A process that has responded sleeps until the next call.
       clock.sample([status], countsSleep: !isReadable)
-      if clock.elapsed > end { return .endless }
-      if status.residentBytes >> 20 > limits.mebibytes { return .memory(limits.mebibytes) }
+      if clock.elapsed > deadline { return .timedOut }
+      if status.residentBytes >> 20 > limits.mebibytes { return .memoryLimitExceeded(limits.mebibytes) }
       if isReadable { return nil }
       // A descendant may keep the pipe open, so an exit does not always produce end-of-file.
-      if !process.isRunning { return ending }
+      if !process.isRunning { return terminationFailure }
     }
   }
 
   /// The failure of a process that has exited or closed a pipe. Waits up to a second for it to exit.
-  private var ending: SubmissionFailure {
+  private var terminationFailure: SubmissionFailure {
     var clock = ActivityClock()
     while process.isRunning {
       let status = ProcessStatus(of: process.processIdentifier)
@@ -181,29 +181,29 @@ package final class ServerProcess: Sendable {
       guard clock.elapsed < .seconds(status.residentBytes == 0 ? 10 : 1) else { break }
       usleep(2_000)
     }
-    guard !process.isRunning else { return .silent }
-    return .ended(signal: Self.lastSignal(of: process), lastWords: lastWords)
+    guard !process.isRunning else { return .pipeClosed }
+    return .terminated(signal: Self.terminationSignal(of: process), output: outputTail)
   }
 
   /// The signal that killed a process; nil if it exited normally. An exit code from 129 to 192 is interpreted as 128
   /// plus a signal number, which is how shells and the supervisor report a signal.
-  private static func lastSignal(of process: Process) -> Int32? {
+  private static func terminationSignal(of process: Process) -> Int32? {
     let status = process.terminationStatus
     if process.terminationReason == .uncaughtSignal { return status }
     return 129...192 ~= status ? status - 128 : nil
   }
 
   /// The last 64 KiB of the process's output, with any invalid UTF-8 replaced.
-  private var lastWords: String {
-    let end = (try? output.seekToEnd()) ?? 0
-    try? output.seek(toOffset: end - min(end, 64 << 10))
+  private var outputTail: String {
+    let size = (try? output.seekToEnd()) ?? 0
+    try? output.seek(toOffset: size - min(size, 64 << 10))
     return String(decoding: (try? output.readToEnd()) ?? Data(), as: UTF8.self)
   }
 
   // MARK: Numbers of hosted values
 
   /// Allocates a number for a hosted value, reusing a released one if possible.
-  func takeNumber() -> Int {
+  func allocateNumber() -> Int {
     numbers.withLock { numbers in
       if let number = numbers.free.popLast() { return number }
       numbers.next += 1
@@ -217,29 +217,29 @@ package final class ServerProcess: Sendable {
   // MARK: Determinism checks
 
   /// Whether the next event will be replayed, so that the state before it must be kept. Each access counts one event.
-  var isDueForRehearsal: Bool { rehearsals.withLock { $0.isDue() } }
+  var isDueForReplay: Bool { probes.withLock { $0.isDue() } }
 
   /// Queues a call for replay, and replays the oldest one if the queue overflows.
-  func rehearse(_ rehearsal: DeterminismProbe) {
-    if let earlier = rehearsals.withLock({ $0.exchange(rehearsal) }) { repeatCall(earlier) }
+  func scheduleReplay(_ probe: DeterminismProbe) {
+    if let earlier = probes.withLock({ $0.enqueue(probe) }) { replay(earlier) }
   }
 
   /// Replays all queued calls, and resets the sampling for the next run.
-  package func finishRehearsals() {
-    let left = rehearsals.withLock { rehearsals in
-      defer { rehearsals = DeterminismProbeQueue() }
-      return rehearsals.waiting
+  package func finishReplays() {
+    let remaining = probes.withLock { probes in
+      defer { probes = DeterminismProbeQueue() }
+      return probes.pending
     }
-    left.forEach(repeatCall)
+    remaining.forEach(replay)
   }
 
-  private func repeatCall(_ rehearsal: DeterminismProbe) {
-    repeatCall(rehearsal.call, answeredWith: rehearsal.answer)
+  private func replay(_ probe: DeterminismProbe) {
+    replay(probe.call, expecting: probe.response)
   }
 
-  private func repeatCall<Call: HostCall>(_ first: Call, answeredWith former: [UInt8]) {
+  private func replay<Call: HostCall>(_ first: Call, expecting expected: [UInt8]) {
     let copy = RemoteHandle(in: self)
-    guard let answer = call(first.answered(as: copy.number)), answer != former else { return }
-    fail(.changeable(call: "\(first)", first: Call.summary(of: former), second: Call.summary(of: answer)))
+    guard let response = call(first.storingResult(as: copy.number)), response != expected else { return }
+    fail(.nondeterministic(call: "\(first)", first: Call.summary(of: expected), second: Call.summary(of: response)))
   }
 }

@@ -11,7 +11,7 @@ import Synchronization
 package enum Submission {
   /// Identifies the purpose of a process.
   private struct ProcessKey: Hashable {
-    let kind: String
+    let typeName: String
     /// Whether the process repeats runs. Repetitions use a second process, whose hash tables have a different iteration
     /// order.
     let isRepetition: Bool
@@ -40,17 +40,17 @@ package enum Submission {
   }
 
   /// Returns the process that hosts a server type, and starts it on first use.
-  static func process(holding kind: String) -> ServerProcess {
+  static func process(hosting typeName: String) -> ServerProcess {
     state.withLock { state in
-      let role = ProcessKey(kind: kind, isRepetition: state.isRepetition)
-      if let process = state.processes[role] { return process }
+      let key = ProcessKey(typeName: typeName, isRepetition: state.isRepetition)
+      if let process = state.processes[key] { return process }
       do {
-        let process = try ServerProcess(state.command, holding: kind)
+        let process = try ServerProcess(state.command, hosting: typeName)
         process.setLimits(state.limits)
-        state.processes[role] = process
+        state.processes[key] = process
         return process
       } catch {
-        abandon("cannot start the submission with \(state.command): \(error)")
+        exitWithoutVerdict("cannot start the submission with \(state.command): \(error)")
       }
     }
   }
@@ -72,17 +72,19 @@ package enum Submission {
   package static func endRun() -> SubmissionFailure? {
     let processes = state.withLock { $0.processes }
     for process in processes.values {
-      process.finishRehearsals()
+      process.finishReplays()
       for name in process.takeHoles() where name.wholeMatch(of: /\d{1,3}\.\d{1,3}/) != nil { hole(name) }
     }
     let failure = processes.values.lazy.compactMap(\.failure).first
-    if case .ended(let signal?, _) = failure, [SIGKILL, SIGTERM].contains(signal) { abandon("a server was killed") }
+    if case .terminated(let signal?, _) = failure, [SIGKILL, SIGTERM].contains(signal) {
+      exitWithoutVerdict("a server was killed")
+    }
     return failure
   }
 
   /// Ends the judge without a verdict, because the machine may be at fault. The exit code is that of a killed process,
   /// whose tests the grader repeats.
-  private static func abandon(_ reason: String) -> Never {
+  private static func exitWithoutVerdict(_ reason: String) -> Never {
     FileHandle.standardError.write(Data("\(reason)\n".utf8))
     _exit(128 + SIGKILL)
   }

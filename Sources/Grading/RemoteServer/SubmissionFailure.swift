@@ -7,30 +7,31 @@ import Foundation
 /// The submission also controls how it exits, so the case is a diagnosis for the student, not evidence.
 package enum SubmissionFailure: Error, Hashable, Sendable {
   /// The process exited or was killed by a signal. Its last output may explain why.
-  case ended(signal: Int32?, lastWords: String)
+  case terminated(signal: Int32?, output: String)
   /// The process did not respond in time.
-  case endless
+  case timedOut
   /// The process closed a pipe, but did not exit.
-  case silent
+  case pipeClosed
   /// The process exceeded this memory limit, in MiB.
-  case memory(Int)
+  case memoryLimitExceeded(Int)
   /// A response could not be decoded, or failed validation.
-  case nonsense(Undecodable)
+  case malformedResponse(Undecodable)
   /// The same call in the same state produced two different responses.
-  case changeable(call: String, first: String, second: String)
+  case nondeterministic(call: String, first: String, second: String)
 }
 
 extension SubmissionFailure {
   /// The failure as a predicate that completes a sentence, such as `trapped: index out of range`.
-  package var words: String {
+  package var message: String {
     switch self {
-    case .ended(let signal?, let lastWords): "trapped: \(Self.fatalError(in: lastWords) ?? Self.words(for: signal))"
-    case .ended(nil, let output): "called exit" + (Self.lastLine(of: output).map { " after printing: \($0)" } ?? "")
-    case .endless: "did not finish within the time limit"
-    case .silent: "failed because the server process closed its pipe"
-    case .memory(let mebibytes): "used more than \(mebibytes) MiB of memory"
-    case .nonsense(let reason): "received a malformed response from a server: \(reason)"
-    case .changeable(let call, let first, let second):
+    case .terminated(let signal?, let output): "trapped: \(Self.trapMessage(in: output) ?? Self.message(for: signal))"
+    case .terminated(nil, let output):
+      "called exit" + (Self.lastLine(of: output).map { " after printing: \($0)" } ?? "")
+    case .timedOut: "did not finish within the time limit"
+    case .pipeClosed: "failed because the server process closed its pipe"
+    case .memoryLimitExceeded(let mebibytes): "used more than \(mebibytes) MiB of memory"
+    case .malformedResponse(let reason): "received a malformed response from a server: \(reason)"
+    case .nondeterministic(let call, let first, let second):
       """
       is not deterministic: \(call) twice from the same state gave different results (first: \(first); second: \
       \(second)). Check for random numbers, clocks, iteration over a Set or Dictionary, and global state.
@@ -39,9 +40,9 @@ extension SubmissionFailure {
   }
 
   /// Extracts Swift's trap message. A location in the standard library is removed, because it would not help a student.
-  private static func fatalError(in output: String) -> String? {
-    let lastWords = ["Fatal error", "Precondition failed", "Assertion failed"]
-    guard let line = output.split(separator: "\n").last(where: { line in lastWords.contains { line.contains($0) } })
+  private static func trapMessage(in output: String) -> String? {
+    let trapPrefixes = ["Fatal error", "Precondition failed", "Assertion failed"]
+    guard let line = output.split(separator: "\n").last(where: { line in trapPrefixes.contains { line.contains($0) } })
     else { return nil }
     return String(line).replacing(/^Swift\/\S+: Fatal error:\s/, with: "")
   }
@@ -50,7 +51,7 @@ extension SubmissionFailure {
     output.split(separator: "\n").last.map { String($0.prefix(200)) }
   }
 
-  private static func words(for signal: Int32) -> String {
+  private static func message(for signal: Int32) -> String {
     switch signal {
     case SIGSEGV, SIGBUS: "invalid memory access (possibly infinite recursion)"
     case SIGXFSZ: "the output limit was exceeded"

@@ -25,7 +25,7 @@ package struct ClientEffects: Hashable, Sendable {
 }
 
 extension ClientCall: HostCall {
-  package func answered(as number: Int) -> ClientCall {
+  package func storingResult(as number: Int) -> ClientCall {
     switch self {
     case .make(let servers, let settings, _): .make(knowing: servers, settings, as: number)
     case .handle(let event, let client, _): .handle(event, by: client, as: number)
@@ -33,8 +33,8 @@ extension ClientCall: HostCall {
     }
   }
 
-  package static func summary(of answer: [UInt8]) -> String {
-    let count = (try? ClientEffects(decoding: answer))?.list.count ?? 0
+  package static func summary(of response: [UInt8]) -> String {
+    let count = (try? ClientEffects(decoding: response))?.list.count ?? 0
     return "\(count) effect\(count == 1 ? "" : "s")"
   }
 
@@ -72,9 +72,9 @@ extension ClientCall {
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     switch try reader.byte() {
-    case 0: self = .make(knowing: try reader.value(), try reader.value(), as: try reader.held())
-    case 1: self = .handle(try reader.value(), by: try reader.held(), as: try reader.held())
-    case 2: self = .compare(try reader.held(), with: try reader.held())
+    case 0: self = .make(knowing: try reader.value(), try reader.value(), as: try reader.handleNumber())
+    case 1: self = .handle(try reader.value(), by: try reader.handleNumber(), as: try reader.handleNumber())
+    case 2: self = .compare(try reader.handleNumber(), with: try reader.handleNumber())
     case let byte: throw reader.noCase(byte, of: "call")
     }
   }

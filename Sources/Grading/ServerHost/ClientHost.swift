@@ -7,23 +7,23 @@ import Wire
 ///
 /// - Parameter make: creates a client that knows the given servers.
 package func hold<Client: ServiceClient>(
-  _ kind: Client.Type, makingThem make: (ServerSet, ServiceSettings) -> Client
+  _ kind: Client.Type, factory make: (ServerSet, ServiceSettings) -> Client
 ) {
   var clients: [Int: Client] = [:]
   func client(_ number: Int) throws(Undecodable) -> Client {
     guard let client = clients[number] else { throw Undecodable("there is no client \(number)") }
     return client
   }
-  answerCalls(toKind: "\(Client.self)") { bytes, answer throws(Undecodable) in
+  serveCalls(forType: "\(Client.self)") { bytes, response throws(Undecodable) in
     switch try ClientCall(decoding: bytes) {
     case .make(let servers, let settings, let number):
       clients[number] = make(servers, settings)
-      ClientEffects().encode(into: &answer)
+      ClientEffects().encode(into: &response)
     case .handle(let event, let origin, let number):
       var changed = try client(origin)
-      ClientEffects(list: changed.handle(event)).encode(into: &answer)
+      ClientEffects(list: changed.handle(event)).encode(into: &response)
       clients[number] = changed
-    case .compare(let one, let other): (try client(one) == client(other)).encode(into: &answer)
+    case .compare(let one, let other): (try client(one) == client(other)).encode(into: &response)
     }
   }
 }

@@ -15,7 +15,7 @@ import Bytes
 /// timeouts, except for any that the caller of `receive` implements.
 package struct FramePipe {
   /// The maximum length of a frame. Longer frames are rejected as malformed.
-  package static let longest = 256 << 20
+  package static let maxFrameLength = 256 << 20
 
   private let input: Int32
   private let output: Int32
@@ -33,7 +33,7 @@ package struct FramePipe {
     frame.reserveCapacity(512)
     fill(&frame)
     let length = UInt32(frame.count - 4)
-    for place in 0..<4 { frame[place] = UInt8(truncatingIfNeeded: length >> (8 * UInt32(place))) }
+    for index in 0..<4 { frame[index] = UInt8(truncatingIfNeeded: length >> (8 * UInt32(index))) }
     return frame.withUnsafeBytes { bytes in
       var sent = 0
       while sent < bytes.count {
@@ -46,25 +46,27 @@ package struct FramePipe {
     }
   }
 
-  /// Receives a frame. Returns nil at end-of-file, on a read error, or if `waits` returns false.
+  /// Receives a frame. Returns nil at end-of-file, on a read error, or if `waitUntilReadable` returns false.
   ///
-  /// - Parameter waits: called before each read, which blocks until data arrives. Return false to give up instead.
+  /// - Parameter waitUntilReadable: called before each read, which blocks until data arrives. Return false to give up instead.
   /// - Throws: `Undecodable` if the length exceeds the limit, or if bytes beyond the end of the frame were read.
-  package mutating func receive(after waits: () -> Bool = { true }) throws(Undecodable) -> ArraySlice<UInt8>? {
+  package mutating func receive(after waitUntilReadable: () -> Bool = { true }) throws(Undecodable) -> ArraySlice<
+    UInt8
+  >? {
     var received = 0
     while true {
       if received >= 4 {
         let length = (0..<4).reduce(0) { $0 | Int(buffer[$1]) << (8 * $1) }
-        guard length <= Self.longest else { throw Undecodable("its length, \(length) bytes, exceeds the limit") }
+        guard length <= Self.maxFrameLength else { throw Undecodable("its length, \(length) bytes, exceeds the limit") }
         guard received <= 4 + length else { throw Undecodable("it has trailing bytes") }
         if received == 4 + length { return buffer[4..<4 + length] }
         // Grow the buffer only as data arrives, so that a false length cannot exhaust memory.
         if received == buffer.count { buffer += [UInt8](repeating: 0, count: received) }
       }
-      guard waits() else { return nil }
+      guard waitUntilReadable() else { return nil }
       let count = buffer.withUnsafeMutableBytes { bytes in
-        let room = UnsafeMutableRawBufferPointer(rebasing: bytes[received...])
-        return read(input, room.baseAddress, room.count)
+        let freeSpace = UnsafeMutableRawBufferPointer(rebasing: bytes[received...])
+        return read(input, freeSpace.baseAddress, freeSpace.count)
       }
       guard count > 0 || count < 0 && errno == EINTR else { return nil }
       received += max(0, count)

@@ -34,10 +34,10 @@ extension ServerCall: WireValue {
     case 0:
       let (id, configuration): (ServerID, Configuration) = (try reader.value(), try reader.value())
       let (settings, disk): (Settings, DiskImage) = (try reader.value(), try reader.value())
-      self = .boot(id, in: configuration, settings: settings, from: disk, as: try reader.held())
-    case 1: self = .handle(try reader.value(), by: try reader.held(), as: try reader.held())
-    case 2: self = .compare(try reader.held(), with: try reader.held())
-    case 3: self = .snapshot(of: try reader.held())
+      self = .boot(id, in: configuration, settings: settings, from: disk, as: try reader.handleNumber())
+    case 1: self = .handle(try reader.value(), by: try reader.handleNumber(), as: try reader.handleNumber())
+    case 2: self = .compare(try reader.handleNumber(), with: try reader.handleNumber())
+    case 3: self = .snapshot(of: try reader.handleNumber())
     case let byte: throw reader.noCase(byte, of: "call")
     }
   }
@@ -45,9 +45,9 @@ extension ServerCall: WireValue {
 
 extension ByteReader {
   /// Reads the number that identifies a hosted value. It is bounded because `ServerHost` grows an array to that index.
-  mutating func held() throws(Undecodable) -> Int {
+  mutating func handleNumber() throws(Undecodable) -> Int {
     let number = try size()
-    guard number < ServerCall.most else { throw Undecodable("the number of a hosted value is out of range") }
+    guard number < ServerCall.maxHostedValues else { throw Undecodable("the number of a hosted value is out of range") }
     return number
   }
 }

@@ -5,10 +5,10 @@ import Wire
 /// A call to a process that hosts values, each of which is identified by a number.
 package protocol HostCall: WireValue, Sendable, CustomStringConvertible {
   /// Returns the same call, but storing the resulting value under a different number.
-  func answered(as number: Int) -> Self
+  func storingResult(as number: Int) -> Self
 
   /// Summarizes the response to such a call.
-  static func summary(of answer: [UInt8]) -> String
+  static func summary(of response: [UInt8]) -> String
 }
 
 /// A call to a process that hosts servers.
@@ -41,7 +41,7 @@ package enum ServerCall: Hashable, Sendable {
   }
 
   /// The maximum number of values that a process can host.
-  static let most = 1 << 20
+  static let maxHostedValues = 1 << 20
 }
 
 // MARK: Responses
@@ -101,7 +101,7 @@ extension PersistentState {
   /// Applies an untrusted change. It checks only that the change can be applied, not that Raft permits it.
   ///
   /// - Throws: `Undecodable` if the change keeps more entries than the log has.
-  package mutating func make(_ change: StateChange) throws(Undecodable) {
+  package mutating func apply(_ change: StateChange) throws(Undecodable) {
     guard change.kept <= entries.count else { throw Undecodable("it keeps more entries than the log has") }
     (term, vote) = (change.term, change.vote)
     if let snapshot = change.snapshot { self.snapshot = snapshot }
@@ -122,7 +122,7 @@ package struct HoleList: Hashable, Sendable {
 }
 
 extension ServerCall: HostCall {
-  package func answered(as number: Int) -> ServerCall {
+  package func storingResult(as number: Int) -> ServerCall {
     switch self {
     case .boot(let id, let configuration, let settings, let disk, _):
       .boot(id, in: configuration, settings: settings, from: disk, as: number)
@@ -131,10 +131,10 @@ extension ServerCall: HostCall {
     }
   }
 
-  package static func summary(of answer: [UInt8]) -> String {
-    let start = try? BootResult(decoding: answer)
+  package static func summary(of response: [UInt8]) -> String {
+    let start = try? BootResult(decoding: response)
     if case .failed(let failure)? = start { return "failed to start: \(failure)" }
-    guard case .started(let outcome) = start ?? (try? Outcome(decoding: answer)).map(BootResult.started) else {
+    guard case .started(let outcome) = start ?? (try? Outcome(decoding: response)).map(BootResult.started) else {
       return "?"
     }
     let (status, effects) = (outcome.status, outcome.effects.count)

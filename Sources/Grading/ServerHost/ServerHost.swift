@@ -18,25 +18,25 @@ import Wire
 /// Hosts the servers of one type, each under a number, and executes the calls that another process sends.
 package struct ServerHost<Server: RaftServer> {
   private var servers: [ServerSlot<Server>?] = []
-  private let abilities: OptionalEventHandlers<Server>
+  private let optionalHandlers: OptionalEventHandlers<Server>
 
-  fileprivate init(_ abilities: OptionalEventHandlers<Server>) {
-    self.abilities = abilities
+  fileprivate init(_ optionalHandlers: OptionalEventHandlers<Server>) {
+    self.optionalHandlers = optionalHandlers
   }
 
   /// Executes a call, and appends the encoded response to `bytes`.
   ///
   /// - Throws: `Undecodable` if the server does not exist or does not support the call.
-  mutating func answer(_ call: ServerCall, into bytes: inout [UInt8]) throws(Undecodable) {
+  mutating func execute(_ call: ServerCall, into bytes: inout [UInt8]) throws(Undecodable) {
     switch call {
     case .boot(let id, let configuration, let settings, let disk, let number):
       start(id, in: configuration, settings, from: disk, as: number).encode(into: &bytes)
     case .handle(let event, let origin, let number):
-      var held = try server(origin)
+      var slot = try server(origin)
       // Drop the stored reference, so that the server is mutated in place instead of being copied.
       if origin == number { servers[number] = nil }
-      let (reply, effects) = try handle(event, by: &held.server)
-      keep(held, as: number, reply, effects).encode(into: &bytes)
+      let (reply, effects) = try handle(event, by: &slot.server)
+      store(slot, as: number, reply, effects).encode(into: &bytes)
     case .compare(let one, let other): (try server(one).server == server(other).server).encode(into: &bytes)
     case .snapshot(let number):
       let snapshot = try server(number).server.stateMachineSnapshot
@@ -45,8 +45,8 @@ package struct ServerHost<Server: RaftServer> {
   }
 
   private func server(_ number: Int) throws(Undecodable) -> ServerSlot<Server> {
-    guard number < servers.count, let held = servers[number] else { throw Undecodable("there is no server \(number)") }
-    return held
+    guard number < servers.count, let slot = servers[number] else { throw Undecodable("there is no server \(number)") }
+    return slot
   }
 
   private mutating func start(
@@ -54,7 +54,7 @@ package struct ServerHost<Server: RaftServer> {
   ) -> BootResult {
     do throws(BootFailure) {
       let (server, effects) = try Server.boot(id, in: configuration, settings: settings, from: disk)
-      return .started(keep(ServerSlot(server: server, shown: PersistentState()), as: number, .none, effects))
+      return .started(store(ServerSlot(server: server, lastReported: PersistentState()), as: number, .none, effects))
     } catch {
       return .failed(error)
     }
@@ -71,7 +71,7 @@ package struct ServerHost<Server: RaftServer> {
       let (answer, effects) = server.compact(through: index, data)
       return (.compaction(answer), effects)
     case .proposal, .change, .reset, .transfer:
-      guard let answer = abilities.handle(event, &server) else {
+      guard let answer = optionalHandlers.handle(event, &server) else {
         throw Undecodable("this server type does not support the event")
       }
       return answer
@@ -79,22 +79,22 @@ package struct ServerHost<Server: RaftServer> {
   }
 
   /// Stores a server under its number, and returns its reply, effects and observable state.
-  private mutating func keep(
-    _ held: ServerSlot<Server>, as number: Int, _ reply: Outcome.Reply, _ effects: [Effect]
+  private mutating func store(
+    _ slot: ServerSlot<Server>, as number: Int, _ reply: Outcome.Reply, _ effects: [Effect]
   ) -> Outcome {
-    let (server, state) = (held.server, held.server.persistent)
+    let (server, state) = (slot.server, slot.server.persistent)
     while servers.count <= number { servers.append(nil) }
-    servers[number] = ServerSlot(server: server, shown: state)
+    servers[number] = ServerSlot(server: server, lastReported: state)
     return Outcome(
       reply: reply, effects: effects, status: server.status, base: server.base, membership: server.membership,
-      change: StateChange(from: held.shown, to: state))
+      change: StateChange(from: slot.lastReported, to: state))
   }
 }
 
 /// A server, and the persistent state that was last reported for it.
 private struct ServerSlot<Server: RaftServer> {
   var server: Server
-  var shown: PersistentState
+  var lastReported: PersistentState
 }
 
 /// Handles the events that only the servers of later lessons support.
@@ -156,8 +156,8 @@ private func propose(
 extension ServerHost {
   fileprivate consuming func run() {
     var host = self
-    answerCalls(toKind: "\(Server.self)") { call, answer throws(Undecodable) in
-      try host.answer(ServerCall(decoding: call), into: &answer)
+    serveCalls(forType: "\(Server.self)") { call, response throws(Undecodable) in
+      try host.execute(ServerCall(decoding: call), into: &response)
     }
   }
 }

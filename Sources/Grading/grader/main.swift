@@ -14,20 +14,20 @@ private let help = Lesson.expanding(String(decoding: PackageResources.help_txt, 
 
 switch CommandLine.arguments.dropFirst().first {
 case LinkerCheck.name: Program(name: "grader").run { try LinkerCheck(parsing: $0).run(on: $1) }
-case Supervisor.name: Program(name: "grader").run { words, _ in try Supervisor(parsing: words).run() }
-case Confinement.name: Program(name: "grader").run { words, _ in try Confinement(parsing: words).run() }
+case Supervisor.name: Program(name: "grader").run { commandLine, _ in try Supervisor(parsing: commandLine).run() }
+case Confinement.name: Program(name: "grader").run { commandLine, _ in try Confinement(parsing: commandLine).run() }
 default:
-  Program(name: "lab", help: help).run { words, terminal in
+  Program(name: "lab", help: help).run { commandLine, terminal in
     let context = try Context.current(terminal)
-    let rest = words.dropFirst()
-    switch words.first {
+    let rest = commandLine.dropFirst()
+    switch commandLine.first {
     case MergeCommand.name: try MergeCommand(parsing: rest).run(in: context)
     case CompareCommand.name: try CompareCommand(parsing: rest).run(in: context)
     case SimilarCommand.name: try SimilarCommand(parsing: rest).run(in: context)
     case SetupCommand.name: try SetupCommand(parsing: rest).run(in: context)
     default:
-      return ExitCode(isGood: try GradeCommand(options: GradeOptions(parsing: words), context: context).run())
+      return ExitCode(isSuccess: try GradeCommand(options: GradeOptions(parsing: commandLine), context: context).run())
     }
-    return ExitCode(isGood: true)
+    return ExitCode(isSuccess: true)
   }
 }

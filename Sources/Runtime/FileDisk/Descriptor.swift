@@ -57,7 +57,7 @@ final class Descriptor: Sendable {
   }
 
   /// Truncates the file to `length` bytes, if it is longer.
-  func cut(to length: Int) throws(DiskFailure) {
+  func truncate(to length: Int) throws(DiskFailure) {
     guard try size() > length else { return }
     try attempt(to: "truncate", path) { () throws(SystemError) in try calls.resize(number, length) }
   }
@@ -67,7 +67,7 @@ final class Descriptor: Sendable {
     guard calls.isLastReference?(number) == true else { return }
     let step = 1 << 22
     for length in stride(from: try size() - step, to: 0, by: -step) {
-      try cut(to: length)
+      try truncate(to: length)
       try sync()
     }
   }
@@ -80,7 +80,7 @@ final class Descriptor: Sendable {
         try syncDevice(number)
       } catch {
         // Any other error comes from the device, and falling back to `sync` would hide it.
-        guard error.saysNotSupported else { throw error }
+        guard error.isNotSupported else { throw error }
         try calls.sync(number)
       }
     }
@@ -126,5 +126,5 @@ extension SystemError: CustomStringConvertible {
 
   /// Whether the error means that the file system does not support `F_FULLFSYNC`. On macOS, SMB and NTFS return
   /// ENOTSUP, WebDAV returns EINVAL, and ZFS returns ENOTTY.
-  fileprivate var saysNotSupported: Bool { [ENOTSUP, EINVAL, ENOTTY].contains(code) }
+  fileprivate var isNotSupported: Bool { [ENOTSUP, EINVAL, ENOTTY].contains(code) }
 }

@@ -38,19 +38,19 @@ public struct FileDisk: Disk, Sendable {
   }
 
   /// The path of the folder.
-  public var folder: String { place.path }
+  public var folder: String { directory.path }
 
-  private let place: Folder
+  private let directory: Folder
   private let lock: FolderLock
   /// The files open for writing, and whether each has changed since the last sync.
-  private var opened: [(name: String, file: Descriptor, isChanged: Bool)] = []
+  private var openFiles: [(name: String, file: Descriptor, isDirty: Bool)] = []
   /// Whether the folder itself was changed since the last sync.
-  private var isFolderChanged = false
+  private var isFolderDirty = false
   /// The first failure, which every later call throws again.
   private var failure: DiskFailure?
 
   /// The maximum number of open files. Opening another one closes one of them, after syncing it if necessary.
-  package static let maxHeldFiles = 16
+  package static let maxOpenFiles = 16
 
   /// Opens and locks a folder, creating it if necessary. Its parent folder must exist.
   ///
@@ -58,16 +58,16 @@ public struct FileDisk: Disk, Sendable {
   public init(folder: String) throws(DiskFailure) { try self.init(folder: folder, calls: .posix) }
 
   package init(folder: String, calls: SystemCalls) throws(DiskFailure) {
-    place = try Folder(path: folder, calls)
-    lock = try FolderLock(of: place, calls)
+    directory = try Folder(path: folder, calls)
+    lock = try FolderLock(of: directory, calls)
     // A killed process may have left data only in the page cache, so sync it before the server relies on it. Then drop
     // the cache, which may still contain data from a failed sync that never reached the device.
-    for name in try place.namesOfFiles() {
-      let file = try place.open(name, O_RDONLY)
+    for name in try directory.fileNames() {
+      let file = try directory.open(name, O_RDONLY)
       try file.sync()
       file.dropCache()
     }
-    try place.sync()
+    try directory.sync()
   }
 
   /// Returns the contents of the server's files, by name.
@@ -77,7 +77,9 @@ public struct FileDisk: Disk, Sendable {
   package func files(where isNeeded: (String) -> Bool) throws(DiskFailure) -> [String: [UInt8]] {
     if let failure { throw failure }
     var files: [String: [UInt8]] = [:]
-    for name in try place.namesOfFiles() where isNeeded(name) { files[name] = try place.open(name, O_RDONLY).readAll() }
+    for name in try directory.fileNames() where isNeeded(name) {
+      files[name] = try directory.open(name, O_RDONLY).readAll()
+    }
     return files
   }
 
@@ -85,12 +87,14 @@ public struct FileDisk: Disk, Sendable {
   ///
   /// Freeing a large file is slow and blocks the thread that closes it last, so this lets the caller choose that
   /// thread.
-  package func hold(_ name: String) throws(DiskFailure) -> HeldFile { HeldFile(file: try place.open(name, O_WRONLY)) }
+  package func hold(_ name: String) throws(DiskFailure) -> HeldFile {
+    HeldFile(file: try directory.open(name, O_WRONLY))
+  }
 
   /// A disk for the same folder, for use on another thread. It does not share this value's open files.
   package var forAnotherThread: FileDisk {
     var copy = self
-    copy.opened = []
+    copy.openFiles = []
     return copy
   }
 
@@ -100,7 +104,7 @@ public struct FileDisk: Disk, Sendable {
       try write.check()
       switch write {
       case .bytes(let bytes, let name, let offset): try disk.write(bytes, to: name, at: offset)
-      case .cut(let name, let length): try disk.cut(name, to: length)
+      case .cut(let name, let length): try disk.truncate(name, to: length)
       case .rename(let name, let other): try disk.rename(name, to: other)
       case .remove(let name): try disk.remove(name)
       }
@@ -110,70 +114,70 @@ public struct FileDisk: Disk, Sendable {
   /// Makes all earlier changes durable.
   public mutating func sync() throws(DiskFailure) {
     try unlessFailed { disk throws(DiskFailure) in
-      for position in disk.opened.indices { try disk.syncFile(at: position) }
-      if disk.isFolderChanged { try disk.place.sync() }
-      disk.isFolderChanged = false
+      for position in disk.openFiles.indices { try disk.syncFile(at: position) }
+      if disk.isFolderDirty { try disk.directory.sync() }
+      disk.isFolderDirty = false
     }
   }
 
   // MARK: Changes
 
   private mutating func write(_ bytes: [UInt8], to name: String, at offset: Int) throws(DiskFailure) {
-    try open(name, orMake: true)?.write(bytes, at: offset)
+    try open(name, createIfMissing: true)?.write(bytes, at: offset)
   }
 
-  private mutating func cut(_ name: String, to length: Int) throws(DiskFailure) {
-    try open(name, orMake: false)?.cut(to: length)
+  private mutating func truncate(_ name: String, to length: Int) throws(DiskFailure) {
+    try open(name, createIfMissing: false)?.truncate(to: length)
   }
 
   private mutating func rename(_ name: String, to other: String) throws(DiskFailure) {
-    guard name != other, try place.hasFile(name) else { return }
-    _ = try place.hasFile(other)
-    try place.rename(name, to: other)
+    guard name != other, try directory.hasFile(name) else { return }
+    _ = try directory.hasFile(other)
+    try directory.rename(name, to: other)
     // The file will be synced under its new name. The file that it replaced is gone and needs no sync.
-    forget(other)
-    if let position = position(of: name) { opened[position].name = other }
-    isFolderChanged = true
+    closeFile(other)
+    if let position = position(of: name) { openFiles[position].name = other }
+    isFolderDirty = true
   }
 
   private mutating func remove(_ name: String) throws(DiskFailure) {
-    guard try place.hasFile(name) else { return }
-    try place.remove(name)
-    forget(name)
-    isFolderChanged = true
+    guard try directory.hasFile(name) else { return }
+    try directory.remove(name)
+    closeFile(name)
+    isFolderDirty = true
   }
 
   // MARK: Descriptors
 
-  /// Returns a cached descriptor for writing to a file, or nil if the file does not exist and `orMake` is false.
-  private mutating func open(_ name: String, orMake: Bool) throws(DiskFailure) -> Descriptor? {
+  /// Returns a cached descriptor for writing to a file, or nil if the file does not exist and `createIfMissing` is false.
+  private mutating func open(_ name: String, createIfMissing: Bool) throws(DiskFailure) -> Descriptor? {
     if let position = position(of: name) {
-      opened[position].isChanged = true
-      return opened[position].file
+      openFiles[position].isDirty = true
+      return openFiles[position].file
     }
-    let isThere = try place.hasFile(name)
-    guard isThere || orMake else { return nil }
-    if opened.count == Self.maxHeldFiles {
-      let position = opened.firstIndex { !$0.isChanged } ?? 0
+    let exists = try directory.hasFile(name)
+    guard exists || createIfMissing else { return nil }
+    if openFiles.count == Self.maxOpenFiles {
+      let position = openFiles.firstIndex { !$0.isDirty } ?? 0
       try syncFile(at: position)
-      opened.remove(at: position)
+      openFiles.remove(at: position)
     }
-    let file = try place.open(name, isThere ? O_WRONLY : O_WRONLY | O_CREAT)
-    opened.append((name, file, isChanged: true))
-    if !isThere { isFolderChanged = true }
+    let file = try directory.open(name, exists ? O_WRONLY : O_WRONLY | O_CREAT)
+    openFiles.append((name, file, isDirty: true))
+    if !exists { isFolderDirty = true }
     return file
   }
 
   private mutating func syncFile(at position: Int) throws(DiskFailure) {
-    guard opened[position].isChanged else { return }
-    try opened[position].file.sync()
-    opened[position].isChanged = false
+    guard openFiles[position].isDirty else { return }
+    try openFiles[position].file.sync()
+    openFiles[position].isDirty = false
   }
 
-  private func position(of name: String) -> Int? { opened.firstIndex { $0.name == name } }
+  private func position(of name: String) -> Int? { openFiles.firstIndex { $0.name == name } }
 
-  private mutating func forget(_ name: String) {
-    if let position = position(of: name) { opened.remove(at: position) }
+  private mutating func closeFile(_ name: String) {
+    if let position = position(of: name) { openFiles.remove(at: position) }
   }
 
   /// Runs `action` and records its failure, unless an earlier operation has failed.

@@ -53,7 +53,7 @@ struct Folder: Sendable {
 
   /// The names of the server's files, in unspecified order. Other files, folders, pipes, sockets and devices are
   /// ignored. For example, an `ext4` file system has a `lost+found` folder at its root.
-  func namesOfFiles() throws(DiskFailure) -> [String] {
+  func fileNames() throws(DiskFailure) -> [String] {
     var names: [String] = []
     for name in try allNames() where DiskWrite.isNameOfFile(name) {
       switch try kind(of: name) {
@@ -94,7 +94,7 @@ struct Folder: Sendable {
   private func kind(of name: String) throws(DiskFailure) -> FileKind? {
     try attempt(to: "look up", "\(path)/\(name)") { () throws(SystemError) in
       do throws(SystemError) {
-        return try calls.look(name, descriptor.number)
+        return try calls.fileKind(name, descriptor.number)
       } catch {
         guard error.code == ENOENT else { throw error }
         return nil

@@ -22,7 +22,7 @@ final class FolderLock: Sendable {
     _ = try folder.hasFile(name)
     let file = try folder.open(name, O_RDWR | O_CREAT)
     self.file = file
-    let isOurs = try attempt(to: "lock", "\(path)/\(name)") { () throws(SystemError) in
+    let isAcquired = try attempt(to: "lock", "\(path)/\(name)") { () throws(SystemError) in
       do throws(SystemError) {
         try calls.lock(file.number)
         return true
@@ -31,7 +31,7 @@ final class FolderLock: Sendable {
         return false
       }
     }
-    guard isOurs else {
+    guard isAcquired else {
       throw DiskFailure("another process is using the folder \(path): give each server its own folder")
     }
   }

@@ -12,7 +12,7 @@ extension SystemCalls {
     makeFolder: { path throws(SystemError) in try check(mkdir(path, 0o755)) },
     open: { name, folder, flags throws(SystemError) in try check(openat(folder, name, flags | O_CLOEXEC, 0o644)) },
     release: { number in _ = close(number) },
-    look: kind(of:in:),
+    fileKind: kind(of:in:),
     list: listing(of:),
     read: { number, count, offset throws(SystemError) in
       var error: SystemError?

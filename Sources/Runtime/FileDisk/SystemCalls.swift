@@ -10,7 +10,7 @@ package struct SystemCalls: Sendable {
   /// Closes a descriptor (`close`).
   package var release: @Sendable (Int32) -> Void
   /// Returns the type of a file in an open folder, without opening the file (`fstatat`).
-  package var look: @Sendable (_ name: String, _ folder: Int32) throws(SystemError) -> FileKind
+  package var fileKind: @Sendable (_ name: String, _ folder: Int32) throws(SystemError) -> FileKind
   /// Starts listing an open folder (`fdopendir`).
   package var list: @Sendable (_ folder: Int32) throws(SystemError) -> Listing
   /// Reads up to `count` bytes at an offset. The result is empty only at the end of the file (`pread`).

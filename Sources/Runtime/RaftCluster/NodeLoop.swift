@@ -68,11 +68,11 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
   }
 
   private func run(_ node: TypedNode, _ id: ServerID, log: (String) -> Void) throws(ClusterFailure) {
-    var (pace, hasLoggedInitialState) = (ObservationThrottle(), false)
+    var (throttle, hasLoggedInitialState) = (ObservationThrottle(), false)
     while !state.withLock({ $0.isStopping }) {
-      let start = pace.isObserved ? ObservationThrottle.threadTime : nil
-      try node.turn(waitingAtMost: min(Self.pollInterval, pace.delay(at: .now) ?? Self.pollInterval))
-      if let start { pace.recordRound(costing: ObservationThrottle.threadTime - start) }
+      let start = throttle.isObserved ? ObservationThrottle.threadTime : nil
+      try node.turn(waitingAtMost: min(Self.pollInterval, throttle.delay(at: .now) ?? Self.pollInterval))
+      if let start { throttle.recordRound(costing: ObservationThrottle.threadTime - start) }
 
       publish(RaftStatus(of: node, id))
       guard let version = node.withServer({ $0.server.stateVersion }) else { continue }
@@ -80,9 +80,9 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
         hasLoggedInitialState = true
         log(Self.initialStateNotice(of: id, node.withServer { $0.server.executor.unrestoredProperty }))
       }
-      guard pace.delay(at: .now) == nil, stateObservers.isWaiting(for: version) else { continue }
+      guard throttle.delay(at: .now) == nil, stateObservers.isWaiting(for: version) else { continue }
       stateObservers.deliver(node.server().server.executor.machine.machine, version)
-      pace.recordDelivery(at: .now)
+      throttle.recordDelivery(at: .now)
     }
   }
 
@@ -92,10 +92,10 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
     guard let unrestored else {
       return "\(id) uses the initial state in its log, which differs from the one that `init()` now creates"
     }
-    let words = [unrestored.path.debugDescription, unrestored.before, unrestored.after].map { $0.truncated(to: 100) }
+    let excerpts = [unrestored.path.debugDescription, unrestored.before, unrestored.after].map { $0.truncated(to: 100) }
     return """
-      warning: the property \(words[0]) is \(words[1]) in the cluster's initial state, but \(id) restores it as \
-      \(words[2]). If `apply` depends on it, the replicas will diverge: stop \(id), and declare the property with \
+      warning: the property \(excerpts[0]) is \(excerpts[1]) in the cluster's initial state, but \(id) restores it as \
+      \(excerpts[2]). If `apply` depends on it, the replicas will diverge: stop \(id), and declare the property with \
       `var` so that it is decoded (see "Changing your types" in Notes/guides/state-machine.md)
       """
   }

@@ -21,7 +21,8 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
   ) throws(ClusterFailure) {
     guard !servers.isEmpty else { throw ClusterFailure("a client needs the address of at least one server") }
     guard maxPendingCalls > 0 else { throw ClusterFailure("maxPendingCalls must be positive, not \(maxPendingCalls)") }
-    loop = try ClientLoop(servers: servers, cluster: cluster, password: password, home: nil, maxCalls: maxPendingCalls)
+    loop = try ClientLoop(
+      servers: servers, cluster: cluster, password: password, localServer: nil, maxCalls: maxPendingCalls)
   }
 
   /// Creates a node's own client, which belongs to that node's cluster whichever servers answer first.
@@ -29,7 +30,7 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
     var servers = node.addresses
     servers[node.id] = node.listen ?? servers[node.id]
     loop = try ClientLoop(
-      servers: servers, cluster: node.cluster, password: node.password, home: node.id, maxCalls: 4096)
+      servers: servers, cluster: node.cluster, password: node.password, localServer: node.id, maxCalls: 4096)
   }
 
   deinit { loop.stop() }
@@ -104,7 +105,7 @@ public final class RaftClient<Machine: ReplicatedStateMachine>: Sendable {
   private func administer(
     _ command: AdminCommand, as kind: PendingCall.Kind = .change, timeout: Duration
   ) async throws(RaftError) -> String {
-    let reply = try await loop.call(kind, Array(command.words.joined(separator: " ").utf8), timeout: timeout)
+    let reply = try await loop.call(kind, Array(command.arguments.joined(separator: " ").utf8), timeout: timeout)
     return String(decoding: reply, as: UTF8.self)
   }
 }

@@ -51,7 +51,7 @@ public struct RaftStatus: Hashable, Sendable {
     else { return nil }
     let leader = fields.servers("leader").min()
     (self.id, leadership) = (id, Leadership(term: term, leader: leader, isLeader: leader == id))
-    voters = fields.voting.voters
+    voters = fields.votingConfiguration.voters
     learners = fields.servers("learners")
     (lastIndex, commitIndex, snapshotIndex) = (last, commit, snapshot)
     snapshotFailure = fields["snapshot_failed"] == "1" ? String(fields["snapshot_failure"]) : nil

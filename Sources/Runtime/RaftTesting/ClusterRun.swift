@@ -12,11 +12,11 @@ import Vocabulary
 struct ClusterRun<Machine: ReadableMachine> {
   private typealias Recorder = RecordingMachine<Machine>
 
-  private let subject: MachineFormatter<Machine>
+  private let formatter: MachineFormatter<Machine>
   private var cluster: CheckedCluster<Durable<ReadingServer<Recorder, AvailableServer>>>
 
-  init(_ subject: MachineFormatter<Machine>, seed: UInt64) {
-    self.subject = subject
+  init(_ formatter: MachineFormatter<Machine>, seed: UInt64) {
+    self.formatter = formatter
     // Sessions keep every result, so that each call has a known outcome.
     let service = ServiceSettings(sessions: SessionLimits(resultSize: 1 << 30))
     cluster = CheckedCluster(of: 3, settings: Settings(service: service), seed: seed)
@@ -27,7 +27,7 @@ struct ClusterRun<Machine: ReadableMachine> {
   mutating func check(_ calls: [[UInt8]]) throws(CheckFailure) -> Coverage {
     do { try run(calls) } catch {
       // Raft's rules also notice a faulty state machine, but they would blame the event that revealed it.
-      try ReplicaChecks(subject).check(executedCommands)
+      try ReplicaChecks(formatter).check(executedCommands)
       try compareWithReplay()
       let explanation = [error.property.name, error.explanation].joined(separator: ": ")
       throw CheckFailure(.cluster, "The simulated cluster failed. \(explanation)", advice: Self.clusterAdvice)
@@ -93,20 +93,21 @@ struct ClusterRun<Machine: ReadableMachine> {
         let (expected, actual) = (model.read(call.command) ?? latest, outcome(of: call)?.result ?? [])
         guard actual != expected else { continue }
         throw divergence(
-          "The cluster's result of \(excerpt(of: subject.call(call.command)))", at: position,
-          subject.differences(expected, actual, of: call.command, labels: ("replay", "cluster")))
+          "The cluster's result of \(excerpt(of: formatter.call(call.command)))", at: position,
+          formatter.differences(expected, actual, of: call.command, labels: ("replay", "cluster")))
       }
       for (id, recorder) in replicas where recorder.commands.count == position && recorder.fatalErrorMessage == nil {
         guard recorder.machine.serialized != model.serialized else { continue }
         throw divergence(
-          "The state of \(id)", at: position, subject.differences(model, recorder.machine, labels: ("replay", "\(id)")))
+          "The state of \(id)", at: position,
+          formatter.differences(model, recorder.machine, labels: ("replay", "\(id)")))
       }
     }
   }
 
-  private func divergence(_ what: String, at position: Int, _ evidence: CheckFailure.Evidence) -> CheckFailure {
+  private func divergence(_ subject: String, at position: Int, _ evidence: CheckFailure.Evidence) -> CheckFailure {
     CheckFailure(
-      .nondeterminism, "\(what) differs from a sequential replay at position \(position).", evidence,
+      .nondeterminism, "\(subject) differs from a sequential replay at position \(position).", evidence,
       advice: """
         The state machine depends on something other than its commands, such as a clock, a property that its snapshots
         omit or, in the byte-level API, the size of a batch or an event passed to `observe`.
@@ -116,19 +117,21 @@ struct ClusterRun<Machine: ReadableMachine> {
   /// Checks that each command was executed once, and that each call took effect after all that ended before it began.
   private func checkRealTimeOrder() throws(CheckFailure) {
     let (commands, initial) = (executedCommands, Machine())
-    var (unclaimed, floors, floor) = (Set(commands.indices.map { $0 + 1 }), [Int: Int](), 0)
-    for moment in cluster.simulation.clients.moments {
-      switch moment {
-      case .began(let index): floors[index] = floor
+    var (unclaimed, minPositions, minPosition) = (Set(commands.indices.map { $0 + 1 }), [Int: Int](), 0)
+    for event in cluster.simulation.clients.moments {
+      switch event {
+      case .began(let index): minPositions[index] = minPosition
       case .ended(let index):
-        let (call, earliest) = (cluster.calls[index], floors[index] ?? 0)
+        let (call, earliest) = (cluster.calls[index], minPositions[index] ?? 0)
         let position = outcome(of: call)?.position ?? -1
-        let isInOrder =
+        let respectsRealTime =
           initial.read(call.command) != nil
           ? (earliest...max(earliest, commands.count)).contains(position)
           : position > earliest && unclaimed.remove(position) != nil && commands[position - 1] == call.command
-        guard isInOrder else { throw notLinearizable("\(excerpt(of: subject.call(call.command))) is out of order") }
-        floor = max(floor, position)
+        guard respectsRealTime else {
+          throw notLinearizable("\(excerpt(of: formatter.call(call.command))) is out of order")
+        }
+        minPosition = max(minPosition, position)
       }
     }
     if let position = unclaimed.min() { throw notLinearizable("no call accounts for command \(position)") }

@@ -11,7 +11,8 @@ struct Difference {
     let values = (one.map { describe($0) } ?? "absent", other.map { describe($0) } ?? "absent")
     guard values.0 != values.1 else { return [] }
     let whole = [Difference(path: path.isEmpty ? "state" : path, values: values)]
-    guard let one, let other, depth < maxDepth, path.isEmpty || max(values.0.count, values.1.count) > maxExcerpt else {
+    guard let one, let other, depth < maxDepth, path.isEmpty || max(values.0.count, values.1.count) > maxExcerptLength
+    else {
       return whole
     }
     let (first, second) = (namedParts(of: one), namedParts(of: other))
@@ -30,19 +31,20 @@ struct Difference {
   /// Both values, shortened to the region of their first difference.
   func evidence(_ labels: (String, String)) -> CheckFailure.Evidence {
     let common = zip(values.0, values.1).prefix { $0 == $1 }.count
-    let start = max(values.0.count, values.1.count) <= maxExcerpt ? 0 : max(0, common - maxExcerpt / 3)
+    let start = max(values.0.count, values.1.count) <= maxExcerptLength ? 0 : max(0, common - maxExcerptLength / 3)
     return [(labels.0, values.0), (labels.1, values.1)].map { ("\(path), \($0)", excerpt(of: $1, from: start)) }
   }
 }
 
-private let maxExcerpt = 120
+private let maxExcerptLength = 120
 /// The maximum number of references to follow, because they can form a cycle.
 private let maxDepth = 6
 
 private func references(in value: Any) -> Int { type(of: value) is AnyClass ? 1 : 0 }
 
 func excerpt(of text: String, from start: Int = 0) -> String {
-  (start > 0 ? "…" : "") + text.dropFirst(start).prefix(maxExcerpt) + (text.count > start + maxExcerpt ? "…" : "")
+  (start > 0 ? "…" : "") + text.dropFirst(start).prefix(maxExcerptLength)
+    + (text.count > start + maxExcerptLength ? "…" : "")
 }
 
 /// Describes a value as source code would, with sets and dictionaries sorted, so that equal values look the same.

@@ -12,7 +12,7 @@ struct MachineFormatter<Machine: ReadableMachine> {
   var headerSize = 0
 
   /// Whether all properties of two states are equal, including those that snapshots omit.
-  func areAlike(_ one: Machine, _ other: Machine) -> Bool { describe(state(one)) == describe(state(other)) }
+  func haveEqualProperties(_ one: Machine, _ other: Machine) -> Bool { describe(state(one)) == describe(state(other)) }
 
   /// Shows the first few places in which two states differ.
   func differences(_ one: Machine, _ other: Machine, labels: Labels) -> CheckFailure.Evidence {

@@ -9,7 +9,7 @@ import Reads
 struct RecordingMachine<Machine: ReadableMachine>: ReadableMachine {
   private(set) var machine = Machine()
   private(set) var commands: [[UInt8]] = []
-  private var miscount: String?
+  private var resultCountError: String?
 
   init() {}
 
@@ -19,12 +19,12 @@ struct RecordingMachine<Machine: ReadableMachine>: ReadableMachine {
   }
 
   var serialized: [UInt8] { Batch(commands + [machine.serialized]).bytes }
-  var fatalErrorMessage: String? { machine.fatalErrorMessage ?? miscount }
+  var fatalErrorMessage: String? { machine.fatalErrorMessage ?? resultCountError }
 
   mutating func apply(_ batch: [[UInt8]]) -> [[UInt8]] {
     let results = machine.apply(batch)
     if results.count != batch.count {
-      miscount = "`apply` returned \(results.count) results for \(batch.count) commands"
+      resultCountError = "`apply` returned \(results.count) results for \(batch.count) commands"
     }
     return zip(batch, results).map { command, result in
       commands.append(command)

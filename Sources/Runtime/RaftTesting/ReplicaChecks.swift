@@ -3,12 +3,12 @@ import Reads
 
 /// Checks a state machine's contract by executing the same calls on several replicas, without a cluster.
 struct ReplicaChecks<Machine: ReadableMachine> {
-  private let subject: MachineFormatter<Machine>
+  private let formatter: MachineFormatter<Machine>
 
   /// Each instance of a `Set` has its own order, so every further replica makes a dependence on it likelier to show.
   private static var otherReplicas: Int { 2 }
 
-  init(_ subject: MachineFormatter<Machine>) { self.subject = subject }
+  init(_ formatter: MachineFormatter<Machine>) { self.formatter = formatter }
 
   /// Checks determinism first, because the other checks would blame its absence on a snapshot or a query.
   func check(_ calls: [[UInt8]]) throws(CheckFailure) {
@@ -17,9 +17,9 @@ struct ReplicaChecks<Machine: ReadableMachine> {
     for (index, call) in calls.enumerated() {
       let name = name(of: call, at: index)
       let result = try execute(call, named: name, on: &machine)
-      for place in others.indices {
-        try requireSame(result, try execute(call, named: name, on: &others[place]), of: call, named: name)
-        if machine.read(call) == nil { try requireSameState(machine, others[place], after: name) }
+      for replica in others.indices {
+        try requireSame(result, try execute(call, named: name, on: &others[replica]), of: call, named: name)
+        if machine.read(call) == nil { try requireSameState(machine, others[replica], after: name) }
       }
     }
     machine = Machine()
@@ -30,7 +30,7 @@ struct ReplicaChecks<Machine: ReadableMachine> {
   }
 
   private func name(of call: [UInt8], at index: Int) -> String {
-    "call \(index + 1), \(excerpt(of: subject.call(call)))"
+    "call \(index + 1), \(excerpt(of: formatter.call(call)))"
   }
 
   /// Executes a call as a server would.
@@ -64,20 +64,20 @@ struct ReplicaChecks<Machine: ReadableMachine> {
     guard one != other else { return }
     throw CheckFailure(
       .nondeterminism, "The state machine is not deterministic: two replicas disagree on the result of \(name).",
-      subject.differences(one, other, of: call, labels: ("replica 1", "replica 2")), advice: Self.determinismAdvice)
+      formatter.differences(one, other, of: call, labels: ("replica 1", "replica 2")), advice: Self.determinismAdvice)
   }
 
   private func requireSameState(_ one: Machine, _ other: Machine, after name: String) throws(CheckFailure) {
     let (snapshots, labels) = ((one.serialized, other.serialized), ("replica 1", "replica 2"))
     guard snapshots.0 != snapshots.1 else { return }
-    guard subject.areAlike(one, other) else {
+    guard formatter.haveEqualProperties(one, other) else {
       throw CheckFailure(
         .nondeterminism, "The state machine is not deterministic: two replicas differ after \(name).",
-        subject.differences(one, other, labels: labels), advice: Self.determinismAdvice)
+        formatter.differences(one, other, labels: labels), advice: Self.determinismAdvice)
     }
     throw CheckFailure(
       .snapshot, "Snapshots are not deterministic: two equal states have different snapshots after \(name).",
-      subject.differences(snapshots: snapshots.0, snapshots.1, labels: labels), advice: Self.encodingAdvice)
+      formatter.differences(snapshots: snapshots.0, snapshots.1, labels: labels), advice: Self.encodingAdvice)
   }
 
   // MARK: Reads
@@ -90,8 +90,8 @@ struct ReplicaChecks<Machine: ReadableMachine> {
     throw CheckFailure(
       .query, "`read` disagrees with `apply` on \(name).",
       answer != result
-        ? subject.differences(result, answer, of: call, labels: ("apply", "read"))
-        : subject.differences(copy, machine, labels: ("apply", "read")),
+        ? formatter.differences(result, answer, of: call, labels: ("apply", "read"))
+        : formatter.differences(copy, machine, labels: ("apply", "read")),
       advice: "`read` must return what `apply` would, and nil for a command that can change the state.")
   }
 
@@ -115,7 +115,7 @@ struct ReplicaChecks<Machine: ReadableMachine> {
     guard original.serialized == snapshot else {
       throw CheckFailure(
         .snapshot, "An earlier copy of the state changed during \(name).",
-        subject.differences(snapshots: snapshot, original.serialized, labels: ("before", "after")),
+        formatter.differences(snapshots: snapshot, original.serialized, labels: ("before", "after")),
         advice:
           "Snapshots are taken from a copy. Use value types, or copy a class instance before you change it."
       )
@@ -123,14 +123,14 @@ struct ReplicaChecks<Machine: ReadableMachine> {
     let actual = try execute(call, named: name, on: &copy)
     guard !isSame || actual != expected || copy.serialized != machine.serialized else { return }
     // Restoring also reorders sets, which is not the snapshot's fault.
-    if subject.areAlike(original, restored) {
+    if formatter.haveEqualProperties(original, restored) {
       try requireSame(expected, actual, of: call, named: name)
       try requireSameState(machine, copy, after: name)
     }
     throw CheckFailure(
       .snapshot, "A snapshot does not restore the state before \(name).",
-      subject.differences(original, restored, labels: labels)
-        + (actual == expected ? [] : subject.differences(expected, actual, of: call, labels: labels)),
+      formatter.differences(original, restored, labels: labels)
+        + (actual == expected ? [] : formatter.differences(expected, actual, of: call, labels: labels)),
       advice: """
         Check that everything that can affect a result is both encoded and decoded.
         If the snapshot omits a cache on purpose, check that the cache can never be stale.

@@ -37,7 +37,7 @@ extension ReplicatedStateMachine {
     for seed in seeds {
       try SimulationFailure.attribute(to: seed) { () throws(CheckFailure) in
         let list = try workload.generate(calls, seed: seed, commands, queries, postcondition)
-        try report.add(list, to: workload.subject, seed: seed)
+        try report.add(list, using: workload.formatter, seed: seed)
       }
     }
     try SimulationFailure.attribute(to: seeds.lowerBound) { () throws(CheckFailure) in
@@ -67,7 +67,7 @@ extension ReadableMachine {
         list.append(command)
       }
       try SimulationFailure.attribute(to: seed) { () throws(CheckFailure) in
-        try report.add(list, to: MachineFormatter<Self>(), seed: seed)
+        try report.add(list, using: MachineFormatter<Self>(), seed: seed)
       }
     }
     return report
@@ -96,15 +96,15 @@ public struct SimulationReport: Hashable, Sendable {
   public private(set) var installedSnapshots = 0
 
   /// Runs all checks on one seed's calls.
-  fileprivate mutating func add<Machine>(_ list: [[UInt8]], to subject: MachineFormatter<Machine>, seed: UInt64)
+  fileprivate mutating func add<Machine>(_ list: [[UInt8]], using formatter: MachineFormatter<Machine>, seed: UInt64)
     throws(CheckFailure)
   {
     guard !list.isEmpty else { throw CheckFailure(.workload, "No valid call was generated, so nothing was tested.") }
     if let size = list.map(\.count).max(), case let limit = ClusterClient.maxCommandSize, size > limit {
       throw CheckFailure(.workload, "A command cannot be sent: it has \(size) bytes, but the limit is \(limit).")
     }
-    try ReplicaChecks(subject).check(list)
-    var run = ClusterRun(subject, seed: seed)
+    try ReplicaChecks(formatter).check(list)
+    var run = ClusterRun(formatter, seed: seed)
     let coverage = try run.check(list)
     calls += coverage[.completedCall]
     crashes += coverage[.crash]

@@ -9,7 +9,7 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
   private var constantQuery: CheckFailure.Evidence?
   private var hasAnswerChanged = false
 
-  var subject: MachineFormatter<TypedMachine<Machine>> {
+  var formatter: MachineFormatter<TypedMachine<Machine>> {
     MachineFormatter(
       call: { [names] in names[$0] ?? "an unknown call" }, result: Self.describe, state: { $0.machine },
       headerSize: TypedMachine<Machine>.headerSize)

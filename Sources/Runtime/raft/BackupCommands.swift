@@ -6,12 +6,12 @@ import Vocabulary
 /// `lab cluster verify` and `restore`. Both only read the backup, and neither uses the network.
 enum BackupCommands {
   /// Checks a backup and describes its contents.
-  static func verify(_ words: [String], on terminal: Terminal) throws {
-    let arguments = try Arguments(words, of: "cluster verify", help: CommandName.raft.helpCommand)
+  static func verify(_ commandLine: [String], on terminal: Terminal) throws {
+    let arguments = try Arguments(commandLine, of: "cluster verify", help: CommandName.raft.helpCommand)
     let backup = try read(arguments, usage: "verify BACKUP")
-    try terminal.say("\(arguments.operands[0]) is a valid backup of \(backup.server)")
+    try terminal.printLine("\(arguments.operands[0]) is a valid backup of \(backup.server)")
     try describe(backup, on: terminal)
-    try terminal.say(
+    try terminal.printLine(
       """
       Not checked: that the service can decode the snapshot and apply the commands.
       To check that, run `\(CommandName.raft.command) restore`, start the service on the new folder
@@ -20,14 +20,14 @@ enum BackupCommands {
   }
 
   private static func describe(_ backup: Backup, on terminal: Terminal) throws {
-    try terminal.say("  service: \(backup.services.only?.name ?? "unknown (\(backup.services.names))")")
-    for line in backup.summary { try terminal.say("  \(line)") }
+    try terminal.printLine("  service: \(backup.services.only?.name ?? "unknown (\(backup.services.names))")")
+    for line in backup.summary { try terminal.printLine("  \(line)") }
   }
 
   /// Creates the data folder of a new single-server cluster from a backup.
-  static func restore(_ words: [String], on terminal: Terminal) throws {
+  static func restore(_ commandLine: [String], on terminal: Terminal) throws {
     let arguments = try Arguments(
-      words, of: "cluster restore", flags: ["--trust-folder"],
+      commandLine, of: "cluster restore", flags: ["--trust-folder"],
       values: ["--data", "--id", "--cluster", "--min-position"],
       help: CommandName.raft.helpCommand)
     let usage = "restore BACKUP --data FOLDER"
@@ -54,11 +54,11 @@ enum BackupCommands {
     let (id, cluster) = (number.map { ServerID($0) } ?? backup.server, arguments.text("--cluster") ?? backup.cluster)
     try backup.restore(to: folder, as: id, of: cluster)
 
-    try terminal.say("Created a new cluster in \(folder), with \(id) as its only server")
+    try terminal.printLine("Created a new cluster in \(folder), with \(id) as its only server")
     try describe(backup, on: terminal)
-    try terminal.say(startAdvice(for: backup, in: folder, as: id, of: cluster))
+    try terminal.printLine(startAdvice(for: backup, in: folder, as: id, of: cluster))
     guard backup.services.contains(.typed), minPosition == nil else { return }
-    terminal.note(
+    terminal.printStatus(
       """
       warning: a RaftNode service will use the positions of lost commands again. If they serve as fencing tokens,
       restore with --min-position N instead, where N exceeds every position that was used.
@@ -93,11 +93,11 @@ enum BackupCommands {
   }
 
   private static func read(_ arguments: Arguments, usage: String) throws -> Backup {
-    guard !LessonServers.haveOwnFormat else { throw CommandError.failed(OwnFormat.refusal(of: "a backup")) }
+    guard !LessonServers.hasOwnFormat else { throw CommandError.failed(OwnFormat.refusal(of: "a backup")) }
     guard let folder = arguments.operands.first else {
       throw CommandError.usage("expected \(CommandName.raft.command) \(usage)")
     }
-    try arguments.refuseOperands(after: 1)
+    try arguments.rejectOperands(after: 1)
     var isFolder: ObjCBool = false
     guard FileManager.default.fileExists(atPath: folder, isDirectory: &isFolder), isFolder.boolValue else {
       throw CommandError.failed("\(folder) is not a folder: give the path of a copy of a server's data folder")

@@ -24,10 +24,10 @@ import Vocabulary
 enum LessonServers {
   #if OPEN_LESSON_3 || OPEN_LESSON_6
     /// Whether the journal or the service is in open form, and so has the student's own storage format.
-    static let haveOwnFormat = true
+    static let hasOwnFormat = true
     private typealias Stored<Server: LeadershipTransferring> = WithOwnFiles<Durable<Server>>
   #else
-    static let haveOwnFormat = false
+    static let hasOwnFormat = false
     private typealias Stored<Server: LeadershipTransferring> = Durable<Server>
   #endif
 

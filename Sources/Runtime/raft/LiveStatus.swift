@@ -9,22 +9,22 @@ struct LiveStatus {
   private var isShown = false
 
   /// The timeout for a status request. A paused or busy server does not respond in time.
-  fileprivate static let patience = Duration.milliseconds(200)
+  fileprivate static let timeout = Duration.milliseconds(200)
 
-  /// Creates the display. It prints nothing unless the output is a terminal (`isPossible`).
+  /// Creates the display. It prints nothing unless the output is a terminal (`isSupported`).
   init(of servers: [LocalServer], on terminal: Terminal) { (self.servers, self.terminal) = (servers, terminal) }
 
   /// Whether the output is a terminal, in which lines can be replaced.
-  static func isPossible(on terminal: Terminal) -> Bool { terminal.showsProgress }
+  static func isSupported(on terminal: Terminal) -> Bool { terminal.showsProgress }
 
   /// Queries the servers and redraws their lines.
-  mutating func renew() { show(servers.map(\.line)) }
+  mutating func refresh() { show(servers.map(\.line)) }
 
   /// Overwrites the previous lines.
   mutating func show(_ lines: [String]) {
-    guard Self.isPossible(on: terminal) else { return }
+    guard Self.isSupported(on: terminal) else { return }
     let start = isShown ? "\u{1B}[\(lines.count)A" : ""
-    terminal.note(start + lines.map { "\r\u{1B}[K\($0)" }.joined(separator: "\n"))
+    terminal.printStatus(start + lines.map { "\r\u{1B}[K\($0)" }.joined(separator: "\n"))
     isShown = true
   }
 
@@ -33,17 +33,17 @@ struct LiveStatus {
     let fields = (status ?? "").split(whereSeparator: \.isNewline).map { $0.split(separator: ":", maxSplits: 1) }
     func field(_ name: String) -> String { fields.first { $0.first == name[...] }?.last.map(String.init) ?? "" }
     let name = "  S\(number)".padded(to: 7)
-    let place = String(format: "disk %.1f MB", Double(disk) / 1_000_000)
-    guard status != nil else { return name + "not responding".padded(to: 41) + place }
+    let diskUsage = String(format: "disk %.1f MB", Double(disk) / 1_000_000)
+    guard status != nil else { return name + "not responding".padded(to: 41) + diskUsage }
     return name + field("role").padded(to: 12) + "term \(field("term"))".padded(to: 11)
-      + "commit \(field("commit_index"))".padded(to: 18) + place
+      + "commit \(field("commit_index"))".padded(to: 18) + diskUsage
   }
 }
 
 extension LocalServer {
   fileprivate var line: String {
-    let status = try? Administrator(at: redisAddress, password: password?.secret, timeout: LiveStatus.patience)
+    let status = try? Administrator(at: redisAddress, password: password?.secret, timeout: LiveStatus.timeout)
       .status()
-    return LiveStatus.line(of: number, status, disk: bytesOnDisk) + (hasEnded ? "" : "   pid \(pid)")
+    return LiveStatus.line(of: number, status, disk: bytesOnDisk) + (hasExited ? "" : "   pid \(pid)")
   }
 }

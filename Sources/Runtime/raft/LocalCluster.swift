@@ -7,7 +7,7 @@ import Vocabulary
 /// `lab cluster`: runs a local cluster, with one process per server, until it is interrupted.
 struct LocalCluster {
   /// The value of `--servers`, if given.
-  private let wanted: Int?
+  private let requestedCount: Int?
   private let groups: Int
   private let data: String?
   private let killInterval: Int?
@@ -20,13 +20,13 @@ struct LocalCluster {
   /// How long a server that the user has killed stays down.
   private static let downtime = 30
 
-  init(_ words: [String]) throws {
+  init(_ commandLine: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster", flags: ["--trust-folder"],
+      commandLine, of: "cluster", flags: ["--trust-folder"],
       values: ["--servers", "--groups", "--data", "--kill-every", "--lesson", "--password-file"],
       help: CommandName.raft.helpCommand)
-    try arguments.refuseOperands(after: 0)
-    wanted = try arguments.number("--servers", atLeast: 1, atMost: LocalFolders.maxServers)
+    try arguments.rejectOperands(after: 0)
+    requestedCount = try arguments.number("--servers", atLeast: 1, atMost: LocalFolders.maxServers)
     groups = try ServeCommand.groups(in: arguments)
     killInterval = try arguments.number("--kill-every", atLeast: 1, unit: "s")
     lesson = try ServeCommand.lesson(in: arguments)
@@ -41,8 +41,8 @@ struct LocalCluster {
     let folders = LocalFolders(in: folder)
     let servers = try servers(in: folder, folders, terminal)
     let joining = servers.map(\.number).filter(folders.isJoining)
-    if joining.isEmpty { try announce(servers, in: folder, on: terminal) }
-    noteSignals()
+    if joining.isEmpty { try printBanner(servers, in: folder, on: terminal) }
+    installSignalHandlers()
     for server in servers {
       server.groups = groups
       server.lesson = lesson
@@ -50,43 +50,43 @@ struct LocalCluster {
       server.trustsFolder = trustsFolder
       server.isJoining = joining.contains(server.number)
       // Redirect the log, which would otherwise corrupt the live display.
-      if LiveStatus.isPossible(on: terminal) { server.log = folder.appending(path: "S\(server.number).txt") }
+      if LiveStatus.isSupported(on: terminal) { server.log = folder.appending(path: "S\(server.number).txt") }
       try start(server, terminal)
     }
     defer { for server in servers { server.stop() } }
     if !joining.isEmpty {
       try add(joining, to: servers, folders, terminal)
-      try announce(servers, in: folder, on: terminal)
+      try printBanner(servers, in: folder, on: terminal)
     }
-    try watch(servers, on: terminal)
+    try supervise(servers, on: terminal)
   }
 
   /// Starts a server. Without the live display, it logs the process ID, so that the user can kill the server.
   private func start(_ server: LocalServer, _ terminal: Terminal) throws {
     try server.start()
-    if !LiveStatus.isPossible(on: terminal) { terminal.note("S\(server.number) has pid \(server.pid)") }
+    if !LiveStatus.isSupported(on: terminal) { terminal.printStatus("S\(server.number) has pid \(server.pid)") }
   }
 
-  private func announce(_ servers: [LocalServer], in folder: URL, on terminal: Terminal) throws {
-    try terminal.say("\(counted(servers.count, "server")), with data in \(folder.path)\n")
+  private func printBanner(_ servers: [LocalServer], in folder: URL, on terminal: Terminal) throws {
+    try terminal.printLine("\(counted(servers.count, "server")), with data in \(folder.path)\n")
     for server in servers {
-      try terminal.say(
+      try terminal.printLine(
         "  S\(server.number)   redis-cli -p \(server.redisPort)   http://127.0.0.1:\(server.statusPort)"
           + "   \(server.address)")
     }
     if !ServerFeature.entries.isSupported(byLesson: lesson) {
-      try terminal.say("\nLesson \(lesson)'s servers only elect a leader; they cannot store keys yet.")
+      try terminal.printLine("\nLesson \(lesson)'s servers only elect a leader; they cannot store keys yet.")
     } else if password == nil, FileManager.default.fileExists(atPath: Self.exampleClient) {
-      try terminal.say(
+      try terminal.printLine(
         "\nExample Swift client (\(Self.exampleClient)): swift run visits \(servers[0].servers)")
     }
-    try terminal.say(
+    try terminal.printLine(
       "A server that you kill restarts after \(Self.downtime) seconds. Press Ctrl-C to stop the cluster.\n")
   }
 
   /// The servers to start: those whose data folders still exist, and new ones, which join the cluster if there is one.
   private func servers(in folder: URL, _ folders: LocalFolders, _ terminal: Terminal) throws -> [LocalServer] {
-    let all = try LocalServer.cluster(of: try folders.count(wanted), in: folder)
+    let all = try LocalServer.cluster(of: try folders.count(requestedCount), in: folder)
     for number in all.map(\.number) {
       if folders.isNew(number) {
         guard ServerFeature.membership.isSupported(byLesson: lesson) else {
@@ -96,7 +96,7 @@ struct LocalCluster {
         }
         try folders.setJoining(true, number)
       } else if folders.isLost(number) {
-        terminal.note(
+        terminal.printStatus(
           "Not starting S\(number): its data folder is missing, so it has lost its votes. To replace it, run "
             + "`\(CommandName.raft.command) remove \(number)` and restart the cluster with one more server.")
       }
@@ -106,7 +106,7 @@ struct LocalCluster {
 
   /// Adds the joining servers as voters. After a minute, this continues in the background.
   private func add(_ joining: [Int], to servers: [LocalServer], _ folders: LocalFolders, _ terminal: Terminal) throws {
-    terminal.note("Adding \(joining.map { "S\($0)" }.joined(separator: ", ")) to the existing cluster.")
+    terminal.printStatus("Adding \(joining.map { "S\($0)" }.joined(separator: ", ")) to the existing cluster.")
     Thread.detachNewThread { [groups, addresses = servers.map(\.redisAddress), password = password?.secret] in
       for number in joining {
         for group in 0..<groups {
@@ -123,18 +123,18 @@ struct LocalCluster {
       }
     }
     let end = MonotonicInstant.now + .seconds(60)
-    while joining.contains(where: folders.isJoining), !isEnding.load(ordering: .relaxed) {
+    while joining.contains(where: folders.isJoining), !isShuttingDown.load(ordering: .relaxed) {
       try requireRunning(servers)
       guard MonotonicInstant.now < end else {
-        return terminal.note("The new servers are not voters yet. They are still being added in the background.")
+        return terminal.printStatus("The new servers are not voters yet. They are still being added in the background.")
       }
       Thread.sleep(forTimeInterval: 0.1)
     }
   }
 
   private func requireRunning(_ servers: [LocalServer]) throws {
-    guard let server = servers.first(where: \.hasEnded), !isEnding.load(ordering: .relaxed) else { return }
-    throw CommandError.failed("S\(server.number) exited: \(server.lastWords ?? "see its output above")")
+    guard let server = servers.first(where: \.hasExited), !isShuttingDown.load(ordering: .relaxed) else { return }
+    throw CommandError.failed("S\(server.number) exited: \(server.exitMessage ?? "see its output above")")
   }
 
   private func folder() throws -> URL {
@@ -152,28 +152,28 @@ struct LocalCluster {
   private func restartKilled(
     among servers: [LocalServer], at restarts: inout [Int: MonotonicInstant], _ terminal: Terminal
   ) throws {
-    let ended = servers.filter(\.hasEnded)
+    let ended = servers.filter(\.hasExited)
     try requireRunning(ended.filter { !$0.wasKilled })
-    for server in ended where restarts[server.number] == nil && !LiveStatus.isPossible(on: terminal) {
-      terminal.note("S\(server.number) was killed")
+    for server in ended where restarts[server.number] == nil && !LiveStatus.isSupported(on: terminal) {
+      terminal.printStatus("S\(server.number) was killed")
     }
     restarts = ended.reduce(into: [:]) { $0[$1.number] = restarts[$1.number] ?? .now + .seconds(Self.downtime) }
     for server in ended where restarts[server.number].map({ $0 <= .now }) == true { try start(server, terminal) }
   }
 
   /// Runs until interrupted, periodically killing a server if `--kill-every` was given.
-  private func watch(_ servers: [LocalServer], on terminal: Terminal) throws {
+  private func supervise(_ servers: [LocalServer], on terminal: Terminal) throws {
     var nextKill = killInterval.map { MonotonicInstant.now + .seconds($0) }
     var restarts: [Int: MonotonicInstant] = [:]
     var status = LiveStatus(of: servers, on: terminal)
-    while !isEnding.load(ordering: .relaxed) {
-      if LiveStatus.isPossible(on: terminal) { status.renew() }
+    while !isShuttingDown.load(ordering: .relaxed) {
+      if LiveStatus.isSupported(on: terminal) { status.refresh() }
       Thread.sleep(forTimeInterval: 0.2)
       try restartKilled(among: servers, at: &restarts, terminal)
       guard let killInterval, let due = nextKill, due <= .now, let victim = servers.randomElement() else { continue }
-      if !LiveStatus.isPossible(on: terminal) { terminal.note("Killing S\(victim.number)") }
+      if !LiveStatus.isSupported(on: terminal) { terminal.printStatus("Killing S\(victim.number)") }
       victim.kill()
-      if LiveStatus.isPossible(on: terminal) { status.renew() }
+      if LiveStatus.isSupported(on: terminal) { status.refresh() }
       Thread.sleep(forTimeInterval: 1)
       try start(victim, terminal)
       nextKill = .now + .seconds(killInterval)
@@ -182,9 +182,9 @@ struct LocalCluster {
 }
 
 /// Whether SIGINT or SIGTERM has been received.
-let isEnding = Atomic(false)
+let isShuttingDown = Atomic(false)
 
-/// Makes SIGINT and SIGTERM set `isEnding` instead of terminating the process.
-func noteSignals() {
-  for signal in [SIGINT, SIGTERM] { Foundation.signal(signal) { _ in isEnding.store(true, ordering: .relaxed) } }
+/// Makes SIGINT and SIGTERM set `isShuttingDown` instead of terminating the process.
+func installSignalHandlers() {
+  for signal in [SIGINT, SIGTERM] { Foundation.signal(signal) { _ in isShuttingDown.store(true, ordering: .relaxed) } }
 }

@@ -27,10 +27,10 @@ struct LocalFolders {
   }
 
   /// The number of servers. It can grow but not shrink, because fewer servers might not form a majority.
-  func count(_ wanted: Int?) throws -> Int {
-    guard let wanted, let kept = known.max(), wanted < kept else { return wanted ?? known.max() ?? 3 }
+  func count(_ requested: Int?) throws -> Int {
+    guard let requested, let existing = known.max(), requested < existing else { return requested ?? known.max() ?? 3 }
     throw CommandError.usage(
-      "\(root.path) contains the data of \(kept) servers, and fewer servers might not form a majority: "
+      "\(root.path) contains the data of \(existing) servers, and fewer servers might not form a majority: "
         + "omit --servers or use another folder")
   }
 

@@ -61,18 +61,18 @@ final class LocalServer {
   }
 
   /// The last line of the server's log file, if it has one. A trap logs nothing in an optimized build.
-  var lastWords: String? {
-    if hasEnded, process.terminationReason == .uncaughtSignal, !wasKilled {
+  var exitMessage: String? {
+    if hasExited, process.terminationReason == .uncaughtSignal, !wasKilled {
       return "it crashed with signal \(process.terminationStatus), as it does after a failed precondition"
     }
     return log.flatMap { try? String(contentsOf: $0, encoding: .utf8) }?.split(separator: "\n").last.map(String.init)
   }
 
-  var hasEnded: Bool { !process.isRunning }
+  var hasExited: Bool { !process.isRunning }
 
   /// Whether another process ended the server, as `kill` does.
   var wasKilled: Bool {
-    hasEnded && process.terminationReason == .uncaughtSignal && [SIGKILL, SIGTERM].contains(process.terminationStatus)
+    hasExited && process.terminationReason == .uncaughtSignal && [SIGKILL, SIGTERM].contains(process.terminationStatus)
   }
 
   var pid: Int32 { process.processIdentifier }

@@ -5,20 +5,20 @@ import Vocabulary
 
 /// `lab cluster serve`: runs a single server in this process.
 struct ServeCommand {
-  private let plan: NodeConfiguration
+  private let configuration: NodeConfiguration
   /// Whether the process exits when its parent does.
-  private let endsWithParent: Bool
+  private let exitsWithParent: Bool
 
-  init(_ words: [String]) throws {
+  init(_ commandLine: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster serve", flags: ["--end-with-parent", "--join", "--trust-folder"],
+      commandLine, of: "cluster serve", flags: ["--end-with-parent", "--join", "--trust-folder"],
       values: [
         "--id", "--servers", "--data", "--redis", "--status", "--cluster", "--groups", "--lesson", "--password-file",
         "--spare-delay", "--listen",
       ],
       help: CommandName.raft.helpCommand)
-    try arguments.refuseOperands(after: 0)
-    endsWithParent = arguments.has("--end-with-parent")
+    try arguments.rejectOperands(after: 0)
+    exitsWithParent = arguments.has("--end-with-parent")
     guard let number: Int = try arguments.number("--id", atLeast: 1, atMost: 64) else {
       throw CommandError.usage("cluster serve requires --id, this server's ID (1 to 64)")
     }
@@ -32,18 +32,18 @@ struct ServeCommand {
     do throws(ClusterFailure) {
       var redis: Address?
       if let text = arguments.text("--redis") { redis = try Address(text) }
-      var plan = try NodeConfiguration(
+      var configuration = try NodeConfiguration(
         ServerID(number), of: arguments.text("--cluster") ?? "raft", at: try Address.list(list), redis: redis,
         folder: folder)
-      plan.isJoining = arguments.has("--join")
-      plan.groups = groups
-      plan.lesson = lesson
-      plan.password = password
-      plan.spareDelay = .milliseconds(spareDelay)
-      plan.trustsFolder = arguments.has("--trust-folder")
-      if let text = arguments.text("--status") { plan.status = try Address(text) }
-      if let text = arguments.text("--listen") { plan.listen = try Address(text) }
-      self.plan = plan
+      configuration.isJoining = arguments.has("--join")
+      configuration.groups = groups
+      configuration.lesson = lesson
+      configuration.password = password
+      configuration.spareDelay = .milliseconds(spareDelay)
+      configuration.trustsFolder = arguments.has("--trust-folder")
+      if let text = arguments.text("--status") { configuration.status = try Address(text) }
+      if let text = arguments.text("--listen") { configuration.listen = try Address(text) }
+      self.configuration = configuration
     } catch {
       throw CommandError.usage(error.description)
     }
@@ -57,26 +57,26 @@ struct ServeCommand {
   /// The value of `--groups`.
   static func groups(in arguments: Arguments) throws -> Int {
     let groups = try arguments.number("--groups", atLeast: 1, atMost: 1000) ?? 1
-    if groups > 1, LessonServers.haveOwnFormat { throw CommandError.failed(OwnFormat.refusal(of: "--groups")) }
+    if groups > 1, LessonServers.hasOwnFormat { throw CommandError.failed(OwnFormat.refusal(of: "--groups")) }
     return groups
   }
 
   func run() throws {
     configureAllocator()
-    if endsWithParent { Thread.detachNewThread(endWithInput) }
-    try LessonServers.eventLoop(of: plan.lesson)?(self)
+    if exitsWithParent { Thread.detachNewThread(exitWhenInputCloses) }
+    try LessonServers.eventLoop(of: configuration.lesson)?(self)
   }
 
   func serve<Server: ProcessServer>(_ type: Server.Type) throws {
-    var plan = plan
-    if LessonServers.haveOwnFormat { plan.ownFormat = try OwnFormat() }
-    let node = try Node<Server>(plan) { LogOutput.print($0) }
+    var configuration = configuration
+    if LessonServers.hasOwnFormat { configuration.ownFormat = try OwnFormat() }
+    let node = try Node<Server>(configuration) { LogOutput.print($0) }
     while true { try node.turn() }
   }
 }
 
 /// Exits when standard input closes, which happens when the parent process exits.
-private func endWithInput() {
+private func exitWhenInputCloses() {
   while let data = try? FileHandle.standardInput.read(upToCount: 64), !data.isEmpty {}
   exit(0)
 }

@@ -12,33 +12,33 @@ import Cluster
 import Console
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
-CommandName.raft.program(help: help).run { words, terminal in
+CommandName.raft.program(help: help).run { commandLine, terminal in
   do {
-    return ExitCode(isGood: try run(words, on: terminal))
+    return ExitCode(isSuccess: try run(commandLine, on: terminal))
   } catch let failure as ClusterFailure {
     throw CommandError.environment(failure.description)
   }
 }
 
 /// Runs the subcommand and returns whether it succeeded.
-private func run(_ words: [String], on terminal: Terminal) throws -> Bool {
-  let rest = Array(words.dropFirst())
-  if words.first == "serve" {
+private func run(_ commandLine: [String], on terminal: Terminal) throws -> Bool {
+  let rest = Array(commandLine.dropFirst())
+  if commandLine.first == "serve" {
     try ServeCommand(rest).run()
-  } else if words.first == "verify" {
+  } else if commandLine.first == "verify" {
     try BackupCommands.verify(rest, on: terminal)
-  } else if words.first == "restore" {
+  } else if commandLine.first == "restore" {
     try BackupCommands.restore(rest, on: terminal)
-  } else if words.first == Trial.name {
+  } else if commandLine.first == Trial.name {
     return try Trial(rest).run(on: terminal)
-  } else if words.first == Endurance.name {
+  } else if commandLine.first == Endurance.name {
     return try Endurance(rest).run(on: terminal)
-  } else if words.first == Bench.name {
+  } else if commandLine.first == Bench.name {
     try Bench(rest).run(on: terminal)
-  } else if let word = words.first, AdminSubcommand.orders.contains(word) {
-    try AdminSubcommand(words).run(on: terminal)
+  } else if let subcommand = commandLine.first, AdminSubcommand.names.contains(subcommand) {
+    try AdminSubcommand(commandLine).run(on: terminal)
   } else {
-    try LocalCluster(words).run(on: terminal)
+    try LocalCluster(commandLine).run(on: terminal)
   }
   return true
 }

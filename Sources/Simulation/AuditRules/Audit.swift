@@ -38,9 +38,9 @@ package struct Audit: Auditor {
   private var candidacies: CandidacyRules
   private var clients: ClientRules
   /// The contacts of each server in the last term in which it was the leader, indexed by server number minus one.
-  private var contacts: [FollowerAcknowledgments]
+  private var acks: [FollowerAcknowledgments]
   /// The number of steps so far.
-  private var count = 0
+  private var stepCount = 0
 
   /// Creates the checks for a cluster.
   package init(_ scope: Scope, servers: Int, settings: Settings) {
@@ -50,7 +50,7 @@ package struct Audit: Auditor {
     transfers = TransferRules(servers: servers)
     candidacies = CandidacyRules(servers: servers)
     clients = ClientRules(servers: servers)
-    contacts = Array(repeating: FollowerAcknowledgments(term: .zero), count: servers)
+    acks = Array(repeating: FollowerAcknowledgments(term: .zero), count: servers)
   }
 
   package mutating func enforce(_ conventions: Conventions) {
@@ -62,25 +62,27 @@ package struct Audit: Auditor {
   }
 
   /// Returns whether a server has accepted a membership change or a transfer, and has not reported its outcome.
-  package func owesOutcome(_ id: ServerID) -> Bool { changes.isAwaited(id) || transfers.target(of: id) != nil }
+  package func hasPendingOutcome(_ id: ServerID) -> Bool {
+    changes.hasPendingChange(id) || transfers.target(of: id) != nil
+  }
 
   /// Returns the linearizable reads that a server has received since it started, and has not responded to.
   package func unansweredReads(at id: ServerID) -> [ReadID] { clients.unansweredReads[id.number - 1] }
 
   /// Checks a step that `logs` has already seen.
   package mutating func check(_ step: Step, _ reply: Step.Reply?, logs: LogRules, in world: World) throws(Violation) {
-    let (id, place) = (step.server, step.server.number - 1)
-    count += 1
+    let (id, serverIndex) = (step.server, step.server.number - 1)
+    stepCount += 1
     let target = transfers.target(of: id)
     // Lab 7's server may also run an earlier lab's tests. It is recognized by its timer.
     let checksQuorum = scope.contains(.availability) || world.deadline(of: .quorumCheck, at: id) != nil
-    if checksQuorum { recordContacts(in: step, reply) }
+    if checksQuorum { recordAcknowledgments(in: step, reply) }
     if scope.contains(.availability) {
       try checkAvailability(step, reply, transferringTo: target, logs: logs, in: world)
     }
-    let active = checksQuorum ? contacts[place].recentlyActive : nil
+    let active = checksQuorum ? acks[serverIndex].recentlyActive : nil
     try changes.check(step, reply, logs: logs, active: active, isTransferring: target != nil)
-    let served = try clients.check(step, number: count, committed: logs.committed.count)
+    let served = try clients.check(step, number: stepCount, committed: logs.committed.count)
     if scope.contains(.reads) { try checkReads(step, served.leaderReads) }
 
     let features = Feature.all(in: step, reply) + served.features
@@ -91,13 +93,13 @@ package struct Audit: Auditor {
 
   // MARK: Availability
 
-  private mutating func recordContacts(in step: Step, _ reply: Step.Reply?) {
-    let place = step.server.number - 1
-    if let after = step.after, after.isLeader, contacts[place].term != after.term {
-      contacts[place] = FollowerAcknowledgments(term: after.term)
+  private mutating func recordAcknowledgments(in step: Step, _ reply: Step.Reply?) {
+    let serverIndex = step.server.number - 1
+    if let after = step.after, after.isLeader, acks[serverIndex].term != after.term {
+      acks[serverIndex] = FollowerAcknowledgments(term: after.term)
     }
     if step.before?.isLeader == true || step.after?.isLeader == true {
-      contacts[place].record(step, number: count, reply)
+      acks[serverIndex].record(step, number: stepCount, reply)
     }
   }
 
@@ -107,7 +109,7 @@ package struct Audit: Auditor {
     let id = step.server
     try candidacies.check(step)
     let isChanging = step.before.map { changes.isChanging(id, $0) } ?? false
-    try transfers.check(step, reply, active: contacts[id.number - 1].recentlyActive, isChanging: isChanging)
+    try transfers.check(step, reply, active: acks[id.number - 1].recentlyActive, isChanging: isChanging)
     try conventions.require(
       step.after?.isLeader != true || step.after?.configuration?.voters == [id]
         || world.deadline(of: .quorumCheck, at: id) != nil, .convention(.quorumCheck),
@@ -121,10 +123,10 @@ package struct Audit: Auditor {
     let isFull = bytes > 0 && bytes + size > limit
     let reasons =
       (target.map { [Postponement.leadershipTransfer(to: $0)] } ?? []) + (isFull ? [.tooMuchUncommitted] : [])
-    let found: Postponement? = if case .postponed(let reason) = answer { reason } else { nil }
-    let isAboutSize = (found ?? reasons.first) == .tooMuchUncommitted
+    let actual: Postponement? = if case .postponed(let reason) = answer { reason } else { nil }
+    let isAboutSize = (actual ?? reasons.first) == .tooMuchUncommitted
     try conventions.require(
-      found.map(reasons.contains) ?? reasons.isEmpty,
+      actual.map(reasons.contains) ?? reasons.isEmpty,
       isAboutSize ? .convention(.flowControl) : .convention(.leadershipTransfer),
       """
       \(id) has \(bytes) uncommitted bytes and a limit of \(limit), and received a command of \(size) bytes. Expected \
@@ -139,18 +141,18 @@ package struct Audit: Auditor {
     let id = step.server
     for (read, arrival) in served {
       try ReadRules(settings: settings, conventions: conventions)
-        .check(read, since: arrival, in: step, contacts[id.number - 1])
+        .check(read, since: arrival, in: step, acks[id.number - 1])
     }
     guard let after = step.after else { return }
     try conventions.requireIfStrict(
       step.event != .boot || after.term == .zero || after.isSticky, .lease,
       "\(id) restarted, and a lease may depend on its last acknowledgment. Expected it to be sticky, but it is not.")
-    guard case .message(.confirmLeadership(let question), let sender) = step.event, question.term == after.term else {
+    guard case .message(.confirmLeadership(let request), let sender) = step.event, request.term == after.term else {
       return
     }
-    if step.arms(.stickiness) { contacts[sender.number - 1].roundsAreSticky = true }
+    if step.arms(.stickiness) { acks[sender.number - 1].roundsAreSticky = true }
     try conventions.requireIfStrict(
-      step.effects.contains(.send(.confirmLeadershipReply(question.reply(in: after.term)), to: sender)),
+      step.effects.contains(.send(.confirmLeadershipReply(request.reply(in: after.term)), to: sender)),
       .readIndex,
       "Expected \(id) to reply to the ConfirmLeadership from \(sender) with its current term, but it did not.")
   }

@@ -12,10 +12,10 @@ import Vocabulary
 struct CandidacyRules: Sendable {
   var conventions = Conventions.all
 
-  /// A PreVote round. It lasts while the server's term, vote and role are those in `asked`.
+  /// A PreVote round. It lasts while the server's term, vote and role are those in `initialView`.
   private struct Round {
     let number: RequestNumber
-    let asked: ServerView
+    let initialView: ServerView
     var supporters: ServerSet
   }
 
@@ -29,20 +29,20 @@ struct CandidacyRules: Sendable {
   }
 
   mutating func check(_ step: Step) throws(Violation) {
-    let place = step.server.number - 1
+    let serverIndex = step.server.number - 1
     guard let before = step.before, let after = step.after, let configuration = before.configuration else {
-      (rounds[place], contestedTerms[place]) = (nil, nil)
+      (rounds[serverIndex], contestedTerms[serverIndex]) = (nil, nil)
       return
     }
     let startsElection = after.term > before.term && after.vote == step.server
     switch step.event {
-    case .message(.preVote, let sender) where !step.isIgnoredCandidate:
+    case .message(.preVote, let sender) where !step.isIgnoredVoteRequest:
       try conventions.require(
         !step.effects.isEmpty, .convention(.preVote),
         "\(step.server) is not sticky. Expected it to reply to the PreVote from \(sender), but it sent nothing.")
     case .message(.requestVote(let request), _), .message(.requestVoteInTransfer(let request), _):
       guard after.isMoreUpToDate(than: request.last) else { break }
-      if request.term == after.term { contestedTerms[place] = after.term }
+      if request.term == after.term { contestedTerms[serverIndex] = after.term }
     case .timer(.election) where !before.isLeader:
       try checkTimeout(step, startsElection: startsElection, before, after, configuration)
     case .message(.preVoteReply(let reply), let sender):
@@ -58,26 +58,26 @@ struct CandidacyRules: Sendable {
         """)
     default: break
     }
-    if step.isChange, let asked = rounds[place]?.asked,
-      (asked.term, asked.vote, asked.role) != (after.term, after.vote, after.role)
+    if step.isChange, let initialView = rounds[serverIndex]?.initialView,
+      (initialView.term, initialView.vote, initialView.role) != (after.term, after.vote, after.role)
     {
-      rounds[place] = nil
+      rounds[serverIndex] = nil
     }
   }
 
   private mutating func checkTimeout(
     _ step: Step, startsElection: Bool, _ before: ServerView, _ after: ServerView, _ configuration: Configuration
   ) throws(Violation) {
-    let (id, place) = (step.server, step.server.number - 1)
+    let (id, serverIndex) = (step.server, step.server.number - 1)
     guard !startsElection else {
       return try conventions.require(
-        configuration.isQuorum([id]) || contestedTerms[place] == before.term, .convention(.preVote),
+        configuration.isQuorum([id]) || contestedTerms[serverIndex] == before.term, .convention(.preVote),
         "Expected \(id) to send PreVote requests when its election timer expired, but it started an election.")
     }
     var asked = ServerSet()
-    for case (.preVote(let question), let voter) in step.sent where question.term == after.term.next {
-      if question.last == after.last { asked.insert(voter) }
-      rounds[place] = Round(number: question.number, asked: after, supporters: [id])
+    for case (.preVote(let request), let voter) in step.sent where request.term == after.term.next {
+      if request.last == after.last { asked.insert(voter) }
+      rounds[serverIndex] = Round(number: request.number, initialView: after, supporters: [id])
     }
     let others = configuration.voters.subtracting([id])
     try conventions.require(
@@ -93,9 +93,9 @@ struct CandidacyRules: Sendable {
     _ reply: PreVote.Reply, from voter: ServerID, to id: ServerID, startsElection: Bool, _ before: ServerView,
     _ configuration: Configuration
   ) throws(Violation) {
-    let place = id.number - 1
-    if reply.granted, reply.number == rounds[place]?.number { rounds[place]?.supporters.insert(voter) }
-    let supporters = reply.term > before.term ? [] : rounds[place]?.supporters ?? []
+    let serverIndex = id.number - 1
+    if reply.granted, reply.number == rounds[serverIndex]?.number { rounds[serverIndex]?.supporters.insert(voter) }
+    let supporters = reply.term > before.term ? [] : rounds[serverIndex]?.supporters ?? []
     try conventions.require(
       !startsElection || configuration.isQuorum(supporters), .convention(.preVote),
       """

@@ -32,24 +32,24 @@ struct ChangeRules: Sendable {
   }
 
   /// Returns whether a server has accepted a change and not announced its outcome.
-  func isAwaited(_ id: ServerID) -> Bool { changes[id.number - 1] != nil }
+  func hasPendingChange(_ id: ServerID) -> Bool { changes[id.number - 1] != nil }
 
   /// Returns whether a leader is in the middle of a change, which an earlier leader may have started.
   func isChanging(_ id: ServerID, _ server: ServerView) -> Bool {
-    isAwaited(id) || server.configuration?.isJoint == true || server.configurationIndex > server.commitIndex
+    hasPendingChange(id) || server.configuration?.isJoint == true || server.configurationIndex > server.commitIndex
   }
 
   /// Checks a step. `active` has the servers that replied to this server recently, or is nil without CheckQuorum.
   mutating func check(
     _ step: Step, _ reply: Step.Reply?, logs: LogRules, active: ServerSet?, isTransferring: Bool
   ) throws(Violation) {
-    let (id, place) = (step.server, step.server.number - 1)
-    guard let before = step.before, let after = step.after else { return changes[place] = nil }
+    let (id, serverIndex) = (step.server, step.server.number - 1)
+    guard let before = step.before, let after = step.after else { return changes[serverIndex] = nil }
     if case .change(let request) = step.event, case .change(let answer) = reply {
       let reasons = (isTransferring ? [.leadershipTransfer] : []) + refusals(of: request, at: id, before, logs)
       try check(answer, to: request, at: id, before, reasons: reasons, active: active)
     }
-    if let change = changes[place], after.leads(in: change.term), before.configuration == change.old,
+    if let change = changes[serverIndex], after.leads(in: change.term), before.configuration == change.old,
       after.configuration != change.old
     {
       let behind = after.followers.first { change.added.contains($0.id) && $0.matchIndex < change.index }
@@ -61,8 +61,8 @@ struct ChangeRules: Sendable {
         """)
     }
     for case .announce(let outcome) in step.effects { try check(outcome, of: id, after, logs) }
-    guard let change = changes[place] else { return }
-    if !after.leads(in: change.term) { changes[place] = nil }
+    guard let change = changes[serverIndex] else { return }
+    if !after.leads(in: change.term) { changes[serverIndex] = nil }
     try conventions.require(
       after.leads(in: change.term), .convention(.changesComplete),
       "\(id) stepped down while it was asked to \(change.request). Expected it to announce an outcome, but it did not.")
@@ -75,14 +75,14 @@ struct ChangeRules: Sendable {
     let current = server.configuration ?? .none
     let change = Change(request: request, term: server.term, index: server.last.index, old: current)
     // Refusing for lack of an active quorum is optional, because solutions for earlier releases accept such a change.
-    let isRisky = active.map { !change.new.isQuorum($0.union(change.added).union([id])) } ?? false
+    let lacksActiveQuorum = active.map { !change.new.isQuorum($0.union(change.added).union([id])) } ?? false
     switch answer {
     case .accepted where reasons.isEmpty: changes[id.number - 1] = change
     case .refused(let reason) where reasons.contains(reason): break
     // A demotion goes through a joint configuration, but the single-server method may also refuse several at once.
     case .refused(.moreThanOne)
     where method == .singleServer && current.voters.subtracting(change.new.voters).count > 1: break
-    case .refused(.noVoterLeft) where server.isLeader && isRisky: break
+    case .refused(.noVoterLeft) where server.isLeader && lacksActiveQuorum: break
     default:
       let isOverlap = answer == .accepted && (reasons.contains(.tooEarly) || reasons.contains(.anotherChange))
       // `LogRules` checks whether the leader goes on to append an unsafe configuration.
@@ -125,7 +125,7 @@ struct ChangeRules: Sendable {
         "No administrator is waiting for \(id). Expected no announcement, but got \"\(outcome)\".")
     }
     changes[id.number - 1] = nil
-    let isTrue =
+    let isAccurate =
       switch outcome {
       case .done(let new):
         new == change.new && logs.configurations.contains { $0.index > change.index && $0.configuration == new }
@@ -139,7 +139,7 @@ struct ChangeRules: Sendable {
       return !logs.configurations.contains { $0.configuration == new }
     }
     try conventions.require(
-      isTrue, isPremature ? .safety(.changesComplete) : .convention(.changesComplete),
+      isAccurate, isPremature ? .safety(.changesComplete) : .convention(.changesComplete),
       """
       \(id) was asked to \(change.request) in \(change.old). Expected it to announce what really happened, but it \
       announced "\(outcome)". It is \(server.role) with the configuration \(server.configuration ?? .none), and the \

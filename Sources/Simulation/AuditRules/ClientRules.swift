@@ -66,7 +66,7 @@ struct ClientRules: Sendable {
         let key = ReadID(client: client, number: response.number)
         guard let record = try check(response, to: key, in: step, after) else { continue }
         served.features += Feature.all(
-          answering: response.answer, record.consistency, by: after, atOnce: key == arrived)
+          answering: response.answer, record.consistency, by: after, immediately: key == arrived)
         // A new leader may still use a read index that it received as a follower.
         if case .done = response.answer, record.consistency == .linearizable, after.isLeader, !record.hasIndex {
           served.leaderReads.append((key, record.arrival))

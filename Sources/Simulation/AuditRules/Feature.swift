@@ -62,15 +62,15 @@ package enum Feature: String, CaseIterable, Sendable {
     return features
   }
 
-  /// Returns the features that a response shows. `atOnce` is true if the request arrived in the same step.
+  /// Returns the features that a response shows. `immediately` is true if the request arrived in the same step.
   static func all(
-    answering answer: Response.Answer, _ consistency: ReadConsistency?, by server: ServerView, atOnce: Bool
+    answering answer: Response.Answer, _ consistency: ReadConsistency?, by server: ServerView, immediately: Bool
   ) -> [Feature] {
     switch (answer, consistency) {
     case (.done, nil): [.result]
     case (.done, .stale): [.staleRead]
     case (.done, .linearizable):
-      [!server.isLeader ? .forwardedRead : atOnce && !server.isOnlyVoter ? .leaseRead : .confirmedRead]
+      [!server.isLeader ? .forwardedRead : immediately && !server.isOnlyVoter ? .leaseRead : .confirmedRead]
     case (.redirected, _): [.redirect]
     case (.busy, _): [.busy]
     case (.expired, _): [.expiry]

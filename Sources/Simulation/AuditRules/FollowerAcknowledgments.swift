@@ -25,7 +25,7 @@ struct FollowerAcknowledgments: Sendable {
   /// For each server, the step that sent the latest request that it has replied to.
   private var confirmed: [ServerID: Int] = [:]
   /// For each server, when the latest request was sent that made it sticky and that it has replied to.
-  private var promised: [ServerID: Instant] = [:]
+  private var stickySince: [ServerID: Instant] = [:]
   /// The leader's earlier configurations in this term, each with the step that replaced it.
   private var replaced: [(configuration: Configuration, step: Int, time: Instant)] = []
 
@@ -39,7 +39,7 @@ struct FollowerAcknowledgments: Sendable {
 
   /// Returns the servers that are certain to be sticky at `now`, if stickiness lasts for `duration`.
   func sticky(at now: Instant, for duration: Duration) -> ServerSet {
-    ServerSet(promised.filter { $0.value + duration > now }.keys)
+    ServerSet(stickySince.filter { $0.value + duration > now }.keys)
   }
 
   /// Returns the configurations that the leader has replaced in step `number` or later.
@@ -77,7 +77,8 @@ struct FollowerAcknowledgments: Sendable {
         switch message {
         case .appendEntries(let request): Request(receiver: receiver, number: request.number)
         case .installSnapshot(let chunk): Request(receiver: receiver, number: chunk.number)
-        case .confirmLeadership(let question): Request(receiver: receiver, number: question.round, isRound: true)
+        case .confirmLeadership(let confirmation):
+          Request(receiver: receiver, number: confirmation.round, isRound: true)
         default: nil
         }
       if let request, sent[request] == nil { sent[request] = (number, step.time) }
@@ -88,6 +89,6 @@ struct FollowerAcknowledgments: Sendable {
     guard let (step, time) = sent[request] else { return }
     let id = request.receiver
     confirmed[id] = max(confirmed[id] ?? step, step)
-    if !request.isRound || roundsAreSticky { promised[id] = max(promised[id] ?? time, time) }
+    if !request.isRound || roundsAreSticky { stickySince[id] = max(stickySince[id] ?? time, time) }
   }
 }

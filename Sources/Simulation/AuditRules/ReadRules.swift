@@ -18,32 +18,32 @@ struct ReadRules: Sendable {
   let conventions: Conventions
 
   /// Checks a read that `step.server` served as the leader. The read first reached a server in step `arrival`.
-  func check(_ read: ReadID, since arrival: Int, in step: Step, _ contacts: FollowerAcknowledgments) throws(Violation) {
+  func check(_ read: ReadID, since arrival: Int, in step: Step, _ acks: FollowerAcknowledgments) throws(Violation) {
     let id = step.server
     let current = step.after?.configuration ?? .none
-    let configurations = [current] + contacts.configurations(sinceStep: arrival)
-    let confirming = contacts.confirming(sinceStep: arrival)
+    let configurations = [current] + acks.configurations(sinceStep: arrival)
+    let confirming = acks.confirming(sinceStep: arrival)
     guard !configurations.contains(where: { $0.isQuorum(confirming.union([id])) }) else { return }
-    let story = """
+    let context = """
       \(id) served the read \(read) in the configuration \(current), although only \(confirming) \
       had confirmed its leadership since the read arrived.
       """
-    try require(settings.reads.mode == .lease, .safety(.readIndex), "\(story) Expected it to wait for a quorum.")
+    try require(settings.reads.mode == .lease, .safety(.readIndex), "\(context) Expected it to wait for a quorum.")
     try conventions.require(
-      !contacts.hasTransferred, contacts.hasSentTimeoutNow ? .safety(.lease) : .convention(.lease),
-      "\(story) Expected it to have no lease, because it has accepted a leadership transfer in this term.")
+      !acks.hasTransferred, acks.hasSentTimeoutNow ? .safety(.lease) : .convention(.lease),
+      "\(context) Expected it to have no lease, because it has accepted a leadership transfer in this term.")
     // A sole voter elects itself when it restarts, regardless of stickiness.
     try conventions.require(
       current.voters.contains(id), current.voters.count == 1 ? .safety(.lease) : .convention(.lease),
-      "\(story) Expected it to have no lease, because it is not a voter.")
+      "\(context) Expected it to have no lease, because it is not a voter.")
     let duration = settings.election.minimumTimeout
-    let sticky = contacts.sticky(at: step.time, for: duration)
+    let sticky = acks.sticky(at: step.time, for: duration)
     try require(
-      ([current] + contacts.configurations(at: step.time, within: duration)).contains {
+      ([current] + acks.configurations(at: step.time, within: duration)).contains {
         $0.isQuorum(sticky.union([id]))
       }, .safety(.lease),
       """
-      \(story) Expected it to have no lease, because only \(sticky) acknowledged an AppendEntries that it sent within \
+      \(context) Expected it to have no lease, because only \(sticky) acknowledged an AppendEntries that it sent within \
       the minimum election timeout.
       """)
   }

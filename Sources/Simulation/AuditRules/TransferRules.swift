@@ -26,31 +26,31 @@ struct TransferRules: Sendable {
   /// Checks a step. `active` is the set of servers that have replied to this server recently, and `isChanging` is true
   /// if it was in the middle of a membership change when the step began.
   mutating func check(_ step: Step, _ reply: Step.Reply?, active: ServerSet, isChanging: Bool) throws(Violation) {
-    let (id, place) = (step.server, step.server.number - 1)
-    guard let before = step.before, let after = step.after else { return transfers[place] = nil }
+    let (id, serverIndex) = (step.server, step.server.number - 1)
+    guard let before = step.before, let after = step.after else { return transfers[serverIndex] = nil }
     if case .transfer(let target) = step.event, case .transfer(let answer) = reply {
       try check(answer, to: target, at: id, before, active: active, isChanging: isChanging)
     }
     for case .reportTransfer(let outcome) in step.effects { try check(outcome, of: id, after) }
-    if let (target, term) = transfers[place] {
-      if !after.leads(in: term) { transfers[place] = nil }
+    if let (target, term) = transfers[serverIndex] {
+      if !after.leads(in: term) { transfers[serverIndex] = nil }
       try conventions.require(
         after.leads(in: term), .convention(.leadershipTransfer),
         "\(id) stepped down during its transfer to \(target). Expected it to report that outcome, but it did not.")
       try conventions.require(
         after.last == before.last, .convention(.leadershipTransfer),
         "Expected \(id) to append nothing during its transfer to \(target), but it appended \(after.last).")
-      try checkPrompt(of: target, in: step, reply, after)
+      try checkTimeoutNow(of: target, in: step, reply, after)
     }
-    guard step.isResignation, !step.isQuorumLoss, let voters = after.configuration?.voters, !voters.contains(id),
+    guard step.isVoluntaryStepDown, !step.isQuorumLoss, let voters = after.configuration?.voters, !voters.contains(id),
       !voters.isDisjoint(with: active)
     else { return }
-    let prompted = ServerSet(step.sent.filter { $0.message.kind == .timeoutNow }.map { $0.receiver })
+    let receivers = ServerSet(step.sent.filter { $0.message.kind == .timeoutNow }.map { $0.receiver })
     try conventions.requireIfStrict(
-      !prompted.isEmpty && prompted.isSubset(of: voters), .leadershipTransfer,
+      !receivers.isEmpty && receivers.isSubset(of: voters), .leadershipTransfer,
       """
       \(id) stepped down after its removal. Expected it to send TimeoutNow to one of the voters, \(voters), but it \
-      sent it to \(prompted).
+      sent it to \(receivers).
       """)
   }
 
@@ -85,7 +85,7 @@ struct TransferRules: Sendable {
     }
   }
 
-  private func checkPrompt(of target: ServerID, in step: Step, _ answer: Step.Reply?, _ leader: ServerView)
+  private func checkTimeoutNow(of target: ServerID, in step: Step, _ answer: Step.Reply?, _ leader: ServerView)
     throws(Violation)
   {
     let isDue =

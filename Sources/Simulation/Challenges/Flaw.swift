@@ -15,8 +15,8 @@ package struct Flaw {
   /// What the challenges of a lesson have in common.
   struct Lesson {
     let correct: AnyServer.Boot
-    var wording = Wording(showing: [], invitation: "")
-    var abilities: [Ability<AnyServer>] = [.propose]
+    var wording = Wording(showing: [], prompt: "")
+    var commands: [Ability<AnyServer>] = [.propose]
     var clients: (ServerSet) -> [AnyServer.Client] = { _ in [] }
     /// The rules for the clients' results.
     var rules: (ServerSet) -> [RuleGroup<AnyServer>] = { _ in [] }
@@ -61,6 +61,6 @@ package struct Flaw {
       wording: lesson.wording, settings: .forPlay, seed: seed, trace: trace)
     for id in servers { cluster.simulation.world.setDisk(AnyServer.disk(selecting: self, isFaulty: isFaulty), of: id) }
     cluster.simulation.marks = { server, _, _ in server.marks }
-    return Playground(on: cluster, clients: lesson.clients(servers), abilities: lesson.abilities)
+    return Playground(on: cluster, clients: lesson.clients(servers), abilities: lesson.commands)
   }
 }

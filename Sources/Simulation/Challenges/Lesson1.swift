@@ -4,7 +4,7 @@ import Vocabulary
 
 extension Flaw {
   static var lesson1: [Flaw] {
-    let lesson = Lesson(correct: Correct.erased, wording: Wording(showing: [.votes], invitation: ""), abilities: [])
+    let lesson = Lesson(correct: Correct.erased, wording: Wording(showing: [.votes], prompt: ""), commands: [])
     return [Flaw("1-forgotten-vote", ForgottenVote.self, in: lesson), Flaw("1-old-vote", OldVote.self, in: lesson)]
   }
 }

@@ -5,7 +5,7 @@ import Vocabulary
 
 extension Flaw {
   static var lesson3: [Flaw] {
-    let lesson = Lesson(correct: Correct.erased, wording: Wording(showing: [.disks], invitation: ""))
+    let lesson = Lesson(correct: Correct.erased, wording: Wording(showing: [.disks], prompt: ""))
     return [Flaw("3-early-reply", EarlyReply.self, in: lesson)]
   }
 }

@@ -44,14 +44,14 @@ extension AnyServer { package typealias Client = KeyValue.Client }
 extension Flaw.Lesson {
   /// A lesson in which C1 calls the store and C2 reads at a chosen server. Their history must be linearizable.
   static func store(correct: @escaping AnyServer.Boot) -> Self {
-    let abilities: [Ability<AnyServer>] = [
+    let commands: [Ability<AnyServer>] = [
       Ability("put", calling: { StoreCommand.put(key, Array($0.joined().utf8)).bytes }),
       Ability("append", calling: { StoreCommand.append(key, Array($0.joined().utf8)).bytes }),
       Ability("get", calling: { _ in get }),
       Ability("read") { cluster, id, _ in cluster.simulation.read(get, .linearizable, from: 2, at: id) },
     ]
     return Self(
-      correct: correct, wording: Wording(showing: [], invitation: "").forStore, abilities: abilities,
+      correct: correct, wording: Wording(showing: [], prompt: "").forStore, commands: commands,
       clients: { [Client(of: $0)] }, rules: { [RuleGroup(HistoryRules(), for: $0)] })
   }
 }

@@ -16,24 +16,24 @@ struct AvailabilityRules: Sendable {
 
   mutating func check(_ step: Step) throws(Violation) {
     guard let before = step.before, let after = step.after else { return }
-    let place = step.server.number - 1
+    let serverIndex = step.server.number - 1
     switch step.event {
-    case .message(.preVote(let question), let sender) where !step.isIgnoredCandidate:
-      try checkQuestion(question, from: sender, to: before, in: step)
+    case .message(.preVote(let request), let sender) where !step.isIgnoredVoteRequest:
+      try checkPreVote(request, from: sender, to: before, in: step)
     case .message(.appendEntriesReply(let reply), let sender) where reply.term == after.term:
-      active[place].insert(sender)
+      active[serverIndex].insert(sender)
     case .message(.installSnapshotReply(let reply), let sender) where reply.term == after.term:
-      active[place].insert(sender)
+      active[serverIndex].insert(sender)
     case .timer(.quorumCheck) where before.isLeader: try checkQuorum(of: before, in: step)
     default: break
     }
-    if after.isLeader, !before.isLeader || before.term != after.term { active[place] = [] }
+    if after.isLeader, !before.isLeader || before.term != after.term { active[serverIndex] = [] }
     try checkTransfer(from: before, to: after, in: step)
   }
 
   /// Rule 1. `ElectionRules` checks the receivers that must ignore the request.
-  private func checkQuestion(
-    _ question: PreVote, from sender: ServerID, to receiver: ServerView, in step: Step
+  private func checkPreVote(
+    _ request: PreVote, from sender: ServerID, to receiver: ServerView, in step: Step
   ) throws(Violation) {
     let id = step.server
     let replies = step.sent.compactMap { if case .preVoteReply(let reply) = $0.message { reply } else { nil } }
@@ -43,14 +43,14 @@ struct AvailabilityRules: Sendable {
       Expected \(id) to reply to the PreVote from \(sender) and do nothing else, but it changed its state, changed a \
       timer, or produced another effect.
       """)
-    let mayHaveVoted = receiver.term >= question.term
-    let mustRefuse = mayHaveVoted || receiver.isMoreUpToDate(than: question.last)
+    let mayHaveVoted = receiver.term >= request.term
+    let mustRefuse = mayHaveVoted || receiver.isMoreUpToDate(than: request.last)
     for reply in replies {
       try conventions.require(
-        reply.granted != mustRefuse && reply.number == question.number, .convention(.preVote),
+        reply.granted != mustRefuse && reply.number == request.number, .convention(.preVote),
         """
         \(id) is in term \(receiver.term), and its log ends at \(receiver.last). \(sender), whose log ends at \
-        \(question.last), sent it PreVote number \(question.number) for term \(question.term). Expected a reply with \
+        \(request.last), sent it PreVote number \(request.number) for term \(request.term). Expected a reply with \
         the same number that \(mustRefuse ? "refuses" : "grants") the PreVote, but the reply has number \
         \(reply.number) and \(reply.granted ? "grants" : "refuses") it.
         """)
@@ -59,9 +59,9 @@ struct AvailabilityRules: Sendable {
 
   /// Rule 2.
   private mutating func checkQuorum(of leader: ServerView, in step: Step) throws(Violation) {
-    let place = step.server.number - 1
-    let (id, others) = (step.server, active[place])
-    active[place] = []
+    let serverIndex = step.server.number - 1
+    let (id, others) = (step.server, active[serverIndex])
+    active[serverIndex] = []
     let hasQuorum = leader.configuration?.isQuorum(others.union([id])) ?? true
     try conventions.require(
       step.after?.isLeader == hasQuorum, .convention(.quorumCheck),
@@ -112,7 +112,7 @@ extension Step {
   }
 
   /// Whether the server sent PreVote requests.
-  var asksForElection: Bool { effects.contains { if case .send(.preVote, _) = $0 { true } else { false } } }
+  var sendsPreVote: Bool { effects.contains { if case .send(.preVote, _) = $0 { true } else { false } } }
 }
 
 extension ServerView {

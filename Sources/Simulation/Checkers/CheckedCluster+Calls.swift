@@ -37,16 +37,16 @@ extension CheckedCluster where Server: Service {
   /// Runs until the given calls (by default, all calls) have completed.
   ///
   /// - Throws: `Property.callsComplete` if that takes longer than `limit`.
-  public mutating func awaitEnd(of places: [Int]? = nil, within limit: Duration = .seconds(10)) throws(Violation) {
-    let places = places ?? Array(calls.indices)
+  public mutating func awaitEnd(of indices: [Int]? = nil, within limit: Duration = .seconds(10)) throws(Violation) {
+    let indices = indices ?? Array(calls.indices)
     let isDone = try run(
-      until: { cluster in places.allSatisfy { cluster.calls[$0].outcome != nil } }, within: limit)
-    let open = places.filter { calls[$0].outcome == nil }.prefix(3).map { "\(calls[$0].client)'s call \($0 + 1)" }
+      until: { cluster in indices.allSatisfy { cluster.calls[$0].outcome != nil } }, within: limit)
+    let pending = indices.filter { calls[$0].outcome == nil }.prefix(3).map { "\(calls[$0].client)'s call \($0 + 1)" }
     try require(
       isDone, .progress(.callsComplete),
       """
       Expected all calls to complete within \(limit) of simulated time, but some are still pending: \
-      \(open.joined(separator: ", ")). \(summary(of: running)).
+      \(pending.joined(separator: ", ")). \(summary(of: running)).
       """)
   }
 

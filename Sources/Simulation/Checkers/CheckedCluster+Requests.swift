@@ -42,9 +42,9 @@ extension CheckedCluster where Server: Reconfigurable {
     try crash(id)
     world { $0.setDisk(DiskImage(), of: id) }
     simulation.wipedServers.insert(id)
-    for place in raft.indices where raft[place].group.servers.contains(id) {
-      raft[place].rules.elections.forget(id)
-      raft[place].rules.logs.forget(id)
+    for index in raft.indices where raft[index].group.servers.contains(id) {
+      raft[index].rules.elections.forget(id)
+      raft[index].rules.logs.forget(id)
     }
   }
 

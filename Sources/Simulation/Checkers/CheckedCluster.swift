@@ -30,9 +30,9 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// The conventions that end the run if a server breaks them. Set it to `.ignored` to check only safety and progress.
   public var conventions = Conventions.all {
     didSet {
-      for place in raft.indices { raft[place].rules.enforce(conventions) }
-      for place in auditors.indices { auditors[place].enforce(conventions) }
-      for place in ruleSets.indices { ruleSets[place].enforce(conventions) }
+      for index in raft.indices { raft[index].rules.enforce(conventions) }
+      for index in auditors.indices { auditors[index].enforce(conventions) }
+      for index in ruleSets.indices { ruleSets[index].enforce(conventions) }
     }
   }
   /// Stops the run after this many events, so that a user can inspect the cluster at that point. If nil, the scenario
@@ -41,7 +41,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// The last message that was injected, or nil if the servers have sent all messages themselves.
   package internal(set) var scriptedMessage: ScriptedMessage?
   /// The start of the current second of simulated time, and the number of events in it.
-  private var second = (began: Instant.start, events: 0)
+  private var rateWindow = (began: Instant.start, events: 0)
 
   /// The limit on events per second of simulated time. Reaching it indicates a livelock.
   private var maxEventsPerSecond: Int { 10_000 * max(1, raft.count) }
@@ -177,7 +177,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   @discardableResult
   public mutating func step(until end: Instant) throws(Violation) -> Step? {
     guard let step = hasRuleSets ? try nextStep(until: end) : simulation.step(until: end) else { return nil }
-    try checkPace(at: step.time)
+    try checkEventRate(at: step.time)
     return try check(step)
   }
 
@@ -185,20 +185,20 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   private mutating func nextStep(until end: Instant) throws(Violation) -> Step? {
     while true {
       try checkCalls()
-      switch simulation.turn(until: end) {
+      switch simulation.handleNextEvent(until: end) {
       case .server(let step)?: return step
-      case .client?: try checkPace(at: now)
+      case .client?: try checkEventRate(at: now)
       case nil: return nil
       }
     }
   }
 
   /// Detects a livelock, such as an endless exchange of messages, that would keep the run from finishing.
-  private mutating func checkPace(at time: Instant) throws(Violation) {
-    if time > second.began + .seconds(1) { second = (time, 0) }
-    second.events += 1
+  private mutating func checkEventRate(at time: Instant) throws(Violation) {
+    if time > rateWindow.began + .seconds(1) { rateWindow = (time, 0) }
+    rateWindow.events += 1
     try require(
-      second.events < maxEventsPerSecond, .progress(.cost),
+      rateWindow.events < maxEventsPerSecond, .progress(.cost),
       """
       More than \(maxEventsPerSecond) events occurred in one second of simulated time. Check whether a timer expires \
       as soon as it is armed, or every message triggers another message.
@@ -210,13 +210,13 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// Stops checking that a leader commits only entries from its own term (§5.4.2). A run with that mistake then
   /// continues until a committed entry is actually lost, as in Figure 8.
   package mutating func tolerateOldTermCommits() {
-    for place in raft.indices { raft[place].rules.logs.toleratesOldTermCommits = true }
+    for index in raft.indices { raft[index].rules.logs.toleratesOldTermCommits = true }
   }
 
   /// Stops checking that a new leader has all committed entries (§5.4). A run then continues until the leader has
   /// overwritten such an entry and commits another in its place.
   package mutating func tolerateIncompleteLeaders() {
-    for place in raft.indices { raft[place].rules.logs.toleratesIncompleteLeaders = true }
+    for index in raft.indices { raft[index].rules.logs.toleratesIncompleteLeaders = true }
   }
 
   /// Checks a step that `simulation` has just returned, and the server's reply if the event was a request.
@@ -224,9 +224,9 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   package mutating func check(_ step: Step, _ reply: Step.Reply? = nil) throws(Violation) -> Step {
     do throws(Violation) {
       try checkRules(for: step)
-      for place in auditors.indices {
+      for index in auditors.indices {
         guard let group = groupIndex(of: step.server) else { break }
-        try auditors[place].check(step, reply, logs: raft[group].rules.logs, in: simulation.world)
+        try auditors[index].check(step, reply, logs: raft[group].rules.logs, in: simulation.world)
       }
       if let failure = step.failure {
         var violation = Violation(
@@ -248,41 +248,41 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   }
 
   private mutating func checkRules(for step: Step) throws(Violation) {
-    simulation.world.coverage.note(step)
-    for place in raft.indices where raft[place].group.servers.contains(step.server) {
-      let changes = raft[place].rules.logs.configurations.count
-      try raft[place].rules.check(step, in: simulation)
-      simulation.world.coverage[.committedConfiguration] += raft[place].rules.logs.configurations.count - changes
+    simulation.world.coverage.record(step)
+    for index in raft.indices where raft[index].group.servers.contains(step.server) {
+      let changes = raft[index].rules.logs.configurations.count
+      try raft[index].rules.check(step, in: simulation)
+      simulation.world.coverage[.committedConfiguration] += raft[index].rules.logs.configurations.count - changes
     }
     guard hasRuleSets else { return }
-    for place in ruleSets.indices { try ruleSets[place].check(step, in: simulation) }
+    for index in ruleSets.indices { try ruleSets[index].check(step, in: simulation) }
   }
 
   /// Checks the clients' calls. Raft's rules do not, so this matters only to a cluster with its own rule sets.
   package mutating func checkCalls() throws(Violation) {
-    for place in ruleSets.indices { try ruleSets[place].checkCalls(in: simulation) }
+    for index in ruleSets.indices { try ruleSets[index].checkCalls(in: simulation) }
   }
 }
 
 extension Coverage {
   /// Counts the notable events in a step.
-  fileprivate mutating func note(_ step: Step) {
+  fileprivate mutating func record(_ step: Step) {
     if case .boot = step.event { self[.restart] += 1 }
-    var (asksForElection, asksForConfirmation) = (false, false)
+    var (sendsPreVote, sendsConfirmation) = (false, false)
     for effect in step.effects {
       switch effect {
       case .send(.requestVoteReply(let reply), _): if !reply.granted { self[.refusedVote] += 1 }
-      case .send(.preVote, _): asksForElection = true
-      case .send(.confirmLeadership, _): asksForConfirmation = true
+      case .send(.preVote, _): sendsPreVote = true
+      case .send(.confirmLeadership, _): sendsConfirmation = true
       default: break
       }
     }
-    if step.isIgnoredCandidate { self[.ignoredCandidate] += 1 }
-    if asksForElection { self[.preVote] += 1 }
+    if step.isIgnoredVoteRequest { self[.ignoredCandidate] += 1 }
+    if sendsPreVote { self[.preVote] += 1 }
     if step.isQuorumLoss { self[.quorumLoss] += 1 }
     if case .message(.timeoutNow, _) = step.event { self[.timeoutNow] += 1 }
-    if asksForConfirmation { self[.readRound] += 1 }
-    if step.answersAtOnce { self[.immediateAnswer] += 1 }
+    if sendsConfirmation { self[.readRound] += 1 }
+    if step.respondsImmediately { self[.immediateAnswer] += 1 }
     guard let after = step.after, step.isChange else { return }
     if after.base != step.before?.base, step.before != nil {
       if case .snapshot = step.event { self[.compaction] += 1 } else { self[.installedSnapshot] += 1 }
@@ -297,7 +297,7 @@ extension Coverage {
 
 extension Step {
   /// Whether the server gained or lost leadership, changed its configuration or snapshot, or received TimeoutNow.
-  package var isTurningPoint: Bool {
+  package var isMajorTransition: Bool {
     if case .message(.timeoutNow, _) = event { return true }
     guard isChange, let before, let after else { return false }
     return before.isLeader != after.isLeader || before.configurationIndex != after.configurationIndex
@@ -305,7 +305,7 @@ extension Step {
   }
 
   /// Whether the server executed a client's command in the same event in which it arrived.
-  fileprivate var answersAtOnce: Bool {
+  fileprivate var respondsImmediately: Bool {
     guard case .request = event else { return false }
     return responses.contains { if case .done = $0.response.answer { true } else { false } }
   }

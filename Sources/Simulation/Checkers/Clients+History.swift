@@ -11,11 +11,11 @@ extension Clients {
     var operations: [Int: Int] = [:]
     for moment in moments(including: isIncluded) {
       switch moment {
-      case .began(let place):
-        operations[place] = history.call(input(calls[place].command), by: calls[place].client.number)
-      case .ended(let place):
-        guard let operation = operations[place] else { continue }
-        switch calls[place].outcome {
+      case .began(let index):
+        operations[index] = history.call(input(calls[index].command), by: calls[index].client.number)
+      case .ended(let index):
+        guard let operation = operations[index] else { continue }
+        switch calls[index].outcome {
         case .done(let result): history.finish(operation, with: output(result))
         case .refused: history.withdraw(operation)
         case .unknown, nil: break
@@ -34,11 +34,11 @@ extension Clients {
       throw Violation(
         .progress(.coverage), "The checker could not decide whether the calls are linearizable: \(reason).",
         advice: "Calls without a result make the check expensive. Find out why so many calls get no response.")
-    case .notLinearizable(let found):
+    case .notLinearizable(let counterexample):
       var violation = Violation(
-        .safety(.linearizability), "\(found)", drawing: found.timeline(last: 16),
-        at: end(of: found, including: isIncluded))
-      violation.calls = found.bars(last: 4).map { bar in
+        .safety(.linearizability), "\(counterexample)", drawing: counterexample.timeline(last: 16),
+        at: end(of: counterexample, including: isIncluded))
+      violation.calls = counterexample.bars(last: 4).map { bar in
         TimelineCall(
           client: bar.operation.client, text: bar.text, span: bar.span,
           isPending: bar.operation.response == nil, isInConflict: bar.isInConflict)
@@ -48,22 +48,24 @@ extension Clients {
   }
 
   /// Returns when the offending call ended. The history's logical clock ticks when a call begins or returns a result.
-  private func end<Model: SequentialModel>(of found: Counterexample<Model>, including isIncluded: (Call) -> Bool)
+  private func end<Model: SequentialModel>(
+    of counterexample: Counterexample<Model>, including isIncluded: (Call) -> Bool
+  )
     -> Instant?
   {
     let ticks = moments(including: isIncluded).filter { moment in
-      guard case .ended(let place) = moment else { return true }
-      guard case .done = calls[place].outcome else { return false }
+      guard case .ended(let index) = moment else { return true }
+      guard case .done = calls[index].outcome else { return false }
       return true
     }
-    guard case .ended(let place)? = ticks.dropFirst(found.moment).first else { return nil }
-    return calls[place].end
+    guard case .ended(let index)? = ticks.dropFirst(counterexample.moment).first else { return nil }
+    return calls[index].end
   }
 
   private func moments(including isIncluded: (Call) -> Bool) -> [CallMoment] {
     moments.filter { moment in
       switch moment {
-      case .began(let place), .ended(let place): isIncluded(calls[place])
+      case .began(let index), .ended(let index): isIncluded(calls[index])
       }
     }
   }

@@ -47,7 +47,7 @@ struct ElectionRules: Sendable {
 
   mutating func check(_ step: Step) throws(Violation) {
     if case .message(let message, let sender) = step.event, !isSuperseded(message, from: sender) {
-      try note(message, from: sender, to: step.server)
+      try record(message, from: sender, to: step.server)
     }
     if step.before?.role != step.after?.role { answeredTerm[step.server.number] = nil }
     try checkTerm(of: step)
@@ -55,7 +55,7 @@ struct ElectionRules: Sendable {
     for effect in step.effects {
       switch effect {
       case .send(let message, let receiver): try checkSending(message, to: receiver, in: step)
-      case .apply: acted(step.server, in: step.after?.term ?? .zero)
+      case .apply: recordAction(step.server, in: step.after?.term ?? .zero)
       default: break
       }
     }
@@ -66,7 +66,7 @@ struct ElectionRules: Sendable {
 
   /// Rules 2, 3 and 9. Records the votes and leadership claims in a message. They count as soon as the message is sent,
   /// because it may arrive at any later time.
-  private mutating func note(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation) {
+  private mutating func record(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation) {
     switch message {
     case .requestVote(let request), .requestVoteInTransfer(let request):
       candidates.insert(Ballot(term: request.term, server: sender))
@@ -121,19 +121,19 @@ struct ElectionRules: Sendable {
   private mutating func checkSending(_ message: Message, to receiver: ServerID, in step: Step) throws(Violation) {
     let sender = step.server
     if case .requestVoteReply(let reply) = message { try checkGrant(reply, to: receiver, in: step) }
-    try note(message, from: sender, to: receiver)
-    acted(sender, in: min(message.term, step.after?.term ?? message.term))
+    try record(message, from: sender, to: receiver)
+    recordAction(sender, in: min(message.term, step.after?.term ?? message.term))
     guard let after = step.after else { return }
-    if case .preVote(let question) = message {
+    if case .preVote(let preVote) = message {
       return try conventions.require(
-        question.term == after.term.next && question.last == after.last, .convention(.preVote),
+        preVote.term == after.term.next && preVote.last == after.last, .convention(.preVote),
         """
         \(sender) is in term \(after.term). Expected its PreVote to carry the next term and its last log position, \
-        \(after.last), but it carries term \(question.term) and position \(question.last).
+        \(after.last), but it carries term \(preVote.term) and position \(preVote.last).
         """)
     }
     // A removed leader may send messages just before it steps down.
-    if let before = step.before, step.isResignation, message.term == before.term, message.isFromLeader { return }
+    if let before = step.before, step.isVoluntaryStepDown, message.term == before.term, message.isFromLeader { return }
     // A request from a term that the sender led is like one that the network has delayed.
     var isLate: Bool { message.isFromLeader && leaders[message.term] == sender }
     try conventions.require(
@@ -168,7 +168,7 @@ struct ElectionRules: Sendable {
 
   /// Checks that a vote goes only to a candidate whose log is at least as up-to-date as the voter's (§5.4.1).
   private func checkGrant(_ reply: RequestVote.Reply, to candidate: ServerID, in step: Step) throws(Violation) {
-    guard reply.granted, let request = step.event.requestForVote, let before = step.before else { return }
+    guard reply.granted, let request = step.event.voteRequest, let before = step.before else { return }
     // Repeating a vote does no more than the network, which may duplicate the first reply. Once the term has a leader,
     // no vote can elect another one.
     var isHarmless: Bool {
@@ -183,7 +183,7 @@ struct ElectionRules: Sendable {
       """)
   }
 
-  private mutating func acted(_ id: ServerID, in term: Term) {
+  private mutating func recordAction(_ id: ServerID, in term: Term) {
     if term > actedTerm[id.number] { actedTerm[id.number] = term }
   }
 
@@ -193,14 +193,14 @@ struct ElectionRules: Sendable {
   private func checkTerm(of step: Step) throws(Violation) {
     guard let after = step.after else { return }
     let id = step.server
-    let least = step.before?.term ?? actedTerm[id.number]
+    let minTerm = step.before?.term ?? actedTerm[id.number]
     try require(
-      after.term >= least, .safety(.monotonicTerms),
+      after.term >= minTerm, .safety(.monotonicTerms),
       step.before == nil
-        ? "\(id) sent a message or applied an entry in term \(least), but restarted in term \(after.term)."
-        : "\(id)'s term decreased from \(least) to \(after.term).")
+        ? "\(id) sent a message or applied an entry in term \(minTerm), but restarted in term \(after.term)."
+        : "\(id)'s term decreased from \(minTerm) to \(after.term).")
     if case .message(let message, _) = step.event {
-      if step.isIgnoredCandidate { return try checkIsIgnored(message, in: step) }
+      if step.isIgnoredVoteRequest { return try checkIsIgnored(message, in: step) }
       // Ignoring a message is as safe as losing it, but acting on it in an older term is not.
       var isActedOn: Bool {
         (after.vote, after.last, after.commitIndex) != (step.before?.vote, step.before?.last, step.before?.commitIndex)
@@ -234,7 +234,7 @@ struct ElectionRules: Sendable {
     try checkStepDown(after, in: step)
     let wasLeader = step.before?.isLeader == true && step.before?.term == after.term
     guard after.isLeader, !wasLeader else { return }
-    try checkVictory(of: step.server, in: after.term, by: after.configuration ?? configuration, knownTerm)
+    try checkNewLeader(of: step.server, in: after.term, by: after.configuration ?? configuration, knownTerm)
   }
 
   /// Rules 3 and 6.
@@ -274,14 +274,14 @@ struct ElectionRules: Sendable {
     let isReset = if case .reset = step.event { true } else { false }
     let isRemoval = after.configuration != nil && after.role == .follower(of: nil) && after.term == step.before?.term
     try conventions.requireIfStrict(
-      !step.isResignation || isRemoval || isReset, .roles,
+      !step.isVoluntaryStepDown || isRemoval || isReset, .roles,
       """
       Expected \(step.server) to remain the leader of term \(step.before?.term ?? .zero) until it sees a higher term, \
       but it became \(after.role) in term \(after.term).
       """)
     guard let before = step.before, before.term == after.term, case .candidate = before.role else { return }
     try conventions.requireIfStrict(
-      after.role != .follower(of: nil) || step.asksForElection, .roles,
+      after.role != .follower(of: nil) || step.sendsPreVote, .roles,
       """
       Expected \(step.server) to remain a candidate in term \(after.term) until it wins, hears from a leader or sees a \
       higher term, but it became \(after.role).
@@ -298,7 +298,7 @@ struct ElectionRules: Sendable {
   }
 
   /// Rules 1 and 2.
-  private mutating func checkVictory(
+  private mutating func checkNewLeader(
     of id: ServerID, in term: Term, by configuration: Configuration, _ knownTerm: Term
   ) throws(Violation) {
     // A leader that crashed before it sent or applied anything may be elected again in the same term.
@@ -337,7 +337,7 @@ struct ElectionRules: Sendable {
 
 extension Step {
   /// Whether a leader stepped down without seeing a higher term. It may have sent messages earlier in the step.
-  package var isResignation: Bool {
+  package var isVoluntaryStepDown: Bool {
     guard let before, let after, before.isLeader, !after.isLeader else { return false }
     guard case .message(let message, _) = event else { return true }
     return message.term <= before.term
@@ -351,9 +351,9 @@ extension Step {
 
   /// Whether the event is a RequestVote or PreVote that the server must ignore. Stickiness does not apply to the
   /// candidate in a leadership transfer.
-  package var isIgnoredCandidate: Bool {
+  package var isIgnoredVoteRequest: Bool {
     guard case .message(let message, _) = event, let before else { return false }
-    guard message.kind == .preVote || event.requestForVote != nil else { return false }
+    guard message.kind == .preVote || event.voteRequest != nil else { return false }
     let protectsLeader = before.isSticky && message.kind != .requestVoteInTransfer
     let mayHaveLostDisk = (before.last, before.configuration) == (.origin, Configuration.none)
     return protectsLeader || mayHaveLostDisk
@@ -375,7 +375,7 @@ extension Message {
 
 extension Step.Event {
   /// The vote request, if the event delivers one.
-  fileprivate var requestForVote: RequestVote? {
+  fileprivate var voteRequest: RequestVote? {
     switch self {
     case .message(.requestVote(let request), _), .message(.requestVoteInTransfer(let request), _): request
     default: nil

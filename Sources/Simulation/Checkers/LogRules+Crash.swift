@@ -26,7 +26,7 @@ extension LogRules {
   }
 
   /// Records the entries that the server acknowledged or applied.
-  mutating func noteAcknowledgements(in step: Step) {
+  mutating func recordAcknowledgments(in step: Step) {
     for effect in step.effects {
       switch effect {
       case .send(.appendEntriesReply(let reply), _):
@@ -44,49 +44,49 @@ extension LogRules {
   }
 
   /// Records a step that a crash interrupted. Only the effects performed before the crash are known.
-  mutating func interrupt(_ step: Step) {
+  mutating func recordInterrupted(_ step: Step) {
     guard step.event != .crash else { return }
     unknown.insert(step.server)
-    let place = step.server.number - 1
-    incoming[place] = IncomingSnapshot()
+    let serverIndex = step.server.number - 1
+    incoming[serverIndex] = IncomingSnapshot()
     for case .send(.installSnapshotReply(let reply), _) in step.effects {
-      if case .installed(let index) = reply.outcome { install(index, at: place) }
+      if case .installed(let index) = reply.outcome { install(index, at: serverIndex) }
     }
-    if case .message(.appendEntries(let request), _) = step.event, request.term >= terms[place] {
+    if case .message(.appendEntries(let request), _) = step.event, request.term >= terms[serverIndex] {
       let isAcknowledged = step.sent.contains {
         guard case .appendEntriesReply(let reply) = $0.message, case .matched(let index) = reply.outcome else {
           return false
         }
         return request.previous.index.distance(to: index) >= request.entries.count
       }
-      store(request, at: place, isAcknowledged: isAcknowledged)
+      store(request, at: serverIndex, isAcknowledged: isAcknowledged)
     }
     for case .apply(let entry, let index) in step.effects where index == Index(UInt64(committed.count)).next {
-      noteCommitted(entry, in: terms[place])
+      recordCommitted(entry, in: terms[serverIndex])
     }
-    noteAcknowledgements(in: step)
+    recordAcknowledgments(in: step)
   }
 
   /// Replaces the copy of a server's log with the committed entries through `index`, unless it already contains them.
-  private mutating func install(_ index: Index, at place: Int) {
+  private mutating func install(_ index: Index, at serverIndex: Int) {
     guard index.intValue <= committed.count else { return }
     let log = Array(committed[..<index.intValue])
-    if !logs[place].holds(log.lastPosition) { logs[place] = log }
+    if !logs[serverIndex].holds(log.lastPosition) { logs[serverIndex] = log }
   }
 
   /// Adds a request's entries to the copy of a server's log. They are known to be stored only if acknowledged.
-  private mutating func store(_ request: AppendEntries, at place: Int, isAcknowledged: Bool) {
-    guard logs[place].holds(request.previous) else {
+  private mutating func store(_ request: AppendEntries, at serverIndex: Int, isAcknowledged: Bool) {
+    guard logs[serverIndex].holds(request.previous) else {
       // The server may have removed the entry that conflicts with the previous position.
-      acknowledged[place] = min(acknowledged[place], Index(max(1, request.previous.index.number) - 1))
+      acknowledged[serverIndex] = min(acknowledged[serverIndex], Index(max(1, request.previous.index.number) - 1))
       return
     }
     let start = Int(request.previous.index.number)
-    let matching = zip(logs[place][start...], request.entries).prefix { $0.term == $1.term }.count
+    let matching = zip(logs[serverIndex][start...], request.entries).prefix { $0.term == $1.term }.count
     guard matching < request.entries.count else { return }
-    acknowledged[place] = min(acknowledged[place], Index(UInt64(start + matching)))
+    acknowledged[serverIndex] = min(acknowledged[serverIndex], Index(UInt64(start + matching)))
     guard isAcknowledged else { return }
-    logs[place].removeSubrange((start + matching)...)
-    logs[place] += request.entries[matching...]
+    logs[serverIndex].removeSubrange((start + matching)...)
+    logs[serverIndex] += request.entries[matching...]
   }
 }

@@ -18,13 +18,13 @@ extension LogRules {
     for follower in after.followers where follower.id != leader {
       let before = wasLeader ? step.before?.followers.first { $0.id == follower.id } : nil
       // The leader resets its progress for a server that is added again.
-      let isSteady = step.before?.configuration?.voters.contains(follower.id) != false
-      let earlier = isSteady ? before?.matchIndex ?? .zero : .zero
+      let wasVoter = step.before?.configuration?.voters.contains(follower.id) != false
+      let earlier = wasVoter ? before?.matchIndex ?? .zero : .zero
       try checkMatchIndex(of: follower, from: earlier, isNew: !wasLeader, in: step)
-      noteMatch(follower, at: leader, from: before?.matchIndex ?? .zero)
+      recordMatch(follower, at: leader, from: before?.matchIndex ?? .zero)
       try checkFollower(follower, after, in: step)
     }
-    noteOthers(after.followers, at: leader)
+    recordFollowers(after.followers, at: leader)
     try checkCommitment(after, in: step)
   }
 
@@ -89,7 +89,8 @@ extension LogRules {
       it is \(match).
       """)
     try conventions.require(
-      match >= earlier || startsOver(follower, of: leader, from: earlier, in: step), .convention(.followerProgress),
+      match >= earlier || isProgressReset(follower, of: leader, from: earlier, in: step),
+      .convention(.followerProgress),
       "Expected \(leader)'s matchIndex for \(id) not to decrease, but it went from \(earlier) to \(match).")
   }
 
@@ -132,18 +133,18 @@ extension LogRules {
       if position.term != view.term, !toleratesOldTermCommits { try checkOldTermCommit(of: position, by: id, view) }
       // A leader may commit, and then append another configuration in the same step.
       let former = step.before.flatMap { $0.last.index >= position.index ? $0.configuration : nil }
-      if former.map({ lackOfQuorum(for: position, in: $0) != nil }) ?? true,
-        let lack = lackOfQuorum(for: position, in: view.configuration ?? configuration)
+      if former.map({ quorumShortfall(for: position, in: $0) != nil }) ?? true,
+        let shortfall = quorumShortfall(for: position, in: view.configuration ?? configuration)
       {
-        throw Violation(.safety(.leaderCompleteness), "\(id) committed entry \(position). \(lack)")
+        throw Violation(.safety(.leaderCompleteness), "\(id) committed entry \(position). \(shortfall)")
       }
     }
-    let decided = decidedIndex(id, view)
+    let quorumIndex = quorumMatchIndex(id, view)
     try conventions.require(
-      decided <= view.commitIndex || log[Int(decided.number) - 1].term != view.term, .convention(.replication),
+      quorumIndex <= view.commitIndex || log[Int(quorumIndex.number) - 1].term != view.term, .convention(.replication),
       """
-      According to matchIndex, a majority stores \(id)'s log through index \(decided), and that entry is from \(id)'s \
-      current term. Expected its commit index to be \(decided), but it is \(view.commitIndex).
+      According to matchIndex, a majority stores \(id)'s log through index \(quorumIndex), and that entry is from \(id)'s \
+      current term. Expected its commit index to be \(quorumIndex), but it is \(view.commitIndex).
       """)
   }
 
@@ -164,7 +165,7 @@ extension LogRules {
   }
 
   /// Describes the first voter group in which no majority stores the entry. Returns nil if a quorum stores it.
-  private func lackOfQuorum(for position: LogPosition, in configuration: Configuration) -> String? {
+  private func quorumShortfall(for position: LogPosition, in configuration: Configuration) -> String? {
     for group in configuration.groups {
       let holders = group.reduce(into: ServerSet()) { if logs[$1.number - 1].holds(position) { $0.insert($1) } }
       let needed = group.count / 2 + 1
@@ -176,14 +177,14 @@ extension LogRules {
   }
 
   /// Returns the highest index that a majority of every voter group stores, according to the leader's matchIndex.
-  private func decidedIndex(_ leader: ServerID, _ view: ServerView) -> Index {
-    let decided = (view.configuration ?? configuration).groups.map { group in
+  private func quorumMatchIndex(_ leader: ServerID, _ view: ServerView) -> Index {
+    let perGroup = (view.configuration ?? configuration).groups.map { group in
       let matches = group.map { id in
         id == leader ? view.last.index : view.followers.first { $0.id == id }?.matchIndex ?? .zero
       }
       return matches.sorted()[(matches.count - 1) / 2]
     }
-    return decided.min() ?? .zero
+    return perGroup.min() ?? .zero
   }
 }
 

@@ -7,9 +7,9 @@ extension LogRules {
   /// Returns the configuration that a server should be using, and its index in the log.
   private func configuration(of id: ServerID, base: LogPosition) -> (configuration: Configuration, index: Index) {
     let log = logs[id.number - 1]
-    for place in log.indices.reversed() where place >= base.index.intValue {
-      if case .configuration(let configuration) = log[place].content {
-        return (configuration, Index(UInt64(place + 1)))
+    for offset in log.indices.reversed() where offset >= base.index.intValue {
+      if case .configuration(let configuration) = log[offset].content {
+        return (configuration, Index(UInt64(offset + 1)))
       }
     }
     guard base == .origin else { return (configuration(at: base.index), .zero) }
@@ -18,17 +18,17 @@ extension LogRules {
 
   /// Rule 11: a server uses the latest configuration in its log.
   func checkConfiguration(of step: Step, _ change: LogChange) throws(Violation) {
-    guard let after = step.after, let found = after.configuration else { return }
+    guard let after = step.after, let actual = after.configuration else { return }
     let (configuration, index) = configuration(of: step.server, base: after.base)
     // Only the voters determine a quorum.
     try require(
-      found == configuration,
-      found == .none || found.groups == configuration.groups
+      actual == configuration,
+      actual == .none || actual.groups == configuration.groups
         ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
       """
       Expected \(step.server) to use \(configuration), \
       \(index == .zero ? "its initial or snapshot configuration" : "the configuration at log index \(index)"), but it \
-      uses \(found).
+      uses \(actual).
       """)
     if case .reset = step.event { return }
     // One message can depose a leader and give it the next leader's configurations.
@@ -40,9 +40,9 @@ extension LogRules {
   private func checkSuccession(_ change: LogChange, in step: Step) throws(Violation) {
     guard let after = step.after, let before = step.before?.configuration else { return }
     var (previous, previousIndex) = (before, indexOfConfiguration(in: change, of: step.server))
-    for (place, entry) in zip(change.kept..., change.added) {
+    for (offset, entry) in zip(change.kept..., change.added) {
       guard case .configuration(let configuration) = entry.content else { continue }
-      let index = Index(UInt64(place + 1))
+      let index = Index(UInt64(offset + 1))
       if previousIndex == .zero, after.base == .origin, configuration == before {
         previousIndex = index
         continue
@@ -60,9 +60,9 @@ extension LogRules {
         \(step.server) appended configuration \(configuration) at index \(index) while the configuration at index \
         \(previousIndex) was still uncommitted.
         """)
-      let decided = after.commitIndex.intValue
+      let commitIndex = after.commitIndex.intValue
       try conventions.require(
-        decided > 0 && logs[step.server.number - 1][decided - 1].term == entry.term,
+        commitIndex > 0 && logs[step.server.number - 1][commitIndex - 1].term == entry.term,
         isSingleStep ? .safety(.oneChange) : .convention(.oneChange),
         """
         \(step.server) appended configuration \(configuration) before committing an entry from its own term, \
@@ -81,8 +81,8 @@ extension LogRules {
 
   private func indexOfConfiguration(in change: LogChange, of id: ServerID) -> Index {
     let log = logs[id.number - 1].prefix(change.kept)
-    let place = log.lastIndex { if case .configuration = $0.content { true } else { false } }
-    return Index(UInt64((place ?? -1) + 1))
+    let offset = log.lastIndex { if case .configuration = $0.content { true } else { false } }
+    return Index(UInt64((offset ?? -1) + 1))
   }
 
   /// Rule 13: a server starts an election only if it is a voter in a configuration that may still be in effect. A
@@ -91,26 +91,26 @@ extension LogRules {
     guard let before = step.before, let after = step.after, let current = after.configuration else { return }
     let id = step.server
     if after.term > before.term, after.vote == id {
-      var open = [configuration(of: id, at: after.commitIndex, base: after.base)]
+      var possible = [configuration(of: id, at: after.commitIndex, base: after.base)]
       for entry in logs[id.number - 1].dropFirst(after.commitIndex.intValue) {
-        if case .configuration(let configuration) = entry.content { open.append(configuration) }
+        if case .configuration(let configuration) = entry.content { possible.append(configuration) }
       }
       try conventions.require(
-        open.contains { $0.voters.contains(id) }, .convention(.candidacy),
+        possible.contains { $0.voters.contains(id) }, .convention(.candidacy),
         """
         \(id) started an election, but it is not a voter in \(current) or in any other configuration that may still be \
         in effect.
         """)
     }
     let (_, index) = configuration(of: id, base: after.base)
-    let isOutside = !current.voters.contains(id) && !current.isJoint && index <= after.commitIndex
+    let isRemoved = !current.voters.contains(id) && !current.isJoint && index <= after.commitIndex
     try conventions.require(
-      !after.isLeader || !isOutside, .convention(.removedLeader),
+      !after.isLeader || !isRemoved, .convention(.removedLeader),
       """
       Configuration \(current) is committed, and \(id) is not a voter in it. Expected \(id) to step down, but it is \
       still the leader.
       """)
-    guard step.isResignation, !step.isQuorumLoss else { return }
+    guard step.isVoluntaryStepDown, !step.isQuorumLoss else { return }
     if case .reset = step.event { return }
     try conventions.requireIfStrict(
       current.isJoint || !current.voters.contains(id), .roles,
@@ -121,8 +121,8 @@ extension LogRules {
     // Another design may implement CheckQuorum with any timer.
     if case .timer = step.event, conventions != .all { return }
     try conventions.require(
-      isOutside && after.term == before.term && after.role == .follower(of: nil), .convention(.removedLeader),
-      isOutside
+      isRemoved && after.term == before.term && after.role == .follower(of: nil), .convention(.removedLeader),
+      isRemoved
         ? """
         \(id) was removed. Expected it to become a follower in term \(before.term), but it is \(after.role) in term \
         \(after.term).
@@ -143,7 +143,7 @@ extension LogRules {
   /// Forgets a server's log after its disk was wiped.
   mutating func forget(_ id: ServerID) {
     wipedServers.insert(id)
-    noteWiped(id)
+    recordWipe(id)
     logs[id.number - 1] = []
     acknowledged[id.number - 1] = .zero
     unknown.insert(id)

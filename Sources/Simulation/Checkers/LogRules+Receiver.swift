@@ -62,7 +62,7 @@ extension LogRules {
       removed the entries starting at index \(change.kept + 1), which it may have acknowledged.
       """)
     let expected = request.entries[matching...]
-    let areOthers = change.removed.count == removed && change.added.count == expected.count
+    let hasSameCounts = change.removed.count == removed && change.added.count == expected.count
     // A follower may safely store less than it was sent, provided that it does not acknowledge the rest.
     var isPartial: Bool { change.isEmpty || change.removed.count == removed && expected.starts(with: change.added) }
     try conventions.require(
@@ -72,7 +72,7 @@ extension LogRules {
       \(id) received \(count(request.entries.count)) after \(request.previous). Expected it to keep \
       \(count(start + matching)), remove \(removed) that conflict and append \(expected.count), but it kept \
       \(change.kept), removed \(change.removed.count) and appended \
-      \(change.added.count)\(areOthers ? " with different contents" : "").
+      \(change.added.count)\(hasSameCounts ? " with different contents" : "").
       """)
   }
 
@@ -103,7 +103,7 @@ extension LogRules {
           hint.index <= request.previous.index && logs[id.number - 1].holds(hint), .convention(.followerProgress),
           """
           \(id) has no entry at \(request.previous). Expected its conflict hint to be an earlier position in its own \
-          log, but \(hint) is \(hintFault(hint, of: id)).
+          log, but \(hint) is \(hintProblem(hint, of: id)).
           """)
       case .refused:
         try conventions.require(
@@ -149,7 +149,7 @@ extension LogRules {
       """)
   }
 
-  private func hintFault(_ hint: LogPosition, of id: ServerID) -> String {
+  private func hintProblem(_ hint: LogPosition, of id: ServerID) -> String {
     logs[id.number - 1].holds(hint) ? "later" : "not in its log"
   }
 

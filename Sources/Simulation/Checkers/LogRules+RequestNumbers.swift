@@ -16,7 +16,7 @@ extension LogRules {
   }
 
   /// Rule 14: a reply echoes the number of the request, and a leader's requests to a server have increasing numbers.
-  mutating func checkNumbers(of step: Step) throws(Violation) {
+  mutating func checkRequestNumbers(of step: Step) throws(Violation) {
     for case .send(let message, let receiver) in step.effects {
       if let number = message.replyNumber { try checkEcho(message, number, to: receiver, in: step) }
       if let number = message.requestNumber { try checkIncrease(message, number, to: receiver, in: step) }
@@ -40,9 +40,9 @@ extension LogRules {
     _ request: Message, _ number: RequestNumber, to receiver: ServerID, in step: Step
   ) throws(Violation) {
     guard let after = step.after, after.isLeader, !after.followers.isEmpty else { return }
-    let place = pair(step.server, receiver)
-    if numbers[place].term != after.term { numbers[place] = RequestNumberState(term: after.term) }
-    if let last = numbers[place].last {
+    let index = pairIndex(step.server, receiver)
+    if numbers[index].term != after.term { numbers[index] = RequestNumberState(term: after.term) }
+    if let last = numbers[index].last {
       try conventions.require(
         number > last, .convention(.requestNumbers),
         """
@@ -50,45 +50,45 @@ extension LogRules {
         its next \(request.kind) to have a higher number, but it has number \(number).
         """)
     }
-    numbers[place].last = number
+    numbers[index].last = number
   }
 
   /// Records a change of a follower's matchIndex from `earlier`. Call this before checking the step's messages.
-  mutating func noteMatch(_ follower: Status.Follower, at leader: ServerID, from earlier: Index) {
-    let place = pair(leader, follower.id)
-    if follower.matchIndex != earlier { numbers[place].confirmed = numbers[place].last }
-    if follower.matchIndex < earlier { numbers[place].isOutdated = false }
+  mutating func recordMatch(_ follower: Status.Follower, at leader: ServerID, from earlier: Index) {
+    let index = pairIndex(leader, follower.id)
+    if follower.matchIndex != earlier { numbers[index].confirmed = numbers[index].last }
+    if follower.matchIndex < earlier { numbers[index].isOutdated = false }
   }
 
   /// Records which servers a leader no longer replicates to. Their progress starts over if they are added again.
-  mutating func noteOthers(_ followers: [Status.Follower], at leader: ServerID) {
+  mutating func recordFollowers(_ followers: [Status.Follower], at leader: ServerID) {
     for id in wipedServers where !followers.contains(where: { $0.id == id }) {
-      numbers[pair(leader, id)].isOutdated = false
+      numbers[pairIndex(leader, id)].isOutdated = false
     }
   }
 
   /// Records that a server's disk was wiped, which invalidates every leader's progress for it.
-  mutating func noteWiped(_ id: ServerID) {
-    for leader in ServerSet(first: logs.count) { numbers[pair(leader, id)].isOutdated = true }
+  mutating func recordWipe(_ id: ServerID) {
+    for leader in ServerSet(first: logs.count) { numbers[pairIndex(leader, id)].isOutdated = true }
   }
 
   /// Returns whether a leader's progress for a follower may describe a log that has since been wiped.
-  func isOutdated(_ follower: ServerID, at leader: ServerID) -> Bool { numbers[pair(leader, follower)].isOutdated }
+  func isOutdated(_ follower: ServerID, at leader: ServerID) -> Bool { numbers[pairIndex(leader, follower)].isOutdated }
 
   /// Returns whether the leader correctly reset matchIndex to zero because the follower lost acknowledged entries.
   ///
   /// A follower whose disk was wiped reports a conflict at or below matchIndex. That reply is current if its request
   /// was sent after matchIndex was last updated.
-  func startsOver(_ follower: Status.Follower, of leader: ServerID, from earlier: Index, in step: Step) -> Bool {
+  func isProgressReset(_ follower: Status.Follower, of leader: ServerID, from earlier: Index, in step: Step) -> Bool {
     guard follower.matchIndex == .zero, case .message(.appendEntriesReply(let reply), follower.id) = step.event,
       case .conflict(let position, _) = reply.outcome
     else { return false }
-    let confirmed = numbers[pair(leader, follower.id)].confirmed
+    let confirmed = numbers[pairIndex(leader, follower.id)].confirmed
     return reply.term == step.after?.term && position.index <= earlier && confirmed.map { reply.number > $0 } ?? true
   }
 
   /// Returns the index into `numbers` for a leader and a follower.
-  private func pair(_ leader: ServerID, _ follower: ServerID) -> Int {
+  private func pairIndex(_ leader: ServerID, _ follower: ServerID) -> Int {
     (leader.number - 1) * ServerID.allowedNumbers.upperBound + follower.number - 1
   }
 }

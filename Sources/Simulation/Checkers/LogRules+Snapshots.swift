@@ -16,7 +16,7 @@ extension LogRules {
     var isComplete = false
 
     /// Records a chunk. The prefix always belongs to the latest chunk's transfer, and has no gaps.
-    mutating func take(_ chunk: InstallSnapshot) {
+    mutating func receive(_ chunk: InstallSnapshot) {
       let latest = Transfer(term: chunk.term, snapshot: chunk.snapshot)
       let known = latest == transfer ? self : Self(transfer: latest)
       let extended = Self(transfer: latest, count: known.count + chunk.data.count, isComplete: chunk.isLast)
@@ -89,7 +89,7 @@ extension LogRules {
   }
 
   /// Records that a leader received a reply to a snapshot chunk.
-  mutating func noteTransfer(in step: Step) {
+  mutating func recordTransfer(in step: Step) {
     guard case .message(.installSnapshotReply(let reply), _) = step.event else { return }
     // A reply from an earlier term may arrive late.
     transferTerms[step.server.number - 1] = max(transferTerms[step.server.number - 1], reply.term)
@@ -104,7 +104,7 @@ extension LogRules {
   // MARK: State machines
 
   /// Rule 5: a state machine restores only snapshots of committed entries, and never moves backward.
-  func checkRestoration(of snapshot: Snapshot, after applied: Index, at id: ServerID) throws(Violation) {
+  func checkRestore(of snapshot: Snapshot, after applied: Index, at id: ServerID) throws(Violation) {
     try require(
       snapshot.last.index >= applied, .safety(.stateMachineSafety),
       """
@@ -118,9 +118,9 @@ extension LogRules {
   }
 
   /// Rule 5: a state machine's state is the result of applying the committed entries.
-  func check(_ machine: DigestMachine, complaint: String?, of id: ServerID) throws(Violation) {
-    if let complaint {
-      throw Violation(.safety(.installation), "\(id)'s state machine cannot restore a snapshot: \(complaint).")
+  func check(_ machine: DigestMachine, restoreError: String?, of id: ServerID) throws(Violation) {
+    if let restoreError {
+      throw Violation(.safety(.installation), "\(id)'s state machine cannot restore a snapshot: \(restoreError).")
     }
     guard machine.applied.intValue < digests.count else { return }
     try require(
@@ -136,14 +136,14 @@ extension LogRules {
   /// Checks the follower's log, its reply, and its commit index.
   mutating func checkInstallation(of chunk: InstallSnapshot, _ change: LogChange, in step: Step) throws(Violation) {
     guard let before = step.before, let after = step.after else { return }
-    let (id, last, place) = (step.server, chunk.snapshot.last, step.server.number - 1)
+    let (id, last, serverIndex) = (step.server, chunk.snapshot.last, step.server.number - 1)
     let isCurrent = chunk.term == after.term
-    let isNeeded = isCurrent && last.index > before.commitIndex && !logs[place].holds(last)
-    if isNeeded { incoming[place].take(chunk) }
-    let isComplete = isNeeded && incoming[place].isComplete
+    let isNeeded = isCurrent && last.index > before.commitIndex && !logs[serverIndex].holds(last)
+    if isNeeded { incoming[serverIndex].receive(chunk) }
+    let isComplete = isNeeded && incoming[serverIndex].isComplete
     let isHeld = isCurrent && !isNeeded
     // `checkBase` has verified the contents of a new snapshot, whoever sent it and however the follower assembled it.
-    let isInstalled = after.base == last && !logs[place].holds(last)
+    let isInstalled = after.base == last && !logs[serverIndex].holds(last)
     try require(
       !isInstalled || after.last == last, .safety(.logMatching),
       """
@@ -153,12 +153,13 @@ extension LogRules {
     try require(
       isInstalled || change.isEmpty, .safety(isHeld ? .durability : .installation),
       """
-      \(id) received a chunk of a snapshot that \(fault(of: chunk, isCurrent, isNeeded)). Expected its log to stay \
+      \(id) received a chunk of a snapshot that \(reasonToKeepLog(of: chunk, isCurrent, isNeeded)). Expected its log to stay \
       unchanged, but it changed starting at index \(change.kept + 1).
       """)
     let expected = isHeld || isInstalled ? max(before.commitIndex, last.index) : before.commitIndex
     // A snapshot proves that its entries are committed, even if its sender has been deposed.
-    let verified = max(knownCommitIndex(before: step), isInstalled || logs[place].holds(last) ? last.index : .zero)
+    let verified = max(
+      knownCommitIndex(before: step), isInstalled || logs[serverIndex].holds(last) ? last.index : .zero)
     try conventions.require(
       after.commitIndex == expected,
       after.commitIndex <= verified ? .convention(.installation) : .safety(.stateMachineSafety),
@@ -171,17 +172,17 @@ extension LogRules {
     try conventions.require(
       isInstalled == isComplete, .convention(.installation),
       """
-      \(id) has received \(isComplete ? "all" : "only \(incoming[place].count) bytes") of the snapshot through \(last) \
+      \(id) has received \(isComplete ? "all" : "only \(incoming[serverIndex].count) bytes") of the snapshot through \(last) \
       in order from its leader. Expected it \(isComplete ? "to" : "not to") install the snapshot, but its log begins \
       after \(after.base).
       """)
     try conventions.require(
       isCurrent || after.base == before.base, .convention(.installation),
       "\(id) is in term \(after.term), but installed a snapshot from the leader of term \(chunk.term).")
-    if isComplete || isInstalled { incoming[place] = IncomingSnapshot() }
+    if isComplete || isInstalled { incoming[serverIndex] = IncomingSnapshot() }
   }
 
-  private func fault(of chunk: InstallSnapshot, _ isCurrent: Bool, _ isNeeded: Bool) -> String {
+  private func reasonToKeepLog(of chunk: InstallSnapshot, _ isCurrent: Bool, _ isNeeded: Bool) -> String {
     guard isCurrent else { return "was sent in an older term" }
     return isNeeded ? "it has not installed" : "ends at \(chunk.snapshot.last), an entry that it already has"
   }
@@ -227,21 +228,21 @@ extension LogRules {
     throws(Violation)
   {
     let last = chunk.snapshot.last
-    guard let made = snapshots[last.index], committed.holds(last) else {
+    guard let taken = snapshots[last.index], committed.holds(last) else {
       // Every follower already has the state of a snapshot that covers no entry.
       return try conventions.require(
         false, last == .origin ? .convention(.installation) : .safety(.installation),
         "\(leader) sent \(follower) a snapshot through \(last), but no state machine has taken such a snapshot.")
     }
     try require(
-      made.contains { $0.holds(chunk) }, .safety(.installation),
+      taken.contains { $0.holds(chunk) }, .safety(.installation),
       """
       \(leader) sent \(follower) \(chunk.data.count) bytes at offset \(chunk.offset) of the snapshot through \
       \(last)\(chunk.isLast ? ", marked as the last chunk" : ""). Either the data differs from the snapshot at that \
       offset, or `isLast` is wrong.
       """)
     try conventions.require(
-      chunk.isLast || made.contains { $0.count > chunk.offset + chunk.data.count }, .convention(.installation),
+      chunk.isLast || taken.contains { $0.count > chunk.offset + chunk.data.count }, .convention(.installation),
       "\(leader) sent \(follower) the final bytes of the snapshot through \(last). Expected `isLast`, but it is false.")
     try require(
       chunk.snapshot.configuration == configuration(at: last.index), .safety(.installation),

@@ -24,7 +24,7 @@ import Vocabulary
 /// 13. A server starts an election only if it is a voter in a configuration that may still be in effect. A leader steps
 ///     down voluntarily if and only if a configuration that excludes it is committed (`checkCampaign`).
 /// 14. A reply echoes the number of its request, and a leader's requests to a server have increasing numbers
-///     (`checkNumbers`).
+///     (`checkRequestNumbers`).
 ///
 /// A compacted log is checked as if it were complete, with the committed entries filling in the part before its base.
 package struct LogRules: Sendable {
@@ -50,7 +50,7 @@ package struct LogRules: Sendable {
   /// The term in which each element of `committed` was committed.
   private var commitTerms: [Term] = []
   let configuration: Configuration
-  private let compact: Bool
+  private let compactsLog: Bool
   /// The servers that lost their disks and start without a configuration.
   var wipedServers: ServerSet = []
   /// The request numbers for each pair of leader and follower.
@@ -74,10 +74,10 @@ package struct LogRules: Sendable {
   /// See `CheckedCluster.tolerateIncompleteLeaders()`.
   var toleratesIncompleteLeaders = false
 
-  /// Creates the checker for `count` servers. `compact` is true if the servers support log compaction.
-  init(_ configuration: Configuration, servers count: Int, compact: Bool = false) {
+  /// Creates the checker for `count` servers. `compactsLog` is true if the servers support log compaction.
+  init(_ configuration: Configuration, servers count: Int, compactsLog: Bool = false) {
     self.configuration = configuration
-    self.compact = compact
+    self.compactsLog = compactsLog
     logs = Array(repeating: [], count: count)
     terms = Array(repeating: .zero, count: count)
     applied = Array(repeating: .zero, count: count)
@@ -93,31 +93,33 @@ package struct LogRules: Sendable {
   /// state, required if the step may have changed its log.
   mutating func check(_ step: Step, isWaiting: Bool = false, state: PersistentState?) throws(Violation) {
     if case .snapshot(let index, let data) = step.event { snapshots[index, default: []].append(data) }
-    noteTransfer(in: step)
-    guard let after = step.after else { return interrupt(step) }
-    let place = step.server.number - 1
-    if step.event == .boot { (applied[place], checked[place], incoming[place]) = (.zero, .zero, IncomingSnapshot()) }
-    terms[place] = after.term
+    recordTransfer(in: step)
+    guard let after = step.after else { return recordInterrupted(step) }
+    let serverIndex = step.server.number - 1
+    if step.event == .boot {
+      (applied[serverIndex], checked[serverIndex], incoming[serverIndex]) = (.zero, .zero, IncomingSnapshot())
+    }
+    terms[serverIndex] = after.term
     if let state {
       try checkBase(of: state, in: step)
       let change = change(to: state, in: step)
       try checkChange(change, in: step)
-      try adopt(change, of: place)
+      try adopt(change, of: serverIndex)
       try checkConfiguration(of: step, change)
     }
     unknown.remove(step.server)
     if step.isChange {
       try checkCommitIndex(step)
-      try checkVictory(step)
+      try checkNewLeader(step)
       try checkLeader(step)
       try checkCampaign(step)
     }
     // While a server waits for its disk, its commit index may depend on entries that are not durable yet.
     if !isWaiting { try checkCommitted(step) }
     try checkSent(step)
-    try checkNumbers(of: step)
+    try checkRequestNumbers(of: step)
     try checkApplied(step)
-    noteAcknowledgements(in: step)
+    recordAcknowledgments(in: step)
     if isWaiting { unknown.insert(step.server) } else { try checkAllApplied(step) }
   }
 
@@ -136,11 +138,11 @@ package struct LogRules: Sendable {
     guard before.holds(state.base) else {
       return LogChange(from: before, to: committed[..<base] + state.entries, comparing: 0)
     }
-    return LogChange(from: before, to: state.entries, behind: base, comparing: comparedPlaces(of: step))
+    return LogChange(from: before, to: state.entries, behind: base, comparing: comparisonStart(of: step))
   }
 
   /// Returns the array index at which the comparison starts. Earlier entries were compared when they were stored.
-  private func comparedPlaces(of step: Step) -> Int {
+  private func comparisonStart(of step: Step) -> Int {
     switch step.event {
     case .boot: 0
     case .message(.appendEntries(let request), _): request.previous.index.intValue
@@ -155,7 +157,7 @@ package struct LogRules: Sendable {
     if case .message(.appendEntries(let request), _) = step.event, step.after?.isLeader != true {
       return try checkReceiver(of: request, change, in: step)
     }
-    if compact, case .message(.installSnapshot(let chunk), _) = step.event, step.after?.isLeader != true {
+    if compactsLog, case .message(.installSnapshot(let chunk), _) = step.event, step.after?.isLeader != true {
       return try checkInstallation(of: chunk, change, in: step)
     }
     if step.event == .boot { return try checkRecovery(change, in: step) }
@@ -182,14 +184,14 @@ package struct LogRules: Sendable {
   }
 
   /// Rule 1. Compares each entry with the first entry ever seen at its position.
-  private mutating func adopt(_ change: LogChange, of place: Int) throws(Violation) {
+  private mutating func adopt(_ change: LogChange, of serverIndex: Int) throws(Violation) {
     guard !change.isEmpty else { return }
-    logs[place].removeLast(change.removed.count)
-    acknowledged[place] = min(acknowledged[place], Index(UInt64(change.kept)))
+    logs[serverIndex].removeLast(change.removed.count)
+    acknowledged[serverIndex] = min(acknowledged[serverIndex], Index(UInt64(change.kept)))
     for entry in change.added {
-      let previous = logs[place].lastPosition
-      logs[place].append(entry)
-      let position = logs[place].lastPosition
+      let previous = logs[serverIndex].lastPosition
+      logs[serverIndex].append(entry)
+      let position = logs[serverIndex].lastPosition
       guard let first = known[position] else {
         known[position] = (entry, previous)
         continue
@@ -197,7 +199,7 @@ package struct LogRules: Sendable {
       try require(
         first.entry == entry && first.previous == previous, .safety(.logMatching),
         """
-        Expected S\(place + 1)'s entry at \(position) to be \(first.entry.content), preceded by \(first.previous), as \
+        Expected S\(serverIndex + 1)'s entry at \(position) to be \(first.entry.content), preceded by \(first.previous), as \
         in another log, but it is \(entry.content), preceded by \(previous).
         """)
     }
@@ -212,13 +214,13 @@ package struct LogRules: Sendable {
   }
 
   /// Rule 4.
-  private func checkVictory(_ step: Step) throws(Violation) {
+  private func checkNewLeader(_ step: Step) throws(Violation) {
     guard let after = step.after, after.isLeader, step.before?.isLeader != true || step.before?.term != after.term
     else { return }
     let log = logs[step.server.number - 1]
     // A server may win an election late, after its term is over. It need not have entries committed in later terms.
-    guard let place = commitTerms.lastIndex(where: { $0 < after.term }) else { return }
-    let last = LogPosition(term: committed[place].term, index: Index(UInt64(place + 1)))
+    guard let offset = commitTerms.lastIndex(where: { $0 < after.term }) else { return }
+    let last = LogPosition(term: committed[offset].term, index: Index(UInt64(offset + 1)))
     try require(
       log.holds(last) || toleratesIncompleteLeaders, .safety(.leaderCompleteness), after: .commit(last.index),
       "\(step.server) became the leader of term \(after.term), but its log lacks the committed entry \(last).")
@@ -248,21 +250,21 @@ package struct LogRules: Sendable {
     let new = checked[id.number - 1].next...after.commitIndex
     checked[id.number - 1] = after.commitIndex
     for index in new {
-      let place = Int(index.number) - 1
-      guard place < committed.count else {
-        noteCommitted(log[place], in: after.term)
+      let offset = Int(index.number) - 1
+      guard offset < committed.count else {
+        recordCommitted(log[offset], in: after.term)
         continue
       }
       try require(
-        committed[place] == log[place], .safety(.stateMachineSafety), after: .commit(index),
+        committed[offset] == log[offset], .safety(.stateMachineSafety), after: .commit(index),
         """
-        \(id) committed \(log[place].content) from term \(log[place].term) at index \(index), but \
-        \(committed[place].content) from term \(committed[place].term) was already committed at that index.
+        \(id) committed \(log[offset].content) from term \(log[offset].term) at index \(index), but \
+        \(committed[offset].content) from term \(committed[offset].term) was already committed at that index.
         """)
     }
   }
 
-  mutating func noteCommitted(_ entry: Entry, in term: Term) {
+  mutating func recordCommitted(_ entry: Entry, in term: Term) {
     committed.append(entry)
     commitTerms.append(term)
     if case .configuration(let configuration) = entry.content {
@@ -275,32 +277,32 @@ package struct LogRules: Sendable {
 
   /// Rule 5.
   private mutating func checkApplied(_ step: Step) throws(Violation) {
-    let place = step.server.number - 1
+    let serverIndex = step.server.number - 1
     for effect in step.effects {
       switch effect {
       case .apply(let entry, let index):
         try require(
-          index == applied[place].next, .safety(.stateMachineSafety),
+          index == applied[serverIndex].next, .safety(.stateMachineSafety),
           """
-          Expected \(step.server) to apply index \(applied[place].next) next, but it applied index \(index).
+          Expected \(step.server) to apply index \(applied[serverIndex].next) next, but it applied index \(index).
           """
         )
-        let committedPlace = Int(index.number) - 1
+        let offset = Int(index.number) - 1
         try require(
-          committedPlace < committed.count && committed[committedPlace] == entry, .safety(.stateMachineSafety),
+          offset < committed.count && committed[offset] == entry, .safety(.stateMachineSafety),
           """
           \(step.server) applied \(entry.content) from term \(entry.term) at index \(index), but that entry is not \
           committed.
           """)
-        applied[place] = index
+        applied[serverIndex] = index
       case .restore(let snapshot):
-        try checkRestoration(of: snapshot, after: applied[place], at: step.server)
-        applied[place] = snapshot.last.index
+        try checkRestore(of: snapshot, after: applied[serverIndex], at: step.server)
+        applied[serverIndex] = snapshot.last.index
       case .takeSnapshot(let index):
         try conventions.require(
-          index == applied[place], .convention(.compaction),
+          index == applied[serverIndex], .convention(.compaction),
           """
-          Expected \(step.server) to request a snapshot through index \(applied[place]), the last entry it applied, \
+          Expected \(step.server) to request a snapshot through index \(applied[serverIndex]), the last entry it applied, \
           but it requested one through index \(index).
           """
         )
@@ -312,12 +314,12 @@ package struct LogRules: Sendable {
   /// Rule 5, for a step whose effects have all been performed.
   private func checkAllApplied(_ step: Step) throws(Violation) {
     guard let after = step.after else { return }
-    let place = step.server.number - 1
+    let serverIndex = step.server.number - 1
     try conventions.require(
-      applied[place] >= after.commitIndex, .convention(.replication),
+      applied[serverIndex] >= after.commitIndex, .convention(.replication),
       """
       Expected \(step.server) to have applied all entries through its commit index, \(after.commitIndex), but it has \
-      applied only through index \(applied[place]).
+      applied only through index \(applied[serverIndex]).
       """)
   }
 }
@@ -350,7 +352,7 @@ extension [Entry] {
   /// Returns whether the log contains an entry at this position. Every log contains the origin.
   func holds(_ position: LogPosition) -> Bool {
     guard position != .origin else { return true }
-    let place = position.index.intValue - 1
-    return indices.contains(place) && self[place].term == position.term
+    let offset = position.index.intValue - 1
+    return indices.contains(offset) && self[offset].term == position.term
   }
 }

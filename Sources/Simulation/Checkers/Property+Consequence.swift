@@ -1,7 +1,7 @@
 extension Property {
   /// What a safety violation of this rule can lead to: a broken property of Figure 3, or a wrong result for a client.
   /// A rule without a harm must have no safety checks.
-  package var harm: String? {
+  package var consequence: String? {
     switch self {
     case .majority, .electionSafety, .oneVote, .monotonicTerms, .roles:
       "Two servers can lead in the same term (Election Safety)."

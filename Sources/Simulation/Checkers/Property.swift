@@ -21,7 +21,7 @@ public struct Property: Hashable, Sendable {
   /// A qualification of `kind`, such as where this course is stricter than safety requires.
   public let remark: String?
   /// The protocol that the rule belongs to.
-  private var subject = "Raft"
+  private var protocolName = "Raft"
 
   /// Creates an unclassified rule.
   public init(_ name: String, _ section: String, meaning: String, advice: String) {
@@ -39,9 +39,9 @@ public struct Property: Hashable, Sendable {
   }
 
   /// The same rule, as a rule of another protocol than Raft.
-  func of(_ subject: String) -> Property {
+  func of(_ protocolName: String) -> Property {
     var rule = self
-    rule.subject = subject
+    rule.protocolName = protocolName
     return rule
   }
 
@@ -49,8 +49,8 @@ public struct Property: Hashable, Sendable {
   public var classification: String {
     let sentence: String? =
       switch kind {
-      case .safety: "Required for \(subject)'s safety."
-      case .courseChoice: "A choice of this course, not required for \(subject)'s safety."
+      case .safety: "Required for \(protocolName)'s safety."
+      case .courseChoice: "A choice of this course, not required for \(protocolName)'s safety."
       case nil: nil
       }
     return [sentence, remark].compactMap { $0 }.joined(separator: " ")

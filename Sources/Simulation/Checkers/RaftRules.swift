@@ -20,7 +20,7 @@ public struct RaftRules: RuleSet {
     self.configuration = configuration
     timers = TimerRules(initial: configuration, compactsLog: compactsLog)
     elections = ElectionRules(configuration)
-    logs = LogRules(configuration, servers: count, compact: compactsLog)
+    logs = LogRules(configuration, servers: count, compactsLog: compactsLog)
   }
 
   /// Sets the conventions to enforce.
@@ -39,7 +39,7 @@ public struct RaftRules: RuleSet {
     let state = LogRules.mayChangeLog(step) ? simulation.persistentState(of: id) : nil
     try logs.check(step, isWaiting: simulation.world.isWaiting(id) && Server.writesToDisk, state: state)
     if !Server.holdsStateMachine {
-      try logs.check(simulation.world.stateMachine(of: id), complaint: simulation.world.complaint(of: id), of: id)
+      try logs.check(simulation.world.stateMachine(of: id), restoreError: simulation.world.complaint(of: id), of: id)
     } else if logs.comparesState(after: step), let state = simulation.server(id)?.stateMachineSnapshot {
       try logs.check(state, after: step)
     }

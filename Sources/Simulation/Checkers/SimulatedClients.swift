@@ -22,10 +22,10 @@ public struct SimulatedClients<Model: SequentialModel>: Sendable {
   /// Each client's operation in progress.
   private var calls: [Call?]
   /// The number under which each client appears in the history.
-  private var names: [Int]
-  private var nextName: Int
+  private var clientIDs: [Int]
+  private var nextClientID: Int
   /// Abandoned operations that may still take effect.
-  private var lost: [Model.Input] = []
+  private var abandoned: [Model.Input] = []
 
   /// Creates clients whose history is determined by the seed.
   ///
@@ -45,8 +45,8 @@ public struct SimulatedClients<Model: SequentialModel>: Sendable {
     random = Random(seed: seed)
     state = model.initial
     calls = Array(repeating: nil, count: count)
-    names = Array(0..<count)
-    nextName = count
+    clientIDs = Array(0..<count)
+    nextClientID = count
   }
 
   /// Runs until the history has this many operations, and returns it. Unfinished operations stay pending.
@@ -58,15 +58,17 @@ public struct SimulatedClients<Model: SequentialModel>: Sendable {
   private mutating func step() {
     let client = Int(random.below(UInt64(calls.count)))
     if let call = calls[client] {
-      if random.chance(losing) { giveUp(call, of: client) } else { goOn(with: call, of: client) }
+      if random.chance(losing) { abandon(call, of: client) } else { advance(with: call, of: client) }
     } else {
       let input = draw(&random)
-      calls[client] = Call(operation: history.call(input, by: names[client]), input: input)
+      calls[client] = Call(operation: history.call(input, by: clientIDs[client]), input: input)
     }
-    if random.chance(losing), !lost.isEmpty { _ = perform(lost.remove(at: Int(random.below(UInt64(lost.count))))) }
+    if random.chance(losing), !abandoned.isEmpty {
+      _ = perform(abandoned.remove(at: Int(random.below(UInt64(abandoned.count)))))
+    }
   }
 
-  private mutating func goOn(with call: Call, of client: Int) {
+  private mutating func advance(with call: Call, of client: Int) {
     if let output = call.output {
       history.finish(call.operation, with: output)
       calls[client] = nil
@@ -76,11 +78,11 @@ public struct SimulatedClients<Model: SequentialModel>: Sendable {
     }
   }
 
-  private mutating func giveUp(_ call: Call, of client: Int) {
-    if call.output == nil { lost.append(call.input) }
+  private mutating func abandon(_ call: Call, of client: Int) {
+    if call.output == nil { abandoned.append(call.input) }
     calls[client] = nil
-    names[client] = nextName
-    nextName += 1
+    clientIDs[client] = nextClientID
+    nextClientID += 1
   }
 
   private mutating func perform(_ input: Model.Input) -> Model.Output {

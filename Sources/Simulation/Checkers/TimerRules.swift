@@ -20,8 +20,8 @@ struct TimerRules: Sendable {
       }
     }
     guard !world.isWaiting(step.server) else { return }
-    try checkReason(of: step)
-    try checkIsWaiting(step, in: world)
+    try checkElectionTimerRestart(of: step)
+    try checkArmedTimers(step, in: world)
   }
 
   private func checkElectionTimeout(_ range: ClosedRange<Duration>, of id: ServerID, _ settings: ElectionSettings)
@@ -48,10 +48,10 @@ struct TimerRules: Sendable {
   private func checkStickiness(_ range: ClosedRange<Duration>, of id: ServerID, _ settings: ElectionSettings)
     throws(Violation)
   {
-    let least = settings.minimumTimeout
+    let timeout = settings.minimumTimeout
     try conventions.require(
-      range == least...least, .convention(.stickiness),
-      "Expected \(id) to arm its stickiness timer with the minimum election timeout, \(least), but it used \(range).")
+      range == timeout...timeout, .convention(.stickiness),
+      "Expected \(id) to arm its stickiness timer with the minimum election timeout, \(timeout), but it used \(range).")
   }
 
   private func checkPeriod(_ range: ClosedRange<Duration>, of id: ServerID, _ settings: ElectionSettings)
@@ -67,7 +67,7 @@ struct TimerRules: Sendable {
 
   /// Checks that a message restarts the election timer only when the server grants a vote, hears from the current
   /// leader, steps down or starts an election. In the first two cases a voter must restart it.
-  private func checkReason(of step: Step) throws(Violation) {
+  private func checkElectionTimerRestart(of step: Step) throws(Violation) {
     guard case .message(let message, let sender) = step.event, let after = step.after, !after.isLeader else { return }
     let id = step.server
     var name: String { message.kind.withArticle }
@@ -123,17 +123,17 @@ struct TimerRules: Sendable {
   }
 
   /// Checks that the right timers are armed. A server without an armed timer never acts on its own again.
-  private func checkIsWaiting(_ step: Step, in world: borrowing World) throws(Violation) {
+  private func checkArmedTimers(_ step: Step, in world: borrowing World) throws(Violation) {
     let id = step.server
     guard let after = step.after else { return }
     if after.configuration != nil {
-      let runs = world.deadline(of: .stickiness, at: id) != nil
+      let isArmed = world.deadline(of: .stickiness, at: id) != nil
       // A server that has lost its leader may ignore the timer instead of canceling it.
-      var isObsolete: Bool { runs && after.role.followed == nil && !after.isLeader && conventions != .all }
+      var isObsolete: Bool { isArmed && after.role.followed == nil && !after.isLeader && conventions != .all }
       try conventions.require(
-        after.isSticky == (runs || after.isLeader) || isObsolete, .convention(.stickiness),
+        after.isSticky == (isArmed || after.isLeader) || isObsolete, .convention(.stickiness),
         """
-        \(id) is \(after.role), and its stickiness timer is \(runs ? "armed" : "not armed"). Expected `isSticky` to be \
+        \(id) is \(after.role), and its stickiness timer is \(isArmed ? "armed" : "not armed"). Expected `isSticky` to be \
         \(!after.isSticky), but it is \(after.isSticky).
         """)
     }

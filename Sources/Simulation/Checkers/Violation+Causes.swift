@@ -20,14 +20,14 @@ enum ConflictingEvent: Hashable {
   }
 }
 
-/// Throws a violation unless `condition` is true. The violation contradicts `precedent`.
+/// Throws a violation unless `condition` is true. The violation contradicts `conflict`.
 func require(
-  _ condition: Bool, _ check: @autoclosure () -> Check, after precedent: @autoclosure () -> ConflictingEvent,
+  _ condition: Bool, _ check: @autoclosure () -> Check, after conflict: @autoclosure () -> ConflictingEvent,
   _ explanation: @autoclosure () -> String, file: StaticString = #filePath, line: Int = #line
 ) throws(Violation) {
   guard !condition else { return }
   var violation = Violation(check(), explanation(), file: file, line: line)
-  violation.precedent = precedent()
+  violation.conflict = conflict()
   throw violation
 }
 
@@ -38,7 +38,7 @@ extension Violation {
   /// event is a restart, they include the crash and the server's last event before the crash.
   package func causes(in trace: Trace, of offending: Int) -> [Int] {
     let earlier = trace.records[..<offending].map { $0.activity }
-    var causes = [precedent.flatMap { precedent in earlier.firstIndex { precedent.isEstablished(by: $0) } }]
+    var causes = [conflict.flatMap { conflict in earlier.firstIndex { conflict.isEstablished(by: $0) } }]
     switch trace.records[offending].activity {
     case .met(.message(let message, let sender), let id):
       causes.append(

@@ -18,11 +18,11 @@ public struct Violation: Error, Hashable {
   /// The time of the offending event, or nil if no single event caused the violation.
   public package(set) var moment: Instant?
   /// The earlier event that the offending one conflicts with, if the rule is about two events.
-  var precedent: ConflictingEvent?
+  var conflict: ConflictingEvent?
   /// Where to look for the bug. It is the offending event, unless that only revealed the bug.
   var origin: String?
   /// The advice of this particular check, which takes the place of the property's.
-  private let ownAdvice: String?
+  private let customAdvice: String?
   package var site: CheckSite
   /// What the check covers, if the title of its test does not describe it.
   package var checkTitle: String?
@@ -45,7 +45,7 @@ public struct Violation: Error, Hashable {
     property = check.property
     category = check.category
     self.explanation = explanation
-    ownAdvice = advice
+    customAdvice = advice
     self.drawing = drawing
     self.moment = moment
     site = CheckSite(file: file, line: line)
@@ -60,13 +60,13 @@ public struct Violation: Error, Hashable {
   /// Returns a copy of the violation that is attributed to the given step.
   func caused(by step: Step) -> Violation {
     var copy = self
-    (copy.origin, copy.moment) = (origin ?? step.deed, step.time)
+    (copy.origin, copy.moment) = (origin ?? step.activityDescription, step.time)
     return copy
   }
 
   /// Returns the advice, with `fallback` in place of the property's. It is empty if there is nothing to advise.
   package func advice(replacingDefault fallback: String) -> String {
-    [origin.map { "\($0)." } ?? "", ownAdvice ?? fallback].filter { !$0.isEmpty }.joined(separator: " ")
+    [origin.map { "\($0)." } ?? "", customAdvice ?? fallback].filter { !$0.isEmpty }.joined(separator: " ")
   }
 }
 
@@ -80,7 +80,7 @@ extension Violation: CustomStringConvertible {
 
 extension Step {
   /// A phrase that follows "Where to look:", such as "how S2 handles S1's AppendEntries".
-  fileprivate var deed: String {
+  fileprivate var activityDescription: String {
     switch event {
     case .boot: "what \(server) persisted, and how it recovers that state"
     case .message(let message, let sender): "how \(server) handles \(sender)'s \(message.kind)"

@@ -13,17 +13,16 @@ struct CallRules: Sendable {
   private var checked = 0
 
   /// Records a batch that has reached a node.
-  mutating func note(_ batch: Batch, from client: ClientID) { sent[client, default: []].insert(batch) }
+  mutating func record(_ batch: Batch, from client: ClientID) { sent[client, default: []].insert(batch) }
 
   /// Checks the calls that have ended since the last check.
-  mutating func check(_ moments: [CallMoment], _ calls: [Call], against segments: inout SegmentRules) throws(Violation)
-  {
-    while checked < moments.count {
+  mutating func check(_ events: [CallMoment], _ calls: [Call], against segments: inout SegmentRules) throws(Violation) {
+    while checked < events.count {
       checked += 1
-      switch moments[checked - 1] {
-      case .began(let place): acknowledgedBefore[place] = segments.acknowledged.count
-      case .ended(let place):
-        try check(calls[place], after: acknowledgedBefore.removeValue(forKey: place) ?? 0, against: &segments)
+      switch events[checked - 1] {
+      case .began(let index): acknowledgedBefore[index] = segments.acknowledged.count
+      case .ended(let index):
+        try check(calls[index], after: acknowledgedBefore.removeValue(forKey: index) ?? 0, against: &segments)
       }
     }
   }

@@ -26,7 +26,7 @@ public struct JournalRules: RuleSet {
 
   private var progress: [ServerID: Progress] = [:]
   /// The nodes that have begun an event and not completed it. Their disks may or may not have its changes.
-  private var unsettled: ServerSet = []
+  private var midEvent: ServerSet = []
   private var epochs: EpochRules
   private var segments: SegmentRules
   private var calls = CallRules()
@@ -58,7 +58,7 @@ public struct JournalRules: RuleSet {
     let hasConfirmed = try checkEffects(of: step)
     // Until a node has performed all of its effects, its memory is ahead of its disk.
     guard let server = simulation.server(node), !simulation.world.isWaiting(node) else {
-      if step.event != .crash { unsettled.insert(node) }
+      if step.event != .crash { midEvent.insert(node) }
       if hasConfirmed { segments.unobserved.insert(node) }
       return
     }
@@ -67,8 +67,8 @@ public struct JournalRules: RuleSet {
       "Expected \(node) to reply to the request, but it did not.")
     try epochs.checkPromise(step.event == .boot ? server.persistent.term : server.status.term, of: node)
     let copies = try Self.segments(of: server, named: node)
-    if step.event == .boot, !unsettled.contains(node) { try segments.checkRecovered(copies, by: node) }
-    unsettled.remove(node)
+    if step.event == .boot, !midEvent.contains(node) { try segments.checkRecovered(copies, by: node) }
+    midEvent.remove(node)
     try segments.update(copies, of: node)
   }
 
@@ -94,7 +94,7 @@ public struct JournalRules: RuleSet {
     switch operation {
     case .start: try segments.checkStart(first, by: client)
     case .append(let edits, let index):
-      calls.note(Batch(edits: edits, index: index, segment: first, epoch: epoch), from: client)
+      calls.record(Batch(edits: edits, index: index, segment: first, epoch: epoch), from: client)
     case .finalize, .prepare, .accept: break
     }
   }

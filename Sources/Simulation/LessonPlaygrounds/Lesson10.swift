@@ -47,17 +47,17 @@ extension Playground where Server == Lesson10Server {
   }
 
   private static func wording(dataGroups count: Int) -> Wording {
-    var words = ShardWording(command: { StoreCommand.describe($0) }, result: { StoreResult.describe($0) })
-    (words.resultLabel, words.focus) = ({ StoreText.label(ofResult: $0) }, keyShard)
-    var wording = words.wording
-    let invitation =
+    var formatter = ShardWording(command: { StoreCommand.describe($0) }, result: { StoreResult.describe($0) })
+    (formatter.resultLabel, formatter.focus) = ({ StoreText.label(ofResult: $0) }, keyShard)
+    var wording = formatter.wording
+    let prompt =
       count < 2
       ? "A shard can move only between two data groups, and S1 is the directory. Choose at least 3 servers."
       : """
       C3 starts by moving shard \(keyShard), which has the key \(key), to group 2. Have C1 append while the shard is \
       frozen, crash a server during a move, or have a group leave and join.
       """
-    wording.presentation?.captions.append((.invitation, invitation))
+    wording.presentation?.captions.append((.invitation, prompt))
     wording.presentation?.setup = ["bootstrap S1", "put C1 \(key) x", "move C3 \(keyShard) 2"]
     return wording
   }
@@ -68,15 +68,17 @@ extension Playground where Server == Lesson10Server {
 extension Ability where Server == Lesson10Server {
   /// The gets and writes. The buttons give them to C1 and C2.
   fileprivate static var storeCommands: [Ability] {
-    func ability(_ verb: String, words count: Int, _ make: @escaping @Sendable ([String]) -> StoreCommand) -> Ability {
+    func ability(_ verb: String, arguments count: Int, _ make: @escaping @Sendable ([String]) -> StoreCommand)
+      -> Ability
+    {
       Ability(verb, calling: { $0.count == count ? ShardCommand.store(make($0).bytes).bytes : nil })
     }
     return [
-      ability("put", words: 2) { .put($0[0], Array($0[1].utf8)) }
+      ability("put", arguments: 2) { .put($0[0], Array($0[1].utf8)) }
         .presented(as: "{target} writes “{value}”", [.init("C1 writes \(key)", "put C1 \(key) {value}")]),
-      ability("append", words: 2) { .append($0[0], Array($0[1].utf8)) }
+      ability("append", arguments: 2) { .append($0[0], Array($0[1].utf8)) }
         .presented(as: "{target} appends “{value}”", [.init("C1 appends to \(key)", "append C1 \(key) {value}")]),
-      ability("get", words: 1) { .get($0[0]) }
+      ability("get", arguments: 1) { .get($0[0]) }
         .presented(as: "{target} reads {value}", [.init("C2 reads \(key)", "get C2 \(key)")]),
     ]
   }
@@ -86,9 +88,9 @@ extension Ability where Server == Lesson10Server {
     func ability(_ verb: String, numbers count: Int, _ make: @escaping @Sendable ([Int]) -> AdminCommand?) -> Ability {
       Ability(
         verb,
-        calling: { words in
-          let numbers = words.compactMap { Int($0) }
-          guard words.count == count, numbers.count == count else { return nil }
+        calling: { arguments in
+          let numbers = arguments.compactMap { Int($0) }
+          guard arguments.count == count, numbers.count == count else { return nil }
           return make(numbers).map { ShardCommand.admin($0).bytes }
         })
     }
@@ -143,7 +145,8 @@ extension Ability where Server == Lesson10Server {
   fileprivate static var clone: Ability {
     Ability("clone") { cluster, id, _ throws(Violation) in
       let version = cluster.currentMap.version + 1
-      try cluster.operate(.install(shard: keyShard, version: version, contents: cluster.copyOfShard ?? []), at: id)
+      try cluster.sendAsOperator(
+        .install(shard: keyShard, version: version, contents: cluster.copyOfShard ?? []), at: id)
     }
     .requiring { cluster, id in id != directory && cluster.running.contains(id) && cluster.copyOfShard != nil }
     .presented(as: "the operator copies shard \(keyShard) to {target}", [])
@@ -156,8 +159,8 @@ extension Ability where Server == Lesson10Server {
       var owners = current.owners
       for group in current.groups where group.servers.contains(id) { owners[keyShard] = group.id }
       let map = ShardMap(version: current.version + 1, groups: current.groups, owners: owners)
-      try cluster.operate(.begin(map, CallID(caller: CallID.maxCallers, sequence: map.version)), at: directory)
-      try cluster.operate(.finish(version: map.version), at: directory)
+      try cluster.sendAsOperator(.begin(map, CallID(caller: CallID.maxCallers, sequence: map.version)), at: directory)
+      try cluster.sendAsOperator(.finish(version: map.version), at: directory)
     }
     .requiring { cluster, id in cluster.currentMap.groups.contains { $0.servers.contains(id) } }
     .presented(as: "the operator publishes a map that gives shard \(keyShard) to {target}", [])
@@ -194,7 +197,7 @@ extension CheckedCluster where Server == Lesson10Server {
 
   /// Delivers a request from the operator, and its response. The operator is a scripted client, so the rules
   /// on the order of a move do not apply to it.
-  fileprivate mutating func operate(_ request: ShardRequest, at id: ServerID) throws(Violation) {
+  fileprivate mutating func sendAsOperator(_ request: ShardRequest, at id: ServerID) throws(Violation) {
     if operatorSession(at: id) == nil { try exchange(.open, with: id) }
     if let session = operatorSession(at: id) { try exchange(.command(request.bytes, in: session), with: id) }
   }

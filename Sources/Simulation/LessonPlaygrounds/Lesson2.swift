@@ -8,9 +8,9 @@ public typealias Lesson2Server = ReplicatingServer
 extension Playground where Server == Lesson2Server {
   /// Creates a playground with the servers and commands of lesson 2.
   public static func ofLesson(servers count: Int, seed: UInt64, trace: Trace) -> Self {
-    let invitation = "Click the leader and send it a command. Then crash it, or cut it off."
+    let prompt = "Click the leader and send it a command. Then crash it, or cut it off."
     return Playground(
-      servers: count, seed: seed, trace: trace, wording: Wording(showing: [.progress], invitation: invitation),
+      servers: count, seed: seed, trace: trace, wording: Wording(showing: [.progress], prompt: prompt),
       abilities: [.propose])
   }
 }

@@ -9,9 +9,9 @@ public typealias Lesson4Server = Durable<CompactingServer>
 extension Playground where Server == Lesson4Server {
   /// Creates a playground with the servers and commands of lesson 4.
   public static func ofLesson(servers count: Int, seed: UInt64, trace: Trace) -> Self {
-    let invitation = "Crash a follower. Send the leader commands, have it take a snapshot, and restart the follower."
+    let prompt = "Crash a follower. Send the leader commands, have it take a snapshot, and restart the follower."
     return Playground(
-      servers: count, seed: seed, trace: trace, wording: Wording(showing: [], invitation: invitation),
+      servers: count, seed: seed, trace: trace, wording: Wording(showing: [], prompt: prompt),
       abilities: [.propose, .compact])
   }
 }

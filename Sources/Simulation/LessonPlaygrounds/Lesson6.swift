@@ -12,9 +12,9 @@ public typealias Lesson6Server = KeyValueServer
 extension Playground where Server == Lesson6Server {
   /// Creates a playground with the servers and commands of lesson 6.
   public static func ofLesson(servers count: Int, seed: UInt64, trace: Trace) -> Self {
-    let invitation = "Have C1 append a value, and drop the response or crash the leader."
+    let prompt = "Have C1 append a value, and drop the response or crash the leader."
     var playground = Playground(
-      servers: count, seed: seed, trace: trace, wording: Wording(showing: [], invitation: invitation).forStore,
+      servers: count, seed: seed, trace: trace, wording: Wording(showing: [], prompt: prompt).forStore,
       rules: [RuleGroup(HistoryRules(), for: ServerSet(first: count))],
       clients: [Client(of: ServerSet(first: count))], abilities: Ability.store)
     playground.cluster.simulation.marks = { server, _, _ in

@@ -15,10 +15,10 @@ public typealias Lesson8Server = Durable<ReadingServer<Store, AvailableServer>>
 extension Playground where Server == Lesson8Server {
   /// Creates a playground with the servers and commands of lesson 8.
   public static func ofLesson(servers count: Int, seed: UInt64, trace: Trace) -> Self {
-    let invitation = "Click a server to read there. Then isolate the leader, and read there as its lease runs out."
+    let prompt = "Click a server to read there. Then isolate the leader, and read there as its lease runs out."
     var playground = Playground(
       servers: count, seed: seed, trace: trace,
-      wording: Wording(showing: [.reads], invitation: invitation, setup: ["set reads lease"]).forStore,
+      wording: Wording(showing: [.reads], prompt: prompt, setup: ["set reads lease"]).forStore,
       rules: [RuleGroup(HistoryRules(), for: ServerSet(first: count))],
       clients: [ReadingClient<Store>(of: ServerSet(first: count))],
       abilities: Ability.store + [
@@ -69,7 +69,7 @@ extension Service {
     var deadlines = world.armedTimers(of: id).map { (timer: $0, time: world.deadline(of: $0, at: id) ?? .start) }
     // The bound is for a faulty server whose lease never ends.
     for _ in 0..<32 {
-      guard copy.answersReadAtOnce, let next = deadlines.min(by: { $0.time < $1.time }) else { break }
+      guard copy.servesReadImmediately, let next = deadlines.min(by: { $0.time < $1.time }) else { break }
       end = next.time
       deadlines.removeAll { $0.timer == next.timer }
       for effect in copy.timerFired(next.timer) {
@@ -81,7 +81,7 @@ extension Service {
     return end
   }
 
-  private var answersReadAtOnce: Bool {
+  private var servesReadImmediately: Bool {
     var copy = self
     let read = Request(number: .max, .command(Store.read, in: .zero), consistency: .linearizable)
     return copy.receive(read, from: 2).contains { effect in

@@ -15,8 +15,8 @@ package struct Story {
   /// Parses a story. Returns nil if no line names its lesson, servers and seed.
   package init?(_ text: String) {
     lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map { String($0) }
-    guard let setting = text.firstMatch(of: /Lesson (\d+), (\d+) servers?, seed (\d+)/), let lesson = Int(setting.1),
-      let servers = Int(setting.2), let seed = UInt64(setting.3)
+    guard let header = text.firstMatch(of: /Lesson (\d+), (\d+) servers?, seed (\d+)/), let lesson = Int(header.1),
+      let servers = Int(header.2), let seed = UInt64(header.3)
     else { return nil }
     self.lesson = lesson
     self.servers = servers

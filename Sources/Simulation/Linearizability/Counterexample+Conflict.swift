@@ -15,7 +15,7 @@ extension Counterexample {
     return excerpt.shown.map { index in
       let (start, end) = excerpt.span(of: index)
       return Bar(
-        operation: operations[index], text: words(of: index), span: start...end, isInConflict: conflict.contains(index))
+        operation: operations[index], text: text(of: index), span: start...end, isInConflict: conflict.contains(index))
     }
   }
 

@@ -14,12 +14,12 @@ extension Counterexample {
     let shown = Excerpt(of: self, last: count).shown
     let invocations = shown.map { index in
       let operation = operations[index]
-      let words = model.describe(operation.input, answering: nil)
-      return (operation.invocation, Moment(client: operation.client, words: words, isResponse: false))
+      let description = model.describe(operation.input, answering: nil)
+      return (operation.invocation, Moment(client: operation.client, words: description, isResponse: false))
     }
     let responses = shown.compactMap { index in
       operations[index].response.map { response in
-        (response, Moment(client: operations[index].client, words: words(of: index), isResponse: true))
+        (response, Moment(client: operations[index].client, words: text(of: index), isResponse: true))
       }
     }
     return (invocations + responses).sorted { $0.0 < $1.0 }.map { $0.1 }

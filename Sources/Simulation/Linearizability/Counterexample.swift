@@ -55,12 +55,12 @@ public struct Counterexample<Model: SequentialModel>: Sendable {
   }
 
   /// Describes an operation.
-  func words(of index: Int) -> String {
+  func text(of index: Int) -> String {
     model.describe(operations[index].input, answering: operations[index].output)
   }
 
   /// Describes an operation, including its client.
-  func name(of index: Int) -> String { "C\(operations[index].client)'s \(words(of: index))" }
+  func name(of index: Int) -> String { "C\(operations[index].client)'s \(text(of: index))" }
 }
 
 extension Counterexample: CustomStringConvertible {

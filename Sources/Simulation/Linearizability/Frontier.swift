@@ -9,38 +9,38 @@ struct Frontier {
   struct Item {
     let node: Int32
     /// Each node is expanded in two turns: first with the responding operation, and then with all other operations.
-    let isFirstTurn: Bool
+    let isFirstPass: Bool
   }
 
-  private var deepest = Traversal(lists: 1)
-  private var cheapest: Traversal?
-  private var isTurnOfCheapest = false
+  private var depthFirst = Traversal(lists: 1)
+  private var fewestPending: Traversal?
+  private var usesFewestPending = false
 
   /// Creates the frontier for a history with this many pending operations.
   init(pendingCount: Int) {
-    cheapest = pendingCount == 0 ? nil : Traversal(lists: pendingCount + 1)
+    fewestPending = pendingCount == 0 ? nil : Traversal(lists: pendingCount + 1)
   }
 
   /// Adds a node to the current walk, unless that walk has already seen it. `pendingCount` is the number of pending
   /// operations that the node has linearized.
   mutating func add(_ node: Int32, pendingCount: @autoclosure () -> Int) {
-    if isTurnOfCheapest { cheapest?.add(node, to: pendingCount()) } else { deepest.add(node, to: 0) }
+    if usesFewestPending { fewestPending?.add(node, to: pendingCount()) } else { depthFirst.add(node, to: 0) }
   }
 
   /// Adds the start node to both walks.
   mutating func begin(at node: Int32) {
-    deepest.add(node, to: 0)
-    cheapest?.add(node, to: 0)
+    depthFirst.add(node, to: 0)
+    fewestPending?.add(node, to: 0)
   }
 
   /// Removes the next node, or returns nil if one of the walks has expanded all nodes.
   mutating func next() -> Item? {
-    isTurnOfCheapest = cheapest != nil && !isTurnOfCheapest
-    return isTurnOfCheapest ? cheapest?.next() : deepest.next()
+    usesFewestPending = fewestPending != nil && !usesFewestPending
+    return usesFewestPending ? fewestPending?.next() : depthFirst.next()
   }
 
   /// The frontier's memory usage in bytes.
-  var size: Int { deepest.size + (cheapest?.size ?? 0) }
+  var size: Int { depthFirst.size + (fewestPending?.size ?? 0) }
 }
 
 /// A traversal that takes nodes from the lowest non-empty list, most recently added first.
@@ -69,9 +69,9 @@ private struct Traversal {
   mutating func next() -> Frontier.Item? {
     while lowest < lists.count, lists[lowest].isEmpty { lowest += 1 }
     guard lowest < lists.count, let node = lists[lowest].last else { return nil }
-    let isFirstTurn = progress[Int(node)] == .waiting
-    if isFirstTurn { progress[Int(node)] = .begun } else { lists[lowest].removeLast() }
-    return Frontier.Item(node: node, isFirstTurn: isFirstTurn)
+    let isFirstPass = progress[Int(node)] == .waiting
+    if isFirstPass { progress[Int(node)] = .begun } else { lists[lowest].removeLast() }
+    return Frontier.Item(node: node, isFirstPass: isFirstPass)
   }
 
   var size: Int { progress.capacity + progress.count * 4 }

@@ -54,10 +54,10 @@ public struct History<Model: SequentialModel>: Sendable {
 }
 
 extension Array {
-  /// Returns the prefix of a history through `moment`, inclusive. Operations that respond later become pending.
-  func historyPrefix<Model>(through moment: Int) -> [Element] where Element == History<Model>.Operation {
-    prefix { $0.invocation <= moment }.map { operation in
-      guard let response = operation.response, response > moment else { return operation }
+  /// Returns the prefix of a history through `time`, inclusive. Operations that respond later become pending.
+  func historyPrefix<Model>(through time: Int) -> [Element] where Element == History<Model>.Operation {
+    prefix { $0.invocation <= time }.map { operation in
+      guard let response = operation.response, response > time else { return operation }
       var pending = operation
       (pending.output, pending.response) = (nil, nil)
       return pending

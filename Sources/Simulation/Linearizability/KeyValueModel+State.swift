@@ -18,28 +18,28 @@ extension KeyValueModel {
       let index = index(of: key)
       let pair = KeyValuePair(key, value)
       if holds(key, at: index) {
-        digest ^= pairs[index].share
+        digest ^= pairs[index].mixedHash
         pairs[index] = pair
       } else {
         pairs.insert(pair, at: index)
       }
-      digest ^= pair.share
+      digest ^= pair.mixedHash
     }
 
     /// Appends to the value of a key, or sets the value if the key is missing.
     mutating func append(_ text: String, under key: String) {
       let index = index(of: key)
       guard holds(key, at: index) else { return put(text, under: key) }
-      digest ^= pairs[index].share
+      digest ^= pairs[index].mixedHash
       pairs[index].append(text)
-      digest ^= pairs[index].share
+      digest ^= pairs[index].mixedHash
     }
 
     /// Deletes a key.
     mutating func remove(_ key: String) {
       let index = index(of: key)
       guard holds(key, at: index) else { return }
-      digest ^= pairs.remove(at: index).share
+      digest ^= pairs.remove(at: index).mixedHash
     }
 
     /// Returns the index of a key, or its insertion point if it is missing.
@@ -90,7 +90,7 @@ private struct KeyValuePair: Hashable {
   }
 
   /// The pair's contribution to the store's hash.
-  var share: UInt64 {
+  var mixedHash: UInt64 {
     let mixed = (digest ^ digest >> 32) &* 0x9E37_79B9_7F4A_7C15
     return mixed ^ mixed >> 29
   }

@@ -123,32 +123,32 @@ extension KeyValueModel {
 extension KeyValueModel {
   /// Describes an operation and its output.
   public func describe(_ input: Input, answering output: Output?) -> String {
-    let key = input.key.inOneLine
+    let key = input.key.escaped
     let unknown = output == nil ? " → ?" : ""
     switch (input, output) {
-    case (.get, .value(let value)?): return "get \(key) → \(words(for: value))"
+    case (.get, .value(let value)?): return "get \(key) → \(quoted(for: value))"
     case (.get, _): return "get \(key) → ?"
-    case (.put(_, let value), _): return "put \(key) \(words(for: value))\(unknown)"
-    case (.append(_, let value), _): return "append \(key) \(words(for: value))\(unknown)"
+    case (.put(_, let value), _): return "put \(key) \(quoted(for: value))\(unknown)"
+    case (.append(_, let value), _): return "append \(key) \(quoted(for: value))\(unknown)"
     case (.delete, _): return "delete \(key)\(unknown)"
     case (.compareAndSwap(_, let expected, let value), _):
       let outcome = output.map { $0 == .swapped(true) ? "done" : "not done" } ?? "?"
-      return "swap \(key) \(words(for: expected)) for \(words(for: value)) → \(outcome)"
+      return "swap \(key) \(quoted(for: expected)) for \(quoted(for: value)) → \(outcome)"
     }
   }
 
   /// Describes the value of the operation's key.
   public func describe(_ state: State, for input: Input) -> String {
-    "\(input.key.inOneLine) is \(state[input.key].map { words(for: $0) } ?? "missing")"
+    "\(input.key.escaped) is \(state[input.key].map { quoted(for: $0) } ?? "missing")"
   }
 
-  private func words(for value: String?) -> String { value.map { "\"\($0.inOneLine)\"" } ?? "nothing" }
+  private func quoted(for value: String?) -> String { value.map { "\"\($0.escaped)\"" } ?? "nothing" }
 }
 
 extension String {
   /// The bytes decoded as UTF-8, with control and line-breaking characters escaped. If the bytes are not valid UTF-8,
   /// each stays a separate character.
-  fileprivate var inOneLine: String {
+  fileprivate var escaped: String {
     let text = String(validating: unicodeScalars.map { UInt8(truncatingIfNeeded: $0.value) }, as: UTF8.self) ?? self
     return text.unicodeScalars.contains(where: { $0.breaksLines })
       ? text.unicodeScalars.map { $0.breaksLines ? $0.escaped(asASCII: true) : "\($0)" }.joined() : text

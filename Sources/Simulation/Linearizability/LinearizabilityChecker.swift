@@ -79,7 +79,7 @@ private struct Check<Model: SequentialModel> {
 
   /// The searches that are undecided after a round.
   private var paused: [(partition: Int, search: PartitionSearch<Model>)] = []
-  private var bytesOfPaused = 0
+  private var pausedBytes = 0
 
   private static var stepsInFirstRound: Int { 1000 }
 
@@ -125,7 +125,7 @@ private struct Check<Model: SequentialModel> {
     paused = []
     while let (partition, next) = searches.popLast() {
       var search = next
-      bytesOfPaused -= search.size
+      pausedBytes -= search.size
       if let verdict = run(&search, through: limit, of: partition) { return verdict }
       if !isLinearizable[partition] { pause(search, of: partition) }
     }
@@ -133,7 +133,7 @@ private struct Check<Model: SequentialModel> {
   }
 
   private mutating func pause(_ search: PartitionSearch<Model>, of partition: Int) {
-    bytesOfPaused += search.size
+    pausedBytes += search.size
     paused.append((partition, search))
   }
 
@@ -142,7 +142,7 @@ private struct Check<Model: SequentialModel> {
     _ search: inout PartitionSearch<Model>, through limit: Int, of partition: Int
   ) -> LinearizabilityChecker<Model>.Verdict? {
     var bounds = options.bounds
-    bounds.bytes -= bytesOfPaused
+    bounds.bytes -= pausedBytes
     let before = search.steps
     let outcome = search.run(through: min(limit, before + stepsLeft), within: bounds)
     stepsTaken += search.steps - before

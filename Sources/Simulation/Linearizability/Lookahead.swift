@@ -3,15 +3,15 @@
 /// All future outputs are known from the history. A node is a dead end if the operations that can be linearized before
 /// some response cannot lead from the node's state to that response's output.
 struct Lookahead {
-  private let stages: ResponsePoints
+  private let points: ResponsePoints
   private let numbered: NumberedOperations
   private let transitions: Transitions
   private let successors: SuccessorTable
   /// For each stage, the next demand in its partition, starting at that stage. A demand is a stage whose output depends
   /// on the state.
-  private let nextDemand: [Int]
+  private let nextConstraint: [Int]
   /// For each demand, the following demand in its partition.
-  private let demandAfter: [Int]
+  private let constraintAfter: [Int]
   /// For each stage, the number of operations invoked before it.
   private let invoked: [Int]
   /// For each demand, the latest invocation before its response of an operation that enables its output. Computed
@@ -24,86 +24,86 @@ struct Lookahead {
   private var reached: [Int32] = []
 
   /// The number of demands to examine. An operation often enables one output and makes the next one unreachable.
-  private static var maxDemands: Int { 4 }
+  private static var maxConstraints: Int { 4 }
   /// The maximum number of states to explore for the first demand. Beyond that, its output counts as reachable.
   private static var maxStates: Int { 64 }
   /// The sentinel for a missing demand or invocation.
   private static var none: Int { -1 }
 
   init(
-    _ stages: ResponsePoints, _ numbered: NumberedOperations, _ transitions: Transitions, _ successors: SuccessorTable
+    _ points: ResponsePoints, _ numbered: NumberedOperations, _ transitions: Transitions, _ successors: SuccessorTable
   ) {
-    self.stages = stages
+    self.points = points
     self.numbered = numbered
     self.transitions = transitions
     self.successors = successors
-    latestEnabler = Array(repeating: nil, count: stages.stages.count)
+    latestEnabler = Array(repeating: nil, count: points.all.count)
     var next: [Int32: Int] = [:]
-    var (demands, later) = (Array(repeating: Self.none, count: stages.stages.count), [Int]())
-    for stage in stages.stages.indices.reversed() {
-      let operation = stages.stages[stage].operation
+    var (constraints, later) = (Array(repeating: Self.none, count: points.all.count), [Int]())
+    for point in points.all.indices.reversed() {
+      let operation = points.all[point].operation
       let (kind, partition) = (numbered.kind(of: operation), numbered.operations[Int(operation)].partition)
       later.append(next[partition] ?? Self.none)
       // An output that its own operation enables, such as that of a write, does not depend on the state.
-      if !transitions.enables(kind, kind) { next[partition] = stage }
-      demands[stage] = next[partition] ?? Self.none
+      if !transitions.enables(kind, kind) { next[partition] = point }
+      constraints[point] = next[partition] ?? Self.none
     }
-    (nextDemand, demandAfter) = (demands, later.reversed())
+    (nextConstraint, constraintAfter) = (constraints, later.reversed())
     var count = 0
-    invoked = stages.stages.map { stage in
-      while count < numbered.operations.count, numbered.operations[count].invocation < stage.moment { count += 1 }
+    invoked = points.all.map { point in
+      while count < numbered.operations.count, numbered.operations[count].invocation < point.time { count += 1 }
       return count
     }
   }
 
   /// Returns the stage of the first unreachable output among the next few demands, if any. `node` contains the set of
   /// linearized operations.
-  mutating func stageOutOfReach(from stage: Int, in state: Int32, _ node: [UInt64]) -> Int? {
-    var (demand, count) = (nextDemand[stage], 0)
-    while demand != Self.none, count < Self.maxDemands {
-      let operation = stages.stages[demand].operation
-      if !isLinearized(operation, at: stage, node) {
+  mutating func firstUnreachablePoint(from point: Int, in state: Int32, _ node: [UInt64]) -> Int? {
+    var (constraint, count) = (nextConstraint[point], 0)
+    while constraint != Self.none, count < Self.maxConstraints {
+      let operation = points.all[constraint].operation
+      if !isLinearized(operation, at: point, node) {
         let kind = numbered.kind(of: operation)
         if !transitions.canReach(kind, state) {
-          guard isEnabled(demand, kind, at: stage, node) else { return demand }
+          guard isEnabled(constraint, kind, at: point, node) else { return constraint }
           // Some operation enables the output, but others must still lead from there to it. Checking this pays off only
           // for the first demand.
-          if count == 0, !canAssemble(demand, kind, from: state, at: stage, node) { return demand }
+          if count == 0, !canSatisfy(constraint, kind, from: state, at: point, node) { return constraint }
         }
         count += 1
       }
-      demand = demandAfter[demand]
+      constraint = constraintAfter[constraint]
     }
     return nil
   }
 
-  private func isLinearized(_ operation: Int32, at stage: Int, _ node: [UInt64]) -> Bool {
-    Int(operation) < invoked[stage] && stages.isLinearized(operation, in: node)
+  private func isLinearized(_ operation: Int32, at point: Int, _ node: [UInt64]) -> Bool {
+    Int(operation) < invoked[point] && points.isLinearized(operation, in: node)
   }
 
   /// Returns whether an operation that can be linearized before a demand enables its output.
-  private mutating func isEnabled(_ demand: Int, _ kind: Int, at stage: Int, _ node: [UInt64]) -> Bool {
-    if latestEnabler(of: demand, kind) > stages.stages[stage].moment { return true }
-    collectOpen(at: stage, node)
+  private mutating func isEnabled(_ constraint: Int, _ kind: Int, at point: Int, _ node: [UInt64]) -> Bool {
+    if latestEnabler(of: constraint, kind) > points.all[point].time { return true }
+    collectOpen(at: point, node)
     return available.contains { transitions.enables($0, kind) }
   }
 
-  private mutating func latestEnabler(of demand: Int, _ kind: Int) -> Int {
-    if let known = latestEnabler[demand] { return known }
-    let enabler = numbered.operations[..<invoked[demand]].last { transitions.enables(Int($0.kind), kind) }
+  private mutating func latestEnabler(of constraint: Int, _ kind: Int) -> Int {
+    if let known = latestEnabler[constraint] { return known }
+    let enabler = numbered.operations[..<invoked[constraint]].last { transitions.enables(Int($0.kind), kind) }
     let invocation = enabler?.invocation ?? Self.none
-    latestEnabler[demand] = invocation
+    latestEnabler[constraint] = invocation
     return invocation
   }
 
   /// Collects the kinds of the open operations that have not been linearized and may change the state.
-  private mutating func collectOpen(at stage: Int, _ node: [UInt64]) {
-    let here = stages.stages[stage]
+  private mutating func collectOpen(at point: Int, _ node: [UInt64]) {
+    let current = points.all[point]
     available.removeAll(keepingCapacity: true)
-    for operation in stages.writes[here.writes] where !stages.isLinearized(operation, in: node) {
+    for operation in points.writes[current.writes] where !points.isLinearized(operation, in: node) {
       available.append(numbered.kind(of: operation))
     }
-    for operation in stages.pending[here.pending] where !stages.isLinearized(operation, in: node) {
+    for operation in points.pending[current.pending] where !points.isLinearized(operation, in: node) {
       available.append(numbered.kind(of: operation))
     }
   }
@@ -114,12 +114,12 @@ struct Lookahead {
   ///
   /// This is an overapproximation: it ignores responses before the demand and lets operations repeat. Only `false` is
   /// conclusive.
-  private mutating func canAssemble(
-    _ demand: Int, _ kind: Int, from state: Int32, at stage: Int, _ node: [UInt64]
+  private mutating func canSatisfy(
+    _ constraint: Int, _ kind: Int, from state: Int32, at point: Int, _ node: [UInt64]
   ) -> Bool {
-    collectOpen(at: stage, node)
-    let partition = numbered.operations[Int(stages.stages[demand].operation)].partition
-    for later in numbered.operations[invoked[stage]..<invoked[demand]]
+    collectOpen(at: point, node)
+    let partition = numbered.operations[Int(points.all[constraint].operation)].partition
+    for later in numbered.operations[invoked[point]..<invoked[constraint]]
     where later.partition == partition && !numbered.isRead[Int(later.kind)] {
       available.append(Int(later.kind))
     }
@@ -127,7 +127,7 @@ struct Lookahead {
     reached.append(state)
     var next = 0
     while next < reached.count {
-      if successors.successor(of: reached[next], by: kind) >= 0 || takeAvailable(from: reached[next], to: kind) {
+      if successors.successor(of: reached[next], by: kind) >= 0 || addSuccessors(from: reached[next], to: kind) {
         return true
       }
       next += 1
@@ -137,11 +137,11 @@ struct Lookahead {
 
   /// Adds the successors of `state` from which the output of `kind` is reachable. Returns true if the analysis must
   /// give up and assume that the output is reachable.
-  private mutating func takeAvailable(from state: Int32, to kind: Int) -> Bool {
-    let isWithinReach = transitions.canReach(kind, state)
+  private mutating func addSuccessors(from state: Int32, to kind: Int) -> Bool {
+    let isReachable = transitions.canReach(kind, state)
     for operation in available {
       let isEnabler = transitions.enables(operation, kind)
-      guard isWithinReach || isEnabler else { continue }
+      guard isReachable || isEnabler else { continue }
       let successor = successors.successor(of: state, by: operation)
       if successor >= 0, successor != state, transitions.canReach(kind, successor) {
         if !reached.contains(successor) { reached.append(successor) }

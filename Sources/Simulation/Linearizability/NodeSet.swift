@@ -12,7 +12,7 @@ struct NodeSet {
   private var links: [Int32] = []
   /// An open-addressing hash table of the first node in each chain. Its load factor is at most one half.
   private var slots: [Int32]
-  private var taken = 0
+  private var occupiedSlots = 0
   /// The sentinel for a missing node.
   private static var none: Int32 { -1 }
   /// The link value that marks a node as dominated.
@@ -32,12 +32,16 @@ struct NodeSet {
   mutating func insert(_ node: [UInt64]) -> Int32 {
     let slot = slot(of: node)
     if let better = dominator(of: node, from: slots[slot]) { return better }
-    if slots[slot] == Self.none { taken += 1 } else if width > exactWidth { unlinkDominated(by: node, at: slot) }
+    if slots[slot] == Self.none {
+      occupiedSlots += 1
+    } else if width > exactWidth {
+      unlinkDominated(by: node, at: slot)
+    }
     let number = Int32(count)
     words += node
     links.append(slots[slot])
     slots[slot] = number
-    if taken * 2 > slots.count { grow() }
+    if occupiedSlots * 2 > slots.count { grow() }
     return number
   }
 
@@ -55,17 +59,17 @@ struct NodeSet {
   }
 
   /// Packs a stage and a state into a node's first word.
-  static func word(for stage: Int, _ state: Int32) -> UInt64 {
-    UInt64(stage) << 32 | UInt64(UInt32(bitPattern: state))
+  static func word(for point: Int, _ state: Int32) -> UInt64 {
+    UInt64(point) << 32 | UInt64(UInt32(bitPattern: state))
   }
 
   /// Unpacks the stage and the state from a node's first word.
-  static func position(in word: UInt64) -> (stage: Int, state: Int32) {
+  static func position(in word: UInt64) -> (point: Int, state: Int32) {
     (Int(word >> 32), Int32(truncatingIfNeeded: word))
   }
 
   /// Returns the stage of a node.
-  func stage(of number: Int32) -> Int { Self.position(in: words[Int(number) * width]).stage }
+  func point(of number: Int32) -> Int { Self.position(in: words[Int(number) * width]).point }
 
   /// Returns the number of pending operations that a node has linearized.
   func pendingCount(of number: Int32) -> Int {
@@ -103,11 +107,11 @@ struct NodeSet {
   /// Returns the slot of the chain with the same exact words, or the free slot where that chain belongs.
   private func slot(of node: [UInt64]) -> Int {
     var slot = hash(of: node, from: 0) & (slots.count - 1)
-    while slots[slot] != Self.none, !isAlike(slots[slot], node) { slot = (slot + 1) & (slots.count - 1) }
+    while slots[slot] != Self.none, !hasSameExactWords(slots[slot], node) { slot = (slot + 1) & (slots.count - 1) }
     return slot
   }
 
-  private func isAlike(_ number: Int32, _ node: [UInt64]) -> Bool {
+  private func hasSameExactWords(_ number: Int32, _ node: [UInt64]) -> Bool {
     let start = Int(number) * width
     for word in 0..<exactWidth where words[start + word] != node[word] { return false }
     return true

@@ -25,7 +25,7 @@ struct NumberedOperations {
   private(set) var isRead: [Bool] = []
   /// For each kind, whether it is read-only only because of its output, like a failed compare-and-swap. While its
   /// output is unknown, such an operation may change the state.
-  private(set) var isReadByAnswer: [Bool] = []
+  private(set) var isReadByOutput: [Bool] = []
 
   func kind(of operation: Int32) -> Int { Int(operations[Int(operation)].kind) }
   func input(of operation: Int32) -> Int32 { inputs[kind(of: operation)] }
@@ -47,7 +47,7 @@ extension NumberedOperations {
         let isRead = model.isRead(operation.input, answering: operation.output)
         numbered.inputs.append(inputs.number(of: operation.input))
         numbered.isRead.append(isRead)
-        numbered.isReadByAnswer.append(isRead && !model.isRead(operation.input, answering: nil))
+        numbered.isReadByOutput.append(isRead && !model.isRead(operation.input, answering: nil))
       }
       numbered.operations.append(
         Operation(

@@ -3,7 +3,7 @@ struct ResponsePoint {
   /// The operation that responds.
   let operation: Int32
   /// The logical time of the response.
-  let moment: Int
+  let time: Int
   /// The open reads, as a range of `ResponsePoints.reads`.
   let reads: Range<Int>
   /// The open operations that may change the state and eventually respond, as a range of `ResponsePoints.writes` in response
@@ -21,7 +21,7 @@ struct ResponsePoint {
 /// Operations in other partitions cannot affect an output, so each stage lists only those in its own partition.
 struct ResponsePoints {
   /// The responses, in order.
-  private(set) var stages: [ResponsePoint] = []
+  private(set) var all: [ResponsePoint] = []
   private(set) var reads: [Int32] = []
   private(set) var writes: [Int32] = []
   /// The operations that never respond and may change the state, grouped by partition.
@@ -44,27 +44,27 @@ struct ResponsePoints {
       .sorted { (operations[$0].partition, $0) < (operations[$1].partition, $1) }.map { Int32($0) }
     var open = OpenOperations(numbered, pending)
     var next = 0
-    stages.reserveCapacity(responding.count)
+    all.reserveCapacity(responding.count)
     for operation in responding {
       while next < operations.count, operations[next].invocation < operations[operation].response {
         bits[next] = open.invoke(next)
         next += 1
       }
-      addStage(operation, operations[operation], open)
+      addPoint(operation, operations[operation], open)
       open.respond(operation, freeing: bits[operation])
     }
     respondingWords = (open.width + 63) / 64
     for (index, operation) in pending.enumerated() { bits[Int(operation)] = respondingWords * 64 + index }
   }
 
-  private mutating func addStage(_ index: Int, _ operation: NumberedOperations.Operation, _ open: OpenOperations) {
+  private mutating func addPoint(_ index: Int, _ operation: NumberedOperations.Operation, _ open: OpenOperations) {
     let (firstRead, firstWrite) = (reads.count, writes.count)
     let partition = Int(operation.partition)
     reads += open.reads[partition]
     writes += open.writes[partition]
-    stages.append(
+    all.append(
       ResponsePoint(
-        operation: Int32(index), moment: operation.response, reads: firstRead..<reads.count,
+        operation: Int32(index), time: operation.response, reads: firstRead..<reads.count,
         writes: firstWrite..<writes.count, pending: open.pending[partition]))
   }
 }

@@ -36,27 +36,27 @@ struct Search {
     /// linearizable either.
     let decisive: Int
     /// Whether look-ahead pruned nodes from which the search might have gone deeper.
-    let isLookedAhead: Bool
+    let wasPruned: Bool
   }
 
-  private let stages: ResponsePoints
+  private let points: ResponsePoints
   private let numbered: NumberedOperations
   private let transitions: Transitions
   /// For each pending operation, the previous one with the same input, or -1 if there is none.
-  private let earlierAlike: [Int32]
+  private let previousEquivalent: [Int32]
   private let successors: SuccessorTable
   private var nodes: NodeSet
   /// For each node, its parent and the operation that led from the parent to it.
-  private var origins: [(node: Int32, operation: Int32)] = []
+  private var parents: [(node: Int32, operation: Int32)] = []
   private var frontier: Frontier
   /// The number of operations tried plus the number of nodes expanded.
   private(set) var steps = 0
-  private var turns = 0
+  private var iterations = 0
   private let stepsBeforeLookahead: Int
   private var lookahead: Lookahead?
 
   // The current position of the search.
-  private var stage = 0
+  private var point = 0
   private var state: Int32 = 0
   /// The current node: one word for the stage and state, followed by one bit per linearized open operation.
   private var node: [UInt64]
@@ -66,38 +66,38 @@ struct Search {
   /// The successors of the current node.
   private var reached: [Int32] = []
   /// The first node that reached the deepest stage.
-  private var farthest: (stage: Int, node: Int32) = (-1, 0)
+  private var farthest: (point: Int, node: Int32) = (-1, 0)
   /// The latest stage whose output look-ahead found unreachable.
-  private var lastOutOfReach = -1
+  private var lastUnreachable = -1
   /// For each kind, whether an operation of that kind was tried and found impossible.
-  private var refused: [Bool]
+  private var rejected: [Bool]
 
   /// Creates a search over the operations in `numbered`.
   init(_ numbered: NumberedOperations, _ transitions: Transitions, stepsBeforeLookahead: Int) {
-    stages = ResponsePoints(numbered)
+    points = ResponsePoints(numbered)
     self.numbered = numbered
     self.transitions = transitions
     successors = SuccessorTable(transitions)
     self.stepsBeforeLookahead = stepsBeforeLookahead
-    earlierAlike = numbered.earlierAlike(among: stages.pending)
-    let exactWidth = 1 + stages.respondingWords
-    nodes = NodeSet(exactWidth: exactWidth, pendingWidth: stages.pendingWords)
-    frontier = Frontier(pendingCount: stages.pending.count)
-    node = Array(repeating: 0, count: exactWidth + stages.pendingWords)
-    refused = Array(repeating: false, count: numbered.inputs.count)
-    if !walk() { frontier.begin(at: currentNode(from: -1, by: -1)) }
+    previousEquivalent = numbered.previousEquivalent(among: points.pending)
+    let exactWidth = 1 + points.respondingWords
+    nodes = NodeSet(exactWidth: exactWidth, pendingWidth: points.pendingWords)
+    frontier = Frontier(pendingCount: points.pending.count)
+    node = Array(repeating: 0, count: exactWidth + points.pendingWords)
+    rejected = Array(repeating: false, count: numbered.inputs.count)
+    if !advance() { frontier.begin(at: currentNode(from: -1, by: -1)) }
   }
 
   /// Continues until it finds a linearization, exhausts all nodes, or has taken `limit` steps in total.
   mutating func run(through limit: Int, within bounds: Bounds) -> Outcome {
     if isAtEnd { return .linearizable }
     while steps < limit {
-      if turns & 0xFF == 0, let limit = bounds.exceeded(by: size) { return .undecided(limit) }
-      turns += 1
+      if iterations & 0xFF == 0, let limit = bounds.exceeded(by: size) { return .undecided(limit) }
+      iterations += 1
       guard let next = frontier.next() else { return .impossible(deadEnd()) }
       steps += 1
-      if let better = nodes.dominator(of: next.node) {
-        frontier.add(better, pendingCount: nodes.pendingCount(of: better))
+      if let dominator = nodes.dominator(of: next.node) {
+        frontier.add(dominator, pendingCount: nodes.pendingCount(of: dominator))
       } else if expand(next) {
         return .linearizable
       }
@@ -106,51 +106,51 @@ struct Search {
   }
 
   /// The search's memory usage in bytes.
-  var size: Int { nodes.size + successors.size + frontier.size + origins.capacity * 8 }
+  var size: Int { nodes.size + successors.size + frontier.size + parents.capacity * 8 }
 
-  private var isAtEnd: Bool { stage == stages.stages.count }
+  private var isAtEnd: Bool { point == points.all.count }
 
   // MARK: Walking
 
   /// Advances past all responses whose operations are linearized. Returns true at the end of the history.
-  private mutating func walk() -> Bool {
+  private mutating func advance() -> Bool {
     while !isAtEnd {
-      let here = stages.stages[stage]
-      for index in here.reads { tryRead(stages.reads[index]) }
-      guard stages.isLinearized(here.operation, in: node) else { return false }
-      stages.remove(here.operation, from: &node)
-      stage += 1
+      let current = points.all[point]
+      for index in current.reads { tryRead(points.reads[index]) }
+      guard points.isLinearized(current.operation, in: node) else { return false }
+      points.remove(current.operation, from: &node)
+      point += 1
     }
     return true
   }
 
   private mutating func tryRead(_ read: Int32) {
-    guard !stages.isLinearized(read, in: node), successor(by: read) >= 0 else { return }
-    stages.insert(read, into: &node)
+    guard !points.isLinearized(read, in: node), successor(by: read) >= 0 else { return }
+    points.insert(read, into: &node)
     trail.append(read)
   }
 
   /// Returns the number of the current node, or of a visited node that dominates it.
-  private mutating func currentNode(from origin: Int32, by operation: Int32) -> Int32 {
-    node[0] = NodeSet.word(for: stage, state)
+  private mutating func currentNode(from parent: Int32, by operation: Int32) -> Int32 {
+    node[0] = NodeSet.word(for: point, state)
     let number = nodes.insert(node)
-    if number == origins.count {
-      origins.append((origin, operation))
-      if stage > farthest.stage { farthest = (stage, number) }
+    if number == parents.count {
+      parents.append((parent, operation))
+      if point > farthest.point { farthest = (point, number) }
     }
     return number
   }
 
-  private mutating func go(to number: Int32) {
+  private mutating func move(to number: Int32) {
     nodes.copy(number, to: &node)
-    (stage, state) = NodeSet.position(in: node[0])
+    (point, state) = NodeSet.position(in: node[0])
     trail.removeAll(keepingCapacity: true)
   }
 
   /// Returns the state after an operation, or nil if the operation is impossible in the current state.
-  private mutating func possible(_ operation: Int32) -> Int32? {
+  private mutating func nextState(_ operation: Int32) -> Int32? {
     let next = successor(by: operation)
-    if next < 0 { refused[numbered.kind(of: operation)] = true }
+    if next < 0 { rejected[numbered.kind(of: operation)] = true }
     return next < 0 ? nil : next
   }
 
@@ -161,10 +161,10 @@ struct Search {
 
   /// Linearizes an operation and advances. Returns true at the end of the history.
   private mutating func linearize(_ operation: Int32, to next: Int32) -> Bool {
-    stages.insert(operation, into: &node)
+    points.insert(operation, into: &node)
     trail.append(operation)
     state = next
-    return walk()
+    return advance()
   }
 
   // MARK: Deciding
@@ -174,12 +174,12 @@ struct Search {
   /// All successors are recorded before any of them is expanded, so that the search can recognize redundant paths.
   private mutating func expand(_ item: Frontier.Item) -> Bool {
     reached.removeAll(keepingCapacity: true)
-    if item.isFirstTurn ? tryResponding(at: item.node) : tryOthers(at: item.node) { return true }
+    if item.isFirstPass ? tryResponding(at: item.node) : tryOthers(at: item.node) { return true }
     // The last node added is expanded first. Prefer nodes that have passed the response, and among those the one whose
     // operation responds first.
-    let stage = nodes.stage(of: item.node)
+    let point = nodes.point(of: item.node)
     for hasPassed in [false, true] {
-      for node in reached.reversed() where (nodes.stage(of: node) > stage) == hasPassed {
+      for node in reached.reversed() where (nodes.point(of: node) > point) == hasPassed {
         frontier.add(node, pendingCount: nodes.pendingCount(of: node))
       }
     }
@@ -188,32 +188,32 @@ struct Search {
 
   /// The first turn: tries the responding operation. The other operations are tried only if this leads nowhere.
   private mutating func tryResponding(at number: Int32) -> Bool {
-    go(to: number)
-    let here = stages.stages[stage]
+    move(to: number)
+    let current = points.all[point]
     // A read whose output matches this state has already been linearized.
-    guard let first = here.writes.first, stages.writes[first] == here.operation else { return false }
-    return tryNext(here.operation, at: number)
+    guard let first = current.writes.first, points.writes[first] == current.operation else { return false }
+    return tryNext(current.operation, at: number)
   }
 
   /// The second turn: tries each other open operation before the responding one.
   private mutating func tryOthers(at number: Int32) -> Bool {
-    let here = stages.stages[nodes.stage(of: number)]
-    go(to: number)
-    for index in here.writes {
-      let operation = stages.writes[index]
-      guard operation != here.operation, !stages.isLinearized(operation, in: node),
-        !isPreceded(operation, among: here.writes)
+    let current = points.all[nodes.point(of: number)]
+    move(to: number)
+    for index in current.writes {
+      let operation = points.writes[index]
+      guard operation != current.operation, !points.isLinearized(operation, in: node),
+        !isPreceded(operation, among: current.writes)
       else { continue }
       if tryNext(operation, at: number) { return true }
-      go(to: number)
+      move(to: number)
     }
-    for index in here.pending {
-      let operation = stages.pending[index]
-      guard !stages.isLinearized(operation, in: node), isFirstAlike(index),
-        !isPreceded(operation, among: here.writes)
+    for index in current.pending {
+      let operation = points.pending[index]
+      guard !points.isLinearized(operation, in: node), isFirstEquivalent(index),
+        !isPreceded(operation, among: current.writes)
       else { continue }
       if tryNext(operation, at: number) { return true }
-      go(to: number)
+      move(to: number)
     }
     return false
   }
@@ -221,18 +221,18 @@ struct Search {
   /// Linearizes an operation if possible and records the resulting node. Returns true at the end of the history.
   private mutating func tryNext(_ operation: Int32, at number: Int32) -> Bool {
     steps += 1
-    guard let next = possible(operation) else { return false }
+    guard let next = nextState(operation) else { return false }
     if linearize(operation, to: next) { return true }
-    if !isHopeless() { reached.append(currentNode(from: number, by: operation)) }
+    if !shouldPrune() { reached.append(currentNode(from: number, by: operation)) }
     return false
   }
 
   /// Returns whether look-ahead prunes the current node.
-  private mutating func isHopeless() -> Bool {
+  private mutating func shouldPrune() -> Bool {
     guard steps > stepsBeforeLookahead else { return false }
-    if lookahead == nil { lookahead = Lookahead(stages, numbered, transitions, successors) }
-    guard let outOfReach = lookahead?.stageOutOfReach(from: stage, in: state, node) else { return false }
-    lastOutOfReach = max(lastOutOfReach, outOfReach)
+    if lookahead == nil { lookahead = Lookahead(points, numbered, transitions, successors) }
+    guard let unreachable = lookahead?.firstUnreachablePoint(from: point, in: state, node) else { return false }
+    lastUnreachable = max(lastUnreachable, unreachable)
     return true
   }
 
@@ -240,9 +240,9 @@ struct Search {
   private mutating func isPreceded(_ operation: Int32, among writes: Range<Int>) -> Bool {
     let input = numbered.input(of: operation)
     for index in writes {
-      let other = stages.writes[index]
+      let other = points.writes[index]
       if other == operation { return false }
-      if numbered.input(of: other) == input, !stages.isLinearized(other, in: node), possible(other) != nil {
+      if numbered.input(of: other) == input, !points.isLinearized(other, in: node), nextState(other) != nil {
         return true
       }
     }
@@ -250,9 +250,9 @@ struct Search {
   }
 
   /// Returns whether all earlier pending operations with the same input have been linearized.
-  private func isFirstAlike(_ index: Int) -> Bool {
-    let earlier = earlierAlike[index]
-    return earlier < 0 || stages.isLinearized(earlier, in: node)
+  private func isFirstEquivalent(_ index: Int) -> Bool {
+    let earlier = previousEquivalent[index]
+    return earlier < 0 || points.isLinearized(earlier, in: node)
   }
 }
 
@@ -261,40 +261,42 @@ struct Search {
 extension Search {
   /// Returns the deepest dead end found so far. The search cannot continue afterward.
   mutating func deadEnd() -> DeadEnd {
-    let here = stages.stages[farthest.stage]
-    let responding = Int(here.operation)
+    let current = points.all[farthest.point]
+    let responding = Int(current.operation)
     let order = order(to: farthest.node)
     let linearized = Set(order)
-    let later = (stages.reads[here.reads] + stages.writes[here.writes]).map { Int($0) }.filter { $0 != responding }
-    let pending = stages.pending[here.pending].map { Int($0) }
-    let outOfReach = lastOutOfReach < 0 ? responding : Int(stages.stages[lastOutOfReach].operation)
-    let used = [responding, outOfReach] + later.filter { !isFree($0) }
+    let later = (points.reads[current.reads] + points.writes[current.writes]).map { Int($0) }.filter {
+      $0 != responding
+    }
+    let pending = points.pending[current.pending].map { Int($0) }
+    let unreachable = lastUnreachable < 0 ? responding : Int(points.all[lastUnreachable].operation)
+    let used = [responding, unreachable] + later.filter { !isOutputIrrelevant($0) }
     return DeadEnd(
       responding: responding, order: order, open: (later + pending).filter { !linearized.contains($0) }, state: state,
       decisive: used.max { numbered.operations[$0].response < numbered.operations[$1].response } ?? responding,
-      isLookedAhead: lastOutOfReach >= 0)
+      wasPruned: lastUnreachable >= 0)
   }
 
   /// Returns whether an operation's output had no influence on the search.
-  private func isFree(_ operation: Int) -> Bool {
+  private func isOutputIrrelevant(_ operation: Int) -> Bool {
     let kind = Int(numbered.operations[operation].kind)
-    return !refused[kind] && !numbered.isReadByAnswer[kind]
+    return !rejected[kind] && !numbered.isReadByOutput[kind]
   }
 
   /// Returns the operations linearized on the path to a node, in order, and moves the search to that node.
   private mutating func order(to number: Int32) -> [Int] {
-    var way: [Int32] = []
-    var (number, operation) = origins[Int(number)]
+    var path: [Int32] = []
+    var (number, operation) = parents[Int(number)]
     while number >= 0 {
-      way.append(operation)
-      (number, operation) = origins[Int(number)]
+      path.append(operation)
+      (number, operation) = parents[Int(number)]
     }
-    (stage, state) = (0, 0)
+    (point, state) = (0, 0)
     for word in node.indices { node[word] = 0 }
     trail = []
-    _ = walk()
-    for operation in way.reversed() {
-      if let next = possible(operation) { _ = linearize(operation, to: next) }
+    _ = advance()
+    for operation in path.reversed() {
+      if let next = nextState(operation) { _ = linearize(operation, to: next) }
     }
     return trail.map { Int($0) }
   }
@@ -302,7 +304,7 @@ extension Search {
 
 extension NumberedOperations {
   /// Returns, for each of these operations, the previous one with the same input, or -1 if there is none.
-  fileprivate func earlierAlike(among operations: [Int32]) -> [Int32] {
+  fileprivate func previousEquivalent(among operations: [Int32]) -> [Int32] {
     var last: [Int32: Int32] = [:]
     return operations.map { last.updateValue($0, forKey: input(of: $0)) ?? -1 }
   }

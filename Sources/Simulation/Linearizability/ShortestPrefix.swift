@@ -57,7 +57,7 @@ struct ShortestPrefix<Model: SequentialModel> {
   ) -> Counterexample<Model> {
     let operations = prefix(through: end)
     var (deadEnd, state) = (deadEnd, state)
-    if deadEnd.isLookedAhead {
+    if deadEnd.wasPruned {
       var search = PartitionSearch(operations, of: model, options.withoutLookahead)
       let farther = search.deadEnd(through: 4 * operations.count)
       if farther.order.count > deadEnd.order.count { (deadEnd, state) = (farther, search.state(at: farther)) }

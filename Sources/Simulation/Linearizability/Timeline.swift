@@ -8,14 +8,14 @@ struct Timeline<Model: SequentialModel> {
   private let excerpt: Excerpt<Model>
   private let width: Int
   private let nameWidth: Int
-  private var found: Counterexample<Model> { excerpt.found }
+  private var counterexample: Counterexample<Model> { excerpt.counterexample }
   private static var barWidth: Int { 24 }
 
   /// Creates a timeline of the last `count` operations, at most `width` characters wide.
-  init(_ found: Counterexample<Model>, last count: Int, width: Int) {
+  init(_ counterexample: Counterexample<Model>, last count: Int, width: Int) {
     self.width = width
-    excerpt = Excerpt(of: found, last: count)
-    nameWidth = 1 + (excerpt.shown.map { "C\(found.operations[$0].client)".count } + [3]).reduce(0, max)
+    excerpt = Excerpt(of: counterexample, last: count)
+    nameWidth = 1 + (excerpt.shown.map { "C\(counterexample.operations[$0].client)".count } + [3]).reduce(0, max)
   }
 
   var text: String {
@@ -24,17 +24,18 @@ struct Timeline<Model: SequentialModel> {
   }
 
   private func line(of index: Int) -> String {
-    let name = "C\(found.operations[index].client)".padded(to: nameWidth)
-    let mark = (excerpt.mark(of: index) ?? "·").leftPadded(to: "\(found.order.count)".count + 1)
-    let room = max(8, width - Self.barWidth - name.count - mark.count - 1)
-    return name + bar(of: index) + " " + found.words(of: index).cut(to: room).padded(to: room) + mark
+    let name = "C\(counterexample.operations[index].client)".padded(to: nameWidth)
+    let mark = (excerpt.mark(of: index) ?? "·").leftPadded(to: "\(counterexample.order.count)".count + 1)
+    let textWidth = max(8, width - Self.barWidth - name.count - mark.count - 1)
+    return name + bar(of: index) + " " + counterexample.text(of: index).truncated(to: textWidth).padded(to: textWidth)
+      + mark
   }
 
   private func bar(of index: Int) -> String {
     let (start, end) = excerpt.span(of: index)
-    let scale = { $0 * (Self.barWidth - 1) / max(1, excerpt.moments - 1) }
+    let scale = { $0 * (Self.barWidth - 1) / max(1, excerpt.eventCount - 1) }
     let (first, last) = (scale(start), scale(end))
-    let responds = found.operations[index].response != nil
+    let responds = counterexample.operations[index].response != nil
     return (0..<Self.barWidth).map { column in
       switch column {
       case first: "├"
@@ -47,17 +48,18 @@ struct Timeline<Model: SequentialModel> {
 
   /// The operations that were tried and why each failed. Four or more with the same reason are summarized in one line.
   private var contradictions: [String] {
-    let attempts = found.attempts
+    let attempts = counterexample.attempts
     var lines: [String] = []
     for (index, attempt) in attempts.enumerated() {
-      let alike = attempts.dropFirst().filter { $0.contradiction == attempt.contradiction }
-      if index == 0 || alike.count < 4 {
-        lines.append("next \(found.words(of: attempt.operation).cut(to: width * 2 / 5)): \(attempt.contradiction)")
-      } else if alike.first?.operation == attempt.operation {
-        lines.append("next one of \(alike.count) others: \(attempt.contradiction)")
+      let similar = attempts.dropFirst().filter { $0.contradiction == attempt.contradiction }
+      if index == 0 || similar.count < 4 {
+        lines.append(
+          "next \(counterexample.text(of: attempt.operation).truncated(to: width * 2 / 5)): \(attempt.contradiction)")
+      } else if similar.first?.operation == attempt.operation {
+        lines.append("next one of \(similar.count) others: \(attempt.contradiction)")
       }
     }
-    return lines.map { $0.cut(to: width) }
+    return lines.map { $0.truncated(to: width) }
   }
 }
 
@@ -70,7 +72,7 @@ extension Counterexample {
 }
 
 extension String {
-  fileprivate func cut(to width: Int) -> String { count <= width ? self : prefix(max(0, width - 1)) + "…" }
+  fileprivate func truncated(to width: Int) -> String { count <= width ? self : prefix(max(0, width - 1)) + "…" }
   fileprivate func padded(to width: Int) -> String { self + String(repeating: " ", count: max(0, width - count)) }
   fileprivate func leftPadded(to width: Int) -> String { String(repeating: " ", count: max(0, width - count)) + self }
 }

@@ -78,7 +78,7 @@ public struct Ability<Server: RaftServer>: Sendable {
   /// The ability with its buttons in the expert view only, for a lesson that is about something else.
   package var forExperts: Ability {
     var ability = self
-    for place in buttons.indices { ability.buttons[place].isExpert = true }
+    for index in buttons.indices { ability.buttons[index].isExpert = true }
     return ability
   }
 

@@ -7,8 +7,8 @@ extension CheckedCluster {
   func canApply(_ command: PlaygroundCommand, _ abilities: [Ability<Server>]) -> Bool {
     switch command {
     case .step, .run, .heal: true
-    case .deliver(let messages), .copy(let messages): !arriving(messages).isEmpty
-    case .lose(let messages): !onTheirWay(messages).isEmpty
+    case .deliver(let messages), .copy(let messages): !deliverableMessages(messages).isEmpty
+    case .lose(let messages): !inFlightMessages(messages).isEmpty
     case .fire(let timer, let id): running.contains(id) && simulation.world.deadline(of: timer, at: id) != nil
     case .retry(let id): simulation.client(id) != nil && simulation.world.retryDeadline(of: id) != nil
     case .request(let verb, let id, _):
@@ -32,14 +32,14 @@ extension CheckedCluster {
     switch command {
     // A client may retry forever, so with all servers down, waiting for a server's event would never end.
     case .step where running.isEmpty:
-      _ = simulation.turn(until: .distantFuture)
+      _ = simulation.handleNextEvent(until: .distantFuture)
       try checkCalls()
     case .step: try step(until: .distantFuture)
     case .run(let duration): try run(for: duration)
     case .deliver(.all): try deliverAll()
-    case .deliver(let messages): for transit in arriving(messages) { try deliver(transit) }
-    case .copy(let messages): for transit in arriving(messages) { try deliverCopy(of: transit) }
-    case .lose(let messages): for transit in onTheirWay(messages) { lose(transit) }
+    case .deliver(let messages): for message in deliverableMessages(messages) { try deliver(message) }
+    case .copy(let messages): for message in deliverableMessages(messages) { try deliverCopy(of: message) }
+    case .lose(let messages): for message in inFlightMessages(messages) { lose(message) }
     case .fire(let timer, let id): try fire(timer, of: id)
     case .retry(let id):
       simulation.expireRetryTimer(of: id)
@@ -83,8 +83,8 @@ extension CheckedCluster {
   /// Delivers messages until none are in flight. The loop is bounded, in case servers reply to each other forever.
   private mutating func deliverAll() throws(Violation) {
     for _ in 0..<10_000 {
-      guard let transit = arriving(.all).first else { return }
-      try deliver(transit)
+      guard let message = deliverableMessages(.all).first else { return }
+      try deliver(message)
     }
   }
 }

@@ -19,9 +19,9 @@ extension CheckedCluster {
       return "  \(id) \(role) term \(view.term)  \(group.name)\(details.isEmpty ? "" : ": ")\(details)"
     }
     var log = view.commitIndex == .zero ? "|" : " "
-    for (place, entry) in self.log(id).enumerated() {
-      log += place < view.base.index.intValue || entry.term == .zero ? "·" : "\(entry.term)"
-      log += place + 1 == view.commitIndex.intValue ? "|" : " "
+    for (offset, entry) in self.log(id).enumerated() {
+      log += offset < view.base.index.intValue || entry.term == .zero ? "·" : "\(entry.term)"
+      log += offset + 1 == view.commitIndex.intValue ? "|" : " "
     }
     while log.utf8.last == UInt8(ascii: " ") { log.removeLast() }
     return "  \(id) \(wording.names.map { $0.server + " " } ?? role) \(wording.termName) \(view.term)  \(log)"

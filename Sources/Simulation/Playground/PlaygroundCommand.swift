@@ -62,40 +62,40 @@ package enum PlaygroundCommand: Hashable, Sendable {
   package init?(_ text: String, verbs: [String] = []) {
     let words = text.split(separator: " ").map { String($0) }
     guard let verb = words.first else { return nil }
-    let objects = words.dropFirst()
-    let isFree = !verbs.contains(verb)
+    let arguments = words.dropFirst()
+    let isBuiltIn = !verbs.contains(verb)
     switch verb {
-    case "step" where objects.isEmpty: self = .step
-    case "start" where objects.first == "all": self = .startAll
-    case "heal" where objects.isEmpty: self = .heal
+    case "step" where arguments.isEmpty: self = .step
+    case "start" where arguments.first == "all": self = .startAll
+    case "heal" where arguments.isEmpty: self = .heal
     case "partition",
-      "split" where isFree:
-      let side = objects.compactMap { ServerID(named: $0) }
-      guard !side.isEmpty, side.count == objects.count else { return nil }
+      "split" where isBuiltIn:
+      let side = arguments.compactMap { ServerID(named: $0) }
+      guard !side.isEmpty, side.count == arguments.count else { return nil }
       self = verb == "split" ? .split(ServerSet(side)) : .partition(ServerSet(side), with: [])
-    case "cut" where isFree, "restore" where isFree:
-      guard objects.count == 2, let other = ServerID(named: words[2]) else { return nil }
+    case "cut" where isBuiltIn, "restore" where isBuiltIn:
+      guard arguments.count == 2, let other = ServerID(named: words[2]) else { return nil }
       if let client = ClientID(named: words[1]) {
         self = .clientLink(client, other, isCut: verb == "cut")
         return
       }
       guard let one = ServerID(named: words[1]) else { return nil }
       self = .link(one, other, isCut: verb == "cut")
-    case "set" where isFree && objects.count == 2: self = .set(words[1], value: words[2])
+    case "set" where isBuiltIn && arguments.count == 2: self = .set(words[1], value: words[2])
     case "run":
-      guard let time = objects.first.flatMap({ Int($0) }), (1...3_600_000).contains(time) else { return nil }
+      guard let time = arguments.first.flatMap({ Int($0) }), (1...3_600_000).contains(time) else { return nil }
       self = .run(.milliseconds(time))
     case "deliver", "copy", "lose":
-      guard let messages = Messages(objects) else { return nil }
+      guard let messages = Messages(arguments) else { return nil }
       self = verb == "deliver" ? .deliver(messages) : verb == "copy" ? .copy(messages) : .lose(messages)
     default:
-      if let client = objects.first.flatMap({ ClientID(named: $0) }) {
-        let values = Array(objects.dropFirst())
+      if let client = arguments.first.flatMap({ ClientID(named: $0) }) {
+        let values = Array(arguments.dropFirst())
         self = verb == "fire" && values == ["retry"] ? .retry(client) : .call(verb, client, values: values)
         return
       }
-      guard let id = objects.first.flatMap({ ServerID(named: $0) }) else { return nil }
-      self.init(verb, id, Array(objects.dropFirst()))
+      guard let id = arguments.first.flatMap({ ServerID(named: $0) }) else { return nil }
+      self.init(verb, id, Array(arguments.dropFirst()))
     }
   }
 

@@ -3,7 +3,7 @@
 struct Explorer {
   private(set) var transitions: Transitions
   /// Called with a schedule before the servers' code handles its last input for the first time.
-  var willReact: (([Input]) -> Void)?
+  var willComputeTransition: (([Input]) -> Void)?
   private let bounds: SearchBounds
   private let serverCount: Int
   private let initialCommitIndex: Int
@@ -26,24 +26,26 @@ struct Explorer {
 
   init(_ bounds: SearchBounds, servers: [NodeSummary], transitions: Transitions) {
     (self.bounds, self.transitions, serverCount) = (bounds, transitions, servers.count)
-    initialCommitIndex = servers.map(\.facts.commitIndex).max() ?? 0
+    initialCommitIndex = servers.map(\.safetyState.commitIndex).max() ?? 0
     // The limit is checked between states, so their successors can exceed it slightly.
     states = StateSet(capacity: bounds.maxStates + 1_000)
     var start = State()
-    for (place, node) in servers.enumerated() {
+    for (index, node) in servers.enumerated() {
       self.transitions.add(node)
-      start.nodes[place] = node.number
-      let facts = self.transitions.nodes[place].facts
-      start.history = histories.adding(facts, from: self.transitions.facts, to: start.history) ?? start.history
+      start.nodes[index] = node.number
+      let safetyState = self.transitions.nodes[index].safetyState
+      start.history =
+        histories.adding(safetyState, from: self.transitions.safetyStates, to: start.history) ?? start.history
     }
     states.insert(start, via: Edge(state: 0, input: .max))
   }
 
   var coverage: SearchCoverage {
-    let facts = transitions.facts.values
+    let safetyStates = transitions.safetyStates.values
     return SearchCoverage(
       states: states.count, faults: completedFaults, cutOff: completedFaults == bounds.faults ? nil : reachedLimit,
-      hasLeader: facts.contains { $0.isLeader }, hasCommit: facts.contains { $0.commitIndex > initialCommitIndex },
+      hasLeader: safetyStates.contains { $0.isLeader },
+      hasCommit: safetyStates.contains { $0.commitIndex > initialCommitIndex },
       hasContradiction: hasContradiction)
   }
 
@@ -51,14 +53,14 @@ struct Explorer {
     if queues.maxLength > SearchBounds.maxMessages { return .messages }
     if states.count >= bounds.maxStates { return .states }
     // These tables are usually much smaller than the set of states, but unusual servers can make them dominate.
-    return transitions.outcomes.count >= bounds.maxReactions || queues.count >= bounds.maxQueues ? .memory : nil
+    return transitions.outcomes.count >= bounds.maxTransitions || queues.count >= bounds.maxQueues ? .memory : nil
   }
 
   /// Explores a fraction of a second's worth of states, all with the same number of faults. Returns false when the
   /// search is complete or has reached a limit.
   mutating func advance() -> Bool {
-    let pause = (states: states.count + 200_000, reactions: transitions.outcomes.count + 10_000)
-    while states.count < pause.states, transitions.outcomes.count < pause.reactions, unchecked.count < 2_000,
+    let sliceEnd = (states: states.count + 200_000, outcomes: transitions.outcomes.count + 10_000)
+    while states.count < sliceEnd.states, transitions.outcomes.count < sliceEnd.outcomes, unchecked.count < 2_000,
       reachedLimit == nil
     {
       if let state = unfaulted.popFirst() {
@@ -107,15 +109,15 @@ struct Explorer {
     guard state.queue != 0 else { return }
     var rest = state
     let message = takeMessage(from: &rest)
-    let silently = Edge(state: Number(number), input: .max)
+    let edge = Edge(state: Number(number), input: .max)
     switch bounds.fault {
     case .loss:
-      states.insert(rest, via: silently)
+      states.insert(rest, via: edge)
       rest.queue = 0
-      states.insert(rest, via: silently)
+      states.insert(rest, via: edge)
     case .delay where state.delayed == .max:
       rest.delayed = message
-      states.insert(rest, via: silently)
+      states.insert(rest, via: edge)
     case .duplicate where state.delayed == .max:
       rest.delayed = message
       apply(message, to: rest, from: number)
@@ -135,12 +137,12 @@ struct Explorer {
   /// Tries each timeout and request that the budget allows.
   private mutating func applyChoices(to state: State, from number: Int, crashing: Bool = false) {
     for server in 0..<serverCount {
-      for place in details(of: server, in: state).choices {
-        let choice = transitions.choices[place]
+      for index in details(of: server, in: state).choices {
+        let choice = transitions.choices[index]
         guard let budget = state.budget.adding(choice.cost, within: bounds) else { continue }
-        var paid = state
-        paid.budget = budget
-        crashing ? interrupt(choice.input, in: paid, from: number) : apply(choice.input, to: paid, from: number)
+        var charged = state
+        charged.budget = budget
+        crashing ? interrupt(choice.input, in: charged, from: number) : apply(choice.input, to: charged, from: number)
       }
     }
   }
@@ -160,9 +162,9 @@ struct Explorer {
     let edge = Edge(state: Number(number), input: input)
     var state = state
     state.nodes[transitions.receivers[Int(input)]] = outcome.node
-    for place in outcome.sent { state.queue = queues.appending(transitions.sent[place], to: state.queue) }
-    let facts = transitions.nodes[Int(outcome.node)].facts
-    guard let history = histories.adding(facts, from: transitions.facts, to: state.history) else {
+    for index in outcome.sent { state.queue = queues.appending(transitions.sent[index], to: state.queue) }
+    let safetyState = transitions.nodes[Int(outcome.node)].safetyState
+    guard let history = histories.adding(safetyState, from: transitions.safetyStates, to: state.history) else {
       hasContradiction = true
       return unchecked.append(edge)
     }
@@ -174,9 +176,9 @@ struct Explorer {
     let node = state.nodes[transitions.receivers[Int(input)]]
     if let known = transitions.outcome(of: input, at: node) { return known }
     let edge = Edge(state: Number(number), input: input)
-    willReact?(states.path(through: edge).map { transitions.inputs[$0] })
-    let (outcome, isFamiliar) = transitions.compute(input, at: node)
-    if !isFamiliar, bounds.checksReactions { unchecked.append(edge) }
+    willComputeTransition?(states.path(through: edge).map { transitions.inputs[$0] })
+    let (outcome, isKnownKind) = transitions.compute(input, at: node)
+    if !isKnownKind, bounds.checksTransitions { unchecked.append(edge) }
     return outcome
   }
 

@@ -32,15 +32,15 @@ struct Histories {
     var commits: [Int: Commit] = [:]
 
     /// Adds a server's state. Returns false if it contradicts the history.
-    mutating func add(_ facts: SafetyState) -> Bool {
-      if facts.isLeader, leaders[facts.term] != facts.id {
-        guard leaders.updateValue(facts.id, forKey: facts.term) == nil else { return false }
-        for (index, commit) in commits where commit.term < facts.term && index > facts.base {
-          guard facts.term(at: index) == commit.entryTerm else { return false }
+    mutating func add(_ safetyState: SafetyState) -> Bool {
+      if safetyState.isLeader, leaders[safetyState.term] != safetyState.id {
+        guard leaders.updateValue(safetyState.id, forKey: safetyState.term) == nil else { return false }
+        for (index, commit) in commits where commit.term < safetyState.term && index > safetyState.base {
+          guard safetyState.term(at: index) == commit.entryTerm else { return false }
         }
       }
-      for (index, term) in zip((facts.base + 1)..., facts.terms) where index <= facts.commitIndex {
-        let commit = commits[index] ?? Commit(entryTerm: term, term: facts.term)
+      for (index, term) in zip((safetyState.base + 1)..., safetyState.terms) where index <= safetyState.commitIndex {
+        let commit = commits[index] ?? Commit(entryTerm: term, term: safetyState.term)
         guard commit.entryTerm == term else { return false }
         commits[index] = commit
       }
@@ -55,11 +55,12 @@ struct Histories {
   init() { _ = histories.number(of: History()) }
 
   /// Returns a history extended by a server's state, or nil if that state contradicts it.
-  mutating func adding(_ facts: Number, from all: borrowing Numbering<SafetyState>, to history: Number) -> Number? {
-    if let known = successors.value(for: history, facts) { return known == .max ? nil : known }
+  mutating func adding(_ safetyState: Number, from all: borrowing Numbering<SafetyState>, to history: Number) -> Number?
+  {
+    if let known = successors.value(for: history, safetyState) { return known == .max ? nil : known }
     var extended = histories[history]
-    let successor = extended.add(all[facts]) ? histories.number(of: extended) : nil
-    successors.insert(successor ?? .max, for: history, facts)
+    let successor = extended.add(all[safetyState]) ? histories.number(of: extended) : nil
+    successors.insert(successor ?? .max, for: history, safetyState)
     return successor
   }
 }

@@ -32,8 +32,9 @@ package struct ScheduleSearch<Server: RaftServer> {
   ) {
     let model = ServerModel(start, requests: requests)
     self.model = model
-    explorer = Explorer(bounds, servers: model.initialNodes, transitions: Transitions(bounds, react: model.react))
-    explorer.willReact = tracer.map { tracer in { model.trace($0, on: tracer()) } }
+    explorer = Explorer(
+      bounds, servers: model.initialNodes, transitions: Transitions(bounds, computeTransition: model.computeTransition))
+    explorer.willComputeTransition = tracer.map { tracer in { model.trace($0, on: tracer()) } }
   }
 
   /// What has been covered so far.

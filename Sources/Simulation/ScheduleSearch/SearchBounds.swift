@@ -35,7 +35,7 @@ package struct SearchBounds: Sendable {
   /// The search stops when it has found this many states.
   package var maxStates: Int
   /// If false, a schedule is checked only if it elects two leaders in a term or loses a committed entry.
-  package var checksReactions = true
+  package var checksTransitions = true
 
   package init(
     _ fault: Fault, faults: Int, term: Term, elections: Int? = nil, timeouts: Int = 0, requests: [Step.Event] = [],
@@ -50,7 +50,7 @@ package struct SearchBounds: Sendable {
   package static let maxMessages = 200
 
   /// The search also stops after this many reactions, because each needs much more time and memory than a state.
-  var maxReactions: Int { max(maxStates / 20, 10_000) }
+  var maxTransitions: Int { max(maxStates / 20, 10_000) }
   /// The limit on distinct sequences of messages in flight.
   var maxQueues: Int { max(maxStates, 100_000) }
 }

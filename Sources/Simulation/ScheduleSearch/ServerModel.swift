@@ -8,13 +8,13 @@ final class ServerModel<Server: RaftServer> {
   private let start: ScheduleRunner<Server>
   private let requests: RequestHandlers<Server>
   /// The simulation into which a node is installed to compute its reaction.
-  private var bench: Simulation<Server>
+  private var scratch: Simulation<Server>
   private var nodes = Numbering<Node<Server>>()
   /// The servers in the initial state, in order.
   private(set) var initialNodes: [NodeSummary] = []
 
   init(_ start: ScheduleRunner<Server>, requests: RequestHandlers<Server>) {
-    (self.start, self.requests, bench) = (start, requests, start.cluster.simulation)
+    (self.start, self.requests, scratch) = (start, requests, start.cluster.simulation)
     precondition(start.cluster.running == start.cluster.servers, "a search starts with all servers running")
     precondition(start.cluster.servers.count <= 4, "a search supports at most four servers")
     initialNodes = start.cluster.servers.compactMap(summary(of:))
@@ -23,27 +23,27 @@ final class ServerModel<Server: RaftServer> {
   // MARK: Reactions
 
   /// Returns how a node reacts to an input, or nil if the input is impossible or the server fails to restart.
-  func react(_ node: Number, to input: Input) -> ServerTransition? {
+  func computeTransition(_ node: Number, to input: Input) -> ServerTransition? {
     let id = input.server
-    bench.install(nodes[node])
-    bench.world.manual = ManualControl(crash: input.crash)
+    scratch.install(nodes[node])
+    scratch.world.manual = ManualControl(crash: input.crash)
     let handler = requests.handler(for: input.event)
-    let result = handler.map { $0(&bench, input.event, id) } ?? bench.perform(input.event, at: id).map { ($0, nil) }
+    let result = handler.map { $0(&scratch, input.event, id) } ?? scratch.perform(input.event, at: id).map { ($0, nil) }
     guard let (step, reply) = result else { return nil }
-    var (steps, parcels) = ([step], [AnyMessage]())
-    var snapshots = takeOutput(into: &parcels)
-    if !bench.world.isUp(id) {
-      guard let restart = try? bench.boot(id) else { return nil }
+    var (steps, messages) = ([step], [AnyMessage]())
+    var snapshots = takeOutput(into: &messages)
+    if !scratch.world.isUp(id) {
+      guard let restart = try? scratch.boot(id) else { return nil }
       steps.append(restart)
-      snapshots = takeOutput(into: &parcels)
+      snapshots = takeOutput(into: &messages)
     }
     // The state machine returns snapshots immediately. A server that keeps asking for them is cut short.
     for _ in 0..<Self.maxSnapshots where !snapshots.isEmpty {
-      if let step = bench.perform(snapshots.removeFirst(), at: id) { steps.append(step) }
-      snapshots += takeOutput(into: &parcels)
+      if let step = scratch.perform(snapshots.removeFirst(), at: id) { steps.append(step) }
+      snapshots += takeOutput(into: &messages)
     }
-    let sent = parcels.compactMap { parcel -> Input? in
-      guard case .server(let envelope) = parcel else { return nil }
+    let sent = messages.compactMap { message -> Input? in
+      guard case .server(let envelope) = message else { return nil }
       return Input(server: envelope.receiver, event: .message(envelope.message, from: id))
     }
     var signature = Hasher()
@@ -59,19 +59,19 @@ final class ServerModel<Server: RaftServer> {
   private static var maxSnapshots: Int { 4 }
 
   /// Collects the sent messages, and returns the snapshots that were taken.
-  private func takeOutput(into parcels: inout [AnyMessage]) -> [Step.Event] {
-    defer { bench.world.manual = ManualControl(crash: nil) }
-    parcels += bench.world.manual?.parcels ?? []
-    return bench.world.manual?.snapshots ?? []
+  private func takeOutput(into messages: inout [AnyMessage]) -> [Step.Event] {
+    defer { scratch.world.manual = ManualControl(crash: nil) }
+    messages += scratch.world.manual?.messages ?? []
+    return scratch.world.manual?.snapshots ?? []
   }
 
   private func summary(of id: ServerID) -> NodeSummary? {
-    guard let view = bench.status(id), let state = bench.persistentState(of: id) else { return nil }
-    let node = bench.node(id)
-    let facts = SafetyState(
+    guard let view = scratch.status(id), let state = scratch.persistentState(of: id) else { return nil }
+    let node = scratch.node(id)
+    let safetyState = SafetyState(
       id: id, term: view.term, isLeader: view.isLeader, base: Int(clamping: state.base.index.number),
       terms: state.entries.map { $0.term }, commitIndex: Int(clamping: view.commitIndex.number))
-    return NodeSummary(number: nodes.number(of: node), facts: facts, timers: node.timers)
+    return NodeSummary(number: nodes.number(of: node), safetyState: safetyState, timers: node.timers)
   }
 
   // MARK: Checking
@@ -85,10 +85,10 @@ final class ServerModel<Server: RaftServer> {
     let shared = [0] + zip(paths, paths.dropFirst()).map { zip($0, $1).prefix { $0 == $1 }.count }
     // Copying a runner is expensive, so it is saved only where a later path branches off.
     var saved = [(depth: 0, runner: start)]
-    for (place, path) in paths.enumerated() {
-      while saved[saved.count - 1].depth > shared[place] { saved.removeLast() }
+    for (index, path) in paths.enumerated() {
+      while saved[saved.count - 1].depth > shared[index] { saved.removeLast() }
       var (depth, runner) = saved[saved.count - 1]
-      var branches = Self.branches(in: shared[(place + 1)...], after: depth)
+      var branches = Self.branches(in: shared[(index + 1)...], after: depth)
       for input in path[depth...] {
         do throws(Violation) {
           try execute(inputs[Int(input)], on: &runner)
@@ -115,7 +115,7 @@ final class ServerModel<Server: RaftServer> {
     for input in path where (try? execute(input, on: &runner)) == nil { return }
   }
 
-  /// Executes the commands that correspond to `react`, one millisecond apart.
+  /// Executes the commands that correspond to `computeTransition`, one millisecond apart.
   private func execute(_ input: Input, on runner: inout ScheduleRunner<Server>) throws(Violation) {
     let id = input.server
     func execute(_ action: ScheduledCommand.Action, crash: ScheduledCommand.Crash? = nil) throws(Violation) {

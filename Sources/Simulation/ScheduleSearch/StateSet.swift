@@ -51,12 +51,12 @@ struct StateSet {
   mutating func insert(_ state: State, via edge: Edge) {
     if count * 4 > slots.count * 3 { grow() }
     let (hash, mask) = (state.hash, slots.count - 1)
-    var place = Int(hash) & mask
-    while slots[place].state != .max {
-      if slots[place].hash == hash, states[Int(slots[place].state)] == state { return }
-      place = (place + 1) & mask
+    var index = Int(hash) & mask
+    while slots[index].state != .max {
+      if slots[index].hash == hash, states[Int(slots[index].state)] == state { return }
+      index = (index + 1) & mask
     }
-    slots[place] = Slot(hash: hash, state: Number(count))
+    slots[index] = Slot(hash: hash, state: Number(count))
     states.append(state)
     edges.append(edge)
   }
@@ -76,9 +76,9 @@ struct StateSet {
     slots = [Slot](repeating: Slot(), count: old.count * 2)
     let mask = slots.count - 1
     for slot in old where slot.state != .max {
-      var place = Int(slot.hash) & mask
-      while slots[place].state != .max { place = (place + 1) & mask }
-      slots[place] = slot
+      var index = Int(slot.hash) & mask
+      while slots[index].state != .max { index = (index + 1) & mask }
+      slots[index] = slot
     }
   }
 }

@@ -29,7 +29,7 @@ struct PairTable {
   private var count = 0
 
   func value(for first: Number, _ second: Number) -> Number? {
-    let slot = slots[place(of: first, second)]
+    let slot = slots[index(of: first, second)]
     return slot.isEmpty ? nil : slot.value
   }
 
@@ -39,18 +39,18 @@ struct PairTable {
     if count * 4 > slots.count * 3 {
       let old = slots
       slots = [Slot](repeating: Slot(), count: old.count * 2)
-      for slot in old where !slot.isEmpty { slots[place(of: slot.first, slot.second)] = slot }
+      for slot in old where !slot.isEmpty { slots[index(of: slot.first, slot.second)] = slot }
     }
-    slots[place(of: first, second)] = Slot(first: first, second: second, value: value)
+    slots[index(of: first, second)] = Slot(first: first, second: second, value: value)
   }
 
-  private func place(of first: Number, _ second: Number) -> Int {
+  private func index(of first: Number, _ second: Number) -> Int {
     let mask = slots.count - 1
-    var place = Int(truncatingIfNeeded: mix(0, first, second) >> 32) & mask
-    while !slots[place].isEmpty, slots[place].first != first || slots[place].second != second {
-      place = (place + 1) & mask
+    var index = Int(truncatingIfNeeded: mix(0, first, second) >> 32) & mask
+    while !slots[index].isEmpty, slots[index].first != first || slots[index].second != second {
+      index = (index + 1) & mask
     }
-    return place
+    return index
   }
 }
 

@@ -13,7 +13,7 @@ struct Input: Hashable {
 /// What the search needs to know about a node.
 struct NodeSummary {
   let number: Number
-  let facts: SafetyState
+  let safetyState: SafetyState
   let timers: [Timer]
 }
 
@@ -45,7 +45,7 @@ struct Transitions {
   }
 
   struct NodeDetails {
-    let facts: Number
+    let safetyState: Number
     /// The indices of the node's timeouts and requests in `choices`.
     let choices: Range<Int>
     /// The expiration of the stickiness timer, if that is armed.
@@ -56,7 +56,7 @@ struct Transitions {
   private(set) var inputs = Numbering<Input>()
   /// The zero-based server of each input.
   private(set) var receivers: [Int] = []
-  private(set) var facts = Numbering<SafetyState>()
+  private(set) var safetyStates = Numbering<SafetyState>()
   private(set) var nodes: [NodeDetails] = []
   private(set) var choices: [Choice] = []
   private(set) var sent: [Number] = []
@@ -65,10 +65,10 @@ struct Transitions {
   private var crashing = PairTable()
   private var signatures: Set<Int> = []
   private let bounds: SearchBounds
-  private let react: (Number, Input) -> ServerTransition?
+  private let computeTransition: (Number, Input) -> ServerTransition?
 
-  init(_ bounds: SearchBounds, react: @escaping (Number, Input) -> ServerTransition?) {
-    (self.bounds, self.react) = (bounds, react)
+  init(_ bounds: SearchBounds, computeTransition: @escaping (Number, Input) -> ServerTransition?) {
+    (self.bounds, self.computeTransition) = (bounds, computeTransition)
   }
 
   /// Returns the outcome of an input, or nil if it has not been computed yet.
@@ -77,20 +77,20 @@ struct Transitions {
     return outcomes[Int(number)]
   }
 
-  /// Runs the server's code and memoizes the outcome. `isFamiliar` is true if an earlier reaction looked the same.
-  mutating func compute(_ input: Number, at node: Number) -> (outcome: Outcome, isFamiliar: Bool) {
-    var isFamiliar = false
+  /// Runs the server's code and memoizes the outcome. `isKnownKind` is true if an earlier reaction looked the same.
+  mutating func compute(_ input: Number, at node: Number) -> (outcome: Outcome, isKnownKind: Bool) {
+    var isKnownKind = false
     var outcome = Outcome(node: .max, sent: 0..<0, effects: 0)
-    if let reaction = react(node, inputs[input]) {
+    if let transition = computeTransition(node, inputs[input]) {
       let first = sent.count
-      for message in reaction.sent { sent.append(number(of: message)) }
-      add(reaction.node)
-      isFamiliar = !signatures.insert(reaction.signature).inserted
-      outcome = Outcome(node: reaction.node.number, sent: first..<sent.count, effects: reaction.effects)
+      for message in transition.sent { sent.append(number(of: message)) }
+      add(transition.node)
+      isKnownKind = !signatures.insert(transition.signature).inserted
+      outcome = Outcome(node: transition.node.number, sent: first..<sent.count, effects: transition.effects)
     }
     known.insert(Number(outcomes.count), for: node, input)
     outcomes.append(outcome)
-    return (outcome, isFamiliar)
+    return (outcome, isKnownKind)
   }
 
   /// Returns the variant of an input in which a crash prevents the last effects.
@@ -106,18 +106,18 @@ struct Transitions {
   /// Registers a node, unless it is already known. Nodes must be added in the order of their numbers.
   mutating func add(_ node: NodeSummary) {
     guard Int(node.number) == nodes.count else { return }
-    let (id, first) = (node.facts.id, choices.count)
-    for timer in node.timers where timer != .stickiness && (timer != .election || node.facts.term < bounds.term) {
+    let (id, first) = (node.safetyState.id, choices.count)
+    for timer in node.timers where timer != .stickiness && (timer != .election || node.safetyState.term < bounds.term) {
       let cost = timer == .election ? Budget(elections: bounds.elections == nil ? 0 : 1) : Budget(timeouts: 1)
       choices.append(Choice(input: number(of: Input(server: id, event: .timer(timer))), cost: cost))
     }
-    for (place, request) in bounds.requests.enumerated() where node.facts.isLeader {
-      choices.append(Choice(input: number(of: Input(server: id, event: request)), cost: Budget(requests: 1 << place)))
+    for (index, request) in bounds.requests.enumerated() where node.safetyState.isLeader {
+      choices.append(Choice(input: number(of: Input(server: id, event: request)), cost: Budget(requests: 1 << index)))
     }
     let stickiness = node.timers.contains(.stickiness) ? Input(server: id, event: .timer(.stickiness)) : nil
     nodes.append(
       NodeDetails(
-        facts: facts.number(of: node.facts), choices: first..<choices.count,
+        safetyState: safetyStates.number(of: node.safetyState), choices: first..<choices.count,
         stickiness: stickiness.map { number(of: $0) }, restart: number(of: Input(server: id, event: .crash))))
   }
 

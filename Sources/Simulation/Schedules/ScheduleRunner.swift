@@ -18,7 +18,7 @@ package struct ScheduleRunner<Server: RaftServer> {
   /// The commands that were executed. Each delivery names the origin of the message that it actually delivered.
   package private(set) var executed: Schedule = []
   /// The whole schedule, if a user will see the run. Messages are then reported as lost or kept in flight.
-  package var plan: Schedule?
+  package var fullSchedule: Schedule?
   private let requests: RequestHandlers<Server>
   package private(set) var messages = SentMessages()
   /// The snapshots that each server has requested but not yet received, oldest first.
@@ -31,11 +31,11 @@ package struct ScheduleRunner<Server: RaftServer> {
   /// Executes a command, or skips it if it is impossible in the current state.
   package mutating func execute(_ command: ScheduledCommand) throws(Violation) {
     var command = command
-    var parcel: AnyMessage?
+    var message: AnyMessage?
     if case .deliver(let route, let origin) = command.action {
-      guard command.server.map(cluster.simulation.world.isUp) != false, let message = messages.take(route, origin)
+      guard command.server.map(cluster.simulation.world.isUp) != false, let sent = messages.take(route, origin)
       else { return }
-      (parcel, command.action) = (message.parcel, .deliver(route, message.origin))
+      (message, command.action) = (sent.message, .deliver(route, sent.origin))
     }
     cluster.simulation.world.skip(to: command.time)
     executed.append(command)
@@ -43,7 +43,7 @@ package struct ScheduleRunner<Server: RaftServer> {
 
     cluster.simulation.world.manual = ManualControl(crash: command.crash)
     defer { collectOutput(of: command) }
-    guard try perform(command.action, parcel) else {
+    guard try perform(command.action, message) else {
       executed.removeLast()
       return
     }
@@ -53,15 +53,15 @@ package struct ScheduleRunner<Server: RaftServer> {
   }
 
   /// Returns false if the action is impossible.
-  private mutating func perform(_ action: ScheduledCommand.Action, _ parcel: AnyMessage?) throws(Violation) -> Bool {
+  private mutating func perform(_ action: ScheduledCommand.Action, _ message: AnyMessage?) throws(Violation) -> Bool {
     switch action {
     case .handle(let event, let id): return try perform(event, at: id)
     case .retry(let client): return cluster.simulation.retry(client)
     case .call(let command, let client): cluster.simulation.call(command, by: client)
     case .deliver:
-      guard let parcel else { return false }
-      if plan != nil { cluster.simulation.world.withhold(parcel) }
-      switch parcel {
+      guard let message else { return false }
+      if fullSchedule != nil { cluster.simulation.world.withhold(message) }
+      switch message {
       case .server(let envelope): try cluster.deliver(envelope)
       case .client(let envelope): try cluster.deliver(envelope)
       }
@@ -101,12 +101,12 @@ package struct ScheduleRunner<Server: RaftServer> {
   private mutating func collectOutput(of command: ScheduledCommand) {
     guard let output = cluster.simulation.world.manual.take() else { return }
     if let id = command.server, !output.snapshots.isEmpty { snapshots[id, default: []] += output.snapshots }
-    for parcel in output.parcels {
-      let origin = messages.add(parcel, sentBy: command.id)
-      guard let plan, command.id != plan.last?.id else { continue }
-      let route = parcel.route
-      let delivery = plan.first { if case .deliver(route, origin) = $0.action { true } else { false } }
-      cluster.simulation.world.dispatch(parcel, arriving: delivery?.time)
+    for message in output.messages {
+      let origin = messages.add(message, sentBy: command.id)
+      guard let fullSchedule, command.id != fullSchedule.last?.id else { continue }
+      let route = message.route
+      let delivery = fullSchedule.first { if case .deliver(route, origin) = $0.action { true } else { false } }
+      cluster.simulation.world.dispatch(message, arriving: delivery?.time)
     }
   }
 
@@ -116,18 +116,19 @@ package struct ScheduleRunner<Server: RaftServer> {
 
   /// Returns whether a timer may expire before its deadline although a lease depends on the servers' clocks.
   private func mayExpireEarly(_ timer: Timer, at id: ServerID) -> Bool {
-    timer == .election ? cluster.simulation.world.deadline(of: Timer("stickiness"), at: id) == nil : Self.isFree(timer)
+    timer == .election
+      ? cluster.simulation.world.deadline(of: Timer("stickiness"), at: id) == nil : Self.isUnrelatedToLeases(timer)
   }
 
   /// Returns whether a timer is known to play no part in a lease.
-  private static func isFree(_ timer: Timer) -> Bool {
+  private static func isUnrelatedToLeases(_ timer: Timer) -> Bool {
     [.election, .heartbeat, Timer("quorum check"), Timer("transfer"), Timer("read retry")].contains(timer)
   }
 
   /// Fires a server's overdue timers that a lease may depend on. They follow the clock instead of the schedule.
   /// Otherwise, removing a command could extend a lease and make a correct server serve a stale read.
   private mutating func expireLeases(at id: ServerID) throws(Violation) {
-    for timer in cluster.simulation.world.armedTimers(of: id) where !Self.isFree(timer) {
+    for timer in cluster.simulation.world.armedTimers(of: id) where !Self.isUnrelatedToLeases(timer) {
       guard let deadline = cluster.simulation.world.deadline(of: timer, at: id), deadline <= cluster.now else {
         continue
       }

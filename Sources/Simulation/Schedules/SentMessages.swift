@@ -4,7 +4,7 @@ import Vocabulary
 /// All messages that the commands of a schedule have sent. Each can be delivered any number of times.
 package struct SentMessages {
   struct Item {
-    let parcel: AnyMessage
+    let message: AnyMessage
     let route: ScheduledCommand.Route
     let origin: ScheduledCommand.Origin
     var isDelivered = false
@@ -14,13 +14,13 @@ package struct SentMessages {
   private var items: [Item] = []
 
   /// How many of the latest messages are considered as a substitute for one that was not sent.
-  private static let substitutes = 32
+  private static let maxSubstitutes = 32
 
   /// Adds a message and returns its origin.
-  mutating func add(_ parcel: AnyMessage, sentBy command: Int) -> ScheduledCommand.Origin {
-    let route = parcel.route
+  mutating func add(_ message: AnyMessage, sentBy command: Int) -> ScheduledCommand.Origin {
+    let route = message.route
     let origin = ScheduledCommand.Origin(command: command, ordinal: items(of: command).count { $0.route == route })
-    items.append(Item(parcel: parcel, route: route, origin: origin))
+    items.append(Item(message: message, route: route, origin: origin))
     return origin
   }
 
@@ -30,16 +30,17 @@ package struct SentMessages {
     let exact = origin.flatMap { origin in
       items(of: origin.command).firstIndex { $0.origin == origin && $0.route == route }
     }
-    guard let place = exact ?? items.suffix(Self.substitutes).lastIndex(where: { !$0.isDelivered && $0.route == route })
+    guard
+      let index = exact ?? items.suffix(Self.maxSubstitutes).lastIndex(where: { !$0.isDelivered && $0.route == route })
     else { return nil }
-    items[place].isDelivered = true
-    return items[place]
+    items[index].isDelivered = true
+    return items[index]
   }
 
   /// Returns the origin of the latest message with this content.
   package func origin(of message: Message, from sender: ServerID, to receiver: ServerID) -> ScheduledCommand.Origin? {
     items.last {
-      guard case .server(let envelope) = $0.parcel else { return false }
+      guard case .server(let envelope) = $0.message else { return false }
       return envelope.sender == sender && envelope.receiver == receiver && envelope.message == message
     }?.origin
   }

@@ -59,16 +59,16 @@ package struct Shrinker<Server: RaftServer> {
 
   /// Tries to remove each range of `size` commands. The commands before a range are executed only once.
   private mutating func removeRanges(of size: Int, stride: Int) {
-    var (runner, place) = (start, 0)
-    while place + size <= best.count, !isExhausted {
-      if attempt(best[(place + size)...], after: runner) { continue }
+    var (runner, offset) = (start, 0)
+    while offset + size <= best.count, !isExhausted {
+      if attempt(best[(offset + size)...], after: runner) { continue }
       do throws(Violation) {
-        for command in best[place..<place + stride] { try runner.execute(command) }
+        for command in best[offset..<offset + stride] { try runner.execute(command) }
       } catch {
         return
       }
       commandsLeft -= stride
-      place += stride
+      offset += stride
     }
   }
 

@@ -31,9 +31,9 @@ struct MoveRules {
   ) throws(Violation) {
     switch (request, reply) {
     case (.query, .maps(let maps)) where isDirectory:
-      for case let map? in [maps.current, maps.pending] { try note(map, from: server) }
+      for case let map? in [maps.current, maps.pending] { try record(map, from: server) }
     case (.begin(let map, _), .version(let version)) where isDirectory && version == map.version:
-      try note(map, from: server)
+      try record(map, from: server)
     case (.freeze(let shard, let version), .contents(let contents)):
       let id = MoveID(shard: shard, version: version)
       let first = progress[id]?.contents ?? contents
@@ -50,7 +50,7 @@ struct MoveRules {
     }
   }
 
-  private mutating func note(_ map: ShardMap, from server: ServerID) throws(Violation) {
+  private mutating func record(_ map: ShardMap, from server: ServerID) throws(Violation) {
     let earlier = maps[map.version] ?? map
     try require(
       earlier == map, .safety(.oneMap), "\(server) confirmed \(map), but the directory had confirmed \(earlier).")

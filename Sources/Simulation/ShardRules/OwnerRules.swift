@@ -33,7 +33,7 @@ struct OwnerRules {
   private var writes: Set<CallID> = []
 
   /// Notes the first arrival of a request. Returns nil unless it is a get or a write for a closed slot.
-  mutating func note(_ request: ShardRequest, at group: Int) -> ClosedArrival? {
+  mutating func record(_ request: ShardRequest, at group: Int) -> ClosedArrival? {
     guard let shard = request.shard else { return nil }
     var slot = slots[SlotID(group: group, shard: shard), default: Slot()]
     var isRetry = false

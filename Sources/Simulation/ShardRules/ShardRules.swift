@@ -71,7 +71,7 @@ public struct ShardRules: RuleSet {
     }
     // A test's own requests are out of order on purpose.
     if !isScripted { try moves.check(request, from: id.client, to: groups[id.group], isDirectory: id.group == 0) }
-    let arrival = owners.note(request, at: id.group)
+    let arrival = owners.record(request, at: id.group)
     received[id] = Received(request: request, arrival: message.consistency == .stale ? nil : arrival)
   }
 }

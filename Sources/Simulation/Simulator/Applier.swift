@@ -9,51 +9,51 @@ struct Applier: Hashable, Sendable {
     /// Apply an entry.
     case entry(Entry, at: Index)
     /// Restore a snapshot.
-    case restoration(Snapshot)
+    case restore(Snapshot)
     /// Take a snapshot.
     case snapshot(through: Index)
   }
 
   /// Whether to track only the applied index, because the server contains the real state machine.
-  var onlyCounts = false
+  var tracksIndexOnly = false
   /// The time that each task takes.
   var time: ClosedRange<Duration> = .zero ... .zero
   /// The state machine.
   private(set) var machine: DigestMachine
   /// The error message from a failed snapshot restore, if any.
-  private(set) var complaint: String?
-  private var waiting: [Work] = []
-  private var done = 0
+  private(set) var restoreError: String?
+  private var queue: [Work] = []
+  private var head = 0
 
   init(_ machine: DigestMachine) {
     self.machine = machine
   }
 
   /// The oldest queued task.
-  var next: Work? { done < waiting.count ? waiting[done] : nil }
+  var next: Work? { head < queue.count ? queue[head] : nil }
 
   /// Queues a task. Returns true if the queue was empty.
-  mutating func take(_ work: Work) -> Bool {
+  mutating func enqueue(_ work: Work) -> Bool {
     let isIdle = next == nil
-    waiting.append(work)
+    queue.append(work)
     return isIdle
   }
 
   /// Completes the oldest task. Returns the snapshot if the task was to take one.
   mutating func finish() -> (index: Index, data: [UInt8])? {
     guard let work = next else { return nil }
-    done += 1
-    if done == waiting.count {
-      waiting.removeAll(keepingCapacity: true)
-      done = 0
+    head += 1
+    if head == queue.count {
+      queue.removeAll(keepingCapacity: true)
+      head = 0
     }
     switch work {
-    case .entry(_, let index) where onlyCounts: machine.skip(to: index)
-    case .restoration(let snapshot) where onlyCounts: machine.skip(to: snapshot.last.index)
+    case .entry(_, let index) where tracksIndexOnly: machine.skip(to: index)
+    case .restore(let snapshot) where tracksIndexOnly: machine.skip(to: snapshot.last.index)
     case .entry(let entry, let index): machine.apply(entry, at: index)
-    case .restoration(let snapshot):
+    case .restore(let snapshot):
       if !machine.restore(snapshot.data) {
-        complaint = "the snapshot through \(snapshot.last) (\(snapshot.data.count) bytes) is malformed"
+        restoreError = "the snapshot through \(snapshot.last) (\(snapshot.data.count) bytes) is malformed"
       }
     case .snapshot: return (machine.applied, machine.snapshot)
     }
@@ -68,7 +68,7 @@ struct Applier: Hashable, Sendable {
   /// Discards all queued tasks and resets the state machine.
   mutating func restart() {
     var fresh = Applier(machine.reset)
-    (fresh.time, fresh.onlyCounts) = (time, onlyCounts)
+    (fresh.time, fresh.tracksIndexOnly) = (time, tracksIndexOnly)
     self = fresh
   }
 }

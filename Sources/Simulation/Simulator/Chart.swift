@@ -17,7 +17,7 @@ struct Chart: Sendable {
   private var columnWidth = 6
   private let timeWidth = 10
   /// The minimum width of the descriptions.
-  private static let fewestLetters = 24
+  private static let minTextWidth = 24
 
   init(servers: Int) {
     self.servers = servers
@@ -32,28 +32,28 @@ struct Chart: Sendable {
   }
 
   /// Returns the description of an event or effect.
-  func words(for activity: Trace.Activity) -> String { drawing(of: activity).words }
+  func text(for activity: Trace.Activity) -> String { drawing(of: activity).text }
 
   /// Returns the chart line for a record.
   func line(for record: Trace.Record) -> String {
-    let (lanes, words) = drawing(of: record.activity)
-    return record.time.description.leftPadded(to: timeWidth) + "  " + lanes + " " + words
+    let (lanes, text) = drawing(of: record.activity)
+    return record.time.description.leftPadded(to: timeWidth) + "  " + lanes + " " + text
   }
 
   /// Returns a copy of the chart whose layout fits a terminal of the given width.
   func fitting(columns: Int) -> Chart {
     var chart = self
     if laneCount > 4 { chart.columnWidth = 4 }
-    if columns - timeWidth - laneCount * chart.columnWidth - 3 < Self.fewestLetters { chart.clientColumns = 1 }
+    if columns - timeWidth - laneCount * chart.columnWidth - 3 < Self.minTextWidth { chart.clientColumns = 1 }
     return chart
   }
 
   /// Returns the chart lines for a record, wrapping its description to the given width.
   func lines(for record: Trace.Record, columns: Int) -> [String] {
-    let (lanes, words) = drawing(of: record.activity)
-    let width = max(Self.fewestLetters, columns - timeWidth - lanes.count - 3)
+    let (lanes, text) = drawing(of: record.activity)
+    let width = max(Self.minTextWidth, columns - timeWidth - lanes.count - 3)
     var rows: [String] = []
-    for word in (words + record.activity.configurations).split(separator: " ") {
+    for word in (text + record.activity.configurations).split(separator: " ") {
       if let last = rows.last, last.count + 1 + word.count <= width - (rows.count > 1 ? 2 : 0) {
         rows[rows.count - 1] = last + " " + word
       } else {
@@ -67,7 +67,7 @@ struct Chart: Sendable {
     }
   }
 
-  private func drawing(of activity: Trace.Activity) -> (lanes: String, words: String) {
+  private func drawing(of activity: Trace.Activity) -> (lanes: String, text: String) {
     switch activity {
     case .met(let event, let id): drawing(of: event, at: id)
     case .fired(let timer, let id): (lanes(id, "@"), "\(id)'s \(timer) timer expires (forced by the test)")
@@ -78,9 +78,9 @@ struct Chart: Sendable {
     case .compacted(let answer, let id): (lanes(id, "c"), "\(id)'s log: \(answer)")
     case .changed(let answer, let id): (lanes(id, "m"), "\(id) replies to the administrator: \(answer)")
     case .announced(let outcome, let id): (lanes(id, "m"), "\(id) reports to the administrator: \(outcome)")
-    case .sent(let envelope): (lanes(envelope.sender, "o"), "\(envelope.words) is sent")
+    case .sent(let envelope): (lanes(envelope.sender, "o"), "\(envelope.chartText) is sent")
     case .lost(let envelope, let reason):
-      (arrow(column(envelope.sender), column(envelope.receiver), "x"), "\(envelope.words) \(reason.words)")
+      (arrow(column(envelope.sender), column(envelope.receiver), "x"), "\(envelope.chartText) \(reason.chartText)")
     case .started(let timer, let id, let end): (lanes(id, "·"), "\(id)'s \(timer) timer is armed until \(end)")
     case .stopped(let timer, let id): (lanes(id, "·"), "\(id)'s \(timer) timer is canceled")
     case .wrote(let write, let id): (lanes(id, "w"), "\(id) \(write)")
@@ -90,17 +90,17 @@ struct Chart: Sendable {
     case .restored(let snapshot, let id): (lanes(id, "a"), "\(id) restores the snapshot through \(snapshot.last)")
     case .crashed(let id): (lanes(id, "†"), "\(id) crashes")
     case .paused(let id): (lanes(id, "="), "\(id) is paused")
-    case .noted(let words): (lanes(at: nil, ""), "— \(words)")
+    case .noted(let text): (lanes(at: nil, ""), "— \(text)")
     case .called, .responded, .retried, .reported, .clientMessageSent, .clientMessageLost, .retryStarted, .retryStopped:
       clientDrawing(of: activity)
     }
   }
 
-  private func drawing(of event: Step.Event, at id: ServerID) -> (lanes: String, words: String) {
+  private func drawing(of event: Step.Event, at id: ServerID) -> (lanes: String, text: String) {
     switch event {
     case .boot: (lanes(id, "^"), "\(id) starts")
     case .message(let message, let sender):
-      (arrow(column(sender), column(id), ">"), "\(message.words) \(sender)→\(id)")
+      (arrow(column(sender), column(id), ">"), "\(message.chartText) \(sender)→\(id)")
     case .request(let request, let client):
       (arrow(column(client), column(id), ">"), "\(wording.request(request)) \(client)→\(id)")
     case .timer(let timer): (lanes(id, "@"), "\(id)'s \(timer) timer expires")
@@ -117,7 +117,7 @@ struct Chart: Sendable {
   }
 
   /// Draws an event that involves a client.
-  private func clientDrawing(of activity: Trace.Activity) -> (lanes: String, words: String) {
+  private func clientDrawing(of activity: Trace.Activity) -> (lanes: String, text: String) {
     switch activity {
     case .called(let command, let id): (lanes(id, "u"), "\(id)'s user submits \(wording.command(command))")
     case .responded(let response, let server, let id):
@@ -125,9 +125,12 @@ struct Chart: Sendable {
     case .retried(let id): (lanes(id, "@"), "\(id)'s retry timer expires")
     case .reported(let outcome, let id): (lanes(id, "u"), "\(id) reports to its user: \(wording.outcome(outcome))")
     case .clientMessageSent(let envelope):
-      (lanes(at: columns(of: envelope).from, "o"), "\(envelope.words(wording)) is sent")
+      (lanes(at: columns(of: envelope).from, "o"), "\(envelope.chartText(wording)) is sent")
     case .clientMessageLost(let envelope, let reason):
-      (arrow(columns(of: envelope).from, columns(of: envelope).to, "x"), "\(envelope.words(wording)) \(reason.words)")
+      (
+        arrow(columns(of: envelope).from, columns(of: envelope).to, "x"),
+        "\(envelope.chartText(wording)) \(reason.chartText)"
+      )
     case .retryStarted(let id, let end): (lanes(id, "·"), "\(id)'s retry timer is armed until \(end)")
     case .retryStopped(let id): (lanes(id, "·"), "\(id)'s retry timer is canceled")
     default: (lanes(at: nil, ""), "")
@@ -160,21 +163,21 @@ struct Chart: Sendable {
   /// Draws an arrow between two columns. The `end` character shows whether the message arrived.
   private func arrow(_ sender: Int, _ receiver: Int, _ end: Character) -> String {
     var cells = Array(lanes(at: nil, ""))
-    let (start, goal) = (sender * columnWidth, receiver * columnWidth)
-    guard cells.indices.contains(start), cells.indices.contains(goal) else { return String(cells) }
-    for cell in min(start, goal)...max(start, goal) { cells[cell] = cells[cell] == "│" ? "┼" : "─" }
+    let (start, target) = (sender * columnWidth, receiver * columnWidth)
+    guard cells.indices.contains(start), cells.indices.contains(target) else { return String(cells) }
+    for cell in min(start, target)...max(start, target) { cells[cell] = cells[cell] == "│" ? "┼" : "─" }
     cells[start] = "o"
-    cells[goal] = end == ">" && goal < start ? "<" : end
+    cells[target] = end == ">" && target < start ? "<" : end
     return String(cells)
   }
 }
 
 extension Envelope {
-  fileprivate var words: String { "\(message.words) \(sender)→\(receiver)" }
+  fileprivate var chartText: String { "\(message.chartText) \(sender)→\(receiver)" }
 }
 
 extension ClientEnvelope {
-  fileprivate func words(_ wording: Wording) -> String {
+  fileprivate func chartText(_ wording: Wording) -> String {
     switch content {
     case .request(let request): "\(wording.request(request)) \(client)→\(server)"
     case .response(let response): "\(wording.response(response)) \(server)→\(client)"
@@ -183,12 +186,12 @@ extension ClientEnvelope {
 }
 
 extension Message {
-  fileprivate var words: String { "t\(term) \(self)" }
+  fileprivate var chartText: String { "t\(term) \(self)" }
 }
 
 extension Trace.Loss {
   /// A description that completes the sentence "The message …".
-  var words: String {
+  var chartText: String {
     switch self {
     case .linkIsCut: "is lost: the link is cut"
     case .linkIsLossy: "is lost"

@@ -11,7 +11,7 @@ public struct Clients<Client: ServiceClient>: Sendable {
     /// The client as it was added.
     var initial: Client?
     /// The client's pending calls as indices into `calls`, oldest first.
-    var open: [Int] = []
+    var pending: [Int] = []
     /// The number of calls that the client has made.
     var count = 0
     /// The responses that a scripted client has received.
@@ -57,7 +57,7 @@ public struct Clients<Client: ServiceClient>: Sendable {
   }
 
   /// Ensures that the identifier exists, adding scripted clients as needed.
-  mutating func make(_ id: ClientID) {
+  mutating func ensureExists(_ id: ClientID) {
     while slots.count < id.number { slots.append(Slot()) }
   }
 
@@ -68,9 +68,9 @@ public struct Clients<Client: ServiceClient>: Sendable {
     if let effects = slots[id.position].client?.receive(response, from: server) { return effects }
     slots[id.position].responses.append((response, server))
     if case .done(let result) = response.answer,
-      let place = slots[id.position].reads.removeValue(forKey: response.number)
+      let index = slots[id.position].reads.removeValue(forKey: response.number)
     {
-      end(place, with: .done(result), at: now)
+      end(index, with: .done(result), at: now)
     }
     return []
   }
@@ -82,7 +82,7 @@ public struct Clients<Client: ServiceClient>: Sendable {
 
   /// Starts a call on a client.
   mutating func call(_ command: [UInt8], by id: ClientID, at now: Instant) -> [ClientEffect] {
-    slots[id.position].open.append(calls.count)
+    slots[id.position].pending.append(calls.count)
     slots[id.position].count += 1
     moments.append(.began(calls.count))
     calls.append(Call(client: id, command: command, start: now))
@@ -98,22 +98,22 @@ public struct Clients<Client: ServiceClient>: Sendable {
 
   /// Completes a client's oldest pending call. Returns false if it has none.
   mutating func end(_ outcome: CallOutcome, of id: ClientID, at now: Instant) -> Bool {
-    guard !slots[id.position].open.isEmpty else { return false }
-    end(slots[id.position].open.removeFirst(), with: outcome, at: now)
+    guard !slots[id.position].pending.isEmpty else { return false }
+    end(slots[id.position].pending.removeFirst(), with: outcome, at: now)
     return true
   }
 
-  private mutating func end(_ place: Int, with outcome: CallOutcome, at now: Instant) {
-    calls[place].outcome = outcome
-    calls[place].end = now
-    moments.append(.ended(place))
+  private mutating func end(_ index: Int, with outcome: CallOutcome, at now: Instant) {
+    calls[index].outcome = outcome
+    calls[index].end = now
+    moments.append(.ended(index))
     ended += 1
   }
 
   /// Returns the client's next command from the workload, or nil if the client is busy or there is no workload.
   func next(of id: ClientID, _ random: inout Random) -> [UInt8]? {
     let slot = slots[id.position]
-    guard slot.client != nil, slot.open.isEmpty else { return nil }
+    guard slot.client != nil, slot.pending.isEmpty else { return nil }
     return workload?(id, slot.count, &random)
   }
 }

@@ -50,21 +50,21 @@ public struct DigestMachine: Hashable, Sendable {
   /// a distinct number. As with real state machines, two servers produce different bytes for the same state.
   public var snapshot: [UInt8] { bytes(by: UInt64(owner.number), size: snapshotSize) }
 
-  private func bytes(by maker: UInt64, size: Int) -> [UInt8] {
-    let seed = (digest ^ maker) &* 0x9E37_79B9_7F4A_7C15
-    let page = (0..<UInt64(Self.pageWords)).map { (seed &+ $0).littleEndian }
+  private func bytes(by creator: UInt64, size: Int) -> [UInt8] {
+    let seed = (digest ^ creator) &* 0x9E37_79B9_7F4A_7C15
+    let block = (0..<UInt64(Self.blockWords)).map { (seed &+ $0).littleEndian }
     let count = 8 * max(Self.headerWords, (size + 7) / 8)
     return [UInt8](unsafeUninitializedCapacity: count) { buffer, initialized in
       initialized = count
       let bytes = UnsafeMutableRawBufferPointer(buffer)
-      page.withUnsafeBytes { page in
-        for start in stride(from: 0, to: count, by: page.count) {
-          let cluster = UnsafeMutableRawBufferPointer(rebasing: bytes[start...].prefix(page.count))
-          cluster.copyMemory(from: UnsafeRawBufferPointer(rebasing: page.prefix(cluster.count)))
+      block.withUnsafeBytes { block in
+        for start in stride(from: 0, to: count, by: block.count) {
+          let destination = UnsafeMutableRawBufferPointer(rebasing: bytes[start...].prefix(block.count))
+          destination.copyMemory(from: UnsafeRawBufferPointer(rebasing: block.prefix(destination.count)))
           bytes.storeBytes(of: (seed &+ UInt64(start)).littleEndian, toByteOffset: start, as: UInt64.self)
         }
       }
-      for (word, number) in [applied.number, digest, maker].enumerated() {
+      for (word, number) in [applied.number, digest, creator].enumerated() {
         bytes.storeBytes(of: number.littleEndian, toByteOffset: 8 * word, as: UInt64.self)
       }
     }
@@ -84,7 +84,7 @@ public struct DigestMachine: Hashable, Sendable {
   }
 
   private static let headerWords = 3
-  private static let pageWords = 128
+  private static let blockWords = 128
 }
 
 extension ArraySlice<UInt8> {
@@ -93,13 +93,13 @@ extension ArraySlice<UInt8> {
     guard count == other.count else { return false }
     return withUnsafeBytes { left in
       other.withUnsafeBytes { right in
-        var place = 0
-        while place + 8 <= left.count {
-          let word = left.loadUnaligned(fromByteOffset: place, as: UInt64.self)
-          guard word == right.loadUnaligned(fromByteOffset: place, as: UInt64.self) else { return false }
-          place += 8
+        var offset = 0
+        while offset + 8 <= left.count {
+          let word = left.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
+          guard word == right.loadUnaligned(fromByteOffset: offset, as: UInt64.self) else { return false }
+          offset += 8
         }
-        return left[place...].elementsEqual(right[place...])
+        return left[offset...].elementsEqual(right[offset...])
       }
     }
   }

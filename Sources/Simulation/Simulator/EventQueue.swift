@@ -7,7 +7,7 @@ enum Event: Hashable, Sendable {
   /// A client request or a server response arrives.
   case clientArrival(ClientEnvelope)
   /// The timer in this slot may have expired.
-  case alarm(Int, of: ServerID)
+  case timer(Int, of: ServerID)
   /// A client's retry timer may have expired.
   case retry(ClientID)
   /// A paused server resumes.
@@ -24,7 +24,7 @@ extension Event {
     switch self {
     case .arrival(let envelope): envelope.receiver == id
     case .clientArrival(let envelope): if case .request = envelope.content { envelope.server == id } else { false }
-    case .alarm(_, let server), .snapshot(_, _, let server): server == id
+    case .timer(_, let server), .snapshot(_, _, let server): server == id
     case .retry, .resumption, .work: false
     }
   }
@@ -36,23 +36,23 @@ extension Event {
 struct EventQueue: Hashable, Sendable {
   private struct Key: Hashable, Sendable {
     let time: Instant
-    let order: UInt64
+    let sequence: UInt64
     let slot: Int
 
     func precedes(_ other: Key) -> Bool {
-      time == other.time ? order < other.order : time < other.time
+      time == other.time ? sequence < other.sequence : time < other.time
     }
   }
 
   private var heap: [Key] = []
   private var slots: [Event?] = []
   private var freeSlots: [Int] = []
-  private var planned: UInt64 = 0
+  private var nextSequence: UInt64 = 0
 
   /// The time of the next event, or nil if the queue is empty.
   var nextTime: Instant? { heap.first?.time }
 
-  mutating func plan(_ event: Event, at time: Instant) {
+  mutating func schedule(_ event: Event, at time: Instant) {
     let slot: Int
     if let free = freeSlots.popLast() {
       slot = free
@@ -61,8 +61,8 @@ struct EventQueue: Hashable, Sendable {
       slot = slots.count
       slots.append(event)
     }
-    heap.append(Key(time: time, order: planned, slot: slot))
-    planned += 1
+    heap.append(Key(time: time, sequence: nextSequence, slot: slot))
+    nextSequence += 1
     siftUp(heap.count - 1)
   }
 
@@ -97,14 +97,14 @@ struct EventQueue: Hashable, Sendable {
     return true
   }
 
-  /// Moves a server's events from `moment` to `later`. They keep their order, and precede any events that are scheduled
+  /// Moves a server's events from `time` to `later`. They keep their order, and precede any events that are scheduled
   /// for `later` after this call.
-  mutating func postpone(from moment: Instant, to later: Instant, of id: ServerID) {
-    let keys = heap.filter { $0.time == moment && slots[$0.slot]?.isHandled(by: id) == true }
+  mutating func postpone(from time: Instant, to later: Instant, of id: ServerID) {
+    let keys = heap.filter { $0.time == time && slots[$0.slot]?.isHandled(by: id) == true }
     for key in keys.sorted(by: { $0.precedes($1) }) {
       guard let event = slots[key.slot] else { continue }
       slots[key.slot] = nil
-      plan(event, at: later)
+      schedule(event, at: later)
     }
   }
 

@@ -63,15 +63,15 @@ extension World {
   public mutating func disturb(_ mix: FaultMix) -> ServerFault? {
     guard let disturbance = random.element(of: mix.disturbances) else { return nil }
     switch disturbance {
-    case .crash: return anyServer(of: running).map { .crash($0) }
-    case .restart: return anyServer(of: servers.subtracting(running)).map { .start($0) }
-    default: disturbSurroundings(disturbance)
+    case .crash: return randomServer(of: running).map { .crash($0) }
+    case .restart: return randomServer(of: servers.subtracting(running)).map { .start($0) }
+    default: disturbEnvironment(disturbance)
     }
     return nil
   }
 
-  private mutating func disturbSurroundings(_ disturbance: FaultMix.Disturbance) {
-    guard let victim = anyServer(of: servers) else { return }
+  private mutating func disturbEnvironment(_ disturbance: FaultMix.Disturbance) {
+    guard let victim = randomServer(of: servers) else { return }
     let others = servers.subtracting([victim])
     switch disturbance {
     case .pause: pause(victim, for: .milliseconds(random.number(in: 10...1000)))
@@ -89,12 +89,12 @@ extension World {
   }
 
   private mutating func changeLink(of victim: ServerID, _ change: (inout Link) -> Void) {
-    guard let other = anyServer(of: servers.subtracting([victim])) else { return }
+    guard let other = randomServer(of: servers.subtracting([victim])) else { return }
     change(&network[victim, other])
     note("the link from \(victim) to \(other) degrades")
   }
 
-  private mutating func anyServer(of group: ServerSet) -> ServerID? {
+  private mutating func randomServer(of group: ServerSet) -> ServerID? {
     random.element(of: Array(group))
   }
 }

@@ -4,7 +4,7 @@ import Vocabulary
 struct Machine: Sendable {
   /// Whether the server is running.
   var isUp = false
-  var alarms = TimerTable()
+  var timers = TimerTable()
   var disk = MemoryDisk()
   var applier: Applier
   /// The factor applied to timer durations. At 2, timers take twice as long.
@@ -23,12 +23,12 @@ struct Machine: Sendable {
   var crashesBeforeSync = false
 
   /// Discards all volatile state, as a crash does.
-  mutating func crash(keeping kept: PersistentState, _ random: inout Random) {
-    disk.crash(keeping: kept, &random)
+  mutating func crash(keeping savedState: PersistentState, _ random: inout Random) {
+    disk.crash(keeping: savedState, &random)
     applier.restart()
     var successor = Machine(applier: applier)
-    (successor.disk, successor.clockRate, successor.alarms) = (disk, clockRate, alarms)
-    successor.alarms.stopAll()
+    (successor.disk, successor.clockRate, successor.timers) = (disk, clockRate, timers)
+    successor.timers.cancelAll()
     self = successor
   }
 }

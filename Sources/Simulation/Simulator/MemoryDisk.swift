@@ -25,17 +25,17 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
   /// The faults of this disk.
   public var faults = Faults()
   /// The state that the host preserves for a server that does not write to disk itself.
-  private(set) var kept: PersistentState
+  private(set) var savedState: PersistentState
   /// The number of changes and syncs requested so far.
   public private(set) var writes = 0, syncs = 0
   private var durable: MemoryFiles
   private var unsynced: [DiskWrite] = []
   /// The error from an invalid change. Every operation fails with it until the next crash.
-  private var refusal: DiskFailure?
+  private var stickyError: DiskFailure?
 
   /// Creates a disk with the given contents.
   public init(_ image: DiskImage = DiskImage()) {
-    kept = image.savedState
+    savedState = image.savedState
     durable = MemoryFiles(image.files)
   }
 
@@ -47,16 +47,16 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
   }
 
   /// The contents that a server would find at startup.
-  public var image: DiskImage { DiskImage(savedState: kept, files: files()) }
+  public var image: DiskImage { DiskImage(savedState: savedState, files: files()) }
 
   /// Applies a change. It is not durable until the next sync.
   public mutating func perform(_ write: DiskWrite) throws(DiskFailure) {
     writes += 1
-    try operate("to change \(write.file)")
+    try beginOperation("to change \(write.file)")
     do throws(DiskFailure) {
       try write.check()
     } catch {
-      refusal = error
+      stickyError = error
       throw error
     }
     unsynced.append(write)
@@ -65,7 +65,7 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
   /// Makes all earlier changes durable.
   public mutating func sync() throws(DiskFailure) {
     syncs += 1
-    try operate("to sync")
+    try beginOperation("to sync")
     for write in unsynced { durable.perform(write) }
     unsynced.removeAll(keepingCapacity: true)
   }
@@ -75,9 +75,9 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
     durable.change(file, change)
   }
 
-  /// Simulates a crash, which may lose or damage unsynced changes. `kept` is the state that the host preserves for a
+  /// Simulates a crash, which may lose or damage unsynced changes. `savedState` is the state that the host preserves for a
   /// server that does not write to disk itself.
-  public mutating func crash(keeping kept: PersistentState, _ random: inout Random) {
+  public mutating func crash(keeping savedState: PersistentState, _ random: inout Random) {
     var survivors: [DiskWrite]
     if faults.forgetsAnyWrite {
       survivors = unsynced.filter { _ in random.chance(0.5) }
@@ -90,28 +90,28 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
     if random.chance(faults.bitFlip), let last = survivors.popLast() {
       survivors.append(last.flipped(&random))
     }
-    self.kept = kept
+    self.savedState = savedState
     for write in survivors { durable.perform(write) }
     unsynced.removeAll()
-    refusal = nil
+    stickyError = nil
   }
 
   /// Loses all writes since the last sync.
   mutating func discardUnsynced() { unsynced.removeAll() }
 
-  /// Returns a copy without the statistics. If the server is running, its next crash replaces `kept`, so that is
+  /// Returns a copy without the statistics. If the server is running, its next crash replaces `savedState`, so that is
   /// omitted too.
   func contents(isRunning: Bool) -> MemoryDisk {
     var disk = self
-    (disk.writes, disk.syncs, disk.kept) = (0, 0, isRunning ? PersistentState() : kept)
+    (disk.writes, disk.syncs, disk.savedState) = (0, 0, isRunning ? PersistentState() : savedState)
     return disk
   }
 
-  private mutating func operate(_ what: @autoclosure () -> String) throws(DiskFailure) {
-    if let refusal { throw refusal }
-    guard let left = faults.operationsBeforeFailure else { return }
-    faults.operationsBeforeFailure = max(0, left - 1)
-    guard left > 0 else { throw DiskFailure("the disk failed \(what())") }
+  private mutating func beginOperation(_ operation: @autoclosure () -> String) throws(DiskFailure) {
+    if let stickyError { throw stickyError }
+    guard let remaining = faults.operationsBeforeFailure else { return }
+    faults.operationsBeforeFailure = max(0, remaining - 1)
+    guard remaining > 0 else { throw DiskFailure("the disk failed \(operation())") }
   }
 }
 

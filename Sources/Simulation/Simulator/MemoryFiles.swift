@@ -25,21 +25,21 @@ struct MemoryFiles: Hashable, Sendable {
 
   /// Modifies the contents of a file, creating the file if necessary.
   mutating func change(_ name: String, _ change: (inout [UInt8]) -> Void) {
-    change(&list[place(for: name)].bytes)
+    change(&list[index(for: name)].bytes)
   }
 
   /// Applies a change.
   mutating func perform(_ write: DiskWrite) {
     switch write {
-    case .bytes(let bytes, let name, let offset): list[place(for: name)].bytes.write(bytes, at: offset)
+    case .bytes(let bytes, let name, let offset): list[index(for: name)].bytes.write(bytes, at: offset)
     case .cut(let name, let length):
-      guard let place = place(of: name), list[place].bytes.count > length else { return }
-      list[place].bytes.removeLast(list[place].bytes.count - length)
+      guard let index = index(of: name), list[index].bytes.count > length else { return }
+      list[index].bytes.removeLast(list[index].bytes.count - length)
     case .rename(let name, let other):
-      guard name != other, let place = place(of: name) else { return }
-      var file = list.remove(at: place)
+      guard name != other, let index = index(of: name) else { return }
+      var file = list.remove(at: index)
       file.name = other
-      if let old = self.place(of: other) {
+      if let old = self.index(of: other) {
         spare = list.remove(at: old).bytes
         spare.removeAll(keepingCapacity: spare.count >= 1 << 20)
       }
@@ -48,10 +48,10 @@ struct MemoryFiles: Hashable, Sendable {
     }
   }
 
-  private func place(of name: String) -> Int? { list.firstIndex { $0.name == name } }
+  private func index(of name: String) -> Int? { list.firstIndex { $0.name == name } }
 
-  private mutating func place(for name: String) -> Int {
-    if let place = place(of: name) { return place }
+  private mutating func index(for name: String) -> Int {
+    if let index = index(of: name) { return index }
     list.append(File(name: name, bytes: spare))
     spare = []
     return list.count - 1

@@ -37,9 +37,9 @@ public struct Link: Hashable, Sendable {
   }
 
   /// Draws the latency of a message, in nanoseconds.
-  func travelTime(_ random: inout Random) -> Int64 {
-    let usual = random.number(in: nanoseconds)
-    return random.chance(delay) ? usual + random.number(in: 0...maxDelay.nanoseconds) : usual
+  func drawLatency(_ random: inout Random) -> Int64 {
+    let base = random.number(in: nanoseconds)
+    return random.chance(delay) ? base + random.number(in: 0...maxDelay.nanoseconds) : base
   }
 }
 
@@ -64,40 +64,40 @@ struct LinkIndex: Hashable, Sendable {
 
 /// All links between servers and between clients and servers. Each direction is a separate link.
 public struct Network: Hashable, Sendable {
-  private(set) var places: LinkIndex
+  private(set) var linkIndex: LinkIndex
   private var links: [Link]
   private let healthy: Link
 
   init(servers: Int, each link: Link) {
-    places = LinkIndex(servers: servers)
+    linkIndex = LinkIndex(servers: servers)
     healthy = link
-    links = Array(repeating: link, count: places.count)
+    links = Array(repeating: link, count: linkIndex.count)
   }
 
   /// The link from one server to another.
   public subscript(sender: ServerID, receiver: ServerID) -> Link {
-    get { links[places.link(from: sender, to: receiver)] }
-    set { links[places.link(from: sender, to: receiver)] = newValue }
+    get { links[linkIndex.link(from: sender, to: receiver)] }
+    set { links[linkIndex.link(from: sender, to: receiver)] = newValue }
   }
 
   /// The link that carries a client's requests to a server.
   public subscript(requestsOf client: ClientID, to server: ServerID) -> Link {
-    get { links[places.requests(of: client, to: server)] }
-    set { links[places.requests(of: client, to: server)] = newValue }
+    get { links[linkIndex.requests(of: client, to: server)] }
+    set { links[linkIndex.requests(of: client, to: server)] = newValue }
   }
 
   /// The link that carries a server's responses to a client.
   public subscript(responsesOf server: ServerID, to client: ClientID) -> Link {
-    get { links[places.responses(of: server, to: client)] }
-    set { links[places.responses(of: server, to: client)] = newValue }
+    get { links[linkIndex.responses(of: server, to: client)] }
+    set { links[linkIndex.responses(of: server, to: client)] = newValue }
   }
 
-  subscript(place: Int) -> Link { links[place] }
+  subscript(index: Int) -> Link { links[index] }
 
   /// Grows the network to `count` clients. New links are healthy.
   mutating func setClients(_ count: Int) {
-    places.clients = count
-    links += Array(repeating: healthy, count: places.count - links.count)
+    linkIndex.clients = count
+    links += Array(repeating: healthy, count: linkIndex.count - links.count)
   }
 
   /// Applies the same change to every link.
@@ -144,7 +144,7 @@ public struct Network: Hashable, Sendable {
 
   /// Resets every link to its initial, healthy state.
   public mutating func heal() {
-    links = Array(repeating: healthy, count: places.count)
+    links = Array(repeating: healthy, count: linkIndex.count)
   }
 }
 

@@ -30,8 +30,8 @@ public struct Random: Hashable, Sendable {
 
   /// Returns a random duration in the range, in nanoseconds.
   public mutating func nanoseconds(in range: ClosedRange<Duration>) -> Int64 {
-    let least = range.lowerBound.nanoseconds
-    return range.lowerBound == range.upperBound ? least : number(in: least...range.upperBound.nanoseconds)
+    let minimum = range.lowerBound.nanoseconds
+    return range.lowerBound == range.upperBound ? minimum : number(in: minimum...range.upperBound.nanoseconds)
   }
 
   /// Returns true with the given probability. Probabilities 0 and 1 do not advance the generator.

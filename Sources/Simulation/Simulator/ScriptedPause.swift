@@ -15,9 +15,9 @@ extension World {
 
   /// Counts an effect that a server has performed, and begins the scripted pause if it is due.
   mutating func countTowardPause(_ id: ServerID) {
-    guard var planned = scriptedPause, planned.server == id else { return }
-    planned.effectsLeft -= 1
-    scriptedPause = planned.effectsLeft > 0 ? planned : nil
-    if scriptedPause == nil { pause(id, for: planned.duration) }
+    guard var pending = scriptedPause, pending.server == id else { return }
+    pending.effectsLeft -= 1
+    scriptedPause = pending.effectsLeft > 0 ? pending : nil
+    if scriptedPause == nil { pause(id, for: pending.duration) }
   }
 }

@@ -5,7 +5,7 @@ extension Simulation {
   /// Adds clients to the network under the next free identifiers: C1, C2 and so on.
   public mutating func add(_ clients: [Server.Client]) {
     for client in clients { self.clients.add(client) }
-    world.makeClients(self.clients.count)
+    world.ensureClients(self.clients.count)
   }
 
   /// Returns a client, or nil if it is scripted.
@@ -21,14 +21,14 @@ extension Simulation {
   /// Sets the workload that generates commands for idle clients. Nil stops it.
   public mutating func setWorkload(_ workload: Workload?) {
     clients.workload = workload
-    for id in clients.ids { followPlan(of: id) }
+    for id in clients.ids { startNextCall(of: id) }
   }
 
   /// Delivers a scripted request to a server immediately, as if `client` had sent it. The response travels over the
   /// network. Returns nil if the server is down or paused.
   public mutating func send(_ request: Request, from client: ClientID, to server: ServerID) -> Step? {
-    clients.make(client)
-    world.makeClients(clients.count)
+    clients.ensureExists(client)
+    world.ensureClients(clients.count)
     return world.handlesEvents(server) ? handle(.request(request, from: client), by: server) : nil
   }
 
@@ -45,8 +45,8 @@ extension Simulation {
   package mutating func post(
     _ call: Request.Call, _ consistency: ReadConsistency? = nil, from client: ClientID, to id: ServerID
   ) -> UInt64 {
-    clients.make(client)
-    world.makeClients(clients.count)
+    clients.ensureExists(client)
+    world.ensureClients(clients.count)
     let sent = world.servers.reduce(0) { $0 + world.traffic(ofRequestsFrom: client, to: $1).messages }
     let request = Request(number: UInt64(sent + 1), call, consistency: consistency)
     world.send(.request(request), between: client, and: id)
@@ -66,7 +66,7 @@ extension Simulation {
 
   /// Makes a client's retry timer expire now.
   package mutating func expireRetryTimer(of id: ClientID) {
-    world.retryAlarms[id.position].deadline = .never
+    world.retryTimers[id.position].deadline = .never
     fireRetryTimer(of: id)
   }
 
@@ -88,11 +88,11 @@ extension Simulation {
     world.perform(effects, of: id)
     for case .report(let outcome) in effects where clients.end(outcome, of: id, at: world.now) {
       world.coverage[.completedCall] += 1
-      followPlan(of: id)
+      startNextCall(of: id)
     }
   }
 
-  private mutating func followPlan(of id: ClientID) {
+  private mutating func startNextCall(of id: ClientID) {
     if let command = clients.next(of: id, &world.random) { call(command, by: id) }
   }
 }

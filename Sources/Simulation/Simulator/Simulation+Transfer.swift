@@ -10,6 +10,6 @@ extension Simulation where Server: LeadershipTransferring {
     world.begin(.transfer(to: target), at: id)
     guard let (answer, effects) = servers[id.position]?.transferLeadership(to: target) else { return nil }
     world.note("\(id) replies to the administrator: \(answer)", RecordData(answer, by: id))
-    return (answer, conclude(.transfer(to: target), at: id, asked: effects))
+    return (answer, completeStep(.transfer(to: target), at: id, requested: effects))
   }
 }

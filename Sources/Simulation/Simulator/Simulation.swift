@@ -113,7 +113,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
   }
 
   /// Like `step(until:)`, but also returns after an event at a client.
-  package mutating func turn(until end: Instant) -> HandledEvent? {
+  package mutating func handleNextEvent(until end: Instant) -> HandledEvent? {
     switch world.next(until: end) {
     case .server(let event, let id)?: return .server(handle(event, by: id))
     case .response(let response, let server, let client)?: deliver(response, from: server, to: client)
@@ -126,7 +126,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
   @inlinable
   mutating func handle(_ event: Step.Event, by id: ServerID) -> Step {
     world.begin(event, at: id)
-    return conclude(event, at: id, asked: effects(of: event, at: id))
+    return completeStep(event, at: id, requested: effects(of: event, at: id))
   }
 
   @inlinable
@@ -142,7 +142,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
 
   /// Performs the effects of an event and returns the resulting step.
   @inlinable
-  mutating func conclude(_ event: Step.Event, at id: ServerID, asked: [Effect]) -> Step {
+  mutating func completeStep(_ event: Step.Event, at id: ServerID, requested: [Effect]) -> Step {
     let before = views[id.position]
     let after = view(of: id)
     views[id.position] = after
@@ -152,16 +152,16 @@ public struct Simulation<Server: RaftServer>: Sendable {
     }
 
     let performed: Int
-    switch world.perform(asked, of: id, after: event) {
-    case .went(let count): performed = count
+    switch world.perform(requested, of: id, after: event) {
+    case .performed(let count): performed = count
     case .crashed(let count):
       performed = count
-      goDown(id, unperformed: asked.count - count)
+      takeDown(id, unperformed: requested.count - count)
     }
     if world.isRecorded { recordMarks(of: id) }
     if world.groupSchedule != nil { world.recordDurable(servers[id.position]?.status, of: id) }
-    let effects = performed == asked.count ? asked : Array(asked.prefix(performed))
-    if Server.holdsStateMachine, effects.contains(where: { $0.asksForSnapshot }) { returnSnapshot(to: id) }
+    let effects = performed == requested.count ? requested : Array(requested.prefix(performed))
+    if Server.holdsStateMachine, effects.contains(where: { $0.requestsSnapshot }) { returnSnapshot(to: id) }
     if Server.holdsStateMachine, let failure = servers[id.position]?.stateMachineFailure, !world.isWaiting(id) {
       return stop(id, because: failure, after: event, before: before, effects: effects)
     }
@@ -181,7 +181,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
     _ id: ServerID, because failure: String, after event: Step.Event, before: ServerView?, effects: [Effect]
   ) -> Step {
     world.note("\(id) stops: \(failure)")
-    goDown(id, unperformed: 0)
+    takeDown(id, unperformed: 0)
     var step = Step(time: world.now, server: id, event: event, before: before, after: nil, effects: effects)
     step.failure = failure
     return step
@@ -212,19 +212,19 @@ public struct Simulation<Server: RaftServer>: Sendable {
     let (server, effects) = try Server.boot(id, in: initialConfiguration(of: id), settings: settings, from: disk)
     servers[id.position] = server
     world.start(id, holdsStateMachine: Server.holdsStateMachine)
-    return conclude(.boot, at: id, asked: effects)
+    return completeStep(.boot, at: id, requested: effects)
   }
 
   /// Crashes a server between two events. Returns nil if it is already down.
   public mutating func crash(_ id: ServerID) -> Step? {
     guard servers[id.position] != nil else { return nil }
     let before = views[id.position]
-    goDown(id, unperformed: 0)
+    takeDown(id, unperformed: 0)
     return Step(time: world.now, server: id, event: .crash, before: before, after: nil, effects: [])
   }
 
   @inlinable
-  mutating func goDown(_ id: ServerID, unperformed: Int) {
+  mutating func takeDown(_ id: ServerID, unperformed: Int) {
     if let server = servers[id.position] {
       world.crash(id, keeping: Server.writesToDisk ? PersistentState() : server.persistent, unperformed: unperformed)
     }
@@ -244,7 +244,7 @@ extension Simulation {
   public mutating func deliverCopy(of envelope: Envelope) -> Step? {
     guard world.isUp(envelope.receiver) else { return nil }
     world.coverage[.duplicateMessage] += 1
-    world.noteOrder(of: envelope)
+    world.recordArrival(of: envelope)
     return handle(.message(envelope.message, from: envelope.sender), by: envelope.receiver)
   }
 
@@ -257,7 +257,7 @@ extension Simulation {
   public mutating func fire(_ timer: Timer, of id: ServerID) -> Step? {
     guard world.stop(timer, of: id) else { return nil }
     world.beginFiring(timer, of: id)
-    return conclude(.timer(timer), at: id, asked: effects(of: .timer(timer), at: id))
+    return completeStep(.timer(timer), at: id, requested: effects(of: .timer(timer), at: id))
   }
 }
 
@@ -293,7 +293,7 @@ extension Simulation where Server: ReplicatedLog {
     world.begin(.proposal(command), at: id)
     guard let (answer, effects) = servers[id.position]?.propose(command) else { return nil }
     world.record(answer, of: id)
-    return (answer, conclude(.proposal(command), at: id, asked: effects))
+    return (answer, completeStep(.proposal(command), at: id, requested: effects))
   }
 }
 
@@ -301,22 +301,22 @@ extension Simulation where Server: ReplicatedLog {
 extension Simulation where Server: Reconfigurable {
   /// Requests a membership change from a server. Returns nil if the server is down or paused.
   public mutating func change(_ change: MembershipChange, at id: ServerID) -> (answer: ChangeAnswer, step: Step)? {
-    ask(.change(change), of: id) { server in server.change(change) }
+    sendAdminCommand(.change(change), of: id) { server in server.change(change) }
   }
 
   /// Calls `resetPeers` on a server. Returns nil if the server is down or paused.
   public mutating func resetPeers(to voters: ServerSet, at id: ServerID) -> (answer: ChangeAnswer, step: Step)? {
-    ask(.reset(voters), of: id) { server in server.resetPeers(to: voters) }
+    sendAdminCommand(.reset(voters), of: id) { server in server.resetPeers(to: voters) }
   }
 
-  private mutating func ask(
-    _ event: Step.Event, of id: ServerID, _ question: (inout Server) -> (ChangeAnswer, [Effect])
+  private mutating func sendAdminCommand(
+    _ event: Step.Event, of id: ServerID, _ handler: (inout Server) -> (ChangeAnswer, [Effect])
   ) -> (answer: ChangeAnswer, step: Step)? {
     guard world.handlesEvents(id), var server = servers[id.position] else { return nil }
     world.begin(event, at: id)
-    let (answer, effects) = question(&server)
+    let (answer, effects) = handler(&server)
     servers[id.position] = server
     world.record(answer, of: id)
-    return (answer, conclude(event, at: id, asked: effects))
+    return (answer, completeStep(event, at: id, requested: effects))
   }
 }

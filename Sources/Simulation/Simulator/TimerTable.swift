@@ -6,12 +6,12 @@ struct TimerState: Hashable, Sendable {
   /// When the timer expires, or `never` if it is not armed.
   var deadline = Instant.never
   /// When the queued event is due, or `never` if there is none.
-  var planned = Instant.never
+  var scheduledAt = Instant.never
 
   /// The result of processing a timer's queued event.
   enum Expiration {
     /// The event is obsolete: the timer was canceled, or the event belongs to an earlier deadline.
-    case outdated
+    case stale
     /// The timer expires later than the event was scheduled.
     case postponed(to: Instant)
     /// The timer expires now.
@@ -19,13 +19,13 @@ struct TimerState: Hashable, Sendable {
   }
 
   /// Processes the timer's queued event. The timer cannot expire before `earliest`.
-  mutating func ring(at now: Instant, notBefore earliest: Instant = .start) -> Expiration {
-    guard planned == now else { return .outdated }
-    planned = .never
-    guard deadline != .never else { return .outdated }
+  mutating func expire(at now: Instant, notBefore earliest: Instant = .start) -> Expiration {
+    guard scheduledAt == now else { return .stale }
+    scheduledAt = .never
+    guard deadline != .never else { return .stale }
     let due = max(deadline, earliest)
     guard due <= now else {
-      planned = due
+      scheduledAt = due
       return .postponed(to: due)
     }
     deadline = .never
@@ -35,8 +35,8 @@ struct TimerState: Hashable, Sendable {
   /// Sets the deadline, and returns whether the caller must schedule a new event.
   mutating func set(to deadline: Instant) -> Bool {
     self.deadline = deadline
-    guard planned > deadline else { return false }
-    planned = deadline
+    guard scheduledAt > deadline else { return false }
+    scheduledAt = deadline
     return true
   }
 }
@@ -46,7 +46,7 @@ struct TimerState: Hashable, Sendable {
 /// A server has only a few timers, so a linear search is faster than a hash table.
 struct TimerTable: Sendable {
   private var timers: [Timer] = []
-  private var alarms: [TimerState] = []
+  private var states: [TimerState] = []
 
   /// Returns the timer's slot, or nil if the timer was never armed.
   func slot(of timer: Timer) -> Int? { timers.firstIndex(of: timer) }
@@ -55,7 +55,7 @@ struct TimerTable: Sendable {
   mutating func slot(for timer: Timer) -> Int {
     if let slot = slot(of: timer) { return slot }
     timers.append(timer)
-    alarms.append(TimerState())
+    states.append(TimerState())
     return timers.count - 1
   }
 
@@ -64,21 +64,21 @@ struct TimerTable: Sendable {
 
   /// The armed timers, sorted by name.
   var armed: [Timer] {
-    timers.indices.filter { alarms[$0].deadline != .never }.map { timers[$0] }.sorted { $0.name < $1.name }
+    timers.indices.filter { states[$0].deadline != .never }.map { timers[$0] }.sorted { $0.name < $1.name }
   }
 
   subscript(slot: Int) -> TimerState {
-    get { alarms[slot] }
-    _modify { yield &alarms[slot] }
+    get { states[slot] }
+    _modify { yield &states[slot] }
   }
 
-  /// Records that the events due at `moment` were moved to `later`.
-  mutating func postpone(from moment: Instant, to later: Instant) {
-    for slot in alarms.indices where alarms[slot].planned == moment { alarms[slot].planned = later }
+  /// Records that the events due at `time` were moved to `later`.
+  mutating func postpone(from time: Instant, to later: Instant) {
+    for slot in states.indices where states[slot].scheduledAt == time { states[slot].scheduledAt = later }
   }
 
   /// Cancels all timers. They keep their slots, because queued events still refer to them.
-  mutating func stopAll() {
-    for slot in alarms.indices { alarms[slot] = TimerState() }
+  mutating func cancelAll() {
+    for slot in states.indices { states[slot] = TimerState() }
   }
 }

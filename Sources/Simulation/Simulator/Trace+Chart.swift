@@ -12,29 +12,29 @@ extension Trace {
   ///   - end: the time at which the chart ends, or nil for the end of the run.
   ///   - columns: the maximum width. Longer lines are wrapped.
   public func chart(last count: Int, after known: Int = 0, until end: Instant? = nil, columns: Int = 100) -> String {
-    let seen = records.dropFirst(known).filter {
-      $0.activity.isSeenFromOutside && $0.activity.printedLine == nil && $0.time <= end ?? $0.time
+    let visible = records.dropFirst(known).filter {
+      $0.activity.isShownInChart && $0.activity.printedLine == nil && $0.time <= end ?? $0.time
     }
-    let marked = Self.markingIdle(seen)
-    let shown = chart.clients == 0 ? Self.folded(marked) : marked.filter { !$0.isIdle }.map { $0.record }
+    let marked = Self.markingIdle(visible)
+    let shown = chart.clients == 0 ? Self.collapsed(marked) : marked.filter { !$0.isIdle }.map { $0.record }
     let chart = chart.fitting(columns: columns)
     let lines = shown.suffix(count).flatMap { chart.lines(for: $0, columns: columns) }
     return ([chart.header] + (lines.isEmpty ? ["  nothing has happened yet"] : lines)).joined(separator: "\n")
   }
 
   /// The minimum number of consecutive heartbeats and replies that are collapsed into one line.
-  private static let fewestFolded = 6
+  private static let minCollapsed = 6
 
   /// Marks heartbeats and replies that add no information. A first loss, a refusal, a new acknowledgment and the final
   /// record are never marked, because they may explain a failure.
   static func markingIdle(_ records: [Record]) -> [(record: Record, isIdle: Bool)] {
     var matched: [ServerID: Index] = [:]
-    var unreached: Set<ServerID> = []
+    var unreachable: Set<ServerID> = []
     func isIdle(_ activity: Activity) -> Bool {
       switch activity {
-      case .lost(let envelope, _): return activity.isHeartbeat && !unreached.insert(envelope.receiver).inserted
+      case .lost(let envelope, _): return activity.isHeartbeat && !unreachable.insert(envelope.receiver).inserted
       case .met(.message(.appendEntriesReply(let reply), let sender), _):
-        unreached.remove(sender)
+        unreachable.remove(sender)
         guard case .matched(let index) = reply.outcome else { return false }
         return index == matched.updateValue(index, forKey: sender) ?? .zero
       default: return activity.isHeartbeat
@@ -44,7 +44,7 @@ extension Trace {
   }
 
   /// Replaces each long sequence of idle records with a summary.
-  private static func folded(_ records: [(record: Record, isIdle: Bool)]) -> [Record] {
+  private static func collapsed(_ records: [(record: Record, isIdle: Bool)]) -> [Record] {
     var result: [Record] = []
     var heartbeats: [Record] = []
     for (record, isIdle) in records {
@@ -52,15 +52,15 @@ extension Trace {
         heartbeats.append(record)
         continue
       }
-      result += folded(heartbeats: heartbeats)
+      result += collapsed(heartbeats: heartbeats)
       heartbeats = []
       result.append(record)
     }
     return result
   }
 
-  private static func folded(heartbeats: [Record]) -> [Record] {
-    guard heartbeats.count >= fewestFolded, let last = heartbeats.last else { return heartbeats }
+  private static func collapsed(heartbeats: [Record]) -> [Record] {
+    guard heartbeats.count >= minCollapsed, let last = heartbeats.last else { return heartbeats }
     let messages = heartbeats.count { if case .met(.timer, _) = $0.activity { false } else { true } }
     return [Record(time: last.time, activity: .noted("\(messages) heartbeats and replies"))]
   }
@@ -68,7 +68,7 @@ extension Trace {
 
 extension Trace.Activity {
   /// Whether a chart shows the record. Send events and timer changes appear only in the full trace.
-  var isSeenFromOutside: Bool {
+  var isShownInChart: Bool {
     switch self {
     case .sent, .started, .stopped, .clientMessageSent, .retryStarted, .retryStopped: false
     default: true
@@ -78,8 +78,8 @@ extension Trace.Activity {
   /// The configurations that a message carries, as a suffix for its description.
   var configurations: String {
     guard case .met(.message(.appendEntries(let request), _), _) = self else { return "" }
-    return request.entries.reduce(into: "") { words, entry in
-      if case .configuration = entry.content { words += ", \(entry.content)" }
+    return request.entries.reduce(into: "") { text, entry in
+      if case .configuration = entry.content { text += ", \(entry.content)" }
     }
   }
 }

@@ -24,16 +24,16 @@ extension Trace {
     for (index, (record, isIdle)) in Self.markingIdle(records).enumerated() where record.time <= end ?? record.time {
       let activity = record.activity
       if let event = current, !activity.isEvent { lines[event].records = lines[event].records.lowerBound..<index + 1 }
-      guard activity.isSeenFromOutside else { continue }
+      guard activity.isShownInChart else { continue }
       if let event = current, let line = activity.printedLine {
         lines[event].printed.append(line)
       } else if let event = current, activity.isConsequence {
-        let words = chart.words(for: activity)
-        lines[event].text += words.hasPrefix(name) ? ", \(words.dropFirst(name.count))" : "; \(words)"
+        let description = chart.text(for: activity)
+        lines[event].text += description.hasPrefix(name) ? ", \(description.dropFirst(name.count))" : "; \(description)"
         lines[event].isIdle = false
-        name = words.prefix { $0 != " " } + " "
+        name = description.prefix { $0 != " " } + " "
       } else if !activity.isDiskOperation {
-        let text = chart.words(for: activity) + activity.configurations
+        let text = chart.text(for: activity) + activity.configurations
         lines.append(
           Line(time: record.time, text: text, records: index..<index + 1, isEvent: activity.isEvent, isIdle: isIdle))
         if activity.isEvent { (current, name) = (lines.count - 1, " ") }
@@ -54,8 +54,8 @@ extension Trace.Activity {
 
   /// The line of output, if the record is a note that contains one.
   var printedLine: String? {
-    guard case .noted(let words) = self, words.hasPrefix(Trace.printPrefix) else { return nil }
-    return String(words.dropFirst(Trace.printPrefix.count))
+    guard case .noted(let description) = self, description.hasPrefix(Trace.printPrefix) else { return nil }
+    return String(description.dropFirst(Trace.printPrefix.count))
   }
 
   /// Whether the record is described as part of its event's line.

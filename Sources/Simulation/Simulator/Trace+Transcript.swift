@@ -20,21 +20,21 @@ extension Trace {
     var lines: [String] = []
     // The subject of the previous effect. Further effects of the same server omit it.
     var name = " "
-    for record in records.dropFirst(count) where record.activity.isTold(details) {
-      let words = chart.words(for: record.activity)
+    for record in records.dropFirst(count) where record.activity.isIncluded(details) {
+      let text = chart.text(for: record.activity)
       if record.activity.isEffect, let last = lines.popLast() {
-        lines.append(words.hasPrefix(name) ? "\(last), \(words.dropFirst(name.count))" : "\(last); \(words)")
+        lines.append(text.hasPrefix(name) ? "\(last), \(text.dropFirst(name.count))" : "\(last); \(text)")
       } else {
-        lines.append(words)
+        lines.append(text)
       }
-      name = record.activity.isEffect ? words.prefix { $0 != " " } + " " : " "
+      name = record.activity.isEffect ? text.prefix { $0 != " " } + " " : " "
     }
     return lines
   }
 }
 
 extension Trace.Activity {
-  fileprivate func isTold(_ details: Trace.Details) -> Bool {
+  fileprivate func isIncluded(_ details: Trace.Details) -> Bool {
     if isHeartbeat { return details.contains(.heartbeats) }
     return switch self {
     case .sent, .started, .stopped, .fired, .applied, .clientMessageSent, .retryStarted, .retryStopped: false

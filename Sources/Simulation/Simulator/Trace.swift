@@ -92,27 +92,27 @@ public struct Trace: Sendable {
   /// which the trace adds as notes.
   package var observer: (@Sendable (Activity?) -> [String])?
   var recorder: ScheduleRecorder?
-  private let isOnlyRecorded: Bool
+  private let discardsRecords: Bool
   private(set) var chart: Chart
 
   /// Creates an empty trace for a cluster of `count` servers.
   public init(servers count: Int) {
     chart = Chart(servers: count)
-    isOnlyRecorded = false
+    discardsRecords = false
   }
 
   /// Creates a trace that forwards everything to a recording and stores nothing, so that a run can last for hours.
   public init(_ recording: Recording, servers count: Int) {
     chart = Chart(servers: count)
     self.recording = recording
-    isOnlyRecorded = true
+    discardsRecords = true
   }
 
   /// Creates a trace that only builds the run's `schedule`.
   package init(schedulingServers count: Int) {
     chart = Chart(servers: count)
     recorder = ScheduleRecorder()
-    isOnlyRecorded = true
+    discardsRecords = true
   }
 
   /// The commands of the run so far. It is empty unless the trace was created with `init(schedulingServers:)`.
@@ -160,7 +160,7 @@ public struct Trace: Sendable {
 
   private mutating func append(_ activity: Activity, noteData: RecordData? = nil, at time: Instant) {
     recording?.add(activity, noteData: noteData, at: time, in: chart)
-    guard !isOnlyRecorded else { return }
+    guard !discardsRecords else { return }
     let record = Record(time: time, activity: activity)
     records.append(record)
     let line = chart.line(for: record)

@@ -25,12 +25,12 @@ public struct Wording: Sendable {
   /// Creates the default wording for a playground that draws these subjects.
   ///
   /// - Parameters:
-  ///   - invitation: tells the user what to try.
+  ///   - prompt: tells the user what to try.
   ///   - setup: see `Presentation.setup`.
-  package init(showing subjects: [Presentation.Subject], invitation: String, setup: [String] = []) {
+  package init(showing subjects: [Presentation.Subject], prompt: String, setup: [String] = []) {
     presentation = Presentation()
     presentation?.subjects = subjects
-    presentation?.captions = [(.invitation, invitation)]
+    presentation?.captions = [(.invitation, prompt)]
     presentation?.setup = setup
   }
 

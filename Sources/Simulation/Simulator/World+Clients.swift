@@ -3,14 +3,14 @@ import Vocabulary
 /// The links and retry timers of clients.
 extension World {
   /// The number of clients.
-  public var clients: Int { network.places.clients }
+  public var clients: Int { network.linkIndex.clients }
 
   /// Grows the network to at least `count` clients.
-  mutating func makeClients(_ count: Int) {
+  mutating func ensureClients(_ count: Int) {
     guard count > clients else { return }
     network.setClients(count)
-    usage += Array(repeating: LinkUsage(), count: network.places.count - usage.count)
-    retryAlarms += Array(repeating: TimerState(), count: count - retryAlarms.count)
+    usage += Array(repeating: LinkUsage(), count: network.linkIndex.count - usage.count)
+    retryTimers += Array(repeating: TimerState(), count: count - retryTimers.count)
     trace?.setClients(count)
   }
 
@@ -19,17 +19,17 @@ extension World {
 
   /// Returns the traffic that a client has sent to a server.
   public func traffic(ofRequestsFrom client: ClientID, to server: ServerID) -> Traffic {
-    usage[network.places.requests(of: client, to: server)].traffic
+    usage[network.linkIndex.requests(of: client, to: server)].traffic
   }
 
   /// Returns the traffic that a server has sent to a client.
   public func traffic(ofResponsesFrom server: ServerID, to client: ClientID) -> Traffic {
-    usage[network.places.responses(of: server, to: client)].traffic
+    usage[network.linkIndex.responses(of: server, to: client)].traffic
   }
 
   /// Returns when a client's retry timer expires, or nil if it is not armed.
   public func retryDeadline(of client: ClientID) -> Instant? {
-    let deadline = retryAlarms[client.position].deadline
+    let deadline = retryTimers[client.position].deadline
     return deadline == .never ? nil : deadline
   }
 
@@ -62,7 +62,7 @@ extension World {
     switch envelope.content {
     case .request(let request): return arrive(request, envelope)
     case .response(let response):
-      noteOrder(of: envelope)
+      recordArrival(of: envelope)
       return .response(response, from: envelope.server, to: envelope.client)
     }
   }
@@ -74,26 +74,26 @@ extension World {
       return nil
     }
     if let until = machines[server.position].stalledUntil {
-      queue.plan(.clientArrival(envelope), at: until)
+      queue.schedule(.clientArrival(envelope), at: until)
       return nil
     }
-    noteOrder(of: envelope)
+    recordArrival(of: envelope)
     return .server(.request(request, from: envelope.client), server)
   }
 
   mutating func fire(_ client: ClientID) -> DueEvent? {
-    switch retryAlarms[client.position].ring(at: now) {
-    case .outdated: return nil
+    switch retryTimers[client.position].expire(at: now) {
+    case .stale: return nil
     case .postponed(let due):
-      queue.plan(.retry(client), at: due)
+      queue.schedule(.retry(client), at: due)
       return nil
     case .fired: return .retry(client)
     }
   }
 
-  private mutating func noteOrder(of envelope: ClientEnvelope) {
+  private mutating func recordArrival(of envelope: ClientEnvelope) {
     trace?.willDeliver(envelope.number)
-    if usage[place(of: envelope)].isReordered(envelope.number) { coverage[.reorderedMessage] += 1 }
+    if usage[linkIndex(of: envelope)].isReordered(envelope.number) { coverage[.reorderedMessage] += 1 }
   }
 
   mutating func lose(_ envelope: ClientEnvelope, because reason: Trace.Loss) {
@@ -101,10 +101,10 @@ extension World {
     trace?.add(.clientMessageLost(envelope, reason), at: now)
   }
 
-  private func place(of envelope: ClientEnvelope) -> Int {
+  private func linkIndex(of envelope: ClientEnvelope) -> Int {
     switch envelope.content {
-    case .request: network.places.requests(of: envelope.client, to: envelope.server)
-    case .response: network.places.responses(of: envelope.server, to: envelope.client)
+    case .request: network.linkIndex.requests(of: envelope.client, to: envelope.server)
+    case .response: network.linkIndex.responses(of: envelope.server, to: envelope.client)
     }
   }
 
@@ -118,7 +118,7 @@ extension World {
       case .armRetry(let range): arm(range, of: client)
       case .disarmRetry:
         trace?.add(.retryStopped(client), at: now)
-        retryAlarms[client.position].deadline = .never
+        retryTimers[client.position].deadline = .never
       case .report(let outcome): trace?.add(.reported(outcome, client), at: now)
       }
     }
@@ -127,7 +127,7 @@ extension World {
   private mutating func arm(_ range: ClosedRange<Duration>, of client: ClientID) {
     let deadline = now.later(by: random.nanoseconds(in: range))
     trace?.add(.retryStarted(client, until: deadline), at: now)
-    if retryAlarms[client.position].set(to: deadline) { queue.plan(.retry(client), at: deadline) }
+    if retryTimers[client.position].set(to: deadline) { queue.schedule(.retry(client), at: deadline) }
   }
 
   /// Sends a request or a response over its link.
@@ -140,10 +140,10 @@ extension World {
       return lose(envelope, because: .receiverIsDown)
     }
     guard manual == nil else {
-      manual?.parcels.append(.client(envelope))
+      manual?.messages.append(.client(envelope))
       return
     }
-    if let reason = travel(.clientArrival(envelope), over: place(of: envelope), size: size) {
+    if let reason = transmit(.clientArrival(envelope), over: linkIndex(of: envelope), size: size) {
       lose(envelope, because: reason)
     }
   }

@@ -6,7 +6,7 @@ extension World {
   @usableFromInline
   enum Progress {
     /// This many effects were performed. Any others will follow after a wait.
-    case went(Int)
+    case performed(Int)
     /// This many effects were performed, and then the server crashed.
     case crashed(after: Int)
   }
@@ -21,9 +21,9 @@ extension World {
       return perform(effects, of: id)
     }
     // Other events for this instant are already queued, so the server handles them first and they share the sync.
-    if !isWaiting(id) { queue.plan(.resumption(of: id), at: now) }
+    if !isWaiting(id) { queue.schedule(.resumption(of: id), at: now) }
     machines[id.position].group.add(effects)
-    return .went(0)
+    return .performed(0)
   }
 
   private mutating func perform(_ effects: [Effect], of id: ServerID) -> Progress {
@@ -33,16 +33,16 @@ extension World {
       if case .some = scriptedPause { countTowardPause(id) }
       if machines[id.position].stalledUntil != nil {
         machines[id.position].unperformed = Array(effects[(position + 1)...])
-        return .went(position + 1)
+        return .performed(position + 1)
       }
     }
-    return .went(effects.count)
+    return .performed(effects.count)
   }
 
   private mutating func crashIsDue(_ id: ServerID) -> Bool {
-    guard let left = machines[id.position].effectsBeforeCrash else { return false }
-    machines[id.position].effectsBeforeCrash = left - 1
-    return left <= 0
+    guard let remaining = machines[id.position].effectsBeforeCrash else { return false }
+    machines[id.position].effectsBeforeCrash = remaining - 1
+    return remaining <= 0
   }
 
   /// Performs one effect. Returns false if the server stops, as it does when the disk fails.
@@ -61,10 +61,10 @@ extension World {
       enqueue(.entry(entry, at: index), to: id)
     case .restore(let snapshot):
       trace?.add(.restored(snapshot.metadata, id), at: now)
-      enqueue(.restoration(snapshot), to: id)
+      enqueue(.restore(snapshot), to: id)
     // If the server contains its state machine, the snapshot is taken after all effects have been performed.
     case .takeSnapshot(let index):
-      if !machines[id.position].applier.onlyCounts { enqueue(.snapshot(through: index), to: id) }
+      if !machines[id.position].applier.tracksIndexOnly { enqueue(.snapshot(through: index), to: id) }
     case .announce(let outcome):
       trace?.add(.announced(outcome, id), at: now)
       outcomes.append(outcome)
@@ -84,13 +84,13 @@ extension World {
     if rate != 1 { nanoseconds = Int64(Double(nanoseconds) * rate) }
     let deadline = now.later(by: nanoseconds)
     trace?.add(.started(timer, id, until: deadline), at: now)
-    let slot = machines[id.position].alarms.slot(for: timer)
-    if machines[id.position].alarms[slot].set(to: deadline) { queue.plan(.alarm(slot, of: id), at: deadline) }
+    let slot = machines[id.position].timers.slot(for: timer)
+    if machines[id.position].timers[slot].set(to: deadline) { queue.schedule(.timer(slot, of: id), at: deadline) }
   }
 
   private mutating func disarm(_ timer: Timer, of id: ServerID) {
     trace?.add(.stopped(timer, id), at: now)
-    if let slot = machines[id.position].alarms.slot(of: timer) { machines[id.position].alarms[slot].deadline = .never }
+    if let slot = machines[id.position].timers.slot(of: timer) { machines[id.position].timers[slot].deadline = .never }
   }
 
   // MARK: Disk
@@ -120,25 +120,25 @@ extension World {
     let earlier = machines[id.position].stalledUntil ?? now
     let until = max(now + duration, earlier)
     machines[id.position].stalledUntil = until
-    queue.plan(.resumption(of: id), at: until)
+    queue.schedule(.resumption(of: id), at: until)
     guard earlier > now, earlier < until else { return }
     // Deferred events must stay ahead of later ones. For example, an expired timer must precede a later request.
     queue.postpone(from: earlier, to: until, of: id)
-    machines[id.position].alarms.postpone(from: earlier, to: until)
+    machines[id.position].timers.postpone(from: earlier, to: until)
   }
 
   // MARK: State machines
 
   private mutating func enqueue(_ work: Applier.Work, to id: ServerID) {
-    let isIdle = machines[id.position].applier.take(work)
-    if isIdle { planWork(of: id) }
+    let isIdle = machines[id.position].applier.enqueue(work)
+    if isIdle { scheduleWork(of: id) }
   }
 
   /// Schedules the completion of the state machine's oldest task. Tasks that take no time complete immediately.
-  mutating func planWork(of id: ServerID) {
+  mutating func scheduleWork(of id: ServerID) {
     while machines[id.position].applier.next != nil {
       let time = random.nanoseconds(in: machines[id.position].applier.time)
-      guard time == 0 else { return queue.plan(.work(of: id), at: now.later(by: time)) }
+      guard time == 0 else { return queue.schedule(.work(of: id), at: now.later(by: time)) }
       finishWork(of: id)
     }
   }
@@ -157,7 +157,7 @@ extension World {
       manual?.snapshots.append(.snapshot(through: last, data))
       return
     }
-    queue.plan(.snapshot(through: last, data, of: id), at: now)
+    queue.schedule(.snapshot(through: last, data, of: id), at: now)
   }
 
   // MARK: Messages
@@ -170,11 +170,11 @@ extension World {
     // A message to a nonexistent server is lost, as if the server were down.
     guard servers.contains(receiver) else { return lose(envelope, because: .receiverIsDown) }
     guard manual == nil else {
-      manual?.parcels.append(.server(envelope))
+      manual?.messages.append(.server(envelope))
       return
     }
-    let place = network.places.link(from: sender, to: receiver)
-    if let reason = travel(.arrival(envelope), over: place, size: size) { lose(envelope, because: reason) }
+    let linkIndex = network.linkIndex.link(from: sender, to: receiver)
+    if let reason = transmit(.arrival(envelope), over: linkIndex, size: size) { lose(envelope, because: reason) }
   }
 
   /// Counts a sent message.
@@ -184,29 +184,29 @@ extension World {
   }
 
   /// Schedules the arrival of a message and possibly a duplicate. Returns the reason if the message is lost instead.
-  mutating func travel(_ arrival: Event, over place: Int, size: Int) -> Trace.Loss? {
-    usage[place].traffic.count(size)
-    let link = network[place]
+  mutating func transmit(_ arrival: Event, over linkIndex: Int, size: Int) -> Trace.Loss? {
+    usage[linkIndex].traffic.count(size)
+    let link = network[linkIndex]
     guard !link.isDown(at: now) else { return .linkIsCut }
     guard !random.chance(link.loss) else { return .linkIsLossy }
-    let departure = leave(over: link, place, size)
-    queue.plan(arrival, at: departure.later(by: link.travelTime(&random)))
+    let departure = scheduleDeparture(over: link, linkIndex, size)
+    queue.schedule(arrival, at: departure.later(by: link.drawLatency(&random)))
     if random.chance(link.duplication) {
       coverage[.duplicateMessage] += 1
-      queue.plan(arrival, at: departure.later(by: link.travelTime(&random)))
+      queue.schedule(arrival, at: departure.later(by: link.drawLatency(&random)))
     }
     return nil
   }
 
   /// Returns when the last byte of a message leaves the sender, given the messages queued before it.
-  private mutating func leave(over link: Link, _ place: Int, _ size: Int) -> Instant {
+  private mutating func scheduleDeparture(over link: Link, _ linkIndex: Int, _ size: Int) -> Instant {
     guard let speed = link.bytesPerSecond else { return now }
-    return usage[place].leave(at: now, taking: Int64(size) * 1_000_000_000 / Int64(max(1, speed)))
+    return usage[linkIndex].enqueue(at: now, taking: Int64(size) * 1_000_000_000 / Int64(max(1, speed)))
   }
 }
 
 extension Effect {
   /// Whether the effect is `takeSnapshot`.
   @usableFromInline
-  var asksForSnapshot: Bool { if case .takeSnapshot = self { true } else { false } }
+  var requestsSnapshot: Bool { if case .takeSnapshot = self { true } else { false } }
 }

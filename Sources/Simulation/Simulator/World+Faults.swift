@@ -97,12 +97,12 @@ extension World {
   /// Clears all link, clock, state machine and disk faults. Servers that are down stay down.
   public mutating func heal() {
     network.heal()
-    for place in machines.indices {
-      machines[place].clockRate = 1
-      machines[place].applier.time = .zero ... .zero
-      machines[place].disk.faults = MemoryDisk.Faults()
-      machines[place].effectsBeforeCrash = nil
-      machines[place].crashesBeforeSync = false
+    for index in machines.indices {
+      machines[index].clockRate = 1
+      machines[index].applier.time = .zero ... .zero
+      machines[index].disk.faults = MemoryDisk.Faults()
+      machines[index].effectsBeforeCrash = nil
+      machines[index].crashesBeforeSync = false
     }
     note("all faults are healed", RecordData("healed"))
   }

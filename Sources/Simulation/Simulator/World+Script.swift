@@ -47,14 +47,14 @@ extension World {
       lose(envelope, because: .receiverIsDown)
       return false
     }
-    noteOrder(of: envelope)
+    recordArrival(of: envelope)
     return true
   }
 
   /// Cancels a timer. Returns false if it was not armed.
   mutating func stop(_ timer: Timer, of id: ServerID) -> Bool {
     guard deadline(of: timer, at: id) != nil else { return false }
-    if let slot = machines[id.position].alarms.slot(of: timer) { machines[id.position].alarms[slot].deadline = .never }
+    if let slot = machines[id.position].timers.slot(of: timer) { machines[id.position].timers[slot].deadline = .never }
     return true
   }
 
@@ -78,21 +78,21 @@ extension World {
   /// Marks a server as running. If the server contains its state machine, the host only tracks the applied index.
   mutating func start(_ id: ServerID, holdsStateMachine: Bool) {
     machines[id.position].isUp = true
-    machines[id.position].applier.onlyCounts = holdsStateMachine
+    machines[id.position].applier.tracksIndexOnly = holdsStateMachine
   }
 
-  /// Crashes a server. `kept` is the state to preserve for a server that does not write to disk itself, and
+  /// Crashes a server. `savedState` is the state to preserve for a server that does not write to disk itself, and
   /// `unperformed` is the number of effects of the current event that the crash prevents.
   @usableFromInline
-  mutating func crash(_ id: ServerID, keeping kept: PersistentState, unperformed: Int) {
+  mutating func crash(_ id: ServerID, keeping savedState: PersistentState, unperformed: Int) {
     coverage[.crash] += 1
     var crash = ScheduledCommand.Crash(unperformed: unperformed + machines[id.position].unperformed.count)
     crash.disk = ScheduledCommand.DiskCrashParameters(faults: machines[id.position].disk.faults, random: random)
     trace?.recorder?.add(crash, of: id, at: now)
     if manual == nil {
-      machines[id.position].crash(keeping: kept, &random)
+      machines[id.position].crash(keeping: savedState, &random)
     } else {
-      crashAsCommanded(id, keeping: kept)
+      crashAsCommanded(id, keeping: savedState)
     }
     trace?.add(.crashed(id), at: now)
   }

@@ -3,10 +3,10 @@ import Vocabulary
 /// Tracing and coverage counting.
 extension World {
   /// Records that a message arrives, and counts it as reordered if a later message overtook it.
-  mutating func noteOrder(of envelope: Envelope) {
+  mutating func recordArrival(of envelope: Envelope) {
     trace?.willDeliver(envelope.number)
-    let place = network.places.link(from: envelope.sender, to: envelope.receiver)
-    if usage[place].isReordered(envelope.number) { coverage[.reorderedMessage] += 1 }
+    let linkIndex = network.linkIndex.link(from: envelope.sender, to: envelope.receiver)
+    if usage[linkIndex].isReordered(envelope.number) { coverage[.reorderedMessage] += 1 }
   }
 
   /// Records that a message was lost.
@@ -52,12 +52,12 @@ extension World {
   }
 
   /// Adds a note to the trace.
-  public mutating func note(_ words: @autoclosure () -> String) { note(words(), nil) }
+  public mutating func note(_ text: @autoclosure () -> String) { note(text(), nil) }
 
   /// Adds a note with the data that the viewer needs to draw it.
-  mutating func note(_ words: @autoclosure () -> String, _ data: @autoclosure () -> RecordData?) {
+  mutating func note(_ text: @autoclosure () -> String, _ data: @autoclosure () -> RecordData?) {
     guard trace != nil else { return }
-    trace?.add(.noted(words()), noteData: data(), at: now)
+    trace?.add(.noted(text()), noteData: data(), at: now)
     let (network, servers) = (network, servers)
     trace?.recording?.add(network, of: servers)
   }

@@ -38,13 +38,13 @@ public struct World: Sendable {
   /// The usage of each link, indexed as in `LinkIndex`.
   var usage: [LinkUsage]
   /// The clients' retry timers.
-  var retryAlarms: [TimerState] = []
+  var retryTimers: [TimerState] = []
 
   init(machines count: Int, link: Link, seed: UInt64) {
     network = Network(servers: count, each: link)
     machines = ServerSet(first: count).map { Machine(applier: Applier(DigestMachine(of: $0))) }
     random = Random(seed: seed)
-    usage = Array(repeating: LinkUsage(), count: network.places.count)
+    usage = Array(repeating: LinkUsage(), count: network.linkIndex.count)
   }
 
   /// All servers, running or not.
@@ -62,17 +62,17 @@ public struct World: Sendable {
   public func stateMachine(of id: ServerID) -> DigestMachine { machines[id.position].applier.machine }
 
   /// Returns the error message if a server's state machine failed to restore a snapshot.
-  public func complaint(of id: ServerID) -> String? { machines[id.position].applier.complaint }
+  public func complaint(of id: ServerID) -> String? { machines[id.position].applier.restoreError }
 
   /// Returns the traffic that one server has sent to another.
   public func traffic(from sender: ServerID, to receiver: ServerID) -> Traffic {
-    usage[network.places.link(from: sender, to: receiver)].traffic
+    usage[network.linkIndex.link(from: sender, to: receiver)].traffic
   }
 
   /// Returns when a server's timer expires, or nil if it is not armed.
   public func deadline(of timer: Timer, at id: ServerID) -> Instant? {
-    guard let slot = machines[id.position].alarms.slot(of: timer) else { return nil }
-    let deadline = machines[id.position].alarms[slot].deadline
+    guard let slot = machines[id.position].timers.slot(of: timer) else { return nil }
+    let deadline = machines[id.position].timers[slot].deadline
     return deadline == .never ? nil : deadline
   }
 
@@ -95,7 +95,7 @@ public struct World: Sendable {
   mutating func next(until end: Instant) -> DueEvent? {
     while let time = queue.nextTime, time <= end {
       now = time
-      if let event = queue.takeNext(), let occurrence = process(event) { return occurrence }
+      if let event = queue.takeNext(), let dueEvent = process(event) { return dueEvent }
     }
     if end != .distantFuture { now = max(now, end) }
     return nil
@@ -106,7 +106,7 @@ public struct World: Sendable {
     switch event {
     case .arrival(let envelope): arrive(envelope)
     case .clientArrival(let envelope): arrive(envelope)
-    case .alarm(let slot, let id): fire(slot, of: id)
+    case .timer(let slot, let id): fire(slot, of: id)
     case .retry(let client): fire(client)
     case .resumption(let id): resume(id)
     case .work(let id): work(of: id)
@@ -118,14 +118,14 @@ public struct World: Sendable {
     // After a crash, this event may be left over from the previous state machine. It then either does nothing or
     // completes a task of the new state machine early.
     finishWork(of: id)
-    planWork(of: id)
+    scheduleWork(of: id)
     return nil
   }
 
   private mutating func deliverSnapshot(_ snapshot: [UInt8], through index: Index, to id: ServerID) -> DueEvent? {
     guard machines[id.position].isUp else { return nil }
     if let until = machines[id.position].stalledUntil {
-      queue.plan(.snapshot(through: index, snapshot, of: id), at: until)
+      queue.schedule(.snapshot(through: index, snapshot, of: id), at: until)
       return nil
     }
     return .server(.snapshot(through: index, snapshot), id)
@@ -138,22 +138,22 @@ public struct World: Sendable {
       return nil
     }
     if let until = machines[receiver.position].stalledUntil {
-      queue.plan(.arrival(envelope), at: until)
+      queue.schedule(.arrival(envelope), at: until)
       return nil
     }
-    noteOrder(of: envelope)
+    recordArrival(of: envelope)
     return .server(.message(envelope.message, from: envelope.sender), receiver)
   }
 
   private mutating func fire(_ slot: Int, of id: ServerID) -> DueEvent? {
     let earliest = machines[id.position].stalledUntil ?? .start
-    switch machines[id.position].alarms[slot].ring(at: now, notBefore: earliest) {
-    case .outdated: return nil
+    switch machines[id.position].timers[slot].expire(at: now, notBefore: earliest) {
+    case .stale: return nil
     case .postponed(let due):
-      queue.plan(.alarm(slot, of: id), at: due)
+      queue.schedule(.timer(slot, of: id), at: due)
       return nil
     case .fired:
-      let timer = machines[id.position].alarms.timer(in: slot)
+      let timer = machines[id.position].timers.timer(in: slot)
       return groupCommit && machines[id.position].group.supersedes(timer) ? nil : .server(.timer(timer), id)
     }
   }
@@ -184,7 +184,7 @@ struct LinkUsage: Hashable, Sendable {
   }
 
   /// Queues a message behind earlier ones, and returns when its transmission ends.
-  mutating func leave(at now: Instant, taking nanoseconds: Int64) -> Instant {
+  mutating func enqueue(at now: Instant, taking nanoseconds: Int64) -> Instant {
     departure = max(now, departure).later(by: nanoseconds)
     return departure
   }

@@ -11,41 +11,42 @@ package struct Arguments {
   ///
   /// - Parameters:
   ///   - command: the name of the command, for messages.
-  ///   - known: the options without a value.
-  ///   - valued: the options with a value.
+  ///   - knownFlags: the options without a value.
+  ///   - valueOptions: the options with a value.
   ///   - help: the help command that errors refer to. The default is `swift run lab help COMMAND`.
   package init(
-    _ words: some Sequence<String>, of command: String, flags known: [String] = [], values valued: [String] = [],
+    _ arguments: some Sequence<String>, of command: String, flags knownFlags: [String] = [],
+    values valueOptions: [String] = [],
     help: String? = nil
   ) throws {
     self.command = command
     self.help = help ?? "swift run lab help \(command)"
-    var words = Array(words)[...]
-    while let word = words.popFirst() {
-      guard word.hasPrefix("-"), word != "-" else {
-        operands.append(word)
+    var arguments = Array(arguments)[...]
+    while let argument = arguments.popFirst() {
+      guard argument.hasPrefix("-"), argument != "-" else {
+        operands.append(argument)
         continue
       }
-      let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
-      if known.contains(word) {
-        guard flags.insert(word).inserted else { throw CommandError.usage("\(word) was given more than once") }
-      } else if valued.contains(parts[0]) {
-        guard let value = parts.count == 2 ? parts[1] : words.popFirst(), !value.isEmpty else {
+      let parts = argument.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
+      if knownFlags.contains(argument) {
+        guard flags.insert(argument).inserted else { throw CommandError.usage("\(argument) was given more than once") }
+      } else if valueOptions.contains(parts[0]) {
+        guard let value = parts.count == 2 ? parts[1] : arguments.popFirst(), !value.isEmpty else {
           throw CommandError.usage("\(parts[0]) needs a value; see `\(self.help)`")
         }
         guard values.updateValue(value, forKey: parts[0]) == nil else {
           throw CommandError.usage("\(parts[0]) was given more than once")
         }
       } else {
-        throw unknown(parts[0], in: word, known + valued)
+        throw unknownOptionError(parts[0], in: argument, knownFlags + valueOptions)
       }
     }
   }
 
-  private func unknown(_ option: String, in word: String, _ accepted: [String]) -> CommandError {
+  private func unknownOptionError(_ option: String, in argument: String, _ accepted: [String]) -> CommandError {
     let list = accepted.isEmpty ? "no options" : accepted.joined(separator: ", ")
     let suggestion = accepted.contains(option) ? "" : Spelling.suggestion(for: option, among: accepted)
-    return .usage("\(command) does not accept \"\(word)\"; it accepts \(list)\(suggestion)")
+    return .usage("\(command) does not accept \"\(argument)\"; it accepts \(list)\(suggestion)")
   }
 
   package func has(_ flag: String) -> Bool { flags.contains(flag) }
@@ -54,24 +55,24 @@ package struct Arguments {
 
   /// Parses an integer option and checks its bounds. The value may end with `unit`.
   package func number<Number: FixedWidthInteger>(
-    _ option: String, atLeast least: Number, atMost most: Number = .max, unit: String = ""
+    _ option: String, atLeast minimum: Number, atMost maximum: Number = .max, unit: String = ""
   ) throws -> Number? {
     guard let value = values[option] else { return nil }
     let digits = value.hasSuffix(unit) ? value.dropLast(unit.count) : value[...]
-    guard let number = Number(digits), number >= least, number <= most else {
-      let bounds = most == .max ? "of at least \(least)" : "from \(least) to \(most)"
+    guard let number = Number(digits), number >= minimum, number <= maximum else {
+      let bounds = maximum == .max ? "of at least \(minimum)" : "from \(minimum) to \(maximum)"
       throw CommandError.usage("\(option) must be an integer \(bounds), not \"\(value)\"")
     }
     return number
   }
 
-  /// Returns an option's value, which must be one of `words`.
-  package func choice(_ option: String, of words: [String]) throws -> String? {
+  /// Returns an option's value, which must be one of `choices`.
+  package func choice(_ option: String, of choices: [String]) throws -> String? {
     guard let value = values[option] else { return nil }
-    guard words.contains(value) else {
-      let suggestion = Spelling.suggestion(for: value, among: words)
+    guard choices.contains(value) else {
+      let suggestion = Spelling.suggestion(for: value, among: choices)
       throw CommandError.usage(
-        "\(option) must be one of \(words.joined(separator: ", ")), not \"\(value)\"\(suggestion)")
+        "\(option) must be one of \(choices.joined(separator: ", ")), not \"\(value)\"\(suggestion)")
     }
     return value
   }
@@ -85,7 +86,7 @@ package struct Arguments {
   }
 
   /// Throws if there are more than `count` operands.
-  package func refuseOperands(after count: Int) throws {
+  package func rejectOperands(after count: Int) throws {
     guard operands.count > count else { return }
     throw CommandError.usage("unexpected argument \"\(operands[count])\" for \(command); see `\(help)`")
   }

@@ -6,20 +6,21 @@ import Foundation
 extension String {
   /// The ranges at which a text occurs, without overlaps.
   package func byteRanges(of text: String) -> [Range<Index>] {
-    var (whole, part) = (self, text)
+    var (haystack, needle) = (self, text)
     var offsets: [Int] = []
-    whole.withUTF8 { whole in
-      part.withUTF8 { part in
-        guard let start = UnsafeRawPointer(whole.baseAddress), let wanted = part.baseAddress, !part.isEmpty else {
+    haystack.withUTF8 { haystack in
+      needle.withUTF8 { needle in
+        guard let start = UnsafeRawPointer(haystack.baseAddress), let needleStart = needle.baseAddress, !needle.isEmpty
+        else {
           return
         }
-        let lastStart = whole.count - part.count
+        let lastStart = haystack.count - needle.count
         var offset = 0
-        while offset <= lastStart, let found = memchr(start + offset, Int32(part[0]), lastStart - offset + 1) {
+        while offset <= lastStart, let found = memchr(start + offset, Int32(needle[0]), lastStart - offset + 1) {
           offset = UnsafeRawPointer(found) - start
-          let isMatch = memcmp(found, wanted, part.count) == 0
+          let isMatch = memcmp(found, needleStart, needle.count) == 0
           if isMatch { offsets.append(offset) }
-          offset += isMatch ? part.count : 1
+          offset += isMatch ? needle.count : 1
         }
       }
     }

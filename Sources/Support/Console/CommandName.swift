@@ -14,13 +14,13 @@ package struct CommandName: Sendable {
   var isRunByLab = ProcessInfo.processInfo.environment[labVariable] != nil
 
   /// The command that runs the program.
-  package var command: String { isRunByLab ? throughLab : product }
+  package var command: String { isRunByLab ? labInvocation : product }
   /// The command that prints its help.
   package var helpCommand: String { isRunByLab ? "swift run lab help \(labCommand)" : "\(product) --help" }
   /// The name before each error message.
   package var prefix: String { isRunByLab ? "lab" : product }
 
-  private var throughLab: String { "swift run lab \(labCommand)" }
+  private var labInvocation: String { "swift run lab \(labCommand)" }
 
   /// The program with this help text, which is written for `lab`.
   package func program(help: String) -> Program {
@@ -29,7 +29,7 @@ package struct CommandName: Sendable {
 
   /// The help text without `lab`, and without `--mine`, which only `lab` implements.
   private func standalone(_ help: String) -> String {
-    let shift = String(repeating: " ", count: throughLab.count - product.count)
+    let shift = String(repeating: " ", count: labInvocation.count - product.count)
     var lines: [String] = []
     var previous = ""
     for line in help.replacing(" [--mine]", with: "").split(separator: "\n", omittingEmptySubsequences: false) {
@@ -37,8 +37,9 @@ package struct CommandName: Sendable {
       let isContinuation = line.hasPrefix(shift)
       if !isContinuation { previous = String(line) }
       guard !previous.contains("--mine") else { continue }
-      let text = isContinuation && previous.contains(throughLab) ? line.dropFirst(shift.count) : line
-      lines.append(text.replacing(throughLab, with: product).replacing("lab \(labCommand)", with: product).description)
+      let text = isContinuation && previous.contains(labInvocation) ? line.dropFirst(shift.count) : line
+      lines.append(
+        text.replacing(labInvocation, with: product).replacing("lab \(labCommand)", with: product).description)
     }
     return lines.joined(separator: "\n")
   }

@@ -19,8 +19,10 @@ package struct DecodedText {
 
   /// Decodes a file. `legacy` names the encoding to use if the file is not Unicode.
   ///
-  /// - Parameter oddness: rates a reading, if the encoding has to be guessed. The lowest rating wins.
-  package init(_ bytes: [UInt8], legacy: String? = nil, oddness: (String) -> Int = \.oddNameCount) throws(Unreadable) {
+  /// - Parameter penalty: rates a reading, if the encoding has to be guessed. The lowest rating wins.
+  package init(_ bytes: [UInt8], legacy: String? = nil, penalty: (String) -> Int = \.garbledNameCount)
+    throws(Unreadable)
+  {
     if let (name, encoding) = Self.wideEncoding(of: bytes) {
       guard let text = Self.decode(bytes[...], encoding) else { throw .damaged("invalid \(name)") }
       try self.init(text, name)
@@ -28,9 +30,9 @@ package struct DecodedText {
       try self.init(text, "UTF-8")
     } else {
       let candidates = Self.legacyEncodings.filter { legacy == nil || $0.key == legacy }.compactMap { name, encoding in
-        Self.decodeLines(bytes, encoding).map { (name: name, text: $0, oddWords: oddness($0)) }
+        Self.decodeLines(bytes, encoding).map { (name: name, text: $0, score: penalty($0)) }
       }
-      guard let best = candidates.min(by: { $0.oddWords < $1.oddWords }) else {
+      guard let best = candidates.min(by: { $0.score < $1.score }) else {
         throw Unreadable("it is not text in \(legacy ?? "a known encoding"); save it as CSV in UTF-8")
       }
       try self.init(best.text, best.name)
@@ -71,29 +73,29 @@ package struct DecodedText {
 }
 
 extension String {
-  /// Like `oddNameCount`, but for sentences, in which punctuation between words is normal.
-  package var oddProseCount: Int {
+  /// Like `garbledNameCount`, but for sentences, in which punctuation between words is normal.
+  package var garbledWordCount: Int {
     let symbols = CharacterSet(charactersIn: "§¶†“”‘’„‚«»‹›•°±¬½¼¾²³€£¥©®™¿¡")
     return split { $0.isASCII && !$0.isLetter || "–—…×÷·´\u{A0}".contains($0) }
-      .map { $0.trimmingCharacters(in: symbols) }.joined(separator: " ").oddNameCount
+      .map { $0.trimmingCharacters(in: symbols) }.joined(separator: " ").garbledNameCount
   }
 
   /// The number of words in a list of names that look like the result of decoding with the wrong encoding.
-  package var oddNameCount: Int {
+  package var garbledNameCount: Int {
     unicodeScalars.split { $0.isASCII && !$0.properties.isAlphabetic || $0 == "\u{A0}" }.count { word in
-      let foreign = word.filter { !$0.isASCII }
-      guard !foreign.isEmpty, !"–—".unicodeScalars.contains(where: { word.elementsEqual([$0]) }) else { return false }
+      let nonASCII = word.filter { !$0.isASCII }
+      guard !nonASCII.isEmpty, !"–—".unicodeScalars.contains(where: { word.elementsEqual([$0]) }) else { return false }
       let letters = word.filter { $0 != "’" }
-      let isLatin = foreign.allSatisfy { $0.value < 0x250 || $0 == "’" }
+      let isLatin = nonASCII.allSatisfy { $0.value < 0x250 || $0 == "’" }
       // A Latin word has some ASCII letters, and a word in another script has none.
-      let mixesScripts = isLatin ? foreign.count == word.count && word.count > 1 : foreign.count < word.count
+      let mixesScripts = isLatin ? nonASCII.count == word.count && word.count > 1 : nonASCII.count < word.count
       let hasInnerCapital = zip(letters, letters.dropFirst()).contains {
         $0.properties.isLowercase && $1.properties.isUppercase && !($0.isASCII && $1.isASCII)
       }
       // Chinese and Korean text looks like half-width kana in Shift JIS, and Chinese like partly Hangul in EUC-KR.
       let hangul = word.count { (0xAC00...0xD7A3).contains($0.value) }
-      let isOddCJK = word.contains { (0xFF61...0xFF9F).contains($0.value) } || hangul > 0 && hangul < word.count
-      return isOddCJK || mixesScripts || hasInnerCapital || !letters.allSatisfy(\.properties.isAlphabetic)
+      let isGarbledCJK = word.contains { (0xFF61...0xFF9F).contains($0.value) } || hangul > 0 && hangul < word.count
+      return isGarbledCJK || mixesScripts || hasInnerCapital || !letters.allSatisfy(\.properties.isAlphabetic)
     }
   }
 }

@@ -5,7 +5,7 @@ package struct Markup: ExpressibleByStringInterpolation {
   package let text: String
 
   package init(stringLiteral text: String) { self.text = text }
-  package init(stringInterpolation parts: Interpolation) { text = parts.text }
+  package init(stringInterpolation interpolation: Interpolation) { text = interpolation.text }
 
   /// Builds the fragment from a string interpolation.
   package struct Interpolation: StringInterpolationProtocol {
@@ -14,11 +14,11 @@ package struct Markup: ExpressibleByStringInterpolation {
     package init(literalCapacity: Int, interpolationCount: Int) { text.reserveCapacity(literalCapacity) }
 
     package mutating func appendLiteral(_ literal: String) { text += literal }
-    package mutating func appendInterpolation(_ words: String) { text += words.escaped }
+    package mutating func appendInterpolation(_ string: String) { text += string.escaped }
     package mutating func appendInterpolation(_ number: Int) { text += "\(number)" }
-    package mutating func appendInterpolation(_ piece: Markup) { text += piece.text }
-    package mutating func appendInterpolation(_ pieces: [Markup]) {
-      text += pieces.map(\.text).filter { !$0.isEmpty }.joined(separator: "\n")
+    package mutating func appendInterpolation(_ fragment: Markup) { text += fragment.text }
+    package mutating func appendInterpolation(_ fragments: [Markup]) {
+      text += fragments.map(\.text).filter { !$0.isEmpty }.joined(separator: "\n")
     }
   }
 }
@@ -27,7 +27,7 @@ extension String {
   /// The text escaped for use in an element or attribute. Escaping works on scalars, because a special character and a
   /// combining mark after it form a single `Character`.
   fileprivate var escaped: String {
-    withoutControls.unicodeScalars.reduce(into: "") { text, scalar in
+    sanitized.unicodeScalars.reduce(into: "") { text, scalar in
       switch scalar {
       case "&": text += "&amp;"
       case "<": text += "&lt;"

@@ -13,8 +13,8 @@ package enum Output {
         bytes = bytes.dropFirst(count)
       } else if errno == EAGAIN {
         // The descriptor is non-blocking, and the terminal has not caught up yet.
-        var wanted = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
-        poll(&wanted, 1, 100)
+        var pollRequest = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
+        poll(&pollRequest, 1, 100)
       } else if errno != EINTR {
         throw CommandError.environment("cannot write the output: \(String(cString: strerror(errno)))")
       }
@@ -22,5 +22,5 @@ package enum Output {
   }
 
   /// Ignores SIGPIPE, so that writing to a closed pipe returns an error instead of killing the process.
-  static func reportClosedPipes() { signal(SIGPIPE, SIG_IGN) }
+  static func ignoreSIGPIPE() { signal(SIGPIPE, SIG_IGN) }
 }

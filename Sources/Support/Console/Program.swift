@@ -15,7 +15,7 @@ package struct ExitCode: Equatable, Sendable {
   package init(_ rawValue: Int32) { self.rawValue = rawValue }
 
   /// 0 on success, 1 if a test or check failed.
-  package init(isGood: Bool) { self.init(isGood ? 0 : CommandError.Kind.failed.rawValue) }
+  package init(isSuccess: Bool) { self.init(isSuccess ? 0 : CommandError.Kind.failed.rawValue) }
 }
 
 /// The behavior that all executables of this package share: `--help`, one-line errors, and exit codes.
@@ -31,30 +31,30 @@ package struct Program {
   }
 
   /// Whether an argument is a help flag.
-  package static func asksForHelp(_ word: String) -> Bool { word == "--help" || word == "-h" }
+  package static func isHelpFlag(_ argument: String) -> Bool { argument == "--help" || argument == "-h" }
 
   /// Runs `body` with the process's arguments, and exits with the resulting code.
   package func run(_ body: ([String], Terminal) throws -> ExitCode) -> Never {
-    Output.reportClosedPipes()
+    Output.ignoreSIGPIPE()
     exit(exitCode(of: Array(CommandLine.arguments.dropFirst()), on: .current(), body).rawValue)
   }
 
   /// Runs `body` with the given arguments and returns its exit code. If it throws, prints the error and returns the
   /// error's code.
   package func exitCode(
-    of words: [String], on terminal: Terminal, _ body: ([String], Terminal) throws -> ExitCode
+    of arguments: [String], on terminal: Terminal, _ body: ([String], Terminal) throws -> ExitCode
   ) -> ExitCode {
     do {
-      if !help.isEmpty, words.contains(where: Self.asksForHelp) {
-        try terminal.say(help)
-        return ExitCode(isGood: true)
+      if !help.isEmpty, arguments.contains(where: Self.isHelpFlag) {
+        try terminal.printLine(help)
+        return ExitCode(isSuccess: true)
       }
-      return try body(words, terminal)
-    } catch let problem as CommandError {
-      terminal.note("\(name): \(problem.message)")
-      return ExitCode(problem.kind.rawValue)
+      return try body(arguments, terminal)
+    } catch let error as CommandError {
+      terminal.printStatus("\(name): \(error.message)")
+      return ExitCode(error.kind.rawValue)
     } catch {
-      terminal.note("\(name): \(error.localizedDescription)")
+      terminal.printStatus("\(name): \(error.localizedDescription)")
       return ExitCode(CommandError.Kind.environment.rawValue)
     }
   }

@@ -3,10 +3,10 @@ extension String {
   package var lines: [Substring] {
     var start = startIndex
     var lines: [Substring] = []
-    for feed in byteRanges(of: "\n") {
-      let isPair = feed.lowerBound > start && utf8[utf8.index(before: feed.lowerBound)] == 0x0D
-      lines.append(self[start..<(isPair ? utf8.index(before: feed.lowerBound) : feed.lowerBound)])
-      start = feed.upperBound
+    for lineFeed in byteRanges(of: "\n") {
+      let isCRLF = lineFeed.lowerBound > start && utf8[utf8.index(before: lineFeed.lowerBound)] == 0x0D
+      lines.append(self[start..<(isCRLF ? utf8.index(before: lineFeed.lowerBound) : lineFeed.lowerBound)])
+      start = lineFeed.upperBound
     }
     return start == endIndex ? lines : lines + [self[start...]]
   }
@@ -14,18 +14,18 @@ extension String {
   /// The text with CRLF line endings converted to LF.
   package var withLineFeeds: String { containsBytes("\r") ? replacing("\r\n", with: "\n") : self }
 
-  /// Wraps the text to `width` columns, with `beginning` as the first line's prefix and a matching hanging indent. Long
+  /// Wraps the text to `width` columns, with `linePrefix` as the first line's prefix and a matching hanging indent. Long
   /// words and commands in backticks are never split, so that they can be copied.
-  package func wrapped(to width: Int = 80, after beginning: String = "") -> String {
+  package func wrapped(to width: Int = 80, after linePrefix: String = "") -> String {
     var lines: [String] = []
     for word in matches(of: /(?:`[^`]*`|[^\s`]|`)+/).map(\.0) {
-      if let line = lines.last, beginning.count + line.count + 1 + word.count <= width {
+      if let line = lines.last, linePrefix.count + line.count + 1 + word.count <= width {
         lines[lines.count - 1] = "\(line) \(word)"
       } else {
         lines.append(String(word))
       }
     }
-    return beginning + lines.joined(separator: "\n" + "".padded(to: beginning.count))
+    return linePrefix + lines.joined(separator: "\n" + "".padded(to: linePrefix.count))
   }
 }
 
@@ -55,19 +55,19 @@ extension StringProtocol {
   package func shortened(to width: Int) -> String { count > width ? prefix(width - 1) + "…" : String(self) }
 
   /// The text in quotes, safe to print on one line.
-  package var quoted: String { "\"\(trimmed.inOneLine.shortened(to: 80))\"" }
+  package var quoted: String { "\"\(trimmed.singleLine.shortened(to: 80))\"" }
 }
 
 /// Formats an English list: `1, 2 and 3`.
-package func listed(_ things: [some CustomStringConvertible]) -> String {
-  let words = things.map(\.description)
-  guard words.count > 1, let last = words.last else { return words.joined() }
-  return words.dropLast().joined(separator: ", ") + " and \(last)"
+package func listed(_ items: [some CustomStringConvertible]) -> String {
+  let descriptions = items.map(\.description)
+  guard descriptions.count > 1, let last = descriptions.last else { return descriptions.joined() }
+  return descriptions.dropLast().joined(separator: ", ") + " and \(last)"
 }
 
 /// Formats a count with its noun: `1 test`, `3 tests`.
-package func counted(_ number: Int, _ one: String, _ many: String? = nil) -> String {
-  "\(number) \(number == 1 ? one : many ?? one + "s")"
+package func counted(_ number: Int, _ singular: String, _ plural: String? = nil) -> String {
+  "\(number) \(number == 1 ? singular : plural ?? singular + "s")"
 }
 
 extension Double {

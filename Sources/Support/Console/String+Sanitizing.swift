@@ -2,15 +2,15 @@
 extension String {
   /// The text with U+FFFD in place of terminal control characters, characters that XML 1.0 forbids (§2.2), and
   /// bidirectional controls. Tabs and line breaks are preserved.
-  package var withoutControls: String {
+  package var sanitized: String {
     var text = ""
     for scalar in unicodeScalars { text.unicodeScalars.append(scalar.isControl ? "\u{FFFD}" : scalar) }
     return text
   }
 
   /// The text as a single line that is safe to print on a terminal.
-  package var inOneLine: String {
-    split(whereSeparator: \.isNewline).joined(separator: " ").replacing("\t", with: " ").withoutControls
+  package var singleLine: String {
+    split(whereSeparator: \.isNewline).joined(separator: " ").replacing("\t", with: " ").sanitized
   }
 
   /// Truncates text that exceeds the limit to its beginning and end, and notes how much was omitted in between.

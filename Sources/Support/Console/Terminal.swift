@@ -6,16 +6,16 @@ import Foundation
 package struct Terminal: Sendable {
   package enum Stream: Int32, Sendable {
     /// Standard output.
-    case results = 1
+    case standardOutput = 1
     /// Standard error.
-    case notes = 2
+    case standardError = 2
   }
 
   /// Writes text to a stream, and throws if the write fails.
   package typealias Sink = @Sendable (String, Stream) throws -> Void
 
   /// Whether results may be colored.
-  package let colours: Bool
+  package let usesColor: Bool
   /// Whether a progress line can be shown and removed.
   package let showsProgress: Bool
   /// Whether the input and both outputs are a terminal, so that a person is probably waiting instead of a script.
@@ -27,10 +27,10 @@ package struct Terminal: Sendable {
   private let sink: Sink
 
   package init(
-    colours: Bool = false, showsProgress: Bool = false, columns: Int = 80, rows: Int? = nil,
+    usesColor: Bool = false, showsProgress: Bool = false, columns: Int = 80, rows: Int? = nil,
     sink: @escaping Sink = { try Output.write($0, to: $1.rawValue) }
   ) {
-    self.colours = colours
+    self.usesColor = usesColor
     self.showsProgress = showsProgress
     self.columns = columns
     self.rows = rows
@@ -46,7 +46,7 @@ package struct Terminal: Sendable {
     let plain = environment["NO_COLOR"].map { !$0.isEmpty } ?? false
     let size = size(of: 1)
     return Terminal(
-      colours: isatty(1) == 1 && !plain && environment["TERM"] != "dumb",
+      usesColor: isatty(1) == 1 && !plain && environment["TERM"] != "dumb",
       showsProgress: isatty(2) == 1 && environment["TERM"] != "dumb",
       columns: size?.columns ?? environment["COLUMNS"].flatMap { Int($0) } ?? 80, rows: size?.rows)
   }
@@ -57,7 +57,8 @@ package struct Terminal: Sendable {
   /// This terminal with its current size, which the user may have changed.
   package var resized: Terminal {
     guard rows != nil, let size = Self.size(of: 1) else { return self }
-    return Terminal(colours: colours, showsProgress: showsProgress, columns: size.columns, rows: size.rows, sink: sink)
+    return Terminal(
+      usesColor: usesColor, showsProgress: showsProgress, columns: size.columns, rows: size.rows, sink: sink)
   }
 
   /// The size of the terminal behind a file descriptor; nil if it is not a terminal or reports no width.
@@ -70,18 +71,18 @@ package struct Terminal: Sendable {
   /// Returns the number of rows that text occupies, including wrapped lines.
   package func height(of text: String) -> Int {
     text.lines.reduce(0) { rows, line in
-      let visible = colours && line.contains("\u{1B}") ? line.replacing(/\e\[\d+m/, with: "") : line
+      let visible = usesColor && line.contains("\u{1B}") ? line.replacing(/\e\[\d+m/, with: "") : line
       return rows + max(1, (visible.count + columns - 1) / max(1, columns))
     }
   }
 
   /// Returns the first lines of a text that fit into `height` rows. An ellipsis replaces the others.
-  package func cutting(_ text: String, to height: Int) -> String {
+  package func truncating(_ text: String, to height: Int) -> String {
     guard self.height(of: text) > height else { return text }
-    var left = height - 1
+    var remaining = height - 1
     let kept = text.lines.prefix { line in
-      left -= max(1, self.height(of: String(line)))
-      return left >= 0
+      remaining -= max(1, self.height(of: String(line)))
+      return remaining >= 0
     }
     return (kept + ["…"]).joined(separator: "\n")
   }
@@ -89,17 +90,17 @@ package struct Terminal: Sendable {
   /// Writes a line of the result.
   ///
   /// - Throws: `CommandError` if the write fails. A command that loses its result has failed.
-  package func say(_ line: String) throws { try write(line + "\n") }
+  package func printLine(_ line: String) throws { try write(line + "\n") }
 
   /// Writes to standard output without appending a newline.
-  package func write(_ text: String) throws { try sink(text, .results) }
+  package func write(_ text: String) throws { try sink(text, .standardOutput) }
 
   /// Writes a status line to standard error.
-  package func note(_ line: String) { writeNote(line + "\n") }
+  package func printStatus(_ line: String) { writeStatus(line + "\n") }
 
   /// Shows a progress line, which the next one replaces. The line is truncated so that it does not wrap.
   package func progress(_ line: String) {
-    if showsProgress { writeNote("\r\u{1B}[K" + line.prefix(max(0, columns - 1))) }
+    if showsProgress { writeStatus("\r\u{1B}[K" + line.prefix(max(0, columns - 1))) }
   }
 
   /// Removes the progress line.
@@ -107,17 +108,17 @@ package struct Terminal: Sendable {
 
   /// Clears the screen if the output is a terminal.
   package func clear() {
-    if showsProgress { writeNote("\u{1B}[2J\u{1B}[3J\u{1B}[H") }
+    if showsProgress { writeStatus("\u{1B}[2J\u{1B}[3J\u{1B}[H") }
   }
 
-  private func writeNote(_ text: String) {
+  private func writeStatus(_ text: String) {
     // A failure to write a status line does not affect the result.
-    try? sink(text, .notes)
+    try? sink(text, .standardError)
   }
 
   /// Colors the text if colors are enabled.
-  package func paint(_ text: String, _ colour: Style) -> String {
-    colours ? "\u{1B}[\(colour.rawValue)m\(text)\u{1B}[0m" : text
+  package func styled(_ text: String, _ style: Style) -> String {
+    usesColor ? "\u{1B}[\(style.rawValue)m\(text)\u{1B}[0m" : text
   }
 
   package enum Style: Int, Sendable {

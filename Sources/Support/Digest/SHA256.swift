@@ -12,7 +12,7 @@ package struct SHA256 {
   package static func digest(of bytes: [UInt8]) -> [UInt8] {
     var hash = SHA256()
     let message = padded(bytes)
-    for block in stride(from: 0, to: message.count, by: 64) { hash.take(message[block..<block + 64]) }
+    for block in stride(from: 0, to: message.count, by: 64) { hash.compress(message[block..<block + 64]) }
     return hash.state.flatMap { word in withUnsafeBytes(of: word.bigEndian) { Array($0) } }
   }
 
@@ -38,15 +38,15 @@ package struct SHA256 {
   }
 
   /// Mixes a block of 64 bytes into the state (§6.2.2).
-  private mutating func take(_ block: ArraySlice<UInt8>) {
+  private mutating func compress(_ block: ArraySlice<UInt8>) {
     var (a, b, c, d) = (state[0], state[1], state[2], state[3])
     var (e, f, g, h) = (state[4], state[5], state[6], state[7])
-    for (constant, word) in zip(Self.constants, Self.schedule(of: block)) {
+    for (constant, word) in zip(Self.roundConstants, Self.schedule(of: block)) {
       let choice = (e & f) ^ (~e & g)
       let majority = (a & b) ^ (a & c) ^ (b & c)
-      let first = h &+ (e.rotated(6) ^ e.rotated(11) ^ e.rotated(25)) &+ choice &+ constant &+ word
-      let second = (a.rotated(2) ^ a.rotated(13) ^ a.rotated(22)) &+ majority
-      (h, g, f, e, d, c, b, a) = (g, f, e, d &+ first, c, b, a, first &+ second)
+      let temp1 = h &+ (e.rotatedRight(6) ^ e.rotatedRight(11) ^ e.rotatedRight(25)) &+ choice &+ constant &+ word
+      let temp2 = (a.rotatedRight(2) ^ a.rotatedRight(13) ^ a.rotatedRight(22)) &+ majority
+      (h, g, f, e, d, c, b, a) = (g, f, e, d &+ temp1, c, b, a, temp1 &+ temp2)
     }
     state = zip(state, [a, b, c, d, e, f, g, h]).map { $0 &+ $1 }
   }
@@ -56,17 +56,17 @@ package struct SHA256 {
     var words = (0..<16).map { word in
       (0..<4).reduce(UInt32(0)) { $0 << 8 | UInt32(block[block.startIndex + 4 * word + $1]) }
     }
-    for place in 16..<64 {
-      let (near, far) = (words[place - 2], words[place - 15])
-      let smallNear = near.rotated(17) ^ near.rotated(19) ^ near >> 10
-      let smallFar = far.rotated(7) ^ far.rotated(18) ^ far >> 3
-      words.append(smallNear &+ words[place - 7] &+ smallFar &+ words[place - 16])
+    for index in 16..<64 {
+      let (w2, w15) = (words[index - 2], words[index - 15])
+      let sigma1 = w2.rotatedRight(17) ^ w2.rotatedRight(19) ^ w2 >> 10
+      let sigma0 = w15.rotatedRight(7) ^ w15.rotatedRight(18) ^ w15 >> 3
+      words.append(sigma1 &+ words[index - 7] &+ sigma0 &+ words[index - 16])
     }
     return words
   }
 
   /// The first bits of the fractions of the cube roots of the first 64 primes (§4.2.2).
-  private static let constants: [UInt32] = [
+  private static let roundConstants: [UInt32] = [
     0x428a_2f98, 0x7137_4491, 0xb5c0_fbcf, 0xe9b5_dba5, 0x3956_c25b, 0x59f1_11f1, 0x923f_82a4, 0xab1c_5ed5,
     0xd807_aa98, 0x1283_5b01, 0x2431_85be, 0x550c_7dc3, 0x72be_5d74, 0x80de_b1fe, 0x9bdc_06a7, 0xc19b_f174,
     0xe49b_69c1, 0xefbe_4786, 0x0fc1_9dc6, 0x240c_a1cc, 0x2de9_2c6f, 0x4a74_84aa, 0x5cb0_a9dc, 0x76f9_88da,
@@ -80,5 +80,5 @@ package struct SHA256 {
 
 extension UInt32 {
   /// The word with its bits moved to the right, those that fall off coming in at the left.
-  fileprivate func rotated(_ count: UInt32) -> UInt32 { self >> count | self << (32 - count) }
+  fileprivate func rotatedRight(_ count: UInt32) -> UInt32 { self >> count | self << (32 - count) }
 }

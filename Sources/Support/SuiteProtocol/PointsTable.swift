@@ -29,18 +29,18 @@ package struct PointsTable: Sendable {
   /// Adds the lines of a file. `path` is only used in errors.
   package mutating func add(_ text: String, from path: String, withTraits shared: [Trait] = []) throws(SuiteError) {
     for (index, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
-      let words = line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).map(String.init)
-      guard let test = words.first else { continue }
-      let own = [Trait.baseline, .direct, .robustness].filter { words.dropFirst(2).contains($0.rawValue) }
-      guard words.count == 2 + own.count, test.contains("/"), let worth = UInt16(words[1]) else {
+      let fields = line.prefix { $0 != "#" }.split(whereSeparator: \.isWhitespace).map(String.init)
+      guard let test = fields.first else { continue }
+      let listedTraits = [Trait.baseline, .direct, .robustness].filter { fields.dropFirst(2).contains($0.rawValue) }
+      guard fields.count == 2 + listedTraits.count, test.contains("/"), let value = UInt16(fields[1]) else {
         throw SuiteError(
           description: "\(path):\(index + 1): expected a test and its points, such as `Votes/late 2`, not `\(line)`")
       }
-      guard points.updateValue(Int(worth), forKey: test) == nil else {
+      guard points.updateValue(Int(value), forKey: test) == nil else {
         throw SuiteError(description: "\(path):\(index + 1): \(test) is listed twice")
       }
       tests.append(test)
-      traits[test] = shared + own
+      traits[test] = shared + listedTraits
     }
   }
 }

@@ -14,12 +14,12 @@ import Foundation
 /// A line is a flat JSON object with `event`, `test` and the fields of the payload.
 package struct SuiteEvent: Equatable {
   package enum Payload: Equatable {
-    /// A test, or one of its cases, starts. `place` is where it is declared, such as `Votes.swift:33`.
-    case began(title: String, points: Int, section: String, place: String)
+    /// A test, or one of its cases, starts. `location` is where it is declared, such as `Votes.swift:33`.
+    case began(title: String, points: Int, section: String, location: String)
     /// A run starts.
     case run(Run)
     /// All runs of a test case have finished. Repeating them gives the same digest.
-    case played(seeds: Int, digest: String)
+    case simulated(seeds: Int, digest: String)
     /// The last output of the code under test in the first run.
     case printed(String)
     case failed(Failure)
@@ -76,10 +76,10 @@ extension SuiteEvent: Codable {
       for value in inlined { try value.encode(to: encoder) }
     }
     switch payload {
-    case .began(let title, let points, let section, let place):
-      try write(.began, [.title: title, .points: points, .section: section, .place: place])
+    case .began(let title, let points, let section, let location):
+      try write(.began, [.title: title, .points: points, .section: section, .place: location])
     case .run(let run): try write(.run, [:], run)
-    case .played(let seeds, let digest): try write(.played, [.seeds: seeds, .digest: digest])
+    case .simulated(let seeds, let digest): try write(.played, [.seeds: seeds, .digest: digest])
     case .printed(let text): try write(.printed, [.report: text])
     case .failed(var failure):
       let run = failure.run.take() ?? .direct
@@ -88,7 +88,7 @@ extension SuiteEvent: Codable {
     case .executed(let counters): try write(.executed, [.counters: counters])
     case .spinning(let counters): try write(.spinning, [.counters: counters])
     case .status(let text): try write(.status, [.report: text])
-    case .stopped(let death): try write(.stopped, [:], death)
+    case .stopped(let termination): try write(.stopped, [:], termination)
     case .ended(let seconds): try write(.ended, [.seconds: seconds])
     }
   }
@@ -99,9 +99,9 @@ extension SuiteEvent: Codable {
     test = try read(.test)
     switch try read(.event) as Kind {
     case .began:
-      payload = try .began(title: read(.title), points: read(.points), section: read(.section), place: read(.place))
+      payload = try .began(title: read(.title), points: read(.points), section: read(.section), location: read(.place))
     case .run: payload = try .run(Run(from: decoder))
-    case .played: payload = try .played(seeds: read(.seeds), digest: read(.digest))
+    case .played: payload = try .simulated(seeds: read(.seeds), digest: read(.digest))
     case .printed: payload = try .printed(read(.report))
     case .failed:
       var failure = try Failure(from: decoder)
@@ -123,7 +123,7 @@ extension SuiteEvent: Codable {
 
   private var numbers: [Double] {
     switch payload {
-    case .began(_, let count, _, _), .played(let count, _): [Double(count)]
+    case .began(_, let count, _, _), .simulated(let count, _): [Double(count)]
     case .run(let run): [Double(run.servers)]
     case .failed(let failure):
       [failure.run?.servers ?? 0, failure.failing, failure.played, failure.events].map { Double($0) }

@@ -32,7 +32,7 @@ package struct LogStrip {
       } else {
         line.add(" ")
       }
-      line.add(index == commit ? "│" : " ", .strong)
+      line.add(index == commit ? "│" : " ", .bold)
     }
     return line
   }

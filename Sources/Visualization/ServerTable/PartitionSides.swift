@@ -7,39 +7,39 @@ package struct PartitionSides {
 
   package init(of servers: ServerSet, in network: Network) {
     for id in servers {
-      let near = groups.filter { group in group.contains { network.joins($0, id) } }
-      groups.removeAll { near.contains($0) }
-      groups.append(near.reduce([id]) { $0.union($1) })
+      let connected = groups.filter { group in group.contains { network.connects($0, id) } }
+      groups.removeAll { connected.contains($0) }
+      groups.append(connected.reduce([id]) { $0.union($1) })
     }
     groups.sort { $0.min()?.number ?? 0 < $1.min()?.number ?? 0 }
   }
 
   /// The letter of a server's side; empty if there is only one side.
-  package func mark(of id: ServerID) -> String {
-    guard groups.count > 1, let place = groups.firstIndex(where: { $0.contains(id) }) else { return "" }
-    return Self.letter(place)
+  package func label(of id: ServerID) -> String {
+    guard groups.count > 1, let index = groups.firstIndex(where: { $0.contains(id) }) else { return "" }
+    return Self.letter(index)
   }
 
   /// The letter of the side that a client reaches; empty if it reaches all sides, or none.
-  package func mark(of id: ClientID, _ servers: ServerSet, _ network: Network) -> String {
-    let reached = groups.indices.filter { place in groups[place].contains { network.joins(id, $0) } }
+  package func label(of id: ClientID, _ servers: ServerSet, _ network: Network) -> String {
+    let reached = groups.indices.filter { index in groups[index].contains { network.connects(id, $0) } }
     guard reached.count == 1, groups.count > 1 else { return "" }
     return Self.letter(reached[0])
   }
 
-  private static func letter(_ place: Int) -> String {
-    String(UnicodeScalar(UInt8(ascii: "a") + UInt8(place % 26)))
+  private static func letter(_ index: Int) -> String {
+    String(UnicodeScalar(UInt8(ascii: "a") + UInt8(index % 26)))
   }
 }
 
 extension Network {
   /// Whether messages are delivered in both directions.
-  fileprivate func joins(_ one: ServerID, _ other: ServerID) -> Bool {
+  fileprivate func connects(_ one: ServerID, _ other: ServerID) -> Bool {
     !self[one, other].isCut && !self[other, one].isCut
   }
 
   /// Whether requests and responses are delivered.
-  fileprivate func joins(_ client: ClientID, _ server: ServerID) -> Bool {
+  fileprivate func connects(_ client: ClientID, _ server: ServerID) -> Bool {
     !self[requestsOf: client, to: server].isCut && !self[responsesOf: server, to: client].isCut
   }
 }

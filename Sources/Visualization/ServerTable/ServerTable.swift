@@ -35,7 +35,7 @@ package struct ServerTable<Server: RaftServer> {
   package var lines: [Line] {
     guard cluster.groups.count > 1 else { return block(of: servers) }
     return cluster.groups.flatMap {
-      [Line(" \($0.name)", .strong).cut(to: columns)] + block(of: servers.intersection($0.servers))
+      [Line(" \($0.name)", .bold).truncated(to: columns)] + block(of: servers.intersection($0.servers))
     }
   }
 }
@@ -62,7 +62,7 @@ extension ServerTable {
   /// The state that the lesson supplies, one line per field.
   private func details(of id: ServerID) -> [Line] {
     cluster.simulation.details(of: id).map { field in
-      Line("".padded(to: Width.name) + "\(field.label): \(field.text)", .faint).cut(to: columns)
+      Line("".padded(to: Width.name) + "\(field.label): \(field.text)", .faint).truncated(to: columns)
     }
   }
 
@@ -74,10 +74,10 @@ extension ServerTable {
     line.add("role", .faint, in: Width.role + Width.term - term.count)
     line.add(term, .faint)
     line.add("  timer", .faint, in: Width.timer)
-    line.add("base ", .faint, atRightOf: Width.base)
+    line.add("base ", .faint, rightAlignedIn: Width.base)
     line.add("log │ \(presentation?.text(for: .committed) ?? "committed")  # compacted", .faint, in: 2 * strip.cells)
-    line.add("last", .faint, atRightOf: Width.last)
-    line.add(presentation?.text(for: .commitIndex) ?? "commit", .faint, atRightOf: Width.commit)
+    line.add("last", .faint, rightAlignedIn: Width.last)
+    line.add(presentation?.text(for: .commitIndex) ?? "commit", .faint, rightAlignedIn: Width.commit)
     return line
   }
 
@@ -85,17 +85,17 @@ extension ServerTable {
   private func line(for id: ServerID, _ strip: LogStrip) -> Line {
     let status = cluster.status(id)
     let seen = status ?? (lastSeen.indices.contains(id.number - 1) ? lastSeen[id.number - 1] : nil)
-    let (role, look) = role(of: id, status)
+    let (role, style) = role(of: id, status)
     var line = Line()
-    line.add(" \(id)\(sides.mark(of: id))", .strong, in: Width.name)
-    line.add(role, look, in: Width.role)
-    line.add(seen.map { "\($0.term)" } ?? "", status == nil ? .faint : .plain, atRightOf: Width.term)
+    line.add(" \(id)\(sides.label(of: id))", .bold, in: Width.name)
+    line.add(role, style, in: Width.role)
+    line.add(seen.map { "\($0.term)" } ?? "", status == nil ? .faint : .plain, rightAlignedIn: Width.term)
     line.add("  " + timer(of: id, status), status?.isLeader == true ? .good : .plain, in: Width.timer)
     let base = seen?.base ?? .origin
-    line.add(base == .origin ? "" : "\(base) ", .faint, atRightOf: Width.base)
+    line.add(base == .origin ? "" : "\(base) ", .faint, rightAlignedIn: Width.base)
     line += strip.line(of: cluster.log(id), base: base.index, commitIndex: status?.commitIndex)
-    line.add(seen.map { "\($0.last)" } ?? "", status == nil ? .faint : .plain, atRightOf: Width.last)
-    line.add(status.map { "\($0.commitIndex)" } ?? "-", atRightOf: Width.commit)
+    line.add(seen.map { "\($0.last)" } ?? "", status == nil ? .faint : .plain, rightAlignedIn: Width.last)
+    line.add(status.map { "\($0.commitIndex)" } ?? "-", rightAlignedIn: Width.commit)
     return line
   }
 
@@ -116,9 +116,10 @@ extension ServerTable {
   private func timer(of id: ServerID, _ status: ServerView?) -> String {
     guard let status else { return "" }
     let settings = cluster.simulation.settings.election
-    let longest = status.isLeader ? settings.heartbeatInterval : settings.timeout.upperBound
+    let maxDuration = status.isLeader ? settings.heartbeatInterval : settings.timeout.upperBound
     let deadline = cluster.simulation.world.deadline(of: status.isLeader ? .heartbeat : .election, at: id)
-    guard let left = deadline?.duration(since: cluster.now), left > .zero else { return "" }
-    return String(repeating: status.isLeader ? "*" : "=", count: min(6, Int((left / longest * 6).rounded(.up))))
+    guard let remaining = deadline?.duration(since: cluster.now), remaining > .zero else { return "" }
+    return String(
+      repeating: status.isLeader ? "*" : "=", count: min(6, Int((remaining / maxDuration * 6).rounded(.up))))
   }
 }

@@ -17,15 +17,17 @@ extension Key {
   ///
   /// - Parameter command: the value that `p` proposes.
   /// - Returns: nil if the key does not act on the cluster, or has nothing to act on, such as `w` without a leader.
-  package func order<Server>(in cluster: CheckedCluster<Server>, proposing command: String) -> PlaygroundCommand? {
+  package func playgroundCommand<Server>(in cluster: CheckedCluster<Server>, proposing command: String)
+    -> PlaygroundCommand?
+  {
     switch self {
     case .server(let number):
       guard let id = ServerID(exactly: number) else { return nil }
       return cluster.running.contains(id) ? .crash(id, afterEffects: nil) : .start(id, holding: [])
-    case .cut: return cluster.isPartitioned ? .heal : cluster.minorityPartition
-    case .stall: return cluster.leader.map { .pause($0) }
+    case .partition: return cluster.isPartitioned ? .heal : cluster.minorityPartition
+    case .pauseLeader: return cluster.leader.map { .pause($0) }
     case .propose: return cluster.leader.map { .request("propose", $0, value: command) }
-    case .pause, .step, .faster, .slower, .nextScene, .end, .back, .orders: return nil
+    case .pause, .step, .faster, .slower, .nextScene, .quit, .back, .commandPrompt: return nil
     }
   }
 }

@@ -1,17 +1,17 @@
 /// An action that the user can trigger with a key during playback.
 package enum Key: Hashable, Sendable {
-  case pause, step, faster, slower, nextScene, end
+  case pause, step, faster, slower, nextScene, quit
   /// Crashes or restarts a server.
   case server(Int)
   /// Partitions or heals the network.
-  case cut
+  case partition
   /// Pauses the leader.
-  case stall
+  case pauseLeader
   case propose
   /// Goes back one event. Available only in a replay.
   case back
   /// Switches to typed commands. Available only in a replay.
-  case orders
+  case commandPrompt
 }
 
 extension Key {
@@ -36,9 +36,9 @@ struct KeyParser: Hashable, Sendable {
   private var state = State.text
 
   /// Returns the keys that were pressed, ignoring unknown input.
-  mutating func parse(_ bytes: some Sequence<UInt8>) -> [Key] { bytes.compactMap { take($0) } }
+  mutating func parse(_ bytes: some Sequence<UInt8>) -> [Key] { bytes.compactMap { consume($0) } }
 
-  private mutating func take(_ byte: UInt8) -> Key? {
+  private mutating func consume(_ byte: UInt8) -> Key? {
     switch (state, byte) {
     case (_, 0x1B): state = .escape
     case (.escape, UInt8(ascii: "[")), (.escape, UInt8(ascii: "O")): state = .sequence
@@ -58,16 +58,16 @@ struct KeyParser: Hashable, Sendable {
     case UInt8(ascii: " "): .pause
     case UInt8(ascii: "n"): .step
     case UInt8(ascii: "b"): .back
-    case UInt8(ascii: ":"): .orders
+    case UInt8(ascii: ":"): .commandPrompt
     case UInt8(ascii: "+"), UInt8(ascii: "="): .faster
     case UInt8(ascii: "-"): .slower
     case UInt8(ascii: "s"): .nextScene
     case UInt8(ascii: "1")...UInt8(ascii: "9"): .server(Int(byte - UInt8(ascii: "0")))
-    case UInt8(ascii: "c"): .cut
-    case UInt8(ascii: "w"): .stall
+    case UInt8(ascii: "c"): .partition
+    case UInt8(ascii: "w"): .pauseLeader
     case UInt8(ascii: "p"): .propose
     // Ctrl-C and Ctrl-D arrive as bytes if the terminal does not turn them into signals.
-    case UInt8(ascii: "q"), 3, 4: .end
+    case UInt8(ascii: "q"), 3, 4: .quit
     default: nil
     }
   }

@@ -4,8 +4,8 @@ package struct Speed: Hashable, Sendable {
   package let factor: Double
 
   /// The default: slow enough to see a message in flight, and fast enough to finish the demo in a minute.
-  package static let usual = Speed(factor: 0.1)
-  package static let allowed = 0.0001...1000.0
+  package static let standard = Speed(factor: 0.1)
+  package static let validRange = 0.0001...1000.0
 
   /// The speeds that the keys `+` and `-` choose from.
   private static let steps = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10]
@@ -22,7 +22,7 @@ extension Speed {
     guard let first = parts[0], parts.count <= 2, let second = parts.count == 2 ? parts[1] : 1, second > 0 else {
       return nil
     }
-    guard Self.allowed.contains(first / second) else { return nil }
+    guard Self.validRange.contains(first / second) else { return nil }
     self.init(factor: first / second)
   }
 }
@@ -40,14 +40,14 @@ extension Speed: CustomStringConvertible {
 
 /// Converts real clock readings into simulated time.
 package struct Pace: Hashable, Sendable {
-  package var speed = Speed.usual
+  package var speed = Speed.standard
   package var isPaused = false
   private var lastReading: Duration?
 
   /// A longer gap between two readings means that the process was suspended, so the excess is ignored.
   static let maxGap = Duration.milliseconds(200)
 
-  package init(speed: Speed = .usual, isPaused: Bool = false) {
+  package init(speed: Speed = .standard, isPaused: Bool = false) {
     self.speed = speed
     self.isPaused = isPaused
   }

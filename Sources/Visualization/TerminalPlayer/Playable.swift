@@ -3,7 +3,7 @@ import ServerTable
 /// Something that a `Player` can display: the demo, or the replay of a test.
 package protocol Playable {
   /// Whether playback has finished.
-  var isOver: Bool { get }
+  var isFinished: Bool { get }
 
   /// Advances simulated time.
   mutating func play(for duration: Duration) throws
@@ -12,17 +12,17 @@ package protocol Playable {
   mutating func press(_ key: Key) throws
 
   /// Renders the current state, cropped to the terminal.
-  func picture(at pace: Pace, in size: Size) -> [Line]
+  func render(at pace: Pace, in size: Size) -> [Line]
 }
 
 extension Line {
   /// Creates a key bar from pairs of a key and its label.
   package init(keys: [(String, String)]) {
     self.init()
-    for (key, meaning) in keys {
+    for (key, label) in keys {
       add(width == 0 ? " " : "  ")
-      add(key, .strong)
-      add(" " + meaning, .faint)
+      add(key, .bold)
+      add(" " + label, .faint)
     }
   }
 }

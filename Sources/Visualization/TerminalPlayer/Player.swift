@@ -11,18 +11,18 @@ package struct Player<Content: Playable> {
   /// The reason why playback ended.
   package enum StopReason: Equatable {
     /// Playback finished, or the user quit.
-    case over
+    case finished
     /// The terminal was closed.
     case closed
     /// A signal is terminating the process.
     case signal(Int32)
   }
 
-  package private(set) var show: Content
+  package private(set) var content: Content
   package private(set) var pace: Pace
   private var parser = KeyParser()
   private var screen: Screen
-  private var hasEnded = false
+  private var hasQuit = false
   private let terminal = RawTerminal()
   private let clock = ContinuousClock()
   private let start: ContinuousClock.Instant
@@ -30,8 +30,8 @@ package struct Player<Content: Playable> {
   /// The minimum time between frames, which limits the rate to 30 per second.
   private static var frameTime: Duration { .milliseconds(34) }
 
-  package init(_ show: Content, at pace: Pace, hasColours: Bool) {
-    self.show = show
+  package init(_ content: Content, at pace: Pace, hasColours: Bool) {
+    self.content = content
     self.pace = pace
     screen = Screen(hasColours: hasColours)
     start = clock.now
@@ -41,28 +41,28 @@ package struct Player<Content: Playable> {
   ///
   /// - Throws: any error that the `Playable` throws.
   package mutating func play() throws -> StopReason {
-    Signals.note()
-    defer { Signals.release() }
-    guard terminal.take() else { return .closed }
+    Signals.installHandlers()
+    defer { Signals.restoreHandlers() }
+    guard terminal.enterRawMode() else { return .closed }
     defer { terminal.restore() }
-    while !show.isOver, !hasEnded {
-      guard draw(), try listen(until: clock.now + Self.frameTime) else { return .closed }
-      if let number = Signals.take(), let ending = heed(number) { return ending }
-      try show.play(for: pace.advance(to: clock.now - start))
+    while !content.isFinished, !hasQuit {
+      guard draw(), try handleInput(until: clock.now + Self.frameTime) else { return .closed }
+      if let number = Signals.takePending(), let reason = handleSignal(number) { return reason }
+      try content.play(for: pace.advance(to: clock.now - start))
     }
-    return .over
+    return .finished
   }
 
   /// Draws the current frame. Returns false if the terminal was closed.
   private mutating func draw() -> Bool {
     let size = terminal.size
-    let text = screen.update(to: show.picture(at: pace, in: size), in: size)
-    return text.isEmpty || RawTerminal.show(text)
+    let text = screen.update(to: content.render(at: pace, in: size), in: size)
+    return text.isEmpty || RawTerminal.write(text)
   }
 
   /// Waits for keys and handles them. Returns false if the terminal was closed.
-  private mutating func listen(until end: ContinuousClock.Instant) throws -> Bool {
-    while !hasEnded, clock.now < end {
+  private mutating func handleInput(until end: ContinuousClock.Instant) throws -> Bool {
+    while !hasQuit, clock.now < end {
       switch terminal.read(within: Int((end - clock.now) / .milliseconds(1)) + 1) {
       case .closed: return false
       case .bytes(let bytes): for key in parser.parse(bytes) { try press(key) }
@@ -78,20 +78,20 @@ package struct Player<Content: Playable> {
     case .pause: pace.isPaused.toggle()
     case .step, .back:
       pace.isPaused = true
-      try show.press(key)
+      try content.press(key)
     case .faster: pace.speed = pace.speed.faster
     case .slower: pace.speed = pace.speed.slower
-    case .end: hasEnded = true
-    case .nextScene, .server, .cut, .stall, .propose, .orders: try show.press(key)
+    case .quit: hasQuit = true
+    case .nextScene, .server, .partition, .pauseLeader, .propose, .commandPrompt: try content.press(key)
     }
   }
 
   /// Handles a signal by ending playback, or by suspending the process until it is continued.
-  private mutating func heed(_ number: Int32) -> StopReason? {
+  private mutating func handleSignal(_ number: Int32) -> StopReason? {
     guard Signals.isStop(number) else { return .signal(number) }
     terminal.restore()
-    Signals.stop()
-    screen.forget()
-    return terminal.take() ? nil : .closed
+    Signals.suspend()
+    screen.invalidate()
+    return terminal.enterRawMode() ? nil : .closed
   }
 }

@@ -18,7 +18,7 @@ package final class RawTerminal {
     case closed
   }
 
-  private var former = termios()
+  private var savedAttributes = termios()
   private var isRaw = false
 
   /// Switches to the alternate screen and hides the cursor.
@@ -26,46 +26,48 @@ package final class RawTerminal {
   private static let leaveScreen = "\u{1B}[?25h\u{1B}[?1049l"
 
   /// Whether standard input and output are both terminals.
-  package static var isThere: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 }
+  package static var isAvailable: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 }
 
   deinit { restore() }
 
   /// Enters raw mode. Returns false if there is no terminal.
-  func take() -> Bool {
-    guard tcgetattr(STDIN_FILENO, &former) == 0 else { return false }
-    var raw = former
+  func enterRawMode() -> Bool {
+    guard tcgetattr(STDIN_FILENO, &savedAttributes) == 0 else { return false }
+    var raw = savedAttributes
     // Signals stay enabled so that the user can always interrupt the program.
     raw.c_lflag &= ~tcflag_t(ICANON | ECHO)
     // Discard keys that were pressed before playback began.
     guard tcsetattr(STDIN_FILENO, TCSAFLUSH, &raw) == 0 else { return false }
     isRaw = true
-    return Self.show(Self.enterScreen)
+    return Self.write(Self.enterScreen)
   }
 
   /// Writes to the screen. Returns false if the terminal was closed.
-  static func show(_ text: String) -> Bool { (try? Output.write(text, to: STDOUT_FILENO)) != nil }
+  static func write(_ text: String) -> Bool { (try? Output.write(text, to: STDOUT_FILENO)) != nil }
 
   /// Restores the terminal. Idempotent.
   func restore() {
     guard isRaw else { return }
     isRaw = false
-    _ = Self.show(Self.leaveScreen)
+    _ = Self.write(Self.leaveScreen)
     // Discard unread keys so that they do not reach the shell.
-    tcsetattr(STDIN_FILENO, TCSAFLUSH, &former)
+    tcsetattr(STDIN_FILENO, TCSAFLUSH, &savedAttributes)
   }
 
   /// The terminal's current size.
   var size: Size {
-    var found = winsize()
-    guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &found) == 0, found.ws_col > 0, found.ws_row > 0 else { return .least }
-    return Size(columns: Int(found.ws_col), lines: Int(found.ws_row))
+    var window = winsize()
+    guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &window) == 0, window.ws_col > 0, window.ws_row > 0 else {
+      return .standard
+    }
+    return Size(columns: Int(window.ws_col), lines: Int(window.ws_row))
   }
 
   /// Waits up to `milliseconds` for input.
   func read(within milliseconds: Int) -> Input {
-    var wanted = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
-    guard poll(&wanted, 1, Int32(max(0, milliseconds))) > 0 else { return .nothing }
-    guard Int32(wanted.revents) & POLLIN != 0 else { return .closed }
+    var descriptor = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
+    guard poll(&descriptor, 1, Int32(max(0, milliseconds))) > 0 else { return .nothing }
+    guard Int32(descriptor.revents) & POLLIN != 0 else { return .closed }
     var bytes = [UInt8](repeating: 0, count: 256)
     let count = bytes.withUnsafeMutableBytes { buffer in
       #if canImport(Darwin)

@@ -12,24 +12,24 @@ import Synchronization
 /// for them and restores the terminal before it acts on them.
 package enum Signals {
   private static let caught = Atomic<Int32>(0)
-  private static let noted = [SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGTSTP]
+  private static let handled = [SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGTSTP]
 
   /// Installs handlers that record the signals.
-  static func note() {
+  static func installHandlers() {
     // Initialize the lazy static here, because doing so in a signal handler is unsafe.
     caught.store(0, ordering: .relaxed)
-    for number in noted {
+    for number in handled {
       signal(number) { number in Signals.caught.store(number, ordering: .relaxed) }
     }
   }
 
   /// Restores the default handlers.
-  static func release() {
-    for number in noted { signal(number, SIG_DFL) }
+  static func restoreHandlers() {
+    for number in handled { signal(number, SIG_DFL) }
   }
 
   /// Returns and clears the last signal caught.
-  static func take() -> Int32? {
+  static func takePending() -> Int32? {
     let number = caught.exchange(0, ordering: .relaxed)
     return number == 0 ? nil : number
   }
@@ -41,7 +41,7 @@ package enum Signals {
   }
 
   /// Suspends the process, as Ctrl-Z does.
-  static func stop() { raise(SIGSTOP) }
+  static func suspend() { raise(SIGSTOP) }
 
   static func isStop(_ number: Int32) -> Bool { number == SIGTSTP }
 }

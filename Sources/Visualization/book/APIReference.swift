@@ -19,14 +19,14 @@ struct APIReference {
     let environment = ProcessInfo.processInfo.environment
     _ = try PackageBuild(of: checkout.root, in: BuildFolder(checkout.url(".build")), environment: environment)
       .run(["--target", "Vocabulary"], on: terminal)
-    let words = try run(
+    let output = try run(
       "swift",
       [
         "package", "--package-path", checkout.root.path, "--build-system", BuildFolder.System.native.rawValue,
         "dump-symbol-graph", "--skip-synthesized-members", "--minimum-access-level", "public",
       ], in: work)
-    guard let found = words.firstMatch(of: /Files written to (.+)/) else {
-      throw CommandError.environment(words.lastLines)
+    guard let found = output.firstMatch(of: /Files written to (.+)/) else {
+      throw CommandError.environment(output.lastLines)
     }
     let graphs = URL(fileURLWithPath: String(found.1), isDirectory: true)
     for file in try FileManager.default.contentsOfDirectory(atPath: graphs.path)
@@ -47,10 +47,10 @@ struct APIReference {
     let program = try Toolchain.find().program(name)
     let log = folder.appending(path: "\(name).txt")
     var progress = BuildProgress(log: log, on: terminal)
-    let ending = try progress.follow(ChildProcess(program: program, arguments: arguments, output: .file(log)))
-    let words = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
-    guard ending == .exited(0) else { throw CommandError.environment("\(name) failed:\n\(words.lastLines)") }
-    return words
+    let exitStatus = try progress.follow(ChildProcess(program: program, arguments: arguments, output: .file(log)))
+    let output = (try? String(contentsOf: log, encoding: .utf8)) ?? ""
+    guard exitStatus == .exited(0) else { throw CommandError.environment("\(name) failed:\n\(output.lastLines)") }
+    return output
   }
 }
 

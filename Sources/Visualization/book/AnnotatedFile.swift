@@ -35,7 +35,7 @@ struct AnnotatedFile {
 
   init(path: String, text: String) {
     self.path = path
-    let marks = HoleMarkers(in: text).marks
+    let marks = HoleMarkers(in: text).holes
     let lines = text.lines.map { String($0) }
     for (number, line) in lines.enumerated() {
       if let mark = marks.first(where: { $0.lines.lowerBound == number }) {
@@ -44,7 +44,7 @@ struct AnnotatedFile {
         read(line, at: number + 1)
       }
     }
-    passages = passages.map { $0.withoutBlankEdges }.filter { !$0.onlyImports }
+    passages = passages.map { $0.withoutTrailingBlankLines }.filter { !$0.onlyImports }
   }
 
   /// Returns the passages that declare a name such as `Log`, `Log.store` or `Suite/test`, with properties last.
@@ -62,19 +62,19 @@ struct AnnotatedFile {
   }
 
   private mutating func read(_ line: String, at number: Int) {
-    let words = line.trimmed
-    if words.hasPrefix("// MARK:") {
-      passages.append(Passage(title: words.dropFirst("// MARK:".count).trimmed))
-    } else if words.hasPrefix("///") || line.hasPrefix("//") {
+    let trimmed = line.trimmed
+    if trimmed.hasPrefix("// MARK:") {
+      passages.append(Passage(title: trimmed.dropFirst("// MARK:".count).trimmed))
+    } else if trimmed.hasPrefix("///") || line.hasPrefix("//") {
       if !passages[passages.count - 1].code.isEmpty { passages.append(Passage()) }
-      let comment = words.drop { $0 == "/" }
+      let comment = trimmed.drop { $0 == "/" }
       passages[passages.count - 1].comment.append(String(comment.first == " " ? comment.dropFirst() : comment))
     } else {
       // A function without a comment has a passage too, so that it can be linked to.
       let previous = passages[passages.count - 1].code.last
       let beginsFunction = previous == "" && line.indentation.count <= 2 && Declaration(line)?.kind == "func"
-      if beginsFunction || words.hasPrefix("@Test(") && previous != nil { passages.append(Passage()) }
-      guard !words.isEmpty || !passages[passages.count - 1].code.isEmpty else { return }
+      if beginsFunction || trimmed.hasPrefix("@Test(") && previous != nil { passages.append(Passage()) }
+      guard !trimmed.isEmpty || !passages[passages.count - 1].code.isEmpty else { return }
       if passages[passages.count - 1].code.isEmpty { passages[passages.count - 1].line = number }
       passages[passages.count - 1].code.append(line)
     }
@@ -91,7 +91,7 @@ extension AnnotatedFile.Passage {
   /// Whether the passage contains nothing but imports.
   fileprivate var onlyImports: Bool { comment.isEmpty && code.allSatisfy { $0.isEmpty || $0.contains("import ") } }
 
-  fileprivate var withoutBlankEdges: Self {
+  fileprivate var withoutTrailingBlankLines: Self {
     var passage = self
     while passage.code.last?.isEmpty == true { passage.code.removeLast() }
     return passage
@@ -103,7 +103,7 @@ struct Declaration {
   let kind: String
   let name: String
   /// Whether the declaration is at the top level of its file.
-  let isOutermost: Bool
+  let isTopLevel: Bool
 
   private static let kinds: Set = ["func", "struct", "enum", "class", "protocol", "typealias", "var", "let", "case"]
   private static let modifiers: Set = [
@@ -122,6 +122,6 @@ struct Declaration {
     guard let kind = words.first, kind == "init" || Self.kinds.contains(kind) else { return nil }
     self.kind = kind
     name = kind == "init" ? kind : words.dropFirst().first ?? kind
-    isOutermost = line.first != " "
+    isTopLevel = line.first != " "
   }
 }

@@ -4,7 +4,7 @@ import Console
 struct ArticleLayout {
   let bar: SiteBar
   /// The pages in reading order.
-  let order: [SiteLink]
+  let readingOrder: [SiteLink]
 
   /// The number of headings from which an article gets a table of contents.
   private static let minHeadings = 3
@@ -56,17 +56,19 @@ struct ArticleLayout {
   /// The text of a heading. A long file name wraps before a capital letter instead of in the middle of a word.
   private static func label(_ text: String) -> Markup {
     guard text.hasSuffix(".swift") else { return "\(text)" }
-    return text.enumerated().map { place, letter -> Markup in
-      place > 0 && letter.isUppercase ? "<wbr>\(String(letter))" : "\(String(letter))"
+    return text.enumerated().map { position, letter -> Markup in
+      position > 0 && letter.isUppercase ? "<wbr>\(String(letter))" : "\(String(letter))"
     }.joined()
   }
 
   private func neighbors(of article: Article) -> Markup {
-    guard let place = order.firstIndex(where: { $0.address == article.name }) else { return "" }
-    let links = [(place - 1, "prev", "Previous"), (place + 1, "next", "Next")].filter { order.indices.contains($0.0) }
-      .map { index, relation, label -> Markup in
-        "<a rel=\"\(relation)\" href=\"\(order[index].address)\"><span>\(label)</span> \(order[index].title)</a>"
-      }
+    guard let position = readingOrder.firstIndex(where: { $0.address == article.name }) else { return "" }
+    let links = [(position - 1, "prev", "Previous"), (position + 1, "next", "Next")].filter {
+      readingOrder.indices.contains($0.0)
+    }
+    .map { index, relation, label -> Markup in
+      "<a rel=\"\(relation)\" href=\"\(readingOrder[index].address)\"><span>\(label)</span> \(readingOrder[index].title)</a>"
+    }
     return "<nav class=\"neighbors\" aria-label=\"Previous and next page\">\(links)</nav>"
   }
 }

@@ -7,13 +7,13 @@ import Course
 /// bugs. It never shows the Swift files in `Labs/`, which hold the student's answers and the hidden servers.
 struct Book {
   private let checkout: Checkout
-  /// The lessons that have been handed out. `solutions`, `tests`, `breakages` and `handouts` have one element each.
+  /// The lessons that have been handed out. `solutions`, `tests`, `bugIndexes` and `handouts` have one element each.
   private let lessons: [Lesson]
   /// A withheld solution has no files.
   private let solutions: [SourcePage]
   private let tests: [SourcePage]
-  private let breakages: [KnownBugIndex]
-  private let others: [SourcePage]
+  private let bugIndexes: [KnownBugIndex]
+  private let supportingPages: [SourcePage]
   private let notes: [Note]
   private let handouts: [Note]
   private let figures: [SitePage]
@@ -23,7 +23,7 @@ struct Book {
   private let repository: Repository?
 
   /// The modules other than the lessons that get a page, with the pages' titles.
-  private static let surroundings = [
+  private static let supportingModules = [
     ("Classroom", "Figure 2 in one file"),
     ("Vocabulary", "Core types"), ("Simulator", "The simulator"), ("Checkers", "The rule checkers"),
     ("Linearizability", "The linearizability checker"), ("FileDisk", "File storage"), ("Wire", "The wire format"),
@@ -38,17 +38,18 @@ struct Book {
   init(of checkout: Checkout, repository: Repository? = nil) throws {
     self.checkout = checkout
     self.repository = repository
-    lessons = Lesson.all.filter { !checkout.lacks($0) }
+    lessons = Lesson.all.filter { !checkout.isUnreleased($0) }
     solutions = try lessons.map {
       try SourcePage(name: $0.page, title: $0.title, folder: $0.sourceFolder, lesson: $0, in: checkout)
     }
     tests = try lessons.map {
       let title = "Lesson \($0.number) tests"
       return try SourcePage(
-        name: $0.testPage, title: title, folder: $0.testFolder, lesson: $0, isOfTests: true, in: checkout)
+        name: $0.testPage, title: title, folder: $0.testFolder, lesson: $0, isTestSuite: true, in: checkout)
     }
-    breakages = try lessons.map { try KnownBugIndex(of: $0, in: checkout) }
-    others = try Self.surroundings.filter { checkout.exists(Layout.folder(of: $0.0)) }.map { folder, title in
+    bugIndexes = try lessons.map { try KnownBugIndex(of: $0, in: checkout) }
+    supportingPages = try Self.supportingModules.filter { checkout.exists(Layout.folder(of: $0.0)) }.map {
+      folder, title in
       try SourcePage(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
     }
     // Hints and answer keys are not published, and stories and challenges have pages of their own.
@@ -61,7 +62,7 @@ struct Book {
       .map { Note(path: $0, text: try checkout.text(of: $0)) }.sorted { $0.page < $1.page }
     handouts = try lessons.map { Note(path: $0.handout, text: try checkout.text(of: $0.handout)) }
 
-    var documents = Self.substitutes(showing: solutions + others + tests, in: checkout)
+    var documents = Self.substitutes(showing: solutions + supportingPages + tests, in: checkout)
     for note in notes {
       let files = solutions.first(where: { $0.name == note.page })?.files ?? []
       documents[note.path] = References.Document(page: note.page, anchors: note.anchors(files: files))
@@ -77,10 +78,10 @@ struct Book {
       documents[path] = References.Document(page: page)
       return SitePage(name: page, html: try checkout.text(of: path))
     }
-    var references = References(of: solutions + others + tests, documents: documents)
+    var references = References(of: solutions + supportingPages + tests, documents: documents)
     references.checkout = checkout
     references.repository = repository
-    for (lesson, (solution, bugs)) in zip(lessons, zip(solutions, breakages)) {
+    for (lesson, (solution, bugs)) in zip(lessons, zip(solutions, bugIndexes)) {
       references.bugs[lesson.zooFolder] = bugs.addresses(in: solution)
     }
     markdown = Markdown(references: references)
@@ -103,45 +104,47 @@ struct Book {
 
   /// The modules whose source code the book shows.
   var modules: [String] {
-    (solutions + others).compactMap { $0.files.first.flatMap { Layout.module(containing: $0.path) } }
+    (solutions + supportingPages).compactMap { $0.files.first.flatMap { Layout.module(containing: $0.path) } }
   }
 
   /// Returns all files of the site, starting with the front page. Without servers, the playground plays recordings.
   func pages(with servers: LiveServers? = nil) throws -> [SitePage] {
     let challenges = ChallengesPage(files: challengeFiles, liveLessons: servers?.lessons.map(\.number) ?? [])
     let runs = try RunPages(
-      in: checkout, lessons: lessons, breakages: breakages, servers: servers, challenges: challenges.playable)
-    let hunts = try zip(lessons, breakages).filter { !$1.isEmpty }.map { lesson, breakages in
-      try HuntPage(lesson: lesson, breakages: breakages, markdown: markdown, in: checkout)
+      in: checkout, lessons: lessons, bugIndexes: bugIndexes, servers: servers, challenges: challenges.playable)
+    let hunts = try zip(lessons, bugIndexes).filter { !$1.isEmpty }.map { lesson, bugIndex in
+      try HuntPage(lesson: lesson, bugIndex: bugIndex, markdown: markdown, in: checkout)
     }
     let chapters = lessons.enumerated().flatMap { index, lesson in
-      chapter(at: index, breakages: breakages[index], runs: runs, challenges: challenges)
+      chapter(at: index, bugIndex: bugIndexes[index], runs: runs, challenges: challenges)
         + hunts.filter { $0.lesson == lesson }.map(\.article)
     }
-    let rules = RulePage(rules: Rule.all, markdown: markdown, places: Array(zip(solutions, breakages))).article
+    let rules = RulePage(rules: Rule.all, markdown: markdown, lessons: Array(zip(solutions, bugIndexes))).article
     let groups = guides(including: rules)
-    let front = FrontPage(lessons: lessons, groups: groups, sources: others, checkout: checkout, repository: repository)
-      .article
+    let front = FrontPage(
+      lessons: lessons, groups: groups, sources: supportingPages, checkout: checkout, repository: repository
+    )
+    .article
     var guides = groups.flatMap(\.articles)
     let opening = guides.firstIndex { $0.name == FrontPage.foundations }.map { [guides.remove(at: $0)] } ?? []
-    let rest = opening + chapters + [challenges.article] + guides + others.map(article)
+    let rest = opening + chapters + [challenges.article] + guides + supportingPages.map(article)
     let order = [SiteBar.home, SiteBar.tour] + rest.map { SiteLink(address: $0.name, title: $0.title) }
-    let layout = ArticleLayout(bar: SiteBar(lessons: lessons), order: order)
+    let layout = ArticleLayout(bar: SiteBar(lessons: lessons), readingOrder: order)
     let narration = runs.tour.map { markdown.markup(of: $0.text) }
     let tour = Article(name: SiteBar.tour.address, title: SiteBar.tour.title, content: "\(narration)")
     let index = SearchIndex(
       pages: order + [SiteBar.playground], glossary: notes.first { $0.page == SiteBar.glossary.address },
-      articles: rest + [tour], sources: solutions + others + tests)
+      articles: rest + [tour], sources: solutions + supportingPages + tests)
     return try ([front] + rest).map(layout.page) + runs.pages + figures + SitePage.assets(in: checkout)
       + [index.script()]
   }
 
   /// A lesson's page, its handout and its tests.
-  private func chapter(at index: Int, breakages: KnownBugIndex, runs: RunPages, challenges: ChallengesPage) -> [Article]
+  private func chapter(at index: Int, bugIndex: KnownBugIndex, runs: RunPages, challenges: ChallengesPage) -> [Article]
   {
     let (lesson, handout) = (lessons[index], handouts[index])
     let code = SourcePageMarkup(
-      source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, breakages: breakages)
+      source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, bugIndex: bugIndex)
     let page = LessonPage(
       lesson: lesson, lessons: lessons, note: notes.first { $0.path == lesson.note }, handout: handout, code: code,
       stories: runs.stories(of: lesson), isLive: challenges.liveLessons.contains(lesson.number),

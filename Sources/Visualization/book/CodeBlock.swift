@@ -40,7 +40,7 @@ struct CodeBlock {
     guard next.title == nil, next.holes.isEmpty, first.holes.isEmpty, !first.code.isEmpty else { return false }
     if next.comment.isEmpty { return !next.isTest }
     let isFunction = first.isTest || first.opening.map { !$0.isType && !$0.isProperty } == true
-    return !isFunction && (next.isProperty || next.opening.map { $0.isType && !$0.isOutermost } == true)
+    return !isFunction && (next.isProperty || next.opening.map { $0.isType && !$0.isTopLevel } == true)
   }
 }
 

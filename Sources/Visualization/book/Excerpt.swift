@@ -38,8 +38,8 @@ struct Excerpt {
 
   /// The number of the first line in its file, which also has the marks of the holes.
   var line: Int {
-    let marks = passage.holes.flatMap { [$0.lines.lowerBound, $0.lines.upperBound] }
-    return passage.line + runs[0][0] + marks.count { $0 <= runs[0][0] }
+    let markers = passage.holes.flatMap { [$0.lines.lowerBound, $0.lines.upperBound] }
+    return passage.line + runs[0][0] + markers.count { $0 <= runs[0][0] }
   }
 
   /// The lines, without their common indentation.

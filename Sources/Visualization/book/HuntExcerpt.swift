@@ -16,16 +16,16 @@ struct HuntExcerpt {
 
   /// - Parameter bug: the faulty lines of the text, counted from 1.
   init(of text: String, around bug: ClosedRange<Int>) {
-    let all = text.withoutMarks
+    let all = text.linesWithoutMarkers
     let original = text.lines
-    func index(ofLine line: Int) -> Int { original.prefix(line - 1).count { !HoleMarkers.isMark($0) } }
+    func index(ofLine line: Int) -> Int { original.prefix(line - 1).count { !HoleMarkers.isMarker($0) } }
     let (first, last) = (index(ofLine: bug.lowerBound), index(ofLine: bug.upperBound))
-    var cuts = [0]
-    for index in all.indices.dropLast(Self.minLines) where index >= cuts[cuts.count - 1] + Self.minLines {
-      if all[index - 1].isEmpty, all[index].indentation.count <= 2 { cuts.append(index) }
+    var boundaries = [0]
+    for index in all.indices.dropLast(Self.minLines) where index >= boundaries[boundaries.count - 1] + Self.minLines {
+      if all[index - 1].isEmpty, all[index].indentation.count <= 2 { boundaries.append(index) }
     }
-    let start = cuts.last { $0 <= first } ?? 0
-    lines = Array(all[start..<(cuts.first { $0 > last } ?? all.count)])
+    let start = boundaries.last { $0 <= first } ?? 0
+    lines = Array(all[start..<(boundaries.first { $0 > last } ?? all.count)])
     faulty = (first - start + 1)...(last - start + 1)
   }
 }

@@ -8,7 +8,7 @@ struct HuntPage {
   let lesson: Lesson
   let hunts: [Hunt]
   let markdown: Markdown
-  private let breakages: KnownBugIndex
+  private let bugIndex: KnownBugIndex
   /// The recordings of failing runs, keyed by the bug's identifier.
   private let recordings: [String: String]
 
@@ -16,11 +16,11 @@ struct HuntPage {
   static let maxHunts = 10
 
   /// Selects bugs in distinct functions. It prefers bugs that have a recorded run, and then smaller changes.
-  init(lesson: Lesson, breakages: KnownBugIndex, markdown: Markdown, in checkout: Checkout) throws {
+  init(lesson: Lesson, bugIndex: KnownBugIndex, markdown: Markdown, in checkout: Checkout) throws {
     self.lesson = lesson
     self.markdown = markdown
-    self.breakages = breakages
-    let recordings = Dictionary(breakages.runs.map { ($0.bug.id, $0.recording) }) { first, _ in first }
+    self.bugIndex = bugIndex
+    let recordings = Dictionary(bugIndex.runs.map { ($0.bug.id, $0.recording) }) { first, _ in first }
     self.recordings = recordings
     func difficulty(_ hunt: Hunt) -> (Int, Int, String) {
       (recordings[hunt.bug.id] == nil ? 1 : 0, hunt.lines.count, hunt.bug.id)
@@ -30,10 +30,10 @@ struct HuntPage {
     let easiest = all.sorted { difficulty($0) < difficulty($1) }
       .filter { functions.insert("\($0.file) \($0.function ?? "")").inserted }
     // Take one bug from each file before taking a second from any.
-    var ofFiles: [String: Int] = [:]
+    var countsByFile: [String: Int] = [:]
     let ranked = easiest.map { hunt in
-      ofFiles[hunt.file, default: 0] += 1
-      return (rank: ofFiles[hunt.file, default: 0], hunt: hunt)
+      countsByFile[hunt.file, default: 0] += 1
+      return (rank: countsByFile[hunt.file, default: 0], hunt: hunt)
     }
     hunts = ranked.sorted { (difficulty($0.hunt).0, $0.rank) < (difficulty($1.hunt).0, $1.rank) }
       .prefix(Self.maxHunts).map(\.hunt)
@@ -59,7 +59,7 @@ struct HuntPage {
     let code = SwiftMarkup(references: References())
     let lines = excerpt.lines.map { line -> Markup in "<li>\(code.markup(of: line))</li>" }
     let edit = hunt.bug.edits[0]
-    let difference = Alignment(edit.replacement.withoutMarks, edit.find.withoutMarks).rows.map(\.marked)
+    let difference = Alignment(edit.replacement.linesWithoutMarkers, edit.find.linesWithoutMarkers).rows.map(\.diffLine)
     return """
       <details class="hunt" data-bug="\(hunt.bug.id)" data-first="\(excerpt.faulty.lowerBound)" \
       data-last="\(excerpt.faulty.upperBound)">
@@ -67,7 +67,7 @@ struct HuntPage {
       \(symptom(of: hunt.bug))
       <p class="verdict" role="status"></p>
       <ol class="lines">\(lines.joined())</ol>
-      <div class="answer" hidden><p>\(hunt.bug.name). \(hunt.bug.why ?? "") Here is the fix:</p>
+      <div class="answer" hidden><p>\(hunt.bug.name). \(hunt.bug.explanation ?? "") Here is the fix:</p>
       \(DiffMarkup(lines: difference).markup)</div>
       </details>
       """
@@ -82,11 +82,11 @@ struct HuntPage {
     let failure = rule.map { rule -> Markup in
       """
       <p>The tests report a violation of <a href="\(rule.address)">\(rule.property.name)</a>:
-      \(markdown.words(rule.property.meaning))</p>
+      \(markdown.inlineMarkup(rule.property.meaning))</p>
       """
     }
     let run = violation.map { violation -> Markup in
-      "<p class=\"report\">\(violation.text) <a href=\"\(breakages.page(of: bug) ?? "")\">View the failing run</a></p>"
+      "<p class=\"report\">\(violation.text) <a href=\"\(bugIndex.page(of: bug) ?? "")\">View the failing run</a></p>"
     }
     return "\(failure ?? "<p>The code traps during the tests.</p>")\(run ?? "")"
   }

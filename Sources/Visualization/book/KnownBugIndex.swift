@@ -19,9 +19,9 @@ struct KnownBugIndex {
       all.first { $0.id == run.bug }.map { ($0, run.recording) }
     }
     bugs = try Dictionary(grouping: all) { zoo.path(of: $0.edits[0].file) }
-      .reduce(into: [:]) { places, file in
+      .reduce(into: [:]) { locations, file in
         let text = try checkout.text(of: file.key)
-        places[file.key] = file.value.compactMap { bug in bug.edits[0].line(in: text).map { (bug, $0) } }
+        locations[file.key] = file.value.compactMap { bug in bug.edits[0].line(in: text).map { (bug, $0) } }
       }
   }
 
@@ -43,7 +43,7 @@ struct KnownBugIndex {
   }
 
   /// The shortest recorded run that violates a rule.
-  func run(breaking rule: Rule) -> (title: String, address: String)? {
+  func run(violating rule: Rule) -> (title: String, address: String)? {
     let shortest = runs.filter { $0.bug.breaks(rule.property.name) }.min {
       $0.recording.utf8.count < $1.recording.utf8.count
     }
@@ -51,7 +51,7 @@ struct KnownBugIndex {
   }
 
   /// The passages in which a known bug violates a rule.
-  func places(of rule: Rule, in source: SourcePage) -> [(declaration: String, address: String)] {
+  func locations(of rule: Rule, in source: SourcePage) -> [(declaration: String, address: String)] {
     source.files.flatMap { file in
       file.passages.filter { passage in bugs(in: passage, of: file).contains { $0.breaks(rule.property.name) } }
         .map { ("\($0.declaration ?? "line \($0.line)") in \(file.name)", source.address(of: $0, in: file)) }

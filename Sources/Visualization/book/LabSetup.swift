@@ -27,7 +27,7 @@ struct LabSetup {
     return """
       \(prerequisites)
       <p>You need <a href="https://www.swift.org/install">Swift</a> \(Toolchain.minimumVersion) or later, and a copy of
-      the course’s repository. \(whichCopy)</p>
+      the course’s repository. \(repositoryAdvice)</p>
       <pre>\(repository?.commands ?? "")\
       swift run lab start \(lesson.number)  <i># set up \(lesson.labFolder)</i>
       swift run lab test \(lesson.number)   <i># test your code, and see what to fix next</i></pre>
@@ -39,7 +39,7 @@ struct LabSetup {
   }
 
   /// A student may have a private repository, so an instructor's takes precedence over the one that hosts the site.
-  private var whichCopy: String {
+  private var repositoryAdvice: String {
     if repository != nil { return "If your instructor gave you one, clone that instead of the one below." }
     let own = checkout.assigns(lesson) ? "" : ", or the one from which you generated this site"
     return "Use the one that your instructor gave you\(own), and run these commands in its root folder:"
@@ -51,8 +51,8 @@ struct LabSetup {
     let advice =
       assigned.isEmpty
       ? "The tests use the reference solutions for earlier lessons, so you can start here."
-      : "The tests use your own code for \(assigned.inWords), so get that to pass first."
+      : "The tests use your own code for \(assigned.phrase), so get that to pass first."
     let optional = lesson.isOptional(among: lessons) ? "is optional, and " : ""
-    return "<p>This lab \(optional)builds on \(lesson.prerequisites.inWords). \(advice)</p>"
+    return "<p>This lab \(optional)builds on \(lesson.prerequisites.phrase). \(advice)</p>"
   }
 }

@@ -4,7 +4,7 @@ import Course
 /// A diagram of the lessons as layers, each above its dependencies. One lesson can be highlighted.
 struct LayerDiagram {
   let lessons: [Lesson]
-  var lit: Lesson?
+  var highlighted: Lesson?
 
   /// The rows from the bottom up. A lesson is in the row just above its highest dependency.
   private var rows: [[Lesson]] {
@@ -19,9 +19,10 @@ struct LayerDiagram {
   func markup(beside text: Markup) -> Markup {
     let rows = self.rows.reversed().flatMap { row in
       row.map { lesson -> Markup in
-        let kinds =
-          (row.count == 1 ? "broad " : "") + (lesson.isOptional ? "optional " : "") + (lesson == lit ? "lit" : "")
-        return "<a class=\"\(kinds)\" href=\"\(lesson.page)\">\(lesson.number)  \(lesson.title)</a>"
+        let classes =
+          (row.count == 1 ? "broad " : "") + (lesson.isOptional ? "optional " : "")
+          + (lesson == highlighted ? "lit" : "")
+        return "<a class=\"\(classes)\" href=\"\(lesson.page)\">\(lesson.number)  \(lesson.title)</a>"
       }
     }
     return """

@@ -24,7 +24,7 @@ struct LessonPage {
   private static let handoutTitles = ["The problem", "The idea"]
 
   private var markdown: Markdown { code.markdown }
-  private var hasKnownBugs: Bool { code.breakages?.isEmpty == false }
+  private var hasKnownBugs: Bool { code.bugIndex?.isEmpty == false }
 
   var article: Article {
     let title = "Lesson \(lesson.number): \(lesson.title.lowercased())"
@@ -34,29 +34,29 @@ struct LessonPage {
     let explanation = parts.prefix { $0.title != Self.mistakesTitle }
     let setup = LabSetup(lesson: lesson, lessons: lessons, checkout: checkout, repository: repository)
     let content: Markup = """
-      \(opening(title))
+      \(header(title))
       \(markdown.markup(of: note?.introduction ?? ""))
       \(explanation.map(section))
       \(scenarios)
       <h2 id="lab">Start the lab</h2>
-      \(LayerDiagram(lessons: lessons, lit: lesson).markup(beside: setup.markup))
+      \(LayerDiagram(lessons: lessons, highlighted: lesson).markup(beside: setup.markup))
       \(parts.dropFirst(explanation.count).map(section))
       \(solution)
-      \(step ?? "")
+      \(serverDiff ?? "")
       """
     return Article(name: lesson.page, title: title, content: content)
   }
 
   private func section(_ part: Note.Part) -> Markup {
-    markdown.at((note ?? handout).path).markup(of: part.whole(level: 2))
+    markdown.at((note ?? handout).path).markup(of: part.markdown(level: 2))
   }
 
-  private func opening(_ title: String) -> Markup {
+  private func header(_ title: String) -> Markup {
     let hunt: Markup = hasKnownBugs ? "<a href=\"\(lesson.huntPage)\">Find the bug</a>" : ""
     let source: Markup = code.source.files.isEmpty ? "" : "<a href=\"#code\">The code</a>"
     return """
       <h1>\(title)</h1>
-      <p class="lead">\(markdown.words(lesson.teaches)).</p>
+      <p class="lead">\(markdown.inlineMarkup(lesson.teaches)).</p>
       <p class="ways"><a href="#lab">Start the lab</a> <a href="\(lesson.handoutPage)">Handout</a>
       <a href="\(lesson.testPage)">Tests</a> \(source) \(hunt)</p>
       """
@@ -91,24 +91,25 @@ struct LessonPage {
       term 2 at index 5. In a log, a vertical bar follows the last committed entry.</p>
       \(markdown.at(story.path).markup(of: transcript[...]))</details>
       """
-    return Fold.section("<h3 id=\"scenario-\(title.anchor)\">\(markdown.words(title))</h3>", content, isOpen: isOpen)
+    return Fold.section(
+      "<h3 id=\"scenario-\(title.anchor)\">\(markdown.inlineMarkup(title))</h3>", content, isOpen: isOpen)
   }
 
   // MARK: The solution
 
   /// The note's account of the code, merged with the files if the checkout has them.
   private var solution: Markup {
-    let ofCode = note?.parts.first { $0.title == Note.codeTitle }?.ofFiles
-    guard ofCode != nil || !code.source.files.isEmpty else { return "" }
+    let codeSection = note?.parts.first { $0.title == Note.codeTitle }?.subsections
+    guard codeSection != nil || !code.source.files.isEmpty else { return "" }
     var code = code
-    code.commentary = Commentary(ofCode?.parts ?? [], about: code.source.files)
+    code.commentary = Commentary(codeSection?.parts ?? [], about: code.source.files)
     return """
       <h2 id="code">The code</h2>
       \(warning)
       \(code.overview ?? "")
-      \(markdown.markup(of: ofCode?.introduction ?? ""))
+      \(markdown.markup(of: codeSection?.introduction ?? ""))
       \(code.lessonFiles)
-      \(code.commentary.otherParts.map { markdown.markup(of: $0.whole(level: 3)) })
+      \(code.commentary.otherParts.map { markdown.markup(of: $0.markdown(level: 3)) })
       \(code.commentary.unknownNames.map { markdown.warning("the lesson's code has no `\($0)`") })
       """
   }
@@ -132,19 +133,20 @@ struct LessonPage {
   }
 
   /// The diff between this lesson's server type and that of its last prerequisite that has one.
-  private var step: Markup? {
+  private var serverDiff: Markup? {
     // Without a reference solution, the comparison would use the student's files.
     guard lesson.stack.allSatisfy({ checkout.exists($0.sourceFolder) }) else { return nil }
     let earlier = lesson.prerequisites.reversed()
-    guard let step = earlier.lazy.compactMap({ try? ServerComparison(from: $0, to: lesson, in: checkout) }).first else {
+    guard let serverDiff = earlier.lazy.compactMap({ try? ServerComparison(from: $0, to: lesson, in: checkout) }).first
+    else {
       return nil
     }
-    let names = [step.earlier, step.later].map { String($0.split(separator: "/").last ?? "") }
+    let names = [serverDiff.earlier, serverDiff.later].map { String($0.split(separator: "/").last ?? "") }
     return """
       <h2 id="step">What changed in the server</h2>
       <p>The diff from <code>\(names[0])</code> to <code>\(names[1])</code>, ignoring comments: \
-      \(counted(step.added, "line")) added, \(step.removed) removed.</p>
-      \(Fold.solution("The diff, which includes solutions", DiffMarkup(lines: step.lines).markup))
+      \(counted(serverDiff.added, "line")) added, \(serverDiff.removed) removed.</p>
+      \(Fold.solution("The diff, which includes solutions", DiffMarkup(lines: serverDiff.lines).markup))
       """
   }
 }

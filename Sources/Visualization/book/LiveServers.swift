@@ -19,7 +19,7 @@ extension LiveServers {
     } else if (try? checkout.makeFolder(".build")) == nil {
       reason = "the checkout is read-only."
     } else {
-      terminal.note("Building the playground's servers, which takes a few minutes (--recorded skips this) …")
+      terminal.printStatus("Building the playground's servers, which takes a few minutes (--recorded skips this) …")
       var servers = try ServersModule(of: lessons, from: .reference, in: checkout)
       // Every reader downloads this module.
       servers.isOptimized = true
@@ -32,7 +32,7 @@ extension LiveServers {
       case .unsupported(let missing): reason = missing
       }
     }
-    terminal.note("The playground will play recordings, because \(reason)")
+    terminal.printStatus("The playground will play recordings, because \(reason)")
     return nil
   }
 }

@@ -6,22 +6,24 @@ extension Markdown {
   /// Renders a link. If its label is a code span that names a declaration or a known bug, it leads there.
   ///
   /// A file without a page is linked in the repository. If that has no known address, the reader gets the file's path.
-  func link(_ words: Markup, labeled label: String, to target: String) -> Markup {
+  func link(_ content: Markup, labeled label: String, to target: String) -> Markup {
     let file = References.resolve(String(target.prefix { $0 != "#" }), from: path ?? "") ?? target
     var warning: Markup = ""
     if let name = label.codeName, references.hasMembers(file) {
-      if let address = references.address(of: name, in: file) { return "<a href=\"\(address)\">\(words)</a>" }
+      if let address = references.address(of: name, in: file) { return "<a href=\"\(address)\">\(content)</a>" }
       warning = self.warning("\(file) has no `\(name)`")
     }
     if let address = references.address(of: target, from: path) {
-      return "<a href=\"\(address)\">\(words)</a>\(warning)"
+      return "<a href=\"\(address)\">\(content)</a>\(warning)"
     }
     guard references.checkout?.exists(file) == true else {
-      return "\(words) (<code>\(target)</code>)\(self.warning("the link to \(target) leads to no file"))"
+      return "\(content) (<code>\(target)</code>)\(self.warning("the link to \(target) leads to no file"))"
     }
-    if let address = references.repository?.address(of: file) { return "<a href=\"\(address)\">\(words)</a>\(warning)" }
+    if let address = references.repository?.address(of: file) {
+      return "<a href=\"\(address)\">\(content)</a>\(warning)"
+    }
     let location: Markup = label.contains(file) ? "" : "<code>\(file)</code> "
-    return "\(words) (\(location)in the repository)\(warning)"
+    return "\(content) (\(location)in the repository)\(warning)"
   }
 
   /// Renders a block of code below a line that links to a declaration. Returns nil if `caption` is any other line.

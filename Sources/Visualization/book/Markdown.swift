@@ -17,7 +17,7 @@ struct Markdown {
   /// Whether the text is about another system, whose names may coincide with ours.
   private var isForeign = false
   /// The inline elements: code spans, strong and emphasized text, links, images and autolinks.
-  private let special = /`([^`]+)`|\*\*(.+?)\*\*|\*([^* ][^*]*)\*|!?\[([^\]]+)\]\(([^)]+)\)|<(https?:[^>]+)>/
+  private let inlinePattern = /`([^`]+)`|\*\*(.+?)\*\*|\*([^* ][^*]*)\*|!?\[([^\]]+)\]\(([^)]+)\)|<(https?:[^>]+)>/
 
   init(references: References) { self.references = references }
 
@@ -65,7 +65,7 @@ struct Markdown {
       return excerpt
     }
     let paragraph = [first] + rest.take { !$0.trimmed.isEmpty && !$0.beginsBlock }
-    return "<p>\(words(paragraph.joined(separator: " ")))</p>"
+    return "<p>\(inlineMarkup(paragraph.joined(separator: " ")))</p>"
   }
 
   private func fence(from rest: inout ArraySlice<String>) -> Markup {
@@ -82,17 +82,17 @@ struct Markdown {
   private func heading(_ line: String) -> Markup {
     let level = min(6, line.prefix { $0 == "#" }.count)
     let text = line.drop { $0 == "#" }.trimmed
-    return "<h\(level) id=\"\(text.anchor)\">\(words(text))</h\(level)>"
+    return "<h\(level) id=\"\(text.anchor)\">\(inlineMarkup(text))</h\(level)>"
   }
 
   private func markup(of table: Table) -> Markup {
-    let head = table.head.map { cell -> Markup in cell.isEmpty ? "<td></td>" : "<th>\(words(cell))</th>" }
+    let head = table.head.map { cell -> Markup in cell.isEmpty ? "<td></td>" : "<th>\(inlineMarkup(cell))</th>" }
     let body = table.rows.map { row -> Markup in
       let id: Markup = table.id(of: row).map { " id=\"\($0)\"" } ?? ""
       let cells = row.enumerated().map { column, cell -> Markup in
         var markdown = self
         markdown.isForeign = table.isForeign(column: column)
-        return "<td>\(markdown.words(cell))</td>"
+        return "<td>\(markdown.inlineMarkup(cell))</td>"
       }
       return "<tr\(id)>\(cells)</tr>"
     }
@@ -104,15 +104,15 @@ struct Markdown {
     var items: [Markup] = []
     while let line = rest.first, let marker = line.marker, (line.first?.isNumber == true) == isNumbered {
       rest.removeFirst()
-      let more = rest.take { $0.hasPrefix("  ") }
-      items.append("<li>\(item([String(line.dropFirst(marker))] + more.map { $0.dedented(by: marker) }))</li>")
+      let continuation = rest.take { $0.hasPrefix("  ") }
+      items.append("<li>\(item([String(line.dropFirst(marker))] + continuation.map { $0.dedented(by: marker) }))</li>")
     }
     return isNumbered ? "<ol>\(items)</ol>" : "<ul>\(items)</ul>"
   }
 
   /// The content of a list item. A single paragraph is not wrapped in `<p>`.
   private func item(_ lines: [String]) -> Markup {
-    lines.dropFirst().contains { $0.beginsBlock } ? markup(of: lines[...]) : words(lines.joined(separator: " "))
+    lines.dropFirst().contains { $0.beginsBlock } ? markup(of: lines[...]) : inlineMarkup(lines.joined(separator: " "))
   }
 }
 
@@ -120,17 +120,17 @@ struct Markdown {
 
 extension Markdown {
   /// Converts inline Markdown.
-  func words(_ text: String) -> Markup {
+  func inlineMarkup(_ text: String) -> Markup {
     var pieces: [Markup] = []
     var rest = text[...]
-    while let match = rest.firstMatch(of: special) {
+    while let match = rest.firstMatch(of: inlinePattern) {
       pieces.append("\(String(rest[..<match.range.lowerBound]))")
       if let code = match.1 {
-        pieces.append(quoted(String(code)))
+        pieces.append(codeSpan(String(code)))
       } else if let strong = match.2 {
-        pieces.append("<strong>\(words(String(strong)))</strong>")
+        pieces.append("<strong>\(inlineMarkup(String(strong)))</strong>")
       } else if let emphasized = match.3 {
-        pieces.append("<em>\(words(String(emphasized)))</em>")
+        pieces.append("<em>\(inlineMarkup(String(emphasized)))</em>")
       } else if let description = match.4, let target = match.5, match.0.hasPrefix("!") {
         pieces.append(image(String(description), at: String(target)))
       } else if let link = match.4, let address = match.5 {
@@ -146,7 +146,7 @@ extension Markdown {
   private func link(labeled label: String, to target: String) -> Markup {
     var inLink = self
     inLink.isInLink = true
-    return link(inLink.words(label), labeled: label, to: target)
+    return link(inLink.inlineMarkup(label), labeled: label, to: target)
   }
 
   /// The site loads nothing from the network, so any image other than its own figures is replaced by its description.
@@ -158,13 +158,13 @@ extension Markdown {
     return "<img src=\"\(address)\" alt=\"\(description)\">"
   }
 
-  private func quoted(_ code: String) -> Markup {
+  private func codeSpan(_ code: String) -> Markup {
     "<code>\(link("\(code)", to: isForeign ? nil : references.address(quoting: code, in: lesson)))</code>"
   }
 
-  private func link(_ words: Markup, to address: String?) -> Markup {
-    guard let address, !isInLink else { return words }
-    return "<a href=\"\(address)\">\(words)</a>"
+  private func link(_ content: Markup, to address: String?) -> Markup {
+    guard let address, !isInLink else { return content }
+    return "<a href=\"\(address)\">\(content)</a>"
   }
 }
 
@@ -201,8 +201,8 @@ extension String {
 
 extension ArraySlice {
   /// Removes and returns the leading elements that satisfy the predicate.
-  fileprivate mutating func take(while fits: (Element) -> Bool) -> [Element] {
-    let taken = prefix(while: fits)
+  fileprivate mutating func take(while predicate: (Element) -> Bool) -> [Element] {
+    let taken = prefix(while: predicate)
     removeFirst(taken.count)
     return Array(taken)
   }

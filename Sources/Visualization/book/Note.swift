@@ -44,7 +44,7 @@ struct Note {
     }
     guard lesson != nil, let code = parts.first(where: { $0.title == Self.codeTitle }) else { return anchors }
     anchors[code.title.slug] = "code"
-    for part in code.ofFiles.parts {
+    for part in code.subsections.parts {
       if let file = files.first(where: { part.isAbout($0) }) { anchors[part.title.slug] = file.anchor }
     }
     return anchors
@@ -68,7 +68,7 @@ struct Note {
 
 extension Note.Part {
   /// The section's introduction and its subsections, which usually describe one file each.
-  var ofFiles: (introduction: String, parts: [Note.Part]) { Note.split(text, at: "### ") }
+  var subsections: (introduction: String, parts: [Note.Part]) { Note.split(text, at: "### ") }
 
   /// Whether the section's title quotes the file's name, with or without the extension.
   func isAbout(_ file: AnnotatedFile) -> Bool {
@@ -76,17 +76,17 @@ extension Note.Part {
   }
 
   /// The section as Markdown, under a heading of the given level.
-  func whole(level: Int) -> String { "\(String(repeating: "#", count: level)) \(title)\n\n\(text)" }
+  func markdown(level: Int) -> String { "\(String(repeating: "#", count: level)) \(title)\n\n\(text)" }
 }
 
 extension Note {
-  /// Splits text at the headings that begin with `mark`, and drops the document's title.
-  fileprivate static func split(_ text: String, at mark: String) -> (introduction: String, parts: [Part]) {
+  /// Splits text at the headings that begin with `marker`, and drops the document's title.
+  fileprivate static func split(_ text: String, at marker: String) -> (introduction: String, parts: [Part]) {
     var parts: [(title: String, lines: [Substring])] = [("", [])]
     var isCode = false
     for line in text.lines {
       if line.hasPrefix("```") { isCode.toggle() }
-      if line.hasPrefix(mark), !isCode {
+      if line.hasPrefix(marker), !isCode {
         parts.append((line.title, []))
       } else if !line.hasPrefix("# ") || isCode {
         parts[parts.count - 1].lines.append(line)

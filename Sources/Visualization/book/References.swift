@@ -15,7 +15,7 @@ struct References {
   /// The Swift files, keyed by name. Ambiguous names are omitted.
   private(set) var files: [String: String] = [:]
   /// The types of the lessons and of `Vocabulary`. Only these are linked from prose. The values are their paths.
-  private var taught: [String: String] = [:]
+  private var lessonTypePaths: [String: String] = [:]
   /// The scenarios that several lessons' tests call, keyed by the token `.name`.
   private(set) var scenarios: [String: String] = [:]
   /// The tests of each lesson, keyed by `Suite/function`.
@@ -50,19 +50,19 @@ struct References {
   private mutating func add(_ passage: AnnotatedFile.Passage, of file: AnnotatedFile, in source: SourcePage) {
     let address = source.address(of: passage, in: file)
     for declaration in passage.code.compactMap({ Declaration($0) }) {
-      if source.isOfTests, let lesson = source.lesson, declaration.kind == "func" {
+      if source.isTestSuite, let lesson = source.lesson, declaration.kind == "func" {
         let suite = file.name.prefix { $0 != "." && $0 != "+" }
         tests[lesson, default: [:]]["\(suite)/\(declaration.name)"] = address
         if suite == "Scenarios", scenarios[".\(declaration.name)"] == nil {
           scenarios[".\(declaration.name)"] = address
         }
-      } else if source.isOfTests, declaration.kind == "typealias" {
+      } else if source.isTestSuite, declaration.kind == "typealias" {
         // Each lesson's tests define their own aliases, such as `Cluster`.
         continue
-      } else if declaration.isType, declaration.isOutermost, types[declaration.name] == nil {
+      } else if declaration.isType, declaration.isTopLevel, types[declaration.name] == nil {
         types[declaration.name] = address
         if source.lesson != nil || Layout.module(containing: file.path) == "Vocabulary" {
-          taught[declaration.name] = file.path
+          lessonTypePaths[declaration.name] = file.path
         }
       }
     }
@@ -71,8 +71,8 @@ struct References {
   /// Returns the address of the type, member, file, note or test that a code span names, if any.
   func address(quoting code: String, in lesson: Lesson?) -> String? {
     if let file = files[code] { return file }
-    if taught[code] != nil { return types[code] }
-    if let path = taught[String(code.prefix { $0 != "." })] { return address(of: code, in: path) }
+    if lessonTypePaths[code] != nil { return types[code] }
+    if let path = lessonTypePaths[String(code.prefix { $0 != "." })] { return address(of: code, in: path) }
     return document(endingIn: code)?.page ?? lesson.flatMap { tests[$0]?[code] }
   }
 

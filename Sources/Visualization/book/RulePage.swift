@@ -6,7 +6,7 @@ struct RulePage {
   let rules: [Rule]
   let markdown: Markdown
   /// Each lesson's code and known bugs.
-  let places: [(source: SourcePage, breakages: KnownBugIndex)]
+  let lessons: [(source: SourcePage, bugIndex: KnownBugIndex)]
 
   var article: Article {
     let content: Markup = """
@@ -18,8 +18,8 @@ struct RulePage {
   }
 
   private func markup(of rule: Rule) -> Markup {
-    let links = places.flatMap { $0.breakages.places(of: rule, in: $0.source) }.map { place -> Markup in
-      "<a href=\"\(place.address)\">\(place.declaration)</a>"
+    let links = lessons.flatMap { $0.bugIndex.locations(of: rule, in: $0.source) }.map { location -> Markup in
+      "<a href=\"\(location.address)\">\(location.declaration)</a>"
     }
     let code: Markup =
       links.isEmpty
@@ -28,16 +28,16 @@ struct RulePage {
       <details><summary>Enforced in \(counted(links.count, "place")) in the reference solutions</summary>
       <p>\(Markup.listed(links))</p></details>
       """
-    let runs = places.compactMap { $0.breakages.run(breaking: rule) }.map { run -> Markup in
+    let runs = lessons.compactMap { $0.bugIndex.run(violating: rule) }.map { run -> Markup in
       "<a href=\"\(run.address)\">\(run.title)</a>"
     }
-    let broken: Markup = runs.isEmpty ? "" : "<p>Runs that violate this rule: \(Markup.listed(runs))</p>"
+    let violations: Markup = runs.isEmpty ? "" : "<p>Runs that violate this rule: \(Markup.listed(runs))</p>"
     return """
       <h2 id="\(rule.anchor)">\(rule.property.name)</h2>
-      <p>\(markdown.words(rule.property.meaning)) <span class="upholds">\(rule.property.section)</span></p>
-      <p><em>\(markdown.words(rule.property.classification))</em></p>
-      <p class="upholds">Debugging hint: \(markdown.words(rule.property.advice))</p>
-      \(broken)
+      <p>\(markdown.inlineMarkup(rule.property.meaning)) <span class="upholds">\(rule.property.section)</span></p>
+      <p><em>\(markdown.inlineMarkup(rule.property.classification))</em></p>
+      <p class="upholds">Debugging hint: \(markdown.inlineMarkup(rule.property.advice))</p>
+      \(violations)
       \(code)
       """
   }

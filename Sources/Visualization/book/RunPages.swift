@@ -20,12 +20,12 @@ struct RunPages {
   private let others: [SitePage]
 
   init(
-    in checkout: Checkout, lessons: [Lesson], breakages: [KnownBugIndex], servers: LiveServers?,
+    in checkout: Checkout, lessons: [Lesson], bugIndexes: [KnownBugIndex], servers: LiveServers?,
     challenges: [Playgrounds.Challenge] = []
   ) throws {
     func page(_ name: String, _ title: String, _ content: ViewerPage.Content) throws -> SitePage {
       let page = ViewerPage(title: title, content: content, banner: SiteBar(lessons: lessons, current: name).markup)
-      return SitePage(name: name, html: try page.html(in: checkout, viewer: .beside))
+      return SitePage(name: name, html: try page.html(in: checkout, viewer: .external))
     }
     let files = try Self.readStories(in: checkout)
     stories = try files.map { note, story in
@@ -36,7 +36,7 @@ struct RunPages {
       return StoryPage(
         lesson: lesson, isMotivation: lesson != story.lesson, path: note.path, text: note.text, page: html)
     }
-    let broken = try breakages.flatMap { lesson in
+    let bugPages = try bugIndexes.flatMap { lesson in
       try lesson.runs.compactMap { bug, recording in
         // The title does not describe the bug, because the bug hunts link here.
         try lesson.page(of: bug).map { try page($0, "Known bug \(bug.id): a failing run", .run(recording)) }
@@ -55,7 +55,7 @@ struct RunPages {
         page("overview.html", "A Raft cluster", Playgrounds(.loop, stories: introductions.filter(isOverview)).content),
         page("tour.html", "Raft in three minutes", Playgrounds(.tour, stories: tour).content),
         page("playground.html", "Playground", playground.content),
-      ] + broken + ViewerPage.files(in: checkout).map { SitePage(name: $0.name, html: $0.text) }
+      ] + bugPages + ViewerPage.files(in: checkout).map { SitePage(name: $0.name, html: $0.text) }
   }
 
   /// Reads the stories in `Notes/stories`, sorted by path.

@@ -62,7 +62,7 @@ struct SearchIndex {
 
   private static func weight(of page: String, showing source: SourcePage?) -> Double {
     if introductions.contains(page) { return topWeight }
-    if source?.isOfTests == true { return 0.4 }
+    if source?.isTestSuite == true { return 0.4 }
     // The rules are terse, and the tour's narration depends on its picture.
     if page == Rule.page || page == SiteBar.tour.address { return 0.85 }
     let isForLearners = source.map { $0.lesson != nil } ?? (!page.hasPrefix("note-") || learnersNotes.contains(page))
@@ -106,18 +106,18 @@ extension SearchIndex {
   private static func declarations(in source: SourcePage) -> [Section] {
     source.files.map { file in
       // Test helpers would crowd out the code that readers look for.
-      let items = file.passages.filter { !source.isOfTests || $0.isTest }.flatMap { passage in
+      let items = file.passages.filter { !source.isTestSuite || $0.isTest }.flatMap { passage in
         let suffix = String(file.anchor(of: passage).dropFirst(file.anchor.count))
-        return passage.declarationsOutsideHoles.enumerated().compactMap { place, declaration -> [String]? in
+        return passage.declarationsOutsideHoles.enumerated().compactMap { index, declaration -> [String]? in
           // The lessons' comments teach the algorithm. Elsewhere, only the types' comments are worth their size.
-          let isExplained = place == 0 && !source.isOfTests && (source.lesson != nil || declaration.isType)
+          let isExplained = index == 0 && !source.isTestSuite && (source.lesson != nil || declaration.isType)
           let text = isExplained ? passage.plainComment : ""
           guard declaration.isType || declaration.kind == "func" || !text.isEmpty else { return nil }
           return [suffix, text, declaration.name, declaration.kind]
         }
       }
       return Section(
-        id: file.anchor, title: file.name, isSpoiler: source.lesson != nil && !source.isOfTests, items: items)
+        id: file.anchor, title: file.name, isSpoiler: source.lesson != nil && !source.isTestSuite, items: items)
     }
   }
 }

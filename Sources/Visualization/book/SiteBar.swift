@@ -48,7 +48,7 @@ struct SiteBar {
   }
 
   private func link(_ link: SiteLink) -> Markup {
-    let mark: Markup = link.address == current ? " aria-current=\"page\"" : ""
-    return "<a href=\"\(link.address)\"\(mark)>\(link.title)</a>"
+    let attribute: Markup = link.address == current ? " aria-current=\"page\"" : ""
+    return "<a href=\"\(link.address)\"\(attribute)>\(link.title)</a>"
   }
 }

@@ -15,7 +15,7 @@ struct SiteLinks {
       return SitePage(name: page.name, html: String(page.html[..<(data?.lowerBound ?? page.html.endIndex)]))
     }
     warnings = pages.flatMap { $0.values(of: "data-warning") }.map { $0[...].unescaped }
-    let places = Set(
+    let anchors = Set(
       pages.flatMap { page in page.values(of: "id").map { "\(page.name)#\($0)" } })
     broken = pages.flatMap { page in
       // Scripts build their links at run time.
@@ -25,10 +25,10 @@ struct SiteLinks {
           // A fragment such as `#lesson=2` is a parameter of the viewer, not an anchor.
           let target = link.contains("=") ? String(link.prefix { $0 != "#" }) : link
           let address = target.hasPrefix("#") ? page.name + target : target
-          let isHere =
-            names.contains(address) || places.contains(address)
+          let isValid =
+            names.contains(address) || anchors.contains(address)
             || ["http", "mailto:"].contains(where: address.hasPrefix)
-          return isHere ? nil : "\(page.name) links to \(address), which is not in the site"
+          return isValid ? nil : "\(page.name) links to \(address), which is not in the site"
         }
     }
   }

@@ -10,34 +10,34 @@ struct SourcePage {
   let files: [AnnotatedFile]
   /// The lesson that the code belongs to, if any.
   let lesson: Lesson?
-  let isOfTests: Bool
+  let isTestSuite: Bool
   /// The comment that introduces the module, if it has one.
   let overview: ModuleOverview?
 
   /// The paths that are shown first, ahead of the alphabetical order.
-  private static let first = [
+  private static let leadingPaths = [
     "/Servers/RaftServer", "/Servers/Effect", "/Servers/", "/Cluster/", "/Messages/", "/Logs/",
   ]
 
   init(
-    name: String, title: String, folder: String, lesson: Lesson? = nil, isOfTests: Bool = false, in checkout: Checkout
+    name: String, title: String, folder: String, lesson: Lesson? = nil, isTestSuite: Bool = false, in checkout: Checkout
   ) throws {
     self.name = name
     self.title = title
     self.folder = folder
     self.lesson = lesson
-    self.isOfTests = isOfTests
+    self.isTestSuite = isTestSuite
     let own = try checkout.sources(in: folder).filter { lesson?.isHiddenTest($0.path) != true }
-    let all = try (own + (isOfTests ? Self.sharedScenarios(calledIn: own.map(\.text), in: checkout) : []))
+    let all = try (own + (isTestSuite ? Self.sharedScenarios(calledIn: own.map(\.text), in: checkout) : []))
       .map { AnnotatedFile(path: $0.path, text: $0.text) }
-    overview = isOfTests ? nil : all.lazy.compactMap(ModuleOverview.init).first
+    overview = isTestSuite ? nil : all.lazy.compactMap(ModuleOverview.init).first
     let leading = overview?.firstFiles ?? []
-    func place(of file: AnnotatedFile) -> (Int, Int, Int, String) {
-      let suite = isOfTests ? lesson?.place(ofChapter: String(file.name.prefix { $0 != "." })) : nil
-      let group = Self.first.firstIndex { file.path.contains($0) }
+    func sortKey(of file: AnnotatedFile) -> (Int, Int, Int, String) {
+      let suite = isTestSuite ? lesson?.index(ofSuite: String(file.name.prefix { $0 != "." })) : nil
+      let group = Self.leadingPaths.firstIndex { file.path.contains($0) }
       return (suite ?? leading.firstIndex(of: file.name) ?? .max, file.firstHole, group ?? .max, file.path)
     }
-    files = all.sorted { place(of: $0) < place(of: $1) }
+    files = all.sorted { sortKey(of: $0) < sortKey(of: $1) }
   }
 
   /// Returns the files outside a lesson's test folder that have the scenarios which its tests call.

@@ -8,7 +8,7 @@ struct SourcePageMarkup {
   let markdown: Markdown
   /// The level of each file's heading.
   let level: Int
-  var breakages: KnownBugIndex?
+  var bugIndex: KnownBugIndex?
   var commentary = Commentary()
 
   /// The comment that introduces the module.
@@ -21,7 +21,7 @@ struct SourcePageMarkup {
 
   /// Renders a module or a test suite: its overview, the files to read first, and a fold for each of the others.
   var article: Article {
-    let order: Markup = source.isOfTests ? "<p>The suites are in the order in which you get them to pass.</p>" : ""
+    let order: Markup = source.isTestSuite ? "<p>The suites are in the order in which you get them to pass.</p>" : ""
     let first = source.files.prefix(1).map(\.name) + (source.overview?.firstFiles ?? [])
     let files = source.files.map { file in
       Fold.section(heading(of: file), passages(of: file), isOpen: first.contains(file.name))
@@ -61,14 +61,14 @@ struct SourcePageMarkup {
 
   private func markup(of block: CodeBlock, in file: AnnotatedFile) -> Markup {
     let first = block.first
-    let bugs = block.passages.flatMap { breakages?.bugs(in: $0, of: file) ?? [] }
+    let bugs = block.passages.flatMap { bugIndex?.bugs(in: $0, of: file) ?? [] }
     let title = first.title.map { title -> Markup in "<h\(level + 1) class=\"mark\">\(title)</h\(level + 1)>" } ?? ""
     let anchor = file.anchor(of: first)
-    let knownBugs = breaks(bugs, in: block, of: file)
+    let knownBugs = bugList(bugs, in: block, of: file)
     let code = first.holes.isEmpty ? [listing(of: block, in: file), knownBugs] : listing(of: first, bugs: knownBugs)
     return """
       \(title)<div class="explained" id="\(anchor)">\(explanation(at: anchor))<section class="passage">
-      <div class="comment">\(markdown.at(file.path).markup(of: block.prose[...]))\(rules(brokenBy: bugs))</div>
+      <div class="comment">\(markdown.at(file.path).markup(of: block.prose[...]))\(rules(violatedBy: bugs))</div>
       <div class="listing"><a class="place" href="#\(anchor)">\(file.name):\(first.line)</a>\(code)</div>
       </section></div>
       """
@@ -102,7 +102,7 @@ struct SourcePageMarkup {
   }
 
   /// The rules that a passage enforces, which are the rules that its bugs violate.
-  private func rules(brokenBy bugs: [Bug]) -> Markup {
+  private func rules(violatedBy bugs: [Bug]) -> Markup {
     let rules = Rule.all.filter { rule in bugs.contains { $0.breaks(rule.property.name) } }
     guard !rules.isEmpty else { return "" }
     let links = rules.map { rule -> Markup in
@@ -112,7 +112,7 @@ struct SourcePageMarkup {
     return "<p class=\"upholds\">Enforces: \(Markup.listed(links))</p>"
   }
 
-  private func breaks(_ bugs: [Bug], in block: CodeBlock, of file: AnnotatedFile) -> Markup {
+  private func bugList(_ bugs: [Bug], in block: CodeBlock, of file: AnnotatedFile) -> Markup {
     guard !bugs.isEmpty, let lesson = source.lesson else { return "" }
     let label = "Show \(counted(bugs.count, "known bug"))"
     let content: Markup = "\(bugs.map { markup(of: $0, of: lesson, beside: file) })"
@@ -127,13 +127,13 @@ struct SourcePageMarkup {
   private func markup(of bug: Bug, of lesson: Lesson, beside file: AnnotatedFile) -> Markup {
     let lines = bug.edits.flatMap { edit in
       (edit.file == file.name ? [] : ["In \(edit.file):"])
-        + Alignment(edit.find.withoutMarks, edit.replacement.withoutMarks).rows.map(\.marked)
+        + Alignment(edit.find.linesWithoutMarkers, edit.replacement.linesWithoutMarkers).rows.map(\.diffLine)
     }
     let run: Markup =
-      breakages?.page(of: bug).map { "<a href=\"\($0)\">View a failing run</a>" }
+      bugIndex?.page(of: bug).map { "<a href=\"\($0)\">View a failing run</a>" }
       ?? "To reproduce it: <code>swift run lab bugs \(lesson.number) \(bug.id)</code>"
     return """
-      <p id="bug-\(bug.id)"><strong>\(bug.id): \(bug.name).</strong> \(bug.why ?? "") \(run)</p>
+      <p id="bug-\(bug.id)"><strong>\(bug.id): \(bug.name).</strong> \(bug.explanation ?? "") \(run)</p>
       \(DiffMarkup(lines: lines).markup)
       """
   }
@@ -141,7 +141,7 @@ struct SourcePageMarkup {
 
 extension String {
   /// The lines without the marks of holes.
-  var withoutMarks: [String] { lines.filter { !HoleMarkers.isMark($0) }.map { String($0) } }
+  var linesWithoutMarkers: [String] { lines.filter { !HoleMarkers.isMarker($0) }.map { String($0) } }
 }
 
 extension Markup {

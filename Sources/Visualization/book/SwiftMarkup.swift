@@ -19,26 +19,26 @@ struct SwiftMarkup {
     for token in Tokenizer.tokens(of: code) {
       let isNew = seen.insert(token.text).inserted
       let names = code[..<token.range.lowerBound].hasSuffix("scenarios") ? references.scenarios : references.types
-      pieces += [between(code[end..<token.range.lowerBound]), markup(of: token, linking: isNew ? names : [:])]
+      pieces += [trivia(code[end..<token.range.lowerBound]), markup(of: token, linking: isNew ? names : [:])]
       end = token.range.upperBound
     }
-    return (pieces + [between(code[end...])]).joined()
+    return (pieces + [trivia(code[end...])]).joined()
   }
 
   /// Renders whitespace or a comment.
-  private func between(_ text: Substring) -> Markup {
+  private func trivia(_ text: Substring) -> Markup {
     text.contains("/") ? "<i>\(String(text))</i>" : "\(String(text))"
   }
 
   private func markup(of token: Token, linking names: [String: String]) -> Markup {
     let text = String(token.text)
     switch token.kind {
-    case .word where Self.keywords.contains(token.text): return "<b>\(text)</b>"
-    case .word:
+    case .identifier where Self.keywords.contains(token.text): return "<b>\(text)</b>"
+    case .identifier:
       guard let address = names[text] else { return "\(text)" }
       return "<a href=\"\(address)\">\(text)</a>"
-    case .text: return "<q>\(text)</q>"
-    case .number, .mark, .sign: return "\(text)"
+    case .stringLiteral: return "<q>\(text)</q>"
+    case .number, .punctuation, .operatorSymbol: return "\(text)"
     }
   }
 }

@@ -13,9 +13,9 @@ import Course
 import Foundation
 
 let help = String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed
-Program(name: "lab", help: help).run { words, terminal in
-  let arguments = try Arguments(words, of: "book", flags: ["--reference", "--recorded"], values: ["--picture"])
-  try arguments.refuseOperands(after: 1)
+Program(name: "lab", help: help).run { commandLine, terminal in
+  let arguments = try Arguments(commandLine, of: "book", flags: ["--reference", "--recorded"], values: ["--picture"])
+  try arguments.rejectOperands(after: 1)
   let context = try Context.current(terminal)
   if let file = arguments.text("--picture") {
     guard arguments.operands.isEmpty, !arguments.has("--reference"), !arguments.has("--recorded") else {
@@ -24,31 +24,32 @@ Program(name: "lab", help: help).run { words, terminal in
     let url = URL(fileURLWithPath: file)
     let picture = try ClusterPicture(in: context.checkout)
     try Checkout(root: url.deletingLastPathComponent()).write(picture.svg, to: url.lastPathComponent)
-    try terminal.say("Wrote \(file).")
-    return ExitCode(isGood: true)
+    try terminal.printLine("Wrote \(file).")
+    return ExitCode(isSuccess: true)
   }
   let folder = arguments.operands.first ?? ".build/lab/book"
   let book = try Book(of: context.checkout, repository: Repository(in: ProcessInfo.processInfo.environment))
-  for story in try StoryFile.all(of: context.checkout, skip: { terminal.note($0) }) where story.recording == nil {
-    terminal.note("\(story.path) has no up-to-date recording. Notes/reference/pages.md explains how to add one.")
+  for story in try StoryFile.all(of: context.checkout, skip: { terminal.printStatus($0) }) where story.recording == nil
+  {
+    terminal.printStatus("\(story.path) has no up-to-date recording. Notes/reference/pages.md explains how to add one.")
   }
   let servers = arguments.has("--recorded") ? nil : try LiveServers(in: context.checkout, terminal: terminal)
   let pages = try book.pages(with: servers)
   let links = SiteLinks(of: pages)
-  for warning in links.warnings { terminal.note(warning) }
+  for warning in links.warnings { terminal.printStatus(warning) }
   guard links.broken.isEmpty else { throw CommandError.failed(links.broken.joined(separator: "\n")) }
   let site = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true))
   for page in pages { try site.write(page.html, to: page.name) }
   let count = pages.count { $0.name.hasSuffix(".html") }
-  try terminal.say("Wrote \(count) pages. Open \(folder)/index.html in a browser.")
+  try terminal.printLine("Wrote \(count) pages. Open \(folder)/index.html in a browser.")
   if arguments.has("--reference") {
-    terminal.note("Generating the API reference …")
+    terminal.printStatus("Generating the API reference …")
     try APIReference(modules: book.modules, checkout: context.checkout, terminal: terminal).write(into: site)
-    try terminal.say(
+    try terminal.printLine(
       """
       To view the API reference, start a web server with `python3 -m http.server -d \(folder)` and open
       http://localhost:8000/reference/documentation/vocabulary
       """)
   }
-  return ExitCode(isGood: true)
+  return ExitCode(isSuccess: true)
 }

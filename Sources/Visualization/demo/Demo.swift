@@ -7,18 +7,18 @@ import Vocabulary
 struct Demo: Sendable {
   let seed: UInt64
   let scenes: [Scene]
-  private(set) var stage: DemoCluster
+  private(set) var demoCluster: DemoCluster
   /// The index of the current scene.
-  private(set) var place = 0
+  private(set) var sceneIndex = 0
   /// The explanation of the current scene.
   private(set) var caption = ""
   /// A short description of the last event.
   private(set) var lastEvent = "none yet"
   /// Whether the last scene has ended.
-  private(set) var isOver = false
-  private var sceneBegan = Instant.start
+  private(set) var isFinished = false
+  private var sceneStart = Instant.start
   /// Whether the user has taken control during the current scene.
-  private var isImprovised = false
+  private var isUserControlled = false
 
   /// Starts a script on lesson 6's servers.
   init(_ script: DemoScript, servers: Int, seed: UInt64, trace: Trace? = nil) throws {
@@ -29,101 +29,105 @@ struct Demo: Sendable {
   init(_ scenes: [Scene], of lesson: Int, servers: Int, seed: UInt64, trace: Trace? = nil) throws {
     self.seed = seed
     self.scenes = scenes
-    stage = try DemoCluster(DemoServers(servers: servers), of: lesson, seed: seed, trace: trace)
+    demoCluster = try DemoCluster(DemoServers(servers: servers), of: lesson, seed: seed, trace: trace)
     try begin()
   }
 
-  var scene: Scene { isImprovised ? .free : scenes[place] }
+  var scene: Scene { isUserControlled ? .interactive : scenes[sceneIndex] }
 
   /// Advances simulated time.
   mutating func play(for duration: Duration) throws {
-    let end = stage.cluster.now + duration
-    while !isOver, try step(until: end) {}
+    let end = demoCluster.cluster.now + duration
+    while !isFinished, try step(until: end) {}
   }
 
   /// Advances by one event.
   mutating func step() throws {
-    if !isOver { _ = try step(until: .distantFuture) }
+    if !isFinished { _ = try step(until: .distantFuture) }
   }
 
   /// Advances to the next scene.
   mutating func skip() throws {
-    guard !scene.isOpen else { return try leaveOpenScene() }
-    let present = place
-    while !isOver, place == present { try step() }
+    guard !scene.isInteractive else { return try leaveInteractiveScene() }
+    let current = sceneIndex
+    while !isFinished, sceneIndex == current { try step() }
   }
 
   /// Performs an action of the user, who keeps control until they ask for the next scene.
-  mutating func improvise(_ act: (inout DemoCluster) throws -> Void) throws {
-    if !scene.isOpen {
-      isImprovised = true
-      caption = try Scene.free.act(&stage)
+  mutating func performUserAction(_ action: (inout DemoCluster) throws -> Void) throws {
+    if !scene.isInteractive {
+      isUserControlled = true
+      caption = try Scene.interactive.action(&demoCluster)
     }
-    try act(&stage)
+    try action(&demoCluster)
   }
 
   /// Heals the cluster and resumes the script. Does nothing in the last scene.
-  private mutating func leaveOpenScene() throws {
-    guard place + 1 < scenes.count else { return }
-    isImprovised = false
-    try stage.heal()
+  private mutating func leaveInteractiveScene() throws {
+    guard sceneIndex + 1 < scenes.count else { return }
+    isUserControlled = false
+    try demoCluster.heal()
     // The next scene may need a leader.
-    let end = stage.cluster.now + Scene.patience
-    while !stage.cluster.agree(stage.members), stage.cluster.now < end { _ = try stage.step(until: end) }
+    let end = demoCluster.cluster.now + Scene.timeout
+    while !demoCluster.cluster.agree(demoCluster.members), demoCluster.cluster.now < end {
+      _ = try demoCluster.step(until: end)
+    }
     try beginNext()
   }
 
   /// Processes the next event if it is due by `end`. Returns false if it is not.
   private mutating func step(until end: Instant) throws -> Bool {
     let sceneEnd = sceneEnd
-    if let event = try stage.step(until: min(end, sceneEnd)) {
-      lastEvent = stage.words(for: event)
+    if let event = try demoCluster.step(until: min(end, sceneEnd)) {
+      lastEvent = demoCluster.summary(for: event)
     } else {
-      guard stage.cluster.now >= sceneEnd else { return false }
+      guard demoCluster.cluster.now >= sceneEnd else { return false }
       try require(
-        stage.cluster.now < lastEnd, .progress(.liveness),
-        "Expected the scene \"\(scene.title)\" to end within \(Scene.patience) of simulated time, but it did not.")
+        demoCluster.cluster.now < sceneDeadline, .progress(.liveness),
+        "Expected the scene \"\(scene.title)\" to end within \(Scene.timeout) of simulated time, but it did not.")
     }
-    if !scene.isOpen, stage.cluster.now >= sceneBegan + scene.length, scene.isOver(stage) { try beginNext() }
+    if !scene.isInteractive, demoCluster.cluster.now >= sceneStart + scene.minDuration, scene.isFinished(demoCluster) {
+      try beginNext()
+    }
     return true
   }
 
   /// The earliest time at which the scene can end or, once that time has passed, its deadline.
   private var sceneEnd: Instant {
-    guard !scene.isOpen else { return .distantFuture }
-    let end = sceneBegan + scene.length
-    return stage.cluster.now < end ? end : lastEnd
+    guard !scene.isInteractive else { return .distantFuture }
+    let end = sceneStart + scene.minDuration
+    return demoCluster.cluster.now < end ? end : sceneDeadline
   }
 
-  private var lastEnd: Instant { sceneBegan + Scene.patience }
+  private var sceneDeadline: Instant { sceneStart + Scene.timeout }
 
   private mutating func beginNext() throws {
-    guard place + 1 < scenes.count else {
-      isOver = true
+    guard sceneIndex + 1 < scenes.count else {
+      isFinished = true
       return
     }
-    place += 1
+    sceneIndex += 1
     try begin()
   }
 
   private mutating func begin() throws {
-    sceneBegan = stage.cluster.now
-    stage.note(.scene, "\(scene.title) (\(scene.section))")
-    caption = try scene.act(&stage)
+    sceneStart = demoCluster.cluster.now
+    demoCluster.note(.scene, "\(scene.title) (\(scene.section))")
+    caption = try scene.action(&demoCluster)
     lastEvent = "the scene begins"
   }
 }
 
 extension DemoCluster {
   /// Describes an event in a few words.
-  fileprivate func words(for moment: Event) -> String {
-    switch moment {
-    case .call(let place): "\(cluster.calls[place].client) calls \(cluster.request(of: cluster.calls[place]))"
-    case .step(let step): "\(step.server) " + words(for: step.event)
+  fileprivate func summary(for event: Event) -> String {
+    switch event {
+    case .call(let index): "\(cluster.calls[index].client) calls \(cluster.commandSummary(of: cluster.calls[index]))"
+    case .step(let step): "\(step.server) " + summary(for: step.event)
     }
   }
 
-  private func words(for event: Step.Event) -> String {
+  private func summary(for event: Step.Event) -> String {
     switch event {
     case .message(let message, let sender): "receives from \(sender): \(message)"
     case .request(let request, let client): "receives from \(client): \(request)"

@@ -13,13 +13,13 @@ import Foundation
 import TerminalPlayer
 
 let help = Lesson.expanding(String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed)
-Program(name: "lab", help: help).run { words, terminal in
+Program(name: "lab", help: help).run { commandLine, terminal in
   let environment = ProcessInfo.processInfo.environment
-  var options = try Options(parsing: words)
+  var options = try Options(parsing: commandLine)
   if let path = options.script, let lesson = options.lesson {
-    return ExitCode(isGood: try ScriptRunner(path: path, lesson: lesson).run(on: terminal))
+    return ExitCode(isSuccess: try ScriptRunner(path: path, lesson: lesson).run(on: terminal))
   }
   options.source = environment[CommandName.labVariable, default: ""]
-  let manner = OutputMode(options, environment: environment, isTerminal: RawTerminal.isThere)
-  return ExitCode(isGood: try DemoRunner(options, on: terminal).play(as: manner))
+  let mode = OutputMode(options, environment: environment, isTerminal: RawTerminal.isAvailable)
+  return ExitCode(isSuccess: try DemoRunner(options, on: terminal).run(as: mode))
 }

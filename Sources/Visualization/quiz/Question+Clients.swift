@@ -19,14 +19,14 @@ extension Question {
     let isRead = reaction == .confirms || reaction == .forwards
     let choices: [Reaction] = isRead ? [.appends, .answers, .confirms, .forwards] : [.appends, .answers, .redirects]
     let role = before.isLeader ? "the leader" : "a follower"
-    let wish =
+    let purpose =
       switch request.call {
       case .open: "to open a session"
       case .command: isRead ? "to read a value" : "to execute command #\(request.number)"
       }
     return Question(
-      isRead ? .read : .request, "\(client) asks \(step.server), \(role), \(wish). What does \(step.server) do?",
-      answers: choices.map(\.rawValue), right: reaction.rawValue, why: why(reaction))
+      isRead ? .read : .request, "\(client) asks \(step.server), \(role), \(purpose). What does \(step.server) do?",
+      answers: choices.map(\.rawValue), correct: reaction.rawValue, explanation: explanation(reaction))
   }
 
   private static func reaction(in step: Step, _ before: ServerView, _ after: ServerView) -> Reaction? {
@@ -47,7 +47,7 @@ extension Question {
     return nil
   }
 
-  private static func why(_ reaction: Reaction) -> String {
+  private static func explanation(_ reaction: Reaction) -> String {
     switch reaction {
     case .appends: "A request is executed only after it is committed, so all servers execute it at the same index (§8)."
     case .answers: "The command was already executed, so the server returns the result stored in the session (§8)."

@@ -34,26 +34,26 @@ struct Question {
   private(set) var state: [String] = []
   let text: String
   let answers: [String]
-  let right: String
-  let why: String
+  let correct: String
+  let explanation: String
 
   /// Creates a question about an event. Returns nil if there is nothing to predict.
   init?(about event: QuizEvent) {
-    guard let question = Self.question(about: event), question.answers.contains(question.right) else { return nil }
+    guard let question = Self.question(about: event), question.answers.contains(question.correct) else { return nil }
     self = question
     state = event.state
   }
 
-  init(_ topic: Topic, _ text: String, answers: [String], right: String, why: String) {
+  init(_ topic: Topic, _ text: String, answers: [String], correct: String, explanation: String) {
     self.topic = topic
     self.text = text
     self.answers = answers
-    self.right = right
-    self.why = why
+    self.correct = correct
+    self.explanation = explanation
   }
 
   private static func question(about event: QuizEvent) -> Question? {
-    switch event.happening {
+    switch event.kind {
     case .injected(let id, let before, let after, wasDown: true): restart(of: id, before, after)
     case .injected(let id, let before, let after, wasDown: false): compaction(at: id, before, after)
     case .event(let step): question(about: step)

@@ -13,7 +13,7 @@ struct QuizEvent {
     case injected(ServerID, before: ServerView, after: ServerView, wasDown: Bool)
   }
 
-  let happening: Kind
+  let kind: Kind
   /// The state of the cluster, one line per server.
   let state: [String]
 
@@ -21,7 +21,7 @@ struct QuizEvent {
   /// Runs are short so that the logs stay readable.
   private static let (runs, events) = (6, 500)
   /// The number of events between injected actions.
-  private static let pause = 12
+  private static let injectionInterval = 12
 
   /// Returns the events of several runs of a lesson's servers.
   static func all(ofLesson number: Int, seed: UInt64) throws -> [QuizEvent] {
@@ -39,14 +39,14 @@ struct QuizEvent {
     var recorded: [QuizEvent] = []
     playground.execute("start all")
     for number in 0..<events {
-      if number % pause == 0 {
+      if number % injectionInterval == 0 {
         let earlier = playground.cluster
-        interfere(with: &playground, number, &random)
+        injectAction(into: &playground, number, &random)
         recorded += changes(from: earlier, to: playground.cluster, views)
       }
       let state = playground.cluster.lines
       guard let step = playground.next() else { break }
-      recorded.append(QuizEvent(happening: .event(step), state: state))
+      recorded.append(QuizEvent(kind: .event(step), state: state))
       views[step.server] = step.after ?? views[step.server]
     }
     return recorded
@@ -60,12 +60,12 @@ struct QuizEvent {
       guard let before = views[id], let after = cluster.status(id), after != earlier.status(id) else { return nil }
       let wasDown = earlier.status(id) == nil
       return QuizEvent(
-        happening: .injected(id, before: before, after: after, wasDown: wasDown), state: earlier.lines)
+        kind: .injected(id, before: before, after: after, wasDown: wasDown), state: earlier.lines)
     }
   }
 
   /// Injects a random crash, partition, recovery or lesson-specific command.
-  private static func interfere(with playground: inout some AnyPlayground, _ number: Int, _ random: inout Random) {
+  private static func injectAction(into playground: inout some AnyPlayground, _ number: Int, _ random: inout Random) {
     let id = "S\(random.below(UInt64(servers)) + 1)"
     let leader = playground.cluster.leader.map { "\($0)" } ?? id
     let verbs = playground.verbs

@@ -8,18 +8,18 @@ import Console
 import Course
 
 let help = Lesson.expanding(String(decoding: PackageResources.help_txt, as: UTF8.self).trimmed)
-Program(name: "lab", help: help).run { words, terminal in
-  let arguments = try Arguments(words, of: "quiz", values: ["--seed"])
-  guard let word = arguments.operands.first else {
+Program(name: "lab", help: help).run { commandLine, terminal in
+  let arguments = try Arguments(commandLine, of: "quiz", values: ["--seed"])
+  guard let operand = arguments.operands.first else {
     throw CommandError.usage("quiz needs a lesson number, as in `swift run lab quiz 1`")
   }
-  try arguments.refuseOperands(after: 1)
-  let lesson = try Lesson.named(word)
-  let rounds = ScoreHistory(of: lesson, in: try Context.current(terminal).checkout)
-  let seed = try arguments.number("--seed", atLeast: 1) ?? rounds.next
+  try arguments.rejectOperands(after: 1)
+  let lesson = try Lesson.named(operand)
+  let history = ScoreHistory(of: lesson, in: try Context.current(terminal).checkout)
+  let seed = try arguments.number("--seed", atLeast: 1) ?? history.nextSeed
   let quiz = try Quiz(lesson: lesson, seed: seed)
-  try terminal.say("Lesson \(lesson.number), round \(seed). \(rounds.summary)")
-  let right = try quiz.play(on: terminal) { readLine() }
-  if let right { try rounds.add(ScoreHistory.Round(seed: seed, right: right, of: quiz.questions.count)) }
-  return ExitCode(isGood: true)
+  try terminal.printLine("Lesson \(lesson.number), round \(seed). \(history.summary)")
+  let score = try quiz.run(on: terminal) { readLine() }
+  if let score { try history.add(ScoreHistory.Round(seed: seed, score: score, of: quiz.questions.count)) }
+  return ExitCode(isSuccess: true)
 }

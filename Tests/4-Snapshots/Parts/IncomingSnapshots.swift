@@ -29,7 +29,7 @@ struct IncomingSnapshots {
             """
             A 100-byte snapshot arrives in \(size)-byte chunks. After \(count(end, "byte")), expected \
             \(end == 100 ? "the complete snapshot" : "no snapshot yet"), but got \
-            \(words(for: result, beside: original)).
+            \(summary(for: result, comparedWith: original)).
             """)
         }
       }
@@ -45,7 +45,7 @@ struct IncomingSnapshots {
         result == snapshot([]), result == nil ? .progress(.installation) : .safety(.installation),
         """
         Expected the only chunk of an empty snapshot to complete it, but got \
-        \(words(for: result, beside: snapshot([]))).
+        \(summary(for: result, comparedWith: snapshot([]))).
         """)
     }
   }
@@ -71,7 +71,8 @@ struct IncomingSnapshots {
       let result = incoming.receive(chunk(80..<100, of: original))
       try require(
         result == original, result == nil ? .progress(.installation) : .safety(.installation),
-        "Expected the complete snapshot after all chunks arrived, but got \(words(for: result, beside: original)).")
+        "Expected the complete snapshot after all chunks arrived, but got \(summary(for: result, comparedWith: original))."
+      )
     }
   }
 

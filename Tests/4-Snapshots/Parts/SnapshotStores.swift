@@ -79,7 +79,7 @@ struct SnapshotStores {
         store.latest?.metadata.configuration.voters.isEmpty ?? true ? .progress(.compaction) : .safety(.compaction),
         """
         \(story). Expected the store to keep the 48-byte snapshot with position 2.3 and configuration \
-        \(configuration), but it has \(words(for: store.latest, beside: expected)).
+        \(configuration), but it has \(summary(for: store.latest, comparedWith: expected)).
         """)
       _ = store.compact(&log, through: 4, [7], configuration: configuration)
       let next = Snapshot(SnapshotMetadata(last: at(2, 4), configuration: configuration), data: [7])
@@ -87,7 +87,7 @@ struct SnapshotStores {
         store.latest == next, store.latest?.last == next.last ? .safety(.compaction) : .progress(.compaction),
         """
         \(story), and then through index 4. Expected the store to keep the second snapshot, but it has \
-        \(words(for: store.latest, beside: next)).
+        \(summary(for: store.latest, comparedWith: next)).
         """)
     }
   }
@@ -101,7 +101,8 @@ struct SnapshotStores {
     checkSetup(log.base == at(1, 5), "\(story). Expected base 1.5 after `receive`, but got \(log.base).")
     checkSetup(
       store.latest == snapshot(data),
-      "\(story). Expected `receive` to keep it, but the store has \(words(for: store.latest, beside: snapshot(data))).")
+      "\(story). Expected `receive` to keep it, but the store has \(summary(for: store.latest, comparedWith: snapshot(data)))."
+    )
   }
 
   @Test("A complete snapshot replaces a log that is shorter or conflicts with it", .graded("Figure 13 (5–8)"))
@@ -135,7 +136,7 @@ struct SnapshotStores {
           store.latest == snapshot(data), store.latest == nil ? .progress(.installation) : .safety(.installation),
           """
           \(story). Expected the store to keep it, but the store has \
-          \(words(for: store.latest, beside: snapshot(data))).
+          \(summary(for: store.latest, comparedWith: snapshot(data))).
           """)
         try require(
           effects.list == [.restore(snapshot(data))],

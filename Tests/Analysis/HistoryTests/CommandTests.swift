@@ -14,7 +14,8 @@ struct CommandTests {
   @Test("options and files may appear in any order")
   func understands() throws {
     let words = ["a", "--whole", "--page", "p", "b", "--timeline", "--seconds", "3", "--mebibytes=64"]
-    let options = Options(paths: ["a", "b"], whole: true, timeline: true, page: "p", seconds: 3, mebibytes: 64)
+    let options = Options(
+      paths: ["a", "b"], isUnpartitioned: true, timeline: true, pageDirectory: "p", seconds: 3, mebibytes: 64)
     #expect(try Options(parsing: words) == options)
     #expect(try Options(parsing: ["a", "--seconds", "\(Int.max)"]).seconds == 1_000_000_000)
   }
@@ -171,7 +172,7 @@ struct CommandTests {
     #expect(line.hasPrefix("a.log     not-linearizable  1 operation        "))
     #expect(line.hasSuffix("s"))
     #expect(
-      judgement.violation?.sentence.contains(
+      judgement.violation?.explanation.contains(
         "C0's read → 1 is impossible as the first operation: the register holds nothing.") == true)
   }
 
@@ -179,7 +180,7 @@ struct CommandTests {
   func knowsItsBounds() throws {
     var options = Options()
     options.mebibytes = 1
-    options.whole = true
+    options.isUnpartitioned = true
     // Twenty puts that nothing orders, of which gets see the first, the second, and again the first.
     func line(_ process: Int, _ type: String, _ function: String, _ value: String) -> String {
       "{:process \(process) :type :\(type) :f :\(function) :key \"x\" :value \(value)}\n"

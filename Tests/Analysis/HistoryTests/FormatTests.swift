@@ -31,7 +31,7 @@ struct FormatTests {
     #expect(try judge(text(reading: 2)).verdict == .linearizable)
     #expect(try judge(text(reading: 2), "--whole").verdict == .linearizable)
     #expect(try judge(text(reading: 3), "--whole").verdict == .notLinearizable)
-    let sentence = try #require(try judge(text(reading: 3)).violation?.sentence)
+    let sentence = try #require(try judge(text(reading: 3)).violation?.explanation)
     #expect(sentence.contains("C1's key \(key) read → 3") && sentence.contains("the register holds 2"))
   }
 
@@ -58,9 +58,9 @@ struct FormatTests {
       "{:process :nemesis :error \(String(repeating: "[", count: 50_000))\(String(repeating: "]", count: 50_000))}",
     ].enumerated().map { Entry(number: $0, text: $1) })
   func skipsEDN(entry: Entry) throws {
-    for place in 0...2 {
+    for index in 0...2 {
       var lines = ["{:process 0 :type :invoke :f :read}", "{:process 0 :type :ok :f :read :value 1 1 2 \"s\" #{3}}"]
-      lines.insert(entry.text, at: place)
+      lines.insert(entry.text, at: index)
       let judgement = try judge(lines.joined(separator: "\n"))
       #expect(judgement.operations == 1 && judgement.verdict == .notLinearizable)
     }

@@ -7,8 +7,8 @@ enum Recordings {
 
   static func verdicts(in folder: String) throws -> [(file: String, verdict: String)] {
     try String(contentsOfFile: "\(folder)/verdicts.txt", encoding: .utf8).split(whereSeparator: \.isNewline).map {
-      let words = $0.split(separator: " ")
-      return ("\(folder)/\(words.first ?? "")", words.dropFirst().joined(separator: " "))
+      let fields = $0.split(separator: " ")
+      return ("\(folder)/\(fields.first ?? "")", fields.dropFirst().joined(separator: " "))
     }
   }
 

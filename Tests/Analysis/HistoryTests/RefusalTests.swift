@@ -30,7 +30,7 @@ struct RefusalTests {
 
   @Test("an invalid event is reported with its line", arguments: events, [Format.maps, .vector, .columns, .fileLog])
   func refusesEvent(sample: (events: [String], words: String), format: Format) throws {
-    let unreadable = try refusal(of: format.text(sample.events))
+    let unreadable = try parseError(of: format.text(sample.events))
     #expect(unreadable.line == sample.events.count && unreadable.message.contains(sample.words), "\(unreadable)")
   }
 
@@ -65,14 +65,14 @@ struct RefusalTests {
 
   @Test("invalid syntax is reported with its line", arguments: texts)
   func refusesText(text: String, line: Int, words: String) throws {
-    let unreadable = try refusal(of: text)
+    let unreadable = try parseError(of: text)
     #expect(unreadable.line == line && unreadable.message.contains(words), "\(unreadable)")
     #expect(!unreadable.message.contains("\n"))
   }
 
   @Test("deep nesting doesn't overflow the stack", arguments: ["[", "{", "#_", "#a "])
   func refusesNesting(opening: String) throws {
-    #expect(try refusal(of: "{:value " + String(repeating: opening, count: 100_000)).line == 1)
+    #expect(try parseError(of: "{:value " + String(repeating: opening, count: 100_000)).line == 1)
   }
 
   @Test("invalid UTF-8 is rejected", arguments: [[0xFF, 0xFE, 0x00], [0x7B, 0xC3, 0x28], [0x7B, 0x80]])
@@ -88,7 +88,7 @@ struct RefusalTests {
     let line = format.text(["1 :ok :read 2"]).dropLast()
     #expect(try judge("\(start)\(line)\n").verdict == .notLinearizable)
     for length in 1..<line.count {
-      #expect(try refusal(of: "\(start)\(line.prefix(length))\n").line == 4)
+      #expect(try parseError(of: "\(start)\(line.prefix(length))\n").line == 4)
     }
     for length in 1...line.count - "\t:ok\t:read\t2".count {
       let verdict = try? judge("\(start)\(line.dropFirst(length))\n").verdict
@@ -102,7 +102,7 @@ struct RefusalTests {
   @Test("a log that contains several runs is rejected")
   func refusesSecondRun() throws {
     let run = "INFO  jepsen.core - Running test:\n" + Format.oldLog.text(operation("write", "1"))
-    #expect(try refusal(of: run + run).message.contains("second run, from line 4"))
+    #expect(try parseError(of: run + run).message.contains("second run, from line 4"))
   }
 
   @Test("no fragment of a history crashes the reader", arguments: [Format.prettyList, .columns, .oldLog])

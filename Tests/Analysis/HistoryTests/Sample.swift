@@ -47,7 +47,7 @@ func judge(_ text: String, _ flags: String...) throws -> HistoryResult {
   HistoryResult(try RecordedHistory(Array(text.utf8)), try Options(parsing: ["file"] + flags))
 }
 
-func refusal(of text: String, sourceLocation: SourceLocation = #_sourceLocation) throws -> HistoryParseError {
+func parseError(of text: String, sourceLocation: SourceLocation = #_sourceLocation) throws -> HistoryParseError {
   try #require(throws: HistoryParseError.self, "\(text)", sourceLocation: sourceLocation) {
     try RecordedHistory(Array(text.utf8))
   }

@@ -22,8 +22,8 @@ public struct SeededRun: Sendable {
   public private(set) var simulation: Simulation<KeyValueServer>
   private var faults = FaultMix()
   private var nextAction = Instant.start
-  private var actions = 0
-  private var earlier = Digest()
+  private var actionCount = 0
+  private var foldedDigest = Digest()
   private let emptyTrace: Trace?
 
   /// A run of servers S1 to S`servers`, all of which start at once.
@@ -41,7 +41,7 @@ public struct SeededRun: Sendable {
 
   /// A hash of all that has happened so far.
   public var digest: Digest {
-    var digest = earlier
+    var digest = foldedDigest
     if let trace = simulation.world.trace { digest.add(trace.digest.description) }
     return digest
   }
@@ -60,7 +60,7 @@ public struct SeededRun: Sendable {
     while true {
       while simulation.step(until: min(nextAction, end)) != nil {}
       guard nextAction <= end else { return }
-      act()
+      performNextAction()
       nextAction = simulation.world.now + simulation.world.drawInterval(in: faults)
     }
   }
@@ -69,19 +69,19 @@ public struct SeededRun: Sendable {
 
   /// Does what comes next. Every sixteenth time everything heals and other faults come; otherwise one of them strikes.
   /// Then a client may call the service, and an administrator may request a membership change.
-  private mutating func act() {
-    if actions % 16 == 0 {
+  private mutating func performNextAction() {
+    if actionCount % 16 == 0 {
       simulation.world.heal()
       faults = simulation.world.drawFaults()
       simulation.world.setLinks(faults)
       for id in simulation.world.servers.subtracting(simulation.world.running) { start(id) }
     } else {
-      disturb()
+      injectFault()
     }
-    actions += 1
+    actionCount += 1
     callService()
     if simulation.world.random.chance(0.2) { changeMembership() }
-    endChapter()
+    foldTraceIntoDigest()
   }
 
   private mutating func start(_ id: ServerID) {
@@ -92,7 +92,7 @@ public struct SeededRun: Sendable {
     }
   }
 
-  private mutating func disturb() {
+  private mutating func injectFault() {
     switch simulation.world.disturb(faults) {
     case .crash(let id): _ = simulation.crash(id)
     case .start(let id): start(id)
@@ -110,20 +110,20 @@ public struct SeededRun: Sendable {
   }
 
   private mutating func changeMembership() {
-    let id = anyServer()
+    let id = randomServer()
     let change = simulation.world.random.chance(0.5) ? MembershipChange.remove(id) : .add(id)
     let leader = simulation.world.servers.first { simulation.status($0)?.isLeader ?? false }
     if let leader { _ = simulation.change(change, at: leader) }
   }
 
-  private mutating func anyServer() -> ServerID {
+  private mutating func randomServer() -> ServerID {
     let servers = Array(simulation.world.servers)
     return simulation.world.random.element(of: servers) ?? servers[0]
   }
 
   /// Keeps the hash of the trace instead of the trace, which would grow with the run.
-  private mutating func endChapter() {
-    earlier = digest
+  private mutating func foldTraceIntoDigest() {
+    foldedDigest = digest
     simulation.world.trace = emptyTrace
   }
 }

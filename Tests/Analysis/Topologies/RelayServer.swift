@@ -11,7 +11,7 @@ public struct RelayServer<Shape: Topology>: ReplicatedLog {
   private var log: [Entry] = []
   private var commitIndex = Index.zero
   /// Up to where each server at an end holds the log, as far as the first server knows.
-  private var held: [ServerID: Index] = [:]
+  private var matchIndex: [ServerID: Index] = [:]
 
   private static var first: ServerID { 1 }
   private static var term: Term { 1 }
@@ -65,9 +65,9 @@ public struct RelayServer<Shape: Topology>: ReplicatedLog {
 
   private mutating func commit(_ reply: AppendEntries.Reply, of sender: ServerID, into effects: inout Effects) {
     guard case .matched(let index) = reply.outcome else { return }
-    held[sender] = index
-    let ends = servers.filter { Shape.successors(of: $0, among: servers).isEmpty }
-    let common = ends.map { held[$0] ?? .zero }.min() ?? .zero
+    matchIndex[sender] = index
+    let leaves = servers.filter { Shape.successors(of: $0, among: servers).isEmpty }
+    let common = leaves.map { matchIndex[$0] ?? .zero }.min() ?? .zero
     while commitIndex < common {
       commitIndex = commitIndex.next
       effects.append(.apply(log[commitIndex.intValue - 1], at: commitIndex))

@@ -25,10 +25,10 @@ public struct ReplicationCost: Sendable {
   private static let commands = 100
 
   private static func cost<Server: ReplicatedLog>(of name: String, by _: Server.Type) -> ReplicationCost {
-    let usual = measure(Server.self, slow: false)
+    let baseline = measure(Server.self, slow: false)
     let slow = measure(Server.self, slow: true)
     return ReplicationCost(
-      name: name, latency: usual.latency, latencyWithSlowServer: slow.latency, bytesOfBusiest: usual.bytes)
+      name: name, latency: baseline.latency, latencyWithSlowServer: slow.latency, bytesOfBusiest: baseline.bytes)
   }
 
   private static func measure<Server: ReplicatedLog>(

@@ -65,7 +65,7 @@ struct RemoteServerTests {
     for failure in [
       play(ElectingServer.self, of: strange).failure, play(Durable<ReplicatingServer>.self, of: strange).failure,
     ] {
-      let words = failure?.words ?? "nothing"
+      let words = failure?.message ?? "nothing"
       #expect(words.contains("and global state"), "it says: \(words)")
     }
   }
@@ -77,20 +77,20 @@ struct RemoteServerTests {
       ("babbles", "malformed response"), ("prints", "malformed response"),
     ])
   func failures(manner: String, words: String) throws {
-    let process = try ServerProcess([Self.program("strange-submission"), manner], holding: "ElectingServer")
+    let process = try ServerProcess([Self.program("strange-submission"), manner], hosting: "ElectingServer")
     var limits = ServerProcess.Limits()
     limits.run = .seconds(manner == "loops" ? 1 : 60)
     process.setLimits(limits)
     #expect(process.takeHoles().isEmpty)
-    let said = process.failure?.words ?? ""
+    let said = process.failure?.message ?? ""
     #expect(said.contains(words), "it says: \(said)")
     #expect(play(ElectingServer.self, of: [Self.program("submission-1")]).failure == nil)
   }
 
   private func process(running script: String) throws -> ServerProcess {
-    let process = try ServerProcess(["/bin/sh", "-c", script], holding: "ElectingServer")
+    let process = try ServerProcess(["/bin/sh", "-c", script], hosting: "ElectingServer")
     var limits = ServerProcess.Limits()
-    (limits.run, limits.answer) = (.seconds(86_400), .seconds(1))
+    (limits.run, limits.response) = (.seconds(86_400), .seconds(1))
     process.setLimits(limits)
     return process
   }
@@ -99,7 +99,7 @@ struct RemoteServerTests {
     "an unanswered event times out before the run's time limit", arguments: ["while :; do :; done", "exec sleep 999"])
   func noAnswer(script: String) throws {
     let process = try process(running: script)
-    #expect(process.takeHoles().isEmpty && process.failure == .endless)
+    #expect(process.takeHoles().isEmpty && process.failure == .timedOut)
   }
 
   @Test("a process that is stopped for longer than the limit does not time out")

@@ -59,8 +59,8 @@ struct AccessTests {
     let cluster = try makeCluster(of: 1, password: try own.map { try Password($0) })
     let password = try other.map { try Password($0) }
     try cluster.start(2) { ($0.isJoining, $0.password) = (true, password) }
-    try cluster.awaitNote("rejected by S1: ")
-    #expect(cluster.notes.contains { $0.contains(reason) })
+    try cluster.awaitLogLine("rejected by S1: ")
+    #expect(cluster.logLines.contains { $0.contains(reason) })
     #expect(cluster.nodes[1]?.network.knows(2) == false)
   }
 
@@ -99,10 +99,11 @@ struct AccessTests {
   func warning(host: String, isExposed: Bool) throws {
     // Nothing listens or connects here: the plan is only inspected.
     let own = Address(host: "127.0.0.1", port: 1)
-    var plan = try NodeConfiguration(1, of: "test", at: [1: own], redis: Address(host: host, port: 2), folder: "")
-    #expect((plan.exposureWarning != nil) == isExposed)
-    plan.password = try Password("secret")
-    #expect(plan.exposureWarning == nil && !"\(plan)".contains("115, 101"))
+    var configuration = try NodeConfiguration(
+      1, of: "test", at: [1: own], redis: Address(host: host, port: 2), folder: "")
+    #expect((configuration.exposureWarning != nil) == isExposed)
+    configuration.password = try Password("secret")
+    #expect(configuration.exposureWarning == nil && !"\(configuration)".contains("115, 101"))
   }
 
   @Test("the cluster name is escaped in every output format and survives a restart")
@@ -113,13 +114,16 @@ struct AccessTests {
       cluster.kill(1)
       try cluster.start(1)
     }
-    let json = try JSONSerialization.jsonObject(with: Data(cluster.page("/status.json", of: 1).utf8)) as? [String: Any]
+    let json =
+      try JSONSerialization.jsonObject(with: Data(cluster.httpBody("/status.json", of: 1).utf8)) as? [String: Any]
     #expect(json?["cluster"] as? String == cluster.name)
-    func has(_ text: String, in path: String) throws -> Bool { try cluster.page(path, of: 1).utf8.contains(text.utf8) }
+    func has(_ text: String, in path: String) throws -> Bool {
+      try cluster.httpBody(path, of: 1).utf8.contains(text.utf8)
+    }
     #expect(try has("cluster=\"a \\\"b\\\"\\\\\\n\t%41\u{600}<i>&\\\"\u{301}\",", in: "/metrics"))
     #expect(try has("\u{600}&lt;i&gt;&amp;&quot;", in: "/"))
     #expect(cluster.nodes[1]?.status.text.contains("cluster:a \"b\"\\\\n\\t%41") == true)
-    #expect(!cluster.notes.contains { $0.utf8.contains(0x0A) })
+    #expect(!cluster.logLines.contains { $0.utf8.contains(0x0A) })
   }
 
   @Test("the status server follows HTTP/1.1")
@@ -135,7 +139,7 @@ struct AccessTests {
       let found = try response(to: line)
       #expect(found.hasPrefix("HTTP/1.1 \(status) ") && found.contains(text), "\(line.prefix(50))")
     }
-    let (head, body) = (try response(to: "HEAD /other"), try cluster.page("/other", of: 1))
+    let (head, body) = (try response(to: "HEAD /other"), try cluster.httpBody("/other", of: 1))
     #expect(head.hasSuffix("\r\n\r\n") && head.contains("Content-Length: \(body.utf8.count)\r\n"))
   }
 }

@@ -16,17 +16,17 @@ struct AdministratorTests {
     #expect(try cluster.reply(to: "SET a 1", of: cluster.connect(to: 1)) == "+OK")
     let leader = try #require(cluster.leader)
     let others = cluster.servers.filter { $0 != leader }
-    let places = try ([leader] + others).map { try #require(cluster.plan($0).redis).description }
+    let addresses = try ([leader] + others).map { try #require(cluster.configuration($0).redis).description }
     cluster.kill(leader)
     func run(_ words: String...) throws -> CommandEnd {
-      let command = Command(words + ["--at", places.joined(separator: ",")])
+      let command = Command(words + ["--at", addresses.joined(separator: ",")])
       try cluster.run(until: { command.end != nil }, "\(words) to finish")
       return try #require(command.end)
     }
     #expect(try run("remove", "\(leader.number)") == .done("done, the voters are \(ServerSet(others))\n"))
     #expect(try run("remove", "9") == .problem(.failed("S9 is not a voter")))
     // What is about one server is not for the next one.
-    #expect(try run("snapshot") == .problem(.environment("no response from \(places[0])")))
+    #expect(try run("snapshot") == .problem(.environment("no response from \(addresses[0])")))
   }
 
   @Test("a change without an active quorum is worth retrying")
@@ -39,7 +39,7 @@ struct AdministratorTests {
     #expect(try cluster.ask(survivor, "SET a 2") == "+OK")
     let reason = "no voter or no active quorum would be left"
     #expect(try cluster.ask(survivor, "RAFT REMOVE \(survivor.number)") == "-TRYAGAIN \(reason)")
-    #expect(try cluster.order(survivor, "REMOVE \(first.number)").contains("done"))
+    #expect(try cluster.adminCommand(survivor, "REMOVE \(first.number)").contains("done"))
     #expect(try cluster.ask(survivor, "SET a 3") == "+OK")
   }
 
@@ -58,9 +58,9 @@ struct AdministratorTests {
     try cluster.join(2)
     try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "S2 to connect")
     cluster.kill(2)
-    let address = try #require(cluster.plan(1).redis)
+    let address = try #require(cluster.configuration(1).redis)
     let command = Command(["add", "2", "--at", "\(address)"])
-    try cluster.awaitNote("did not catch up")
+    try cluster.awaitLogLine("did not catch up")
     try cluster.join(2)
     try cluster.run(until: { command.end != nil }, "the command to finish")
     #expect(command.end == .done("done, the voters are {S1, S2}\n"))
@@ -94,7 +94,7 @@ struct AdministratorTests {
     cluster.kill(2)
     try cluster.run(until: { cluster.nodes[1]?.network.connected == [3] }, "S2 to disconnect")
     #expect(try cluster.ask(1, "RAFT TRANSFER 2") == "-TRYAGAIN S2 is not connected to the leader")
-    let command = Command(["transfer", "3", "--at", "\(try #require(cluster.plan(1).redis))"])
+    let command = Command(["transfer", "3", "--at", "\(try #require(cluster.configuration(1).redis))"])
     try cluster.run(until: { command.end != nil }, "the transfer")
     #expect(command.end == .done("the leader has stepped down for S3\n") && cluster.leader == 3)
   }

@@ -17,7 +17,7 @@ struct BacklogTests {
     _ = try cluster.ask(leader: 1, "INCR n")
     try cluster.awaitReplication()
     for node in cluster.nodes.values {
-      for id in busy { node.servers[0].backlog.markBusy(id, at: node.plan.now() + .seconds(3600)) }
+      for id in busy { node.servers[0].backlog.markBusy(id, at: node.configuration.now() + .seconds(3600)) }
     }
     return cluster
   }

@@ -5,11 +5,11 @@ import Synchronization
 
 /// The system's disk, on which no snapshot is written before it is released.
 final class BlockingDisk: Sendable {
-  private let held = Atomic(false)
+  private let blocked = Atomic(false)
   private let gate = DispatchSemaphore(value: 0)
 
   /// Whether a server waits.
-  var isHeld: Bool { held.load(ordering: .relaxed) }
+  var isBlocked: Bool { blocked.load(ordering: .relaxed) }
 
   /// Lets this write go on, and all later ones.
   func release() { gate.signal() }
@@ -18,7 +18,7 @@ final class BlockingDisk: Sendable {
     var calls = SystemCalls.posix
     calls.open = { [self] name, folder, flags throws(SystemError) in
       if name == "journal.prepared", flags != O_RDONLY {
-        held.store(true, ordering: .relaxed)
+        blocked.store(true, ordering: .relaxed)
         gate.wait()
         gate.signal()
       }

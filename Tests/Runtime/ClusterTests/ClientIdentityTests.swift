@@ -14,7 +14,7 @@ struct ClientIdentityTests {
     -> KnownCluster
   {
     KnownCluster(
-      "test", running: kind, at: cluster.addresses.filter { ids.contains($0.key) }, password: nil, home: home)
+      "test", running: kind, at: cluster.addresses.filter { ids.contains($0.key) }, password: nil, localServer: home)
   }
 
   private func run(_ client: ServerConnections, until condition: () -> Bool) throws {
@@ -57,7 +57,7 @@ struct ClientIdentityTests {
     try cluster.awaitReplication()
     for id in [1, 2] as ServerSet { try cluster.destroy(id) }
     try cluster.awaitNoLeader()
-    #expect(try cluster.order(3, "RESET 3") == "OK")
+    #expect(try cluster.adminCommand(3, "RESET 3") == "OK")
     try cluster.start(1, naming: [1])
     client.reset()
     try run(client) { client.isConnected(to: 3) && (client.refusal != nil || client.isConnected(to: 1)) }
@@ -72,7 +72,7 @@ struct ClientIdentityTests {
     for (id, folder) in [(3, 9), (1, 7), (2, 7)] as [(ServerID, UInt64)] {
       let identity = ClusterIdentity(founders: [1], folders: [1: folder], isEstablished: true)
       answers[id] = ServerIntroduction(server: id, service: .keyValue, takesBatches: true, identity: identity)
-      known.choose(among: answers, awaiting: 3 - answers.count)
+      known.chooseIdentity(among: answers, awaiting: 3 - answers.count)
       choices.append(known.identity?.folders[1])
     }
     #expect(choices == (home == nil ? [nil, nil, 7] : [9, 9, 9]))

@@ -190,7 +190,7 @@ struct ClusterTests {
     let cluster = try TestCluster(of: 3)
     try cluster.run(until: { cluster.leader != nil }, "a leader")
     let leader = try #require(cluster.leader)
-    func page(_ path: String) throws -> String { try cluster.page(path, of: leader) }
+    func page(_ path: String) throws -> String { try cluster.httpBody(path, of: leader) }
     #expect(try page("/").contains("<th>role</th><td>leader</td>"))
     let json = try #require(
       JSONSerialization.jsonObject(with: Data(page("/status.json").utf8)) as? [String: Any])
@@ -203,10 +203,10 @@ struct ClusterTests {
   @Test("idle connections do not block the status page")
   func silentBrowsers() throws {
     let cluster = try TestCluster(of: 1)
-    let place = try Address(host: "127.0.0.1", port: try #require(cluster.statusPorts[1])).resolved()
-    let silent = try (1...100).map { _ in try #require(Socket.connecting(to: place)) }
+    let address = try Address(host: "127.0.0.1", port: try #require(cluster.statusPorts[1])).resolved()
+    let silent = try (1...100).map { _ in try #require(Socket.connecting(to: address)) }
     defer { withExtendedLifetime(silent) {} }
-    #expect(try cluster.page("/", of: 1).contains("<th>role</th>"))
+    #expect(try cluster.httpBody("/", of: 1).contains("<th>role</th>"))
   }
 
   @Test("a StoreClient keeps incrementing a counter after the leader is killed")
@@ -266,7 +266,7 @@ struct ClusterTests {
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "1")
     func sources(of id: ServerID) -> [String] {
       let start = "\(id) uses the configuration {S1, S2, S3} "
-      return cluster.notes.filter { $0.hasPrefix(start) }.map { String($0.dropFirst(start.count)) }
+      return cluster.logLines.filter { $0.hasPrefix(start) }.map { String($0.dropFirst(start.count)) }
     }
     #expect(sources(of: 1) == ["from its startup options", "from its log"])
     #expect(sources(of: 2) == ["from its startup options", "from its snapshot"])
@@ -275,15 +275,16 @@ struct ClusterTests {
   @Test("a server reports an error if its folder or port belongs to another server")
   func refusals() throws {
     let cluster = try TestCluster(of: 2)
-    let plan = try cluster.plan(1)
+    let configuration = try cluster.configuration(1)
     func failure(_ id: ServerID, in folder: String) throws -> String {
-      let plan = try NodeConfiguration(id, of: "test", at: plan.addresses, redis: nil, folder: folder)
-      return try #require(throws: ClusterFailure.self) { _ = try cluster.makeNode(plan) }.description
+      let configuration = try NodeConfiguration(id, of: "test", at: configuration.addresses, redis: nil, folder: folder)
+      return try #require(throws: ClusterFailure.self) { _ = try cluster.makeNode(configuration) }.description
     }
-    #expect(try failure(1, in: plan.folder).contains("another process is using the folder"))
+    #expect(try failure(1, in: configuration.folder).contains("another process is using the folder"))
     cluster.kill(1)
-    #expect(try failure(2, in: plan.folder).contains("belongs to S1 of cluster test, not to S2 of cluster test"))
-    #expect(try failure(2, in: plan.folder + "-new").contains("Stop the process that is using this port"))
+    #expect(
+      try failure(2, in: configuration.folder).contains("belongs to S1 of cluster test, not to S2 of cluster test"))
+    #expect(try failure(2, in: configuration.folder + "-new").contains("Stop the process that is using this port"))
   }
 }
 

@@ -34,7 +34,7 @@ struct CopiedFolderTests {
     try files.moveItem(at: folder.appendingPathExtension("moved"), to: folder)
     cluster.kill(2)
     try cluster.start(3)
-    #expect(try cluster.page("/metrics", of: 3).contains(/raft_quarantined\{.*\} 0/))
+    #expect(try cluster.httpBody("/metrics", of: 3).contains(/raft_quarantined\{.*\} 0/))
     #expect(try cluster.ask(3, "SET k v") == "+OK")
   }
 
@@ -42,17 +42,17 @@ struct CopiedFolderTests {
   func replacedVoter() throws {
     let cluster = try makeCluster()
     try cluster.join(4)
-    #expect(try cluster.order(1, "ADD 4").hasPrefix("done"))
-    #expect(try cluster.order(1, "REMOVE 2").hasPrefix("done"))
+    #expect(try cluster.adminCommand(1, "ADD 4").hasPrefix("done"))
+    #expect(try cluster.adminCommand(1, "REMOVE 2").hasPrefix("done"))
     for id in [2, 4] as ServerSet { cluster.kill(id) }
     try cluster.restore(3)
     try cluster.start(3, naming: [1, 2, 3])
-    try cluster.awaitNote("S3 is in quarantine, waiting to hear from {S4}")
+    try cluster.awaitLogLine("S3 is in quarantine, waiting to hear from {S4}")
     #expect(cluster.nodes[3]?.status.text.contains("quarantined:1\r\nquarantine_waits_for:{S4}\r\n") == true)
-    let metrics = try cluster.page("/metrics", of: 3)
+    let metrics = try cluster.httpBody("/metrics", of: 3)
     #expect(metrics.contains(/raft_quarantined\{.*\} 1/) && metrics.contains(#"quarantine_waits_for="{S4}""#))
     try cluster.join(4)
-    try cluster.awaitNote("S3 has left quarantine")
+    try cluster.awaitLogLine("S3 has left quarantine")
     cluster.kill(1)
     #expect(try cluster.ask(3, "GET k") == "saved")
   }
@@ -62,12 +62,12 @@ struct CopiedFolderTests {
     let cluster = try makeCluster()
     for id in [4, 5] as ServerSet {
       try cluster.join(id)
-      #expect(try cluster.order(1, "ADD \(id.number)").hasPrefix("done"))
+      #expect(try cluster.adminCommand(1, "ADD \(id.number)").hasPrefix("done"))
     }
     for id in [4, 5] as ServerSet { cluster.kill(id) }
     try cluster.restore(3)
     try cluster.start(3)
-    try cluster.awaitNote("S3 is in quarantine, waiting to hear from {S4, S5}")
+    try cluster.awaitLogLine("S3 is in quarantine, waiting to hear from {S4, S5}")
   }
 
   @Test("a reset ends the quarantine of the other survivors")
@@ -77,7 +77,7 @@ struct CopiedFolderTests {
     try cluster.restore(3)
     try cluster.start(3)
     try cluster.awaitNoLeader()
-    #expect(try cluster.order(1, "RESET 1 3") == "OK")
+    #expect(try cluster.adminCommand(1, "RESET 1 3") == "OK")
     #expect(try cluster.ask(leader: 3, "GET k") == "saved")
   }
 
@@ -87,23 +87,23 @@ struct CopiedFolderTests {
   func savedAddresses() throws {
     let cluster = try makeCluster()
     try cluster.start(3)
-    try cluster.startStray(3, at: 9, naming: [], from: cluster.backup(of: 3))
+    try cluster.startDuplicate(3, at: 9, naming: [], from: cluster.backup(of: 3))
     #expect(cluster.nodes[9]?.network.known == [3])
-    #expect(try cluster.order(9, "RESET 3") == "OK")
+    #expect(try cluster.adminCommand(9, "RESET 3") == "OK")
     #expect(try cluster.ask(9, "GET k") == "saved")
   }
 
   @Test("a copy that was reset cannot stop the live servers, even when they restart", arguments: [1, 2])
   func resetCopy(groups: Int) throws {
     let cluster = try makeCluster(groups: groups)
-    try cluster.startStray(3, at: 9, naming: [], from: cluster.backup(of: 3))
-    #expect(try cluster.order(9, "RESET 3") == "OK")
+    try cluster.startDuplicate(3, at: 9, naming: [], from: cluster.backup(of: 3))
+    #expect(try cluster.adminCommand(9, "RESET 3") == "OK")
     #expect(try cluster.ask(9, "SET k stray") == "+OK")
     for id in [1, 2, 9] as ServerSet { cluster.kill(id) }
-    try cluster.startStray(3, at: 9, naming: [1, 2], from: cluster.backup(of: 3))
+    try cluster.startDuplicate(3, at: 9, naming: [1, 2], from: cluster.backup(of: 3))
     for id in [1, 2] as ServerSet {
       try cluster.start(id, naming: [1, 2, 3])
-      try cluster.awaitNote("\(id) was excluded when the cluster was reset, according to S3")
+      try cluster.awaitLogLine("\(id) was excluded when the cluster was reset, according to S3")
     }
     try cluster.start(3, naming: [1, 2, 3])
     #expect(try cluster.ask(leader: 3, "GET k") == "saved")
@@ -114,12 +114,12 @@ struct CopiedFolderTests {
     let cluster = try makeCluster()
     for id in [1, 2] as ServerSet { cluster.kill(id) }
     try cluster.start(3)
-    #expect(try cluster.order(3, "RESET 3") == "OK")
+    #expect(try cluster.adminCommand(3, "RESET 3") == "OK")
     for id in [1, 2] as ServerSet {
       try cluster.start(id)
-      try cluster.awaitNote("\(id) closed its connection to S3: \(id) was excluded when the cluster was reset")
+      try cluster.awaitLogLine("\(id) closed its connection to S3: \(id) was excluded when the cluster was reset")
     }
-    #expect(try cluster.order(1, "REMOVE 3") == "done, the voters are {S1, S2}")
+    #expect(try cluster.adminCommand(1, "REMOVE 3") == "done, the voters are {S1, S2}")
     #expect(try cluster.ask(2, "GET k") == "saved")
   }
 
@@ -143,8 +143,8 @@ struct CopiedFolderTests {
       cluster.kill(id)
       try cluster.start(id)
     }
-    try cluster.startStray(3, at: 9, naming: [1, 2], from: cluster.folder(of: 3))
-    for id in [1, 2] as ServerSet { try cluster.awaitNote("S3 recorded that \(id) had reached index 50") }
+    try cluster.startDuplicate(3, at: 9, naming: [1, 2], from: cluster.folder(of: 3))
+    for id in [1, 2] as ServerSet { try cluster.awaitLogLine("S3 recorded that \(id) had reached index 50") }
     #expect(try cluster.ask(2, "SET k v") == "+OK")
   }
 
@@ -153,19 +153,20 @@ struct CopiedFolderTests {
     let cluster = try makeCluster()
     try cluster.start(3)
     try cluster.run(until: { cluster.nodes.values.allSatisfy { $0.network.connected.count == 2 } }, "connections")
-    try cluster.startStray(3, at: 9, naming: [1, 2], from: cluster.backup(of: 3))
-    try cluster.awaitNote("S1 closed a connection from an unidentified process: S3 is already running at")
+    try cluster.startDuplicate(3, at: 9, naming: [1, 2], from: cluster.backup(of: 3))
+    try cluster.awaitLogLine("S1 closed a connection from an unidentified process: S3 is already running at")
     #expect(try cluster.ask(1, "GET k") == "saved")
   }
 
   @Test("a new server that advertises a running server's address does not displace that server")
   func takenAddress() throws {
     let cluster = try makeCluster()
-    try cluster.start(9) { plan in
+    try cluster.start(9) { configuration in
       var addresses = cluster.addresses.filter { $0.key == 1 }
       addresses[9] = cluster.addresses[2]
-      plan = try NodeConfiguration(9, of: plan.cluster, at: addresses, redis: nil, folder: plan.folder)
-      (plan.isJoining, plan.listen) = (true, cluster.addresses[9])
+      configuration = try NodeConfiguration(
+        9, of: configuration.cluster, at: addresses, redis: nil, folder: configuration.folder)
+      (configuration.isJoining, configuration.listen) = (true, cluster.addresses[9])
     }
     try cluster.run(until: { cluster.nodes[9]?.network.connected.contains(1) == true }, "S9 to connect")
     #expect(cluster.nodes[1]?.network.connected == [2])
@@ -180,23 +181,23 @@ struct CopiedFolderTests {
   @Test("a restored backup is a separate cluster that can reuse the old IDs", arguments: [false, true])
   func separateCluster(hasSnapshot: Bool) throws {
     let (live, new) = (try makeCluster(groups: 2), try TestCluster.onTestClock(of: 3, groups: 2, starts: false))
-    if hasSnapshot { #expect(try live.order(2, "SNAPSHOT") == "OK") }
+    if hasSnapshot { #expect(try live.adminCommand(2, "SNAPSHOT") == "OK") }
     live.kill(2)
     try read(live.folder(of: 2)).restore(to: new.folder(of: 1).path, as: 1, of: "test")
     try new.start(1, naming: [1])
     for id in [2, 3] as ServerSet {
       try new.join(id)
-      #expect(try new.order(1, "ADD \(id.number)").hasPrefix("done"))
+      #expect(try new.adminCommand(1, "ADD \(id.number)").hasPrefix("done"))
     }
     #expect(try new.ask(leader: 3, "GET k") == "saved")
     // Beside the live cluster, it serves only if it does not list that cluster's servers.
     try read(live.backup(of: 3)).restore(to: live.folder(of: 9).path, as: 3, of: "test")
-    try live.startStray(3, at: 9, naming: [1, 2], from: live.folder(of: 9))
+    try live.startDuplicate(3, at: 9, naming: [1, 2], from: live.folder(of: 9))
     try live.start(2)
     let failure = #expect(throws: ClusterFailure.self) { try live.ask(9, "SET k early") }
     #expect(failure?.description.hasPrefix("S3 must stop: it was restored from a backup") == true)
     live.kill(9)
-    try live.startStray(3, at: 9, naming: [], from: live.folder(of: 9))
+    try live.startDuplicate(3, at: 9, naming: [], from: live.folder(of: 9))
     #expect(live.nodes[9]?.network.known == [3])
     #expect(try live.ask(9, "GET k") == "saved")
     #expect(try live.ask(9, "SET k other") == "+OK")

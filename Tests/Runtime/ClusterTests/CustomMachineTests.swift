@@ -32,23 +32,23 @@ private struct Echo: ReadableMachine {
 final class CustomMachineTests {
   private typealias Server<Machine: ReadableMachine> = Durable<ReadingServer<Machine, AvailableServer>>
 
-  private let plan: NodeConfiguration
+  private let configuration: NodeConfiguration
 
   init() throws {
     let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     let folder = FileManager.default.temporaryDirectory.appending(path: "machine-\(UUID())")
-    plan = try NodeConfiguration(1, of: "echo", at: [1: address], redis: nil, folder: folder.path)
+    configuration = try NodeConfiguration(1, of: "echo", at: [1: address], redis: nil, folder: folder.path)
   }
 
-  deinit { try? FileManager.default.removeItem(atPath: plan.folder) }
+  deinit { try? FileManager.default.removeItem(atPath: configuration.folder) }
 
   @Test("a server that would save nothing is refused before its folder is created")
   func notDurable() {
     let failure = #expect(throws: ClusterFailure.self) {
-      try Node<ServiceServer<Echo, AvailableServer>>(self.plan) { _ in }
+      try Node<ServiceServer<Echo, AvailableServer>>(self.configuration) { _ in }
     }
     #expect(failure?.description.contains("wrap it in `Durable`") == true)
-    #expect(!FileManager.default.fileExists(atPath: plan.folder))
+    #expect(!FileManager.default.fileExists(atPath: configuration.folder))
   }
 
   /// Runs the node until a client on another thread has executed the command.
@@ -56,7 +56,7 @@ final class CustomMachineTests {
     _ command: [UInt8], on node: Node<Server<Machine>>, attempts: Int? = nil
   ) throws -> Result<[UInt8], StoreFailure>? {
     let outcome = Outcome()
-    Thread.detachNewThread { [addresses = plan.addresses] in
+    Thread.detachNewThread { [addresses = configuration.addresses] in
       let settings = ServiceSettings(attempts: attempts)
       guard let client = try? ClusterClient(of: addresses, in: "echo", settings: settings) else { return }
       let result = Result { () throws(StoreFailure) in try client.execute(command) }
@@ -73,7 +73,7 @@ final class CustomMachineTests {
 
   @Test("a client's command and its result are passed unchanged, up to the size limit")
   func client() throws {
-    let node = try Node<Server<Echo>>(plan) { _ in }
+    let node = try Node<Server<Echo>>(configuration) { _ in }
     #expect(try execute([1, 2, 3], on: node) == .success([1, 2, 3]))
     let longest = [UInt8](repeating: 1, count: ClusterClient.maxCommandSize)
     guard case .failure(.refused(let reason))? = try execute(longest + [1], on: node) else {
@@ -88,10 +88,10 @@ final class CustomMachineTests {
 
   @Test("a client whose session was evicted executes its next command, once")
   func eviction() throws {
-    var plan = plan
-    plan.settings.service.sessions = SessionLimits(count: 1)
-    let (node, outcome) = (try Node<Server<Echo>>(plan) { _ in }, Outcome())
-    Thread.detachNewThread { [addresses = plan.addresses] in
+    var configuration = configuration
+    configuration.settings.service.sessions = SessionLimits(count: 1)
+    let (node, outcome) = (try Node<Server<Echo>>(configuration) { _ in }, Outcome())
+    Thread.detachNewThread { [addresses = configuration.addresses] in
       let settings = ServiceSettings(attempts: nil)
       let clients = (1...2).compactMap { _ in try? ClusterClient(of: addresses, in: "echo", settings: settings) }
       let results = [0, 1, 0].map { index in Result { () throws(StoreFailure) in try clients[index].execute([7]) } }
@@ -106,10 +106,10 @@ final class CustomMachineTests {
   @Test("only a RaftNode accepts admin commands on the server port")
   func administration() throws {
     var lines: [String] = []
-    let node = try Node<Server<Echo>>(plan) { lines.append($0) }
-    let address = try #require(plan.addresses[1]).resolved()
+    let node = try Node<Server<Echo>>(configuration) { lines.append($0) }
+    let address = try #require(configuration.addresses[1]).resolved()
     let connection = Connection(try #require(Socket.connecting(to: address)))
-    for frame in [PeerFrame.clientGreeting(ClientGreeting(cluster: "echo")), .order(["TRANSFER"], from: 1)] {
+    for frame in [PeerFrame.clientGreeting(ClientGreeting(cluster: "echo")), .adminCommand(["TRANSFER"], from: 1)] {
       connection.send(frame.bytes)
     }
     let end = ContinuousClock.now + .seconds(120)
@@ -124,7 +124,7 @@ final class CustomMachineTests {
   @Test("a batching state machine still accepts only one command at a time from a client")
   func batches() throws {
     var lines: [String] = []
-    let node = try Node<Server<Batched<Echo>>>(plan) { lines.append($0) }
+    let node = try Node<Server<Batched<Echo>>>(configuration) { lines.append($0) }
     #expect(try execute(Batch([[1]]).bytes, on: node) == .success(Batch([[1]]).bytes))
     _ = try execute(Batch([[2], [3]]).bytes, on: node, attempts: 6)
     #expect(node.server().server.service.machine.serialized == [1])
@@ -134,7 +134,8 @@ final class CustomMachineTests {
   @Test("Redis data commands are refused, and admin commands are not", arguments: [false, true])
   func redis(isBatched: Bool) throws {
     let port = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
-    let plan = try NodeConfiguration(1, of: "echo", at: plan.addresses, redis: port, folder: plan.folder)
+    let configuration = try NodeConfiguration(
+      1, of: "echo", at: configuration.addresses, redis: port, folder: configuration.folder)
     func check(_ node: Node<some ProcessServer>) throws {
       let client = RedisProbe(Connection(try #require(Socket.connecting(to: try port.resolved()))))
       let last = node.server().status.last
@@ -148,15 +149,15 @@ final class CustomMachineTests {
       #expect(node.server().status.last == last)
     }
     if isBatched {
-      try check(Node<Server<Batched<Echo>>>(plan) { _ in })
+      try check(Node<Server<Batched<Echo>>>(configuration) { _ in })
     } else {
-      try check(Node<Server<Echo>>(plan) { _ in })
+      try check(Node<Server<Echo>>(configuration) { _ in })
     }
   }
 
   @Test("a proposal is refused unless the server is the leader of the expected term")
   func expectedTerm() throws {
-    let node = try Node<Server<Echo>>(plan) { _ in }
+    let node = try Node<Server<Echo>>(configuration) { _ in }
     let status = node.server().status
     #expect(node.propose([1], expecting: status.term.next) == .refused(leader: nil))
     let next = LogPosition(term: status.term, index: status.last.index.next)
@@ -176,7 +177,7 @@ final class CustomMachineTests {
   private func expectStop<Machine: ReadableMachine>(of type: Machine.Type, at command: [UInt8]) throws {
     let reason: String
     do {
-      let node = try Node<Server<Machine>>(plan) { _ in }
+      let node = try Node<Server<Machine>>(configuration) { _ in }
       let status = node.server().status
       let session = status.last.index.next
       _ = node.propose(entry(.open, number: 1), expecting: status.term)
@@ -184,7 +185,7 @@ final class CustomMachineTests {
       reason = "the state machine failed at index \(session.next): bad luck"
       #expect(throws: ClusterFailure("S1 must stop: \(reason)")) { try node.turn() }
     }
-    let failure = #expect(throws: ClusterFailure.self) { try Node<Server<Machine>>(self.plan) { _ in } }
+    let failure = #expect(throws: ClusterFailure.self) { try Node<Server<Machine>>(self.configuration) { _ in } }
     #expect(failure?.description.hasSuffix(reason) == true)
   }
 }

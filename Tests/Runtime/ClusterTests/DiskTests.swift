@@ -31,7 +31,7 @@ struct DiskTests {
       1, in: configuration, settings: NodeConfiguration.settings, from: DiskImage())
     let hosted = HostedServer(of: 0, server, effects)
     #expect(hosted.takeEffects().early.isEmpty, "Expected no early sends before the term is durable.")
-    hosted.synced()
+    hosted.markSynced()
     hosted.requests = [(Request(number: 1, .open), from: 7), (Request(number: 1, .open), from: 8)]
     hosted.handleRequests()
     let schedule = hosted.takeEffects()
@@ -76,7 +76,7 @@ struct DiskTests {
     }
     try cluster.start(2)
     #expect(try cluster.reasonToStop(of: 2).contains("recorded a different data folder for S2"))
-    #expect(cluster.notes.contains { $0.contains("S2 has a different data folder than before") })
+    #expect(cluster.logLines.contains { $0.contains("S2 has a different data folder than before") })
     let other = try cluster.connect(to: 3)
     #expect(try cluster.reply(to: "SET a 2", of: other) == "+OK")
     #expect(try cluster.reply(to: "RAFT REMOVE 2", of: other).hasPrefix("done"))
@@ -107,7 +107,7 @@ struct DiskTests {
           connection.receive(limit: 1 << 20)
           return !connection.isOpen
         }, "the connection to close")
-      #expect(cluster.notes.last?.contains(reason) == true)
+      #expect(cluster.logLines.last?.contains(reason) == true)
     }
     _ = try cluster.reply(to: "*x", of: cluster.connect(to: 1))
     try cluster.run(until: { cluster.nodes[1]?.clients.count == 0 }, "the Redis client's connection to close")

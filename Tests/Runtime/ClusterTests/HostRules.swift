@@ -49,22 +49,22 @@ struct HostRules {
 
   private mutating func check(_ message: Message, of id: ServerID) throws {
     let disk = durable[id] ?? PersistentState()
-    var isKept = disk.term >= message.term
+    var isDurable = disk.term >= message.term
     // A later term in the same group of events may have replaced the vote, or the entries.
     let isCurrent = disk.term == message.term
     switch message {
-    case .requestVote, .requestVoteInTransfer: isKept = isKept && (!isCurrent || disk.vote == id)
-    case .requestVoteReply(let reply): isKept = isKept && (!isCurrent || !reply.granted || disk.vote != nil)
+    case .requestVote, .requestVoteInTransfer: isDurable = isDurable && (!isCurrent || disk.vote == id)
+    case .requestVoteReply(let reply): isDurable = isDurable && (!isCurrent || !reply.granted || disk.vote != nil)
     case .appendEntriesReply(let reply):
-      if case .matched(let index) = reply.outcome, isCurrent { isKept = disk.end >= index }
+      if case .matched(let index) = reply.outcome, isCurrent { isDurable = disk.lastIndex >= index }
     case .appendEntries(let request):
-      isKept = isKept && disk.end >= request.commitIndex
+      isDurable = isDurable && disk.lastIndex >= request.commitIndex
       try check(request, of: id, disk)
     default: break
     }
     try require(
-      isKept, "Durability",
-      "\(id) sent \(message) in term \(message.term) before syncing; its durable log ends at \(disk.end)")
+      isDurable, "Durability",
+      "\(id) sent \(message) in term \(message.term) before syncing; its durable log ends at \(disk.lastIndex)")
   }
 
   private mutating func check(_ request: AppendEntries, of id: ServerID, _ disk: PersistentState) throws {
@@ -75,8 +75,8 @@ struct HostRules {
       try require(
         lost == nil, "Leader Completeness", "\(id) is the leader in term \(request.term) but lacks a committed entry")
     }
-    for (place, entry) in request.entries.enumerated() {
-      let position = LogPosition(term: entry.term, index: request.previous.index.advanced(by: place + 1))
+    for (offset, entry) in request.entries.enumerated() {
+      let position = LogPosition(term: entry.term, index: request.previous.index.advanced(by: offset + 1))
       try require(
         sent.updateValue(entry, forKey: position) ?? entry == entry, "Log Matching",
         "two different entries were sent for position \(position)")
@@ -101,9 +101,9 @@ struct HostRules {
 }
 
 extension PersistentState {
-  fileprivate var end: Index { base.index.advanced(by: entries.count) }
+  fileprivate var lastIndex: Index { base.index.advanced(by: entries.count) }
 
   fileprivate func holds(_ entry: Entry, at index: Index) -> Bool {
-    index <= base.index || (index <= end && entries[base.index.distance(to: index) - 1].term == entry.term)
+    index <= base.index || (index <= lastIndex && entries[base.index.distance(to: index) - 1].term == entry.term)
   }
 }

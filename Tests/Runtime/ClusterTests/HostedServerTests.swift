@@ -26,7 +26,7 @@ struct HostedServerTests {
 
   private func settle(_ hosted: inout Hosted) {
     _ = hosted.takeEffects()
-    hosted.synced()
+    hosted.markSynced()
   }
 
   /// Has another thread handle what takes long, and waits until it has. The server has not seen the outcome yet.

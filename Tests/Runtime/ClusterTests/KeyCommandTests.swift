@@ -11,7 +11,7 @@ struct KeyCommandTests {
 
   private func command(_ line: String) throws -> KeyCommand {
     let words = line.split(separator: " ").map { Array($0.utf8) }
-    guard case .store(let command) = RedisCommand(RedisRequest(words: words)) else { throw ClusterFailure(line) }
+    guard case .store(let command) = RedisCommand(RedisRequest(arguments: words)) else { throw ClusterFailure(line) }
     return command
   }
 
@@ -116,6 +116,6 @@ struct KeyCommandTests {
   @Test("the connection limits reserve descriptors for files", arguments: [64, 256, 1024, 10_240])
   func descriptors(limit: Int) {
     let budget = DescriptorBudget(limit: limit)
-    #expect(limit - budget.redisClients - budget.arrivals - budget.statusClients >= min(64, limit / 2))
+    #expect(limit - budget.redisClients - budget.inboundConnections - budget.statusClients >= min(64, limit / 2))
   }
 }

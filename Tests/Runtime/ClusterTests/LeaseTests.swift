@@ -34,7 +34,7 @@ struct LeaseTests {
     cluster.kill(3)
     try cluster.run(turns: 50)
     try cluster.run(until: { hasLease }, "a lease with equal timeouts")
-    #expect(!cluster.notes.contains { $0.contains("ReadIndex") })
+    #expect(!cluster.logLines.contains { $0.contains("ReadIndex") })
 
     try restart(2, timeout: .milliseconds(500))
     #expect(try cluster.ask(leader: 1, "SET a 2") == "+OK")
@@ -44,7 +44,7 @@ struct LeaseTests {
     }
     #expect(try cluster.ask(1, "GET a") == "2")
     let line = "S1 falls back from leases to ReadIndex, because its election timeout is 1000 ms and S2's is only 500 ms"
-    #expect(cluster.notes.filter { $0.contains("ReadIndex") } == [line])
+    #expect(cluster.logLines.filter { $0.contains("ReadIndex") } == [line])
 
     try restart(2, timeout: .seconds(2))
     try cluster.run(until: { hasLease }, "a lease with a follower whose timeout is longer")
@@ -59,6 +59,6 @@ struct LeaseTests {
     try cluster.run(until: { hasLease && !node.network.connected.contains(3) }, "a lease without S3")
     node.checkLeases(of: node.servers[0], against: 3)
     #expect(!hasLease)
-    #expect(cluster.notes.last?.hasSuffix("S3's is unknown") == true)
+    #expect(cluster.logLines.last?.hasSuffix("S3's is unknown") == true)
   }
 }

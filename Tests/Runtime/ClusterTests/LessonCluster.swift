@@ -7,26 +7,26 @@ import Vocabulary
 
 /// Three processes with servers of one kind, and a client of the first.
 final class LessonCluster<Server: ProcessServer> {
-  private(set) var plans: [NodeConfiguration] = []
+  private(set) var configurations: [NodeConfiguration] = []
   private var nodes: [Node<Server>] = []
   private var client: RedisProbe?
   private let folder = FileManager.default.temporaryDirectory.appending(path: "lesson-\(UUID())")
 
   init(lesson: Int, format: OwnFormat? = nil, fixture: String? = nil) throws {
     let ports = try TestPorts.take(4)
-    let places = ports.map { Address(host: "127.0.0.1", port: $0) }
+    let addresses = ports.map { Address(host: "127.0.0.1", port: $0) }
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     for id in [1, 2, 3] as ServerSet {
-      var plan = try NodeConfiguration(
-        id, of: "test", at: [1: places[0], 2: places[1], 3: places[2]], redis: id == 1 ? places[3] : nil,
+      var configuration = try NodeConfiguration(
+        id, of: "test", at: [1: addresses[0], 2: addresses[1], 3: addresses[2]], redis: id == 1 ? addresses[3] : nil,
         folder: folder.appending(path: "\(id)").path)
-      (plan.lesson, plan.ownFormat) = (lesson, format)
+      (configuration.lesson, configuration.ownFormat) = (lesson, format)
       if let fixture {
         let source = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/\(fixture)/\(id)")
-        try FileManager.default.copyContents(at: source, to: URL(filePath: plan.folder))
+        try FileManager.default.copyContents(at: source, to: URL(filePath: configuration.folder))
       }
-      plan.settings.service.attempts = nil
-      plans.append(plan)
+      configuration.settings.service.attempts = nil
+      configurations.append(configuration)
     }
     try restart()
   }
@@ -37,8 +37,8 @@ final class LessonCluster<Server: ProcessServer> {
 
   func restart() throws {
     stop()
-    nodes = try plans.map { try Node($0) { _ in } }
-    let address = try #require(plans[0].redis).resolved()
+    nodes = try configurations.map { try Node($0) { _ in } }
+    let address = try #require(configurations[0].redis).resolved()
     client = RedisProbe(Connection(try #require(Socket.connecting(to: address))))
   }
 

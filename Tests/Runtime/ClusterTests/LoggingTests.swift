@@ -12,9 +12,9 @@ struct LoggingTests {
     let cluster = try TestCluster.onTestClock(of: 3)
     _ = try cluster.ask(leader: 1, "INCR n")
     try cluster.awaitReplication()
-    let start = cluster.notes.count
+    let start = cluster.logLines.count
     try cluster.run(turns: 200)
-    #expect(cluster.notes[start...].filter { !$0.hasSuffix("its disk") } == [])
+    #expect(cluster.logLines[start...].filter { !$0.hasSuffix("its disk") } == [])
 
     cluster.kill(3)
     for command in ["RAFT SET sync_delay 250", "INCR n", "RAFT SET sync_delay 0", "RAFT SNAPSHOT"] {
@@ -26,15 +26,15 @@ struct LoggingTests {
     try cluster.awaitReplication()
     for id in [1, 2] as [ServerID] { cluster.kill(id) }
     try cluster.run(until: { cluster.nodes[3]?.server.status.role.followed == nil }, "S3 to time out")
-    #expect(cluster.notes.contains { $0.hasPrefix("S1 took") && $0.hasSuffix("ms to write and sync its disk") })
-    var rest = cluster.notes[start...]
+    #expect(cluster.logLines.contains { $0.hasPrefix("S1 took") && $0.hasSuffix("ms to write and sync its disk") })
+    var rest = cluster.logLines[start...]
     for event in [
       "S1 lost its connection to S3", "S1 took a snapshot", "S1 connected to S3",
       "S1 is sending S3 its snapshot", "S3 installed a snapshot", "S1 is transferring leadership to S2",
       "S3 follows S2", "S3 lost its leader S2",
     ] {
       rest = rest.drop { !$0.contains(event) }
-      try #require(!rest.isEmpty, "Expected \(event) in \(cluster.notes)")
+      try #require(!rest.isEmpty, "Expected \(event) in \(cluster.logLines)")
     }
   }
 
@@ -44,13 +44,13 @@ struct LoggingTests {
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
     defer { withExtendedLifetime(cluster) { disk.release() } }
     cluster.nodes[1]?.execute(.snapshot, in: 0, from: 1)
-    try cluster.run(until: { disk.isHeld }, "the snapshot to begin")
+    try cluster.run(until: { disk.isBlocked }, "the snapshot to begin")
     for _ in 1...50 {
       clock.advance(by: .seconds(1))
       try cluster.run(turns: 1)
     }
     let expected = [10, 20, 40].map { "warning: S1 has been saving a snapshot for \($0) s" }
-    #expect(cluster.notes.filter { $0.hasPrefix("warning") } == expected)
+    #expect(cluster.logLines.filter { $0.hasPrefix("warning") } == expected)
   }
 
   @Test("a repeated event is summarized, and hides no other")

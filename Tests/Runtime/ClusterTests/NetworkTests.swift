@@ -20,20 +20,20 @@ struct NetworkTests {
 
   @Test("servers that join later discover each other through the first server")
   func introductions() throws {
-    let places = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
-    let first = try TestProcess(1, at: [1: places[0]], clock)
-    let second = try TestProcess(4, at: [1: places[0], 4: places[1]], clock)
+    let addresses = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
+    let first = try TestProcess(1, at: [1: addresses[0]], clock)
+    let second = try TestProcess(4, at: [1: addresses[0], 4: addresses[1]], clock)
     try run(first, second) { first.connected == [4] && second.connected == [1] }
-    let third = try TestProcess(5, at: [1: places[0], 5: places[2]], clock)
+    let third = try TestProcess(5, at: [1: addresses[0], 5: addresses[2]], clock)
     try run(first, second, third) { second.connected == [1, 5] && third.connected == [1, 4] }
   }
 
   @Test("a server that reuses another server's address replaces it as a peer")
   func successors() throws {
-    let places = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
-    let first = try TestProcess(1, at: [1: places[0], 2: places[1], 3: places[2]], clock)
-    let third = try TestProcess(3, at: [1: places[0], 2: places[1], 3: places[2]], clock)
-    let next = try TestProcess(4, at: [1: places[0], 4: places[1]], clock)
+    let addresses = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
+    let first = try TestProcess(1, at: [1: addresses[0], 2: addresses[1], 3: addresses[2]], clock)
+    let third = try TestProcess(3, at: [1: addresses[0], 2: addresses[1], 3: addresses[2]], clock)
+    let next = try TestProcess(4, at: [1: addresses[0], 4: addresses[1]], clock)
     try run(first, third, next) { first.connected == [3, 4] && third.connected == [1, 4] }
     let later = clock.now() + .seconds(3)
     try run(first, third, next) { clock.now() > later }
@@ -42,11 +42,11 @@ struct NetworkTests {
 
   @Test("a server starts even if a peer's host cannot be resolved, and logs the error once")
   func unknownHosts() throws {
-    let places = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
+    let addresses = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
     // No name has a part as long as this one, so no name server is asked for it.
     let gone = Address(host: String(repeating: "x", count: 70) + ".invalid", port: 1)
-    let first = try TestProcess(1, at: [1: places[0], 2: places[1], 3: gone], clock)
-    let second = try TestProcess(2, at: [1: places[0], 2: places[1]], clock)
+    let first = try TestProcess(1, at: [1: addresses[0], 2: addresses[1], 3: gone], clock)
+    let second = try TestProcess(2, at: [1: addresses[0], 2: addresses[1]], clock)
     func isMissed() -> Bool { first.notes.contains { $0.contains("cannot resolve the address of S3") } }
     try run(first, second) { first.connected == [2] && isMissed() }
     let later = clock.now() + .seconds(3)
@@ -56,10 +56,10 @@ struct NetworkTests {
 
   @Test("a server closes connections that send no greeting or are superseded by a reconnect")
   func oldConnections() throws {
-    let place = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
-    let process = try TestProcess(1, at: [1: place], clock)
+    let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
+    let process = try TestProcess(1, at: [1: address], clock)
     func connect(greeting: Bool) throws -> Connection {
-      let connection = Connection(try #require(Socket.connecting(to: try place.resolved())))
+      let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
       let frame = PeerFrame.greeting(
         Greeting(cluster: "test", sender: 2, receiver: 1, address: "127.0.0.1:1", incarnation: 2))
       if greeting { connection.send(frame.bytes) }
@@ -82,9 +82,9 @@ struct NetworkTests {
 
   @Test("a silent connection is replaced, but not an idle one, nor after a pause of the process itself")
   func silence() throws {
-    let places = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
-    let first = try TestProcess(1, at: [1: places[0], 2: places[1]], clock)
-    let second = try TestProcess(2, at: [1: places[0], 2: places[1]], clock)
+    let addresses = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
+    let first = try TestProcess(1, at: [1: addresses[0], 2: addresses[1]], clock)
+    let second = try TestProcess(2, at: [1: addresses[0], 2: addresses[1]], clock)
     try run(first, second) { first.connected == [2] }
     for step in Array(repeating: 1, count: 20) + [3600, 1] {
       clock.advance(by: .seconds(step))
@@ -101,9 +101,9 @@ struct NetworkTests {
 
   @Test("a server acknowledges the parts of a slow frame, and a client's probes", arguments: [true, false])
   func acknowledgments(isClient: Bool) throws {
-    let place = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
-    let process = try TestProcess(1, at: [1: place], clock)
-    let connection = Connection(try #require(Socket.connecting(to: try place.resolved())))
+    let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
+    let process = try TestProcess(1, at: [1: address], clock)
+    let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
     let greeting = isClient ? .clientGreeting(ClientGreeting(cluster: "test")) : Self.greeting()
     for bytes in [greeting.bytes, Notice.alive(tolerance: 0).frame().bytes, [1], [0]] {
       clock.advance(by: .seconds(1))
@@ -122,10 +122,10 @@ struct NetworkTests {
 
   @Test("a reply is sent on the connection that carried the request")
   func replies() throws {
-    let places = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
-    let first = try TestProcess(1, at: [1: places[0], 2: places[1]], clock)
+    let addresses = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
+    let first = try TestProcess(1, at: [1: addresses[0], 2: addresses[1]], clock)
     // S2 cannot connect to S1.
-    let second = try TestProcess(2, at: [1: places[2], 2: places[1]], clock)
+    let second = try TestProcess(2, at: [1: addresses[2], 2: addresses[1]], clock)
     try run(first, second) { first.connected == [2] }
     first.network.send(Self.request, to: 2)
     try run(first, second) { second.received == [Self.request] }
@@ -145,9 +145,9 @@ struct NetworkTests {
       (greeting(of: 3), "a greeting from S2"), (reply, "a greeting from S2"),
     ])
   func otherEnds(first: PeerFrame, reason: String) throws {
-    let places = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
-    let listener = try Socket.listening(at: places[1])
-    let process = try TestProcess(1, at: [1: places[0], 2: places[1]], clock)
+    let addresses = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
+    let listener = try Socket.listening(at: addresses[1])
+    let process = try TestProcess(1, at: [1: addresses[0], 2: addresses[1]], clock)
     func answer(after first: PeerFrame, until condition: () -> Bool) throws {
       var connection: Connection?
       try run(process) {
@@ -167,9 +167,9 @@ struct NetworkTests {
 
   @Test("an invalid frame closes the connection")
   func nonsense() throws {
-    let place = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
-    let process = try TestProcess(1, at: [1: place], clock)
-    let connection = Connection(try #require(Socket.connecting(to: try place.resolved())))
+    let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
+    let process = try TestProcess(1, at: [1: address], clock)
+    let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
     connection.send(PeerFrame.framed([99]))
     // The process's clock stands still: in the end it closes any connection without a greeting.
     let end = MonotonicInstant.now + .seconds(30)
@@ -195,11 +195,12 @@ private final class TestProcess {
   private let clock: TestClock
 
   init(_ id: ServerID, at addresses: [ServerID: Address], _ clock: TestClock) throws {
-    var plan = try NodeConfiguration(id, of: "test", at: addresses, redis: nil, folder: "")
-    (plan.now, plan.isJoining) = (clock.now, true)
+    var configuration = try NodeConfiguration(id, of: "test", at: addresses, redis: nil, folder: "")
+    (configuration.now, configuration.isJoining) = (clock.now, true)
     self.clock = clock
-    let registry = PeerRegistry(FolderRecord(for: plan, number: UInt64(id.number)), for: plan, logs: [])
-    network = try NodeNetwork(plan, registry) { [log] in log.lines.append($0) }
+    let registry = PeerRegistry(
+      FolderRecord(for: configuration, number: UInt64(id.number)), for: configuration, logs: [])
+    network = try NodeNetwork(configuration, registry) { [log] in log.lines.append($0) }
     names = ClientIDAllocator(at: id, startedAt: 0)
   }
 
@@ -212,6 +213,6 @@ private final class TestProcess {
     var sockets = WatchedSockets()
     network.watch(&sockets)
     sockets.wait(until: .now + .milliseconds(1))
-    network.receive(sockets, naming: &names, deliver: { frame, _ in received.append(frame) })
+    network.receive(sockets, using: &names, deliver: { frame, _ in received.append(frame) })
   }
 }

@@ -12,7 +12,7 @@ import Vocabulary
 /// Processes on real disks and sockets as hosts. Their clock is the test's, so that no busy machine can fail a rule.
 private final class Processes<Server: ProcessServer, Tested: RaftServer>: RunningHost {
   private var nodes: [ServerID: Node<Server>] = [:]
-  private let plans: [ServerID: NodeConfiguration]
+  private let configurations: [ServerID: NodeConfiguration]
   private let clock = TestClock()
   private let folder = FileManager.default.temporaryDirectory.appending(path: "host-\(UUID())")
   /// The server that is tested, in what a process adds to it.
@@ -23,13 +23,13 @@ private final class Processes<Server: ProcessServer, Tested: RaftServer>: Runnin
     let ports = try TestPorts.take(count)
     let pairs = ports.enumerated().map { (ServerID($0 + 1), Address(host: "127.0.0.1", port: $1)) }
     let addresses = Dictionary(uniqueKeysWithValues: pairs)
-    var plans: [ServerID: NodeConfiguration] = [:]
+    var configurations: [ServerID: NodeConfiguration] = [:]
     for (id, _) in pairs {
-      plans[id] = try NodeConfiguration(
+      configurations[id] = try NodeConfiguration(
         id, of: "test", at: addresses, redis: nil, folder: folder.appending(path: "\(id)").path)
-      plans[id]?.now = clock.now
+      configurations[id]?.now = clock.now
     }
-    self.plans = plans
+    self.configurations = configurations
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
   }
 
@@ -37,7 +37,7 @@ private final class Processes<Server: ProcessServer, Tested: RaftServer>: Runnin
 
   func server(_ id: ServerID) -> Tested? { nodes[id].map { tested($0.servers[0].server) } }
 
-  func start(_ id: ServerID) throws { nodes[id] = try Node(#require(plans[id])) { _ in } }
+  func start(_ id: ServerID) throws { nodes[id] = try Node(#require(configurations[id])) { _ in } }
 
   func crash(_ id: ServerID) throws { nodes[id] = nil }
 
@@ -85,10 +85,10 @@ struct NodeConformanceTests {
     defer { try? FileManager.default.removeItem(at: folder) }
     let ports = try TestPorts.take(2)
     let address = Address(host: "127.0.0.1", port: ports[0])
-    var plan = try NodeConfiguration(
+    var configuration = try NodeConfiguration(
       1, of: "test", at: [1: address, 2: Address(host: "127.0.0.1", port: ports[1])], redis: nil, folder: folder.path)
-    plan.now = clock.now
-    let node = try Node<WithoutTransfers<WithoutChanges<WithoutLog<Probe<Waits>>>>>(plan) { _ in }
+    configuration.now = clock.now
+    let node = try Node<WithoutTransfers<WithoutChanges<WithoutLog<Probe<Waits>>>>>(configuration) { _ in }
     let other = Connection(try #require(Socket.connecting(to: try address.resolved())))
     let message = Message.timeoutNow(TimeoutNow(term: 1))
     let greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "127.0.0.1:1", incarnation: 1)

@@ -15,12 +15,12 @@ struct OperationsTests {
     #expect(try cluster.ask(1, "SET a precious") == "+OK")
     cluster.kill(1)
     for id in [1, 2, 3] as ServerSet { try cluster.start(id, naming: [1, 2, 3]) }
-    for id in [2, 3] as ServerSet { try cluster.awaitNote("\(id) found an existing cluster") }
+    for id in [2, 3] as ServerSet { try cluster.awaitLogLine("\(id) found an existing cluster") }
     cluster.kill(1)
     try cluster.run(turns: 300)
     #expect(cluster.leader == nil)
     try cluster.start(1)
-    #expect(try cluster.order(1, "REPLACE 1 2 3") == "done, the voters are {S1, S2, S3}")
+    #expect(try cluster.adminCommand(1, "REPLACE 1 2 3") == "done, the voters are {S1, S2, S3}")
     #expect(try cluster.ask(3, "GET a") == "precious")
   }
 
@@ -30,11 +30,11 @@ struct OperationsTests {
     #expect(try cluster.ask(1, "SET a own") == "+OK")
     #expect(try other.ask(1, "SET a foreign") == "+OK")
     try other.join(3)
-    #expect(try other.order(1, "ADD 3").hasPrefix("done"))
+    #expect(try other.adminCommand(1, "ADD 3").hasPrefix("done"))
     other.kill(3)
     try FileManager.default.moveItem(at: other.folder(of: 3), to: cluster.folder(of: 3))
     try cluster.join(3)
-    #expect(try cluster.order(1, "ADD 3").hasPrefix("-ERR the log of S3 belongs to another cluster"))
+    #expect(try cluster.adminCommand(1, "ADD 3").hasPrefix("-ERR the log of S3 belongs to another cluster"))
     #expect(try cluster.ask(2, "GET a") == "own")
   }
 
@@ -46,7 +46,7 @@ struct OperationsTests {
     for id in [2, 3] as ServerSet { try cluster.start(id, naming: [1, 2, 3]) }
     #expect(try cluster.ask(2, "SET a other") == "+OK")
     try cluster.start(1)
-    try cluster.awaitNote("the log of S1 belongs to another cluster")
+    try cluster.awaitLogLine("the log of S1 belongs to another cluster")
     try cluster.run(turns: 100)
     #expect(try cluster.ask(1, "GET a") == "precious")
   }
@@ -74,7 +74,7 @@ struct OperationsTests {
   func addresses() throws {
     let cluster = try TestCluster.onTestClock(of: 1)
     for id in [2, 3] as ServerSet { try cluster.start(id, naming: [1, id]) { $0.isJoining = true } }
-    #expect(try cluster.order(1, "REPLACE 2 3").hasPrefix("done"))
+    #expect(try cluster.adminCommand(1, "REPLACE 2 3").hasPrefix("done"))
     #expect(try cluster.ask(2, "SET a 1") == "+OK")
     for id in cluster.servers { cluster.kill(id) }
     for id in [2, 3] as ServerSet { try cluster.start(id, naming: [id]) }
@@ -83,7 +83,7 @@ struct OperationsTests {
     cluster.kill(2)
     try cluster.editRecord(of: 2) { $0.addresses[3] = nil }
     try cluster.start(2, naming: [2])
-    try cluster.awaitNote("S2 has no address for S3")
+    try cluster.awaitLogLine("S2 has no address for S3")
   }
 
   @Test("a server whose folder was rolled back stops when a peer detects the rollback")
@@ -135,7 +135,7 @@ struct OperationsTests {
     #expect(cluster.leader == nil)
     try cluster.start(leader)
     for id in cluster.servers { #expect(try cluster.ask(id, "GET a") == "new") }
-    try cluster.awaitNote("\(restored) has left quarantine")
+    try cluster.awaitLogLine("\(restored) has left quarantine")
   }
 
   @Test("the documented procedures for backup, server replacement and cluster restore work")
@@ -150,27 +150,27 @@ struct OperationsTests {
     #expect(try cluster.ask(1, "SET a later") == "+OK")
     // Replace a server.
     try cluster.destroy(3)
-    #expect(try cluster.order(1, "REMOVE 3").hasPrefix("done"))
+    #expect(try cluster.adminCommand(1, "REMOVE 3").hasPrefix("done"))
     try cluster.start(4, naming: [1, 2, 4]) { $0.isJoining = true }
-    #expect(try cluster.order(1, "ADD 4") == "done, the voters are {S1, S2, S4}")
+    #expect(try cluster.adminCommand(1, "ADD 4") == "done, the voters are {S1, S2, S4}")
     #expect(try cluster.ask(4, "GET a") == "later")
     // Restore the cluster.
     for id in cluster.servers { cluster.kill(id) }
     try cluster.restore(1)
     try cluster.start(1, naming: [1, 2, 3])
-    #expect(try cluster.order(1, "RESET 1") == "OK")
+    #expect(try cluster.adminCommand(1, "RESET 1") == "OK")
     for id in [5, 6] as ServerSet {
       try cluster.start(id, naming: [1, id]) { $0.isJoining = true }
-      #expect(try cluster.order(1, "ADD \(id.number)").hasPrefix("done"))
+      #expect(try cluster.adminCommand(1, "ADD \(id.number)").hasPrefix("done"))
     }
     #expect(try cluster.ask(6, "GET a") == "saved")
     #expect(try cluster.ask(5, "SET a restored") == "+OK")
     // Servers of the old cluster that come back cannot undo that, even one that the backup has never heard of.
     for id in [2, 4] as ServerSet {
       try cluster.start(id, naming: [1, 2, 4])
-      try cluster.awaitNote("if the reset was intended, stop \(id) and replace it")
+      try cluster.awaitLogLine("if the reset was intended, stop \(id) and replace it")
     }
-    #expect(try cluster.order(1, "ADD 4").hasPrefix("-ERR"))
+    #expect(try cluster.adminCommand(1, "ADD 4").hasPrefix("-ERR"))
     #expect(try cluster.ask(1, "GET a") == "restored")
   }
 
@@ -180,7 +180,7 @@ struct OperationsTests {
     #expect(try cluster.ask(1, "SET a 1") == "+OK")
     try cluster.start(2) { ($0.isJoining, $0.groups) = (true, groups) }
     #expect(try cluster.reasonToStop(of: 2).hasSuffix("restart S2 with --groups 2"))
-    #expect(try cluster.order(1, "ADD 2").hasSuffix("restart S2 with --groups 2"))
+    #expect(try cluster.adminCommand(1, "ADD 2").hasSuffix("restart S2 with --groups 2"))
     try cluster.join(2)
     try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "S2 to connect")
     let client = try cluster.connect(to: 1)
@@ -208,19 +208,21 @@ struct OperationsTests {
   @Test("a server can listen on one address and advertise another")
   func advertisedAddress() throws {
     let cluster = try TestCluster(of: 2, linking: 2, starts: false)
-    try cluster.start(1) { plan in
-      let own = plan.addresses.filter { $0.key == 1 }
-      plan = try NodeConfiguration(1, of: plan.cluster, at: own, redis: plan.redis, folder: plan.folder)
+    try cluster.start(1) { configuration in
+      let own = configuration.addresses.filter { $0.key == 1 }
+      configuration = try NodeConfiguration(
+        1, of: configuration.cluster, at: own, redis: configuration.redis, folder: configuration.folder)
     }
     let link = try #require(cluster.link)
     var addresses = cluster.addresses
     addresses[2] = Address(host: "127.0.0.1", port: link.port)
-    try cluster.start(2) { plan in
-      plan = try NodeConfiguration(2, of: plan.cluster, at: addresses, redis: plan.redis, folder: plan.folder)
-      (plan.isJoining, plan.listen) = (true, cluster.addresses[2])
+    try cluster.start(2) { configuration in
+      configuration = try NodeConfiguration(
+        2, of: configuration.cluster, at: addresses, redis: configuration.redis, folder: configuration.folder)
+      (configuration.isJoining, configuration.listen) = (true, cluster.addresses[2])
     }
     try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "S1 to reach S2")
-    #expect(try cluster.order(1, "ADD 2").hasPrefix("done"))
+    #expect(try cluster.adminCommand(1, "ADD 2").hasPrefix("done"))
     #expect(link.forwarded > 0 && cluster.nodes[1]?.registry.record.addresses[2] == addresses[2])
   }
 

@@ -21,27 +21,29 @@ struct OwnFormatTests {
     return cluster
   }
 
-  private func files(_ plan: NodeConfiguration) throws -> [String: [UInt8]] {
-    try FileManager.default.contentsOfDirectory(atPath: plan.folder).reduce(into: [:]) {
-      $0[$1] = Array(try Data(contentsOf: URL(filePath: "\(plan.folder)/\($1)")))
+  private func files(_ configuration: NodeConfiguration) throws -> [String: [UInt8]] {
+    try FileManager.default.contentsOfDirectory(atPath: configuration.folder).reduce(into: [:]) {
+      $0[$1] = Array(try Data(contentsOf: URL(filePath: "\(configuration.folder)/\($1)")))
     }
   }
 
   /// Returns why a server does not start even with `--trust-folder`, and checks that it leaves the folder unchanged.
-  private func refusal<Server: ProcessServer>(_ type: Server.Type, _ format: OwnFormat?, _ plan: NodeConfiguration)
+  private func refusal<Server: ProcessServer>(
+    _ type: Server.Type, _ format: OwnFormat?, _ configuration: NodeConfiguration
+  )
     throws -> String
   {
-    var (plan, before) = (plan, try files(plan))
-    (plan.ownFormat, plan.trustsFolder) = (format, true)
-    let failure = #expect(throws: ClusterFailure.self) { try Node<Server>(plan) { _ in } }
-    #expect(try files(plan) == before)
+    var (configuration, before) = (configuration, try files(configuration))
+    (configuration.ownFormat, configuration.trustsFolder) = (format, true)
+    let failure = #expect(throws: ClusterFailure.self) { try Node<Server>(configuration) { _ in } }
+    #expect(try files(configuration) == before)
     return failure?.description ?? ""
   }
 
   @Test("the data survives a restart, in files that are separate from the host's")
   func restart() throws {
     let cluster = try cluster(of: Own.self, format: OwnFormat())
-    #expect(try files(cluster.plans[0]).keys.sorted() == ["lock", "own-journal", "owner", "samples"])
+    #expect(try files(cluster.configurations[0]).keys.sorted() == ["lock", "own-journal", "owner", "samples"])
     try cluster.restart()
     #expect(try ["GET a", "GET b"].map(cluster.reply) == ["1", "2"])
   }
@@ -55,18 +57,21 @@ struct OwnFormatTests {
   @Test("the course's format and a student's refuse each other's folders", arguments: [true, false])
   func otherKind(hasOwner: Bool) throws {
     let (own, standard) = (try cluster(of: Own.self, format: OwnFormat()), try cluster(of: Standard.self, format: nil))
-    for plan in [own.plans[0], standard.plans[0]] where !hasOwner {
-      try FileManager.default.removeItem(atPath: "\(plan.folder)/owner")
+    for configuration in [own.configurations[0], standard.configurations[0]] where !hasOwner {
+      try FileManager.default.removeItem(atPath: "\(configuration.folder)/owner")
     }
-    #expect(try refusal(Standard.self, nil, own.plans[0]).contains("was written by a journal or service in open form"))
-    #expect(try refusal(Own.self, OwnFormat(), standard.plans[0]).contains("has the course's storage format"))
+    #expect(
+      try refusal(Standard.self, nil, own.configurations[0]).contains(
+        "was written by a journal or service in open form"))
+    #expect(try refusal(Own.self, OwnFormat(), standard.configurations[0]).contains("has the course's storage format"))
   }
 
   @Test("a journal that would find no data in the folder is refused")
   func otherJournal() throws {
     let cluster = try cluster(of: Own.self, format: OwnFormat())
     let renamed = try OwnFormat(of: WithOwnFiles<WithoutTransfers<Sampled>>.self)
-    #expect(try refusal(WithOwnFiles<Own>.self, renamed, cluster.plans[0]).contains("the journal (lab 3) does not"))
+    #expect(
+      try refusal(WithOwnFiles<Own>.self, renamed, cluster.configurations[0]).contains("the journal (lab 3) does not"))
   }
 
   @Test("a service that would skip the folder's commands is refused")
@@ -82,18 +87,19 @@ struct OwnFormatTests {
   @Test("groups and backups are refused by name")
   func features() throws {
     let cluster = try cluster(of: Own.self, format: OwnFormat())
-    var plan = cluster.plans[0]
-    let failure = #expect(throws: ClusterFailure.self) { try Backup(files(plan), in: "copy", trusting: true) }
+    var configuration = cluster.configurations[0]
+    let failure = #expect(throws: ClusterFailure.self) { try Backup(files(configuration), in: "copy", trusting: true) }
     #expect(failure?.description.hasPrefix("copy: a backup requires the course's storage format") == true)
-    plan.groups = 2
-    #expect(try refusal(Own.self, OwnFormat(), plan).hasPrefix("--groups requires the course's storage format"))
+    configuration.groups = 2
+    #expect(
+      try refusal(Own.self, OwnFormat(), configuration).hasPrefix("--groups requires the course's storage format"))
   }
 
   @Test("a peer with the course's format is refused")
   func peers() throws {
-    var plans = try LessonCluster<Own>(lesson: 7, format: OwnFormat()).plans
-    plans[2].ownFormat = nil
-    let registries = plans.map { PeerRegistry(FolderRecord(for: $0), for: $0, logs: [LogEnd()]) }
+    var configurations = try LessonCluster<Own>(lesson: 7, format: OwnFormat()).configurations
+    configurations[2].ownFormat = nil
+    let registries = configurations.map { PeerRegistry(FolderRecord(for: $0), for: $0, logs: [LogEnd()]) }
     try registries[0].admit(registries[1].greeting(for: 1), dialed: true)
     #expect(throws: (any Error).self) { try registries[0].admit(registries[2].greeting(for: 1), dialed: true) }
   }

@@ -63,12 +63,12 @@ struct PeerTests {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = MonotonicInstant.now
     let peer = makePeer(at: listener.port, from: now)
-    #expect(peer.connect(at: now) == .begun)
+    #expect(peer.connect(at: now) == .started)
     try peer.receive(WatchedSockets(), at: now + .milliseconds(999), deliver: { _ in })
     #expect(peer.watched != nil && peer.deadline == now + .seconds(1))
     try peer.receive(WatchedSockets(), at: now + .seconds(1), deliver: { _ in })
     #expect(peer.watched == nil)
-    #expect(peer.connect(at: peer.nextAttempt) == .begun)
+    #expect(peer.connect(at: peer.nextAttempt) == .started)
   }
 
   @Test("a server of an earlier release is neither probed nor dropped for its silence")
@@ -118,9 +118,9 @@ struct PeerTests {
     @Test("a connection breaks when the peer stops reading")
     func silence() throws {
       let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
-      let place = try Address(host: "127.0.0.1", port: listener.port).resolved()
-      let connection = Connection(try #require(Socket.connecting(to: place)))
-      connection.socket.breakAfterSilence(of: .milliseconds(300))
+      let address = try Address(host: "127.0.0.1", port: listener.port).resolved()
+      let connection = Connection(try #require(Socket.connecting(to: address)))
+      connection.socket.setUserTimeout(to: .milliseconds(300))
       // Nothing is read at the other end, so there is no more room for it after a while.
       let end = MonotonicInstant.now + .seconds(60)
       while connection.isOpen, MonotonicInstant.now < end {

@@ -15,22 +15,22 @@ import Vocabulary
 struct PowerLossTests {
   @Test("acknowledged writes survive a power loss", arguments: SimulatedSystem.Loss.allCases)
   func clients(losing loss: SimulatedSystem.Loss) throws {
-    var plan = try SingleServer.plan(of: [1])
-    plan.groups = 2
+    var configuration = try SingleServer.configuration(of: [1])
+    configuration.groups = 2
     var (call, hasFailed) = (0, true)
     while hasFailed {
       call += TestSize.choose(quick: 19, full: 1)
       let system = SimulatedSystem(.call(call, code: EIO), maxChunkBytes: 64)
-      let counts = try count(on: system, plan)
+      let counts = try count(on: system, configuration)
       hasFailed = system.callsMade.count >= call
       system.crash(losing: loss)
-      let found = try countAgain(on: system, plan)
+      let found = try countAgain(on: system, configuration)
       let name = hasFailed ? system.callsMade[call - 1] : "no failure"
       try #require(
         zip(counts, found).allSatisfy { ($0...$0 + 1).contains($1) },
         "\(name), call \(call): expected the acknowledged counts \(counts), but the server recovered \(found)")
       system.crash(losing: loss)
-      let next = try SingleServer(on: system, plan).replies(to: "GET n")
+      let next = try SingleServer(on: system, configuration).replies(to: "GET n")
       try #require(next == found.map { "\($0 + 2)" }, "call \(call): expected the counts to survive a second crash")
     }
     #expect(call > 60, "Expected the scenario to make more system calls.")
@@ -38,36 +38,36 @@ struct PowerLossTests {
 
   @Test("100 groups share a few syncs, and their writes survive a power loss")
   func sharedSyncs() throws {
-    var plan = try SingleServer.plan(of: [1])
-    plan.groups = 100
+    var configuration = try SingleServer.configuration(of: [1])
+    configuration.groups = 100
     let system = SimulatedSystem(maxChunkBytes: 1 << 16)
     do {
-      let server = try SingleServer(on: system, plan)
+      let server = try SingleServer(on: system, configuration)
       _ = try server.replies(to: "INCR n")
       let before = system.callsMade.count
       _ = try server.replies(to: "INCR n")
       #expect((1...10).contains(system.callsMade.dropFirst(before).count { $0 == "sync" }))
     }
     system.crash()
-    #expect(try Set(SingleServer(on: system, plan).replies(to: "GET n")) == ["2"])
+    #expect(try Set(SingleServer(on: system, configuration).replies(to: "GET n")) == ["2"])
   }
 
   private static let long = String(repeating: "x", count: 500)
 
   /// Counts in both groups, until the system fails, and returns how far the clients have got.
-  private func count(on system: SimulatedSystem, _ plan: NodeConfiguration) throws -> [Int] {
+  private func count(on system: SimulatedSystem, _ configuration: NodeConfiguration) throws -> [Int] {
     var counts = [0, 0]
-    guard let server = try? SingleServer(on: system, plan) else { return counts }
+    guard let server = try? SingleServer(on: system, configuration) else { return counts }
     do {
       for command in ["SET a \(Self.long)", "DEL a"] {
         _ = try server.replies(to: command)
         // The server goes on while the snapshot is taken.
-        server.order("RAFT SNAPSHOT")
+        server.adminCommand("RAFT SNAPSHOT")
         for _ in 1...2 { counts = try server.replies(to: "INCR n").map { Int($0.dropFirst()) ?? -1 } }
         _ = try server.outcomes()
       }
       // This time nothing changes meanwhile.
-      server.order("RAFT SNAPSHOT")
+      server.adminCommand("RAFT SNAPSHOT")
       _ = try server.outcomes()
     } catch is ClusterFailure {
       // This is what the test is about.
@@ -76,11 +76,11 @@ struct PowerLossTests {
   }
 
   /// What the next process finds. It goes on from there, with a smaller snapshot between two commands.
-  private func countAgain(on system: SimulatedSystem, _ plan: NodeConfiguration) throws -> [Int] {
-    let server = try SingleServer(on: system, plan)
+  private func countAgain(on system: SimulatedSystem, _ configuration: NodeConfiguration) throws -> [Int] {
+    let server = try SingleServer(on: system, configuration)
     let found = try server.replies(to: "GET n").map { Int($0) ?? 0 }
     _ = try server.replies(to: "DEL a")
-    server.order("RAFT SNAPSHOT")
+    server.adminCommand("RAFT SNAPSHOT")
     #expect(try server.replies(to: "INCR n") == found.map { ":\($0 + 1)" })
     #expect(try server.outcomes() == ["OK", "OK"])
     #expect(try server.replies(to: "INCR n") == found.map { ":\($0 + 2)" })
@@ -90,15 +90,15 @@ struct PowerLossTests {
   @Test("granted votes and acknowledged entries survive a power loss", arguments: SimulatedSystem.Loss.allCases)
   func promises(losing loss: SimulatedSystem.Loss) throws {
     let other = try OtherServer()
-    let plan = try SingleServer.plan(of: [1, 2, 3], other: other.port)
+    let configuration = try SingleServer.configuration(of: [1, 2, 3], other: other.port)
     var (call, hasFailed, promises) = (0, true, 0)
     while hasFailed {
       call += 1
       let system = SimulatedSystem(.call(call, code: EIO), maxChunkBytes: 64)
-      try other.speak(to: plan, on: system)
+      try other.speak(to: configuration, on: system)
       hasFailed = system.callsMade.count >= call
       system.crash(losing: loss)
-      let files = try FileDisk(folder: plan.folder, calls: system.calls).files()
+      let files = try FileDisk(folder: configuration.folder, calls: system.calls).files()
       let state = try Recovery(of: files[Journal.file]).state
       for message in try other.takeReceived() {
         promises += 1
@@ -116,26 +116,26 @@ private struct SingleServer {
   private var clients: [RedisProbe] = []
   private var administrators: [RedisProbe] = []
 
-  static func plan(of servers: ServerSet, other: UInt16 = 1) throws -> NodeConfiguration {
+  static func configuration(of servers: ServerSet, other: UInt16 = 1) throws -> NodeConfiguration {
     let ports = try TestPorts.take(2)
     var addresses: [ServerID: Address] = [:]
     for id in servers { addresses[id] = Address(host: "127.0.0.1", port: id == 1 ? ports[0] : other) }
-    var plan = try NodeConfiguration(
+    var configuration = try NodeConfiguration(
       1, of: "test", at: addresses, redis: Address(host: "127.0.0.1", port: ports[1]), folder: "server")
     // However slow the machine is, the server itself stands for no election.
-    plan.settings.election.timeout = .seconds(600) ... .seconds(600)
-    return plan
+    configuration.settings.election.timeout = .seconds(600) ... .seconds(600)
+    return configuration
   }
 
-  init(on system: SimulatedSystem, _ plan: NodeConfiguration) throws {
-    var plan = plan
-    plan.calls = system.calls
-    node = try Node(plan) { _ in }
-    let address = try #require(plan.redis)
+  init(on system: SimulatedSystem, _ configuration: NodeConfiguration) throws {
+    var configuration = configuration
+    configuration.calls = system.calls
+    node = try Node(configuration) { _ in }
+    let address = try #require(configuration.redis)
     func connect() throws -> RedisProbe {
       RedisProbe(Connection(try #require(Socket.connecting(to: try address.resolved()))))
     }
-    for group in 0..<plan.groups {
+    for group in 0..<configuration.groups {
       clients.append(try connect())
       administrators.append(try connect())
       for client in [clients[group], administrators[group]] { client.send("SELECT \(group)") }
@@ -150,9 +150,9 @@ private struct SingleServer {
   }
 
   /// Gives an order, which arrives before the next command.
-  func order(_ order: String) {
+  func adminCommand(_ adminCommand: String) {
     for administrator in administrators {
-      administrator.send(order)
+      administrator.send(adminCommand)
       _ = administrator.receive()
     }
   }
@@ -214,10 +214,10 @@ private final class OtherServer {
   ]
 
   /// Sends the messages to S1, each when the reply to the one before has arrived, until S1 fails.
-  func speak(to plan: NodeConfiguration, on system: SimulatedSystem) throws {
+  func speak(to configuration: NodeConfiguration, on system: SimulatedSystem) throws {
     do {
-      let server = try SingleServer(on: system, plan)
-      let address = try #require(plan.addresses[1])
+      let server = try SingleServer(on: system, configuration)
+      let address = try #require(configuration.addresses[1])
       let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
       connections.append(connection)
       connection.send(

@@ -14,7 +14,7 @@ struct ProtocolTests {
     .message(.requestVote(RequestVote(term: 3, last: LogPosition(term: 2, index: 9)))),
     .request(Request(number: 7, .command([1, 2], in: 5), consistency: .linearizable), from: 99),
     .response(Response(to: 7, .done([3]), members: [1, 2], asOf: 4), to: 99),
-    .order(["ADD", "4"], in: 99, from: 7), .outcome(.failed("no"), to: 7),
+    .adminCommand(["ADD", "4"], in: 99, from: 7), .adminResult(.failed("no"), to: 7),
     .clientGreeting(ClientGreeting(cluster: "ü")), .challenge([1, 2]), .proof([3]), .refusal("no"),
     .identity(ClusterIdentity(founders: [1, 2], folders: [1: 5, 64: 6], isEstablished: true)),
     .addresses([ServerAddress(1, at: "host:1"), ServerAddress(64, at: "[::1]:7101")]),
@@ -38,9 +38,9 @@ struct ProtocolTests {
   func damage() {
     var random = Random(seed: 1)
     for frame in Self.frames {
-      for place in frame.bytes.indices {
+      for offset in frame.bytes.indices {
         var bytes = frame.bytes
-        bytes[place] ^= UInt8(1 << random.below(8))
+        bytes[offset] ^= UInt8(1 << random.below(8))
         // Nil would mean that the receiver waits for more.
         #expect(throws: Undecodable.self) { try PeerFrame.first(in: bytes[...]) }
       }
@@ -76,8 +76,8 @@ struct ProtocolTests {
       return bytes
     }
     #expect(throws: Undecodable.self) { try PeerFrame.first(in: header(.max)[...]) }
-    #expect(throws: Undecodable.self) { try PeerFrame.first(in: header(UInt32(PeerFrame.longest) + 1)[...]) }
-    #expect(try PeerFrame.first(in: header(UInt32(PeerFrame.longest))[...]) == nil)
+    #expect(throws: Undecodable.self) { try PeerFrame.first(in: header(UInt32(PeerFrame.maxLength) + 1)[...]) }
+    #expect(try PeerFrame.first(in: header(UInt32(PeerFrame.maxLength))[...]) == nil)
   }
 
   @Test(
@@ -90,7 +90,7 @@ struct ProtocolTests {
     let bytes = Array(text.utf8)
     for count in bytes.indices { #expect(try RedisRequest.first(in: bytes.prefix(count)) == nil) }
     let found = try #require(try RedisRequest.first(in: (bytes + Array("PING".utf8))[...]))
-    #expect(found.request.words == words.map { Array($0.utf8) } && found.count == bytes.count)
+    #expect(found.request.arguments == words.map { Array($0.utf8) } && found.count == bytes.count)
   }
 
   @Test(
@@ -107,7 +107,7 @@ struct ProtocolTests {
       var (before, after) = (
         ClientIDAllocator(at: id, startedAt: 400 * day), ClientIDAllocator(at: id, startedAt: 400 * day + second)
       )
-      let names = [before.take(), before.take(), after.take()]
+      let names = [before.allocate(), before.allocate(), after.allocate()]
       #expect(Set(names).count == 3)
       #expect(names.allSatisfy { ClientIDAllocator.server(of: $0) == id })
       let frames = names.map { PeerFrame.response(Response(to: 1, .busy, members: [], asOf: .zero), to: $0) }
@@ -117,12 +117,12 @@ struct ProtocolTests {
 
   @Test("admin commands round-trip through text, and invalid commands are rejected")
   func orders() {
-    let orders: [AdminCommand] = [
+    let commands: [AdminCommand] = [
       .settings, .set("snapshot_rate", to: 7),
       .status, .snapshot, .change(.add(4)), .change(.remove(1)), .change(.replace(with: [1, 2, 64])),
       .change(.setLearners([])), .change(.setLearners([5])), .transfer(to: nil), .transfer(to: 2), .reset(to: [1]),
     ]
-    for order in orders { #expect(AdminCommand(order.words) == order) }
+    for command in commands { #expect(AdminCommand(command.arguments) == command) }
     for line in ["", "GO", "ADD", "ADD x", "ADD 0", "ADD 65", "ADD 1 2", "STATUS 1", "RESET", "TRANSFER 1 2"] {
       #expect(AdminCommand(line.split(separator: " ").map(String.init)) == nil, "\(line)")
     }

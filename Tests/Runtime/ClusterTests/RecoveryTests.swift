@@ -28,22 +28,22 @@ struct RecoveryTests {
     cluster.kill(3)
     try write(36, to: cluster)
     let id = try #require(cluster.leader)
-    for command in ["SNAPSHOT", "SET snapshot_rate 4000000"] { #expect(try cluster.order(id, command) == "OK") }
+    for command in ["SNAPSHOT", "SET snapshot_rate 4000000"] { #expect(try cluster.adminCommand(id, command) == "OK") }
     let leader = try #require(cluster.nodes[id]).servers[0]
     let (term, base) = (leader.server.status.term, leader.server.base)
     try cluster.start(3)
-    try cluster.awaitNote("is retaining entries for S3")
+    try cluster.awaitLogLine("is retaining entries for S3")
     #expect(try cluster.ask(id, "RAFT SNAPSHOT").hasPrefix("-TRYAGAIN"))
 
     // At this rate, the transfer all but stops. Writes must not wait for it.
-    #expect(try cluster.order(id, "SET snapshot_rate 65536") == "OK")
+    #expect(try cluster.adminCommand(id, "SET snapshot_rate 65536") == "OK")
     try write(37, to: cluster)
     #expect(leader.retention.awaited == [3] && cluster.nodes[3]?.server.base == .origin)
-    #expect(try cluster.order(id, "SET snapshot_rate 1000000000") == "OK")
+    #expect(try cluster.adminCommand(id, "SET snapshot_rate 1000000000") == "OK")
     try cluster.run(until: { cluster.nodes[3]?.servers[0].snapshots.job != nil }, "the installation")
     // The test's clock stands still meanwhile.
     cluster.nodes[3]?.snapshotQueue.sync {}
-    try cluster.awaitNote("stopped retaining entries for S3: it has caught up")
+    try cluster.awaitLogLine("stopped retaining entries for S3: it has caught up")
     #expect(cluster.nodes[3]?.server.base == base && leader.server.status.term == term)
     try cluster.run(until: { leader.server.base > base }, "the postponed compaction")
     #expect(try cluster.ask(leader: 3, "DBSIZE") == ":37")
@@ -61,7 +61,7 @@ struct RecoveryTests {
     let cluster = try TestCluster(of: 1, on: [calls])
     let administrator = try cluster.connect(to: 1)
     administrator.send("RAFT SNAPSHOT")
-    try cluster.run(until: { administrator.receive() > 0 || disk.isHeld }, "the snapshot to begin")
+    try cluster.run(until: { administrator.receive() > 0 || disk.isBlocked }, "the snapshot to begin")
     do {
       defer { disk.release() }
       try write(16, to: cluster)

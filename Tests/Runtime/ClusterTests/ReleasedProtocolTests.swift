@@ -82,9 +82,9 @@ struct ReleasedProtocolTests {
       frames["response.\(name)"] = .response(Response(to: 7, answer, members: [1, 2], asOf: 4), to: 99)
     }
     for result in [AdminResult.done("a"), .failed("b"), .tooEarly("c"), .unknown("d")] {
-      frames["result.\(result.kind.rawValue)"] = .outcome(result, to: 99)
+      frames["result.\(result.kind.rawValue)"] = .adminResult(result, to: 99)
     }
-    for words in commands.map(\.words) { frames["admin.\(words.joined())"] = .order(words, in: 1, from: 99) }
+    for words in commands.map(\.arguments) { frames["admin.\(words.joined())"] = .adminCommand(words, in: 1, from: 99) }
     for (name, message) in messages { frames[name] = .message(message, in: 1) }
     for (name, notice) in notices { frames["notice.\(name)"] = notice.frame() }
     return frames
@@ -120,8 +120,8 @@ struct ReleasedProtocolTests {
     for words in [
       [], ["FUTURE", "1"], ["ALIVE", "x"], ["DIGEST", "x", "-1"], ["LEADER", "0", "1"], ["SERVER"], ["BUSY", ""],
     ] {
-      #expect(Notice(.order(words, from: 1)) == nil)
-      cluster.nodes[1]?.network.send(.order(words, from: 1), to: 2)
+      #expect(Notice(.adminCommand(words, from: 1)) == nil)
+      cluster.nodes[1]?.network.send(.adminCommand(words, from: 1), to: 2)
     }
     cluster.nodes[1]?.network.send(Notice.busy.frame(in: 99), to: 2)
     #expect(try cluster.ask(1, "INCR n") == ":2" && cluster.nodes[2]?.network.refusals == 0)
@@ -138,7 +138,7 @@ struct ReleasedProtocolTests {
 
     let cluster = try TestCluster.onTestClock(of: 3)
     try cluster.join(4)
-    _ = try cluster.order(1, "LEARNERS 4")
+    _ = try cluster.adminCommand(1, "LEARNERS 4")
     _ = try cluster.ask(leader: 3, "INCR n")
     // If S2 has led, its timers from that term must expire.
     try cluster.run(turns: 150)

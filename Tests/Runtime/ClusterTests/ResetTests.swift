@@ -16,7 +16,7 @@ struct ResetTests {
     cluster.kill(1)
     for _ in 1...3 { #expect(try cluster.ask(5, "SET k new") == "+OK") }
     try cluster.awaitReplication()
-    if snapshot { #expect(try cluster.order(2, "SNAPSHOT") == "OK") }
+    if snapshot { #expect(try cluster.adminCommand(2, "SNAPSHOT") == "OK") }
     try cluster.run(until: { cluster.nodes[2]?.registry.deadline == nil }, "the folder record to be saved")
     for id in [3, 4, 5] as ServerSet { cluster.kill(id) }
     if restart { cluster.kill(2) }
@@ -30,10 +30,10 @@ struct ResetTests {
   func shorterLog(snapshot: Bool, restart: Bool) throws {
     let cluster = try unequalSurvivors(snapshot: snapshot, restart: restart)
     let before = cluster.nodes[1]?.server.persistent
-    let refusal = try cluster.order(1, "RESET 1 2")
+    let refusal = try cluster.adminCommand(1, "RESET 1 2")
     #expect(refusal.hasPrefix("-ERR") && refusal.hasSuffix("send the reset to S2"), "\(refusal)")
     #expect(cluster.nodes[1]?.server.persistent == before)
-    #expect(try cluster.order(2, "RESET 1 2") == "OK")
+    #expect(try cluster.adminCommand(2, "RESET 1 2") == "OK")
     for id in [1, 2] as ServerSet {
       #expect(try cluster.ask(leader: id, "GET k") == "new")
       #expect(try cluster.ask(id, "INCR n") == ":\(id.number)")
@@ -56,16 +56,16 @@ struct ResetTests {
     try cluster.awaitReplication()
     for id in cluster.servers { cluster.kill(id) }
     for id in [1, 2] as ServerSet { try cluster.start(id) }
-    #expect(try cluster.order(1, "RESET 1 2").hasSuffix("send the reset to S2"))
-    #expect(try cluster.order(2, "RESET 1 2") == "OK")
+    #expect(try cluster.adminCommand(1, "RESET 1 2").hasSuffix("send the reset to S2"))
+    #expect(try cluster.adminCommand(2, "RESET 1 2") == "OK")
     #expect(try cluster.ask(leader: 1, "GET k") == "new")
   }
 
   @Test("a reset of one group does not stop an unlisted server that another group needs")
   func neededElsewhere() throws {
     let cluster = try unequalSurvivors(groups: 2)
-    #expect(try cluster.order(1, "RESET 1").hasPrefix("-ERR {S2} may have committed entries that S1 lacks"))
-    #expect(try cluster.order(2, "RESET 2") == "OK")
+    #expect(try cluster.adminCommand(1, "RESET 1").hasPrefix("-ERR {S2} may have committed entries that S1 lacks"))
+    #expect(try cluster.adminCommand(2, "RESET 2") == "OK")
     #expect(try cluster.ask(2, "GET k") == "new")
   }
 
@@ -73,20 +73,20 @@ struct ResetTests {
   func silentSurvivor() throws {
     let cluster = try unequalSurvivors()
     cluster.kill(2)
-    #expect(try cluster.order(1, "RESET 1 2").hasPrefix("-ERR cannot compare logs with {S2}"))
-    #expect(try cluster.order(1, "RESET 1") == "OK")
+    #expect(try cluster.adminCommand(1, "RESET 1 2").hasPrefix("-ERR cannot compare logs with {S2}"))
+    #expect(try cluster.adminCommand(1, "RESET 1") == "OK")
     #expect(try cluster.ask(1, "GET k") == "old")
     try cluster.start(2)
-    try cluster.awaitNote("S2 was excluded when the cluster was reset")
+    try cluster.awaitLogLine("S2 was excluded when the cluster was reset")
   }
 
   @Test("a new server cannot stand in for a survivor, but can be added after the reset")
   func newcomer() throws {
     let cluster = try unequalSurvivors()
     try cluster.join(6)
-    #expect(try cluster.order(2, "RESET 2 6").hasPrefix("-ERR {S6} cannot vote without a log"))
-    #expect(try cluster.order(2, "RESET 2") == "OK")
-    #expect(try cluster.order(2, "ADD 6").hasPrefix("done"))
+    #expect(try cluster.adminCommand(2, "RESET 2 6").hasPrefix("-ERR {S6} cannot vote without a log"))
+    #expect(try cluster.adminCommand(2, "RESET 2") == "OK")
+    #expect(try cluster.adminCommand(2, "ADD 6").hasPrefix("done"))
   }
 
   @Test("a reset is refused if a peer still has a leader")
@@ -96,7 +96,7 @@ struct ResetTests {
     // Requests to S3 are lost, so it has no leader, but its own requests are answered.
     cluster.link?.requests = .cut
     try cluster.run(until: { cluster.nodes[3]?.server.membership?.isSticky == false }, "S3 to lose its leader")
-    #expect(try cluster.order(3, "RESET 3").contains("reports that S1 is the leader"))
+    #expect(try cluster.adminCommand(3, "RESET 3").contains("reports that S1 is the leader"))
   }
 
   @Test("every group of a process can be reset in turn")

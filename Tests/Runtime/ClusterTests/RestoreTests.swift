@@ -63,7 +63,7 @@ struct RestoreTests {
     try cluster.start(2)
     let second = try #require(cluster.nodes[2])
     let last = second.server.status.last
-    second.servers[0].requests.append((Request(number: 1, .open), from: second.names.take()))
+    second.servers[0].requests.append((Request(number: 1, .open), from: second.clientIDs.allocate()))
     try second.turn(waitingAtMost: .zero)
     #expect(try cluster.reasonToStop(of: 2).contains("on one server only"))
     #expect(second.server.status.last == last)
@@ -77,10 +77,10 @@ struct RestoreTests {
     try restore(.keyValue)
     try cluster.join(2)
     try cluster.start(1)
-    #expect(try cluster.order(1, "ADD 2").hasPrefix("done"))
+    #expect(try cluster.adminCommand(1, "ADD 2").hasPrefix("done"))
     cluster.kill(1)
     for id in [3, 1] as ServerSet { try cluster.start(id) }
-    try cluster.awaitNote("S1 closed its connection to S3: the log of S3 belongs to another cluster")
+    try cluster.awaitLogLine("S1 closed its connection to S3: the log of S3 belongs to another cluster")
     #expect(try cluster.ask(1, "SET k v") == "+OK")
   }
 }

@@ -12,9 +12,9 @@ struct ServiceKindTests {
   init() throws { cluster = try TestCluster.onTestClock(of: 1, starts: false) }
 
   private func open(_ files: [String: [UInt8]], as kind: ServiceKind) throws -> DataFolder {
-    var plan = try cluster.plan(1)
-    (plan.service, plan.trustsFolder) = (kind, true)
-    return try DataFolder(files, for: plan)
+    var configuration = try cluster.configuration(1)
+    (configuration.service, configuration.trustsFolder) = (kind, true)
+    return try DataFolder(files, for: configuration)
   }
 
   // MARK: Folders
@@ -71,12 +71,12 @@ struct ServiceKindTests {
 
   @Test("a library node's errors name its own options")
   func advice() throws {
-    var plan = try NodeConfiguration(1, of: "test", at: cluster.addresses, redis: nil, folder: "a --join b")
-    plan.service = .typed
+    var configuration = try NodeConfiguration(1, of: "test", at: cluster.addresses, redis: nil, folder: "a --join b")
+    configuration.service = .typed
     let files = try cluster.oldFiles([]).filter { $0.key != "owner" }
-    let text = try #require(throws: DiskFailure.self) { try DataFolder(files, for: plan) }.description
-    for word in [plan.folder, "isJoining", "trustsFolder", "changeMembership"] { #expect(text.contains(word)) }
-    #expect(!text.replacing(plan.folder, with: "").contains("--"))
+    let text = try #require(throws: DiskFailure.self) { try DataFolder(files, for: configuration) }.description
+    for word in [configuration.folder, "isJoining", "trustsFolder", "changeMembership"] { #expect(text.contains(word)) }
+    #expect(!text.replacing(configuration.folder, with: "").contains("--"))
   }
 
   // MARK: Peers
@@ -85,11 +85,11 @@ struct ServiceKindTests {
   func joining() throws {
     try cluster.start(1)
     try cluster.start(2) { ($0.service, $0.isJoining) = (.typed, true) }
-    try #require(try cluster.order(1, "ADD 2").contains("key-value store, but S2 runs a RaftNode service"))
+    try #require(try cluster.adminCommand(1, "ADD 2").contains("key-value store, but S2 runs a RaftNode service"))
     cluster.kill(2)
     try cluster.join(2)
     try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "S2 to connect")
-    #expect(try cluster.order(1, "ADD 2").hasPrefix("done"))
+    #expect(try cluster.adminCommand(1, "ADD 2").hasPrefix("done"))
   }
 
   @Test("an older leader's data is stored only if it fits the service", arguments: ServiceKind.allCases, [false, true])

@@ -35,7 +35,7 @@ extension Entry {
 extension TestCluster {
   /// The files of S1 as a release without the file `service` wrote them.
   func oldFiles(_ entries: [Entry], after snapshot: Snapshot? = nil) throws -> [String: [UInt8]] {
-    var record = FolderRecord(for: try plan(1))
+    var record = FolderRecord(for: try configuration(1))
     record.identity.isEstablished = true
     var files = [FolderRecord.file: record.bytes]
     try CourseJournal.write(of: PersistentState(term: 1, snapshot: snapshot, entries: entries))?.apply(to: &files)

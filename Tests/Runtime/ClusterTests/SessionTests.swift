@@ -13,7 +13,7 @@ struct SessionTests {
     let pair = try SessionPair()
     #expect(try pair.reply(to: "SET a 1\r\nSET b 2\r\nGET a\r\n") == "")
     #expect(pair.commands.count == 3)
-    pair.session.end(.unknown)
+    pair.session.complete(.unknown)
     let replies = try pair.reply(to: "").split(separator: "\r\n")
     #expect(replies.count == 3 && replies.allSatisfy { $0.hasPrefix("-UNKNOWN the outcome is unknown") })
   }
@@ -63,7 +63,7 @@ struct SessionTests {
   func failedWatch() throws {
     let pair = try SessionPair()
     #expect(try pair.reply(to: "WATCH a\r\nMULTI\r\nINCR a\r\nEXEC\r\n") == "")
-    pair.session.end(.refused("no leader"))
+    pair.session.complete(.refused("no leader"))
     #expect(try pair.reply(to: "").hasPrefix("-ERR no leader\r\n+OK\r\n+QUEUED\r\n-EXECABORT"))
     #expect(pair.commands.map(\.operation) == [.watch])
   }
@@ -92,16 +92,16 @@ struct SessionTests {
     var names = ClientIDAllocator(at: 1, startedAt: 0)
     let client = RedisProbe(Connection(try #require(Socket.connecting(to: try address.resolved()))))
     /// Sends an order, and returns its name.
-    func order(_ words: String) throws -> ClientID {
-      client.send("RAFT \(words)")
+    func sendAdminCommand(_ arguments: String) throws -> ClientID {
+      client.send("RAFT \(arguments)")
       for _ in 1...1000 {
         _ = client.receive()
         var sockets = WatchedSockets()
         clients.watch(&sockets, atMost: 1)
         sockets.wait(until: .now + .seconds(10))
-        clients.receive(sockets, naming: &names, atMost: 1)
+        clients.receive(sockets, using: &names, atMost: 1)
         clients.serve()
-        if let order = clients.takeOrders(naming: &names).first { return order.name }
+        if let command = clients.takeAdminCommands(using: &names).first { return command.clientID }
       }
       throw ClusterFailure("the admin command did not arrive")
     }
@@ -111,12 +111,12 @@ struct SessionTests {
       while client.receive() == 0, MonotonicInstant.now < end {}
       return client.takeReply()
     }
-    let first = try order("ADD 4")
+    let first = try sendAdminCommand("ADD 4")
     clients.fireTimers(at: .now + .seconds(61), connected: [])
     #expect(reply().hasPrefix("-UNKNOWN the command timed out"))
-    let second = try order("TRANSFER")
-    clients.end(.done("the voters are others"), for: first)
-    clients.end(.done("another server leads"), for: second)
+    let second = try sendAdminCommand("TRANSFER")
+    clients.complete(.done("the voters are others"), for: first)
+    clients.complete(.done("another server leads"), for: second)
     #expect(reply() == "another server leads")
   }
 }
@@ -130,8 +130,8 @@ private final class SessionPair {
 
   init() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
-    let place = try Address(host: "127.0.0.1", port: listener.port).resolved()
-    client = Connection(try #require(Socket.connecting(to: place)))
+    let address = try Address(host: "127.0.0.1", port: listener.port).resolved()
+    client = Connection(try #require(Socket.connecting(to: address)))
     var sockets = WatchedSockets()
     sockets.add(listener)
     sockets.wait(until: .now + .seconds(10))
@@ -157,7 +157,7 @@ private final class SessionPair {
       if let next = session.takeTurn() { work.append(next) }
     } while session.wantsTurn
     client.receive(limit: 1 << 20)
-    defer { client.remove(client.input.count) }
+    defer { client.consume(client.input.count) }
     return Array(client.input)
   }
 

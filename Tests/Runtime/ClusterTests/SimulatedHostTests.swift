@@ -16,7 +16,7 @@ struct SimulatedHostTests {
   /// What `Node` does with the effects of a group of events.
   static let shipped: Schedule = { group, durable in
     var schedule = group.schedule(after: durable)
-    schedule.write = schedule.write?.fillingSector
+    schedule.write = schedule.write?.paddedToSector
     return schedule.effects
   }
 
@@ -40,7 +40,7 @@ struct SimulatedHostTests {
         of: 3, settings: HostRun.settings(.readIndex), seed: UInt64(seed))
       try cluster.startAll()
       cluster.add((1...3).map { _ in TestCluster.UnpacedServer.Client(of: cluster.servers, ServiceSettings()) })
-      cluster.setWorkload(RedisModel.plan)
+      cluster.setWorkload(RedisModel.workload)
       try cluster.run(for: .seconds(2), under: cluster.simulation.world.drawFaults())
       try cluster.heal()
       cluster.setWorkload(nil)
@@ -142,7 +142,7 @@ private struct HostRun {
     if usesLeases { faults.disturbances.removeAll { $0 == .wrongClock } }
     simulation.world.setLinks(faults)
     try startAll()
-    simulation.setWorkload(RedisModel.plan)
+    simulation.setWorkload(RedisModel.workload)
     while simulation.world.now < .start + .seconds(3) {
       try run(for: simulation.world.drawInterval(in: faults) / 2)
       switch simulation.world.disturb(faults) {
@@ -219,7 +219,7 @@ private struct HostRun {
 
 /// Redis commands about two keys, and what a single machine would reply to them.
 private enum RedisModel {
-  static let plan: Workload = { client, count, random in
+  static let workload: Workload = { client, count, random in
     let (key, value) = (Array("k\(random.below(2))".utf8), Array("\(client.number).\(count) ".utf8))
     let command: KeyCommand =
       switch random.below(8) {
@@ -236,11 +236,12 @@ private enum RedisModel {
     var (history, operations) = (History<KeyValueModel>(), [Int: Int]())
     for moment in simulation.clients.moments {
       switch moment {
-      case .began(let place):
-        let call = simulation.clients.calls[place]
-        operations[place] = history.call(try input(of: call.command), by: call.client.number)
-      case .ended(let place):
-        guard case .done(let result)? = simulation.clients.calls[place].outcome, let operation = operations[place]
+      case .began(let callIndex):
+        let call = simulation.clients.calls[callIndex]
+        operations[callIndex] = history.call(try input(of: call.command), by: call.client.number)
+      case .ended(let callIndex):
+        guard case .done(let result)? = simulation.clients.calls[callIndex].outcome,
+          let operation = operations[callIndex]
         else { continue }
         history.finish(operation, with: try output(of: result))
       }

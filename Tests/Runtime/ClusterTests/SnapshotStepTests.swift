@@ -49,7 +49,7 @@ struct SnapshotStepTests {
       if case .received(_, let bytes) = reply.outcome { counts.append(bytes) } else { counts.append(nil) }
     }
     #expect(counts == [2, 2, 2, 3, 0, 1, nil])
-    #expect(hosted.snapshots.arriving?.joined == chunk(at: 0, [7, 8], term: 2, isLast: true))
+    #expect(hosted.snapshots.incoming?.joined == chunk(at: 0, [7, 8], term: 2, isLast: true))
   }
 
   @Test("an installation shows progress once per retransmission, for a time that depends on its size")

@@ -17,8 +17,8 @@ struct SpareFollowerTests {
   init() throws {
     let (clock, cluster) = (clock, try TestCluster(of: 3, on: disks.map(\.calls), clock: clock))
     for node in cluster.nodes.values {
-      try #require(node.running.spareDelay == .zero, "Expected spare_delay to be zero by default.")
-      try node.running.set("spare_delay", to: 5)
+      try #require(node.runtimeSettings.spareDelay == .zero, "Expected spare_delay to be zero by default.")
+      try node.runtimeSettings.set("spare_delay", to: 5)
     }
     try cluster.run(
       until: {
@@ -63,7 +63,7 @@ struct SpareFollowerTests {
   func bundles() throws {
     for _ in 1...20 { try commit() }
     try #require(upToDate.count == 1)
-    let spare = try #require(cluster.servers.first { $0 != leader.plan.id && !upToDate.contains($0) })
+    let spare = try #require(cluster.servers.first { $0 != leader.configuration.id && !upToDate.contains($0) })
     let syncs = disks[spare.number - 1].syncs
     clock.advance(by: delay)
     // These are the requests that may be on their way at a time. The leader sends the rest when it has their replies.
@@ -93,7 +93,7 @@ struct SpareFollowerTests {
 
   @Test("no entry is delayed when spare_delay is zero")
   func noDelay() throws {
-    try leader.running.set("spare_delay", to: 0)
+    try leader.runtimeSettings.set("spare_delay", to: 0)
     for _ in 1...3 { try commit() }
     try awaitAllFollowers()
   }
@@ -116,14 +116,14 @@ struct SpareChoiceTests {
   /// The spare followers of S1 after it has committed more, if S2, S3 and so on hold so many entries.
   private func choose(_ spares: inout SpareFollowers, _ matches: [UInt64], in configuration: Configuration) -> ServerSet
   {
-    let followers = matches.enumerated().map { place, match in
-      Status.Follower(id: ServerID(place + 2), matchIndex: Index(match), nextIndex: Index(match).next)
+    let followers = matches.enumerated().map { offset, match in
+      Status.Follower(id: ServerID(offset + 2), matchIndex: Index(match), nextIndex: Index(match).next)
     }
     let last = LogPosition(term: 1, index: Index(matches.max() ?? 0))
     let status = Status(term: 1, vote: 1, role: .leader, last: last, commitIndex: last.index, followers: followers)
     spares.choose(of: 1, status, in: configuration)
     let request = AppendEntries(term: 1, previous: last, entries: [Entry(term: 1, .noop)], commitIndex: last.index)
-    return ServerSet(followers.map(\.id).filter { spares.canWait(.appendEntries(request), to: $0) })
+    return ServerSet(followers.map(\.id).filter { spares.canDelay(.appendEntries(request), to: $0) })
   }
 
   @Test(

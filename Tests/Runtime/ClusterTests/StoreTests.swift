@@ -38,7 +38,7 @@ struct StoreTests {
       #expect(waits.reduce(.zero, +) > NodeConfiguration.settings.election.timeout.upperBound * 2, "\(count) servers")
       // A session that is opened late must not have the command executed after all.
       let late = Response(to: 1, .opened(7), members: servers, asOf: .zero)
-      #expect(caller.receive(late, from: 1) == nil && caller.takeRequest() == nil && caller.isSpent)
+      #expect(caller.receive(late, from: 1) == nil && caller.takeRequest() == nil && caller.needsReplacement)
     }
   }
 
@@ -53,7 +53,7 @@ struct StoreTests {
       calls.add(StoreWork(pipeline: BatchedRequest.Pipeline(commands: [KeyCommand(.count)]), client: 9))
       var caller: ClientID?
       var requests: [StoreRequest] = []
-      calls.takeRequests(into: &requests, naming: &names)
+      calls.takeRequests(into: &requests, using: &names)
       var limit = LoopLimit(100)
       while let request = requests.popLast() {
         try limit.check()
@@ -63,7 +63,7 @@ struct StoreTests {
         let response = Response(
           to: request.request.number, isOpening ? .opened(7) : .done(result), members: [1], asOf: .zero)
         _ = calls.receive(response, from: 1, to: request.from)
-        calls.takeRequests(into: &requests, naming: &names)
+        calls.takeRequests(into: &requests, using: &names)
       }
       return try #require(caller)
     }

@@ -52,10 +52,10 @@ struct StrainTests {
       #expect(try cluster.reply(to: "RAFT SNAPSHOT", of: cluster.connect(to: id)) == "OK")
     }
     // What a crash has left of an earlier attempt.
-    let left = URL(filePath: try cluster.plan(3).folder).appending(path: "journal.prepared")
+    let left = URL(filePath: try cluster.configuration(3).folder).appending(path: "journal.prepared")
     try Data(repeating: 1, count: 100_000).write(to: left)
     try cluster.start(3)
-    try cluster.run(until: { disk.isHeld }, "S3 to start writing the snapshot")
+    try cluster.run(until: { disk.isBlocked }, "S3 to start writing the snapshot")
     #expect(cluster.nodes[3]?.status.text.contains("snapshot_status:loading") == true)
     for _ in 1...3 {
       let deadline = try #require(cluster.nodes[3]?.servers[0].timers[.election])
@@ -105,9 +105,9 @@ struct StrainTests {
       #expect(try cluster.reply(to: "GET a", of: other) == "\(group)")
     }
     #expect(try cluster.reply(to: "SELECT 100", of: other) == "-ERR DB index is out of range: the last group is 99")
-    #expect(try cluster.page("/?group=42", of: 2).contains("<th>group</th><td>42</td>"))
-    #expect(try cluster.page("/", of: 2).contains("<a href=\"/?group=99\">99</a>"))
-    let metrics = try cluster.page("/metrics", of: 2)
+    #expect(try cluster.httpBody("/?group=42", of: 2).contains("<th>group</th><td>42</td>"))
+    #expect(try cluster.httpBody("/", of: 2).contains("<a href=\"/?group=99\">99</a>"))
+    let metrics = try cluster.httpBody("/metrics", of: 2)
     #expect(metrics.contains("raft_term{cluster=\"test\",server=\"S2\",group=\"99\"} "))
     #expect(
       metrics.components(separatedBy: "# TYPE raft_term gauge\n").count == 2,
@@ -191,7 +191,7 @@ struct StrainTests {
   func settings() throws {
     let cluster = try TestCluster(of: 1)
     let client = try cluster.connect(to: 1)
-    for (order, reply) in [
+    for (command, reply) in [
       ("SET snapshot_rate 1000", "OK"),
       ("SET snapshot_rate 0", "-ERR snapshot_rate must be between 1 and 1000000000000, not 0"),
       ("SET sync_delay 10001", "-ERR sync_delay must be between 0 and 10000"),
@@ -203,7 +203,7 @@ struct StrainTests {
         "-ERR cannot set heartbeat_interval: "
           + "only snapshot_rate, most_clients, spare_delay and sync_delay can be changed"
       ),
-    ] { #expect(try cluster.reply(to: "RAFT \(order)", of: client).hasPrefix(reply)) }
+    ] { #expect(try cluster.reply(to: "RAFT \(command)", of: client).hasPrefix(reply)) }
     let status = try #require(cluster.nodes[1]?.status)
     #expect(status.settingsText.contains("snapshot_rate:1000 "))
     #expect(status.settingsText.contains("heartbeat_interval:100 "))

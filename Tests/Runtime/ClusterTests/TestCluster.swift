@@ -23,7 +23,7 @@ final class TestCluster {
   private(set) var statusPorts: [ServerID: UInt16] = [:]
   private let folder: URL
   /// What the servers have said.
-  private(set) var notes: [String] = []
+  private(set) var logLines: [String] = []
 
   /// A state that is awaited has to come within this time, however slow the machine is.
   private static let maxWait = Duration.seconds(120)
@@ -59,7 +59,7 @@ final class TestCluster {
     self.tick = tick
     servers = ServerSet((1...count).map { ServerID($0) })
     folder = FileManager.default.temporaryDirectory.appending(path: "cluster-\(UUID())")
-    for id in servers { try findPorts(for: id) }
+    for id in servers { try allocatePorts(for: id) }
     if let linked, let address = addresses[linked] {
       self.linked = linked
       link = try TrialLink(to: address)
@@ -68,7 +68,7 @@ final class TestCluster {
     for id in servers where starts { try start(id) }
   }
 
-  private func findPorts(for id: ServerID) throws {
+  private func allocatePorts(for id: ServerID) throws {
     let ports = try TestPorts.take(3)
     addresses[id] = Address(host: "127.0.0.1", port: ports[0])
     (redisPorts[id], statusPorts[id]) = (ports[1], ports[2])
@@ -83,50 +83,50 @@ final class TestCluster {
   deinit { try? FileManager.default.removeItem(at: folder) }
 
   /// The options of a server that is told the addresses of all servers, or of some.
-  func plan(_ id: ServerID, naming named: ServerSet? = nil) throws -> NodeConfiguration {
+  func configuration(_ id: ServerID, naming named: ServerSet? = nil) throws -> NodeConfiguration {
     var addresses = addresses.filter { named?.contains($0.key) ?? true }
     if let link, let linked, linked != id { addresses[linked] = Address(host: "127.0.0.1", port: link.port) }
-    var plan = try NodeConfiguration(
+    var configuration = try NodeConfiguration(
       id, of: name, at: addresses, redis: redisPorts[id].map { Address(host: "127.0.0.1", port: $0) },
       folder: folder.appending(path: "\(id)").path)
-    plan.groups = groups
-    if disks.count >= id.number { plan.calls = disks[id.number - 1] }
-    if let clock { plan.now = clock.now }
+    configuration.groups = groups
+    if disks.count >= id.number { configuration.calls = disks[id.number - 1] }
+    if let clock { configuration.now = clock.now }
     // However slow the machine is, a call has an outcome. `run` says how long that may take.
-    plan.settings.service.attempts = nil
+    configuration.settings.service.attempts = nil
     // Timers that run out all the time would leave a busy machine no time for anything else.
     if groups > 1 {
-      plan.settings.election = ElectionSettings(
+      configuration.settings.election = ElectionSettings(
         timeout: .seconds(2) ... .seconds(4), heartbeatInterval: .milliseconds(400))
     }
-    plan.status = statusPorts[id].map { Address(host: "127.0.0.1", port: $0) }
-    options(&plan)
-    return plan
+    configuration.status = statusPorts[id].map { Address(host: "127.0.0.1", port: $0) }
+    options(&configuration)
+    return configuration
   }
 
-  func makeNode(_ plan: NodeConfiguration) throws -> Node<Server> {
-    try Node(plan) { [weak self] in self?.notes.append($0) }
+  func makeNode(_ configuration: NodeConfiguration) throws -> Node<Server> {
+    try Node(configuration) { [weak self] in self?.logLines.append($0) }
   }
 
   func start(
     _ id: ServerID, naming named: ServerSet? = nil, _ change: (inout NodeConfiguration) throws -> Void = { _ in }
   ) throws {
-    for server in (named ?? []).union([id]) where addresses[server] == nil { try findPorts(for: server) }
-    var plan = try plan(id, naming: named)
-    try change(&plan)
+    for server in (named ?? []).union([id]) where addresses[server] == nil { try allocatePorts(for: server) }
+    var configuration = try configuration(id, naming: named)
+    try change(&configuration)
     servers.insert(id)
-    nodes[id] = try makeNode(plan)
+    nodes[id] = try makeNode(configuration)
   }
 
-  /// Starts a second process with a server's ID on the ports of `place`, by which the test refers to it from then on.
-  func startStray(_ id: ServerID, at place: ServerID, naming named: ServerSet, from folder: URL) throws {
-    try start(place) { plan in
+  /// Starts a second process with a server's ID on the ports of `alias`, by which the test refers to it from then on.
+  func startDuplicate(_ id: ServerID, at alias: ServerID, naming named: ServerSet, from folder: URL) throws {
+    try start(alias) { configuration in
       var known = addresses.filter { named.contains($0.key) }
-      known[id] = addresses[place]
-      var stray = try NodeConfiguration(
-        id, of: name, at: known, redis: plan.redis, folder: folder.path, settings: plan.settings)
-      (stray.now, stray.groups) = (plan.now, plan.groups)
-      plan = stray
+      known[id] = addresses[alias]
+      var duplicate = try NodeConfiguration(
+        id, of: name, at: known, redis: configuration.redis, folder: folder.path, settings: configuration.settings)
+      (duplicate.now, duplicate.groups) = (configuration.now, configuration.groups)
+      configuration = duplicate
     }
   }
 
@@ -139,15 +139,15 @@ final class TestCluster {
   }
 
   /// Runs until a server has logged a line with this text.
-  func awaitNote(_ text: String) throws {
-    try run(until: { notes.contains { $0.contains(text) } }, "the log line \"\(text)\"")
+  func awaitLogLine(_ text: String) throws {
+    try run(until: { logLines.contains { $0.contains(text) } }, "the log line \"\(text)\"")
   }
 
   /// The reply to a command on a new connection.
   func ask(_ id: ServerID, _ command: String) throws -> String { try reply(to: command, of: connect(to: id)) }
 
   /// Repeats an administrator's command while it cannot be carried out yet, and returns the first other reply.
-  func order(_ id: ServerID, _ command: String) throws -> String {
+  func adminCommand(_ id: ServerID, _ command: String) throws -> String {
     var answer = ""
     try run(
       until: {
@@ -169,13 +169,13 @@ final class TestCluster {
   var leader: ServerID? { servers.first { nodes[$0]?.server.status.isLeader == true } }
 
   /// Lets all servers go on until a condition holds.
-  func run(until condition: () throws -> Bool, _ what: String) throws {
+  func run(until condition: () throws -> Bool, _ goal: String) throws {
     var waited = Duration.zero
     while try !condition() {
       let start = MonotonicInstant.now
       defer { waited += min(MonotonicInstant.now - start, Self.maxRound) }
       guard waited < Self.maxWait else {
-        throw ClusterFailure("timed out after \(Self.maxWait) waiting for \(what)")
+        throw ClusterFailure("timed out after \(Self.maxWait) waiting for \(goal)")
       }
       for id in servers { try nodes[id]?.turn(waitingAtMost: .milliseconds(1)) }
       clock?.advance(by: tick)
@@ -197,7 +197,7 @@ final class TestCluster {
   }
 
   /// What a server shows by HTTP.
-  func page(_ path: String, of id: ServerID) throws -> String {
+  func httpBody(_ path: String, of id: ServerID) throws -> String {
     try http("GET \(path) HTTP/1.1\r\nHost: x\r\n\r\n", to: id).components(separatedBy: "\r\n\r\n").dropFirst().joined()
   }
 
@@ -258,10 +258,10 @@ final class RedisProbe {
         let rest = connection.input[(end + 1)...]
         guard let second = rest.dropFirst(Int(line.dropFirst()) ?? 0).firstIndex(of: 0x0A) else { break }
         replies.append(String(decoding: rest[..<second].dropLast(), as: UTF8.self))
-        connection.remove(second + 1 - connection.input.startIndex)
+        connection.consume(second + 1 - connection.input.startIndex)
       } else {
         replies.append(line)
-        connection.remove(end + 1 - connection.input.startIndex)
+        connection.consume(end + 1 - connection.input.startIndex)
       }
     }
     return replies.count
@@ -277,8 +277,8 @@ final class RedisProbe {
 
 extension String {
   /// A Redis command as programs send it. Its words can be empty, and long.
-  static func array(_ words: String...) -> String {
-    "*\(words.count)\r\n" + words.map { "$\($0.utf8.count)\r\n\($0)" }.joined(separator: "\r\n")
+  static func array(_ arguments: String...) -> String {
+    "*\(arguments.count)\r\n" + arguments.map { "$\($0.utf8.count)\r\n\($0)" }.joined(separator: "\r\n")
   }
 }
 

@@ -56,8 +56,8 @@ struct TrialTests {
       }
       throw ClusterFailure("timed out after a minute")
     }
-    let place = try Address(host: "127.0.0.1", port: link.port).resolved()
-    let near = Connection(try #require(Socket.connecting(to: place)))
+    let address = try Address(host: "127.0.0.1", port: link.port).resolved()
+    let near = Connection(try #require(Socket.connecting(to: address)))
     let far = Connection(try run { listener.accepted() })
     if areRepliesCut { link.replies = .cut } else { link.requests = .cut }
     let (reached, cutOff) = areRepliesCut ? (far, near) : (near, far)

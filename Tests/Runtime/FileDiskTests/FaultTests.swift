@@ -25,7 +25,7 @@ struct FaultTests {
       .change(.bytes([45], of: "journal", at: 11)), .sync,
       .change(.bytes([46], of: "other", at: 1)), .change(.remove("other")), .change(.bytes([47], of: "other", at: 0)),
     ]
-    + (0..<FileDisk.maxHeldFiles + 2).map { .change(.bytes([UInt8($0)], of: "snapshot-\($0)", at: 0)) }
+    + (0..<FileDisk.maxOpenFiles + 2).map { .change(.bytes([UInt8($0)], of: "snapshot-\($0)", at: 0)) }
     + [.change(.bytes([48], of: "snapshot-0", at: 1)), .sync, .change(.cut("snapshot-1", to: 0)), .sync, .read]
 
   /// What a run has come to.
@@ -112,8 +112,8 @@ struct FaultTests {
   func noFault() throws {
     let system = SimulatedSystem()
     let outcome = play(on: system)
-    #expect(outcome.failure == nil && outcome.promised.count == FileDisk.maxHeldFiles + 4)
-    #expect(system.peakOpen < FileDisk.maxHeldFiles + 4)
+    #expect(outcome.failure == nil && outcome.promised.count == FileDisk.maxOpenFiles + 4)
+    #expect(system.peakOpen < FileDisk.maxOpenFiles + 4)
     #expect(Set(system.callsMade) == Set(Self.codes.keys), "Expected the script to use every system call.")
     system.crash()
     #expect(try filesFound(on: system) == outcome.promised)

@@ -32,8 +32,8 @@ struct FolderTests {
   func locked() throws {
     try withTemporaryFolder { folder in
       let first = try FileDisk(folder: folder)
-      let words = refusal { _ = try FileDisk(folder: folder) }
-      #expect(words?.contains("another process is using the folder") == true)
+      let message = refusal { _ = try FileDisk(folder: folder) }
+      #expect(message?.contains("another process is using the folder") == true)
       #expect(first.folder == folder)
     }
   }
@@ -42,8 +42,8 @@ struct FolderTests {
   func noFolder() throws {
     try withTemporaryFolder { path in
       try Data([1]).write(to: URL(filePath: path))
-      let words = refusal { _ = try FileDisk(folder: path) }
-      #expect(words?.contains(path) == true && words?.contains("Not a directory") == true)
+      let message = refusal { _ = try FileDisk(folder: path) }
+      #expect(message?.contains(path) == true && message?.contains("Not a directory") == true)
     }
     let missing = refusal { _ = try FileDisk(folder: "no/such/place/at/all") }
     #expect(missing?.contains("cannot create the folder no/such/place/at/all") == true)
@@ -53,8 +53,8 @@ struct FolderTests {
   func names(name: String) throws {
     try withTemporaryFolder { folder in
       var disk = try FileDisk(folder: folder)
-      let words = refusal { try disk.perform(.bytes([1], of: name, at: 0)) }
-      #expect(words?.contains("is not a valid file name") == true)
+      let message = refusal { try disk.perform(.bytes([1], of: name, at: 0)) }
+      #expect(message?.contains("is not a valid file name") == true)
     }
   }
 
@@ -64,11 +64,11 @@ struct FolderTests {
       var calls = SystemCalls.posix
       calls.write = { _, _, _ throws(SystemError) in throw SystemError(ENOSPC) }
       var disk = try FileDisk(folder: folder, calls: calls)
-      let words = refusal { try disk.perform(.bytes([1], of: "journal", at: 0)) }
-      #expect(words?.contains("No space left") == true && words?.contains("journal") == true)
-      #expect(words?.contains("Free some disk space") == true)
-      #expect(refusal { try disk.perform(.bytes([1], of: "other", at: 0)) } == words)
-      #expect(refusal { try disk.sync() } == words)
+      let message = refusal { try disk.perform(.bytes([1], of: "journal", at: 0)) }
+      #expect(message?.contains("No space left") == true && message?.contains("journal") == true)
+      #expect(message?.contains("Free some disk space") == true)
+      #expect(refusal { try disk.perform(.bytes([1], of: "other", at: 0)) } == message)
+      #expect(refusal { try disk.sync() } == message)
     }
   }
 
@@ -111,9 +111,9 @@ struct FolderTests {
           .rename("journal", to: "other"),
         ] {
           var disk = try FileDisk(folder: folder)
-          let words = refusal { try disk.perform(change) }
+          let message = refusal { try disk.perform(change) }
           #expect(
-            words?.contains("is \(kind.rawValue), but the server needs a regular file there") == true, "\(change)")
+            message?.contains("is \(kind.rawValue), but the server needs a regular file there") == true, "\(change)")
         }
       }
     }
@@ -158,8 +158,8 @@ struct FolderTests {
             },
             end: listing.end)
         }
-        let words = refusal { _ = try FileDisk(folder: folder, calls: calls) }
-        #expect(words?.contains("cannot list \(folder)") == true)
+        let message = refusal { _ = try FileDisk(folder: folder, calls: calls) }
+        #expect(message?.contains("cannot list \(folder)") == true)
       }
     }
   }

@@ -51,7 +51,7 @@ private final class ScriptedServer {
     if let socket = listener.accepted() { connection = Connection(socket) }
     connection?.receive(limit: 1 << 22)
     while value == nil, let (frame, count) = try PeerFrame.first(in: connection?.input ?? []) {
-      connection?.remove(count)
+      connection?.consume(count)
       if case .clientGreeting = frame { send(.addresses([])) }
       if case .request(let request, _, _) = frame, request.call == .open {
         sessions += 1
@@ -65,7 +65,7 @@ private final class ScriptedServer {
   /// Waits for an admin command. If `voters` is given, it answers and skips status requests.
   func nextCommand(voters: ServerSet?) async throws -> [String] {
     try await next { frame in
-      guard case .order(let words, _, _) = frame else { return nil }
+      guard case .adminCommand(let words, _, _) = frame else { return nil }
       guard words == ["STATUS"], let voters else { return words }
       sendStatus(voters: voters)
       return nil
@@ -75,15 +75,15 @@ private final class ScriptedServer {
   func sendStatus(voters: ServerSet) {
     let numbers = "term last_term last_index commit_index snapshot_term snapshot_index configuration_index"
     let fields = numbers.split(separator: " ").map { "\($0):1\n" }.joined()
-    send(.outcome(.done(fields + "leader:S1\nconfiguration:\(voters)"), to: 1))
+    send(.adminResult(.done(fields + "leader:S1\nconfiguration:\(voters)"), to: 1))
   }
 
   /// Refuses every admin command until the client has no call left.
   func refuseCommands(voters: ServerSet) async throws {
     try await until {
       _ = try poll { frame -> Never? in
-        guard case .order(let words, _, _) = frame else { return nil }
-        if words == ["STATUS"] { sendStatus(voters: voters) } else { send(.outcome(.failed("no"), to: 1)) }
+        guard case .adminCommand(let words, _, _) = frame else { return nil }
+        if words == ["STATUS"] { sendStatus(voters: voters) } else { send(.adminResult(.failed("no"), to: 1)) }
         return nil
       }
       return client.loop.pendingCalls == 0
@@ -211,7 +211,7 @@ struct OutcomeTests {
     let channel = BatchChannel(.commands, ServerConnections(to: cluster))
     channel.caller.call([], isBatched: false)
     #expect(channel.caller.takeRequest()?.to == 1)
-    channel.receive(.order(["LEADER", "2", "7"], from: 1), from: 1)
+    channel.receive(.adminCommand(["LEADER", "2", "7"], from: 1), from: 1)
     #expect(channel.caller.takeRequest()?.to == 2)
   }
 
@@ -250,7 +250,7 @@ struct OutcomeTests {
     let change = server.add(2)
     for result in [AdminResult.unknown("deposed"), .failed("no"), .tooEarly("no leader")] {
       #expect(try await server.nextCommand(voters: [1]) == ["ADD", "2"])
-      server.send(.outcome(result, to: 1))
+      server.send(.adminResult(result, to: 1))
     }
     #expect(try await server.nextCommand(voters: nil) == ["STATUS"])
     change.cancel()

@@ -53,37 +53,38 @@ final class TestService: Sendable {
   let folder = FileManager.default.temporaryDirectory.appending(path: "service-\(UUID())")
   /// The log lines of all nodes.
   let log = Locked<[String]>([])
-  private let founders: Int
+  private let initialMembers: Int
   private let options: @Sendable (inout NodeConfiguration) -> Void
   private let tasks = Locked<[ServerID: Task<Void, any Error>]>([:])
 
-  private init(founders: Int, spares: Int, options: @escaping @Sendable (inout NodeConfiguration) -> Void) throws {
+  private init(initialMembers: Int, spares: Int, options: @escaping @Sendable (inout NodeConfiguration) -> Void) throws
+  {
     let ports = try Self.nextPort.withLock { next in
-      let ports = try Address.freePorts(founders + spares, from: next)
+      let ports = try Address.freePorts(initialMembers + spares, from: next)
       next = (ports.last ?? next) + 1
       return ports
     }
     addresses = Dictionary(
       uniqueKeysWithValues: ports.enumerated().map { (ServerID($0 + 1), Address(host: "127.0.0.1", port: $1)) })
-    (self.founders, self.options) = (founders, options)
+    (self.initialMembers, self.options) = (initialMembers, options)
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
   }
 
   /// Runs a test, and then stops its nodes and removes their folders.
   static func with(
-    _ founders: Int, spares: Int = 0, options: @escaping @Sendable (inout NodeConfiguration) -> Void = { _ in },
+    _ initialMembers: Int, spares: Int = 0, options: @escaping @Sendable (inout NodeConfiguration) -> Void = { _ in },
     isolation: isolated (any Actor)? = #isolation, _ test: (TestService) async throws -> Void
   ) async throws {
-    let service = try TestService(founders: founders, spares: spares, options: options)
+    let service = try TestService(initialMembers: initialMembers, spares: spares, options: options)
     do { try await test(service) } catch { Issue.record(error) }
     for id in service.addresses.keys { try await service.stop(id) }
     try FileManager.default.removeItem(at: service.folder)
   }
 
   func configuration(_ id: ServerID) throws -> NodeConfiguration {
-    let known = addresses.filter { $0.key.number <= founders || $0.key == id }
+    let known = addresses.filter { $0.key.number <= initialMembers || $0.key == id }
     var configuration = try NodeConfiguration(id, of: "test", at: known, folder: folder.appending(path: "\(id)").path)
-    configuration.isJoining = id.number > founders
+    configuration.isJoining = id.number > initialMembers
     options(&configuration)
     return configuration
   }
@@ -110,7 +111,7 @@ final class TestService: Sendable {
 
   func startAll() async throws -> [RaftNode<Journal>] {
     var nodes: [RaftNode<Journal>] = []
-    for number in 1...founders { nodes.append(try await start(ServerID(number))) }
+    for number in 1...initialMembers { nodes.append(try await start(ServerID(number))) }
     return nodes
   }
 
@@ -123,7 +124,7 @@ final class TestService: Sendable {
   func awaitEnd(of id: ServerID) async throws { try await tasks.withLock { $0.removeValue(forKey: id) }?.value }
 
   func client<Machine>(of machine: Machine.Type = Journal.self, maxCalls: Int = 4096) throws -> RaftClient<Machine> {
-    try RaftClient(of: addresses.filter { $0.key.number <= founders }, in: "test", maxPendingCalls: maxCalls)
+    try RaftClient(of: addresses.filter { $0.key.number <= initialMembers }, in: "test", maxPendingCalls: maxCalls)
   }
 }
 

@@ -63,64 +63,64 @@ package final class SimulatedSystem: Sendable {
   package var calls: SystemCalls {
     var calls = SystemCalls.posix
     calls.makeFolder = { path throws(SystemError) in
-      try self.make("mkdir") { system throws(SystemError) in try system.makeFolder(path) }
+      try self.perform("mkdir") { system throws(SystemError) in try system.makeFolder(path) }
     }
     calls.open = { name, folder, flags throws(SystemError) in
-      try self.make("open") { system throws(SystemError) in try system.open(name, folder, flags) }
+      try self.perform("open") { system throws(SystemError) in try system.open(name, folder, flags) }
     }
-    calls.release = { number in self.state.withLock { $0.files[number] = nil } }
-    calls.look = { name, folder throws(SystemError) in
-      try self.make("stat") { system throws(SystemError) in system.nodes[try system.find(name, folder)].kind }
+    calls.release = { descriptor in self.state.withLock { $0.files[descriptor] = nil } }
+    calls.fileKind = { name, folder throws(SystemError) in
+      try self.perform("stat") { system throws(SystemError) in system.nodes[try system.find(name, folder)].kind }
     }
     calls.list = { folder throws(SystemError) in try self.list(folder) }
-    calls.read = { number, count, offset throws(SystemError) in
-      try self.make("read") { system throws(SystemError) in
-        Array(system.nodes[try system.node(number)].bytes.dropFirst(offset).prefix(min(count, self.maxChunkBytes)))
+    calls.read = { descriptor, count, offset throws(SystemError) in
+      try self.perform("read") { system throws(SystemError) in
+        Array(system.nodes[try system.node(descriptor)].bytes.dropFirst(offset).prefix(min(count, self.maxChunkBytes)))
       }
     }
-    calls.write = { number, bytes, offset throws(SystemError) in
-      try self.make("write") { system throws(SystemError) in
-        try system.write(bytes.prefix(self.maxChunkBytes), number, offset)
+    calls.write = { descriptor, bytes, offset throws(SystemError) in
+      try self.perform("write") { system throws(SystemError) in
+        try system.write(bytes.prefix(self.maxChunkBytes), descriptor, offset)
       }
     }
-    calls.size = { number throws(SystemError) in
-      try self.make("size") { system throws(SystemError) in system.nodes[try system.node(number)].bytes.count }
+    calls.size = { descriptor throws(SystemError) in
+      try self.perform("size") { system throws(SystemError) in system.nodes[try system.node(descriptor)].bytes.count }
     }
-    calls.resize = { number, size throws(SystemError) in
-      try self.make("truncate") { system throws(SystemError) in
-        try system.change(number) { $0.bytes = Array($0.bytes.prefix(size)) }
+    calls.resize = { descriptor, size throws(SystemError) in
+      try self.perform("truncate") { system throws(SystemError) in
+        try system.change(descriptor) { $0.bytes = Array($0.bytes.prefix(size)) }
       }
     }
-    calls.sync = { number throws(SystemError) in try self.sync(number) }
+    calls.sync = { descriptor throws(SystemError) in try self.sync(descriptor) }
     calls.syncDevice = nil
-    calls.dropCache = { number in
+    calls.dropCache = { descriptor in
       self.state.withLock { system in
-        if let node = system.files[number]?.node { system.nodes[node].evict() }
+        if let node = system.files[descriptor]?.node { system.nodes[node].evict() }
       }
     }
     calls.rename = { name, other, folder throws(SystemError) in
-      try self.make("rename") { system throws(SystemError) in
+      try self.perform("rename") { system throws(SystemError) in
         let node = try system.find(name, folder)
         try system.change(folder) { ($0.names[name], $0.names[other]) = (nil, node) }
       }
     }
     calls.remove = { name, folder throws(SystemError) in
-      try self.make("unlink") { system throws(SystemError) in
+      try self.perform("unlink") { system throws(SystemError) in
         _ = try system.find(name, folder)
         try system.change(folder) { $0.names[name] = nil }
       }
     }
-    calls.lock = { number throws(SystemError) in
-      try self.make("flock") { system throws(SystemError) in try system.lock(number) }
+    calls.lock = { descriptor throws(SystemError) in
+      try self.perform("flock") { system throws(SystemError) in try system.lock(descriptor) }
     }
-    calls.unlock = { number in
-      self.state.withLock { system in system.locked = system.locked.filter { $0.value != number } }
+    calls.unlock = { descriptor in
+      self.state.withLock { system in system.locked = system.locked.filter { $0.value != descriptor } }
     }
     return calls
   }
 
   /// Makes a call, unless it is the one that fails.
-  private func make<Result>(
+  private func perform<Result>(
     _ name: String, _ call: (inout State) throws(SystemError) -> Result
   ) throws(SystemError) -> Result {
     try state.withLock { state throws(SystemError) in
@@ -132,12 +132,12 @@ package final class SimulatedSystem: Sendable {
 
   /// A sync that fails leaves the bytes that it failed to write in the cache, where they count as written. Names stay
   /// to be written: file systems have a journal for them.
-  private func sync(_ number: Int32) throws(SystemError) {
+  private func sync(_ descriptor: Int32) throws(SystemError) {
     try state.withLock { state throws(SystemError) in
       state.begin("sync")
-      let node = try state.node(number)
-      if let error = state.files[number]?.error ?? state.code.map(SystemError.init) {
-        state.files[number]?.error = nil
+      let node = try state.node(descriptor)
+      if let error = state.files[descriptor]?.error ?? state.code.map(SystemError.init) {
+        state.files[descriptor]?.error = nil
         if error.code != EINTR, state.nodes[node].kind == .file { state.nodes[node].isDirty = false }
         throw error
       }
@@ -146,11 +146,11 @@ package final class SimulatedSystem: Sendable {
   }
 
   private func list(_ folder: Int32) throws(SystemError) -> SystemCalls.Listing {
-    var rest = try make("opendir") { s throws(SystemError) in s.nodes[try s.node(folder)].names.keys.sorted() }
+    var rest = try perform("opendir") { s throws(SystemError) in s.nodes[try s.node(folder)].names.keys.sorted() }
     rest += [".", ".."]
     return SystemCalls.Listing(
       next: { () throws(SystemError) in
-        try self.make("readdir") { _ throws(SystemError) in rest.isEmpty ? nil : rest.removeFirst() }
+        try self.perform("readdir") { _ throws(SystemError) in rest.isEmpty ? nil : rest.removeFirst() }
       },
       end: {})
   }
@@ -207,9 +207,9 @@ extension State {
     }
   }
 
-  fileprivate func node(_ number: Int32) throws(SystemError) -> Int {
-    if number == AT_FDCWD { return 0 }
-    guard let file = files[number] else { throw SystemError(EBADF) }
+  fileprivate func node(_ descriptor: Int32) throws(SystemError) -> Int {
+    if descriptor == AT_FDCWD { return 0 }
+    guard let file = files[descriptor] else { throw SystemError(EBADF) }
     return file.node
   }
 
@@ -220,9 +220,9 @@ extension State {
   }
 
   fileprivate mutating func change(
-    _ number: Int32, _ change: (inout Inode) -> Void
+    _ descriptor: Int32, _ change: (inout Inode) -> Void
   ) throws(SystemError) {
-    let node = try node(number)
+    let node = try node(descriptor)
     change(&nodes[node])
     nodes[node].isDirty = true
   }
@@ -254,9 +254,9 @@ extension State {
   }
 
   fileprivate mutating func write(
-    _ bytes: ArraySlice<UInt8>, _ number: Int32, _ offset: Int
+    _ bytes: ArraySlice<UInt8>, _ descriptor: Int32, _ offset: Int
   ) throws(SystemError) -> Int {
-    try change(number) { node in
+    try change(descriptor) { node in
       let end = max(node.bytes.count, offset + bytes.count)
       node.bytes += Array(repeating: 0, count: end - node.bytes.count)
       node.bytes.replaceSubrange(offset..<offset + bytes.count, with: bytes)
@@ -264,9 +264,9 @@ extension State {
     return bytes.count
   }
 
-  fileprivate mutating func lock(_ number: Int32) throws(SystemError) {
-    let node = try node(number)
+  fileprivate mutating func lock(_ descriptor: Int32) throws(SystemError) {
+    let node = try node(descriptor)
     guard locked[node] == nil else { throw SystemError(EWOULDBLOCK) }
-    locked[node] = number
+    locked[node] = descriptor
   }
 }

@@ -30,21 +30,21 @@ package struct LeaseRules: Auditor {
 
   package mutating func check(_ step: Step, _ reply: Step.Reply?, logs: LogRules, in world: World) throws(Violation) {
     guard let after = step.after else { return }
-    let place = step.server.number
-    if records[place].term != after.term { records[place] = Record(term: after.term) }
-    if case .transfer(.accepted) = reply { records[place].hasAcceptedTransfer = true }
+    let serverIndex = step.server.number
+    if records[serverIndex].term != after.term { records[serverIndex] = Record(term: after.term) }
+    if case .transfer(.accepted) = reply { records[serverIndex].hasAcceptedTransfer = true }
     switch step.event {
     case .message(.timeoutNow(let request), _): transferredTerms.insert(request.term)
     case .message(.appendEntries(let request), _) where request.term == after.term:
-      records[place].received = max(records[place].received ?? .zero, request.number)
+      records[serverIndex].received = max(records[serverIndex].received ?? .zero, request.number)
     default: break
     }
-    let before = records[place]
+    let before = records[serverIndex]
     for case .send(let message, let receiver) in step.effects {
       switch message {
       case .appendEntries(let request) where request.term == after.term:
         if step.event == .timer(.heartbeat) { try checkHeartbeat(request, from: step.server, to: receiver, before) }
-        records[place].sent[receiver] = max(records[place].sent[receiver] ?? .zero, request.number)
+        records[serverIndex].sent[receiver] = max(records[serverIndex].sent[receiver] ?? .zero, request.number)
       case .appendEntriesReply(let reply): try checkReply(reply, from: step.server, before)
       case .timeoutNow: try checkTimeoutNow(from: step.server, after, before)
       case .requestVoteInTransfer(let request): try checkTransferElection(request, by: step.server)

@@ -44,8 +44,8 @@ extension CheckedCluster where Server: Reconfigurable {
 
   /// The log index of the latest committed configuration.
   package var committedConfigurationIndex: Index {
-    let place = committed.lastIndex { if case .configuration = $0.content { true } else { false } }
-    return Index(UInt64((place ?? -1) + 1))
+    let offset = committed.lastIndex { if case .configuration = $0.content { true } else { false } }
+    return Index(UInt64((offset ?? -1) + 1))
   }
 
   /// Like `run(until:within:)`, but proposes a command to each new leader that appends no no-op.

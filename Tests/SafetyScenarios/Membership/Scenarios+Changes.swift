@@ -59,8 +59,8 @@ extension Scenarios where Server: Reconfigurable {
         try cluster.expectCluster([1, 2, 3])
       }
     }
-    replaced(by: "an entry") { cluster in cluster.append(entries([2]), after: .origin, of: 2) }
-    replaced(by: "a snapshot") { cluster in
+    examineReplacedChange(by: "an entry") { cluster in cluster.append(entries([2]), after: .origin, of: 2) }
+    examineReplacedChange(by: "a snapshot") { cluster in
       try cluster.start(3)
       try cluster.inject(cluster.append(entries([2]), after: .origin, of: 2, committed: 1), from: 1, to: 3)
       try cluster.compact(3)
@@ -73,13 +73,15 @@ extension Scenarios where Server: Reconfigurable {
   }
 
   /// S2 receives C_old,new and C_new from S1, and then a message from S3 that replaces both.
-  private func replaced(by what: String, _ message: @escaping (inout CheckedCluster<Server>) throws -> Message) {
+  private func examineReplacedChange(
+    by replacement: String, _ message: @escaping (inout CheckedCluster<Server>) throws -> Message
+  ) {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let change = [joint([1, 2, 3], [2, 3]), voters([2, 3])].map { Entry(term: 1, .configuration($0)) }
       try cluster.inject(cluster.append(change, after: .origin, of: 1), from: 1, to: 2)
       try cluster.expect(2, inForce: voters([2, 3]), "S2 received C_old,new and C_new")
       try cluster.inject(try message(&cluster), from: 3, to: 2)
-      try cluster.expect(2, inForce: voters([1, 2, 3]), "C_old,new and C_new were replaced by \(what)")
+      try cluster.expect(2, inForce: voters([1, 2, 3]), "C_old,new and C_new were replaced by \(replacement)")
     }
   }
 
@@ -132,29 +134,29 @@ extension Scenarios where Server: Reconfigurable {
   /// At startup, the configuration comes from the log, then the snapshot, then the initial configuration.
   package func configurationAtStartup() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      let given = voters([1, 2, 3])
+      let initial = voters([1, 2, 3])
       let metadata = SnapshotMetadata(last: at(1, 4), configuration: voters([2, 3]))
-      let ofLog = Entry(term: 1, .configuration(voters([3, 4])))
+      let logEntry = Entry(term: 1, .configuration(voters([3, 4])))
       let cases: [(state: PersistentState, expected: Configuration, story: String)] = [
-        (PersistentState(), given, "Its disk is empty"),
-        (PersistentState(term: 1, entries: entries([1, 1])), given, "Its log contains only commands"),
-        (PersistentState(term: 1, entries: [ofLog]), voters([3, 4]), "Its log contains {S3, S4}"),
+        (PersistentState(), initial, "Its disk is empty"),
+        (PersistentState(term: 1, entries: entries([1, 1])), initial, "Its log contains only commands"),
+        (PersistentState(term: 1, entries: [logEntry]), voters([3, 4]), "Its log contains {S3, S4}"),
         (
           PersistentState(term: 1, snapshot: Snapshot(metadata, data: [])), voters([2, 3]),
           "Its snapshot contains {S2, S3}"
         ),
         (
-          PersistentState(term: 1, snapshot: Snapshot(metadata, data: []), entries: [ofLog]), voters([3, 4]),
+          PersistentState(term: 1, snapshot: Snapshot(metadata, data: []), entries: [logEntry]), voters([3, 4]),
           "Its snapshot contains {S2, S3} and its log contains {S3, S4}"
         ),
       ]
       for (state, expected, story) in cases {
-        let server = try lab.start(2, in: given, from: DiskImage(savedState: state)).server
+        let server = try lab.start(2, in: initial, from: DiskImage(savedState: state)).server
         try require(
           server.configuration == expected,
           server.configuration == .none ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
           """
-          S2 was started with \(given). \(story). Expected its configuration to be \(expected), but it is \
+          S2 was started with \(initial). \(story). Expected its configuration to be \(expected), but it is \
           \(server.configuration).
           """)
       }

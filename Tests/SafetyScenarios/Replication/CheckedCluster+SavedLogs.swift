@@ -5,8 +5,8 @@ import Vocabulary
 extension CheckedCluster {
   /// Starts a server whose disk contains a log with entries from the given terms.
   package mutating func start(_ id: ServerID, holding terms: [Term], term: Term? = nil) throws {
-    let kept = PersistentState(term: term ?? terms.last ?? .zero, entries: entries(terms))
-    try start(id, with: kept)
+    let saved = PersistentState(term: term ?? terms.last ?? .zero, entries: entries(terms))
+    try start(id, with: saved)
     let last = terms.last.map { LogPosition(term: $0, index: Index.zero.advanced(by: terms.count)) } ?? .origin
     let found = status(id)?.last ?? .origin
     try require(

@@ -5,7 +5,7 @@ import Testing
 import Vocabulary
 
 /// Each case lists the terms in the voter's and the candidate's logs, and whether the vote is granted.
-private let cases: [(voter: [Term], candidate: [Term], grants: Bool, why: String)] = [
+private let cases: [(voter: [Term], candidate: [Term], grants: Bool, reason: String)] = [
   ([], [], true, "both logs are empty"), ([1], [], false, "only the candidate's log is empty"),
   ([1, 1], [1, 1], true, "the logs are identical"), ([1, 1], [1, 1, 1], true, "the candidate's log is longer"),
   ([1, 1, 1], [1, 1], false, "the candidate's log is shorter"),
@@ -18,7 +18,7 @@ private let cases: [(voter: [Term], candidate: [Term], grants: Bool, why: String
 extension Scenarios where Server: ReplicatedLog {
   /// A server votes only for an up-to-date candidate, and then adopts the winner's log.
   package func upToDateCandidate(row: Int) {
-    let (voter, candidate, grants, why) = cases[row]
+    let (voter, candidate, grants, reason) = cases[row]
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
       try cluster.start(1, holding: candidate, term: 5)
       try cluster.start(2, holding: voter, term: 5)
@@ -27,7 +27,7 @@ extension Scenarios where Server: ReplicatedLog {
       try cluster.expectVote(
         grants, in: step,
         """
-        \(why.prefix(1).uppercased() + why.dropFirst()) (voter's terms: \(voter), candidate's terms: \(candidate)). \
+        \(reason.prefix(1).uppercased() + reason.dropFirst()) (voter's terms: \(voter), candidate's terms: \(candidate)). \
         Expected the voter to \(grants ? "grant" : "refuse") the vote, but it \(step.verdict).
         """
       )

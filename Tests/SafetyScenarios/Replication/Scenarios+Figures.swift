@@ -62,7 +62,7 @@ extension Scenarios where Server: ReplicatedLog {
   }
 
   /// Runs Figure 8 through step (c): S1 is the leader of term 4, and a majority stores an entry from term 2.
-  private func upToC(_ cluster: inout CheckedCluster<Server>) throws {
+  private func runFigure8ThroughC(_ cluster: inout CheckedCluster<Server>) throws {
     for id in cluster.servers { try cluster.start(id, holding: [1]) }
     // (a) S1 wins term 2 and replicates its entry to S2.
     try cluster.startTerm(of: 1, with: [2, 3])
@@ -70,19 +70,21 @@ extension Scenarios where Server: ReplicatedLog {
     try cluster.crash(1)
     cluster.dropAll()
     // (b) S5 wins term 3 with votes from S3 and S4, and appends a different entry at the same index.
-    try retry(5, with: [3, 4], &cluster)
+    try electWithRetries(5, with: [3, 4], &cluster)
     try cluster.ensureEntryInTerm()
     try cluster.crash(5)
     cluster.dropAll()
     // (c) S1 restarts, wins term 4, and replicates the entry from term 2 to S3.
     try cluster.start(1)
-    try retry(1, with: [2, 3], &cluster)
+    try electWithRetries(1, with: [2, 3], &cluster)
     try cluster.store(2, from: 1, at: 3)
     try cluster.deliverAll(.appendEntriesReply)
   }
 
   /// Starts elections until the candidate's term catches up with the voters', then elects it with their votes.
-  private func retry(_ candidate: ServerID, with voters: ServerSet, _ cluster: inout CheckedCluster<Server>) throws {
+  private func electWithRetries(_ candidate: ServerID, with voters: ServerSet, _ cluster: inout CheckedCluster<Server>)
+    throws
+  {
     while voters.contains(where: { cluster.term($0) > cluster.term(candidate) }) { try cluster.campaign(candidate) }
     cluster.dropAll()
     try cluster.elect(candidate, with: voters)
@@ -92,7 +94,7 @@ extension Scenarios where Server: ReplicatedLog {
   package func figure8Lost() {
     lab.examine(servers: 5, absent: ServerSet(first: 5), settings: singleEntries, link: inOrder, covering: .crash) {
       cluster in
-      try upToC(&cluster)
+      try runFigure8ThroughC(&cluster)
       guard try cluster.reached(cluster.terms(3) == [1, 2], "S3 to store the entry from term 2 without a later one")
       else { return }
       // S1 counts three replicas once S2 has replied too. S2 may now have a newer entry, so S5 needs S3 and S4.
@@ -107,7 +109,7 @@ extension Scenarios where Server: ReplicatedLog {
       cluster.dropAll()
       // (d) S5 restarts and is elected by S3 and S4. Its entry from term 3 replaces the entry from term 2.
       try cluster.start(5)
-      try retry(5, with: [3, 4], &cluster)
+      try electWithRetries(5, with: [3, 4], &cluster)
       try cluster.ensureEntryInTerm()
       cluster.dropAll()
       try cluster.start(1)
@@ -128,7 +130,7 @@ extension Scenarios where Server: ReplicatedLog {
   package func figure8Kept() {
     lab.examine(servers: 5, absent: ServerSet(first: 5), settings: singleEntries, link: inOrder, covering: .crash) {
       cluster in
-      try upToC(&cluster)
+      try runFigure8ThroughC(&cluster)
       try cluster.ensureEntryInTerm()
       try cluster.commitLog(of: 1, with: [2, 3])
       try cluster.crash(1)

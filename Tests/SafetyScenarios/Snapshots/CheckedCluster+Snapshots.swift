@@ -4,10 +4,10 @@ import Simulator
 import Vocabulary
 
 /// Settings with no automatic snapshots and a chunk size of 16 bytes.
-package let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
+package let manualSnapshots = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
 
 /// Settings that request a snapshot every few entries.
-package let often = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 16))
+package let frequentSnapshots = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 16))
 
 /// Returns snapshot metadata for the cluster {S1, S2, S3}.
 package func metadata(through last: LogPosition = at(1, 5)) -> SnapshotMetadata {
@@ -27,7 +27,7 @@ package func chunk(_ range: Range<Int>, of snapshot: Snapshot, in term: Term = 3
 }
 
 /// Describes `found` by the first way in which it differs from `original`.
-package func words(for found: Snapshot?, beside original: Snapshot) -> String {
+package func summary(for found: Snapshot?, comparedWith original: Snapshot) -> String {
   guard let found else { return "no snapshot" }
   if found.last != original.last { return "a snapshot through \(found.last)" }
   if found.metadata != original.metadata { return "a snapshot with the configuration \(found.metadata.configuration)" }
@@ -42,7 +42,7 @@ package func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> St
 
 extension CheckedCluster where Server: CompactedLog {
   /// Returns the terms of the entries that remain in a server's log.
-  package func held(_ id: ServerID) -> [Term] { state(id)?.entries.map(\.term) ?? [] }
+  package func retainedTerms(_ id: ServerID) -> [Term] { state(id)?.entries.map(\.term) ?? [] }
 
   /// Returns the base of a server's log.
   package func base(_ id: ServerID) -> LogPosition { status(id)?.base ?? .origin }
@@ -74,10 +74,10 @@ extension CheckedCluster where Server: CompactedLog {
   /// Requires that the server's log has the given base, followed by entries with the given terms.
   package func expect(_ id: ServerID, base: LogPosition, holding terms: [Term], after story: String) throws {
     try require(
-      self.base(id) == base && held(id) == terms, .progress(.compaction),
+      self.base(id) == base && retainedTerms(id) == terms, .progress(.compaction),
       """
       \(story). Expected \(id)'s log to have base \(base) and entries with terms \(terms), but it has base \
-      \(self.base(id)) and terms \(held(id)).
+      \(self.base(id)) and terms \(retainedTerms(id)).
       """)
   }
 }

@@ -21,7 +21,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// Passes snapshots to a leader whose log ends at 1.5 and is committed through index 4.
   private func examineCompactions(_ cases: [(index: Index, answer: Compaction, base: Index)]) {
-    lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for letter in ["a", "b", "c"] { try cluster.commit(command(letter)) }
       cluster.partition([1], from: [2, 3])
@@ -49,8 +49,8 @@ extension Scenarios where Server: CompactedLog {
 
   /// Runs a scenario in which the test acts as S1 and S3. The follower S2 has received entries 1.1 to 1.6, committed
   /// the first five, and compacted the first three.
-  private func follow(_ story: @escaping (inout CheckedCluster<Server>) throws -> Void) {
-    lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
+  private func examineCompactedFollower(_ story: @escaping (inout CheckedCluster<Server>) throws -> Void) {
+    lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(2)
       try cluster.inject(cluster.append(entries([1, 1, 1]), after: .origin, of: 1, committed: 3), from: 1, to: 2)
       try cluster.compact(2)
@@ -63,12 +63,12 @@ extension Scenarios where Server: CompactedLog {
 
   /// AppendEntries succeeds and removes nothing whether it starts before, at or after the base.
   package func entriesBeforeBase() {
-    follow { cluster in
+    examineCompactedFollower { cluster in
       for previous in Index(0)...6 {
         for number in 0...(6 - previous.intValue) {
-          let some = entries([Term](repeating: 1, count: number), after: previous)
+          let batch = entries([Term](repeating: 1, count: number), after: previous)
           let position = previous == .zero ? .origin : at(1, previous)
-          let request = cluster.append(some, after: position, of: 1, committed: 5, number: 7)
+          let request = cluster.append(batch, after: position, of: 1, committed: 5, number: 7)
           let step = try cluster.inject(request, from: 1, to: 2)
           // Committed entries always match, so the reply may also report the base or the commit index.
           let end = previous.advanced(by: number)
@@ -94,7 +94,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// AppendEntries that ends before the base commits nothing after the base.
   package func commitBeforeBase() {
-    lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
+    lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(2)
       try cluster.inject(cluster.append(entries([1, 1, 1]), after: .origin, of: 1, committed: 3), from: 1, to: 2)
       try cluster.compact(2)
@@ -115,7 +115,7 @@ extension Scenarios where Server: CompactedLog {
   /// AppendEntries that spans the base stores the entries after the base.
   package func entriesAcrossBase() {
     // S3's acknowledgments are lost, and a late conflict makes S1 resume below S3's base.
-    lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.accept(command("a"), by: 1)
       try cluster.commitLog(of: 1, with: [2])
@@ -129,14 +129,14 @@ extension Scenarios where Server: CompactedLog {
       try cluster.accept(command("b"), by: 1)
       try cluster.replicate(from: 1, to: [3])
     }
-    follow { cluster in
+    examineCompactedFollower { cluster in
       let request = cluster.append(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), of: 2, committed: 6)
       try cluster.inject(request, from: 1, to: 2)
       try require(
-        cluster.held(2) == [1, 1, 2], .convention(.compaction),
+        cluster.retainedTerms(2) == [1, 1, 2], .convention(.compaction),
         """
         S2's log has base 1.3, and it received entries 2 to 6, the last one from term 2. Expected the entries after \
-        the base to have terms [1, 1, 2], but they have terms \(cluster.held(2)).
+        the base to have terms [1, 1, 2], but they have terms \(cluster.retainedTerms(2)).
         """)
       try require(
         cluster.commitIndex(2) == 6, .progress(.replication),
@@ -153,7 +153,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// A voter with a fully compacted log compares the candidate's log with its own base.
   package func voteAfterCompaction() {
-    lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
+    lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(2)
       try cluster.inject(cluster.append(entries([1, 1, 2]), after: .origin, of: 2, committed: 3), from: 1, to: 2)
       try cluster.compact(2)
@@ -176,13 +176,13 @@ extension Scenarios where Server: CompactedLog {
     lab.examine(servers: 1, absent: [1]) { _ in
       for voters: ServerSet in [[1, 2, 3], [1]] {
         let configuration = Configuration(voters: voters)
-        let kept = Snapshot(SnapshotMetadata(last: at(1, 5), configuration: configuration), data: [1, 2, 3])
-        let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: kept, entries: entries([1, 1], after: 5)))
-        var (server, effects) = try lab.start(1, in: configuration, settings: onRequest, from: disk)
-        let first = effects.first { if case .apply = $0 { true } else { $0 == .restore(kept) } }
+        let saved = Snapshot(SnapshotMetadata(last: at(1, 5), configuration: configuration), data: [1, 2, 3])
+        let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: saved, entries: entries([1, 1], after: 5)))
+        var (server, effects) = try lab.start(1, in: configuration, settings: manualSnapshots, from: disk)
+        let first = effects.first { if case .apply = $0 { true } else { $0 == .restore(saved) } }
         try require(
-          first == .restore(kept) && server.base == at(1, 5),
-          effects.contains(.restore(kept)) ? .convention(.compaction) : .safety(.compaction),
+          first == .restore(saved) && server.base == at(1, 5),
+          effects.contains(.restore(saved)) ? .convention(.compaction) : .safety(.compaction),
           """
           In a cluster with \(count(voters.count, "voter")), S1 started with a snapshot through 1.5 and two more \
           entries. Expected it to restore the snapshot before it applies any entry, and its base to be 1.5, but its \
@@ -209,7 +209,7 @@ extension Scenarios where Server: CompactedLog {
           \(server.status.role) with commit index \(server.status.commitIndex) and a log that ends at \
           \(server.status.last).
           """)
-        let (_, others) = try lab.start(1, in: configuration, settings: onRequest)
+        let (_, others) = try lab.start(1, in: configuration, settings: manualSnapshots)
         let isRestored = others.contains { if case .restore = $0 { true } else { false } }
         try require(
           !isRestored, .convention(.compaction),

@@ -40,7 +40,7 @@ extension Scenarios where Server: CompactedLog {
   /// and which may have just restarted.
   package func everyFollowerState(withConfigurations: Bool) {
     let logs = Logs(withConfigurations: withConfigurations)
-    lab.examine(servers: withConfigurations ? 4 : 3, voters: [1, 2, 3], absent: [1, 4], settings: onRequest) {
+    lab.examine(servers: withConfigurations ? 4 : 3, voters: [1, 2, 3], absent: [1, 4], settings: manualSnapshots) {
       cluster in
       let snapshots = try [2, 4, 5].map { count in
         try cluster.inject(logs.request(0..<count, committed: count), from: 1, to: 3)

@@ -12,7 +12,7 @@ extension Scenarios where Server: CompactedLog {
     _ terms: [Term] = [], committed: Index = 0, in harness: Lab<Server>? = nil,
     _ story: @escaping (inout CheckedCluster<Server>, [Message]) throws -> Void
   ) {
-    (harness ?? lab).examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
+    (harness ?? lab).examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(3)
       try cluster.inject(
         cluster.append(entries([1, 1, 1, 1, 1]), after: .origin, of: 1, committed: 5), from: 1, to: 3)
@@ -71,7 +71,7 @@ extension Scenarios where Server: CompactedLog {
       let orders = [[1, 0, 0, 2, 1, 0, 1, 2], [2, 2, 1, 0, 1, 1, 2], [0, 2, 1, 0, 2]]
       for order in orders {
         var copy = cluster
-        for place in order { try copy.inject(chunks[place], from: 1, to: 2) }
+        for index in order { try copy.inject(chunks[index], from: 1, to: 2) }
         // A duplicate of the first chunk may restart the transfer (Figure 13, step 2). The leader resends the rest.
         for chunk in chunks where copy.base(2) == .origin { try copy.inject(chunk, from: 1, to: 2) }
         try copy.expect(
@@ -150,7 +150,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// A snapshot replaces a conflicting log completely.
   package func snapshotOverConflict() {
-    lab.examine(servers: 3, absent: [1, 2, 3], settings: onRequest) { cluster in
+    lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(2)
       try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 1), from: 1, to: 2)
       try cluster.inject(cluster.append(entries([2, 2, 2, 2, 2], after: 1), after: at(1, 1), of: 2), from: 1, to: 2)

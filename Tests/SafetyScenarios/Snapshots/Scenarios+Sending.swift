@@ -9,7 +9,7 @@ extension Scenarios where Server: CompactedLog {
   /// A follower that lacks a single compacted entry receives the snapshot.
   package func oneCompactedEntry() {
     for missing in 0...2 {
-      lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
+      lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
         try cluster.startTerm(of: 1, with: [2])
         try cluster.commitLog(of: 1, with: [2])
         try cluster.replicate(from: 1, to: [3])
@@ -31,7 +31,7 @@ extension Scenarios where Server: CompactedLog {
   /// S2 has a compacted log that conflicts with S1's and is longer. Each of its replies in turn is delayed until S1 has
   /// repaired that log.
   package func everyDelayedRepairReply() {
-    lab.examine(servers: 3, settings: onRequest, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
       try cluster.startTerm(of: 2, with: [1])
       try cluster.commitLog(of: 2, with: [1, 3])
       try cluster.compact(2)

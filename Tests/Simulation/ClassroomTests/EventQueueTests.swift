@@ -7,7 +7,7 @@ import Vocabulary
 @Suite("The event queue", .deadline)
 struct EventQueueTests {
   private func envelope(_ number: Int) -> Envelope {
-    Envelope(number: number, sender: 1, receiver: 2, message: .beat())
+    Envelope(number: number, sender: 1, receiver: 2, message: .emptyHeartbeat())
   }
 
   @Test("events are ordered by time, and then by scheduling order", arguments: 1...20)
@@ -17,7 +17,7 @@ struct EventQueueTests {
     var model: [(time: Int64, number: Int)] = []
     for number in 0..<400 {
       let time = random.number(in: 0...40)
-      queue.plan(.arrival(envelope(number)), at: Instant(nanoseconds: time))
+      queue.schedule(.arrival(envelope(number)), at: Instant(nanoseconds: time))
       model.append((time, number))
       if random.chance(0.3) {
         let next = model.enumerated().min { ($0.1.time, $0.0) < ($1.1.time, $1.0) }
@@ -37,14 +37,14 @@ struct EventQueueTests {
   @Test("canceling a message removes only that message")
   func cancel() {
     var queue = EventQueue()
-    for number in 0..<5 { queue.plan(.arrival(envelope(number)), at: Instant(nanoseconds: Int64(number))) }
+    for number in 0..<5 { queue.schedule(.arrival(envelope(number)), at: Instant(nanoseconds: Int64(number))) }
     let answers = (queue.cancel(.arrival(envelope(2))), queue.cancel(.arrival(envelope(2))))
     #expect(answers == (true, false))
-    queue.plan(.alarm(0, of: 1), at: Instant(nanoseconds: 9))
+    queue.schedule(.timer(0, of: 1), at: Instant(nanoseconds: 9))
     #expect(queue.envelopes.map(\.number) == [0, 1, 3, 4])
     let events = (0..<6).map { _ in queue.takeNext() }
     #expect(events.compactMap { $0 }.count == 5)
-    #expect(events.last == .alarm(0, of: 1))
+    #expect(events.last == .timer(0, of: 1))
   }
 
   @Test("the random number generator matches SplitMix64")

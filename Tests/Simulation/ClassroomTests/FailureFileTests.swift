@@ -16,7 +16,7 @@ struct FailureFileTests {
     for (scenario, suffix) in [("first", ""), ("second", "-2")] {
       #expect(FailureFiles.suffix(for: test) == suffix)
       try Data(scenario.utf8).write(to: trace)
-      FailureFiles.keep(trace.path, of: test)
+      FailureFiles.save(trace.path, of: test)
     }
     try Data("passes".utf8).write(to: trace)
     let kept = try (0...1).map { try String(contentsOfFile: "\(trace.path).\($0)", encoding: .utf8) }

@@ -22,10 +22,10 @@ private struct Fragile: ReadableMachine {
   mutating func observe(_ event: ServerEvent) { events.append(event) }
 
   mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {
-    for (place, command) in commands.enumerated() {
+    for (offset, command) in commands.enumerated() {
       if command == [13] || command == [14] {
         fatalErrorMessage = "bad luck"
-        return command == [13] ? Array(commands[..<place]) : commands
+        return command == [13] ? Array(commands[..<offset]) : commands
       }
       serialized += command
     }

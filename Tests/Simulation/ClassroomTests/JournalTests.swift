@@ -82,7 +82,7 @@ struct JournalTests {
       var cut = runs
       cut.truncate(after: Index(UInt64(shared.count)))
       #expect(cut == TermRuns(of: entries(shared)))
-      for place in left.indices { #expect(runs.term(at: Index(UInt64(place + 1))) == left[place]) }
+      for offset in left.indices { #expect(runs.term(at: Index(UInt64(offset + 1))) == left[offset]) }
     }
   }
 }

@@ -15,7 +15,8 @@ private enum Writer: StubBehaviour {
     let byte = UInt8(truncatingIfNeeded: status.term.number)
     return [
       .write(.bytes([byte], of: "log", at: Int(status.term.number) - 1)), .sync,
-      .arm(.election, for: .milliseconds(100)), .send(.beat(status.term), to: 2), .send(.beat(status.term), to: 2),
+      .arm(.election, for: .milliseconds(100)), .send(.emptyHeartbeat(status.term), to: 2),
+      .send(.emptyHeartbeat(status.term), to: 2),
     ]
   }
 
@@ -66,8 +67,8 @@ struct MachineTests {
     var cluster = try cluster()
     _ = cluster.fire(.heartbeat, of: 1)
     _ = events(&cluster, for: .milliseconds(60))
-    _ = cluster.inject(.beat(), from: 2, to: 1)
-    _ = cluster.inject(.beat(), from: 2, to: 1)
+    _ = cluster.inject(.emptyHeartbeat(), from: 2, to: 1)
+    _ = cluster.inject(.emptyHeartbeat(), from: 2, to: 1)
     let fired = events(&cluster, for: .seconds(1)).filter { $0.event == .timer(.election) }
     #expect(fired.map(\.time) == [.start + .milliseconds(160)])
   }
@@ -131,7 +132,7 @@ struct MachineTests {
   func crashAfter(effects: Int) throws {
     var cluster = try cluster()
     cluster.world.crash(1, afterEffects: effects)
-    let handed = cluster.inject(.beat(), from: 2, to: 1)
+    let handed = cluster.inject(.emptyHeartbeat(), from: 2, to: 1)
     let step = try #require(handed)
     #expect(step.effects.count == effects)
     #expect(cluster.world.isUp(1) == (effects == 5))
@@ -147,7 +148,7 @@ struct MachineTests {
       var cluster = Cluster(servers: 2, seed: seed)
       _ = try cluster.boot(1)
       cluster.world.crash(1, afterEffects: effects)
-      _ = cluster.inject(.beat(), from: 2, to: 1)
+      _ = cluster.inject(.emptyHeartbeat(), from: 2, to: 1)
       _ = try cluster.boot(1)
       let disk = try #require(cluster.server(1)?.disk)
       #expect(disk.savedState.term == 1)
@@ -164,7 +165,7 @@ struct MachineTests {
     var faults = MemoryDisk.Faults()
     faults.syncTime = .milliseconds(10) ... .milliseconds(10)
     cluster.world.setDiskFaults(faults, of: 1)
-    let handed = cluster.inject(.beat(), from: 2, to: 1)
+    let handed = cluster.inject(.emptyHeartbeat(), from: 2, to: 1)
     let step = try #require(handed)
     #expect(step.effects.count == 2 && step.sent.isEmpty && cluster.world.isWaiting(1))
     var crashed = cluster
@@ -182,7 +183,7 @@ struct MachineTests {
     var faults = MemoryDisk.Faults()
     faults.operationsBeforeFailure = operations
     cluster.world.setDiskFaults(faults, of: 1)
-    let handed = cluster.inject(.beat(), from: 2, to: 1)
+    let handed = cluster.inject(.emptyHeartbeat(), from: 2, to: 1)
     let step = try #require(handed)
     #expect(step.effects.count == operations && step.sent.isEmpty)
     #expect(!cluster.world.isUp(1))

@@ -12,11 +12,11 @@ struct MeasuredNote {
   }
 
   /// Compares a table with the one in the note that has the same head, or replaces that one.
-  func checkTable(head: String, rows: [String]) throws {
-    let rule = "|" + String(repeating: " --- |", count: head.split(separator: "|").count)
-    let table = ([head, rule] + rows).joined(separator: "\n")
+  func checkTable(header: String, rows: [String]) throws {
+    let separator = "|" + String(repeating: " --- |", count: header.split(separator: "|").count)
+    let table = ([header, separator] + rows).joined(separator: "\n")
     let text = try String(contentsOf: url, encoding: .utf8).replacing("\r\n", with: "\n")
-    if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1", let start = text.range(of: head) {
+    if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1", let start = text.range(of: header) {
       let end = text.range(of: "\n\n", range: start.lowerBound..<text.endIndex)?.lowerBound ?? text.endIndex
       try text.replacingCharacters(in: start.lowerBound..<end, with: table)
         .write(to: url, atomically: true, encoding: .utf8)

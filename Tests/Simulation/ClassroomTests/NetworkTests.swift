@@ -12,7 +12,7 @@ private enum Drummer: StubBehaviour {
   static func fired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] {
     status.term = status.term.next
     let again: [Effect] = status.term < 100 ? [.arm(.heartbeat, for: .milliseconds(10))] : []
-    return again + [.send(.beat(), to: 2), .send(.beat(), to: 9)]
+    return again + [.send(.emptyHeartbeat(), to: 2), .send(.emptyHeartbeat(), to: 9)]
   }
 }
 

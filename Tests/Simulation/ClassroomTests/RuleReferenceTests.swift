@@ -15,7 +15,7 @@ struct RuleReferenceTests {
 
   private func section(_ heading: String, of kind: Property.Kind) -> String {
     let rows = Property.all.filter { $0.kind == kind }.map { rule in
-      "| \(rule.name) | \(rule.meaning) | \(rule.harm ?? "") | \(rule.section) | \(rule.remark ?? "") |\n"
+      "| \(rule.name) | \(rule.meaning) | \(rule.consequence ?? "") | \(rule.section) | \(rule.remark ?? "") |\n"
     }
     let header = "| Rule | What must hold | Harm of a safety violation | Source | Remarks |\n"
     return "## \(heading)\n\n\(header)| --- | --- | --- | --- | --- |\n" + rows.joined()
@@ -24,7 +24,7 @@ struct RuleReferenceTests {
   @Test("every rule has a kind and is listed under that kind")
   func listsRules() throws {
     #expect(Property.all.filter { $0.kind == nil }.map(\.name) == [])
-    #expect(Property.all.filter { $0.kind == .safety && $0.harm == nil }.map(\.name) == [])
+    #expect(Property.all.filter { $0.kind == .safety && $0.consequence == nil }.map(\.name) == [])
     let text = try String(contentsOf: Self.page, encoding: .utf8).replacing("\r\n", with: "\n")
     let introduction = try #require(text.components(separatedBy: "## ").first)
     let tables = [section("Required for safety", of: .safety), section("Choices of this course", of: .courseChoice)]
@@ -42,7 +42,7 @@ struct RuleReferenceTests {
   func reportsCategory(check: Check, text: String) throws {
     let report = FailureReport(
       lesson: 1, test: "A/a", run: Run(servers: 3, seed: 1), violation: Violation(check, "It failed."),
-      evidence: Evidence(), advice: "", check: "Tests/A.swift:1", failingSeeds: [1], seedsPlayed: 1, holes: [])
+      evidence: Evidence(), advice: "", check: "Tests/A.swift:1", failingSeeds: [1], seedCount: 1, holes: [])
     #expect(report.failure.report.contains("Category: \(text)."))
     let line = String(decoding: try SuiteEvent(.failed(report.failure), of: "A/a").line(), as: UTF8.self)
     #expect(line.contains(#""category":"\#(text)""#))
@@ -55,7 +55,7 @@ struct RuleReferenceTests {
     let failure = FailureReport(
       lesson: 2, test: "A/a", run: Run(servers: 3, seed: 1), violation: Violation(.safety(.commitIndex), "It failed."),
       evidence: Evidence(scriptedMessage: ScriptedMessage(message: .appendEntries(request), sender: 1)), advice: "",
-      check: "Tests/A.swift:1", failingSeeds: [1], seedsPlayed: 1, holes: holes
+      check: "Tests/A.swift:1", failingSeeds: [1], seedCount: 1, holes: holes
     ).failure
     for text in ["safety", "Harm: ", "The test wrote S1's AppendEntries", "batches"] {
       #expect(failure.report.contains(text) == holes.isEmpty)

@@ -115,7 +115,7 @@ private enum AsksAsFollower: Misfit {
 
 private enum BeatsAsFollower: Misfit {
   static func fired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] {
-    [.wait, .send(.beat(status.term), to: 2)]
+    [.wait, .send(.emptyHeartbeat(status.term), to: 2)]
   }
 }
 
@@ -195,7 +195,7 @@ struct RuleTests {
 
   @Test("the advice first points to the handler of the event that violated the rule")
   func advice() {
-    let unasked = violation(by: GrantsUnasked.self) { try $0.inject(.beat(1), from: 2, to: 1) }
+    let unasked = violation(by: GrantsUnasked.self) { try $0.inject(.emptyHeartbeat(1), from: 2, to: 1) }
     #expect(unasked?.advice.hasPrefix("how S1 handles S2's AppendEntries. ") == true)
   }
 
@@ -218,7 +218,7 @@ struct RuleTests {
       try cluster.inject(.request(1), from: 3, to: 1)
     }
     #expect(twice == .oneVote)
-    #expect(guilt(of: GrantsUnasked.self) { try $0.inject(.beat(1), from: 2, to: 1) } == .voteRule)
+    #expect(guilt(of: GrantsUnasked.self) { try $0.inject(.emptyHeartbeat(1), from: 2, to: 1) } == .voteRule)
     let forgotten = guilt(of: ForgetsVote.self) { cluster in
       try cluster.inject(.request(1), from: 2, to: 1)
       try cluster.inject(.request(1), from: 2, to: 1)
@@ -233,7 +233,7 @@ struct RuleTests {
       try cluster.fire(.election, of: 1)
     }
     #expect(fallen == .monotonicTerms)
-    #expect(guilt(of: StaysBehind.self) { try $0.inject(.beat(3), from: 2, to: 1) } == .termRule)
+    #expect(guilt(of: StaysBehind.self) { try $0.inject(.emptyHeartbeat(3), from: 2, to: 1) } == .termRule)
   }
 
   @Test("rules 5 to 7: a server's messages must match its term, log, vote and role")
@@ -253,7 +253,7 @@ struct RuleTests {
       try cluster.fire(.heartbeat, of: 1)
     }
     #expect(gaveUp == .roles)
-    #expect(guilt(of: FollowsNobody.self) { try $0.inject(.beat(), from: 2, to: 1) } == .roles)
+    #expect(guilt(of: FollowsNobody.self) { try $0.inject(.emptyHeartbeat(), from: 2, to: 1) } == .roles)
   }
 
   @Test("missing, fixed, overly short or wrongly restarted timers and message storms are detected")

@@ -22,7 +22,7 @@ struct RunPlayerTests {
       try cluster.commit(command("x"))
       throw Violation(.coverage, "This story fails.")
     }
-    return RunPlayer(scenario, Run(servers: 3, seed: 1), abilities: [.propose])
+    return RunPlayer(scenario, Run(servers: 3, seed: 1), customCommands: [.propose])
   }
 
   @Test("playback runs to the end and shows why the test failed")
@@ -37,12 +37,12 @@ struct RunPlayerTests {
   @Test("the demo player plays to the failure, and keys switch to manual control and back")
   func keys() {
     var player = player()
-    func picture() -> String { player.picture(at: Pace(), in: .least).map(\.text).joined(separator: "\n") }
+    func picture() -> String { player.render(at: Pace(), in: .standard).map(\.text).joined(separator: "\n") }
     for _ in 1...2 { player.press(.nextScene) }
     #expect(picture().contains("event 1 of"))
     player.play(for: .seconds(60))
     #expect(picture().contains("This story fails.") && !picture().contains("?"))
-    #expect(player.picture(at: Pace(), in: .least).count == 24)
+    #expect(player.render(at: Pace(), in: .standard).count == 24)
     player.press(.back)
     let before = picture()
     player.press(.server(2))

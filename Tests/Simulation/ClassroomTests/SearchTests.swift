@@ -67,7 +67,9 @@ struct SearchTests {
       static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] {
         [.arm(.election, ElectionSettings().timeout)]
       }
-      static func fired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] { [.send(.beat(), to: 2)] }
+      static func fired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] {
+        [.send(.emptyHeartbeat(), to: 2)]
+      }
       static func receives(_ message: Message, from sender: ServerID, _ id: ServerID, _ status: inout Status)
         -> [Effect]
       {
@@ -79,7 +81,7 @@ struct SearchTests {
       try start.execute(ScheduledCommand(id: id.number, time: .start, .handle(.boot, id)))
     }
     var bounds = SearchBounds(.loss, faults: 0, term: 1, maxStates: 1_000_000)
-    bounds.checksReactions = false
+    bounds.checksTransitions = false
     var search = ScheduleSearch(within: bounds, from: start, requests: RequestHandlers())
     while search.advance() {}
     #expect(search.coverage.cutOff == .messages && search.coverage.faults == nil)

@@ -27,9 +27,9 @@ struct ShardCostTests {
   }
 
   private func perform(_ command: ShardCommand, in cluster: inout Cluster) throws {
-    let place = cluster.call(command.bytes, by: 1)
-    try cluster.awaitEnd(of: [place])
-    try #require(cluster.calls[place].outcome.flatMap(ShardReply.init) != nil)
+    let callIndex = cluster.call(command.bytes, by: 1)
+    try cluster.awaitEnd(of: [callIndex])
+    try #require(cluster.calls[callIndex].outcome.flatMap(ShardReply.init) != nil)
   }
 
   /// Has each of 12 clients make `count` more calls, half of them puts of 100 bytes, on 1,200 random keys.
@@ -73,7 +73,7 @@ struct ShardCostTests {
     }
     for load in loads { #expect(load.bytes * load.groups < loads[0].bytes * 3 / 2) }
     try note.checkTable(
-      head: "| Groups | Messages | Kilobytes | Log entries | Share of one group's bytes |",
+      header: "| Groups | Messages | Kilobytes | Log entries | Share of one group's bytes |",
       rows: loads.map {
         "| \($0.groups) | \($0.messages) | \($0.bytes / 1000) | \($0.entries) | \(100 * $0.bytes / loads[0].bytes) % |"
       })
@@ -106,7 +106,8 @@ struct ShardCostTests {
       return "| \(kilobytes) | \(outage.inMilliseconds) | \(moving.inMilliseconds) | \(others.inMilliseconds) |"
     }
     try note.checkTable(
-      head: "| Kilobytes in the shard | No group serves it | Its slowest put | Other shards' slowest put |", rows: rows)
+      header: "| Kilobytes in the shard | No group serves it | Its slowest put | Other shards' slowest put |",
+      rows: rows)
   }
 
   /// Runs until a move's install is applied, and returns the time since its freeze was.

@@ -58,7 +58,7 @@ extension Effect {
 
 extension Message {
   /// A heartbeat of this term: a message whose content does not matter.
-  static func beat(_ term: Term = 0) -> Message {
+  static func emptyHeartbeat(_ term: Term = 0) -> Message {
     .appendEntries(AppendEntries(term: term, previous: .origin, commitIndex: .zero))
   }
 

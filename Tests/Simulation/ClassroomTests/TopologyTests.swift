@@ -34,7 +34,7 @@ struct TopologyTests {
       return "| \(name) | \(cost.latency.inMilliseconds) | \(cost.latencyWithSlowServer.inMilliseconds) | "
         + "\(cost.bytesOfBusiest) bytes | \(perSecond),000 entries/s |"
     }
-    try note.checkTable(head: head, rows: rows)
+    try note.checkTable(header: head, rows: rows)
   }
 
   @Test("the table of braft's models in benchmarks.md matches the measured figures")
@@ -45,7 +45,7 @@ struct TopologyTests {
       return "| \(name) | \(latencies.joined(separator: " | ")) | \(percent) % |"
     }
     try note.checkTable(
-      head: "| Model | Write latency | S1 slow | S2 slow | S3 slow | Throughput limit |",
+      header: "| Model | Write latency | S1 slow | S2 slow | S3 slow | Throughput limit |",
       rows: [
         row("Basic chain", BasicChain.self), row("Pipelined chain", PipelinedChain.self),
         row("Majority tree", MajorityTree.self), row("Client fan-out", ClientFanOut.self),

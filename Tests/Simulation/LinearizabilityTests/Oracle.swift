@@ -6,29 +6,29 @@ struct Oracle<Model: SequentialModel> {
   let model: Model
 
   /// Whether the events have a linearization, or their prefix up to a moment.
-  func explains(_ events: [Event<Model>], until moment: Int = .max) -> Bool {
-    let operations = TimedOperations(events).operations.filter { $0.call <= moment }.map { operation in
+  func isLinearizable(_ events: [Event<Model>], until time: Int = .max) -> Bool {
+    let operations = TimedOperations(events).operations.filter { $0.call <= time }.map { operation in
       var known = operation
-      if operation.end > moment { (known.end, known.output) = (.max, nil) }
+      if operation.end > time { (known.end, known.output) = (.max, nil) }
       return known
     }
-    return explains(operations[...], after: model.initial)
+    return isLinearizable(operations[...], after: model.initial)
   }
 
   /// The end of the shortest prefix that has no linearization.
-  func firstMoment(in events: [Event<Model>]) -> Int? {
+  func firstViolationTime(in events: [Event<Model>]) -> Int? {
     let ends = TimedOperations(events).operations.map(\.end).filter { $0 < .max }.sorted()
-    return ends.first { !explains(events, until: $0) }
+    return ends.first { !isLinearizable(events, until: $0) }
   }
 
-  private func explains(_ rest: ArraySlice<TimedOperations<Model>.Operation>, after state: Model.State) -> Bool {
+  private func isLinearizable(_ rest: ArraySlice<TimedOperations<Model>.Operation>, after state: Model.State) -> Bool {
     guard let deadline = rest.map(\.end).min(), deadline < .max else { return true }
-    return rest.indices.contains { place in
+    return rest.indices.contains { index in
       // An operation that is invoked after another has responded cannot precede it.
-      guard rest[place].call < deadline,
-        let next = model.state(after: rest[place].input, answering: rest[place].output, in: state)
+      guard rest[index].call < deadline,
+        let next = model.state(after: rest[index].input, answering: rest[index].output, in: state)
       else { return false }
-      return explains(rest[..<place] + rest[(place + 1)...], after: next)
+      return isLinearizable(rest[..<index] + rest[(index + 1)...], after: next)
     }
   }
 }
@@ -46,17 +46,17 @@ struct TimedOperations<Model: SequentialModel> {
   private(set) var operations: [Operation] = []
 
   init(_ events: [Event<Model>]) {
-    var (moment, open, withdrawn) = (0, [Int: Int](), Set<Int>())
+    var (time, open, withdrawn) = (0, [Int: Int](), Set<Int>())
     for event in events {
       switch event {
       case .call(let client, let input):
         open[client] = operations.count
-        operations.append(Operation(input: input, call: moment))
-        moment += 1
+        operations.append(Operation(input: input, call: time))
+        time += 1
       case .end(let client, let output?):
-        guard let place = open[client] else { break }
-        (operations[place].output, operations[place].end) = (output, moment)
-        moment += 1
+        guard let index = open[client] else { break }
+        (operations[index].output, operations[index].end) = (output, time)
+        time += 1
       case .end(let client, nil): open[client].map { _ = withdrawn.insert($0) }
       case .lose: break
       }
@@ -69,25 +69,25 @@ struct TimedOperations<Model: SequentialModel> {
 struct ScriptGenerator<Model: SequentialModel> {
   let model: Model
   var random: Random
-  let draw: (inout Random) -> Model.Input
+  let randomInput: (inout Random) -> Model.Input
   let answer: (Model.Input, Model.State) -> Model.Output
   /// An answer that does not depend on the state.
-  let guess: (Model.Input, inout Random) -> Model.Output
+  let randomOutput: (Model.Input, inout Random) -> Model.Output
 
   mutating func script(operations: Int) -> [Event<Model>] {
-    var (events, asked, state) = ([Event<Model>](), 0, model.initial)
+    var (events, invoked, state) = ([Event<Model>](), 0, model.initial)
     var open: [Int: Model.Input] = [:]
     var clients = Array(0..<(2 + Int(random.below(3))))
-    while asked < operations || !open.isEmpty {
-      let place = Int(random.below(UInt64(clients.count)))
-      if let input = open.removeValue(forKey: clients[place]) {
-        events.append(outcome(of: input, for: clients[place], in: &state))
-        if case .lose = events.last { clients[place] += 10 }
-      } else if asked < operations {
-        let input = draw(&random)
-        open[clients[place]] = input
-        events.append(.call(clients[place], input))
-        asked += 1
+    while invoked < operations || !open.isEmpty {
+      let index = Int(random.below(UInt64(clients.count)))
+      if let input = open.removeValue(forKey: clients[index]) {
+        events.append(outcome(of: input, for: clients[index], in: &state))
+        if case .lose = events.last { clients[index] += 10 }
+      } else if invoked < operations {
+        let input = randomInput(&random)
+        open[clients[index]] = input
+        events.append(.call(clients[index], input))
+        invoked += 1
       }
     }
     return events
@@ -95,7 +95,7 @@ struct ScriptGenerator<Model: SequentialModel> {
 
   private mutating func outcome(of input: Model.Input, for client: Int, in state: inout Model.State) -> Event<Model> {
     if random.chance(0.05) { return .end(client, nil) }
-    let output = random.chance(0.8) ? answer(input, state) : guess(input, &random)
+    let output = random.chance(0.8) ? answer(input, state) : randomOutput(input, &random)
     if random.chance(0.85), let next = model.state(after: input, answering: nil, in: state) { state = next }
     return random.chance(0.15) ? .lose(client) : .end(client, output)
   }

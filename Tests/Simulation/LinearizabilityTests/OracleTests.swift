@@ -11,14 +11,14 @@ struct OracleTests {
     let model = RegisterModel()
     return ScriptGenerator(
       model: model, random: Random(seed: seed),
-      draw: { random in
+      randomInput: { random in
         switch random.below(4) {
         case 0, 1: .read
         case 2: .write(Int(random.below(3)))
         default: .compareAndSwap(Int(random.below(3)), Int(random.below(3)))
         }
       }, answer: { model.answer(to: $0, in: $1) },
-      guess: { input, random in
+      randomOutput: { input, random in
         switch input {
         case .read: .number(random.element(of: [nil, 0, 1, 2]) ?? nil)
         case .write: .done
@@ -31,7 +31,7 @@ struct OracleTests {
     let model = KeyValueModel()
     return ScriptGenerator(
       model: model, random: Random(seed: seed),
-      draw: { random in
+      randomInput: { random in
         let (key, value) = (random.chance(0.6) ? "x" : "y", random.chance(0.5) ? "1" : "2")
         return switch random.below(6) {
         case 0, 1: .get(key)
@@ -41,7 +41,7 @@ struct OracleTests {
         default: .compareAndSwap(key, random.chance(0.5) ? nil : "1", value)
         }
       }, answer: { model.answer(to: $0, in: $1) },
-      guess: { input, random in
+      randomOutput: { input, random in
         switch input {
         case .get: .value(random.element(of: [nil, "1", "2", "12", "21"]) ?? nil)
         case .compareAndSwap: .swapped(random.chance(0.5))
@@ -53,8 +53,8 @@ struct OracleTests {
   private func counterScripts(seed: UInt64) -> ScriptGenerator<CounterModel> {
     let model = CounterModel()
     return ScriptGenerator(
-      model: model, random: Random(seed: seed), draw: { $0.chance(0.7) ? .increase : .read },
-      answer: { model.answer(to: $0, in: $1) }, guess: { Int($1.below(4)) })
+      model: model, random: Random(seed: seed), randomInput: { $0.chance(0.7) ? .increase : .read },
+      answer: { model.answer(to: $0, in: $1) }, randomOutput: { Int($1.below(4)) })
   }
 
   /// Checkers that look ahead late, as they do by default, and from the first step on.
@@ -75,7 +75,7 @@ struct OracleTests {
     var bad = 0
     for number in 0..<400 {
       let events = maker.script(operations: operations)
-      let moment = oracle.firstMoment(in: events)
+      let moment = oracle.firstViolationTime(in: events)
       for checker in checkers {
         let found = checker.counterexample(in: History(events))
         #expect(found?.moment == moment, "\(number): \(events)")
@@ -94,7 +94,7 @@ struct OracleTests {
     for number in 0..<400 {
       let events = maker.script(operations: 6)
       let found = checker.counterexample(in: History(events))
-      #expect(found?.moment == oracle.firstMoment(in: events), "\(number): \(events)")
+      #expect(found?.moment == oracle.firstViolationTime(in: events), "\(number): \(events)")
     }
   }
 
@@ -107,7 +107,7 @@ struct OracleTests {
     var bad = 0
     for number in 0..<400 {
       let events = maker.script(operations: operations)
-      let moment = oracle.firstMoment(in: events)
+      let moment = oracle.firstViolationTime(in: events)
       for (isSplitting, partitionsByKey) in [(true, true), (false, true), (true, false)] {
         for checker in checkers(of: KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting) {
           let found = checker.counterexample(in: History(events))

@@ -28,8 +28,8 @@ struct ScaleTests {
 
   /// A get that has returned, and not long before the end.
   private func lateGet(in history: History<KeyValueModel>) -> Int? {
-    history.operations.indices.suffix(200).first { place in
-      if case .get = history.operations[place].input { history.operations[place].response != nil } else { false }
+    history.operations.indices.suffix(200).first { index in
+      if case .get = history.operations[index].input { history.operations[index].response != nil } else { false }
     }
   }
 
@@ -43,10 +43,10 @@ struct ScaleTests {
   func findsOneWrongAnswer(losing: Double) throws {
     let right = history(of: 10_000, clients: 20, keys: 50, seed: 2, losing: losing)
     #expect(LinearizabilityChecker(model).isLinearizable(right) == true)
-    let place = try #require(lateGet(in: right))
-    let wrong = right.answering(.value("never written"), at: place)
+    let index = try #require(lateGet(in: right))
+    let wrong = right.answering(.value("never written"), at: index)
     let found = try #require(LinearizabilityChecker(model).counterexample(in: wrong))
-    #expect(found.moment == right.operations[place].response)
+    #expect(found.moment == right.operations[index].response)
     #expect(found.isShortest)
   }
 
@@ -54,15 +54,15 @@ struct ScaleTests {
     "the verdict is the same with or without partitioning by key", arguments: 1...12 as ClosedRange<UInt64>)
   func agrees(seed: UInt64) throws {
     let right = history(of: 60, clients: 4, keys: 3, seed: seed, losing: 0.02)
-    let places = right.operations.indices.filter { right.operations[$0].output != nil }
-    for place in places.prefix(20) {
-      let wrong = right.answering(.value("1"), at: place)
+    let indices = right.operations.indices.filter { right.operations[$0].output != nil }
+    for index in indices.prefix(20) {
+      let wrong = right.answering(.value("1"), at: index)
       let moments = [(true, true), (false, true), (true, false)].map { isSplitting, partitionsByKey in
         LinearizabilityChecker(KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting)
           .counterexample(in: wrong)?
           .moment
       }
-      #expect(Set(moments).count == 1, "\(place)")
+      #expect(Set(moments).count == 1, "\(index)")
     }
   }
 

@@ -43,17 +43,17 @@ extension LinearizabilityChecker {
 
 extension History {
   /// The same history with one other answer.
-  func answering(_ output: Model.Output, at place: Int) -> History {
-    var events = operations.indices.map { (moment: operations[$0].invocation, place: $0, output: Model.Output?.none) }
-    for (place, operation) in operations.enumerated() {
-      if let end = operation.response { events.append((end, place, operation.output)) }
+  func answering(_ output: Model.Output, at index: Int) -> History {
+    var events = operations.indices.map { (time: operations[$0].invocation, index: $0, output: Model.Output?.none) }
+    for (index, operation) in operations.enumerated() {
+      if let end = operation.response { events.append((end, index, operation.output)) }
     }
     var history = History()
-    for event in events.sorted(by: { $0.moment < $1.moment }) {
+    for event in events.sorted(by: { $0.time < $1.time }) {
       if let answer = event.output {
-        history.finish(event.place, with: event.place == place ? output : answer)
+        history.finish(event.index, with: event.index == index ? output : answer)
       } else {
-        _ = history.call(operations[event.place].input, by: operations[event.place].client)
+        _ = history.call(operations[event.index].input, by: operations[event.index].client)
       }
     }
     return history

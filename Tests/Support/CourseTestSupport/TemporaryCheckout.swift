@@ -19,7 +19,7 @@ extension Checkout {
 
   /// Whether this is a repository that git cannot read, for example because it belongs to another user.
   package var isRejectedByGit: Bool {
-    exists(".git") && (try? Git(of: self)?.text(answering: ["rev-parse", "--git-dir"])) == nil
+    exists(".git") && (try? Git(of: self)?.output(of: ["rev-parse", "--git-dir"])) == nil
   }
 }
 
@@ -34,8 +34,8 @@ package final class CapturedOutput: Sendable {
     Terminal { text, stream in self.texts.withLock { $0[stream, default: ""] += text } }
   }
 
-  package var results: String { texts.withLock { $0[.results] ?? "" } }
-  package var notes: String { texts.withLock { $0[.notes] ?? "" } }
+  package var results: String { texts.withLock { $0[.standardOutput] ?? "" } }
+  package var notes: String { texts.withLock { $0[.standardError] ?? "" } }
 }
 
 /// A program of the package that was built together with the running tests.

@@ -12,8 +12,8 @@ package struct HostConformance: Sendable, CustomStringConvertible {
     package let description: String
   }
 
-  static func expect(_ condition: Bool, _ words: @autoclosure () -> String) throws {
-    if !condition { throw Failure(description: words()) }
+  static func expect(_ condition: Bool, _ message: @autoclosure () -> String) throws {
+    if !condition { throw Failure(description: message()) }
   }
 
   /// All rules, for a kind of host.

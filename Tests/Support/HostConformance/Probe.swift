@@ -34,7 +34,7 @@ extension ProbeScript {
 /// the host keeps can be seen.
 package struct Probe<Script: ProbeScript>: RaftServer {
   private let id: ServerID
-  private let earlier: UInt64
+  private let earlierEventCount: UInt64
   /// The events of this life, in order.
   package private(set) var events: [ProbeEvent]
 
@@ -42,26 +42,26 @@ package struct Probe<Script: ProbeScript>: RaftServer {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) throws(BootFailure) -> (Probe, [Effect]) {
     if let failure = Script.failure(of: id, on: disk) { throw failure }
-    let probe = Probe(id: id, earlier: disk.savedState.term.number, events: [.boot(disk)])
+    let probe = Probe(id: id, earlierEventCount: disk.savedState.term.number, events: [.boot(disk)])
     return (probe, Script.effects(of: .boot(disk), at: id))
   }
 
-  private mutating func meet(_ event: ProbeEvent) -> [Effect] {
+  private mutating func handle(_ event: ProbeEvent) -> [Effect] {
     events.append(event)
     return Script.effects(of: event, at: id)
   }
 
   package mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
-    meet(.message(message, from: sender))
+    handle(.message(message, from: sender))
   }
 
-  package mutating func timerFired(_ timer: Timer) -> [Effect] { meet(.timer(timer)) }
+  package mutating func timerFired(_ timer: Timer) -> [Effect] { handle(.timer(timer)) }
 
   package mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
-    (.outdated(by: .origin), meet(.snapshot(through: index, data)))
+    (.outdated(by: .origin), handle(.snapshot(through: index, data)))
   }
 
-  package var persistent: PersistentState { PersistentState(term: Term(earlier + UInt64(events.count))) }
+  package var persistent: PersistentState { PersistentState(term: Term(earlierEventCount + UInt64(events.count))) }
 
   package var status: Status {
     Status(term: persistent.term, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: .zero)

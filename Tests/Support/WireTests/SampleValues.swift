@@ -4,7 +4,7 @@ import Wire
 /// Values of all kinds, each with something in every place that can hold something.
 enum SampleValues {
   static let joint = Configuration(groups: [[1, 2, 3], [3, 64]], learners: [7])
-  static let far = LogPosition(term: Term(.max), index: Index(.max))
+  static let maxPosition = LogPosition(term: Term(.max), index: Index(.max))
   static let entries = [
     Entry(term: 1, .noop), Entry(term: 2, .command([1, 2, 3])), Entry(term: 3, .configuration(joint)),
   ]
@@ -12,18 +12,19 @@ enum SampleValues {
     SnapshotMetadata(last: LogPosition(term: 2, index: 9), configuration: joint), data: [7, 8])
 
   static let messages: [Message] = [
-    .requestVote(RequestVote(term: 3, last: far)), .requestVoteReply(RequestVote.Reply(term: 3, granted: true)),
-    .appendEntries(AppendEntries(term: 4, number: 17, previous: far, entries: entries, commitIndex: 5)),
+    .requestVote(RequestVote(term: 3, last: maxPosition)), .requestVoteReply(RequestVote.Reply(term: 3, granted: true)),
+    .appendEntries(AppendEntries(term: 4, number: 17, previous: maxPosition, entries: entries, commitIndex: 5)),
     .appendEntriesReply(AppendEntries.Reply(term: 4, number: 17, outcome: .matched(through: 8))),
-    .appendEntriesReply(AppendEntries.Reply(term: 4, outcome: .conflict(at: far, hint: .origin))),
+    .appendEntriesReply(AppendEntries.Reply(term: 4, outcome: .conflict(at: maxPosition, hint: .origin))),
     .appendEntriesReply(AppendEntries.Reply(term: 4, outcome: .refused)),
     .installSnapshot(
       InstallSnapshot(term: 5, snapshot: snapshot.metadata, offset: 16, data: [1, 2], isLast: false)),
-    .installSnapshotReply(InstallSnapshot.Reply(term: 5, outcome: .received(last: far, bytes: 18))),
+    .installSnapshotReply(InstallSnapshot.Reply(term: 5, outcome: .received(last: maxPosition, bytes: 18))),
     .installSnapshotReply(InstallSnapshot.Reply(term: 5, outcome: .installed(through: 9))),
     .installSnapshotReply(InstallSnapshot.Reply(term: 5, outcome: .refused)),
-    .preVote(PreVote(term: 4, number: 2, last: far)), .preVoteReply(PreVote.Reply(term: 4, number: 2, granted: false)),
-    .timeoutNow(TimeoutNow(term: 4)), .requestVoteInTransfer(RequestVote(term: 5, last: far)),
+    .preVote(PreVote(term: 4, number: 2, last: maxPosition)),
+    .preVoteReply(PreVote.Reply(term: 4, number: 2, granted: false)),
+    .timeoutNow(TimeoutNow(term: 4)), .requestVoteInTransfer(RequestVote(term: 5, last: maxPosition)),
     .confirmLeadership(ConfirmLeadership(term: 6, round: 3)),
     .confirmLeadershipReply(ConfirmLeadership.Reply(term: 6, round: 3)),
     .readIndex(ReadIndex(term: 6, read: ReadID(client: 1000, number: .max))),
@@ -61,9 +62,9 @@ enum SampleValues {
 
   static let statuses = [
     Status(term: 0, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: 0),
-    Status(term: 2, vote: 1, role: .candidate(votes: [1, 3]), last: far, commitIndex: 1),
+    Status(term: 2, vote: 1, role: .candidate(votes: [1, 3]), last: maxPosition, commitIndex: 1),
     Status(
-      term: 2, vote: 1, role: .leader, last: far, commitIndex: 1,
+      term: 2, vote: 1, role: .leader, last: maxPosition, commitIndex: 1,
       followers: [Status.Follower(id: 2, matchIndex: 3, nextIndex: 5)]),
   ]
 }

@@ -23,7 +23,7 @@ struct WireTests {
     try expectRoundTrip([Request(number: 1, .open), Request(number: .max, .command([5], in: 4))])
     try expectRoundTrip([MembershipStatus(configuration: SampleValues.joint, index: 3, isSticky: true)])
     try expectRoundTrip([
-      Proposal.accepted(at: SampleValues.far), .refused(leader: 3), .refused(leader: nil),
+      Proposal.accepted(at: SampleValues.maxPosition), .refused(leader: 3), .refused(leader: nil),
       .postponed(.leadershipTransfer(to: 2)),
     ])
     try expectRoundTrip([

@@ -136,7 +136,7 @@ struct BookTests {
   @Test("a story that motivates a lesson opens that lesson's page, if the site has it")
   func motivations() throws {
     func stories(of number: Int, among lessons: [Lesson]) throws -> [String] {
-      try RunPages(in: .own, lessons: lessons, breakages: [], servers: nil).stories(of: Lesson.all[number - 1])
+      try RunPages(in: .own, lessons: lessons, bugIndexes: [], servers: nil).stories(of: Lesson.all[number - 1])
         .map(\.page.name)
     }
     #expect(try stories(of: 4, among: Lesson.all) == ["run-3-growing-log.html", "run-4-slow-snapshot.html"])
@@ -155,7 +155,7 @@ struct BookTests {
       }
       try checkout.write("# Mine\n\nLesson 1, 3 servers, seed 1.\n", to: "\(StoryFile.folder)/1-mine.md")
       let servers = LiveServers(module: Data([0]), lessons: [Lesson.all[0]])
-      let pages = try RunPages(in: checkout, lessons: Lesson.all, breakages: [], servers: servers).pages
+      let pages = try RunPages(in: checkout, lessons: Lesson.all, bugIndexes: [], servers: servers).pages
       #expect(pages.filter { $0.html.contains("\"module\":") }.map(\.name) == ["run-1-mine.html", "playground.html"])
     }
   }
@@ -181,8 +181,8 @@ struct BookTests {
       "lab start \(lesson.number)", "id=\"common-mistakes\"", "id=\"questions\"", "class=\"warning\"",
       "The \(lesson.name) module", "Known limits:", "class=\"passage\"", "class=\"solution\"",
     ]
-    let places = try landmarks.map { text in try #require(page.byteRanges(of: text).first, "\(text)").lowerBound }
-    #expect(places == places.sorted())
+    let offsets = try landmarks.map { text in try #require(page.byteRanges(of: text).first, "\(text)").lowerBound }
+    #expect(offsets == offsets.sorted())
   }
 
   @Test(
@@ -191,7 +191,7 @@ struct BookTests {
   func hunts(lesson: Lesson) throws {
     let breakages = try KnownBugIndex(of: lesson, in: .own)
     let markdown = Markdown(references: References())
-    let hunts = try HuntPage(lesson: lesson, breakages: breakages, markdown: markdown, in: .own).hunts
+    let hunts = try HuntPage(lesson: lesson, bugIndex: breakages, markdown: markdown, in: .own).hunts
     #expect(hunts.count >= 8)
     #expect(Set(hunts.map(\.file)).count > 2)
     #expect(hunts.allSatisfy { $0.text.lines.indices.contains($0.lines.lowerBound - 1) })

@@ -42,7 +42,7 @@ struct LinkTests {
   func unpublishedFiles() {
     var references = references
     references.checkout = .own
-    func html(_ text: String) -> String { Markdown(references: references).at("Notes/a.md").words(text).text }
+    func html(_ text: String) -> String { Markdown(references: references).at("Notes/a.md").inlineMarkup(text).text }
     #expect(html("[it](../Package.swift)") == "it (<code>Package.swift</code> in the repository)")
     references.repository = Repository(in: ["GITHUB_SERVER_URL": "https://a.b", "GITHUB_REPOSITORY": "c/d"])
     #expect(html("[it](../Package.swift)") == "<a href=\"https://a.b/c/d/blob/HEAD/Package.swift\">it</a>")
@@ -61,7 +61,7 @@ struct LinkTests {
   @Test("links are not nested")
   func renders() {
     let markdown = Markdown(references: references).at("Notes/reference/pages.md")
-    #expect(markdown.words("[`host.md`](host.md)").text == "<a href=\"note-host.html\"><code>host.md</code></a>")
+    #expect(markdown.inlineMarkup("[`host.md`](host.md)").text == "<a href=\"note-host.html\"><code>host.md</code></a>")
   }
 
   @Test("in a comparison table, only the names in this course's column are linked")

@@ -70,7 +70,7 @@ struct SourcePageTests {
     "a link leads to the declaration in its label",
     arguments: ["Vote": "-2", "Vote.term": "-4", "Vote.count": "-9", "count(reply)": "-18", "Vote.swift": "", "x": ""])
   func declarations(name: String, line: String) {
-    let html = markdown.words("[`\(name)`](V/Vote.swift)").text
+    let html = markdown.inlineMarkup("[`\(name)`](V/Vote.swift)").text
     #expect(html.contains("\"v.html#v-vote.swift\(line)\""))
     #expect(warnings(in: html) == (name == "x" ? ["a.md: V/Vote.swift has no `x`"] : []))
   }

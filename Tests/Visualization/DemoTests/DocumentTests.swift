@@ -11,7 +11,7 @@ struct DocumentTests {
   func writesDocuments() throws {
     let options = try Options(parsing: ["--story", "crash", "--format", "json"])
     let printed = CapturedOutput()
-    let isGood = try DemoRunner(options, on: printed.terminal).play(as: .documents)
+    let isGood = try DemoRunner(options, on: printed.terminal).run(as: .json)
     let documents = try printed.results.split(separator: "\n").map { line in
       try #require(try JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any])
     }

@@ -18,15 +18,15 @@ struct FrameTests {
     var demo = try Demo(.all, servers: servers, seed: 4)
     var scenes: Set<Int> = []
     var limit = LoopLimit(10_000)
-    while !demo.isOver {
+    while !demo.isFinished {
       try limit.check()
-      scenes.insert(demo.place)
-      let frame = Frame(of: demo, at: Pace(isPaused: demo.place % 2 == 0))
+      scenes.insert(demo.sceneIndex)
+      let frame = Frame(of: demo, at: Pace(isPaused: demo.sceneIndex % 2 == 0))
       let lines = frame.lines
-      expectFits(lines, .least)
+      expectFits(lines, .standard)
       #expect(demo.caption.wrapped(to: 78).lines.count <= 3)
       for id in frame.servers { expectShows(id, frame) }
-      let names = demo.stage.cluster.clients.map(\.description) + frame.servers.map(\.description)
+      let names = demo.demoCluster.cluster.clients.map(\.description) + frame.servers.map(\.description)
       #expect(names.allSatisfy { name in lines.contains { $0.text.hasPrefix(" " + name) } })
       try demo.play(for: .milliseconds(120))
     }
@@ -36,7 +36,7 @@ struct FrameTests {
   private func expectFits(_ lines: [Line], _ size: Size) {
     #expect(lines.count == size.lines)
     let misfits = lines.filter {
-      $0.width != $0.text.count || $0.width > size.columns || !$0.text.allSatisfy(\.isKnown)
+      $0.width != $0.text.count || $0.width > size.columns || !$0.text.allSatisfy(\.isTerminalSafe)
     }
     #expect(misfits.isEmpty)
   }
@@ -90,9 +90,9 @@ struct FrameTests {
     let lines = Frame(of: try someDemo(at: .milliseconds(900)), at: Pace()).lines
     var plain = Screen(hasColours: false)
     var coloured = Screen(hasColours: true)
-    let text = plain.update(to: lines, in: .least)
-    #expect(text.replacing(/\u{1B}\[[0-9;]*[HJK]/, with: "").allSatisfy { $0.isKnown })
-    let other = coloured.update(to: lines, in: .least)
+    let text = plain.update(to: lines, in: .standard)
+    #expect(text.replacing(/\u{1B}\[[0-9;]*[HJK]/, with: "").allSatisfy { $0.isTerminalSafe })
+    let other = coloured.update(to: lines, in: .standard)
     #expect(other.contains("\u{1B}[1;32m"))
     #expect(other.replacing(/\u{1B}\[[0-9;]*m/, with: "") == text)
   }
@@ -108,7 +108,7 @@ struct FrameTests {
     #expect(screen.update(to: lines, in: size) == "")
     #expect(screen.update(to: [lines[0], Line("2"), lines[2]], in: size) == "\u{1B}[2;1H2\u{1B}[K")
     #expect(screen.update(to: [lines[0]], in: size) == "\u{1B}[2;1H\u{1B}[J")
-    #expect(screen.update(to: [lines[0]], in: .least) == "\u{1B}[H\u{1B}[2J\u{1B}[1;1Hone\u{1B}[K")
+    #expect(screen.update(to: [lines[0]], in: .standard) == "\u{1B}[H\u{1B}[2J\u{1B}[1;1Hone\u{1B}[K")
   }
 
   @Test(

@@ -7,8 +7,8 @@ import Testing
 @Suite("Keys", .deadline)
 struct KeyTests {
   private static let typed: [([[UInt8]], [Key])] = [
-    ([Array(" n+=-sq".utf8)], [.pause, .step, .faster, .faster, .slower, .nextScene, .end]),
-    ([Array("19cwp0".utf8)], [.server(1), .server(9), .cut, .stall, .propose]),
+    ([Array(" n+=-sq".utf8)], [.pause, .step, .faster, .faster, .slower, .nextScene, .quit]),
+    ([Array("19cwp0".utf8)], [.server(1), .server(9), .partition, .pauseLeader, .propose]),
     ([Array("\u{1B}[C".utf8)], [.step]),
     ([Array("\u{1B}OC".utf8)], [.step]),
     ([[0x1B], Array("[C".utf8)], [.step]),
@@ -18,10 +18,10 @@ struct KeyTests {
     ([Array("\u{1B}[1;5C".utf8)], [.step]),
     ([Array("\u{1B}[15~s".utf8)], [.nextScene]),
     ([Array("\u{1B}[3~n\u{1B}[200~".utf8)], [.step]),
-    ([[0x1B], Array("q".utf8)], [.end]),
+    ([[0x1B], Array("q".utf8)], [.quit]),
     ([[0x1B, 0x1B], Array("[Cn".utf8)], [.step, .step]),
-    ([[3]], [.end]),
-    ([[4]], [.end]),
+    ([[3]], [.quit]),
+    ([[4]], [.quit]),
     ([Array("xyz§\u{7F}\n".utf8)], []),
     ([], []),
   ]

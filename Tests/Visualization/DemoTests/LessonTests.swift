@@ -25,16 +25,16 @@ struct LessonTests {
   func tours(lesson: Int, servers: Int) throws {
     var demo = try tour(of: lesson, servers: servers, seed: 5)
     var limit = LoopLimit(demo.scenes.count)
-    while !demo.isOver {
+    while !demo.isFinished {
       try limit.check()
       #expect(demo.caption.wrapped(to: 78).lines.count <= 3, "\(demo.scene.title)")
       try demo.skip()
     }
-    let cluster = demo.stage.cluster
-    #expect(Verdict(on: cluster).isGood)
+    let cluster = demo.demoCluster.cluster
+    #expect(Verdict(on: cluster).passed)
     #expect(cluster.coverage[.electedLeader] > 2)
     #expect(cluster.log(1).isEmpty == (lesson == 1))
-    let long = demo.stage.notes.filter { $0.text.count > Size.least.columns - 13 }
+    let long = demo.demoCluster.notes.filter { $0.text.count > Size.standard.columns - 13 }
     #expect(long.map(\.text) == [])
   }
 
@@ -42,10 +42,10 @@ struct LessonTests {
   func comeback(lesson: Int) throws {
     var demo = try tour(of: lesson)
     try demo.skip { $0.scene.title == "The follower rejoins" }
-    let leader = try #require(demo.stage.cluster.leader)
-    let term = try #require(demo.stage.cluster.status(leader)).term
+    let leader = try #require(demo.demoCluster.cluster.leader)
+    let term = try #require(demo.demoCluster.cluster.status(leader)).term
     try demo.skip()
-    let after = try #require(demo.stage.cluster.leader.flatMap { demo.stage.cluster.status($0) })
+    let after = try #require(demo.demoCluster.cluster.leader.flatMap { demo.demoCluster.cluster.status($0) })
     #expect((after.term == term) == (try LessonServers(lesson: lesson).features.contains(.preVote)))
   }
 
@@ -53,20 +53,22 @@ struct LessonTests {
   func transfer() throws {
     var demo = try tour(of: 7)
     try demo.skip { $0.scene.title == "Leadership is transferred" }
-    let target = demo.stage.cluster.servers.intersection(demo.stage.members).subtracting([demo.stage.cluster.leader!])
+    let target = demo.demoCluster.cluster.servers.intersection(demo.demoCluster.members).subtracting([
+      demo.demoCluster.cluster.leader!
+    ])
     try demo.skip()
-    #expect(demo.stage.cluster.leader == target.max())
+    #expect(demo.demoCluster.cluster.leader == target.max())
   }
 
   @Test("clients that reach only the old leader read nothing until the network heals")
   func staleRead() throws {
     var demo = try tour(of: 8)
     try demo.skip { $0.scene.title.contains("readers") }
-    let cut = demo.stage.cluster.now
+    let cut = demo.demoCluster.cluster.now
     try demo.skip()
-    let healed = demo.stage.cluster.now
-    try demo.skip(until: \.isOver)
-    let late = demo.stage.cluster.calls.filter { $0.client.number <= 2 && $0.start > cut && $0.start < healed }
+    let healed = demo.demoCluster.cluster.now
+    try demo.skip(until: \.isFinished)
+    let late = demo.demoCluster.cluster.calls.filter { $0.client.number <= 2 && $0.start > cut && $0.start < healed }
     #expect(!late.isEmpty)
     #expect(late.allSatisfy { $0.end.map { $0 > healed } ?? true })
   }
@@ -75,43 +77,43 @@ struct LessonTests {
   func improvises() throws {
     var demo = try Demo(.crash, servers: 5, seed: 3)
     try demo.skip()
-    let leader = try #require(demo.stage.cluster.leader)
-    try demo.improvise { try $0.press(.server(leader.number)) }
-    #expect(demo.scene.title == "Your turn" && !demo.stage.cluster.running.contains(leader))
+    let leader = try #require(demo.demoCluster.cluster.leader)
+    try demo.performUserAction { try $0.press(.server(leader.number)) }
+    #expect(demo.scene.title == "Your turn" && !demo.demoCluster.cluster.running.contains(leader))
     try demo.play(for: .seconds(30))
-    #expect(demo.scene.title == "Your turn" && demo.stage.cluster.leader != leader)
-    try demo.improvise { try $0.press(.cut) }
-    #expect(demo.stage.cluster.isPartitioned)
+    #expect(demo.scene.title == "Your turn" && demo.demoCluster.cluster.leader != leader)
+    try demo.performUserAction { try $0.press(.partition) }
+    #expect(demo.demoCluster.cluster.isPartitioned)
     try demo.skip()
-    #expect(demo.scene.title == "Clients write and read" && !demo.stage.cluster.isPartitioned)
-    #expect(demo.stage.cluster.running.contains(leader))
-    try demo.skip(until: \.isOver)
-    #expect(Verdict(on: demo.stage.cluster).isGood)
+    #expect(demo.scene.title == "Clients write and read" && !demo.demoCluster.cluster.isPartitioned)
+    #expect(demo.demoCluster.cluster.running.contains(leader))
+    try demo.skip(until: \.isFinished)
+    #expect(Verdict(on: demo.demoCluster.cluster).passed)
   }
 
   @Test("the key for an unknown server is ignored, and w requires a leader")
   func keysWithoutEffect() throws {
     var player = Player(try Demo(.crash, servers: 5, seed: 3), at: Pace(), hasColours: false)
     try player.press(.server(9))
-    #expect(player.show.scene.title == "The servers start")
-    try player.press(.stall)
-    #expect(player.show.stage.notes.last?.text == "there is no leader to pause")
+    #expect(player.content.scene.title == "The servers start")
+    try player.press(.pauseLeader)
+    #expect(player.content.demoCluster.notes.last?.text == "there is no leader to pause")
   }
 
   @Test("the next scene still works after the user crashes the leader")
   func scenesAfterCrashes() throws {
     var demo = try Demo(.crash, servers: 5, seed: 3)
-    try demo.skip { $0.place == 2 }
+    try demo.skip { $0.sceneIndex == 2 }
     for (title, words) in [
       ("The leader crashes", "the leader, is down"), ("The server restarts", "nothing to restart"),
     ] {
-      let leader = try #require(demo.stage.cluster.leader)
-      try demo.improvise { try $0.press(.server(leader.number)) }
+      let leader = try #require(demo.demoCluster.cluster.leader)
+      try demo.performUserAction { try $0.press(.server(leader.number)) }
       try demo.skip()
       #expect(demo.scene.title == title)
       #expect(demo.caption.contains(words), "\(demo.caption)")
       var limit = LoopLimit(100_000)
-      while demo.stage.cluster.leader == nil {
+      while demo.demoCluster.cluster.leader == nil {
         try limit.check()
         try demo.step()
       }
@@ -120,37 +122,37 @@ struct LessonTests {
 
   @Test("p starts a call if a client is idle")
   func calls() throws {
-    var demo = try Demo([.free], of: 6, servers: 5, seed: 1)
+    var demo = try Demo([.interactive], of: 6, servers: 5, seed: 1)
     #expect(Frame(of: demo, at: Pace()).lines.last?.text.contains("p call") == true)
     for _ in 1...5 {
-      #expect(demo.stage.notes.last?.kind == .scene)
-      try demo.improvise { try $0.press(.propose) }
+      #expect(demo.demoCluster.notes.last?.kind == .scene)
+      try demo.performUserAction { try $0.press(.propose) }
       try demo.play(for: .milliseconds(1))
     }
-    #expect(demo.stage.notes.last?.text == "no client is idle: all of them are waiting for a result")
+    #expect(demo.demoCluster.notes.last?.text == "no client is idle: all of them are waiting for a result")
   }
 
   @Test(
     "random keys violate no rule, and the cluster recovers", arguments: lessons, 1...TestSize.choose(quick: 1, full: 4))
   func anything(lesson: Int, seed: Int) throws {
-    var demo = try Demo([.free], of: lesson, servers: 5, seed: UInt64(seed))
+    var demo = try Demo([.interactive], of: lesson, servers: 5, seed: UInt64(seed))
     var random = Random(seed: UInt64(seed))
-    try demo.improvise { try $0.start($0.servers.founders) }
+    try demo.performUserAction { try $0.start($0.servers.initialMembers) }
     for _ in 1...60 {
       try demo.play(for: .milliseconds(Int(random.number(in: 1...400))))
-      let keys: [Key] = [.server(Int(random.number(in: 1...9))), .cut, .stall, .propose]
+      let keys: [Key] = [.server(Int(random.number(in: 1...9))), .partition, .pauseLeader, .propose]
       try demo.press(keys[Int(random.below(4))])
     }
-    try demo.improvise { try $0.heal() }
+    try demo.performUserAction { try $0.heal() }
     try demo.play(for: .seconds(3))
-    #expect(demo.stage.cluster.agree(demo.stage.members))
-    #expect(Verdict(on: demo.stage.cluster).isGood)
+    #expect(demo.demoCluster.cluster.agree(demo.demoCluster.members))
+    #expect(Verdict(on: demo.demoCluster.cluster).passed)
   }
 
   @Test("the recorded run matches the demo's output")
   func recordedRun() throws {
     let printed = CapturedOutput()
-    _ = try DemoRunner(Options(), on: printed.terminal).play(as: .lines)
+    _ = try DemoRunner(Options(), on: printed.terminal).run(as: .plain)
     let file = Checkout.own.url("Notes/stories/demo-run.txt")
     let isSame = try String(contentsOf: file, encoding: .utf8) == printed.results
     #expect(isSame, "regenerate it: swift run lab demo --plain > Notes/stories/demo-run.txt")

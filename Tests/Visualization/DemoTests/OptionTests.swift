@@ -56,11 +56,11 @@ struct OptionTests {
     func manner(_ line: String, _ environment: [String: String], isTerminal: Bool = true) throws -> OutputMode {
       OutputMode(try parse(line), environment: environment, isTerminal: isTerminal)
     }
-    #expect(try manner("", ["TERM": "xterm"]) == .pictures(hasColours: true))
-    #expect(try manner("", ["NO_COLOR": ""]) == .pictures(hasColours: true))
-    #expect(try manner("", ["NO_COLOR": "1"]) == .pictures(hasColours: false))
-    #expect(try manner("", ["TERM": "dumb"]) == .lines)
-    #expect(try manner("--plain", ["TERM": "xterm"]) == .lines)
-    #expect(try manner("", ["TERM": "xterm"], isTerminal: false) == .lines)
+    #expect(try manner("", ["TERM": "xterm"]) == .fullScreen(hasColours: true))
+    #expect(try manner("", ["NO_COLOR": ""]) == .fullScreen(hasColours: true))
+    #expect(try manner("", ["NO_COLOR": "1"]) == .fullScreen(hasColours: false))
+    #expect(try manner("", ["TERM": "dumb"]) == .plain)
+    #expect(try manner("--plain", ["TERM": "xterm"]) == .plain)
+    #expect(try manner("", ["TERM": "xterm"], isTerminal: false) == .plain)
   }
 }

@@ -58,9 +58,9 @@ struct PaceTests {
 
   @Test("faster and slower select the next preset speed, and stop at the limits")
   func steps() {
-    #expect(Speed.usual.faster.description == "1/5")
-    #expect(Speed.usual.slower.description == "1/20")
-    #expect(Speed.usual.faster.slower == .usual)
+    #expect(Speed.standard.faster.description == "1/5")
+    #expect(Speed.standard.slower.description == "1/20")
+    #expect(Speed.standard.faster.slower == .standard)
     #expect(Speed(factor: 0.3).faster.description == "1/2")
     #expect(Speed(factor: 0.3).slower.description == "1/5")
     #expect(Speed(factor: 1000).faster.factor == 1000)

@@ -15,7 +15,7 @@ import Vocabulary
 struct PlayTests {
   private func lines(of options: Options) throws -> (text: String, isGood: Bool) {
     let printed = CapturedOutput()
-    let isGood = try DemoRunner(options, on: printed.terminal).play(as: .lines)
+    let isGood = try DemoRunner(options, on: printed.terminal).run(as: .plain)
     return (printed.results, isGood)
   }
 
@@ -35,46 +35,46 @@ struct PlayTests {
   @Test("each scenario injects its faults and passes", arguments: zip(DemoScript.allCases, [5, 3, 4, 6, 7]))
   func stories(story: DemoScript, servers: Int) throws {
     var demo = try Demo(story, servers: servers, seed: 11)
-    try demo.skip(until: \.isOver)
-    let coverage = demo.stage.cluster.coverage
+    try demo.skip(until: \.isFinished)
+    let coverage = demo.demoCluster.cluster.coverage
     let all = story == .all
-    #expect(Verdict(on: demo.stage.cluster).isGood)
-    #expect(demo.stage.cluster.calls.count > 20)
+    #expect(Verdict(on: demo.demoCluster.cluster).passed)
+    #expect(demo.demoCluster.cluster.calls.count > 20)
     #expect((coverage[.crash] > 0) == (story != .partition))
     #expect((coverage[.partition] > 0) == (all || story == .partition))
     #expect((coverage[.committedConfiguration] > 1) == (all || story == .change))
     #expect(coverage[.installedSnapshot] > 0 || story != .change)
     #expect((coverage[.duplicateMessage] > 0) == (all || story == .storm))
     #expect(coverage[.electedLeader] > 1)
-    let long = demo.stage.notes.filter { $0.text.count > Size.least.columns - 13 }
+    let long = demo.demoCluster.notes.filter { $0.text.count > Size.standard.columns - 13 }
     #expect(long.map(\.text) == [])
   }
 
   @Test("the run does not depend on the frame rate")
   func slices() throws {
     var (whole, sliced) = (try Demo(.crash, servers: 3, seed: 5), try Demo(.crash, servers: 3, seed: 5))
-    try whole.skip(until: \.isOver)
+    try whole.skip(until: \.isFinished)
     var random = Random(seed: 1)
     var limit = LoopLimit(100_000)
-    while !sliced.isOver {
+    while !sliced.isFinished {
       try limit.check()
       try sliced.play(for: .microseconds(random.number(in: 1...9000)))
     }
-    #expect(whole.stage.notes == sliced.stage.notes)
-    #expect(whole.stage.cluster.coverage == sliced.stage.cluster.coverage)
+    #expect(whole.demoCluster.notes == sliced.demoCluster.notes)
+    #expect(whole.demoCluster.cluster.coverage == sliced.demoCluster.cluster.coverage)
   }
 
   @Test("a step advances one event, and a skip advances to the next scene")
   func steps() throws {
     var demo = try Demo(.crash, servers: 3, seed: 5)
     try demo.step()
-    #expect(demo.stage.cluster.coverage.events == 4)
+    #expect(demo.demoCluster.cluster.coverage.events == 4)
     #expect(demo.lastEvent.contains("election timer"))
     try demo.skip()
-    #expect(demo.place == 1)
-    let first = demo.stage.cluster.coverage.events
+    #expect(demo.sceneIndex == 1)
+    let first = demo.demoCluster.cluster.coverage.events
     try demo.step()
-    #expect(demo.stage.cluster.coverage.events == first + 1)
+    #expect(demo.demoCluster.cluster.coverage.events == first + 1)
   }
 
   @Test("a scene that never ends fails the demo")
@@ -83,7 +83,7 @@ struct PlayTests {
     var demo = try Demo([scene], of: 6, servers: 3, seed: 1)
     let violation = try #require(throws: Violation.self) { try demo.play(for: .seconds(60)) }
     #expect(violation.explanation.contains("Nothing"))
-    #expect(demo.stage.cluster.now == .start + Scene.patience)
+    #expect(demo.demoCluster.cluster.now == .start + Scene.timeout)
   }
 
   @Test("a violation is reported with the command that reproduces it")
@@ -100,8 +100,8 @@ struct PlayTests {
   @Test("events are printed in chronological order", arguments: 1...6)
   func order(seed: UInt64) throws {
     var demo = try Demo(.storm, servers: 5, seed: seed)
-    try demo.skip(until: \.isOver)
-    let times = demo.stage.notes.map(\.time)
+    try demo.skip(until: \.isFinished)
+    let times = demo.demoCluster.notes.map(\.time)
     #expect(zip(times, times.dropFirst()).allSatisfy { $0 <= $1 })
   }
 
@@ -114,7 +114,7 @@ struct PlayTests {
       let call = history.call(KeyValueModel.Input(command.bytes), by: 1)
       history.finish(call, with: KeyValueModel.Output(result.bytes))
     }
-    #expect(!Verdict(LinearizabilityChecker(KeyValueModel()).check(history), history).isGood)
+    #expect(!Verdict(LinearizabilityChecker(KeyValueModel()).check(history), history).passed)
   }
 
   @Test("non-linearizable calls are shown")
@@ -127,7 +127,7 @@ struct PlayTests {
       history.finish(call, with: output)
     }
     let verdict = Verdict(LinearizabilityChecker(KeyValueModel()).check(history), history)
-    #expect(!verdict.isGood)
+    #expect(!verdict.passed)
     #expect(verdict.text.hasPrefix("not linearizable: C1's get x"))
     #expect(verdict.text.contains("✗"))
   }

@@ -26,9 +26,9 @@ struct SharedKeyTests {
     ([.server(2)], Effect(running: 4)),
     ([.server(2), .server(2)], Effect()),
     ([.server(9)], Effect()),
-    ([.cut], Effect(reachable: 2)),
-    ([.cut, .cut], Effect()),
-    ([.stall], Effect(pauses: 1)),
+    ([.partition], Effect(reachable: 2)),
+    ([.partition, .partition], Effect()),
+    ([.pauseLeader], Effect(pauses: 1)),
     ([.propose], Effect(appended: 1)),
   ]
 
@@ -37,13 +37,13 @@ struct SharedKeyTests {
     var demo = try Demo(Scene.tour(of: 2), of: 2, servers: 5, seed: 1)
     try demo.skip()
     let inDemo = try effect(of: keys, on: demo) {
-      try #require($0.stage.cluster as? Playground<Lesson2Server>).cluster
+      try #require($0.demoCluster.cluster as? Playground<Lesson2Server>).cluster
     }
 
     let scenario = Scenario<Lesson2Server>(
       test: "Tests/example", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
     ) { try $0.awaitLeader() }
-    var replay = RunPlayer(scenario, Run(servers: 5, seed: 1), abilities: [.propose])
+    var replay = RunPlayer(scenario, Run(servers: 5, seed: 1), customCommands: [.propose])
     replay.press(.nextScene)
     let inReplay = try effect(of: keys, on: replay) { $0.cluster }
 

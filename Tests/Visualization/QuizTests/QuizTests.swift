@@ -17,7 +17,7 @@ struct QuizTests {
       #expect(Set(questions.map(\.text)).count == Quiz.size)
       for question in questions {
         #expect(question.answers.count > 1 && Set(question.answers).count == question.answers.count)
-        #expect(question.answers.contains(question.right))
+        #expect(question.answers.contains(question.correct))
       }
     }
   }
@@ -27,22 +27,22 @@ struct QuizTests {
     let quiz = try Quiz(lesson: Lesson.all[0], seed: 1)
     let printed = CapturedOutput()
     var answers = quiz.questions.flatMap { question in
-      ["9", "yes"] + [question.answers.firstIndex(of: question.right).map { "\($0 + 1)" } ?? ""]
+      ["9", "yes"] + [question.answers.firstIndex(of: question.correct).map { "\($0 + 1)" } ?? ""]
     }
-    #expect(try quiz.play(on: printed.terminal) { answers.removeFirst() } == Quiz.size)
+    #expect(try quiz.run(on: printed.terminal) { answers.removeFirst() } == Quiz.size)
     #expect(printed.results.contains("You answered 8 of 8 correctly."))
     #expect(printed.results.contains("Enter a number from 1 to 2."))
-    #expect(try quiz.play(on: printed.terminal) { nil } == nil)
+    #expect(try quiz.run(on: printed.terminal) { nil } == nil)
   }
 
   @Test("the next round uses a new seed, and the score is saved")
   func rounds() throws {
     try withCheckout(of: []) { checkout in
       let first = ScoreHistory(of: Lesson.all[0], in: checkout)
-      #expect(first.next == 1)
-      try first.add(ScoreHistory.Round(seed: 1, right: 6, of: 8))
+      #expect(first.nextSeed == 1)
+      try first.add(ScoreHistory.Round(seed: 1, score: 6, of: 8))
       let second = ScoreHistory(of: Lesson.all[0], in: checkout)
-      #expect(second.next == 2)
+      #expect(second.nextSeed == 2)
       #expect(second.summary == "Your score so far is 6 of 8.")
     }
   }

@@ -26,15 +26,15 @@ struct Browser {
   }()
 
   /// Opens a page with some steps at its end, and returns what they say: `passed`, or what went wrong.
-  func play(_ steps: String, in page: URL, link: String = "", options extra: [String] = []) throws -> String {
+  func run(_ steps: String, in page: URL, link: String = "", options extra: [String] = []) throws -> String {
     let folder = FileManager.default.temporaryDirectory.appending(path: "page-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
-    let tried = folder.appending(path: "tried.html")
+    let testPage = folder.appending(path: "tried.html")
     let text = try String(contentsOf: page, encoding: .utf8)
       .replacing("<body>", with: "<body><script>\(Self.animationFrames)</script>", maxReplacements: 1)
-    try (text + "<script>\(Self.frame.replacing("STEPS", with: steps))</script>")
-      .write(to: tried, atomically: true, encoding: .utf8)
+    try (text + "<script>\(Self.harness.replacing("STEPS", with: steps))</script>")
+      .write(to: testPage, atomically: true, encoding: .utf8)
     let output = folder.appending(path: "page.txt")
     let options = [
       "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir=\(folder.path)/profile", "--dump-dom",
@@ -47,10 +47,10 @@ struct Browser {
       "--no-first-run", "--disable-extensions", "--disable-component-extensions-with-background-pages",
       "--disable-component-update", "--disable-background-networking", "--disable-sync",
     ]
-    let arguments = options + extra + [tried.absoluteString + link]
+    let arguments = options + extra + [testPage.absoluteString + link]
     let end = SuspendingClock.now + Self.timeLimit
     // Chrome on macOS may keep running after it has printed the page.
-    _ = try ChildProcess(program: program, arguments: arguments, output: .result(output)).run(while: { _ in
+    _ = try ChildProcess(program: program, arguments: arguments, output: .stdoutFile(output)).run(while: { _ in
       .now < end && (try? String(contentsOf: output, encoding: .utf8))?.hasSuffix("</html>\n") != true
     })
     guard .now < end else { return "the browser did not finish within \(Self.timeLimit)" }
@@ -59,11 +59,10 @@ struct Browser {
   }
 
   /// Opens a viewer page with this content, and returns the outcome of the steps.
-  func play(_ steps: String, _ content: ViewerPage.Content, link: String = "", options: [String] = []) throws -> String
-  {
+  func run(_ steps: String, _ content: ViewerPage.Content, link: String = "", options: [String] = []) throws -> String {
     try withCheckout(of: []) { folder in
       try ViewerPage(title: "A run", content: content).write(to: folder.url("run.html"), in: .own)
-      return try play(steps, in: folder.url("run.html"), link: link, options: options)
+      return try run(steps, in: folder.url("run.html"), link: link, options: options)
     }
   }
 
@@ -74,7 +73,7 @@ struct Browser {
     """
 
   /// Runs the steps, and writes their outcome into the page's title. An error anywhere in the page fails them.
-  private static let frame = """
+  private static let harness = """
     const expect = (found, wanted, what) => {
       if (found !== wanted) throw new Error(`${what}: expected ${wanted}, found ${found}`);
     };

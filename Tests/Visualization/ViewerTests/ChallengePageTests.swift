@@ -40,7 +40,7 @@ struct ChallengePageTests {
       const link = solution.commands.join(".").replaceAll(" ", "-");
       \(steps)
       """
-    try GeneratedSite.play(
+    try GeneratedSite.run(
       script, link: "#challenge=\(name)", options: ["--window-size=\(window)", "--force-prefers-reduced-motion"])
   }
 

@@ -37,7 +37,7 @@ struct FoldPageTests {
     let script = try Checkout.own.text(of: "\(Layout.folder(of: "book"))/Assets/folds.js")
     try withCheckout(of: []) { folder in
       try folder.write("\(Self.page.text)<script>\(script)</script>", to: "folds.html")
-      let outcome = try #require(Browser.installed).play(Self.steps, in: folder.url("folds.html"), link: "#one")
+      let outcome = try #require(Browser.installed).run(Self.steps, in: folder.url("folds.html"), link: "#one")
       #expect(outcome == "passed")
     }
   }

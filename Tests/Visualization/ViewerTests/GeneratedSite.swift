@@ -6,7 +6,7 @@ enum GeneratedSite {
   static let folder = ProcessInfo.processInfo.environment["RAFTLABS_SITE"].map { URL(filePath: $0) }
 
   /// Opens the site's playground, and expects the steps to pass.
-  static func play(_ steps: String, link: String = "", options: [String] = []) throws {
+  static func run(_ steps: String, link: String = "", options: [String] = []) throws {
     let folder = try #require(folder)
     let page = FileManager.default.temporaryDirectory.appending(path: "playground-\(UUID().uuidString).html")
     defer { try? FileManager.default.removeItem(at: page) }
@@ -14,7 +14,7 @@ enum GeneratedSite {
     try String(contentsOf: folder.appending(path: "playground.html"), encoding: .utf8)
       .replacing(/(src|href)="(?=[\w-]+\.(js|css)")/) { "\($0.1)=\"file://\(folder.path)/" }
       .write(to: page, atomically: true, encoding: .utf8)
-    let outcome = try #require(Browser.installed).play(steps, in: page, link: link, options: options)
+    let outcome = try #require(Browser.installed).run(steps, in: page, link: link, options: options)
     #expect(outcome == "passed")
   }
 }

@@ -51,7 +51,7 @@ struct HuntPageTests {
     try withCheckout(of: []) { folder in
       try folder.write(
         "\(Self.page)<script>\(Checkout.own.text(of: "Sources/Visualization/book/hunt.js"))</script>", to: "hunt.html")
-      return try #require(Browser.installed).play(steps, in: folder.url("hunt.html"))
+      return try #require(Browser.installed).run(steps, in: folder.url("hunt.html"))
     }
   }
 }

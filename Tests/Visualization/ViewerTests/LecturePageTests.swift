@@ -9,7 +9,7 @@ struct LecturePageTests {
   /// The browser's bars take about 140 px of the height, which leaves the page less than it has below a site's bar.
   @Test("every step fits in the window, and its text grows with it", arguments: [("1024,870", 0), ("1920,1100", 18)])
   func sizes(window: String, minFontSize: Int) throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       document.querySelector(".without-servers").remove();
       const size = node => parseFloat(getComputedStyle(node).fontSize) * (node.getScreenCTM?.().a ?? 1);
@@ -33,7 +33,7 @@ struct LecturePageTests {
 
   @Test("a step highlights what it names, and the legend and the controls are limited to what it needs")
   func focus() throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       await at("1-split-vote", 2);
       expect(shown(".legend li"), "election timer | vote request", "the legend during an election");
@@ -64,7 +64,7 @@ struct LecturePageTests {
       try checkout.write(story.text.replacing("highlight:", with: "highlight: S9:<b>,\n"), to: story.path)
       try checkout.write(story.recording ?? "", to: StoryFile.recordingPath(of: story.path))
       let content = try Playgrounds(.story, stories: StoryFile.all(of: checkout)).content
-      #expect(try #require(Browser.installed).play(steps, content) == "passed")
+      #expect(try #require(Browser.installed).run(steps, content) == "passed")
     }
   }
 }

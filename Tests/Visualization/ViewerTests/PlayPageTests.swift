@@ -17,7 +17,7 @@ private let madePage = ProcessInfo.processInfo.environment["RAFTLABS_PLAY_PAGE"]
   .browser,
   .enabled(if: madePage != nil, "RAFTLABS_PLAY_PAGE names no page of lesson 6"))
 struct PlayPageTests {
-  /// `act` chooses an action from the menu of a server or message, and `order` presses one of the expert's buttons.
+  /// `act` chooses an action from the menu of a server or message, and `command` presses one of the expert's buttons.
   private static let helpers = """
     const order = async selector => {
       const before = location.hash;
@@ -45,18 +45,18 @@ struct PlayPageTests {
 
   /// Opens the page, and expects that the steps pass.
   private func play(_ steps: String, link: String = started) throws {
-    let outcome = try #require(Browser.installed).play(Self.helpers + steps, in: #require(madePage), link: link)
+    let outcome = try #require(Browser.installed).run(Self.helpers + steps, in: #require(madePage), link: link)
     #expect(outcome == "passed")
   }
 
   @Test("a run in the browser is identical to the native run")
   func sameRun() throws {
-    let orders = [("start all", 1), ("step", 3000), ("put S1 x", 1), ("crash S1", 1), ("step", 3000)]
+    let commands = [("start all", 1), ("step", 3000), ("put S1 x", 1), ("crash S1", 1), ("step", 3000)]
     let lines = Lines()
     let recording = Recording(servers: 5) { line in lines.bytes.withLock { $0 += line } }
     var playground = Playground<KeyValueServer>.ofLesson(
       servers: 5, seed: 7, trace: Trace(recording, servers: 5))
-    for (order, times) in orders { playground.execute(order, times: times) }
+    for (command, times) in commands { playground.execute(command, times: times) }
     let bytes = lines.bytes.withLock { $0 }
     let digest = bytes.reduce(0) { (digest: UInt32, byte) in digest &* 31 &+ UInt32(byte) }
 
@@ -64,7 +64,7 @@ struct PlayPageTests {
       const { module } = JSON.parse(text("script[type='application/json']"));
       const servers = await Servers.load(module);
       let run = await servers.begin(7, 5, 6);
-      for (const [order, times] of \(orders.map { [$0.0, "\($0.1)"] })) run += servers.obey(order, Number(times))[1];
+      for (const [order, times] of \(commands.map { [$0.0, "\($0.1)"] })) run += servers.obey(order, Number(times))[1];
       const bytes = new TextEncoder().encode(run);
       expect(bytes.length, \(bytes.count), "bytes of the recording");
       expect(bytes.reduce((digest, byte) => (Math.imul(digest, 31) + byte) >>> 0, 0), \(digest), "its digest");

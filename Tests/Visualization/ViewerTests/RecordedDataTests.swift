@@ -29,7 +29,7 @@ struct RecordedDataTests {
 
   @Test("no picture depends on the wording of a description")
   func ignoresText() throws {
-    try playScenarios(
+    try runScenarioSteps(
       Self.helpers + """
         const garble = line => {
           for (const name of ["text", "configuration"]) if (name in line) line[name] = "refused, conflict";
@@ -44,7 +44,7 @@ struct RecordedDataTests {
 
   @Test("the adapter derives from Raft's descriptions what a new recording states")
   func adapter() throws {
-    try playScenarios(
+    try runScenarioSteps(
       Self.helpers + """
         const names = ["structured", "kind", "fields", "label", "refusal", "contents", "voters", "learners"];
         const strip = line => names.forEach(name => delete line[name]);
@@ -68,7 +68,7 @@ struct RecordedDataTests {
       press("End");
       expect(count(".requests .answered"), 3, "answered calls");
       """
-    let outcome = try #require(Browser.installed).play(steps, .run(lines.joined(separator: "\n")))
+    let outcome = try #require(Browser.installed).run(steps, .run(lines.joined(separator: "\n")))
     #expect(outcome == "passed")
   }
 
@@ -88,6 +88,6 @@ struct RecordedDataTests {
       const results = [...document.querySelectorAll(".requests td:last-child")].map(cell => cell.className);
       expect(results.join(), "\(results)", "the last results");
       """
-    #expect(try #require(Browser.installed).play(steps, .run(recording)) == "passed")
+    #expect(try #require(Browser.installed).run(steps, .run(recording)) == "passed")
   }
 }

@@ -39,7 +39,7 @@ struct RunPageTests {
   }
 
   private func play(_ steps: String, _ content: ViewerPage.Content, link: String = "") throws {
-    let outcome = try #require(Browser.installed).play(steps, content, link: link)
+    let outcome = try #require(Browser.installed).run(steps, content, link: link)
     #expect(outcome == "passed")
   }
 

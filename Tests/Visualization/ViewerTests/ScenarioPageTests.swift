@@ -20,7 +20,7 @@ struct ScenarioPageTests {
     options: [String] = []
   ) throws {
     let content = try Playgrounds(presentation, stories: stories, lessons: Lesson.all).content
-    let outcome = try #require(Browser.installed).play(Self.helpers + steps, content, link: link, options: options)
+    let outcome = try #require(Browser.installed).run(Self.helpers + steps, content, link: link, options: options)
     #expect(outcome == "passed")
   }
 
@@ -125,7 +125,7 @@ struct ScenarioPageTests {
   func forwardedLink() throws {
     let content = try Playgrounds(.story, stories: stories("1-split-vote")).content
     // There is no playground next to the test's page, so the browser shows the address as the title of an error page.
-    let title = try #require(Browser.installed).play("", content, link: "#run=1.4.1;start%20all;crash%20S1")
+    let title = try #require(Browser.installed).run("", content, link: "#run=1.4.1;start%20all;crash%20S1")
     #expect(title.hasSuffix("/playground.html#run=1.4.1%3Bstart+all%3Bcrash+S1"))
   }
 

@@ -9,7 +9,7 @@ import Testing
 struct SitePlaygroundTests {
   @Test("the optimized servers reproduce every recording")
   func recordings() throws {
-    try GeneratedSite.play(
+    try GeneratedSite.run(
       """
       await inRealTime(async () => {
         const { module, stories } = JSON.parse(text("#servers"));
@@ -28,7 +28,7 @@ struct SitePlaygroundTests {
 
   @Test("the history check keeps up with many queued calls, and then finds a lost write")
   func longHistory() throws {
-    try GeneratedSite.play(
+    try GeneratedSite.run(
       """
       await inRealTime(async () => {
         const servers = await Servers.load(JSON.parse(text("#servers")).module);
@@ -73,6 +73,6 @@ struct SitePlaygroundTests {
       await until(".group", "a partition");
       expect(count(".cluster .broken.link"), 6, "cut links");
       """
-    try GeneratedSite.play(steps, link: "#lesson=5")
+    try GeneratedSite.run(steps, link: "#lesson=5")
   }
 }

@@ -6,7 +6,7 @@ import Testing
 struct SubjectPageTests {
   @Test("an entry is appended, committed, known to be committed and applied, and only then is its client answered")
   func commitment() throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       await at("2-late-reply", 3);
       expect(logs(), "1* 1+ 1 / 1* 1+ / 1+", "the logs before the reply");
@@ -27,7 +27,7 @@ struct SubjectPageTests {
 
   @Test("lessons 1 to 5 show votes, the leader's indexes, disks, snapshots and quorums")
   func core() throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       await at("1-split-vote", 4);
       expect(shown(".follower .label") + count(".logs"), "voted for S1 | voted for S40", "votes and no logs");
@@ -57,7 +57,7 @@ struct SubjectPageTests {
 
   @Test("lessons 6 to 9 show values and sessions, pre-candidates and transfers, reads and leases, and writers")
   func extensions() throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       await at("6-lost-response", 6);
       expect(shown(".log:nth-of-type(3) small"), "config | #1 open | #2 a=x | #3 a+=y | no-op | #3 a+=y", "the log");
@@ -89,7 +89,7 @@ struct SubjectPageTests {
 
   @Test("lesson 10 shows the maps, and a shard that is frozen, installed and deleted")
   func shards() throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       const cells = group => [...document.querySelectorAll(`.raft-group:nth-of-type(${group}) .debugging .cell`)]
         .map(cell => cell.matches(".filled") ? "#" : cell.matches(".striped") ? "/" : ".").join("");
@@ -117,7 +117,7 @@ struct SubjectPageTests {
 
   @Test("a wrong result is never green, and a read that may be stale is labelled instead of reported")
   func wrongResults() throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       for (const name of ["8-unequal-clocks", "10-copy-and-switch"]) {
         await at(name, 4);
@@ -137,7 +137,7 @@ struct SubjectPageTests {
 
   @Test("a sticky server has a lock, and the caption says why it ignores a candidate")
   func stickiness() throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       await at("5-disruptive-server", 3);
       expect(shown(".sticky .name"), "S2", "sticky followers");
@@ -149,7 +149,7 @@ struct SubjectPageTests {
 
   @Test("a paused message points to its receiver, and has labelled fields")
   func messages() throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       for (const [step, part, direction] of [[5, "S2>C2", -1], [6, "C2>S2", 1]]) {
         await at("9-takeover", step);
@@ -166,7 +166,7 @@ struct SubjectPageTests {
 
   @Test("on a phone, a step's text, the logs and the picture fit on one screen")
   func phone() throws {
-    try playScenarios(
+    try runScenarioSteps(
       """
       await at("2-figure-8", 5);
       const box = query => document.querySelector(query).getBoundingClientRect();

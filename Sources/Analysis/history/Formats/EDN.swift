@@ -88,7 +88,7 @@ extension EDN: CustomStringConvertible {
       case .tagged(let tag, let value): "#\(tag) \(value)"
       }
     let isPrintable = text.utf8.allSatisfy { (0x20..<0x7F).contains($0) }
-    return (isPrintable ? text : text.inOneLine).shortened(to: 80)
+    return (isPrintable ? text : text.singleLine).shortened(to: 80)
   }
 }
 

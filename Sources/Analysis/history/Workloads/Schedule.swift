@@ -25,11 +25,11 @@ struct Schedule {
   private var order: [Int] = []
 
   init(_ events: [Event]) throws(HistoryParseError) {
-    let names = numberNamedProcesses(in: events)
+    let clientIDs = numberNamedProcesses(in: events)
     var open: [Int: Int] = [:]
     var skipped = 0
     for event in events {
-      let client = if case .integer(let number) = event.process { number } else { names[event.process] ?? 0 }
+      let client = if case .integer(let number) = event.process { number } else { clientIDs[event.process] ?? 0 }
       guard client >= 0 else {
         skipped += 1
         continue

@@ -47,22 +47,22 @@ struct BuildFingerprint {
 
   /// Records the sources with which a build started, and returns whether they are still current.
   func confirm(_ sources: Sources) throws -> Bool {
-    let now = try self.sources()
-    for (module, built) in sources { try record(now[module] == built ? built : [:], for: module) }
-    return now == sources
+    let current = try self.sources()
+    for (module, built) in sources { try record(current[module] == built ? built : [:], for: module) }
+    return current == sources
   }
 
   /// The copy of a module's sources. It is empty if it cannot be decoded.
   private func recorded(_ module: Module) -> [String: Data]? {
-    FileManager.default.contents(atPath: copy(of: module).path).map {
+    FileManager.default.contents(atPath: recordFile(of: module).path).map {
       (try? JSONDecoder().decode([String: Data].self, from: $0)) ?? [:]
     }
   }
 
   private func record(_ files: [String: Data], for module: Module) throws {
-    _ = try Checkout(root: copy(of: module).deletingLastPathComponent()).makeFolder(".")
-    try JSONEncoder().encode(files).write(to: copy(of: module))
+    _ = try Checkout(root: recordFile(of: module).deletingLastPathComponent()).makeFolder(".")
+    try JSONEncoder().encode(files).write(to: recordFile(of: module))
   }
 
-  private func copy(of module: Module) -> URL { folder.stateFile("built-from/\(module.path)") }
+  private func recordFile(of module: Module) -> URL { folder.stateFile("built-from/\(module.path)") }
 }

@@ -39,7 +39,7 @@ package struct BuildProgress {
     guard terminal.showsProgress || step != shown.step else { return }
     shown = (step, seconds)
     let line = "  \(seconds) s  \(step)"
-    if terminal.showsProgress { terminal.progress(line) } else { terminal.note(line) }
+    if terminal.showsProgress { terminal.progress(line) } else { terminal.printStatus(line) }
   }
 
   /// The last line of the log that names a step, such as `[12/40] Compiling Simulator World.swift`.
@@ -50,7 +50,7 @@ package struct BuildProgress {
     try? file.seek(toOffset: size - min(size, Self.tailSize))
     let tail = String(decoding: (try? file.readToEnd()) ?? Data(), as: UTF8.self)
     for line in tail.split(whereSeparator: \.isNewline).reversed() {
-      if line.hasPrefix("["), line.dropFirst().first?.isNumber == true { return String(line).inOneLine }
+      if line.hasPrefix("["), line.dropFirst().first?.isNumber == true { return String(line).singleLine }
       if line.hasPrefix("Another instance of SwiftPM") { return "Waiting for another `swift` command to finish" }
     }
     return nil

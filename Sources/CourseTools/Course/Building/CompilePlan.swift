@@ -110,17 +110,17 @@ package struct CompilePlan: Sendable {
   /// Sorts the modules topologically, and adds the transitive imports, which the plan does not list.
   private static func sorted(_ modules: [Module]) -> [Module] {
     var sorted: [Module] = []
-    var left = modules
-    while !left.isEmpty {
-      let waiting = Set(left.map(\.name))
-      let ready = left.filter { $0.imports.isDisjoint(with: waiting) }
+    var remaining = modules
+    while !remaining.isEmpty {
+      let waiting = Set(remaining.map(\.name))
+      let ready = remaining.filter { $0.imports.isDisjoint(with: waiting) }
       // This can only happen with an import cycle, which Swift does not allow.
-      if ready.isEmpty { return sorted + left }
+      if ready.isEmpty { return sorted + remaining }
       for var module in ready {
         for other in sorted where module.imports.contains(other.name) { module.imports.formUnion(other.imports) }
         sorted.append(module)
       }
-      left.removeAll { module in ready.contains { $0.name == module.name } }
+      remaining.removeAll { module in ready.contains { $0.name == module.name } }
     }
     return sorted
   }
@@ -136,25 +136,25 @@ extension CompilePlan.Module {
   /// Optimization is disabled, because the interface of optimized code changes with every edit, which would force all
   /// other files to be recompiled.
   package var settings: [String] {
-    let withValue: Set = [
+    let omittedOptions: Set = [
       "-emit-module-path", "-output-file-map", "-index-store-path", "-emit-objc-header-path", "-o", "-num-threads",
       "-assert-config",
     ]
-    let alone: Set = [
+    let omittedFlags: Set = [
       "-emit-module", "-emit-dependencies", "-incremental", "-c", "-v", "-enable-batch-mode",
       "-serialize-diagnostics", "-parseable-output", "-emit-objc-header", "-g", "-whole-module-optimization",
       "-O",
     ]
     var settings: [String] = []
-    var words = command.dropFirst()
-    while let word = words.popFirst() {
-      if word.hasPrefix("-X"), let value = words.popFirst() {
+    var arguments = command.dropFirst()
+    while let argument = arguments.popFirst() {
+      if argument.hasPrefix("-X"), let value = arguments.popFirst() {
         // The compiler forwards this argument to another tool.
-        settings += [word, value]
-      } else if withValue.contains(word) {
-        words = words.dropFirst()
-      } else if !alone.contains(word), !word.hasPrefix("@"), !word.hasPrefix("-j") {
-        settings.append(word)
+        settings += [argument, value]
+      } else if omittedOptions.contains(argument) {
+        arguments = arguments.dropFirst()
+      } else if !omittedFlags.contains(argument), !argument.hasPrefix("@"), !argument.hasPrefix("-j") {
+        settings.append(argument)
       }
     }
     return settings

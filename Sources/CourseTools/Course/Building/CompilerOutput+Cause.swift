@@ -8,7 +8,7 @@ import Foundation
 extension CompilerOutput {
   private static let fullDisk = "the disk is full"
 
-  private static let machineFaults: KeyValuePairs = [
+  private static let machineFailurePatterns: KeyValuePairs = [
     fullDisk: ["No space left on device"],
     "the disk quota is exceeded": ["quota exceeded"],
     "the compiler or the linker was killed, possibly for lack of memory": [
@@ -26,24 +26,24 @@ extension CompilerOutput {
   ]
 
   /// The fault of the machine that the tools report, if any.
-  package var machineFault: String? {
+  package var machineFailure: String? {
     // An import writes to the module cache, so an I/O error can have a source location.
     let lines = toolErrors + headings.filter { $0.contains(/error: (unable to|cannot|error) (open|clos|writ|rename)/) }
-    return Self.machineFaults.first { fault in lines.contains { $0.containsAny(of: fault.value) } }?.key
+    return Self.machineFailurePatterns.first { pattern in lines.contains { $0.containsAny(of: pattern.value) } }?.key
   }
 
   /// Throws if the machine caused the failure of a build that wrote to `folder`.
-  package func throwIfMachineFailed(_ ending: ChildProcess.ExitStatus, in folder: URL) throws {
-    if let machineFault { throw failure("the build failed because \(machineFault)") }
+  package func throwIfMachineFailed(_ exitStatus: ChildProcess.ExitStatus, in folder: URL) throws {
+    if let machineFailure { throw failure("the build failed because \(machineFailure)") }
     // On a full disk, the error may be missing from the log too.
     if errors.isEmpty, Platform.freeMebibytes(at: folder) == 0 {
       throw failure("the build failed because \(Self.fullDisk)")
     }
-    if ending == .signalled(SIGKILL) { throw failure("the build was killed, possibly for lack of memory") }
+    if exitStatus == .signalled(SIGKILL) { throw failure("the build was killed, possibly for lack of memory") }
   }
 
   /// Whether the course's tests cannot import Swift Testing or expand its macros.
-  var saysTestingIsMissing: Bool {
+  var isTestingMissing: Bool {
     headings.contains {
       $0.hasPrefix("Tests/") && $0.containsAny(of: ["no such module 'Testing'", "'TestingMacros' not found"])
     }

@@ -13,10 +13,10 @@ package struct CompilerOutput {
   var braceError: String?
 
   /// The maximum number of bytes to read. Source code can make the compiler print unbounded output.
-  private static let most = 512 << 10
+  private static let maxBytes = 512 << 10
 
   package init(_ output: String, of package: String) {
-    let beginning = String(decoding: output.utf8.prefix(Self.most), as: UTF8.self)
+    let beginning = String(decoding: output.utf8.prefix(Self.maxBytes), as: UTF8.self)
     text = beginning.replacing(package.hasSuffix("/") ? package : package + "/", with: "")
     toolErrors = Self.toolErrors(in: text)
     let errors = Self.errors(in: text)
@@ -31,7 +31,7 @@ package struct CompilerOutput {
   }
 
   /// The number of lines in a screenful.
-  private static let screen = 40
+  private static let screenHeight = 40
 
   /// The files with errors in them, the student's first, relative to the package.
   package var files: [String] {
@@ -55,7 +55,7 @@ package struct CompilerOutput {
     var lines = 0
     let shown = errors.prefix { error in
       defer { lines += error.lines.count + 1 }
-      return lines == 0 || lines + error.lines.count <= Self.screen
+      return lines == 0 || lines + error.lines.count <= Self.screenHeight
     }
     guard shown.count < errors.count else { return summary }
     return shown.joined(separator: "\n\n") + "\n\n… and \(counted(errors.count - shown.count, "more error"))"
@@ -68,9 +68,9 @@ package struct CompilerOutput {
     let error = #/(\S[^"]*: )?(fatal error|[Ee]rror|LLVM ERROR): /#
     // The linkers' details, and what a compiler that crashed was working on.
     let detail = #/>>> |\S*ld(\.\w+)?: |Undefined symbols|duplicate symbol|  ".*", referenced from|\d+\.\tWhile /#
-    var known: Set<Substring> = []
+    var seen: Set<Substring> = []
     return text.lines.map { $0.prefix(1000) }.filter { line in
-      guard known.insert(line).inserted, !line.starts(with: excerpt), !line.starts(with: diagnostic) else {
+      guard seen.insert(line).inserted, !line.starts(with: excerpt), !line.starts(with: diagnostic) else {
         return false
       }
       return line.starts(with: error) || line.starts(with: detail) || line.containsBytes("): undefined reference to")
@@ -80,11 +80,11 @@ package struct CompilerOutput {
   /// Extracts the distinct errors from the output, each with its source excerpt.
   private static func errors(in text: String) -> [String] {
     var errors: [String] = []
-    var known: Set<String> = []
+    var seen: Set<String> = []
     var error: [Substring] = []
     func finish() {
       let text = error.joined(separator: "\n")
-      if !error.isEmpty, known.insert(text).inserted { errors.append(text) }
+      if !error.isEmpty, seen.insert(text).inserted { errors.append(text) }
       error = []
     }
     let (diagnostic, letter) = (/\S[^:]*:\d+:\d+: (error|warning|note|remark):/, /[A-Za-z]/)

@@ -25,7 +25,7 @@ package struct PackageBuild: Sendable {
   var options: [String] { ["--package-path", package.path] + folder.options }
 
   /// Options that shorten a student's wait. All builds in a folder must use the same ones, or they recompile everything.
-  private var tuning: [String] {
+  private var speedOptions: [String] {
     guard folder.isInteractive, folder.system == .native, folder.configuration == .debug else { return [] }
     // With one job per core, the compiler driver often leaves a core idle.
     let jobs = ["--jobs", "\(ProcessInfo.processInfo.activeProcessorCount + 1)"]
@@ -45,7 +45,7 @@ package struct PackageBuild: Sendable {
   private func runDiscardingStaleProducts(_ arguments: [String], on terminal: Terminal) throws -> CompilerOutput? {
     let output = try attempt(arguments, on: terminal)
     guard output?.suggestsStaleProducts == true else { return output }
-    terminal.note("The build products may be stale, as after a copy or a move. Building from scratch …")
+    terminal.printStatus("The build products may be stale, as after a copy or a move. Building from scratch …")
     try folder.discardAll()
     return try attempt(arguments, on: terminal)
   }
@@ -53,21 +53,21 @@ package struct PackageBuild: Sendable {
   private func attempt(_ arguments: [String], on terminal: Terminal) throws -> CompilerOutput? {
     _ = try Checkout(root: folder.log.deletingLastPathComponent()).makeFolder(".")
     let child = ChildProcess(
-      program: toolchain.swift, arguments: ["build"] + arguments + options + tuning, environment: environment,
+      program: toolchain.swift, arguments: ["build"] + arguments + options + speedOptions, environment: environment,
       output: .file(folder.log))
     var progress = BuildProgress(log: folder.log, on: terminal)
-    var ending = try progress.follow(child)
+    var exitStatus = try progress.follow(child)
     // SwiftPM 6.3 occasionally crashes while it plans a build. A compiler crash makes it exit normally instead.
-    if ending == .signalled(SIGSEGV) { ending = try progress.follow(child) }
-    guard ending != .signalled(SIGSEGV) else {
+    if exitStatus == .signalled(SIGSEGV) { exitStatus = try progress.follow(child) }
+    guard exitStatus != .signalled(SIGSEGV) else {
       throw CommandError.environment("`swift build` crashed twice; its output is in \(folder.log.path)")
     }
-    guard ending != .exited(0) else {
+    guard exitStatus != .exited(0) else {
       try folder.recordProducts(of: toolchain.identity, at: findProducts)
       return nil
     }
     let output = CompilerOutput(contentsOf: folder.log, of: package.path)
-    try output.throwIfMachineFailed(ending, in: folder.root)
+    try output.throwIfMachineFailed(exitStatus, in: folder.root)
     try throwIfToolchainIsIncomplete(output)
     return output
   }
@@ -78,7 +78,7 @@ package struct PackageBuild: Sendable {
         "this toolchain's SwiftPM has no native build system. Unset RAFTLABS_BUILD_SYSTEM to use Swift Build. To grade"
           + " or to inject bugs, install Swift \(Toolchain.pinnedVersion)")
     }
-    guard !output.saysTestingIsMissing else {
+    guard !output.isTestingMissing else {
       throw CommandError.environment(
         "this toolchain has no Swift Testing, which the tests need. On a Mac, the Command Line Tools are not enough:"
           + " install Xcode 26.4 or later and select it with `xcode-select`, or install Swift with swiftly"
@@ -104,7 +104,7 @@ package struct PackageBuild: Sendable {
     let staticArguments = arguments + ["--static-swift-stdlib"]
     guard let output = try runDiscardingStaleProducts(staticArguments, on: terminal) else { return nil }
     guard output.suspectFiles.isEmpty else { return output }
-    terminal.note("The static Swift runtime could not be linked. Linking it dynamically instead …")
+    terminal.printStatus("The static Swift runtime could not be linked. Linking it dynamically instead …")
     if let output = try run(arguments, on: terminal) { return output }
     try identity.write(to: failure)
     return nil

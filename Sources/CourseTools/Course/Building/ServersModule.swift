@@ -24,13 +24,13 @@ package struct ServersModule {
     "begin order obey recorded recorded_length\(includesChallenges ? " begin_challenge" : "")"
   }
   /// The modules that do not depend on a lesson, in dependency order.
-  private static let surroundings = [
+  private static let supportModules = [
     "Vocabulary", "Bytes", "Holes", "Simulator", "Linearizability", "Checkers", "Playground",
   ]
   private static let playgrounds = Layout.folder(of: "LessonPlaygrounds")
   private static let script = "\(Layout.folder(of: "WebAssembly"))/build"
   /// The build script's exit status if the toolchain cannot target WebAssembly.
-  private static let missingPart: Int32 = 3
+  private static let unsupportedExitCode: Int32 = 3
 
   /// Prepares to build the lessons' servers from the given source.
   package init(of lessons: [Lesson], from source: CodeSource, in checkout: Checkout) throws {
@@ -46,7 +46,7 @@ package struct ServersModule {
   }
 
   package func build(on terminal: Terminal) throws -> Outcome {
-    try FolderLock.hold(folder, on: terminal) {
+    try FolderLock.withLock(folder, on: terminal) {
       let log = folder.appending(path: "build.txt")
       var environment = ProcessInfo.processInfo.environment
       environment["PATH"] = "\(try Toolchain.find().programs.path):\(environment["PATH"] ?? "")"
@@ -56,11 +56,11 @@ package struct ServersModule {
         arguments: ["bash", checkout.url(Self.script).path, folder.path, exports] + modules,
         environment: environment, output: .file(log))
       var progress = BuildProgress(log: log, on: terminal)
-      let ending = try progress.follow(script)
-      if ending == .exited(0) { return .built(try Data(contentsOf: folder.appending(path: "run.wasm"))) }
+      let exitStatus = try progress.follow(script)
+      if exitStatus == .exited(0) { return .built(try Data(contentsOf: folder.appending(path: "run.wasm"))) }
       let output = CompilerOutput(contentsOf: log, of: checkout.root.path)
-      if ending == .exited(Self.missingPart) { return .unsupported(output.summary) }
-      try output.throwIfMachineFailed(ending, in: folder)
+      if exitStatus == .exited(Self.unsupportedExitCode) { return .unsupported(output.summary) }
+      try output.throwIfMachineFailed(exitStatus, in: folder)
       return .failed(output)
     }
   }
@@ -79,7 +79,9 @@ package struct ServersModule {
     let servers = "Servers=\(shared.joined(separator: ","))\(entries.joined())\(flags)"
     func provided(_ names: [String]) -> [String] { names.map { "\($0)=\(Layout.folder(of: $0))" } }
     let history = needed.contains { $0.name == "KeyValue" } ? ["StoreHistory"] : []
-    return provided(Self.surroundings + needed.flatMap(\.modules)) + stack + provided(history) + challenges + [servers]
+    return provided(Self.supportModules + needed.flatMap(\.modules)) + stack + provided(history) + challenges + [
+      servers
+    ]
   }
 
   private var challenges: [String] {

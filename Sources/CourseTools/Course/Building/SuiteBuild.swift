@@ -119,15 +119,15 @@ extension SuiteBuild {
   /// - Throws: a `CommandError`, if the build fails for any other reason.
   package func build(on terminal: Terminal) throws -> CompilerOutput? {
     let build = try PackageBuild(of: package, in: folder, environment: environment)
-    let proof = proof
-    return try FolderLock.hold(folder.root, on: terminal) {
+    let fingerprint = fingerprint
+    return try FolderLock.withLock(folder.root, on: terminal) {
       if source == .latest { try Checkout(root: package).stageLatestServer(for: lesson) }
       for _ in 1...2 {
-        let sources = try proof.sources()
-        try proof.discardAll(but: sources)
+        let sources = try fingerprint.sources()
+        try fingerprint.discardAll(but: sources)
         for cache in warningCaches { cache.prepare(for: sources[cache.module] ?? [:]) }
         var output = try build.run(arguments, on: terminal)
-        guard try proof.confirm(sources) else { continue }
+        guard try fingerprint.confirm(sources) else { continue }
         try recordWarnings(for: sources)
         if output == nil { try finish(on: terminal) }
         // In a copy of the package, a known bug may be in any module.
@@ -146,12 +146,12 @@ extension SuiteBuild {
 
   private var arguments: [String] {
     // No editor or debugger reads the grader's programs, but SwiftPM needs the index to discover tests.
-    let bare = program == nil ? [] : ["-debug-info-format", "none"]
-    return (program == .submission ? ["--disable-index-store"] : ["--build-tests"]) + bare
+    let debugInfoOptions = program == nil ? [] : ["-debug-info-format", "none"]
+    return (program == .submission ? ["--disable-index-store"] : ["--build-tests"]) + debugInfoOptions
   }
 
   /// The fingerprint of the code that users edit between builds: the lessons, and their own tests.
-  private var proof: BuildFingerprint {
+  private var fingerprint: BuildFingerprint {
     let modules = suites.withPrerequisites.map(module)
     let checkout = Checkout(root: package)
     let hasOwnTests = isShared && (try? OwnTestFiles(of: lesson, in: checkout).hasTests) == true
@@ -178,7 +178,7 @@ extension SuiteBuild {
 
   private func finish(on terminal: Terminal) throws {
     if folder.objectFiles(of: lesson.name).isEmpty {
-      terminal.note(
+      terminal.printStatus(
         "Warning: the layout of \(folder.root.path) is unknown, so `lab` cannot verify that your latest edit was"
           + " compiled. If a result looks out of date, save the file again.")
     }
@@ -202,8 +202,8 @@ extension SuiteBuild {
     guard folder.hasStandaloneTests else { return nil }
     let binary = folder.testBinary(of: testTarget)
     // A debugger may be configured to run the lesson's tests from here, so a search must not replace them.
-    let place = "\(isSearch ? "search/" : "")\(folder.configuration)"
-    return isShared ? scratch.appending(path: "\(place)/\(binary.lastPathComponent)") : binary
+    let subfolder = "\(isSearch ? "search/" : "")\(folder.configuration)"
+    return isShared ? scratch.appending(path: "\(subfolder)/\(binary.lastPathComponent)") : binary
   }
 
   /// A command that starts the tests without `swift test`, which would lock the build folder, write to it, and give the

@@ -11,7 +11,7 @@ package enum SourceNormalizer {
     let tokens = Tokenizer.tokens(of: code)
     return tokens.indices.map { index in
       let text = tokens[index].text
-      guard tokens[index].kind == .text else { return text }
+      guard tokens[index].kind == .stringLiteral else { return text }
       let isTitle = index >= 2 && ["@Test", "@Suite", ".graded"].contains(tokens[index - 2].text)
       let isSentence = text.count { $0 == " " } >= 2 && text.last { $0 != "\"" && !$0.isWhitespace } == "."
       return isTitle || isSentence ? "\"\"" : text

@@ -4,14 +4,14 @@ import Console
 package struct Token: Equatable {
   package enum Kind {
     /// An identifier or keyword, including any leading dot: `term`, `guard`, `.next`.
-    case word
+    case identifier
     case number
     /// A string literal, including its quotes.
-    case text
+    case stringLiteral
     /// One of `(`, `)`, `[`, `]`, `{`, `}`, `,`, `:`, `;`.
-    case mark
+    case punctuation
     /// An operator: `<=`, `!`, `...`, `->`.
-    case sign
+    case operatorSymbol
   }
 
   package let kind: Kind
@@ -23,7 +23,7 @@ package struct Token: Equatable {
   package var range: Range<String.Index> { text.startIndex..<text.endIndex }
 
   /// Whether the token is a binary operator, which has white space on both sides.
-  package var isInfix: Bool { kind == .sign && hasSpaceBefore && hasSpaceAfter }
+  package var isInfix: Bool { kind == .operatorSymbol && hasSpaceBefore && hasSpaceAfter }
 
   package static func == (token: Token, text: String) -> Bool { token.text == text }
   package static func != (token: Token, text: String) -> Bool { token.text != text }
@@ -33,7 +33,7 @@ package struct Token: Equatable {
 /// Splits Swift code into tokens. It supports only the subset of the language that the lessons use.
 package struct Tokenizer {
   private let code: String
-  private var place: String.Index
+  private var position: String.Index
 
   package static func tokens(of code: String) -> [Token] {
     var tokenizer = Tokenizer(code: code)
@@ -44,30 +44,30 @@ package struct Tokenizer {
 
   private init(code: String) {
     self.code = code
-    place = code.startIndex
+    position = code.startIndex
   }
 
   private mutating func next() -> Token? {
     skipSpaceAndComments()
-    guard place < code.endIndex else { return nil }
-    let start = place
+    guard position < code.endIndex else { return nil }
+    let start = position
     let kind = scan()
     return Token(
-      kind: kind, text: code[start..<place],
+      kind: kind, text: code[start..<position],
       hasSpaceBefore: start == code.startIndex || code[code.index(before: start)].isWhitespace,
-      hasSpaceAfter: place == code.endIndex || code[place].isWhitespace)
+      hasSpaceAfter: position == code.endIndex || code[position].isWhitespace)
   }
 
-  private var rest: Substring { code[place...] }
+  private var rest: Substring { code[position...] }
 
   private mutating func skipSpaceAndComments() {
-    while place < code.endIndex {
-      if code[place].isWhitespace {
-        place = code.index(after: place)
+    while position < code.endIndex {
+      if code[position].isWhitespace {
+        position = code.index(after: position)
       } else if rest.hasPrefix("//") {
-        place = rest.firstIndex(where: \.isNewline) ?? code.endIndex
+        position = rest.firstIndex(where: \.isNewline) ?? code.endIndex
       } else if rest.hasPrefix("/*") {
-        place = rest.firstRange(of: "*/")?.upperBound ?? code.endIndex
+        position = rest.firstRange(of: "*/")?.upperBound ?? code.endIndex
       } else {
         return
       }
@@ -75,65 +75,65 @@ package struct Tokenizer {
   }
 
   private mutating func scan() -> Token.Kind {
-    let first = code[place]
+    let first = code[position]
     if first == "\"" {
-      scanText()
-      return .text
+      scanStringLiteral()
+      return .stringLiteral
     }
     if first.isNumber {
       skip { $0.isHexDigit || $0 == "_" || $0 == "x" || $0 == "b" || $0 == "o" }
       return .number
     }
-    if Self.isInName(first) || first == "." && isBeforeName {
-      place = code.index(after: place)
-      skip(while: Self.isInName)
-      return .word
+    if Self.isIdentifierCharacter(first) || first == "." && isBeforeIdentifier {
+      position = code.index(after: position)
+      skip(while: Self.isIdentifierCharacter)
+      return .identifier
     }
     if "()[]{},:;".contains(first) {
-      place = code.index(after: place)
-      return .mark
+      position = code.index(after: position)
+      return .punctuation
     }
-    let start = place
+    let start = position
     skip { "+-*/%=<>!&|^~?.".contains($0) }
     // Treat any other character as a single-character operator.
-    if place == start { place = code.index(after: place) }
-    return .sign
+    if position == start { position = code.index(after: position) }
+    return .operatorSymbol
   }
 
-  private var isBeforeName: Bool { rest.dropFirst().first.map { Self.isInName($0) } ?? false }
+  private var isBeforeIdentifier: Bool { rest.dropFirst().first.map { Self.isIdentifierCharacter($0) } ?? false }
 
-  private static func isInName(_ character: Character) -> Bool {
+  private static func isIdentifierCharacter(_ character: Character) -> Bool {
     character.isLetter || character.isNumber || "_$@#`".contains(character)
   }
 
   private mutating func skip(while isIncluded: (Character) -> Bool) {
-    place = rest.firstIndex { !isIncluded($0) } ?? code.endIndex
+    position = rest.firstIndex { !isIncluded($0) } ?? code.endIndex
   }
 
   /// Skips a single-line or multiline string literal, including its interpolations.
-  private mutating func scanText() {
+  private mutating func scanStringLiteral() {
     let quote = rest.hasPrefix("\"\"\"") ? "\"\"\"" : "\""
-    place = code.index(place, offsetBy: quote.count)
-    while place < code.endIndex, !rest.hasPrefix(quote) {
+    position = code.index(position, offsetBy: quote.count)
+    while position < code.endIndex, !rest.hasPrefix(quote) {
       if rest.hasPrefix("\\(") {
         skipInterpolation()
       } else {
-        let length = code[place] == "\\" ? 2 : 1
-        place = code.index(place, offsetBy: length, limitedBy: code.endIndex) ?? code.endIndex
+        let length = code[position] == "\\" ? 2 : 1
+        position = code.index(position, offsetBy: length, limitedBy: code.endIndex) ?? code.endIndex
       }
     }
-    place = code.index(place, offsetBy: quote.count, limitedBy: code.endIndex) ?? code.endIndex
+    position = code.index(position, offsetBy: quote.count, limitedBy: code.endIndex) ?? code.endIndex
   }
 
   private mutating func skipInterpolation() {
-    place = code.index(place, offsetBy: 2)
+    position = code.index(position, offsetBy: 2)
     var depth = 1
-    while place < code.endIndex, depth > 0 {
-      switch code[place] {
-      case "\"": scanText()
+    while position < code.endIndex, depth > 0 {
+      switch code[position] {
+      case "\"": scanStringLiteral()
       case let character:
         depth += character == "(" ? 1 : character == ")" ? -1 : 0
-        place = code.index(after: place)
+        position = code.index(after: position)
       }
     }
   }

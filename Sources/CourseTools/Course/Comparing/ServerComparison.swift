@@ -16,11 +16,11 @@ package struct ServerComparison: Encodable {
   package let lines: [String]
 
   /// How many unchanged lines are shown around a change.
-  private static let context = 2
+  private static let contextLines = 2
 
   package init(from earlier: Lesson, to later: Lesson, in checkout: Checkout) throws {
-    self.earlier = try Self.page(of: earlier, in: checkout)
-    self.later = try Self.page(of: later, in: checkout)
+    self.earlier = try Self.serverFile(of: earlier, in: checkout)
+    self.later = try Self.serverFile(of: later, in: checkout)
     let rows = Alignment(
       Self.code(in: try checkout.text(of: self.earlier)), Self.code(in: try checkout.text(of: self.later))
     ).rows
@@ -31,13 +31,13 @@ package struct ServerComparison: Encodable {
 
   /// The lesson's only file whose name ends in "Server". It comes from the reference solution if the checkout has one,
   /// and from the student's files otherwise.
-  private static func page(of lesson: Lesson, in checkout: Checkout) throws -> String {
+  private static func serverFile(of lesson: Lesson, in checkout: Checkout) throws -> String {
     let folder = checkout.exists(lesson.sourceFolder) ? lesson.sourceFolder : lesson.labFolder
-    let pages = checkout.files(in: folder, endingIn: "Server.swift")
-    guard let page = pages.first, pages.count == 1 else {
+    let serverFiles = checkout.files(in: folder, endingIn: "Server.swift")
+    guard let serverFile = serverFiles.first, serverFiles.count == 1 else {
       throw CommandError.usage("\(folder) does not define its own server type, so it cannot be compared")
     }
-    return "\(folder)/\(page)"
+    return "\(folder)/\(serverFile)"
   }
 
   private static func code(in text: String) -> [String] {
@@ -52,10 +52,10 @@ package struct ServerComparison: Encodable {
     var lines: [String] = []
     var shownUpTo = 0
     for change in changes {
-      let start = max(shownUpTo, change - context)
+      let start = max(shownUpTo, change - contextLines)
       if start > shownUpTo { lines.append("…") }
-      let end = min(rows.count, change + context + 1)
-      for row in rows[start..<max(start, end)] { lines.append(row.marked) }
+      let end = min(rows.count, change + contextLines + 1)
+      for row in rows[start..<max(start, end)] { lines.append(row.diffLine) }
       shownUpTo = max(shownUpTo, end)
     }
     return lines
@@ -63,9 +63,9 @@ package struct ServerComparison: Encodable {
 
   /// The comparison for a terminal.
   package func text(for terminal: Terminal) -> String {
-    let title = terminal.paint("From \(earlier) to \(later): \(added) lines of code added, \(removed) removed", .bold)
+    let title = terminal.styled("From \(earlier) to \(later): \(added) lines of code added, \(removed) removed", .bold)
     let painted = lines.map { line in
-      line.hasPrefix("+") ? terminal.paint(line, .green) : line.hasPrefix("-") ? terminal.paint(line, .red) : line
+      line.hasPrefix("+") ? terminal.styled(line, .green) : line.hasPrefix("-") ? terminal.styled(line, .red) : line
     }
     return ([title, ""] + painted).joined(separator: "\n")
   }

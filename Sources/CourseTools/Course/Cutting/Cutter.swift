@@ -15,11 +15,11 @@ package struct Cutter {
   /// Returns the student's version of a file. The holes in `filled` keep their solutions.
   package static func cut(_ text: String, filling filled: [String] = []) -> String {
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-    let marks = HoleMarkers(in: text).marks.filter { !filled.contains($0.hole) }
-    for mark in marks.reversed() {
-      lines.replaceSubrange(mark.lines, with: [mark.indentation + call(of: mark)])
+    let holes = HoleMarkers(in: text).holes.filter { !filled.contains($0.hole) }
+    for markedHole in holes.reversed() {
+      lines.replaceSubrange(markedHole.lines, with: [markedHole.indentation + call(of: markedHole)])
     }
-    if !marks.isEmpty { importHoles(in: &lines) }
+    if !holes.isEmpty { importHoles(in: &lines) }
     return lines.joined(separator: "\n")
   }
 
@@ -27,53 +27,59 @@ package struct Cutter {
   private static func importHoles(in lines: inout [String]) {
     let line = "import Holes"
     guard let last = lines.lastIndex(where: { $0.hasPrefix("import ") }) else { return }
-    let place = lines.firstIndex { $0.hasPrefix("import ") && $0 > line }
-    lines.insert(line, at: place ?? last + 1)
+    let index = lines.firstIndex { $0.hasPrefix("import ") && $0 > line }
+    lines.insert(line, at: index ?? last + 1)
   }
 
-  private static func call(of mark: MarkedHole) -> String {
-    mark.value.map { "return hole(\"\(mark.hole)\", \($0))" } ?? "hole(\"\(mark.hole)\")"
+  private static func call(of markedHole: MarkedHole) -> String {
+    markedHole.value.map { "return hole(\"\(markedHole.hole)\", \($0))" } ?? "hole(\"\(markedHole.hole)\")"
   }
 
   /// Checks the syntax of a lesson's hole markers, and that their numbers are unique and consecutive.
-  package func faults(in files: [(path: String, text: String)]) -> [MarkerDiagnostic] {
-    var faults: [MarkerDiagnostic] = []
-    var places: [Int: MarkerDiagnostic] = [:]
+  package func diagnostics(in files: [(path: String, text: String)]) -> [MarkerDiagnostic] {
+    var diagnostics: [MarkerDiagnostic] = []
+    var locations: [Int: MarkerDiagnostic] = [:]
     for file in files {
-      let marks = HoleMarkers(in: file.text)
-      faults += marks.errors.map { MarkerDiagnostic(file: file.path, line: $0.line, message: $0.message) }
-      for mark in marks.marks {
-        let place = MarkerDiagnostic(file: file.path, line: mark.lines.lowerBound + 1, message: "")
-        faults += record(mark, at: place, in: &places)
+      let markers = HoleMarkers(in: file.text)
+      diagnostics += markers.errors.map { MarkerDiagnostic(file: file.path, line: $0.line, message: $0.message) }
+      for markedHole in markers.holes {
+        let location = MarkerDiagnostic(file: file.path, line: markedHole.lines.lowerBound + 1, message: "")
+        diagnostics += record(markedHole, at: location, in: &locations)
       }
     }
-    return faults + gaps(in: places)
+    return diagnostics + gaps(in: locations)
   }
 
-  private func record(_ mark: MarkedHole, at place: MarkerDiagnostic, in places: inout [Int: MarkerDiagnostic])
-    -> [MarkerDiagnostic]
-  {
-    let numbers = mark.hole.split(separator: ".").compactMap { Int($0) }
+  private func record(
+    _ markedHole: MarkedHole, at location: MarkerDiagnostic, in locations: inout [Int: MarkerDiagnostic]
+  ) -> [MarkerDiagnostic] {
+    let numbers = markedHole.hole.split(separator: ".").compactMap { Int($0) }
     guard numbers.count == 2, numbers[0] == lesson, numbers[1] > 0 else {
-      return [place.saying("hole \(mark.hole) is not a valid number in this lesson, whose holes start at \(lesson).1")]
+      return [
+        location.withMessage(
+          "hole \(markedHole.hole) is not a valid number in this lesson, whose holes start at \(lesson).1")
+      ]
     }
-    if let first = places[numbers[1]] {
-      return [place.saying("hole \(mark.hole) is already at \(first.file):\(first.line); hole numbers must be unique")]
+    if let first = locations[numbers[1]] {
+      return [
+        location.withMessage(
+          "hole \(markedHole.hole) is already at \(first.file):\(first.line); hole numbers must be unique")
+      ]
     }
-    places[numbers[1]] = place
+    locations[numbers[1]] = location
     return []
   }
 
-  private func gaps(in places: [Int: MarkerDiagnostic]) -> [MarkerDiagnostic] {
-    guard let last = places.keys.max(), let end = places[last] else { return [] }
-    return (1...last).filter { places[$0] == nil }.map {
-      end.saying("there is a hole \(lesson).\(last) but no hole \(lesson).\($0); hole numbers must be consecutive")
+  private func gaps(in locations: [Int: MarkerDiagnostic]) -> [MarkerDiagnostic] {
+    guard let last = locations.keys.max(), let end = locations[last] else { return [] }
+    return (1...last).filter { locations[$0] == nil }.map {
+      end.withMessage("there is a hole \(lesson).\(last) but no hole \(lesson).\($0); hole numbers must be consecutive")
     }
   }
 }
 
 extension Cutter.MarkerDiagnostic {
-  fileprivate func saying(_ message: String) -> Cutter.MarkerDiagnostic {
+  fileprivate func withMessage(_ message: String) -> Cutter.MarkerDiagnostic {
     Cutter.MarkerDiagnostic(file: file, line: line, message: message)
   }
 }

@@ -9,22 +9,22 @@ extension Lesson {
   package var hiddenFolder: String { "Labs/.pages/\(number)-\(name)" }
 
   /// The first line of a placeholder. Existing student repositories contain this text, so it must not change.
-  fileprivate var standInMark: String {
+  fileprivate var placeholderHeader: String {
     "// Write nothing here yet: `swift run lab start \(number)` replaces this file."
   }
 
   /// Whether a file is the placeholder for a hidden server.
-  package func isPlaceholder(_ text: String) -> Bool { text.contains(standInMark) }
+  package func isPlaceholder(_ text: String) -> Bool { text.contains(placeholderHeader) }
 
   /// The path and contents under which a hidden server is stored.
-  package func hidden(_ path: String, _ text: String) -> (path: String, text: String) {
+  package func encodedFile(_ path: String, _ text: String) -> (path: String, text: String) {
     ("\(hiddenFolder)\(path.dropFirst(labFolder.count)).base64", Data(text.utf8).base64EncodedString() + "\n")
   }
 }
 
 extension Checkout {
   /// The decoded server files of a lesson, keyed by path, whether or not the lesson has been started.
-  package func hiddenPages(of lesson: Lesson) throws -> [String: String] {
+  package func hiddenServerFiles(of lesson: Lesson) throws -> [String: String] {
     try files(in: lesson.hiddenFolder, endingIn: ".base64").reduce(into: [:]) { texts, name in
       let file = "\(lesson.hiddenFolder)/\(name)"
       guard let data = Data(base64Encoded: try text(of: file).trimmed) else {
@@ -35,14 +35,14 @@ extension Checkout {
   }
 
   /// The placeholder for a server file; nil if the file has none.
-  package func emptyPage(_ path: String, of lesson: Lesson) -> String? {
-    try? lesson.standInMark + "\n\n" + text(of: lesson.emptyServerFolder + path.dropFirst(lesson.labFolder.count))
+  package func placeholder(_ path: String, of lesson: Lesson) -> String? {
+    try? lesson.placeholderHeader + "\n\n" + text(of: lesson.emptyServerFolder + path.dropFirst(lesson.labFolder.count))
   }
 
   /// The lesson's server files that are still hidden.
-  package func pagesToCome(of lesson: Lesson) throws -> [String: String] {
+  package func lockedServerFiles(of lesson: Lesson) throws -> [String: String] {
     guard isFolder(lesson.hiddenFolder), form(of: lesson) == .guided else { return [:] }
-    return try hiddenPages(of: lesson).filter { path, _ in
+    return try hiddenServerFiles(of: lesson).filter { path, _ in
       try !exists(path) || lesson.isPlaceholder(text(of: path))
     }
   }

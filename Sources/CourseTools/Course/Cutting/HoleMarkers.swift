@@ -24,17 +24,17 @@ struct MarkerError: Equatable {
 ///     …the solution…
 ///     // end of hole 1.2
 package struct HoleMarkers: Equatable {
-  package private(set) var marks: [MarkedHole] = []
+  package private(set) var holes: [MarkedHole] = []
   private(set) var errors: [MarkerError] = []
 
   /// Whether a line is a marker, including a malformed one.
-  package static func isMark(_ line: some StringProtocol) -> Bool { ParsedMarker(line) != nil }
+  package static func isMarker(_ line: some StringProtocol) -> Bool { ParsedMarker(line) != nil }
 
   package init(in text: String) {
     var open: MarkedHole?
     for (number, line) in text.lines.enumerated() {
-      guard let word = ParsedMarker(line) else { continue }
-      switch word {
+      guard let marker = ParsedMarker(line) else { continue }
+      switch marker {
       case .malformed(let reason):
         report(reason, at: number)
       case .begins(let hole, let value):
@@ -55,7 +55,7 @@ package struct HoleMarkers: Equatable {
     if number == begun.lines.lowerBound + 1 {
       report("hole \(hole) is empty: there is no code between its markers", at: number - 1)
     }
-    marks.append(
+    holes.append(
       MarkedHole(
         hole: hole, value: begun.value, indentation: begun.indentation, lines: begun.lines.lowerBound...number))
     open = nil
@@ -73,7 +73,7 @@ extension HoleMarkers {
     case ends(String)
     case malformed(String)
 
-    private static let accepted =
+    private static let expectedSyntax =
       "expected `// hole 1.2`, `// hole 1.2: return VALUE` or `// end of hole 1.2`"
 
     init?(_ line: some StringProtocol) {
@@ -92,7 +92,7 @@ extension HoleMarkers {
       } else if isNumber, text == "// hole \(number): return \(value)" {
         self = .begins(number, value: value)
       } else if text.firstMatch(of: /^\/\/+ *(end of )?hole \d/.ignoresCase()) != nil {
-        self = .malformed("\"\(text)\" is not a valid marker; \(Self.accepted)")
+        self = .malformed("\"\(text)\" is not a valid marker; \(Self.expectedSyntax)")
       } else {
         return nil
       }

@@ -9,12 +9,12 @@ package struct LabFiles {
   }
 
   /// The invalid hole markers in the solution.
-  package func faults() throws -> [Cutter.MarkerDiagnostic] {
-    Cutter(lesson: lesson.number).faults(in: try checkout.sources(in: lesson.sourceFolder))
+  package func markerErrors() throws -> [Cutter.MarkerDiagnostic] {
+    Cutter(lesson: lesson.number).diagnostics(in: try checkout.sources(in: lesson.sourceFolder))
   }
 
   /// The student's files with all holes open.
-  package func cuts() throws -> [(path: String, text: String)] {
+  package func starterFiles() throws -> [(path: String, text: String)] {
     try checkout.sources(in: lesson.sourceFolder).map { path, text in
       (lesson.labFolder + path.dropFirst(lesson.sourceFolder.count), Cutter.cut(text))
     }

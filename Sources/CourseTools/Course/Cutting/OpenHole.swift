@@ -10,12 +10,12 @@ package struct OpenHole: Equatable {
   /// Whether the student has written code for the hole, but has not deleted the call.
   package var isLeftOver = false
 
-  package var place: String { "\(file):\(line)" }
+  package var location: String { "\(file):\(line)" }
 
   /// What the student has to do, as an imperative phrase.
   package var task: String {
     isLeftOver
-      ? "delete the call to `hole` beside your code for \(number) (\(place))" : "fill hole \(number) (\(place))"
+      ? "delete the call to `hole` beside your code for \(number) (\(location))" : "fill hole \(number) (\(location))"
   }
 
   /// Finds the calls to `hole` in a source file.
@@ -29,11 +29,11 @@ package struct OpenHole: Equatable {
       }
     }
     guard let original, !holes.isEmpty else { return holes }
-    let before = Tokenizer.tokens(of: original)
-    let now = Tokenizer.tokens(of: text)
+    let originalTokens = Tokenizer.tokens(of: original)
+    let currentTokens = Tokenizer.tokens(of: text)
     return holes.map { hole in
       var hole = hole
-      hole.isLeftOver = hole.block(in: before).map { $0 != hole.block(in: now) } ?? false
+      hole.isLeftOver = hole.block(in: originalTokens).map { $0 != hole.block(in: currentTokens) } ?? false
       return hole
     }
   }

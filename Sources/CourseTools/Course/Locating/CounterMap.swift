@@ -47,9 +47,9 @@ package struct CounterMap: Sendable {
   var functions: Set<SourceFunction> { Set(owners.compactMap(\.function)) }
 
   /// Returns the function that contains a frame of a backtrace, whose path is relative to `folder`.
-  func function(at call: CallStack.StackFrame, in folder: URL) -> SourceFunction? {
+  func function(at frame: CallStack.StackFrame, in folder: URL) -> SourceFunction? {
     owners.compactMap(\.function).first {
-      ($0.line...$0.lastLine).contains(call.line) && $0.path(in: folder) == call.path
+      ($0.line...$0.lastLine).contains(frame.line) && $0.path(in: folder) == frame.path
     }
   }
 
@@ -60,10 +60,10 @@ package struct CounterMap: Sendable {
     return spinning.lazy.compactMap(owner).first { !increasing.contains($0.first) }?.function
   }
 
-  private func owner(of counter: Int) -> Owner? { place(of: counter).map { owners[$0] } }
+  private func owner(of counter: Int) -> Owner? { ownerIndex(of: counter).map { owners[$0] } }
 
   /// Finds the last owner that starts at or before a counter, by binary search.
-  private func place(of counter: Int) -> Int? {
+  private func ownerIndex(of counter: Int) -> Int? {
     var range = owners.indices
     while !range.isEmpty {
       let middle = range.lowerBound + range.count / 2
@@ -102,7 +102,9 @@ extension SuiteRunner {
     guard let profile = build.counterProfile else { return nil }
     let program = program ?? build.folder.testCode(of: build.testTarget)
     let map = try CounterMap(profile: profile, program: program, toolchain: build.toolchain)
-    if map == nil { terminal.note("Warning: the code coverage could not be read, so the report names no functions.") }
+    if map == nil {
+      terminal.printStatus("Warning: the code coverage could not be read, so the report names no functions.")
+    }
     return map
   }
 }

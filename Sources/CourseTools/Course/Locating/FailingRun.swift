@@ -42,7 +42,7 @@ struct FailingRun {
     let simpler = coverage.failures.filter { !$0.isEmpty && $0.isSubset(of: functions) }
     elimination.keep { function in simpler.allSatisfy { $0.contains(function) } }
     // A suite is about the functions that it is the first to execute.
-    let earlier = coverage.tests.prefix { $0.result.chapter != test.result.chapter }
+    let earlier = coverage.tests.prefix { $0.result.suiteName != test.result.suiteName }
     elimination.keep { function in earlier.allSatisfy { $0.branches[function] == nil } }
     // The earlier checks passed, so prefer a branch that they did not take.
     elimination.keep { firstSteps(of: $0).contains(0) }

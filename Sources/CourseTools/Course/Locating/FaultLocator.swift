@@ -26,7 +26,7 @@ package struct FaultLocator {
     self.map = map
     let origins = Dictionary(uniqueKeysWithValues: map.functions.map { ($0, origin($0)) })
     let passed = Set(results.filter(\.passed).flatMap(\.executed))
-    let failed = Set(results.filter(\.isJudged).flatMap { $0.shownFailure?.diagnosis?.executed ?? [] })
+    let failed = Set(results.filter(\.hasConclusiveFailure).flatMap { $0.shownFailure?.diagnosis?.executed ?? [] })
     // An earlier lesson has its own tests. Its code is suspect here only if it takes a branch that always fails.
     let unproven = Set(isWholeSuite ? failed.subtracting(passed).compactMap(map.function) : [])
     let observers = SourceFunction.observers(among: map.functions)
@@ -42,7 +42,7 @@ package struct FaultLocator {
 
   /// Returns the suspects for a failed check.
   package func suspects(of result: TestResult) -> Suspects {
-    guard result.isJudged, let test = coverage.tests.first(where: { $0.result.test == result.test }) else {
+    guard result.hasConclusiveFailure, let test = coverage.tests.first(where: { $0.result.test == result.test }) else {
       return Suspects()
     }
     // A shrunk run executes less than the original one.
@@ -58,7 +58,7 @@ package struct FaultLocator {
   package func suspects(ofTerminated result: TestResult, stack: CallStack, in folder: URL) -> Suspects {
     let functions =
       result.death?.kind == .trapped
-      ? stack.calls.map { map.function(at: $0, in: folder) } : [map.loopingFunction(spinning: result.spinning)]
+      ? stack.frames.map { map.function(at: $0, in: folder) } : [map.loopingFunction(spinning: result.spinning)]
     let own = functions.compactMap(\.self).filter { origins[$0] != .given }
     return Elimination(Array(own.prefix(1))).suspects { _ in false }
   }

@@ -31,14 +31,14 @@ extension SourceFunction {
     let tokens = Tokenizer.tokens(of: text).drop { $0 != "{" }
     var names: Set<String> = []
     var locals: Set<String> = []
-    for index in tokens.indices.dropFirst().dropLast() where tokens[index].kind == .word {
+    for index in tokens.indices.dropFirst().dropLast() where tokens[index].kind == .identifier {
       let token = tokens[index]
       let name = String(token.text.trimmingPrefix("."))
       if ["let", "var"].contains(tokens[index - 1].text) { locals.insert(name) }
       let isLabel = tokens[index + 1] == ":" && !token.hasSpaceAfter
       // `state.base` is not the server's `base`.
-      let isForeign = token != name && tokens[index - 1] != "self" && Self.observedProperties.contains(name)
-      if !isLabel, !isForeign, !locals.contains(String(token.text)) { names.insert(name) }
+      let isMemberOfOtherValue = token != name && tokens[index - 1] != "self" && Self.observedProperties.contains(name)
+      if !isLabel, !isMemberOfOtherValue, !locals.contains(String(token.text)) { names.insert(name) }
     }
     return names
   }

@@ -67,8 +67,8 @@ package struct SourceFunction: Hashable, Sendable {
   private static func name(declaredIn line: Substring) -> String? {
     guard !line.trimmed.hasPrefix("//") else { return nil }
     let words = line.prefix { $0 != "(" && $0 != ":" }.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
-    guard let place = words.firstIndex(where: { keywords.contains($0) }) else { return nil }
-    if words[place] == "init" || words[place] == "subscript" { return String(words[place]) }
-    return words.dropFirst(place + 1).first.map(String.init) ?? "operator"
+    guard let index = words.firstIndex(where: { keywords.contains($0) }) else { return nil }
+    if words[index] == "init" || words[index] == "subscript" { return String(words[index]) }
+    return words.dropFirst(index + 1).first.map(String.init) ?? "operator"
   }
 }

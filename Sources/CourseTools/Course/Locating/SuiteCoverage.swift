@@ -24,7 +24,7 @@ struct SuiteCoverage {
   /// - Parameter functions: the function of each counter, for the student's functions only.
   init(_ results: [TestResult], functions: [Int: SourceFunction]) {
     // A randomized test that passes has executed almost everything, which clears nothing.
-    for result in results where result.passed ? result.kind != .random : result.isJudged {
+    for result in results where result.passed ? result.kind != .random : result.hasConclusiveFailure {
       var branches: [SourceFunction: [Int]] = [:]
       for counter in result.passed ? result.executed : Set(result.shownFailure?.diagnosis?.executed ?? []) {
         guard let function = functions[counter] else { continue }

@@ -33,9 +33,11 @@ extension SuiteRunner {
     else { return [:] }
     let (frames, root) = (Dictionary(uniqueKeysWithValues: zip(addresses, symbols)), build.package.path + "/")
     return stacks.reduce(into: [:]) { statements, stack in
-      let calls = stack.addresses.flatMap { frames[$0]?.frames ?? [] }.filter { $0.file.hasPrefix(root) && $0.line > 0 }
-        .map { CallStack.StackFrame(function: "", path: String($0.file.dropFirst(root.count)), line: $0.line) }
-      statements[stack.test] = CallStack(calls).inTest?.place
+      let packageFrames = stack.addresses.flatMap { frames[$0]?.frames ?? [] }.filter {
+        $0.file.hasPrefix(root) && $0.line > 0
+      }
+      .map { CallStack.StackFrame(function: "", path: String($0.file.dropFirst(root.count)), line: $0.line) }
+      statements[stack.test] = CallStack(packageFrames).testFrame?.location
     }
   }
 }

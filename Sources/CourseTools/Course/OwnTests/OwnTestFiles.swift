@@ -16,7 +16,7 @@ package struct OwnTestFiles: Sendable {
   private(set) var courseTests: Set<String>
 
   package init(of lesson: Lesson, in checkout: Checkout) throws {
-    courseTests = Set(try checkout.testNames(of: lesson).tests)
+    courseTests = Set(try checkout.pointsTable(of: lesson).tests)
     for name in checkout.files(in: lesson.testFolder, endingIn: ".swift") {
       let path = "\(lesson.testFolder)/\(name)"
       guard !lesson.isHiddenTest(path) else { continue }

@@ -26,25 +26,25 @@ extension SuiteRunner {
   }
 
   /// Returns the student's tests that the name of a test or a suite selects, or all of them if it is nil.
-  package func ownTests(chosenBy word: String?) -> [String] {
-    word.map { word in ownTests.filter { $0 == word || $0.hasPrefix("\(word)/") } } ?? ownTests
+  package func ownTests(matching name: String?) -> [String] {
+    name.map { name in ownTests.filter { $0 == name || $0.hasPrefix("\(name)/") } } ?? ownTests
   }
 
   /// Runs the student's chosen tests.
-  package func runOwnTests(_ choice: RunRequest) throws -> [TestResult] {
+  package func runOwnTests(_ request: RunRequest) throws -> [TestResult] {
     defer { terminal.endProgress() }
-    return try ownTests(chosenBy: choice.only).flatMap { test in
-      var single = choice
+    return try ownTests(matching: request.only).flatMap { test in
+      var single = request
       (single.only, single.outputFile) = (test, "own-test.txt")
       terminal.progress("your test \(test)")
       let process = try runProcess(single)
-      try merge([single.outputFile], into: choice.outputFile, appending: true)
+      try merge([single.outputFile], into: request.outputFile, appending: true)
       guard process.results.isEmpty else { return process.results }
-      guard process.ending == .exited(0) else {
-        let death = Termination(kind: .exited, words: "ended before the test could start: \(process.lastWords)")
-        return [TestResult(test: test, title: "", points: 0, section: "", death: death)]
+      guard process.exitStatus == .exited(0) else {
+        let termination = Termination(kind: .exited, words: "ended before the test could start: \(process.outputTail)")
+        return [TestResult(test: test, title: "", points: 0, section: "", death: termination)]
       }
-      terminal.note("Skipped \(test), which is disabled.")
+      terminal.printStatus("Skipped \(test), which is disabled.")
       return []
     }
   }
@@ -64,7 +64,7 @@ extension SuiteBuild {
       return (output, nil)
     }
     excludedFiles = paths
-    terminal.note("Building again without your own tests …")
+    terminal.printStatus("Building again without your own tests …")
     return try build(on: terminal).map { ($0, nil) } ?? (nil, output)
   }
 }

@@ -66,8 +66,8 @@ struct TestingRecords {
     let printed = ((lines.count > Self.maxOutputLines ? ["…"] : []) + lines.suffix(Self.maxOutputLines))
       .joined(separator: "\n")
     let title = declaration.displayName ?? declaration.name ?? test
-    let place = declaration.sourceLocation.map(place) ?? ""
-    var events = [.began(title: title, points: 0, section: "", place: place)] + harness.map(\.payload)
+    let location = declaration.sourceLocation.map(fileAndLine) ?? ""
+    var events = [.began(title: title, points: 0, section: "", location: location)] + harness.map(\.payload)
     events += payloads.filter { $0.issue?.isFailure == true }.map { .failed(failure($0, printed: printed)) }
     if let start = all("runStarted").first?.instant, let end = all("runEnded").first?.instant {
       events += [.printed(printed), .ended(seconds: end.absolute - start.absolute)]
@@ -87,13 +87,13 @@ struct TestingRecords {
 
   private func all(_ kind: String) -> [Payload] { payloads.filter { $0.kind == kind } }
 
-  private func place(_ location: Location) -> String {
+  private func fileAndLine(_ location: Location) -> String {
     "\(location.filePath.trimmingPrefix(package.path + "/")):\(location.line)"
   }
 
   private func failure(_ event: Payload, printed: String) -> Failure {
     let headline = (event.messages ?? []).map(\.text).joined(separator: "; ")
-    let check = event.issue?.sourceLocation.map(place)
+    let check = event.issue?.sourceLocation.map(fileAndLine)
     let parts = [headline, check.map { "Check: \($0)" }, printed.isEmpty ? nil : "Your code printed:\n\(printed)"]
     var failure = Failure(
       property: Failure.expectation, section: "", headline: headline,

@@ -28,7 +28,7 @@ extension Checkout {
   package func labsOfLatestServer() throws -> [Lesson] {
     guard let latest = try latestServerLab else {
       throw CommandError.failed(
-        "--latest needs a Raft server in open form, but you have written none in \(Lesson.withRaftServer.inWords)")
+        "--latest needs a Raft server in open form, but you have written none in \(Lesson.withRaftServer.phrase)")
     }
     return Lesson.withRaftServer.filter(latest.stack.contains)
   }
@@ -39,7 +39,7 @@ extension Checkout {
     let latest = labs[labs.count - 1]
     guard labs.contains(lesson) else {
       throw CommandError.usage(
-        "your latest Raft server is in lab \(latest.number), so --latest applies to \(labs.inWords), but not to lesson"
+        "your latest Raft server is in lab \(latest.number), so --latest applies to \(labs.phrase), but not to lesson"
           + " \(lesson.number)")
     }
     return try PortedServer(from: latest, to: lesson, in: self)
@@ -48,7 +48,7 @@ extension Checkout {
   /// Updates a lesson's `latestFolder`. Compile errors and backtraces point to the files that the student edits.
   func stageLatestServer(for lesson: Lesson) throws {
     let server = try latestServer(for: lesson)
-    var staged = try lesson.shared.reduce(into: [:]) { $0[$1] = try text(of: "\(lesson.labFolder)/\($1)") }
+    var staged = try lesson.sharedFiles.reduce(into: [:]) { $0[$1] = try text(of: "\(lesson.labFolder)/\($1)") }
     for (name, original) in server.originals {
       let location = "#sourceLocation(file: \(url(original).path.debugDescription), line: 1)\n"
       staged["Open/\(name)"] = location + server.files[name, default: ""]
@@ -56,6 +56,6 @@ extension Checkout {
     for name in files(in: lesson.latestFolder, endingIn: ".swift") where staged[name] == nil {
       try FileManager.default.removeItem(at: url("\(lesson.latestFolder)/\(name)"))
     }
-    for (name, text) in staged { try bring(text, to: "\(lesson.latestFolder)/\(name)") }
+    for (name, text) in staged { try writeIfChanged(text, to: "\(lesson.latestFolder)/\(name)") }
   }
 }

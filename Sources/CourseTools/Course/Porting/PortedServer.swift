@@ -12,7 +12,7 @@ package struct PortedServer {
   package private(set) var originals: [String: String] = [:]
   /// The signatures of the members that were added as stubs, and of the student's members that were made public.
   package private(set) var stubs: [String] = []
-  package private(set) var published: [String] = []
+  package private(set) var madePublic: [String] = []
 
   private let lesson: Lesson
   private let old: ServerStarter
@@ -30,14 +30,14 @@ package struct PortedServer {
       let tokens = Tokenizer.tokens(of: text)
       if name == origin.requirementsFile, tokens.isEmpty { continue }
       guard origin == lesson || files[name] == nil && !tokens.contains(where: { $0 == new.typeName }) else {
-        throw refusal("\(path) already uses the name \(new.typeName), which the server has in that lab")
+        throw portingError("\(path) already uses the name \(new.typeName), which the server has in that lab")
       }
       (files[name], originals[name]) = (renaming(text), path)
     }
-    guard outline.exists else { throw refusal("\(origin.openFolder) does not declare \(old.typeName)") }
+    guard outline.exists else { throw portingError("\(origin.openFolder) does not declare \(old.typeName)") }
   }
 
-  private func refusal(_ reason: String) -> CommandError {
+  private func portingError(_ reason: String) -> CommandError {
     .failed("your lab \(origin.number) server cannot be used for lab \(lesson.number): \(reason)")
   }
 
@@ -100,7 +100,7 @@ extension PortedServer {
     guard let found = candidates.first(where: { $0.member.hasType(of: requirement) }) else { return false }
     if !found.isPublic {
       files[found.file] = files[found.file].map(found.member.madePublic)
-      published.append(requirement.signature)
+      madePublic.append(requirement.signature)
     }
     return true
   }

@@ -29,9 +29,9 @@ struct TypeOutline {
   func members(_ signature: String) -> [(member: Member, file: String, isPublic: Bool)] {
     declarations.flatMap { declaration in
       declaration.members.filter { $0.signature == signature }.compactMap { member in
-        let words = member.introducer.map(\.text)
-        let isPublic = words.contains("public") || declaration.isPublicExtension && !words.contains("private")
-        return words.contains("static") ? nil : (member, declaration.file, isPublic)
+        let modifiers = member.introducer.map(\.text)
+        let isPublic = modifiers.contains("public") || declaration.isPublicExtension && !modifiers.contains("private")
+        return modifiers.contains("static") ? nil : (member, declaration.file, isPublic)
       }
     }
   }

@@ -8,16 +8,16 @@ package struct ChildProcess {
     /// Standard output and standard error go to one file.
     case file(URL)
     /// Standard output goes to a file, and standard error is discarded.
-    case result(URL)
+    case stdoutFile(URL)
     /// The child inherits standard output and standard error.
     case inherited
     /// The child shares the terminal, including its input. Ctrl-C reaches both processes.
     case terminal
     /// Like `terminal`, but standard error is discarded.
-    case conversation
+    case terminalWithoutStderr
 
     /// Whether the child shares standard input.
-    fileprivate var isTerminal: Bool { self == .terminal || self == .conversation }
+    fileprivate var isTerminal: Bool { self == .terminal || self == .terminalWithoutStderr }
   }
 
   /// The child's termination status.
@@ -41,28 +41,29 @@ package struct ChildProcess {
     self.output = output
   }
 
-  /// Runs the child, and polls `mayGoOn` to decide whether to terminate it. If the user interrupts the command, the
+  /// Runs the child, and polls `shouldContinue` to decide whether to terminate it. If the user interrupts the command, the
   /// child and its descendants are terminated first.
   ///
   /// - Throws: `Interrupted`, if the user interrupts; a `CommandError`, if it cannot be started.
   package func run(
-    while mayGoOn: (pid_t) -> Bool = { _ in true }, endingWith end: (pid_t) -> ExitStatus = ProcessTree.end
+    while shouldContinue: (pid_t) -> Bool = { _ in true },
+    terminatingWith terminate: (pid_t) -> ExitStatus = ProcessTree.terminate
   ) throws -> ExitStatus {
-    let interrupts = Interrupts.hold()
-    defer { interrupts.release() }
+    let interrupts = Interrupts.block()
+    defer { interrupts.unblock() }
     let process = try spawn(unblocking: interrupts)
     var milliseconds: UInt32 = 1
     while true {
-      if let ending = Self.ending(of: process) { return ending }
+      if let exitStatus = Self.exitStatus(of: process) { return exitStatus }
       if Interrupts.arePending {
-        _ = end(process)
+        _ = terminate(process)
         throw Interrupted()
       }
-      if !Platform.withAutoreleasePool({ mayGoOn(process) }) { return end(process) }
-      // Checking for the child's exit is much cheaper than `mayGoOn`, so it happens more often.
+      if !Platform.withAutoreleasePool({ shouldContinue(process) }) { return terminate(process) }
+      // Checking for the child's exit is much cheaper than `shouldContinue`, so it happens more often.
       for _ in 1...4 {
         usleep(milliseconds * 250)
-        if let ending = Self.ending(of: process) { return ending }
+        if let exitStatus = Self.exitStatus(of: process) { return exitStatus }
       }
       milliseconds = min(milliseconds * 2, 40)
     }
@@ -70,23 +71,23 @@ package struct ChildProcess {
 
   /// Runs a program and returns its standard output; nil if it fails.
   package static func output(of program: URL, _ arguments: [String]) throws -> String? {
-    let (ending, output) = try result(of: program, arguments)
-    return ending == .exited(0) ? output : nil
+    let (exitStatus, output) = try result(of: program, arguments)
+    return exitStatus == .exited(0) ? output : nil
   }
 
   /// Runs a program, and returns its termination status and its standard output.
-  static func result(of program: URL, _ arguments: [String]) throws -> (ending: ExitStatus, output: String) {
+  static func result(of program: URL, _ arguments: [String]) throws -> (exitStatus: ExitStatus, output: String) {
     let file = FileManager.default.temporaryDirectory.appending(path: "output-\(UUID().uuidString).txt")
     defer { try? FileManager.default.removeItem(at: file) }
-    let ending = try ChildProcess(program: program, arguments: arguments, output: .result(file)).run()
+    let exitStatus = try ChildProcess(program: program, arguments: arguments, output: .stdoutFile(file)).run()
     // Foundation's functions that read a whole file leak a buffer if it is empty.
     let handle = try FileHandle(forReadingFrom: file)
     defer { try? handle.close() }
-    return (ending, String(decoding: try handle.readToEnd() ?? Data(), as: UTF8.self).withLineFeeds)
+    return (exitStatus, String(decoding: try handle.readToEnd() ?? Data(), as: UTF8.self).withLineFeeds)
   }
 
   /// The termination status of a process; nil while it is running.
-  package static func ending(of process: pid_t) -> ExitStatus? {
+  package static func exitStatus(of process: pid_t) -> ExitStatus? {
     var status: Int32 = 0
     let result = waitpid(process, &status, WNOHANG)
     if result == 0 || (result < 0 && errno == EINTR) { return nil }
@@ -117,7 +118,7 @@ extension ChildProcess {
   }
 
   private func fileActions() -> SpawnActions {
-    var actions = Platform.noActions()
+    var actions = Platform.emptySpawnActions()
     posix_spawn_file_actions_init(&actions)
     let create = O_WRONLY | O_CREAT | O_TRUNC | O_APPEND
     if !output.isTerminal { posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0) }
@@ -125,22 +126,22 @@ extension ChildProcess {
     case .file(let file):
       posix_spawn_file_actions_addopen(&actions, 1, file.path, create, 0o644)
       posix_spawn_file_actions_adddup2(&actions, 1, 2)
-    case .result(let file):
+    case .stdoutFile(let file):
       posix_spawn_file_actions_addopen(&actions, 1, file.path, create, 0o644)
       posix_spawn_file_actions_addopen(&actions, 2, "/dev/null", O_WRONLY, 0)
-    case .conversation: posix_spawn_file_actions_addopen(&actions, 2, "/dev/null", O_WRONLY, 0)
+    case .terminalWithoutStderr: posix_spawn_file_actions_addopen(&actions, 2, "/dev/null", O_WRONLY, 0)
     case .inherited, .terminal: break
     }
     return actions
   }
 
   private func attributes(unblocking interrupts: Interrupts) -> SpawnAttributes {
-    var attributes = Platform.noAttributes()
+    var attributes = Platform.emptySpawnAttributes()
     posix_spawnattr_init(&attributes)
     // The child does not inherit the signals that this thread blocks, unless it shares the terminal.
     var mask = sigset_t()
     sigemptyset(&mask)
-    if output.isTerminal { mask = interrupts.former }
+    if output.isTerminal { mask = interrupts.previousMask }
     posix_spawnattr_setsigmask(&attributes, &mask)
     // Restore the default action for SIGPIPE, which the parent ignores.
     var defaults = sigset_t()

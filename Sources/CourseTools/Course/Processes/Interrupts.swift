@@ -4,25 +4,25 @@ import Synchronization
 /// Blocks the termination signals while a child runs, so that the child can be terminated before this process.
 package struct Interrupts {
   /// The signals that were blocked before.
-  let former: sigset_t
+  let previousMask: sigset_t
 
   private static let signals = [SIGINT, SIGTERM, SIGHUP]
   /// Whether a signal is pending on a thread that waits for others.
   private static let isRelayed = Atomic(false)
 
-  package static func hold() -> Interrupts {
+  package static func block() -> Interrupts {
     var set = sigset_t()
     sigemptyset(&set)
     for signal in signals { sigaddset(&set, signal) }
-    var former = sigset_t()
-    pthread_sigmask(SIG_BLOCK, &set, &former)
-    return Interrupts(former: former)
+    var previousMask = sigset_t()
+    pthread_sigmask(SIG_BLOCK, &set, &previousMask)
+    return Interrupts(previousMask: previousMask)
   }
 
   /// Unblocks the signals. A pending signal terminates the process immediately.
-  package func release() {
-    var former = former
-    pthread_sigmask(SIG_SETMASK, &former, nil)
+  package func unblock() {
+    var previousMask = previousMask
+    pthread_sigmask(SIG_SETMASK, &previousMask, nil)
   }
 
   /// Whether a blocked signal is pending.

@@ -9,9 +9,9 @@ package enum Parallel {
   package static func forEach<Element: Sendable>(
     _ elements: [Element], _ body: @escaping @Sendable (Element) throws -> Void, whileWaiting poll: () -> Void = {}
   ) throws {
-    let interrupts = Interrupts.hold()
-    defer { interrupts.release() }
-    let problem = FirstError()
+    let interrupts = Interrupts.block()
+    defer { interrupts.unblock() }
+    let firstError = FirstError()
     let group = DispatchGroup()
     for element in elements {
       group.enter()
@@ -20,7 +20,7 @@ package enum Parallel {
         do {
           try body(element)
         } catch {
-          problem.note(error)
+          firstError.record(error)
         }
       }
       // Match the main thread's stack size.
@@ -31,13 +31,13 @@ package enum Parallel {
       poll()
       return group.wait(timeout: .now() + .milliseconds(50)) == .success
     }
-    try problem.throwIfAny()
+    try firstError.throwIfAny()
   }
 
   private final class FirstError: Sendable {
     private let first = Mutex<(any Error)?>(nil)
 
-    func note(_ error: any Error) { first.withLock { $0 = $0 ?? error } }
+    func record(_ error: any Error) { first.withLock { $0 = $0 ?? error } }
 
     func throwIfAny() throws {
       if let error = first.withLock({ $0 }) { throw error }

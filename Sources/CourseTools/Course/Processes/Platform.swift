@@ -27,17 +27,17 @@ package enum Platform {
   }
 
   #if canImport(Darwin)
-    static func noActions() -> SpawnActions { nil }
-    static func noAttributes() -> SpawnAttributes { nil }
+    static func emptySpawnActions() -> SpawnActions { nil }
+    static func emptySpawnAttributes() -> SpawnAttributes { nil }
 
     /// macOS does not report this.
-    static func unlistedBytes(of process: pid_t) -> Int { 0 }
+    static func unlinkedFileBytes(of process: pid_t) -> Int { 0 }
   #else
-    static func noActions() -> SpawnActions { posix_spawn_file_actions_t() }
-    static func noAttributes() -> SpawnAttributes { posix_spawnattr_t() }
+    static func emptySpawnActions() -> SpawnActions { posix_spawn_file_actions_t() }
+    static func emptySpawnAttributes() -> SpawnAttributes { posix_spawnattr_t() }
 
     /// The size of a process's open files that are unlinked or anonymous, in bytes.
-    static func unlistedBytes(of process: pid_t) -> Int {
+    static func unlinkedFileBytes(of process: pid_t) -> Int {
       let folder = "/proc/\(process)/fd"
       return ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).reduce(0) { sum, name in
         var status = stat()

@@ -36,30 +36,30 @@ package struct ProcessTree {
 
   /// Sends SIGTERM to the root, so that it can stop its own children. Terminates the whole tree if it does not exit in
   /// time.
-  package static func ask(_ root: pid_t, within seconds: Int) -> ChildProcess.ExitStatus {
+  package static func terminateGracefully(_ root: pid_t, within seconds: Int) -> ChildProcess.ExitStatus {
     kill(root, SIGTERM)
     for _ in 0..<seconds * 100 {
-      if let ending = ChildProcess.ending(of: root) { return ending }
+      if let exitStatus = ChildProcess.exitStatus(of: root) { return exitStatus }
       usleep(10_000)
     }
-    return end(root)
+    return terminate(root)
   }
 
   /// Terminates a process and its descendants with SIGTERM, followed by SIGKILL after half a second.
-  package static func end(_ root: pid_t) -> ChildProcess.ExitStatus {
+  package static func terminate(_ root: pid_t) -> ChildProcess.ExitStatus {
     let members = ProcessTree(root: root).suspend()
     for signal in [SIGTERM, SIGCONT] { members.forEach { kill($0, signal) } }
-    var ending: ChildProcess.ExitStatus?
-    for _ in 0..<50 where ending == nil {
+    var exitStatus: ChildProcess.ExitStatus?
+    for _ in 0..<50 where exitStatus == nil {
       usleep(10_000)
-      ending = ChildProcess.ending(of: root)
+      exitStatus = ChildProcess.exitStatus(of: root)
     }
     // A process may outlive the root that started it.
-    members.dropFirst(ending == nil ? 0 : 1).forEach { kill($0, SIGKILL) }
-    while ending == nil {
+    members.dropFirst(exitStatus == nil ? 0 : 1).forEach { kill($0, SIGKILL) }
+    while exitStatus == nil {
       usleep(10_000)
-      ending = ChildProcess.ending(of: root)
+      exitStatus = ChildProcess.exitStatus(of: root)
     }
-    return ending ?? .signalled(SIGKILL)
+    return exitStatus ?? .signalled(SIGKILL)
   }
 }

@@ -33,9 +33,9 @@ package struct CourseSettings: Encodable, Equatable, Sendable {
     var settings = self
     for lesson in Lesson.all {
       guard let weights = rubric?.testWeights[lesson.number] else { continue }
-      let table = try course.testNames(of: lesson)
+      let table = try course.pointsTable(of: lesson)
       let visible = weights.filter { name, _ in
-        let tests = table.chosen(by: name).filter(table.names.contains)
+        let tests = table.selected(by: name).filter(table.names.contains)
         return tests.isEmpty || !tests.allSatisfy(table.hidden.contains)
       }
       settings.rubric?.testWeights[lesson.number] = visible.isEmpty ? nil : visible
@@ -52,7 +52,7 @@ package struct CourseSettings: Encodable, Equatable, Sendable {
     }
     do {
       let settings = try SettingsValue(parsing: DecodedText(Array(data)).text)
-      try settings.accept(Self.keys)
+      try settings.requireKnownKeys(Self.keys)
       // One assignment's settings can refer to the course's, so that the rubric is written only once.
       if let name = try? settings["rubric"]?.text(), !course.hasSettings(at: file) {
         guard name == "course" else {

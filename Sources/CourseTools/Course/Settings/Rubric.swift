@@ -51,7 +51,7 @@ extension Rubric {
   /// Reads a rubric. Unless it has every key, it changes only the keys and the test weights of `base` that it names.
   /// Only the weights of `lessons` are checked against their tests.
   init(_ value: SettingsValue, over base: Rubric, for lessons: [Lesson], in course: Checkout) throws {
-    try value.accept(Self.keys)
+    try value.requireKnownKeys(Self.keys)
     self = try value.fields().count == Self.keys.count ? Rubric() : base
     safetyCap = try value["safetyCap"]?.percentage() ?? safetyCap
     maxConventionCost = try value["maxConventionCost"]?.percentage() ?? maxConventionCost
@@ -66,7 +66,7 @@ extension Rubric {
       setWeights(factors, inLab: lesson.number)
       // A student repository may not have the lab yet.
       guard lessons.contains(lesson), course.exists(lesson.testFolder) else { continue }
-      try checkWeights(factors.map(\.name), of: lesson, against: course.testNames(of: lesson))
+      try checkWeights(factors.map(\.name), of: lesson, against: course.pointsTable(of: lesson))
     }
   }
 
@@ -80,9 +80,9 @@ extension Rubric {
   /// Refuses a misspelled name, which would have no effect, and weights that leave nothing to earn.
   private func checkWeights(_ names: [String], of lesson: Lesson, against table: PointsTable) throws(Unreadable) {
     let tests = table.markedTests(with: [TestResult]())
-    for name in names where Set(table.chosen(by: name)).isDisjoint(with: table.names) {
-      let meant = table.nearest(to: name).flatMap { $0 == name ? nil : "; did you mean \($0)?" } ?? ""
-      throw Unreadable("lab \(lesson.number) has no graded test or suite named \(name.quoted)\(meant)")
+    for name in names where Set(table.selected(by: name)).isDisjoint(with: table.names) {
+      let suggestion = table.nearest(to: name).flatMap { $0 == name ? nil : "; did you mean \($0)?" } ?? ""
+      throw Unreadable("lab \(lesson.number) has no graded test or suite named \(name.quoted)\(suggestion)")
     }
     guard tests.contains(where: { $0.traits.isEmpty && weight(of: $0, inLab: lesson.number) > 0 }) else {
       throw Unreadable("the weights of lab \(lesson.number) must count some of the tests that run whole servers")

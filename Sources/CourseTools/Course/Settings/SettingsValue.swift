@@ -40,7 +40,7 @@ package struct SettingsValue: Decodable {
       throw Unreadable(expected + (Self.errorLine(in: text).map { "; the syntax error is on line \($0)" } ?? ""))
     }
     guard case .object = content else { throw Unreadable(expected) }
-    try Self.refuseRepeatedKeys(in: text)
+    try Self.rejectDuplicateKeys(in: text)
   }
 
   /// On Linux, only `JSONSerialization` reports the position of an error, and it does not accept comments.
@@ -59,13 +59,13 @@ package struct SettingsValue: Decodable {
   }
 
   /// `JSONDecoder` silently keeps one of two equal keys.
-  private static func refuseRepeatedKeys(in text: String) throws(Unreadable) {
+  private static func rejectDuplicateKeys(in text: String) throws(Unreadable) {
     var objects: [Set<Substring>] = []
     for token in text.matches(of: #///.*|/\*[\s\S]*?\*/|("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\w+)(\s*:)?|[{}]/#) {
       if token.0 == "{" { objects.append([]) }
       if token.0 == "}" { _ = objects.popLast() }
-      guard let word = token.1, token.2 != nil, !objects.isEmpty else { continue }
-      let key = "\"'".contains(word.prefix(1)) ? word.dropFirst().dropLast() : word
+      guard let rawKey = token.1, token.2 != nil, !objects.isEmpty else { continue }
+      let key = "\"'".contains(rawKey.prefix(1)) ? rawKey.dropFirst().dropLast() : rawKey
       guard objects[objects.count - 1].insert(key).inserted else { throw Unreadable("\(key.quoted) is set twice") }
     }
   }
@@ -106,7 +106,7 @@ package struct SettingsValue: Decodable {
   }
 
   /// Refuses any other key.
-  package func accept(_ known: [String]) throws(Unreadable) {
+  package func requireKnownKeys(_ known: [String]) throws(Unreadable) {
     guard let other = try fields().map(\.key).first(where: { !known.contains($0) }) else { return }
     throw Unreadable(
       "unknown setting \(other.quoted)\(path.isEmpty ? "" : " in \(path)"); expected \(known.joined(separator: ", "))"
@@ -121,10 +121,10 @@ package struct SettingsValue: Decodable {
   }
 
   package func percentage() throws(Unreadable) -> Int {
-    guard case .number(let number) = content, let whole = Int(exactly: number), (0...100).contains(whole) else {
+    guard case .number(let number) = content, let integer = Int(exactly: number), (0...100).contains(integer) else {
       throw Unreadable("\(path) must be a whole number from 0 to 100, without quotes or a % sign")
     }
-    return whole
+    return integer
   }
 
   package func flag() throws(Unreadable) -> Bool {

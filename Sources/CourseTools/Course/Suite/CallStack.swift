@@ -15,7 +15,7 @@ package struct CallStack: Equatable {
     }
 
     /// The location in the `path:line` format that editors and terminals recognize.
-    package var place: String { "\(path):\(line)" }
+    package var location: String { "\(path):\(line)" }
 
     fileprivate var isInTest: Bool {
       path.prefixMatch(of: /Tests\/(\d+-|SafetyScenarios\/|LabSuite\/Scenarios\+)/) != nil
@@ -23,16 +23,16 @@ package struct CallStack: Equatable {
   }
 
   /// The calls that are in files of the package.
-  package let calls: [StackFrame]
+  package let frames: [StackFrame]
 
-  package init(_ calls: [StackFrame] = []) { self.calls = calls }
+  package init(_ frames: [StackFrame] = []) { self.frames = frames }
 
   /// Parses the backtrace in a process's output. It is empty if the process did not crash.
   ///
   ///     3 [ra] 0x00005587c69e2049 Log.receive(_:) + 40 in tests at /package/Labs/2-LogReplication/Log.swift:88:19
   package init(in output: String, of package: URL) {
     let root = package.path + "/"
-    calls = output.lines.compactMap { line in
+    frames = output.lines.compactMap { line in
       guard let match = line.firstMatch(of: /^ *\d+ .*?0x[0-9a-f]+ (.+?)(?: \+ \d+)? in \S+ at (.+?):(\d+)(?::\d+)?$/),
         match.2.hasPrefix(root), let number = Int(match.3)
       else { return nil }
@@ -41,12 +41,12 @@ package struct CallStack: Equatable {
   }
 
   /// The innermost frame in the student's files, or else in the course's sources.
-  package var inLesson: StackFrame? {
-    calls.first { $0.path.hasPrefix("Labs/") } ?? calls.first { $0.path.hasPrefix("Sources/") }
+  package var lessonFrame: StackFrame? {
+    frames.first { $0.path.hasPrefix("Labs/") } ?? frames.first { $0.path.hasPrefix("Sources/") }
   }
 
   /// The statement in the test that led to the crash, skipping the test's own helper functions.
-  package var inTest: StackFrame? { calls.drop { !$0.isInTest }.prefix { $0.isInTest }.last }
+  package var testFrame: StackFrame? { frames.drop { !$0.isInTest }.prefix { $0.isInTest }.last }
 
   /// The value of `SWIFT_BACKTRACE` that produces this format.
   static let settings =

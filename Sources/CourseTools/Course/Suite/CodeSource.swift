@@ -37,10 +37,10 @@ extension CodeSource {
 
   /// Describes the tested files: `your files in Labs/3-Persistence, with your own lessons 1 and 2`. `own` lists the
   /// lessons that are built from `Labs/`, which may depend on the checkout.
-  package func words(for lesson: Lesson, own: [Lesson]) -> String {
+  package func description(for lesson: Lesson, own: [Lesson]) -> String {
     guard isOwn else { return "the reference solution in \(lesson.sourceFolder)" }
-    let below = own.filter { $0 != lesson }.map(\.number)
-    let stack = below.isEmpty ? "" : ", with your own lesson\(below.count == 1 ? "" : "s") \(listed(below))"
+    let earlier = own.filter { $0 != lesson }.map(\.number)
+    let stack = earlier.isEmpty ? "" : ", with your own lesson\(earlier.count == 1 ? "" : "s") \(listed(earlier))"
     return (self == .latest ? "your latest server" : "your files in \(lesson.labFolder)") + stack
   }
 }
@@ -57,9 +57,9 @@ extension Arguments {
 
   /// The lesson that is the first operand.
   package func lesson(for command: String) throws -> Lesson {
-    guard let word = operands.first else {
+    guard let operand = operands.first else {
       throw CommandError.usage("\(command) needs a lesson number, as in `swift run lab \(command) 1`")
     }
-    return try Lesson.named(word)
+    return try Lesson.named(operand)
   }
 }

@@ -5,7 +5,7 @@ import Foundation
 /// by deleting or replacing the file.
 struct EventStreamFile {
   /// The maximum number of bytes to read. A legitimate event stream is far smaller.
-  private static let limit = 512 << 20
+  private static let maxBytes = 512 << 20
 
   let url: URL
   private let descriptor: Int32
@@ -29,12 +29,12 @@ struct EventStreamFile {
   }
 
   /// Reads at most `count` bytes at an offset.
-  func bytes(from place: Int, atMost count: Int) -> Data {
-    var bytes = Data(count: min(count, max(0, size - place)))
-    let read = bytes.withUnsafeMutableBytes { pread(descriptor, $0.baseAddress, $0.count, off_t(place)) }
+  func bytes(from offset: Int, atMost count: Int) -> Data {
+    var bytes = Data(count: min(count, max(0, size - offset)))
+    let read = bytes.withUnsafeMutableBytes { pread(descriptor, $0.baseAddress, $0.count, off_t(offset)) }
     return bytes.prefix(max(0, read))
   }
 
   /// The file's contents.
-  var text: String { String(decoding: bytes(from: 0, atMost: Self.limit), as: UTF8.self) }
+  var text: String { String(decoding: bytes(from: 0, atMost: Self.maxBytes), as: UTF8.self) }
 }

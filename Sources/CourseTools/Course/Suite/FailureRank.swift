@@ -5,7 +5,7 @@ package struct FailureRank: Comparable {
   /// The test wrote a message of the unsafe run. A run of only the student's servers is more convincing.
   var hasScriptedPeer = false
   /// The test hung, or was skipped after a hang. Another test may identify the violated rule.
-  var isEndless = false
+  var isHang = false
   /// The run was too slow or too expensive. Many bugs have that symptom, whereas a violated rule identifies a cause.
   var isSymptom = false
   /// The failure occurs on only some seeds.
@@ -15,11 +15,11 @@ package struct FailureRank: Comparable {
   var events = 0
   let servers: Int
 
-  private var drawbacks: [Bool] { [!isUnsafe, hasScriptedPeer, isEndless, isSymptom, isRare, isRandom] }
-  private var ranks: [Int] { drawbacks.map { $0 ? 1 : 0 } + [events, servers] }
+  private var penalties: [Bool] { [!isUnsafe, hasScriptedPeer, isHang, isSymptom, isRare, isRandom] }
+  private var sortKey: [Int] { penalties.map { $0 ? 1 : 0 } + [events, servers] }
 
   package static func < (one: FailureRank, other: FailureRank) -> Bool {
-    one.ranks.lexicographicallyPrecedes(other.ranks)
+    one.sortKey.lexicographicallyPrecedes(other.sortKey)
   }
 }
 
@@ -29,10 +29,10 @@ extension Failure {
 
   private static let symptoms = ["Bounded cost", "Liveness", "Coverage"]
 
-  var closeness: FailureRank {
+  var rank: FailureRank {
     FailureRank(
       isUnsafe: category == .safety || inconclusive == .hole, hasScriptedPeer: scriptedPeer != nil,
-      isEndless: played == 0, isSymptom: run != nil && Self.symptoms.contains(property),
+      isHang: played == 0, isSymptom: run != nil && Self.symptoms.contains(property),
       isRare: failing < played, isRandom: played > 1,
       events: events, servers: run?.servers ?? 0)
   }
@@ -40,15 +40,15 @@ extension Failure {
 
 extension TestResult {
   /// The failures that no open hole explains.
-  private var judged: [Failure] { failures.filter(\.holes.isEmpty) }
+  private var conclusiveFailures: [Failure] { failures.filter(\.holes.isEmpty) }
 
   /// Whether the test has a failure that no open hole explains. A crash does not count, because the holes that it
   /// reached are unknown.
-  package var isJudged: Bool { !judged.isEmpty }
+  package var hasConclusiveFailure: Bool { !conclusiveFailures.isEmpty }
 
   /// The most informative failure, preferring those that did not reach an open hole.
   package var shownFailure: Failure? {
-    (judged.isEmpty ? failures : judged).min { $0.closeness < $1.closeness }
+    (conclusiveFailures.isEmpty ? failures : conclusiveFailures).min { $0.rank < $1.rank }
   }
 
   /// The run that shows the failure. There is none if the test simulates nothing, or if no single run is at fault.
@@ -58,12 +58,12 @@ extension TestResult {
   }
 
   /// The rank of the test's failure. A crash in the first run ranks like the failure of a scripted test.
-  package var closeness: FailureRank {
-    if let failure = shownFailure { return failure.closeness }
+  package var rank: FailureRank {
+    if let failure = shownFailure { return failure.rank }
     let isLater = lastRun.map { $0.seed > 1 } ?? false
-    let isEndless = death?.kind == .endless
+    let isHang = death?.kind == .endless
     // Prefer a hang in a simulated run, because its trace shows the event that caused it.
-    let servers = lastRun?.servers ?? (isEndless ? .max : 0)
-    return FailureRank(isEndless: isEndless, isRare: isLater, isRandom: isLater, servers: servers)
+    let servers = lastRun?.servers ?? (isHang ? .max : 0)
+    return FailureRank(isHang: isHang, isRare: isLater, isRandom: isLater, servers: servers)
   }
 }

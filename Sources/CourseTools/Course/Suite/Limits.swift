@@ -21,10 +21,10 @@ package struct Limits: Codable, Equatable, Sendable {
   /// runs out of memory may kill any process, including the compiler of another submission.
   package func fitting(mebibytes: Int) -> Limits {
     var limits = self
-    limits.buildMebibytes = min(buildMebibytes, max(Self.enoughMebibytes, mebibytes * 3 / 4))
+    limits.buildMebibytes = min(buildMebibytes, max(Self.minBuildMebibytes, mebibytes * 3 / 4))
     return limits
   }
 
   /// Enough memory to build any lab.
-  package static let enoughMebibytes = 4096
+  package static let minBuildMebibytes = 4096
 }

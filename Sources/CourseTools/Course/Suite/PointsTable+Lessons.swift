@@ -11,7 +11,7 @@ extension PointsTable {
   package var hidden: [String] { tests.filter { traits[$0]?.contains(.hidden) == true } }
 
   /// The tests that a name selects: a single test, or all tests in a suite.
-  package func chosen(by word: String) -> [String] { tests.filter { $0 == word || $0.hasPrefix("\(word)/") } }
+  package func selected(by query: String) -> [String] { tests.filter { $0 == query || $0.hasPrefix("\(query)/") } }
 
   /// Throws if a test ran that has no points, or if one of the `expected` tests has points but did not run.
   package func requireMatch(_ results: [TestResult], expecting expected: [String], of lesson: Lesson) throws {
@@ -26,24 +26,25 @@ extension PointsTable {
     }
   }
 
-  /// The test or suite whose name is most similar to `word`, which may omit the suite name.
-  package func nearest(to word: String, including others: [String] = []) -> String? {
+  /// The test or suite whose name is most similar to `query`, which may omit the suite name.
+  package func nearest(to query: String, including others: [String] = []) -> String? {
     let tests = tests + others
     let parts = tests.map { $0.split(separator: "/", maxSplits: 1).map(String.init) }
     let suites = parts.compactMap(\.first).map { (spelling: $0, name: $0) }
-    let whole = tests.map { (spelling: $0, name: $0) }
-    let alone = zip(parts, tests).map { (spelling: $0.last ?? $1, name: $1) }
-    return Spelling.nearest(to: word, spelled: suites + whole + alone) ?? suite(near: word, among: suites.map(\.name))
+    let fullNames = tests.map { (spelling: $0, name: $0) }
+    let shortNames = zip(parts, tests).map { (spelling: $0.last ?? $1, name: $1) }
+    return Spelling.nearest(to: query, spelled: suites + fullNames + shortNames)
+      ?? suite(near: query, among: suites.map(\.name))
   }
 
   /// The suite most similar to the part before the slash, if that part is misspelled.
-  private func suite(near word: String, among suites: [String]) -> String? {
-    let wanted = String(word.prefix { $0 != "/" })
+  private func suite(near query: String, among suites: [String]) -> String? {
+    let wanted = String(query.prefix { $0 != "/" })
     return suites.contains(wanted) ? nil : Spelling.nearest(to: wanted, among: suites)
   }
 
   /// The same tests, with their points scaled proportionally so that those that students have add up to 100.
-  fileprivate var outOfHundred: PointsTable {
+  fileprivate var scaledToHundred: PointsTable {
     let visible = names.filter { !hidden.contains($0) }
     let all = visible.reduce(0) { $0 + (points[$1] ?? 0) }
     guard all > 0 else { return self }
@@ -52,11 +53,11 @@ extension PointsTable {
     var scaled = self
     for name in hidden { scaled.points[name] = points[name].map { ($0 * 100 + all / 2) / all } }
     for (name, hundredths) in exact { scaled.points[name] = hundredths / all }
-    let left = 100 - exact.reduce(0) { $0 + $1.hundredths / all }
-    let byLoss = exact.enumerated().sorted {
+    let remainder = 100 - exact.reduce(0) { $0 + $1.hundredths / all }
+    let byLargestFraction = exact.enumerated().sorted {
       ($1.element.hundredths % all, $0.offset) < ($0.element.hundredths % all, $1.offset)
     }
-    for (_, (name, _)) in byLoss.prefix(left) { scaled.points[name]? += 1 }
+    for (_, (name, _)) in byLargestFraction.prefix(remainder) { scaled.points[name]? += 1 }
     return scaled
   }
 }
@@ -70,7 +71,7 @@ extension Lesson {
 
 extension Checkout {
   /// A lesson's tests in the given form. The open form has only the behavior tests, scaled to 100 points.
-  package func testNames(of lesson: Lesson, in form: Form = .guided) throws -> PointsTable {
+  package func pointsTable(of lesson: Lesson, in form: Form = .guided) throws -> PointsTable {
     var table = PointsTable()
     let folders: KeyValuePairs<String, [PointsTable.Trait]> = [
       "Parts/": [.component], "Parts/Hidden/": [.component, .hidden], "": [], "Hidden/": [.hidden],
@@ -84,21 +85,21 @@ extension Checkout {
         throw CommandError.environment(error.description)
       }
     }
-    return form == .guided ? table : table.outOfHundred
+    return form == .guided ? table : table.scaledToHundred
   }
 
-  /// The tests that `word` selects, or all graded tests if it is nil. Throws if nothing matches.
+  /// The tests that `query` selects, or all graded tests if it is nil. Throws if nothing matches.
   ///
-  /// - Parameter own: the student's own tests, which `word` may be a misspelling of.
+  /// - Parameter own: the student's own tests, which `query` may be a misspelling of.
   package func tests(
-    of lesson: Lesson, in form: Form = .guided, chosenBy word: String?, suggesting own: [String] = []
+    of lesson: Lesson, in form: Form = .guided, matching query: String?, suggesting own: [String] = []
   ) throws -> [String] {
-    let tests = try testNames(of: lesson, in: form)
-    guard let word else { return tests.names }
-    let chosen = tests.chosen(by: word)
-    guard chosen.isEmpty else { return chosen }
-    let meant = tests.nearest(to: word, including: own).map { "; did you mean \($0)?" } ?? ""
+    let tests = try pointsTable(of: lesson, in: form)
+    guard let query else { return tests.names }
+    let selected = tests.selected(by: query)
+    guard selected.isEmpty else { return selected }
+    let suggestion = tests.nearest(to: query, including: own).map { "; did you mean \($0)?" } ?? ""
     let list = "`swift run lab test \(lesson.number) --verbose` lists the tests"
-    throw CommandError.usage("lesson \(lesson.number) has no test named \(word); \(list)\(meant)")
+    throw CommandError.usage("lesson \(lesson.number) has no test named \(query); \(list)\(suggestion)")
   }
 }

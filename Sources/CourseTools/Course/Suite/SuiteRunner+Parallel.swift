@@ -10,38 +10,38 @@ extension SuiteRunner {
   ///
   /// - Parameter known: the result of a test that has already run on this build.
   package func runInParallel(
-    _ choice: RunRequest, of total: Int, reusing known: TestResult? = nil,
+    _ request: RunRequest, of total: Int, reusing known: TestResult? = nil,
     jobs: Int = ProcessInfo.processInfo.activeProcessorCount
   ) throws -> Outcome {
     guard total > 1, known?.exceededLimit != true, (try? build.launcher(of: program)) != nil else {
-      return try run(choice, of: total)
+      return try run(request, of: total)
     }
     let queue = try TestQueue(at: build.scratch.appending(path: "queue.txt"), finished: known?.test)
-    let shares = choice.divided(by: min(jobs, total), through: queue)
-    let outcomes = try run(shares, from: queue, of: total)
+    let workerRequests = request.divided(by: min(jobs, total), through: queue)
+    let outcomes = try run(workerRequests, from: queue, of: total)
     let all = outcomes.flatMap(\.results) + [known].compactMap(\.self)
     let results = queue.claimed.map { test in all.first { $0.test == test } }
       .prefix { $0?.exceededLimit == false }.compactMap(\.self)
 
-    var rest = choice
-    (rest.skipped, rest.outputFile) = (choice.skipped + results.map(\.test), "tests-serial.txt")
+    var rest = request
+    (rest.skipped, rest.outputFile) = (request.skipped + results.map(\.test), "tests-serial.txt")
     var outcome = try results.count < max(total, queue.claimed.count) ? run(rest, of: total) : Outcome()
     outcome.results = results + outcome.results
-    let unexplained = ([outcome] + outcomes).compactMap(\.unexplained).first
-    outcome.unexplained = outcome.results.allSatisfy(\.passed) ? unexplained : nil
-    try merge((shares + [rest]).map(\.outputFile), into: choice.outputFile, appending: known != nil)
+    let unexplainedFailure = ([outcome] + outcomes).compactMap(\.unexplainedFailure).first
+    outcome.unexplainedFailure = outcome.results.allSatisfy(\.passed) ? unexplainedFailure : nil
+    try merge((workerRequests + [rest]).map(\.outputFile), into: request.outputFile, appending: known != nil)
     return outcome
   }
 
-  private func run(_ shares: [RunRequest], from queue: TestQueue, of total: Int) throws -> [Outcome] {
+  private func run(_ workerRequests: [RunRequest], from queue: TestQueue, of total: Int) throws -> [Outcome] {
     defer { terminal.endProgress() }
     var worker = SuiteRunner(build: build, terminal: .silent, program: program)
     worker.ownTests = ownTests
     let outcomes = Mutex<[Outcome]>([])
-    try Parallel.forEach(shares) { [worker] share in
+    try Parallel.forEach(workerRequests) { [worker] workerRequest in
       // A worker that stops has either visited every test or exceeded a limit.
       defer { queue.close() }
-      let outcome = try worker.run(share)
+      let outcome = try worker.run(workerRequest)
       outcomes.withLock { $0.append(outcome) }
     } whileWaiting: {
       guard terminal.showsProgress, case let claimed = queue.claimed, let test = claimed.last else { return }
@@ -71,13 +71,13 @@ extension SuiteRunner.RunRequest {
   /// Returns the choice of each of `count` workers.
   fileprivate func divided(by count: Int, through queue: TestQueue) -> [Self] {
     (1...count).map { number in
-      var share = self
-      (share.outputFile, share.eventFile) = ("tests-\(number).txt", "ledger-\(number).jsonl")
-      share.options.queue = queue
-      share.options.timeLimit = min(options.timeLimit, 2)
-      share.options.memoryLimit = max(options.memoryLimit / count, 256)
-      share.isEnough = { $0.exceededLimit }
-      return share
+      var workerRequest = self
+      (workerRequest.outputFile, workerRequest.eventFile) = ("tests-\(number).txt", "ledger-\(number).jsonl")
+      workerRequest.options.queue = queue
+      workerRequest.options.timeLimit = min(options.timeLimit, 2)
+      workerRequest.options.memoryLimit = max(options.memoryLimit / count, 256)
+      workerRequest.shouldStop = { $0.exceededLimit }
+      return workerRequest
     }
   }
 }

@@ -8,15 +8,15 @@ extension SuiteRunner {
       return nil
     }
     defer { terminal.endProgress() }
-    var choice = RunRequest(only: result.test, run: original.run)
-    (choice.options.shrinks, choice.outputFile) = (true, "shrinking.txt")
-    let failures = try runProcess(choice).results.first?.failures ?? []
-    guard var short = failures.first(where: { $0.property == original.property && $0.diagnosis?.shrinking != nil }),
-      let place = result.failures.firstIndex(of: original)
+    var request = RunRequest(only: result.test, run: original.run)
+    (request.options.shrinks, request.outputFile) = (true, "shrinking.txt")
+    let failures = try runProcess(request).results.first?.failures ?? []
+    guard var shrunk = failures.first(where: { $0.property == original.property && $0.diagnosis?.shrinking != nil }),
+      let index = result.failures.firstIndex(of: original)
     else { return nil }
-    (short.failing, short.played) = (original.failing, original.played)
+    (shrunk.failing, shrunk.played) = (original.failing, original.played)
     var result = result
-    result.failures[place] = short
+    result.failures[index] = shrunk
     return result
   }
 }

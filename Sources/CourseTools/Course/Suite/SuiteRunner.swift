@@ -13,9 +13,9 @@ package struct SuiteRunner: Sendable {
     /// The number of tests that may hang or exceed a resource limit before the remaining tests are skipped.
     package var maxHangs = Int.max
     /// The time limit for all tests together, as measured by an `ActivityClock`.
-    package var budget: Duration?
+    package var timeBudget: Duration?
     /// The tests to run; nil for all.
-    package var among: [String]?
+    package var included: [String]?
     /// The file in the build's scratch folder that receives the output of the tests.
     package var outputFile = "tests.txt"
     /// The file that receives their events.
@@ -23,21 +23,21 @@ package struct SuiteRunner: Sendable {
     /// The tests to skip.
     package var skipped: [String] = []
     /// Returns whether a failing test is sufficient, so that the remaining tests can be skipped.
-    package var isEnough: (@Sendable (TestResult) -> Bool)?
+    package var shouldStop: (@Sendable (TestResult) -> Bool)?
 
     package init(
       only: String? = nil, seeds: Int? = nil, seedBase: UInt64? = nil, run: Run? = nil, trace: URL? = nil,
-      isEnough: (@Sendable (TestResult) -> Bool)? = nil
+      shouldStop: (@Sendable (TestResult) -> Bool)? = nil
     ) {
-      (self.only, self.isEnough) = (only, isEnough)
+      (self.only, self.shouldStop) = (only, shouldStop)
       (options.seeds, options.seedBase, options.onlyRun, options.trace) = (seeds, seedBase, run, trace?.path)
       // A run takes less than a second.
       options.timeLimit = 5
     }
 
     /// Whether any of the results is a sufficient failure.
-    package func ends(with results: [TestResult]) -> Bool {
-      results.contains { result in !result.passed && isEnough?(result) == true }
+    package func isSettled(with results: [TestResult]) -> Bool {
+      results.contains { result in !result.passed && shouldStop?(result) == true }
     }
   }
 
@@ -45,9 +45,9 @@ package struct SuiteRunner: Sendable {
   package struct Outcome: Sendable {
     package var results: [TestResult] = []
     /// The last output of a process that failed without reporting a failing test.
-    package var unexplained: String?
+    package var unexplainedFailure: String?
     /// The reason why some tests did not run, if any.
-    package var cut: StopReason?
+    package var stopReason: StopReason?
 
     package enum StopReason: Equatable, Sendable {
       /// The time for all tests ran out.
@@ -56,8 +56,8 @@ package struct SuiteRunner: Sendable {
       case hangs(Int)
     }
 
-    package init(results: [TestResult] = [], unexplained: String? = nil, cut: StopReason? = nil) {
-      (self.results, self.unexplained, self.cut) = (results, unexplained, cut)
+    package init(results: [TestResult] = [], unexplainedFailure: String? = nil, stopReason: StopReason? = nil) {
+      (self.results, self.unexplainedFailure, self.stopReason) = (results, unexplainedFailure, stopReason)
     }
   }
 
@@ -83,27 +83,29 @@ package struct SuiteRunner: Sendable {
   /// Runs the chosen tests until each has a verdict.
   ///
   /// - Parameter total: how many tests there are, if that is known.
-  package func run(_ choice: RunRequest, of total: Int? = nil) throws -> Outcome {
+  package func run(_ request: RunRequest, of total: Int? = nil) throws -> Outcome {
     defer { terminal.endProgress() }
-    var choice = choice
+    var request = request
     var outcome = Outcome()
     while true {
-      let round = try runUndisturbed(choice, skipping: choice.skipped + outcome.results.map(\.test), of: total)
-      choice.budget? -= round.elapsed
-      let added = round.results.filter { new in !outcome.results.contains { $0.test == new.test } }
+      let process = try runRetryingIfKilled(request, skipping: request.skipped + outcome.results.map(\.test), of: total)
+      request.timeBudget? -= process.elapsed
+      let added = process.results.filter { new in !outcome.results.contains { $0.test == new.test } }
       outcome.results += added
-      if choice.ends(with: added) { return outcome }
+      if request.isSettled(with: added) { return outcome }
       // If one test hangs, many others probably will, so shorten the time limit.
       if added.contains(where: { $0.death?.kind == .endless }) {
-        choice.options.timeLimit = max(2, choice.options.timeLimit / 4)
+        request.options.timeLimit = max(2, request.options.timeLimit / 4)
       }
-      let left = total.map { $0 - choice.skipped.count - outcome.results.count } ?? 0
-      if round.stop == .deadline { outcome.cut = .time }
+      let remaining = total.map { $0 - request.skipped.count - outcome.results.count } ?? 0
+      if process.killReason == .deadline { outcome.stopReason = .time }
       let hangs = outcome.results.count { $0.death?.kind == .endless || $0.death?.kind == .crowded }
-      if outcome.cut == nil, hangs >= choice.maxHangs { outcome.cut = .hangs(hangs) }
+      if outcome.stopReason == nil, hangs >= request.maxHangs { outcome.stopReason = .hangs(hangs) }
       // A process may also exit between two tests, and leave the remaining ones unrun.
-      if (round.died || left > 0) && !added.isEmpty && outcome.cut == nil { continue }
-      if round.ending != .exited(0) && outcome.results.allSatisfy(\.passed) { outcome.unexplained = round.lastWords }
+      if (process.terminatedEarly || remaining > 0) && !added.isEmpty && outcome.stopReason == nil { continue }
+      if process.exitStatus != .exited(0) && outcome.results.allSatisfy(\.passed) {
+        outcome.unexplainedFailure = process.outputTail
+      }
       return outcome
     }
   }
@@ -112,80 +114,85 @@ package struct SuiteRunner: Sendable {
   /// under test recurs.
   ///
   /// - Throws: a `MachineFailure`, if the tests of a submission remain stalled or are killed again.
-  private func runUndisturbed(_ choice: RunRequest, skipping done: [String], of total: Int?) throws -> TestProcessResult
+  private func runRetryingIfKilled(_ request: RunRequest, skipping done: [String], of total: Int?) throws
+    -> TestProcessResult
   {
-    var round = try runProcess(choice, skipping: done, of: total)
-    if round.wasKilled { round = try runProcess(choice, skipping: done, of: total) }
-    if round.stop == .stalled { throw MachineFailure.stall }
-    if round.wasKilled, round.isSupervised { throw MachineFailure.killed }
-    return round
+    var process = try runProcess(request, skipping: done, of: total)
+    if process.wasKilled { process = try runProcess(request, skipping: done, of: total) }
+    if process.killReason == .stalled { throw MachineFailure.stall }
+    if process.wasKilled, process.isSupervised { throw MachineFailure.killed }
+    return process
   }
 
   /// Runs the chosen tests in one process.
   package func runProcess(
-    _ choice: RunRequest, skipping done: [String] = [], of total: Int? = nil
+    _ request: RunRequest, skipping done: [String] = [], of total: Int? = nil
   ) throws -> TestProcessResult {
     let sandbox = try makeSandbox?()
-    let round = Result { try runProcess(choice, skipping: done, of: total, in: sandbox) }
+    let process = Result { try runProcess(request, skipping: done, of: total, in: sandbox) }
     try sandbox?.remove()
-    return try round.get()
+    return try process.get()
   }
 
   private func runProcess(
-    _ choice: RunRequest, skipping done: [String], of total: Int?, in sandbox: (any TestSandbox)?
+    _ request: RunRequest, skipping done: [String], of total: Int?, in sandbox: (any TestSandbox)?
   ) throws -> TestProcessResult {
-    let ledger = try EventStreamFile(at: (sandbox?.folder ?? build.scratch).appending(path: choice.eventFile))
-    defer { ledger.close() }
-    let output = sandbox?.output ?? build.scratch.appending(path: choice.outputFile)
-    var options = try options(choice, in: sandbox)
-    options.ledger = ledger.url.path
+    let eventStream = try EventStreamFile(at: (sandbox?.folder ?? build.scratch).appending(path: request.eventFile))
+    defer { eventStream.close() }
+    let output = sandbox?.output ?? build.scratch.appending(path: request.outputFile)
+    var options = try options(request, in: sandbox)
+    options.ledger = eventStream.url.path
     let records =
       options.isOwnTest == true ? try EventStreamFile(at: build.scratch.appending(path: "testing.jsonl")) : nil
     defer { records?.close() }
-    let arguments = tests(choice, skipping: done) + (records.map { TestingRecords.arguments(writingTo: $0.url) } ?? [])
+    let arguments =
+      filterArguments(request, skipping: done) + (records.map { TestingRecords.arguments(writingTo: $0.url) } ?? [])
     let child = try child(running: arguments, with: options, output: output, in: sandbox)
-    var watch = watch(
-      choice, options, ledger, TestProcessMonitor.ProgressCounter(done: done.count, of: total), in: sandbox)
-    defer { if sandbox != nil { watch.endStragglers() } }
-    let ending = try child.run(
-      while: { watch.mayGoOn($0) }, endingWith: { sandbox?.end($0) ?? ProcessTree.end($0) })
-    let text = EventStreamText(ledger.text, check: watch.check)
-    let printed = Self.end(of: output)
+    var monitor = monitor(
+      request, options, eventStream, TestProcessMonitor.ProgressCounter(done: done.count, of: total), in: sandbox)
+    defer { if sandbox != nil { monitor.killOrphans() } }
+    let exitStatus = try child.run(
+      while: { monitor.shouldContinue($0) }, terminatingWith: { sandbox?.terminate($0) ?? ProcessTree.terminate($0) })
+    let text = EventStreamText(eventStream.text, check: monitor.check)
+    let printed = Self.tail(of: output)
     var events = try text.events()
-    if let records, let test = choice.only {
+    if let records, let test = request.only {
       events = try TestingRecords(records.text, of: build.package).events(of: test, around: events, output: printed)
     }
     return TestProcessResult(
-      events: events, ending: ending, output: printed, stop: watch.stop,
-      isForged: text.isForged, isSupervised: sandbox != nil, elapsed: watch.clock.elapsed)
+      events: events, exitStatus: exitStatus, output: printed, killReason: monitor.killReason,
+      isForged: text.isForged, isSupervised: sandbox != nil, elapsed: monitor.clock.elapsed)
   }
 
   /// Opens one of a test's runs in the interactive player: a failing run if `isFailing` is set, and otherwise any run.
-  package func open(_ choice: RunRequest, isFailing: Bool) throws -> ChildProcess.ExitStatus {
-    var options = try options(choice, in: nil)
+  package func open(_ request: RunRequest, isFailing: Bool) throws -> ChildProcess.ExitStatus {
+    var options = try options(request, in: nil)
     options.player = isFailing ? .failing : .any
     return try build.launcher()
-      .child(running: tests(choice, skipping: []), environment: environment(with: options), output: .conversation).run()
+      .child(
+        running: filterArguments(request, skipping: []), environment: environment(with: options),
+        output: .terminalWithoutStderr
+      ).run()
   }
 
-  private func watch(
-    _ choice: RunRequest, _ options: SuiteOptions, _ ledger: EventStreamFile,
+  private func monitor(
+    _ request: RunRequest, _ options: SuiteOptions, _ eventStream: EventStreamFile,
     _ count: TestProcessMonitor.ProgressCounter,
     in sandbox: (any TestSandbox)?
   ) -> TestProcessMonitor {
     // A student's own test may not use the harness, and then this is its only time limit.
-    let patience = options.timeLimit + (options.isOwnTest == true ? 10 : sandbox == nil ? 60 : 15)
-    var watch = TestProcessMonitor(ledger: ledger, patience: patience, count: count, terminal: terminal)
-    watch.budget = choice.budget
-    watch.isEnough = choice.isEnough
-    guard let sandbox else { return watch }
-    (watch.limits, watch.folder, watch.maxStall) = (sandbox.limits, sandbox.folder, MachineFailure.maxStall)
-    watch.check = { (try? SuiteEvent(line: $0)) != nil }
-    return watch
+    let timeout = options.timeLimit + (options.isOwnTest == true ? 10 : sandbox == nil ? 60 : 15)
+    var monitor = TestProcessMonitor(eventStream: eventStream, timeout: timeout, count: count, terminal: terminal)
+    monitor.timeBudget = request.timeBudget
+    monitor.shouldStop = request.shouldStop
+    guard let sandbox else { return monitor }
+    (monitor.limits, monitor.folder, monitor.maxStall) = (sandbox.limits, sandbox.folder, MachineFailure.maxStall)
+    monitor.check = { (try? SuiteEvent(line: $0)) != nil }
+    return monitor
   }
 
   /// The end of the tests' output, which may not be valid UTF-8.
-  private static func end(of file: URL) -> String {
+  private static func tail(of file: URL) -> String {
     guard let file = try? FileHandle(forReadingFrom: file), let size = try? file.seekToEnd() else { return "" }
     defer { try? file.close() }
     try? file.seek(toOffset: size - min(size, 256 << 10))
@@ -206,19 +213,21 @@ package struct SuiteRunner: Sendable {
   }
 
   /// The filter options that select the tests. Both `swift test` and the test executable accept them.
-  private func tests(_ choice: RunRequest, skipping done: [String]) -> [String] {
-    let (module, done) = (build.testTarget, done + ownTests.filter { $0 != choice.only })
+  private func filterArguments(_ request: RunRequest, skipping done: [String]) -> [String] {
+    let (module, done) = (build.testTarget, done + ownTests.filter { $0 != request.only })
     let filter =
-      choice.only.map { TestPattern.named($0, in: module) } ?? choice.among.map { TestPattern.exactly($0, in: module) }
+      request.only.map { TestPattern.named($0, in: module) } ?? request.included.map {
+        TestPattern.exactly($0, in: module)
+      }
       ?? TestPattern.all(in: module)
     return ["--no-parallel", "--filter", filter]
       + (done.isEmpty ? [] : ["--skip", TestPattern.exactly(done, in: module)])
   }
 
-  private func options(_ choice: RunRequest, in sandbox: (any TestSandbox)?) throws -> SuiteOptions {
-    var options = choice.options
-    options.runsExercises = choice.only != nil
-    options.isOwnTest = choice.only.map(ownTests.contains)
+  private func options(_ request: RunRequest, in sandbox: (any TestSandbox)?) throws -> SuiteOptions {
+    var options = request.options
+    options.runsExercises = request.only != nil
+    options.isOwnTest = request.only.map(ownTests.contains)
     options.pages = (sandbox?.folder ?? build.scratch).appending(path: "pages").path
     options.columns = terminal.reportColumns
     options.mine = build.own.map(\.number)

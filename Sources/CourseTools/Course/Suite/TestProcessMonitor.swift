@@ -8,13 +8,13 @@ struct TestProcessMonitor {
     /// The number of tests that earlier processes finished.
     let done: Int
     /// The total number of tests, if it is known.
-    let of: Int?
-    private var begun: Set<String> = []
+    let testCount: Int?
+    private var started: Set<String> = []
     private var title = ""
 
     init(done: Int, of total: Int?) {
       self.done = done
-      of = total
+      testCount = total
     }
 
     /// Counts the tests that start in these lines of the event stream, and returns a progress line such as `test 12 of
@@ -23,26 +23,26 @@ struct TestProcessMonitor {
       var running: String?
       for line in lines where SuiteEvent.Kind.began.starts(line) || SuiteEvent.Kind.status.starts(line) {
         guard let event = try? SuiteEvent(line: line) else { continue }
-        begun.insert(event.test)
+        started.insert(event.test)
         if case .began(let title, _, _, _) = event.payload { (self.title, running) = (title, title) }
         if case .status(let status) = event.payload { running = "\(title): \(status)" }
       }
-      let total = of.map { " of \($0)" } ?? ""
-      return running.map { "test \(done + begun.count)\(total): \($0)" }
+      let total = testCount.map { " of \($0)" } ?? ""
+      return running.map { "test \(done + started.count)\(total): \($0)" }
     }
   }
 
   /// The maximum number of bytes to read at a time. No valid line is longer.
-  private static let chunk = 4 << 20
+  private static let chunkSize = 4 << 20
 
-  let ledger: EventStreamFile
+  let eventStream: EventStreamFile
   /// The timeout between two events, in seconds. It exceeds the time limit of a run.
-  let patience: Int
+  let timeout: Int
   let terminal: Terminal
   /// The resource limits of the process tree.
   var limits = Limits()
   /// The time that remains for all tests together.
-  var budget: Duration?
+  var timeBudget: Duration?
   /// For how long the process may be stalled; nil to wait indefinitely, as for a debugger.
   var maxStall: Duration?
   /// The folder that the process may write to, if its size is limited.
@@ -51,50 +51,50 @@ struct TestProcessMonitor {
   var check: EventStreamText.Check = { _ in true }
 
   /// Returns whether a failing test is sufficient, so that the process can be terminated.
-  var isEnough: ((TestResult) -> Bool)?
+  var shouldStop: ((TestResult) -> Bool)?
 
-  private(set) var stop: TestProcessResult.KillReason?
-  private var size = 0
-  private var looks = 0
+  private(set) var killReason: TestProcessResult.KillReason?
+  private var bytesRead = 0
+  private var sampleCount = 0
   private var isForged = false
-  private var hasEnough = false
+  private var isSettled = false
   private var members: [pid_t] = []
   private(set) var clock = ActivityClock()
   private var lastChange = Duration.zero
   private var count: ProgressCounter
 
-  init(ledger: EventStreamFile, patience: Int, count: ProgressCounter, terminal: Terminal) {
-    self.ledger = ledger
-    self.patience = patience
+  init(eventStream: EventStreamFile, timeout: Int, count: ProgressCounter, terminal: Terminal) {
+    self.eventStream = eventStream
+    self.timeout = timeout
     self.count = count
     self.terminal = terminal
   }
 
   /// Polls the process, and returns whether it may continue.
-  mutating func mayGoOn(_ process: pid_t) -> Bool {
-    readLedger()
-    guard isForged || hasEnough || clock.nextSample <= .now else { return true }
-    looks += 1
+  mutating func shouldContinue(_ process: pid_t) -> Bool {
+    readEvents()
+    guard isForged || isSettled || clock.nextSample <= .now else { return true }
+    sampleCount += 1
     let statuses = ProcessTree(root: process).statuses
     members = statuses.map(\.id)
     clock.sample(statuses)
-    stop = reasonToStop(statuses)
-    return stop == nil
+    killReason = reasonToStop(statuses)
+    return killReason == nil
   }
 
   /// Kills descendants that are still running after the root process has exited.
-  func endStragglers() {
+  func killOrphans() {
     for process in members.dropFirst() where kill(process, 0) == 0 { kill(process, SIGKILL) }
   }
 
   private mutating func reasonToStop(_ statuses: [ProcessStatus]) -> TestProcessResult.KillReason? {
     if isForged { return .forged }
-    if hasEnough { return .enough }
+    if isSettled { return .settled }
     if let maxStall, clock.stalled > maxStall { return .stalled }
-    if clock.elapsed - lastChange > .seconds(patience) { return .silent(seconds: patience) }
-    if let budget, budget <= clock.elapsed { return .deadline }
-    if members.count > limits.processes { return .crowd("\(limits.processes) processes") }
-    if statuses.contains(where: { $0.threads > limits.threads }) { return .crowd("\(limits.threads) threads") }
+    if clock.elapsed - lastChange > .seconds(timeout) { return .unresponsive(seconds: timeout) }
+    if let timeBudget, timeBudget <= clock.elapsed { return .deadline }
+    if members.count > limits.processes { return .taskLimit("\(limits.processes) processes") }
+    if statuses.contains(where: { $0.threads > limits.threads }) { return .taskLimit("\(limits.threads) threads") }
     if let folder, hasWrittenTooMuch(to: folder) { return .disk(mebibytes: limits.diskMebibytes) }
     // Leave a margin so that the suite's own watchdog, which can identify the run, triggers first.
     let mebibytes = limits.mebibytes + 1024
@@ -104,24 +104,24 @@ struct TestProcessMonitor {
   /// Whether the folder and the processes' unlinked open files together exceed the disk limit. The check is slow, so it
   /// runs only on every seventh sample.
   private func hasWrittenTooMuch(to folder: URL) -> Bool {
-    guard looks % 7 == 0 else { return false }
-    let unlisted = members.reduce(0) { $0 + Platform.unlistedBytes(of: $1) }
-    return FolderTree(folder).bytes + unlisted > limits.diskMebibytes << 20
+    guard sampleCount % 7 == 0 else { return false }
+    let unlinkedBytes = members.reduce(0) { $0 + Platform.unlinkedFileBytes(of: $1) }
+    return FolderTree(folder).bytes + unlinkedBytes > limits.diskMebibytes << 20
   }
 
   /// Reads the new lines of the event stream.
-  private mutating func readLedger() {
-    let added = ledger.bytes(from: size, atMost: Self.chunk)
-    if ledger.size < size || added.count == Self.chunk && !added.contains(0x0A) { isForged = true }
+  private mutating func readEvents() {
+    let added = eventStream.bytes(from: bytesRead, atMost: Self.chunkSize)
+    if eventStream.size < bytesRead || added.count == Self.chunkSize && !added.contains(0x0A) { isForged = true }
     guard let end = added.lastIndex(of: 0x0A) else { return }
-    let whole = added[...end]
-    size += whole.count
+    let completeLines = added[...end]
+    bytesRead += completeLines.count
     lastChange = clock.elapsed
-    let new = String(decoding: whole, as: UTF8.self).lines
+    let new = String(decoding: completeLines, as: UTF8.self).lines
     for line in new {
       if !check(line) { isForged = true }
     }
-    if let isEnough { hasEnough = new.contains { Self.failing($0).map(isEnough) ?? false } }
+    if let shouldStop { isSettled = new.contains { Self.failing($0).map(shouldStop) ?? false } }
     guard terminal.showsProgress else { return }
     if let running = count.add(new) { terminal.progress(running) }
   }

@@ -6,11 +6,11 @@ package struct TestProcessResult {
   /// The reason why the monitor terminated the process.
   enum KillReason: Equatable {
     /// It reported no event within the timeout.
-    case silent(seconds: Int)
+    case unresponsive(seconds: Int)
     /// It used too much memory.
     case memory(mebibytes: Int)
     /// It started too many processes or threads.
-    case crowd(String)
+    case taskLimit(String)
     /// It was stalled for too long.
     case stalled
     /// It exceeded the disk limit.
@@ -20,14 +20,14 @@ package struct TestProcessResult {
     /// The deadline for all tests passed.
     case deadline
     /// A failing test made the remaining tests unnecessary.
-    case enough
+    case settled
   }
 
   let events: [SuiteEvent]
-  package let ending: ChildProcess.ExitStatus
+  package let exitStatus: ChildProcess.ExitStatus
   /// What the process printed.
   package let output: String
-  var stop: KillReason?
+  var killReason: KillReason?
   /// Whether the code under test wrote to the event stream.
   var isForged = false
   /// Whether the process ran under a supervisor, not under `swift test`.
@@ -38,23 +38,26 @@ package struct TestProcessResult {
   package var results: [TestResult] { TestResult.results(from: events, cause: cause) }
 
   /// Whether the process terminated before its tests finished.
-  package var died: Bool { stop != nil || isForged || signal != nil || results.contains { $0.death != nil } }
+  package var terminatedEarly: Bool {
+    killReason != nil || isForged || signal != nil || results.contains { $0.death != nil }
+  }
 
   /// Whether something other than the monitor killed the process, such as the kernel for lack of memory.
-  var wasKilled: Bool { stop == nil && !isForged && [SIGKILL, SIGTERM].contains(signal) }
+  var wasKilled: Bool { killReason == nil && !isForged && [SIGKILL, SIGTERM].contains(signal) }
 
   /// The cause to report for a test that was running when the process terminated; nil if the test was not at fault.
   var cause: Termination? {
-    switch (stop, signal) {
-    case (.silent(let seconds), _): Termination(kind: .endless, words: "did not finish within \(seconds) s")
+    switch (killReason, signal) {
+    case (.unresponsive(let seconds), _): Termination(kind: .endless, words: "did not finish within \(seconds) s")
     case (.memory(let mebibytes), _): Termination(kind: .memory, words: "used more than \(mebibytes) MiB of memory")
-    case (.crowd(let many), _): Termination(kind: .crowded, words: "started more than \(many)")
+    case (.taskLimit(let limit), _): Termination(kind: .crowded, words: "started more than \(limit)")
     case (.disk(let mebibytes), _): Termination(kind: .crowded, words: "wrote more than \(mebibytes) MiB to disk")
     case (.deadline, _): Termination(kind: .endless, words: "was still running when the overall time limit expired")
     case (.forged, _): Self.forgery
-    case (.enough, _), (.stalled, _): nil
+    case (.settled, _), (.stalled, _): nil
     case (nil, _) where isForged: Self.forgery
-    case (nil, let signal?): Termination(kind: .trapped, words: "trapped: \(fatalError ?? Self.words(for: signal))")
+    case (nil, let signal?):
+      Termination(kind: .trapped, words: "trapped: \(fatalError ?? Self.description(for: signal))")
     case (nil, nil): Termination(kind: .exited, words: "called exit")
     }
   }
@@ -63,24 +66,24 @@ package struct TestProcessResult {
 
   /// The signal that killed the tests. A supervisor adds 128 to it in its exit code, and `swift test` prints it.
   private var signal: Int32? {
-    if case .exited(let code) = ending, (129...192).contains(code) { return code - 128 }
+    if case .exited(let code) = exitStatus, (129...192).contains(code) { return code - 128 }
     // The test executable was started directly, without `swift test`.
-    if case .signalled(let signal) = ending, stop == nil { return signal }
+    if case .signalled(let signal) = exitStatus, killReason == nil { return signal }
     return isSupervised ? nil : output.firstMatch(of: /unexpected signal code (\d+)/).flatMap { Int32($0.1) }
   }
 
   /// The runtime's fatal error message, without its prefix. A location in the standard library is omitted, because it
   /// does not help a student.
   private var fatalError: String? {
-    guard let line = output.lines.last(where: { $0.contains(Self.lastWord) }) else { return nil }
+    guard let line = output.lines.last(where: { $0.contains(Self.fatalErrorPattern) }) else { return nil }
     let parts = /(?:(\w+)\/)?(\S+?:\d+): Fatal error: (.+)/
     guard let match = line.trimmed.wholeMatch(of: parts) else { return line.trimmed }
     return match.1 == "Swift" ? String(match.3) : "\(match.3), \(match.2)"
   }
 
-  private static var lastWord: Regex<Substring> { /Fatal error|Precondition failed|Assertion failed/ }
+  private static var fatalErrorPattern: Regex<Substring> { /Fatal error|Precondition failed|Assertion failed/ }
 
-  private static func words(for signal: Int32) -> String {
+  private static func description(for signal: Int32) -> String {
     switch signal {
     case SIGSEGV, SIGBUS: "invalid memory access (possibly infinite recursion)"
     case SIGKILL: "killed by the system (possibly out of memory)"
@@ -89,5 +92,5 @@ package struct TestProcessResult {
   }
 
   /// The last lines of the output, for reporting an unexplained failure.
-  package var lastWords: String { output.lines.suffix(15).joined(separator: "\n") }
+  package var outputTail: String { output.lines.suffix(15).joined(separator: "\n") }
 }

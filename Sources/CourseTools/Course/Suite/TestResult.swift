@@ -33,10 +33,10 @@ package struct TestResult: Codable, Equatable, Sendable {
   package var status = ""
 
   /// The suite that the test belongs to.
-  package var chapter: String { String(test.prefix { $0 != "/" }) }
+  package var suiteName: String { String(test.prefix { $0 != "/" }) }
 
   /// The test's own name within its suite.
-  package var shortName: String { String(test.dropFirst(chapter.count + 1)) }
+  package var shortName: String { String(test.dropFirst(suiteName.count + 1)) }
 
   /// The way in which a test exercises the code.
   package enum Kind: String, Sendable {
@@ -60,7 +60,7 @@ package struct TestResult: Codable, Equatable, Sendable {
     case open
   }
 
-  package var verdict: Verdict { passed ? .passed : isJudged || death != nil ? .failed : .open }
+  package var verdict: Verdict { passed ? .passed : hasConclusiveFailure || death != nil ? .failed : .open }
 
   /// The points that it earns.
   package var earned: Int { passed ? points : 0 }
@@ -103,15 +103,15 @@ extension [TestResult] {
   /// Component tests follow the order of the holes, so the first one that fails depends on the least untested code.
   package var reportedFailure: TestResult? {
     let failed = filter { $0.verdict == .failed }
-    return failed.first { $0.kind == .direct } ?? failed.min { $0.closeness < $1.closeness }
+    return failed.first { $0.kind == .direct } ?? failed.min { $0.rank < $1.rank }
   }
 }
 
 extension Lesson {
   /// The results of its tests in the order of its chapters.
   package func inOrder(_ results: [TestResult]) -> [TestResult] {
-    let places = results.enumerated().map { (place(ofChapter: $1.chapter), $0, $1) }
-    return places.sorted { ($0.0, $0.1) < ($1.0, $1.1) }.map(\.2)
+    let keyed = results.enumerated().map { (index(ofSuite: $1.suiteName), $0, $1) }
+    return keyed.sorted { ($0.0, $0.1) < ($1.0, $1.1) }.map(\.2)
   }
 }
 
@@ -127,16 +127,16 @@ extension TestResult {
     for event in events {
       let test = event.test
       switch event.payload {
-      case .began(let title, let points, let section, let place):
+      case .began(let title, let points, let section, let location):
         if results[test] == nil {
           order.append(test)
-          results[test] = TestResult(test: test, title: title, points: points, section: section, place: place)
+          results[test] = TestResult(test: test, title: title, points: points, section: section, place: location)
         }
         open[test, default: 0] += 1
       case .run(let run):
         results[test]?.lastRun = run.isSimulated ? run : nil
         if run.isSimulated { results[test]?.sizes.insert(run.servers) }
-      case .played(let seeds, let digest):
+      case .simulated(let seeds, let digest):
         if seeds > results[test]?.seeds ?? 0 { results[test]?.seeds = seeds }
         results[test]?.digests.append(digest)
       case .printed(let text): results[test]?.printed = text
@@ -144,7 +144,7 @@ extension TestResult {
       case .executed(let counters): results[test]?.executed.formUnion(counters)
       case .spinning(let counters): results[test]?.spinning = counters
       case .status(let text): results[test]?.status = text
-      case .stopped(let death): results[test]?.death = death
+      case .stopped(let termination): results[test]?.death = termination
       case .ended(let seconds):
         results[test]?.seconds += seconds
         open[test, default: 0] -= 1

@@ -14,7 +14,7 @@ package protocol TestSandbox {
   func child(running tests: [String], with launcher: SuiteBuild.Launcher, _ environment: [String: String]) throws
     -> ChildProcess
   /// Terminates the process and its descendants.
-  func end(_ process: pid_t) -> ChildProcess.ExitStatus
+  func terminate(_ process: pid_t) -> ChildProcess.ExitStatus
   /// Removes the folder.
   func remove() throws
 }

@@ -11,19 +11,19 @@ struct CutCommand: Equatable {
 
   func run(in context: Context) throws -> Bool {
     let checkout = context.checkout
-    let labs = Lesson.all.filter { checkout.exists($0.sourceFolder) && checkout.holds($0) }
+    let labs = Lesson.all.filter { checkout.exists($0.sourceFolder) && checkout.hasLab($0) }
       .map { LabFiles(lesson: $0, checkout: checkout) }
     guard !labs.isEmpty else {
       throw CommandError.environment("no lesson exists in both Sources/ and Labs/, so there is nothing to generate")
     }
     let report = try report(on: labs, in: checkout)
     try context.show(format, text: report.text, document: report)
-    return report.isGood
+    return report.isSuccess
   }
 
   private func report(on labs: [LabFiles], in checkout: Checkout) throws -> CutReport {
-    let faults = try labs.flatMap { try $0.faults() }
-    guard faults.isEmpty else { return CutReport(isCheck: check, faults: faults) }
+    let markerErrors = try labs.flatMap { try $0.markerErrors() }
+    guard markerErrors.isEmpty else { return CutReport(isCheck: check, faults: markerErrors) }
     let differences = try labs.flatMap { try $0.differences() }
     if !check { try write(differences, to: checkout) }
     return CutReport(
@@ -35,16 +35,16 @@ struct CutCommand: Equatable {
 
   private func write(_ differences: [LabFiles.Difference], to checkout: Checkout) throws {
     let overwritten = differences.filter { $0.text != nil && checkout.exists($0.path) }
-    if !force, !overwritten.isEmpty { try refuseUncommitted(overwritten.map(\.path), in: checkout) }
+    if !force, !overwritten.isEmpty { try requireCommitted(overwritten.map(\.path), in: checkout) }
     for difference in differences {
       if let text = difference.text { try checkout.write(text, to: difference.path) }
     }
   }
 
   /// Throws if a file has uncommitted changes, which overwriting it would lose.
-  private func refuseUncommitted(_ paths: [String], in checkout: Checkout) throws {
+  private func requireCommitted(_ paths: [String], in checkout: Checkout) throws {
     let status = ["status", "--porcelain", "-z", "--untracked-files=all", "--", "Labs"]
-    guard let uncommitted = try Git(of: checkout)?.answer(to: status)?.map({ $0.dropFirst(3) }) else {
+    guard let uncommitted = try Git(of: checkout)?.fields(of: status)?.map({ $0.dropFirst(3) }) else {
       throw CommandError.failed(
         "cannot check Labs/ for uncommitted changes without git; add --force to overwrite it anyway")
     }
@@ -54,9 +54,9 @@ struct CutCommand: Equatable {
 }
 
 extension CutCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name, flags: ["--check", "--force"], values: ["--format"])
-    try arguments.refuseOperands(after: 0)
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name, flags: ["--check", "--force"], values: ["--format"])
+    try arguments.rejectOperands(after: 0)
     check = arguments.has("--check")
     force = arguments.has("--force")
     format = try arguments.format()

@@ -18,7 +18,7 @@ struct CutReport: Encodable, Equatable {
   var differences: [Difference] = []
 
   /// Whether the command succeeded.
-  var isGood: Bool { faults.isEmpty && (differences.isEmpty || !isCheck) }
+  var isSuccess: Bool { faults.isEmpty && (differences.isEmpty || !isCheck) }
 
   /// The text output.
   var text: String {

@@ -14,18 +14,18 @@ extension LabFiles {
 
   /// Compares the files in `Labs/` with the generated versions.
   func differences() throws -> [Difference] {
-    let cuts = try cuts()
-    let changed = try cuts.compactMap { path, wanted -> Difference? in
-      let found = checkout.exists(path) ? try checkout.text(of: path) : nil
-      guard found != wanted else { return nil }
-      let message = found.map { Self.describe(path, $0, wanted) } ?? "\(path): the file is missing"
-      return Difference(path: path, text: wanted, message: message)
+    let starters = try starterFiles()
+    let changed = try starters.compactMap { path, expected -> Difference? in
+      let actual = checkout.exists(path) ? try checkout.text(of: path) : nil
+      guard actual != expected else { return nil }
+      let message = actual.map { Self.describe(path, $0, expected) } ?? "\(path): the file is missing"
+      return Difference(path: path, text: expected, message: message)
     }
-    return changed + surplus(beside: cuts.map(\.path))
+    return changed + extraFiles(excluding: starters.map(\.path))
   }
 
   /// The files that have no counterpart in the reference solution.
-  private func surplus(beside paths: [String]) -> [Difference] {
+  private func extraFiles(excluding paths: [String]) -> [Difference] {
     checkout.files(below: lesson.labFolder).compactMap { path in
       guard path != lesson.handout, !path.contains("/."), !paths.contains(path) else { return nil }
       return Difference(path: path, text: nil, message: "\(path): there is no such file in \(lesson.sourceFolder)")
@@ -33,11 +33,11 @@ extension LabFiles {
   }
 
   /// Describes the first line in which two texts differ.
-  private static func describe(_ path: String, _ found: String, _ wanted: String) -> String {
-    let (found, wanted) = (found.lines, wanted.lines)
-    let line = zip(found, wanted).prefix { $0 == $1 }.count
-    let here = line < found.count ? "\"\(found[line].trimmed)\"" : "the end of the file"
-    let cut = line < wanted.count ? "\"\(wanted[line].trimmed)\"" : "the end of the file"
-    return "\(path):\(line + 1): expected \(cut), but found \(here)"
+  private static func describe(_ path: String, _ actual: String, _ expected: String) -> String {
+    let (actual, expected) = (actual.lines, expected.lines)
+    let line = zip(actual, expected).prefix { $0 == $1 }.count
+    let actualLine = line < actual.count ? "\"\(actual[line].trimmed)\"" : "the end of the file"
+    let expectedLine = line < expected.count ? "\"\(expected[line].trimmed)\"" : "the end of the file"
+    return "\(path):\(line + 1): expected \(expectedLine), but found \(actualLine)"
   }
 }

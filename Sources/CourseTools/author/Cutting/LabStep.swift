@@ -5,23 +5,23 @@ import Course
 struct LabStep {
   private let hole: String
   /// The tests that pass now, and did not before.
-  private let gained: [String]
+  private let newlyPassing: [String]
   /// The tests that still fail although the handout lists them for this hole.
-  private let unkept: [String]
+  private let stillFailing: [String]
 
   init(filling hole: String, from before: [TestResult], to after: [TestResult], in handout: String) {
     self.hole = hole
-    let (passed, promised) = (before.filter(\.passed).map(\.test), Self.tests(for: hole, in: handout))
-    gained = after.filter { $0.passed && !passed.contains($0.test) }.map(\.test)
-    unkept = after.filter { !$0.passed && promised.contains($0.test) }.map(\.test)
+    let (passed, expected) = (before.filter(\.passed).map(\.test), Self.tests(for: hole, in: handout))
+    newlyPassing = after.filter { $0.passed && !passed.contains($0.test) }.map(\.test)
+    stillFailing = after.filter { !$0.passed && expected.contains($0.test) }.map(\.test)
   }
 
-  var isGood: Bool { !gained.isEmpty && unkept.isEmpty }
+  var isSuccess: Bool { !newlyPassing.isEmpty && stillFailing.isEmpty }
 
   var text: String {
-    let gain = gained.first.map { $0 + (gained.count > 1 ? " and \(gained.count - 1) more" : "") }
-    let faults = unkept.map { "\n      \($0) still fails, but the handout lists it for this hole" }
-    return hole.padded(to: 6) + (gain ?? "does not make any test pass") + faults.joined()
+    let summary = newlyPassing.first.map { $0 + (newlyPassing.count > 1 ? " and \(newlyPassing.count - 1) more" : "") }
+    let problems = stillFailing.map { "\n      \($0) still fails, but the handout lists it for this hole" }
+    return hole.padded(to: 6) + (summary ?? "does not make any test pass") + problems.joined()
   }
 
   /// The tests in the last column of the hole's table row. A test without a suite name belongs to the previous test's

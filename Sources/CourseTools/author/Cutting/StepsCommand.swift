@@ -10,29 +10,30 @@ struct StepsCommand {
   let lessons: [Lesson]
 
   func run(in context: Context) throws -> Bool {
-    let interrupts = Interrupts.hold()
-    defer { interrupts.release() }
+    let interrupts = Interrupts.block()
+    defer { interrupts.unblock() }
     for lesson in lessons { try context.require(lesson, from: .reference) }
-    let labs = try FolderLock.hold(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
+    let labs = try FolderLock.withLock(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
       try lessons.map { try runSteps($0, in: context) }
     }
     let steps = labs.flatMap(\.steps)
-    let good = steps.count(where: \.isGood)
-    try context.terminal.say("\n\(good) of \(counted(steps.count, "hole")) can be tested without filling a later hole")
-    let unfair = labs.compactMap(\.marks).flatMap(\.faults).count
-    if unfair > 0 { try context.terminal.say("\(counted(unfair, "mark is", "marks are")) unfair; see above") }
-    return good == steps.count && unfair == 0
+    let passed = steps.count(where: \.isSuccess)
+    try context.terminal.printLine(
+      "\n\(passed) of \(counted(steps.count, "hole")) can be tested without filling a later hole")
+    let unfair = labs.compactMap(\.marks).flatMap(\.problems).count
+    if unfair > 0 { try context.terminal.printLine("\(counted(unfair, "mark is", "marks are")) unfair; see above") }
+    return passed == steps.count && unfair == 0
   }
 
   private func runSteps(_ lesson: Lesson, in context: Context) throws -> (steps: [LabStep], marks: MarkProgression?) {
     let (checkout, terminal) = (context.checkout, context.terminal)
-    let (table, rubric) = try (checkout.testNames(of: lesson), checkout.settings(for: [lesson]).rubric)
-    terminal.note("Building the package for lesson \(lesson.number) …")
-    let base = try BaselineBuild(Zoo(lesson: lesson, checkout: checkout), on: terminal)
-    let runners = try base.runners(BugsRequest.processors, terminal)
+    let (table, rubric) = try (checkout.pointsTable(of: lesson), checkout.settings(for: [lesson]).rubric)
+    terminal.printStatus("Building the package for lesson \(lesson.number) …")
+    let baseline = try BaselineBuild(Zoo(lesson: lesson, checkout: checkout), on: terminal)
+    let runners = try baseline.runners(BugsRequest.processors, terminal)
     let paths = checkout.files(in: lesson.sourceFolder, endingIn: ".swift").map { "\(lesson.sourceFolder)/\($0)" }
     let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })
-    let holes = sources.values.flatMap { HoleMarkers(in: $0).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
+    let holes = sources.values.flatMap { HoleMarkers(in: $0).holes.map(\.hole) }.sorted(by: OpenHole.precedes)
     let handout = try checkout.text(of: lesson.handout)
     let queue = WorkQueue<Int, [TestResult]>(Array(0...holes.count)) { count, _ in
       terminal.progress("\(count) of \(holes.count) holes filled")
@@ -42,29 +43,29 @@ struct StepsCommand {
       let texts = sources.mapValues { Cutter.cut($0, filling: Array(holes.prefix(count))) }
       let changed = texts.filter { $0.value != sources[$0.key] }
       switch try runner.runTests(changed, on: .allScripts, until: { _ in false }) {
-      case .played(let results): return results
+      case .completed(let results): return results
       case .doesNotCompile(let output):
         throw CommandError.failed("the lab does not compile with \(counted(count, "hole")) filled:\n\(output.summary)")
       }
     }
     terminal.endProgress()
-    let steps = holes.enumerated().map { place, hole in
-      LabStep(filling: hole, from: results[place], to: results[place + 1], in: handout)
+    let steps = holes.enumerated().map { index, hole in
+      LabStep(filling: hole, from: results[index], to: results[index + 1], in: handout)
     }
     let marks = rubric.map { rubric in
       MarkProgression(holes: holes, results: results) {
         Mark(of: table.markedTests(with: $0), inLab: lesson.number, by: rubric).value
       }
     }
-    try terminal.say((steps.map(\.text) + [marks?.text].compactMap(\.self)).joined(separator: "\n"))
+    try terminal.printLine((steps.map(\.text) + [marks?.text].compactMap(\.self)).joined(separator: "\n"))
     return (steps, marks)
   }
 }
 
 extension StepsCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name)
-    try arguments.refuseOperands(after: 1)
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name)
+    try arguments.rejectOperands(after: 1)
     lessons = try arguments.operands.first.map { [try Lesson.named($0)] } ?? Lesson.all
   }
 }

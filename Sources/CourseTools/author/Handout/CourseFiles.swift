@@ -5,7 +5,7 @@ import Foundation
 extension Checkout {
   /// The paths of the course's files, which are those that git tracks. Outside a repository, such as in an extracted
   /// archive, they are all files that `.gitignore` does not match.
-  func ownFiles() throws -> [String] {
+  func courseFiles() throws -> [String] {
     if let tracked = try trackedFiles() { return tracked.filter(exists).sorted() }
     let ignored = [".git"] + (try text(of: ".gitignore").lines.map { String($0.hasSuffix("/") ? $0.dropLast() : $0) })
     return files(below: "").filter { path in
@@ -27,7 +27,7 @@ extension Checkout {
     guard let git = Git(of: self) else {
       throw CommandError.environment("git is needed to tell the course's files from private ones; add it to the PATH")
     }
-    let files = Set(try git.requiredText(answering: ["ls-files", "-z"]).split(separator: "\0").map(String.init))
+    let files = Set(try git.requiredOutput(of: ["ls-files", "-z"]).split(separator: "\0").map(String.init))
     // An archive may have been extracted inside a repository that does not track it.
     return files.isEmpty ? nil : Array(files)
   }

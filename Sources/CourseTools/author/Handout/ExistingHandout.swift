@@ -18,7 +18,7 @@ struct ExistingHandout {
   /// Refuses a folder that is not a handout, or whose version cannot be updated.
   init(_ repository: Checkout, named name: String, course: Checkout) throws {
     let hasAuthorTools = ["Sources/author", Layout.folder(of: "author"), "Tests/Zoo"].contains(where: repository.exists)
-    guard repository.exists(Handout.package), repository.exists("Labs"), !hasAuthorTools,
+    guard repository.exists(Handout.manifestPath), repository.exists("Labs"), !hasAuthorTools,
       let version = repository.courseVersion
     else { throw CommandError.usage("\(name) is not a student repository; to create one, omit --update") }
     let record = try Self.record(of: repository, named: name, version: version, course: course)
@@ -29,13 +29,13 @@ struct ExistingHandout {
     let handedOut = files.filter { record.files[$0] != nil }.map(move)
     let solved = Lesson.all.filter { lesson in handedOut.contains { $0.hasPrefix(lesson.sourceFolder + "/") } }
     // A deleted lab is restored if the course wrote it and a later one is still there.
-    let held = Lesson.all.reversed().drop { !repository.holds($0) }.filter { lesson in
-      repository.holds(lesson) || record.files.keys.contains { $0.hasPrefix(lesson.labFolder + "/") }
+    let present = Lesson.all.reversed().drop { !repository.hasLab($0) }.filter { lesson in
+      repository.hasLab(lesson) || record.files.keys.contains { $0.hasPrefix(lesson.labFolder + "/") }
     }
-    let absent = Lesson.all.filter { !repository.holds($0) }
+    let absent = Lesson.all.filter { !repository.hasLab($0) }
 
     self.repository = repository
-    selection = LabSelection(lessons: held, solutions: solved.filter { $0.stack.allSatisfy(solved.contains) })
+    selection = LabSelection(lessons: present, solutions: solved.filter { $0.stack.allSatisfy(solved.contains) })
     hidden = Lesson.all.filter { repository.exists($0.hiddenFolder) }
     checksums = record.files.reduce(into: [:]) { checksums, file in
       let path = move(file.key)
@@ -51,7 +51,7 @@ struct ExistingHandout {
   private static func record(
     of repository: Checkout, named name: String, version: CourseVersion, course: Checkout
   ) throws -> HandoutRecord {
-    guard version <= .current else { throw CommandError.environment(version.refusal(of: name)) }
+    guard version <= .current else { throw CommandError.environment(version.tooNewMessage(of: name)) }
     guard version != .first else {
       throw CommandError.failed(
         """
@@ -61,10 +61,10 @@ struct ExistingHandout {
           - make a new handout with `swift run lab handout NEW-DIR`, and have students move their code into its holes
         """)
     }
-    let (place, path) = version == .second ? (course, Handout.legacyRecord) : (repository, HandoutRecord.file)
-    guard let record = try HandoutRecord(in: place, at: path) else {
+    let (checkout, path) = version == .second ? (course, Handout.legacyRecord) : (repository, HandoutRecord.file)
+    guard let record = try HandoutRecord(in: checkout, at: path) else {
       throw CommandError.environment(
-        "\(place.url(path).path) is missing, so edited files cannot be recognized; restore it from git")
+        "\(checkout.url(path).path) is missing, so edited files cannot be recognized; restore it from git")
     }
     return record
   }

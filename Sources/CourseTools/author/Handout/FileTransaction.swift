@@ -35,8 +35,8 @@ struct FileTransaction {
 
   func apply(_ changes: [String: Change]) throws {
     guard !changes.isEmpty else { return }
-    let interrupts = Interrupts.hold()
-    defer { interrupts.release() }
+    let interrupts = Interrupts.block()
+    defer { interrupts.unblock() }
     do {
       try stage(changes)
       for path in changes.keys.sorted() { try install(changes[path] ?? .remove, at: path) }
@@ -54,7 +54,7 @@ struct FileTransaction {
     for (path, change) in changes {
       switch change {
       case .write(let text): try folder.write(text, to: new(path))
-      case .copy(let source): try files.copyItem(at: folder.url(source), to: makeRoom(for: new(path)))
+      case .copy(let source): try files.copyItem(at: folder.url(source), to: createParentFolder(for: new(path)))
       case .remove: break
       }
     }
@@ -79,7 +79,7 @@ struct FileTransaction {
     let backups = folder.newBackupFolder(named: "interrupted-update")
     let displaced = try writtenPaths().filter { !folder.exists(new($0)) } + folder.entries(in: old(""))
     return try Set(displaced).sorted().filter { !folder.isFolder($0) && date(of: $0) ?? start > start }.map { path in
-      try files.copyItem(at: folder.url(path), to: makeRoom(for: "\(backups)/\(path)"))
+      try files.copyItem(at: folder.url(path), to: createParentFolder(for: "\(backups)/\(path)"))
       return "\(backups)/\(path)"
     }
   }
@@ -101,12 +101,12 @@ struct FileTransaction {
   private func old(_ path: String) -> String { "\(Self.staging)/old/\(path)" }
 
   private func move(_ path: String, to other: String) throws {
-    guard try rename(folder.url(path).path, makeRoom(for: other).path) != 0 else { return }
+    guard try rename(folder.url(path).path, createParentFolder(for: other).path) != 0 else { return }
     throw CommandError.environment("cannot move \(path) to \(other): \(String(cString: strerror(errno)))")
   }
 
   /// Creates the folder of a file, and returns the file's URL.
-  private func makeRoom(for path: String) throws -> URL {
+  private func createParentFolder(for path: String) throws -> URL {
     _ = try folder.makeFolder(path.split(separator: "/").dropLast().joined(separator: "/"))
     return folder.url(path)
   }

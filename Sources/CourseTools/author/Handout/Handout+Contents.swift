@@ -8,14 +8,14 @@ extension Handout {
     let settings: CourseSettings
 
     /// The grader, the authors' tools, and the modules that need or reveal the solutions.
-    private static let programs: Set = [
+    private static let excludedModules: Set = [
       "grader", "submissions", "ServerHost", "RemoteServer", "author", "bench", "fuzz", "visits", "Classroom",
       "RaftCluster", "RaftTesting",
     ]
     /// The real cluster's modules. They are handed out with the service, without which no cluster runs.
     private static let cluster: Set = ["Wire", "Cluster", "raft"]
     /// The documents about those programs, those that quote solutions, and the pictures in the course's README.
-    private static let notes: Set = [
+    private static let excludedNotes: Set = [
       "architecture.md", "development.md", "systems.md", "grading.md", "operations.md", "cluster.svg",
       "teaching.md", "gradebook.md", "formats.md", "environment.md", "benchmarks.md", "reading.md", "installing.md",
       "website.md", "state-machine.md", "service-failures.md", "byte-api.md", "cluster-internals.md", "grader.md",
@@ -28,7 +28,7 @@ extension Handout {
 
     private var hasCluster: Bool { selection.lessons.contains { $0.layer == .service } }
 
-    func keep(_ path: String) -> Bool {
+    func includes(_ path: String) -> Bool {
       guard Lesson.all.filter({ $0.owns(path) }).allSatisfy(selection.lessons.contains) else { return false }
       guard !Lesson.all.contains(where: { isWithheld(path, of: $0) }) else { return false }
       guard path != Handout.legacyRecord, hasCluster || path != "Notes/guides/cluster.md" else { return false }
@@ -37,7 +37,8 @@ extension Handout {
       case "Sources": Layout.module(containing: path).map(isHandedOut) ?? (path != "Sources/README.md")
       case "Tests": Self.harness.contains(folders[1]) || Lesson.all.contains { $0.testFolder == "Tests/\(folders[1])" }
       case "Labs": folders.last == "README.md"
-      case "Notes": !folders.contains(where: Self.notes.contains) && !path.hasPrefix(Lesson.answerKeyFolder + "/")
+      case "Notes":
+        !folders.contains(where: Self.excludedNotes.contains) && !path.hasPrefix(Lesson.answerKeyFolder + "/")
       default: !Self.replaced.contains(folders[0])
       }
     }
@@ -49,7 +50,7 @@ extension Handout {
     }
 
     private func isHandedOut(_ module: String) -> Bool {
-      !Self.programs.contains(module) && (hasCluster || !Self.cluster.contains(module))
+      !Self.excludedModules.contains(module) && (hasCluster || !Self.cluster.contains(module))
         && Lesson.all.filter { $0.name == module }.allSatisfy(selection.solutions.contains)
     }
   }

@@ -14,7 +14,7 @@ struct Handout: Equatable {
   /// The files, sorted by path.
   let files: [File]
   /// The labs' Swift files, keyed by path, before any server is replaced with a placeholder.
-  let cuts: [String: String]
+  let starterFiles: [String: String]
   let settings: CourseSettings
 
   /// Assembles a student repository from the course. A lesson's server is hidden if the lesson is in `hidden` or builds
@@ -23,31 +23,31 @@ struct Handout: Equatable {
     of course: Checkout, selection: LabSelection, hidden: [Lesson] = [],
     settings: CourseSettings = CourseSettings(), omitting privateFile: URL? = nil
   ) throws {
-    var cuts: [String: String] = [:]
+    var starterFiles: [String: String] = [:]
     var files = try selection.lessons.flatMap { lesson in
-      try LabFiles(lesson: lesson, checkout: course).cuts().flatMap { path, text in
-        cuts[path] = text
+      try LabFiles(lesson: lesson, checkout: course).starterFiles().flatMap { path, text in
+        starterFiles[path] = text
         let isHidden = lesson.prerequisites.contains(where: selection.assigned.contains) || hidden.contains(lesson)
         return isHidden ? Self.hiding(path, text, of: lesson, in: course) : [File(path: path, text: text)]
       }
     }
-    for path in try course.ownFiles().filter(Contents(selection: selection, settings: settings).keep)
+    for path in try course.courseFiles().filter(Contents(selection: selection, settings: settings).includes)
     where course.url(path).standardized != privateFile?.standardized {
       let text = try course.text(of: path)
-      files.append(File(path: path, text: path == Self.package ? Self.package(text, selection) : text))
+      files.append(File(path: path, text: path == Self.manifestPath ? Self.manifest(text, selection) : text))
     }
     files.append(File(path: "README.md", text: HandoutReadme(selection: selection, settings: settings).text))
     files.append(File(path: ClassroomWorkflow.path, text: ClassroomWorkflow.text))
     files += selection.lessons.map { File(path: $0.answers, text: WrittenQuestions(of: $0, in: course).template) }
     if settings != CourseSettings() { files.append(File(path: CourseSettings.file, text: try settings.json() + "\n")) }
-    (self.selection, self.cuts, self.settings) = (selection, cuts, settings)
+    (self.selection, self.starterFiles, self.settings) = (selection, starterFiles, settings)
     self.files = Self.unlinkingWithheldFiles(in: files).sorted { $0.path < $1.path }
     for lesson in selection.lessons { try requireListedTests(of: lesson, in: course) }
   }
 
   /// Refuses a points table that lists a test from an untracked file, because the students' `lab test` would stop.
   private func requireListedTests(of lesson: Lesson, in course: Checkout) throws {
-    let table = try course.testNames(of: lesson)
+    let table = try course.pointsTable(of: lesson)
     let paths = Set(files.map(\.path))
     for (path, text) in try course.sources(in: lesson.testFolder) where !paths.contains(path) {
       let listed = table.names.first { test in
@@ -79,17 +79,17 @@ struct Handout: Equatable {
   /// Returns a placeholder and a hidden copy for a lesson's server file, and any other file unchanged. A later lesson's
   /// server contains the answers to earlier labs, so it stays hidden until the student starts that lesson.
   private static func hiding(_ path: String, _ text: String, of lesson: Lesson, in course: Checkout) -> [File] {
-    guard let empty = course.emptyPage(path, of: lesson) else { return [File(path: path, text: text)] }
-    return [File(path: path, text: empty), File(lesson.hidden(path, text))]
+    guard let placeholder = course.placeholder(path, of: lesson) else { return [File(path: path, text: text)] }
+    return [File(path: path, text: placeholder), File(lesson.encodedFile(path, text))]
   }
 
-  static let package = "Package.swift"
+  static let manifestPath = "Package.swift"
   /// The record to use for version 2 repositories, which have none. It lists every file that they could contain.
   static let legacyRecord = "Notes/reference/handout-2.json"
 
   /// Writes the included solutions and labs into the manifest's `handout` line. SwiftPM caches a manifest by its text,
   /// so it detects new folders only if this line changes.
-  static func package(_ text: String, _ selection: LabSelection) -> String {
+  static func manifest(_ text: String, _ selection: LabSelection) -> String {
     EditedLab.setting(nil, in: text).replacing(/(let handout: .* = ).*/) {
       "\($0.1)(solutions: \(selection.solutions.map(\.number)), labs: \(selection.lessons.map(\.number)))"
     }
@@ -98,13 +98,13 @@ struct Handout: Equatable {
   /// Returns the checksum that an update uses to detect edits to a file. Settings in the manifest are ignored.
   static func checksum(of text: String, at path: String) -> String {
     var settings: some RegexComponent { /\nlet (mine:[^\]]*|editing:|handout:|lessons = 1\.\.\.).*/ }
-    let text = path == package ? text.replacing(settings, with: "") : text
+    let text = path == manifestPath ? text.replacing(settings, with: "") : text
     return String(CRC32.of(Array(text.utf8)), radix: 16)
   }
 
   var record: HandoutRecord {
     let checksums = files.map { file in
-      let texts = Set([file.text, cuts[file.path] ?? file.text])
+      let texts = Set([file.text, starterFiles[file.path] ?? file.text])
       return (file.path, texts.map { Self.checksum(of: $0, at: file.path) }.sorted().joined(separator: " "))
     }
     return HandoutRecord(

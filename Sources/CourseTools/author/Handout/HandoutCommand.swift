@@ -64,7 +64,7 @@ struct HandoutCommand: Equatable {
       settings: publicSettings(over: oldSettings, in: course), omitting: settings)
     if let leak = try leaks(of: course, in: handout).first { throw CommandError.failed(leak.message) }
     let plan = try UpdatePlan(from: existing, to: handout)
-    guard force || plan.report.overwritten.isEmpty else { throw plan.report.refusal }
+    guard force || plan.report.overwritten.isEmpty else { throw plan.report.conflictError }
     var report = plan.report
     report.markedDifferently = MarkingChanges(existing: existing, changes: plan.changes)
       .labs(from: oldSettings?.rubric, to: handout.settings.rubric)
@@ -87,16 +87,16 @@ struct HandoutCommand: Equatable {
         "a student repository can be generated only from the full course, but \(missing.sourceFolder) is not in"
           + " this checkout")
     }
-    let faults = try Lesson.all.flatMap { try LabFiles(lesson: $0, checkout: course).faults() }
-    guard let fault = faults.first else { return }
-    let more = faults.count > 1 ? " (and \(faults.count - 1) more; see `swift run lab cut --check`)" : ""
-    throw CommandError.failed("\(fault.file):\(fault.line): \(fault.message)\(more)")
+    let markerErrors = try Lesson.all.flatMap { try LabFiles(lesson: $0, checkout: course).markerErrors() }
+    guard let markerError = markerErrors.first else { return }
+    let more = markerErrors.count > 1 ? " (and \(markerErrors.count - 1) more; see `swift run lab cut --check`)" : ""
+    throw CommandError.failed("\(markerError.file):\(markerError.line): \(markerError.message)\(more)")
   }
 
   /// Finds the places where the repository would reveal a withheld solution.
   private func leaks(of course: Checkout, in handout: Handout) throws -> [LeakCheck.Leak] {
     let withheld = Lesson.all.filter { !handout.given.contains($0) }
-    let labs = try withheld.flatMap { try LabFiles(lesson: $0, checkout: course).cuts() }.map(Handout.File.init)
+    let labs = try withheld.flatMap { try LabFiles(lesson: $0, checkout: course).starterFiles() }.map(Handout.File.init)
     let check = LeakCheck(of: try solutions(of: withheld, in: course), given: labs)
     return handout.files.flatMap(check.leaks)
   }
@@ -120,14 +120,15 @@ struct HandoutCommand: Equatable {
 }
 
 extension HandoutCommand {
-  init(parsing words: ArraySlice<String>) throws {
+  init(parsing rawArguments: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--update", "--force"], values: ["--through", "--labs", "--settings", "--format"])
+      rawArguments, of: Self.name, flags: ["--update", "--force"],
+      values: ["--through", "--labs", "--settings", "--format"])
     guard let folder = arguments.operands.first, !folder.isEmpty else {
       throw CommandError.usage("handout needs a new folder, as in `swift run lab handout ../raft-course`")
     }
     self.folder = folder
-    try arguments.refuseOperands(after: 1)
+    try arguments.rejectOperands(after: 1)
     through = try arguments.number("--through", atLeast: 0) ?? 0
     guard through <= Lesson.all.count else {
       throw CommandError.usage("--through must be a lesson number from 0 to \(Lesson.all.count), not \"\(through)\"")

@@ -9,8 +9,8 @@ struct HandoutFolder {
   /// Throws if the folder is not empty, or if the course's own repository would track it.
   init(_ path: String, outside course: Checkout) throws {
     root = URL(fileURLWithPath: path, isDirectory: true).standardizedFileURL.resolvingSymlinksInPath()
-    let place = Checkout(root: root)
-    if place.exists("") && !place.isFolder("") {
+    let destination = Checkout(root: root)
+    if destination.exists("") && !destination.isFolder("") {
       throw CommandError.usage("\(path) is a file; choose a new or empty folder")
     }
     if let names = try? FileManager.default.contentsOfDirectory(atPath: root.path), !names.isEmpty {

@@ -31,7 +31,7 @@ struct HandoutReadme {
 
     If you are new to Raft, read [Foundations](Notes/foundations.md) first.
     [Working on the labs](Notes/guides/students.md) explains the commands, how to read a failure, and how to debug.\
-    \(withheld)
+    \(withheldNote)
 
     A later lab's server would give away the answers to earlier labs, so it starts as an empty placeholder. `lab start`
     installs it once the earlier labs pass, or immediately with `--early`.
@@ -43,16 +43,16 @@ struct HandoutReadme {
     run. Alternatively, run `swift run lab submit` and hand in the archive.
 
     Only your files in `Labs/` are graded, using the course's own tests. Don't edit files outside that folder.
-    Write your answers to a lab's questions in its `answers.md`.\(settings.rubric == nil ? "" : Self.marks)
+    Write your answers to a lab's questions in its `answers.md`.\(settings.rubric == nil ? "" : Self.marksNote)
 
     Keep your repository private, and don't publish your solutions: other students will take this course too.
 
     """
   }
 
-  private static let marks = " `lab test` shows [your mark](Notes/reference/marks.md)."
+  private static let marksNote = " `lab test` shows [your mark](Notes/reference/marks.md)."
 
-  private var withheld: String {
+  private var withheldNote: String {
     let parts = (settings.withholdHints ? ["hints"] : []) + (settings.withholdNotes ? ["lecture notes"] : [])
     return parts.isEmpty ? "" : "\nYour instructor has withheld the \(listed(parts)) that the guides mention."
   }
@@ -62,14 +62,14 @@ struct HandoutReadme {
       return "The reference solutions for all lessons are in `Sources/`."
     }
     let given = selection.solutions
-    let solutions = given.isEmpty ? [] : ["The reference solutions for \(given.inWords) are in `Sources/`."]
+    let solutions = given.isEmpty ? [] : ["The reference solutions for \(given.phrase) are in `Sources/`."]
     let start =
       "Start with lesson \(first.number): `swift run lab start \(first.number)`. Finish the labs in order."
       + " `swift run lab watch \(first.number)` tests your code whenever you save a file."
-    let branches = selection.assigned.filter(\.isOptional).map { lesson in
+    let optionalLabs = selection.assigned.filter(\.isOptional).map { lesson in
       let optional = lesson.isOptional(among: selection.lessons) && lesson != first ? " is optional, and" : ""
-      return "Lab \(lesson.number)\(optional) builds on \(lesson.prerequisites.inWords)."
+      return "Lab \(lesson.number)\(optional) builds on \(lesson.prerequisites.phrase)."
     }
-    return (solutions + [start] + branches).joined(separator: "\n")
+    return (solutions + [start] + optionalLabs).joined(separator: "\n")
   }
 }

@@ -14,21 +14,23 @@ struct HandoutReport {
   /// The text output.
   var text: String {
     let parts =
-      leaks.isEmpty ? [made, lessons, rules, check, next] : [leaks.map(\.message).joined(separator: "\n"), refusal]
+      leaks.isEmpty
+      ? [filesSection, lessonsSection, settingsSection, leakCheckSection, nextStepsSection]
+      : [leaks.map(\.message).joined(separator: "\n"), leakNotice]
     return parts.filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 
   private var paths: [String] { (handout.files.map(\.path) + [HandoutRecord.file]).sorted() }
 
-  private var made: String {
+  private var filesSection: String {
     let folders = Dictionary(grouping: paths.filter { $0.contains("/") }) { $0.prefix { $0 != "/" } }
-    let alone = paths.filter { !$0.contains("/") }
+    let topLevelFiles = paths.filter { !$0.contains("/") }
     let rows = folders.sorted { $0.key < $1.key }.map { "  \("\($0)/".padded(to: 16)) \(counted($1.count, "file"))" }
-    return (["Created a student repository in \(folder):"] + rows + ["  \(alone.joined(separator: ", "))"])
+    return (["Created a student repository in \(folder):"] + rows + ["  \(topLevelFiles.joined(separator: ", "))"])
       .joined(separator: "\n")
   }
 
-  private var lessons: String {
+  private var lessonsSection: String {
     let width = 1 + (Lesson.all.map(\.title.count).max() ?? 0)
     return Lesson.all.map { lesson in
       let number = "\(lesson.number)".alignedRight(in: "\(Lesson.all.count)".count)
@@ -38,7 +40,7 @@ struct HandoutReport {
     }.joined(separator: "\n")
   }
 
-  private var rules: String {
+  private var settingsSection: String {
     let settings = handout.settings
     let lines = [
       (
@@ -52,7 +54,7 @@ struct HandoutReport {
     return lines.filter(\.0).map(\.1).joined(separator: "\n")
   }
 
-  private var check: String {
+  private var leakCheckSection: String {
     guard handout.holes > 0 else { return "" }
     let found = "Searched every file for the solutions to \(counted(handout.holes, "hole")), and found no leaks."
     let remarks = spoilers.map { spoiler in
@@ -62,7 +64,7 @@ struct HandoutReport {
     return ([found] + remarks).joined(separator: "\n")
   }
 
-  private var next: String {
+  private var nextStepsSection: String {
     """
     Next, preview the course as a student and commit it:
       cd \(folder)
@@ -72,7 +74,7 @@ struct HandoutReport {
     """
   }
 
-  private var refusal: String {
+  private var leakNotice: String {
     """
     \(counted(leaks.count, "place")) would reveal part of a solution, so nothing was written.
     Reword the text at each location, or include the solution with --through.

@@ -33,7 +33,7 @@ struct HandoutUpdate: Encodable {
   var changedRules: [String] = []
   var markedDifferently: [MarkingChanges.Lab] = []
 
-  var refusal: CommandError {
+  var conflictError: CommandError {
     .failed(
       """
       nothing was changed, because these files were edited in \(folder), and the course has changed them too:
@@ -47,9 +47,9 @@ struct HandoutUpdate: Encodable {
       ("added", added.count), ("replaced", replaced.count), ("removed", removed.count), ("moved", moved.count),
     ]
     let counts: [String] = totals.filter { $0.count > 0 }.map { "\($0.count) \($0.verb)" }
-    let news: [String] = lessons.map { "lesson \($0)" } + solutions.map { "the solution of lesson \($0)" }
+    let additions: [String] = lessons.map { "lesson \($0)" } + solutions.map { "the solution of lesson \($0)" }
     let summary = """
-      Updated \(folder)\(news.isEmpty ? "" : ", with \(listed(news))").
+      Updated \(folder)\(additions.isEmpty ? "" : ", with \(listed(additions))").
       Files: \(counts.joined(separator: ", ")). No student's work was changed.
       """
     let lists: [(title: String, paths: [String])] = [
@@ -74,11 +74,11 @@ struct HandoutUpdate: Encodable {
       counts.isEmpty
       ? [withheld.isEmpty ? "\(folder) is up to date." : "No file was changed."]
       : [summary, "Next: commit and push the changes in that repository."]
-    let rules = """
+    let settingsNotice = """
       The repository keeps its own marking rules and settings, which differ from the course's.
       To replace them, add `--settings \(CourseSettings.file)`, and tell your students.
       """
-    return (sections + (keepsOtherSettings ? [rules] : []) + end).joined(separator: "\n\n")
+    return (sections + (keepsOtherSettings ? [settingsNotice] : []) + end).joined(separator: "\n\n")
   }
 
   /// One line for each folder that moved, and for each file that moved by itself.

@@ -25,7 +25,7 @@ struct LabSelection: Equatable {
     guard revealing.isEmpty else {
       let revealed = labs.filter(revealing.withPrerequisites.contains)
       throw CommandError.usage(
-        "these labs also need \(revealing.inWords), whose code contains answers to \(revealed.inWords) and cannot be"
+        "these labs also need \(revealing.phrase), whose code contains answers to \(revealed.phrase) and cannot be"
           + " handed out solved; use --labs \(Lesson.all.filter((labs + revealing).contains).asOption)")
     }
     self.init(lessons: labs, solutions: given)

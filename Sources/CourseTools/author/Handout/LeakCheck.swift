@@ -19,14 +19,14 @@ struct LeakCheck {
   }
 
   /// The maximum number of characters that a single line, and a sequence of lines, may quote from a solution.
-  private static let (maxInLine, maxTogether) = (59, 39)
+  private static let (maxLineLength, maxTotalLength) = (59, 39)
 
   /// The solutions, hole by hole.
   private let solutions: [(hole: String, lines: [String])]
   /// The lines that students are given anyway.
-  private let known: Set<String>
+  private let starterLines: Set<String>
   /// The positions at which each line occurs in the solutions.
-  private let places: [String: [SolutionPosition]]
+  private let positions: [String: [SolutionPosition]]
 
   private struct SolutionPosition {
     let solution: Int
@@ -36,51 +36,53 @@ struct LeakCheck {
   /// Collects the solutions between the hole markers in `sources`. Lines in the starter files `labs` are not leaks.
   init(of sources: [String], given labs: [Handout.File]) {
     solutions = sources.flatMap(Self.solutions)
-    known = Set(labs.flatMap { Quotation.all(in: $0.text).map(\.code) })
-    var places: [String: [SolutionPosition]] = [:]
+    starterLines = Set(labs.flatMap { Quotation.all(in: $0.text).map(\.code) })
+    var positions: [String: [SolutionPosition]] = [:]
     for (solution, (_, lines)) in solutions.enumerated() {
       for (line, code) in lines.enumerated() {
-        places[code, default: []].append(SolutionPosition(solution: solution, line: line))
+        positions[code, default: []].append(SolutionPosition(solution: solution, line: line))
       }
     }
-    self.places = places
+    self.positions = positions
   }
 
   private static func solutions(in text: String) -> [(hole: String, lines: [String])] {
     let lines = text.lines
-    return HoleMarkers(in: text).marks.map { mark in
-      let solution = lines[mark.lines].dropFirst().dropLast().joined(separator: "\n")
-      return (mark.hole, Quotation.all(in: solution).filter { !$0.isRemark }.map(\.code))
+    return HoleMarkers(in: text).holes.map { markedHole in
+      let solution = lines[markedHole.lines].dropFirst().dropLast().joined(separator: "\n")
+      return (markedHole.hole, Quotation.all(in: solution).filter { !$0.isComment }.map(\.code))
     }
   }
 
   /// Finds the leaks in one file.
   func leaks(in file: Handout.File) -> [Leak] {
     // A comment does not interrupt a quotation, unless it is itself a line of a solution.
-    let quotations = Quotation.all(in: file.text).filter { !$0.isRemark || places[$0.code] != nil }
+    let quotations = Quotation.all(in: file.text).filter { !$0.isComment || positions[$0.code] != nil }
     return quotations.indices.flatMap { start in
-      places[quotations[start].code, default: []].compactMap { place -> Leak? in
-        let lines = solutions[place.solution].lines
-        guard start == 0 || place.line == 0 || quotations[start - 1].code != lines[place.line - 1] else { return nil }
+      positions[quotations[start].code, default: []].compactMap { position -> Leak? in
+        let lines = solutions[position.solution].lines
+        guard start == 0 || position.line == 0 || quotations[start - 1].code != lines[position.line - 1] else {
+          return nil
+        }
         var count = 1
-        while start + count < quotations.count, place.line + count < lines.count,
-          quotations[start + count].code == lines[place.line + count]
+        while start + count < quotations.count, position.line + count < lines.count,
+          quotations[start + count].code == lines[position.line + count]
         {
           count += 1
         }
-        guard count > 1 || lines[place.line].count > Self.maxInLine else { return nil }
-        let run = Array(lines[place.line..<place.line + count])
-        guard tells(run) else { return nil }
+        guard count > 1 || lines[position.line].count > Self.maxLineLength else { return nil }
+        let run = Array(lines[position.line..<position.line + count])
+        guard isLeak(run) else { return nil }
         return Leak(
-          path: file.path, line: quotations[start].line, hole: solutions[place.solution].hole, quotation: run[0])
+          path: file.path, line: quotations[start].line, hole: solutions[position.solution].hole, quotation: run[0])
       }
     }
   }
 
   /// Whether these consecutive lines of a solution are long enough to be a leak.
-  private func tells(_ run: [String]) -> Bool {
-    let new = run.filter { !known.contains($0) }.map(\.count)
-    return new.contains { $0 > Self.maxInLine } || (run.count > 1 && new.reduce(0, +) > Self.maxTogether)
+  private func isLeak(_ run: [String]) -> Bool {
+    let new = run.filter { !starterLines.contains($0) }.map(\.count)
+    return new.contains { $0 > Self.maxLineLength } || (run.count > 1 && new.reduce(0, +) > Self.maxTotalLength)
   }
 }
 
@@ -91,7 +93,7 @@ private struct Quotation {
   /// The code, with single spaces between its words.
   let code: String
   /// Whether the fragment is in a comment.
-  let isRemark: Bool
+  let isComment: Bool
 
   /// The words that make a line a comment, a list item, a block quote or a table row.
   private static let markers: Set = ["//", "///", "-", "*", ">", "|"]
@@ -100,7 +102,7 @@ private struct Quotation {
   static func all(in text: String) -> [Quotation] {
     var quotations: [Quotation] = []
     var (line, code, word) = (1, "", "")
-    var isRemark: Bool?
+    var isComment: Bool?
     for scalar in (text + "\n").unicodeScalars {
       let endsPart = scalar == "\n" || scalar == "`"
       guard endsPart || scalar.properties.isWhitespace else {
@@ -108,13 +110,13 @@ private struct Quotation {
         continue
       }
       if !word.isEmpty {
-        if isRemark == nil { isRemark = word.hasPrefix("//") }
+        if isComment == nil { isComment = word.hasPrefix("//") }
         if !code.isEmpty { code += " " + word } else if !markers.contains(word) { code = word }
         word = ""
       }
       guard endsPart else { continue }
-      if !code.isEmpty { quotations.append(Quotation(line: line, code: code, isRemark: isRemark == true)) }
-      (code, isRemark) = ("", nil)
+      if !code.isEmpty { quotations.append(Quotation(line: line, code: code, isComment: isComment == true)) }
+      (code, isComment) = ("", nil)
       if scalar == "\n" { line += 1 }
     }
     return quotations

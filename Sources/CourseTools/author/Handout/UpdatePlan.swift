@@ -18,11 +18,11 @@ struct UpdatePlan {
     texts = Dictionary(uniqueKeysWithValues: handout.files.map { ($0.path, $0.text) })
     report = HandoutUpdate(
       folder: repository.root.path, backups: repository.newBackupFolder(named: "update"),
-      lessons: handout.selection.lessons.filter { !repository.holds($0) }.map(\.number),
+      lessons: handout.selection.lessons.filter { !repository.hasLab($0) }.map(\.number),
       solutions: handout.given.filter { !existing.selection.solutions.contains($0) }.map(\.number))
 
     var paths = Set(texts.keys).union(existing.checksums.keys).union(existing.movingPaths).sorted()
-    for lesson in Lesson.all.filter(repository.holds) {
+    for lesson in Lesson.all.filter(repository.hasLab) {
       let isLabFile = { (path: String) in path.hasPrefix(lesson.labFolder + "/") && path.hasSuffix(".swift") }
       let isCorrected = updateLab(lesson, paths.filter(isLabFile))
       paths.removeAll(where: isLabFile)
@@ -57,17 +57,17 @@ extension UpdatePlan {
       return set(path, to: new)
     }
     // Code has to match the rest of the package. A document can stay as it is without breaking anything.
-    let isCode = path == Handout.package || ["Sources/", "Tests/", "Labs/.pages/"].contains(where: path.hasPrefix)
+    let isCode = path == Handout.manifestPath || ["Sources/", "Tests/", "Labs/.pages/"].contains(where: path.hasPrefix)
     guard let location = existing.location(of: path) else {
       guard new != nil else { return }
       return isCode || !isKnown ? set(path, to: new) : report.kept.append(path)
     }
-    if new == nil, !isKnown { return carry(path) }
+    if new == nil, !isKnown { return preserve(path) }
     if existing.isOriginal(found, at: path) || (found != nil && found == new) { return set(path, to: new) }
 
     let isCourseUnchanged = existing.checksums[path]?.count == 1 && existing.isOriginal(new, at: path)
     if isCourseUnchanged || !isCode {
-      carry(path)
+      preserve(path)
       report.kept.append(path)
       guard !isCourseUnchanged, let new else { return }
       changes["\(report.backups)/course/\(path)"] = .write(new)
@@ -82,7 +82,7 @@ extension UpdatePlan {
   /// A new manifest keeps the student's settings `mine` and `editing`.
   private func withSettings(_ text: String, at path: String) -> String {
     let setting = /\nlet mine:[^\]]*.*/
-    guard path == Handout.package, let old = existing.text(of: path), let mine = old.firstMatch(of: setting) else {
+    guard path == Handout.manifestPath, let old = existing.text(of: path), let mine = old.firstMatch(of: setting) else {
       return text
     }
     return EditedLab.setting(EditedLab.value(in: old), in: text.replacing(setting, with: mine.0))
@@ -99,20 +99,20 @@ extension UpdatePlan {
     let isSame = existing.text(of: path) == text
     if !isSame || location != path { changes[path] = .write(text) }
     if location == nil { report.added.append(path) } else if !isSame { report.replaced.append(path) }
-    leaveOldLocation(of: path)
+    removeOldLocation(of: path)
   }
 
   /// Keeps a file's contents, at its path in the present layout.
-  private mutating func carry(_ path: String) {
-    if path == Handout.package, let text = existing.text(of: path) {
-      let changed = Handout.package(text, handout.selection)
+  private mutating func preserve(_ path: String) {
+    if path == Handout.manifestPath, let text = existing.text(of: path) {
+      let changed = Handout.manifest(text, handout.selection)
       if changed != text { changes[path] = .write(changed) }
     }
     if let location = existing.location(of: path), location != path { changes[path] = .copy(from: location) }
-    leaveOldLocation(of: path)
+    removeOldLocation(of: path)
   }
 
-  private mutating func leaveOldLocation(of path: String) {
+  private mutating func removeOldLocation(of path: String) {
     guard let location = existing.location(of: path), location != path else { return }
     changes[location] = .remove
     report.moved[location] = path
@@ -125,24 +125,24 @@ extension UpdatePlan {
   /// Corrects the files of a lab that nobody has edited. The corrections of one lab may depend on one another, so if
   /// one of them affects a student's work, none is applied, and the result is false.
   private mutating func updateLab(_ lesson: Lesson, _ paths: [String]) -> Bool {
-    var corrections: [(path: String, place: String, text: String?)] = []
-    var additions: [(path: String, place: String, text: String?)] = []
+    var corrections: [(path: String, destination: String, text: String?)] = []
+    var additions: [(path: String, destination: String, text: String?)] = []
     var affectsWork = false
     for path in paths {
       let name = String(path.dropFirst(lesson.labFolder.count + 1))
-      let isShelved = !lesson.has(name, in: existing.repository.form(of: lesson))
-      let place = isShelved ? "\(lesson.shelf(of: .guided))/\(name)" : path
-      let found = existing.text(of: place)
+      let isStashed = !lesson.has(name, in: existing.repository.form(of: lesson))
+      let destination = isStashed ? "\(lesson.stashFolder(of: .guided))/\(name)" : path
+      let found = existing.text(of: destination)
       // A server that `lab start` has revealed stays revealed.
-      let new = found.map(lesson.isPlaceholder) == false ? handout.cuts[path] : texts[path]
-      if existing.location(of: place) == nil {
-        if existing.checksums[path] == nil { additions.append((path, place, new)) }
+      let new = found.map(lesson.isPlaceholder) == false ? handout.starterFiles[path] : texts[path]
+      if existing.location(of: destination) == nil {
+        if existing.checksums[path] == nil { additions.append((path, destination, new)) }
       } else if found == new {
         continue
       } else if existing.isOriginal(found, at: path) {
-        corrections.append((path, place, new))
-      } else if !existing.isOriginal(handout.cuts[path], at: path) {
-        corrections.append((path, place, new))
+        corrections.append((path, destination, new))
+      } else if !existing.isOriginal(handout.starterFiles[path], at: path) {
+        corrections.append((path, destination, new))
         affectsWork = true
       }
     }
@@ -150,14 +150,14 @@ extension UpdatePlan {
     if corrections.contains(where: { $0.text == nil }) {
       corrections += additions
     } else {
-      for addition in additions { set(addition.place, to: addition.text) }
+      for addition in additions { set(addition.destination, to: addition.text) }
     }
-    for (path, place, text) in corrections {
+    for (path, destination, text) in corrections {
       if affectsWork {
-        report.withheld.append(place)
+        report.withheld.append(destination)
         keepChecksums(of: path)
       } else {
-        set(place, to: text)
+        set(destination, to: text)
       }
     }
     return !affectsWork

@@ -6,7 +6,7 @@ import KnownBugs
 /// `lab hunt`: plants a known bug in the reference solution, shows a failing test, and asks the user to find the line.
 struct HuntCommand: Equatable {
   static let name = "hunt"
-  private static let tries = 3
+  private static let maxGuesses = 3
   /// The folder for the code to read and the list of bugs found so far. Git ignores it.
   static let folder = ".hunt"
 
@@ -14,25 +14,25 @@ struct HuntCommand: Equatable {
   /// The bug to plant; nil for a random one.
   var id: String?
 
-  private var solved: String { "\(Self.folder)/found-\(lesson.number).txt" }
+  private var foundBugsPath: String { "\(Self.folder)/found-\(lesson.number).txt" }
 
   func run(in context: Context) throws -> Bool {
     try context.require(lesson, from: .reference)
     let hunt = try choose(in: context.checkout)
-    let failure = try FolderLock.hold(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
+    let failure = try FolderLock.withLock(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
       try runSuite(hunt, in: context)
     }
-    try bringFiles(of: hunt, to: context.checkout)
+    try copyFiles(of: hunt, to: context.checkout)
     let folder = "\(Self.folder)/\(lesson.name)"
-    try context.terminal.say(
+    try context.terminal.printLine(
       """
       \(failure)
 
-      One of the files in \(folder) has a bug. Which line is it on? You have \(Self.tries) guesses.
+      One of the files in \(folder) has a bug. Which line is it on? You have \(Self.maxGuesses) guesses.
       """)
     guard try ask(about: hunt, on: context.terminal, answer: { readLine() }) else { return true }
-    let found = context.checkout.exists(solved) ? try context.checkout.text(of: solved) : ""
-    try context.checkout.write(found + hunt.bug.id + "\n", to: solved)
+    let found = context.checkout.exists(foundBugsPath) ? try context.checkout.text(of: foundBugsPath) : ""
+    try context.checkout.write(found + hunt.bug.id + "\n", to: foundBugsPath)
     return true
   }
 
@@ -45,21 +45,21 @@ struct HuntCommand: Equatable {
       }
       return hunt
     }
-    let found = checkout.exists(solved) ? try checkout.text(of: solved).lines.map { String($0) } : []
+    let found = checkout.exists(foundBugsPath) ? try checkout.text(of: foundBugsPath).lines.map { String($0) } : []
     guard let hunt = hunts.filter({ !found.contains($0.bug.id) }).randomElement() else {
       throw CommandError.failed(
-        "you have found all \(hunts.count) bugs in lesson \(lesson.number); delete \(solved) to start over")
+        "you have found all \(hunts.count) bugs in lesson \(lesson.number); delete \(foundBugsPath) to start over")
     }
     return hunt
   }
 
   /// Runs the suite with the bug applied, and returns the most informative failure.
   private func runSuite(_ hunt: Hunt, in context: Context) throws -> String {
-    context.terminal.note("Building lesson \(lesson.number) with a planted bug …")
+    context.terminal.printStatus("Building lesson \(lesson.number) with a planted bug …")
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
     var runner = try BaselineBuild(zoo, on: context.terminal).runners(1, context.terminal)[0]
     let texts = try zoo.edited(hunt.bug)
-    guard case .played(let results) = try runner.runTests(texts, on: .allScripts, until: { _ in true }),
+    guard case .completed(let results) = try runner.runTests(texts, on: .allScripts, until: { _ in true }),
       let focus = results.reportedFailure
     else {
       throw CommandError.failed(
@@ -70,7 +70,7 @@ struct HuntCommand: Equatable {
   }
 
   /// Copies the lesson's files to the hunt folder, with the bug applied.
-  private func bringFiles(of hunt: Hunt, to checkout: Checkout) throws {
+  private func copyFiles(of hunt: Hunt, to checkout: Checkout) throws {
     for file in checkout.files(in: lesson.sourceFolder, endingIn: ".swift") {
       let text = file == hunt.file ? hunt.text : try checkout.text(of: "\(lesson.sourceFolder)/\(file)")
       try checkout.write(text, to: "\(Self.folder)/\(lesson.name)/\(file)")
@@ -79,32 +79,33 @@ struct HuntCommand: Equatable {
 
   /// Reads guesses until one is correct or none are left, then explains the bug. Returns whether it was found.
   func ask(about hunt: Hunt, on terminal: Terminal, answer: () -> String?) throws -> Bool {
-    var left = Self.tries
-    while left > 0 {
+    var remaining = Self.maxGuesses
+    while remaining > 0 {
       try terminal.write("\nFILE:LINE> ")
-      guard let words = answer() else { break }
-      guard let judgement = hunt.judge(words) else {
-        try terminal.say("Enter a file name and a line number, such as Name.swift:12.")
+      guard let guess = answer() else { break }
+      guard let judgement = hunt.judge(guess) else {
+        try terminal.printLine("Enter a file name and a line number, such as Name.swift:12.")
         continue
       }
-      left -= 1
+      remaining -= 1
       switch judgement {
       case .found:
-        try terminal.say("Correct!\n\n" + explanation(of: hunt))
+        try terminal.printLine("Correct!\n\n" + explanation(of: hunt))
         return true
-      case .rightFunction: try terminal.say("That is the right function, but the wrong line.")
+      case .rightFunction: try terminal.printLine("That is the right function, but the wrong line.")
       case .rightFile:
-        try terminal.say("That is the right file. Look at \(hunt.function.map { "`\($0)`" } ?? "the rest of it").")
-      case .elsewhere: try terminal.say("That is the wrong file. Look at \(hunt.file).")
+        try terminal.printLine(
+          "That is the right file. Look at \(hunt.function.map { "`\($0)`" } ?? "the rest of it").")
+      case .elsewhere: try terminal.printLine("That is the wrong file. Look at \(hunt.file).")
       }
     }
-    try terminal.say("\n" + explanation(of: hunt))
+    try terminal.printLine("\n" + explanation(of: hunt))
     return false
   }
 
   private func explanation(of hunt: Hunt) -> String {
     let edit = hunt.bug.edits[0]
-    let why = hunt.bug.why.map { "\n\($0)" } ?? ""
+    let why = hunt.bug.explanation.map { "\n\($0)" } ?? ""
     return """
       \(hunt.file):\(hunt.lines.lowerBound): \(hunt.bug.name).\(why)
 
@@ -120,10 +121,10 @@ struct HuntCommand: Equatable {
 }
 
 extension HuntCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name)
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name)
     lesson = try arguments.lesson(for: Self.name)
-    try arguments.refuseOperands(after: 2)
+    try arguments.rejectOperands(after: 2)
     id = arguments.operands.dropFirst().first
   }
 }

@@ -41,21 +41,22 @@ struct BaselineBuild: Sendable {
       throw CommandError.failed("the suite fails even without a bug: \(failing.test): \(failing.headline ?? "")")
     }
     let linker =
-      build.testProgram == nil ? nil : try Linker(of: plan, in: build.scratch, keepsLines: !build.instrumented.isEmpty)
+      build.testProgram == nil
+      ? nil : try Linker(of: plan, in: build.scratch, keepsDebugInfo: !build.instrumented.isEmpty)
     return try (1...(linker == nil ? 1 : jobs)).map { number in
       BugRunner(
-        base: self, linker: linker, tests: Dictionary(uniqueKeysWithValues: results.map { ($0.test, $0.kind) }),
-        quickTests: Self.quick(results),
+        baseline: self, linker: linker, tests: Dictionary(uniqueKeysWithValues: results.map { ($0.test, $0.kind) }),
+        quickTests: Self.quickTests(results),
         compiler: try compiler(number: number))
     }
   }
 
   /// The fastest tests, which together take at most a tenth of the suite's time.
-  private static func quick(_ results: [TestResult]) -> [String] {
-    var left = results.reduce(0) { $0 + $1.seconds } / 10
+  private static func quickTests(_ results: [TestResult]) -> [String] {
+    var remaining = results.reduce(0) { $0 + $1.seconds } / 10
     return results.sorted { $0.seconds < $1.seconds }.prefix { result in
-      left -= result.seconds
-      return left >= 0
+      remaining -= result.seconds
+      return remaining >= 0
     }.map(\.test)
   }
 }

@@ -17,8 +17,8 @@ extension BrokenRun {
   }
 
   /// Keeps the shortest run for each combination of function and violated rule.
-  static func shortest(of runs: [(bug: Bug, place: String, run: BrokenRun)]) -> [BrokenRun] {
-    Dictionary(grouping: runs) { [$0.place, $0.bug.properties[0]] }.values.compactMap { group in
+  static func shortest(of runs: [(bug: Bug, location: String, run: BrokenRun)]) -> [BrokenRun] {
+    Dictionary(grouping: runs) { [$0.location, $0.bug.properties[0]] }.values.compactMap { group in
       group.map(\.run).min { ($0.recording.utf8.count, $0.bug) < ($1.recording.utf8.count, $1.bug) }
     }
   }

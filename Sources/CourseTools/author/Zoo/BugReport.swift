@@ -6,7 +6,7 @@ import KnownBugs
 struct BugReport: Sendable {
   let bug: Bug
   /// The test whose failure is shown first, and the rule that it reports.
-  let first: String
+  let firstFailure: String
   /// Whether that is a rule that the bug breaks.
   let namesRule: Bool
   /// The tests that fail.
@@ -19,7 +19,7 @@ struct BugReport: Sendable {
     guard bug.equivalence == nil, let focus = results.reportedFailure else { return nil }
     self.bug = bug
     let rule = focus.shownFailure?.property ?? focus.death?.property ?? ""
-    first = "\(focus.test): \(rule)"
+    firstFailure = "\(focus.test): \(rule)"
     namesRule = bug.isNamed(by: [rule])
     failing = Set(results.filter { !$0.passed }.map(\.test))
     suspects = shown.map { shown in shown.suspects.functions.map { ($0.name, shown.isFaulty($0)) } } ?? []
@@ -30,14 +30,16 @@ extension [BugReport] {
   /// How often the reports name the right rule and the right function, followed by the bugs for which they do not.
   var accuracy: String {
     let located = filter { !$0.suspects.isEmpty }
-    let misplaced = located.filter { !$0.suspects.contains(where: \.isFaulty) }
+    let mislocated = located.filter { !$0.suspects.contains(where: \.isFaulty) }
     let summary = """
       Of \(counted(count, "bug")), the report names the violated rule for \(count(where: \.namesRule)), and its first \
       suspect is the faulty function for \(located.count { $0.suspects[0].isFaulty }). It names suspects for \
-      \(located.count), and they include the faulty function for \(located.count - misplaced.count).
+      \(located.count), and they include the faulty function for \(located.count - mislocated.count).
       """
-    let rules = filter { !$0.namesRule }.map { "  \($0.bug.id): the first failure shown is \($0.first)" }
-    let places = misplaced.map { "  \($0.bug.id): the suspects are \($0.suspects.map(\.name).joined(separator: ", "))" }
-    return ([summary] + rules + places).joined(separator: "\n")
+    let wrongRules = filter { !$0.namesRule }.map { "  \($0.bug.id): the first failure shown is \($0.firstFailure)" }
+    let wrongSuspects = mislocated.map {
+      "  \($0.bug.id): the suspects are \($0.suspects.map(\.name).joined(separator: ", "))"
+    }
+    return ([summary] + wrongRules + wrongSuspects).joined(separator: "\n")
   }
 }

@@ -7,10 +7,10 @@ struct BugRunner: Sendable {
   /// The result of testing an edit.
   enum Outcome {
     case doesNotCompile(CompilerOutput)
-    case played([TestResult])
+    case completed([TestResult])
   }
 
-  let base: BaselineBuild
+  let baseline: BaselineBuild
   /// Nil on platforms where the tests are not a standalone executable.
   let linker: Linker?
   /// The kind of every test in the lesson, keyed by name.
@@ -20,13 +20,13 @@ struct BugRunner: Sendable {
   /// Whether to skip the runs that depend on the seed base.
   var onlyFixedSeeds = false
 
-  private var lesson: Lesson { base.build.lesson }
+  private var lesson: Lesson { baseline.build.lesson }
   private var program: URL { compiler.folder.appending(path: "tests") }
 
   /// The tests to run for an edit.
   enum TestScope: Equatable {
     /// Run the tests until one of them fails in a way that settles the verdict.
-    case untilEnough
+    case untilSettled
     /// Run all non-randomized tests, and the randomized ones only if the verdict is still unsettled. The reported
     /// failure and the suspected functions are derived from these results.
     case allScripts
@@ -41,47 +41,47 @@ struct BugRunner: Sendable {
   /// - Parameters:
   ///   - texts: the replacement contents, keyed by path.
   ///   - likely: the tests to run first, because one of them is likely to settle the verdict.
-  ///   - isEnough: returns whether a failing test makes the remaining tests unnecessary.
+  ///   - shouldStop: returns whether a failing test makes the remaining tests unnecessary.
   mutating func runTests(
-    _ texts: [String: String], on extent: TestScope = .untilEnough, likely: [String] = [],
-    until isEnough: @escaping @Sendable (TestResult) -> Bool
+    _ texts: [String: String], on scope: TestScope = .untilSettled, likely: [String] = [],
+    until shouldStop: @escaping @Sendable (TestResult) -> Bool
   ) throws -> Outcome {
-    let isLast = extent == .untilEnough ? isEnough : nil
-    guard let linker else { return try runInPackage(texts, until: isLast) }
+    let stopCondition = scope == .untilSettled ? shouldStop : nil
+    guard let linker else { return try runInPackage(texts, until: stopCondition) }
     switch try compiler.compile(texts) {
     case .broken(let output): return .doesNotCompile(output)
     case .compiled(let objects): try linker.link(objects, to: program)
     }
     let runner = try suiteRunner()
-    if case .only(let test) = extent { return .played(try runner.run(SuiteRunner.RunRequest(only: test)).results) }
+    if case .only(let test) = scope { return .completed(try runner.run(SuiteRunner.RunRequest(only: test)).results) }
     var results: [TestResult] = []
     // Starting a process is cheap, so run the slow tests only if the fast ones miss the edit.
-    let certain = tests.keys.filter { tests[$0] != .random }
-    if extent == .allRandom {
-      var choice = SuiteRunner.RunRequest()
-      (choice.among, choice.maxHangs) = (tests.keys.filter { tests[$0] == .random }, 1)
-      return .played(try runner.run(choice).results)
+    let deterministic = tests.keys.filter { tests[$0] != .random }
+    if scope == .allRandom {
+      var runRequest = SuiteRunner.RunRequest()
+      (runRequest.included, runRequest.maxHangs) = (tests.keys.filter { tests[$0] == .random }, 1)
+      return .completed(try runner.run(runRequest).results)
     }
-    for group in extent == .allScripts ? [certain, nil] : [likely, quickTests, nil] {
-      var choice = choice(until: isLast)
-      choice.skipped = results.map(\.test)
-      choice.among = group?.filter { !choice.skipped.contains($0) }
-      if choice.among?.isEmpty == true { continue }
-      results += try runner.run(choice).results
-      if results.contains(where: { !$0.passed && isEnough($0) }) { return .played(lesson.inOrder(results)) }
+    for group in scope == .allScripts ? [deterministic, nil] : [likely, quickTests, nil] {
+      var runRequest = runRequest(until: stopCondition)
+      runRequest.skipped = results.map(\.test)
+      runRequest.included = group?.filter { !runRequest.skipped.contains($0) }
+      if runRequest.included?.isEmpty == true { continue }
+      results += try runner.run(runRequest).results
+      if results.contains(where: { !$0.passed && shouldStop($0) }) { return .completed(lesson.inOrder(results)) }
     }
     // An edit survives only if every test has run.
-    let played = Set(results.map(\.test))
-    guard let missing = tests.keys.filter({ !played.contains($0) }).min() else {
-      return .played(lesson.inOrder(results))
+    let completed = Set(results.map(\.test))
+    guard let missing = tests.keys.filter({ !completed.contains($0) }).min() else {
+      return .completed(lesson.inOrder(results))
     }
     throw CommandError.environment("the test process for lesson \(lesson.number) exited before \(missing) ran")
   }
 
-  private func choice(until isEnough: (@Sendable (TestResult) -> Bool)?) -> SuiteRunner.RunRequest {
-    var choice = SuiteRunner.RunRequest(isEnough: isEnough)
-    choice.options.onlyFixedSeeds = onlyFixedSeeds
-    return choice
+  private func runRequest(until shouldStop: (@Sendable (TestResult) -> Bool)?) -> SuiteRunner.RunRequest {
+    var runRequest = SuiteRunner.RunRequest(shouldStop: shouldStop)
+    runRequest.options.onlyFixedSeeds = onlyFixedSeeds
+    return runRequest
   }
 
   /// The coverage map of the latest edit. Nil if the build is not instrumented, or the edit has already been undone.
@@ -89,21 +89,21 @@ struct BugRunner: Sendable {
 
   /// The runner of the standalone test executable with the latest edit.
   func suiteRunner() throws -> SuiteRunner {
-    var build = try SuiteBuild(ofCopy: base.build.package, lesson: lesson, scratch: compiler.folder)
-    (build.instrumented, build.isSearch) = (base.build.instrumented, base.build.isSearch)
+    var build = try SuiteBuild(ofCopy: baseline.build.package, lesson: lesson, scratch: compiler.folder)
+    (build.instrumented, build.isSearch) = (baseline.build.instrumented, baseline.build.isSearch)
     return SuiteRunner(build: build, terminal: .silent, program: program)
   }
 
   /// Builds and tests the whole copy of the package, on platforms where the tests are not a standalone executable.
   private func runInPackage(
-    _ texts: [String: String], until isEnough: (@Sendable (TestResult) -> Bool)?
+    _ texts: [String: String], until shouldStop: (@Sendable (TestResult) -> Bool)?
   ) throws -> Outcome {
-    let package = Checkout(root: base.build.package)
+    let package = Checkout(root: baseline.build.package)
     let originals = try texts.map { (path: $0.key, text: try package.text(of: $0.key)) }
-    defer { for (path, text) in originals { try? package.bring(text, to: path) } }
-    for (path, text) in texts { try package.bring(text, to: path) }
-    if let output = try base.build.build(on: .silent) { return .doesNotCompile(output) }
-    let runner = SuiteRunner(build: base.build, terminal: .silent)
-    return .played(lesson.inOrder(try runner.run(choice(until: isEnough)).results))
+    defer { for (path, text) in originals { try? package.writeIfChanged(text, to: path) } }
+    for (path, text) in texts { try package.writeIfChanged(text, to: path) }
+    if let output = try baseline.build.build(on: .silent) { return .doesNotCompile(output) }
+    let runner = SuiteRunner(build: baseline.build, terminal: .silent)
+    return .completed(lesson.inOrder(try runner.run(runRequest(until: shouldStop)).results))
   }
 }

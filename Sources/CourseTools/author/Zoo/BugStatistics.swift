@@ -70,7 +70,7 @@ struct BugStatistics: Equatable {
 
 extension BugsDocument {
   /// The lesson's row in the table.
-  var figures: BugStatistics.Row {
+  var statistics: BugStatistics.Row {
     BugStatistics.Row(lesson: lesson, bugs: of, caught: caught, rare: rare.count, equivalent: bugs.count - of)
   }
 }
@@ -79,8 +79,8 @@ extension Checkout {
   /// Updates one lesson's row in `BugStatistics.file`.
   func write(_ row: BugStatistics.Row) throws {
     let text = try text(of: BugStatistics.file)
-    var figures = try BugStatistics(in: text)
-    figures.replace(row)
-    try write(try figures.written(to: text), to: BugStatistics.file)
+    var statistics = try BugStatistics(in: text)
+    statistics.replace(row)
+    try write(try statistics.written(to: text), to: BugStatistics.file)
   }
 }

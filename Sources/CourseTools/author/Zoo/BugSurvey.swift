@@ -10,7 +10,7 @@ struct BugSurvey {
     case hints = "--hints"
   }
 
-  let subject: Metric
+  let metric: Metric
   let request: BugsRequest
   let context: Context
 
@@ -26,39 +26,42 @@ struct BugSurvey {
   }
 
   func run() throws -> Bool {
-    let lessons = request.lessons.filter { subject != .search || $0.tools.contains(.search) }
+    let lessons = request.lessons.filter { metric != .search || $0.tools.contains(.search) }
     guard !lessons.isEmpty else { throw CommandError.usage("this lesson has no search presets") }
     let all = try lessons.flatMap(survey)
-    switch subject {
+    switch metric {
     case .search:
-      try terminal.say("\nThe search finds \(all.count(where: \.isFound)) of \(counted(all.count, "safety bug")).")
+      try terminal.printLine(
+        "\nThe search finds \(all.count(where: \.isFound)) of \(counted(all.count, "safety bug")).")
     case .hints:
       let hints = all.flatMap(\.hints)
       let counts = FaultySolution.Hint.allCases.map { hint in "\(hint.rawValue) in \(hints.count { $0 == hint })" }
-      try terminal.say("\nOf \(counted(hints.count, "step")), the hint points at \(listed(counts)).")
-    case .shrink: try terminal.say("\n" + Self.summary(of: all.flatMap(\.lengths)))
+      try terminal.printLine("\nOf \(counted(hints.count, "step")), the hint points at \(listed(counts)).")
+    case .shrink: try terminal.printLine("\n" + Self.summary(of: all.flatMap(\.lengths)))
     }
     return true
   }
 
   private func survey(_ lesson: Lesson) throws -> [Observation] {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
-    let chosen: [Bug] = try request.chosen(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
-    let bugs = chosen.filter(isSurveyed)
-    terminal.note("Building the package for lesson \(lesson.number) …")
-    let base = try BaselineBuild(zoo, isInstrumented: true, isSearch: subject == .search, on: terminal)
-    let runners = try base.runners(request.jobs, terminal)
-    guard runners[0].linker != nil else { throw CommandError.environment("\(subject.rawValue) requires Linux") }
-    if subject == .hints { return try repairSolutions(with: chosen, in: zoo, runners) }
+    let selected: [Bug] = try request.selected(from: try zoo.entries(), of: lesson).map { try $0.bug.get() }
+    let bugs = selected.filter(isSurveyed)
+    terminal.printStatus("Building the package for lesson \(lesson.number) …")
+    let baseline = try BaselineBuild(zoo, isInstrumented: true, isSearch: metric == .search, on: terminal)
+    let runners = try baseline.runners(request.jobs, terminal)
+    guard runners[0].linker != nil else { throw CommandError.environment("\(metric.rawValue) requires Linux") }
+    if metric == .hints { return try repairSolutions(with: selected, in: zoo, runners) }
     let queue = WorkQueue<Bug, Observation>(bugs) { bug, observation in
-      if !observation.text.isEmpty { try terminal.say("\(lesson.number) \(bug.id.padded(to: 4))  \(observation.text)") }
+      if !observation.text.isEmpty {
+        try terminal.printLine("\(lesson.number) \(bug.id.padded(to: 4))  \(observation.text)")
+      }
     }
     return try queue.run(with: runners) { runner, bug in
-      let extent = subject == .search ? BugRunner.TestScope.untilEnough : .allRandom
-      switch try runner.runTests(try zoo.edited(bug), on: extent, until: { _ in true }) {
+      let scope = metric == .search ? BugRunner.TestScope.untilSettled : .allRandom
+      switch try runner.runTests(try zoo.edited(bug), on: scope, until: { _ in true }) {
       case .doesNotCompile(let output): throw CommandError.failed("\(bug.id) does not compile:\n\(output.summary)")
-      case .played(let results):
-        return subject == .search ? Self.finding(in: results) : try Self.shrink(results, with: runner.suiteRunner())
+      case .completed(let results):
+        return metric == .search ? Self.finding(in: results) : try Self.shrink(results, with: runner.suiteRunner())
       }
     }
   }
@@ -68,14 +71,14 @@ struct BugSurvey {
     guard !solutions.isEmpty else { throw CommandError.usage("--hints needs three bugs that are in different holes") }
     let queue = WorkQueue<FaultySolution, [FaultySolution.Step]>(solutions) { solution, steps in
       let heading = "\(zoo.lesson.number) \(solution.bugs.map(\.id).joined(separator: " "))"
-      try terminal.say(([heading] + steps.map(\.text)).joined(separator: "\n  "))
+      try terminal.printLine(([heading] + steps.map(\.text)).joined(separator: "\n  "))
     }
     return try queue.run(with: runners) { try $1.repair(with: &$0) }.map { Observation(hints: $0.map(\.hint)) }
   }
 
   private func isSurveyed(_ bug: Bug) -> Bool {
-    guard bug.equivalence == nil, bug.inside == nil else { return false }
-    return subject == .shrink || bug.category == .safety
+    guard bug.equivalence == nil, bug.componentOnlyReason == nil else { return false }
+    return metric == .shrink || bug.category == .safety
   }
 
   private static func finding(in results: [TestResult]) -> Observation {

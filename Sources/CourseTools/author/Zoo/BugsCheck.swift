@@ -26,18 +26,18 @@ struct BugsCheck {
   func run() throws -> Bool {
     var documents: [Document] = []
     for (built, lessons) in Self.builds(for: request.lessons) {
-      terminal.note("Building lesson \(built.number) and its dependencies …")
-      let base = try BaselineBuild(Zoo(lesson: built, checkout: context.checkout), on: terminal)
+      terminal.printStatus("Building lesson \(built.number) and its dependencies …")
+      let baseline = try BaselineBuild(Zoo(lesson: built, checkout: context.checkout), on: terminal)
       for lesson in lessons {
-        let document = try check(lesson, against: base)
+        let document = try check(lesson, against: baseline)
         documents.append(document)
-        if request.format == .text { try terminal.say(Self.summary(of: document)) }
+        if request.format == .text { try terminal.printLine(Self.summary(of: document)) }
       }
     }
-    if request.format == .json { try terminal.say(documents.json()) }
+    if request.format == .json { try terminal.printLine(documents.json()) }
     let count = documents.reduce(0) { $0 + $1.faults.count }
     if request.format == .text, documents.count > 1 {
-      try terminal.say(
+      try terminal.printLine(
         "\n\(counted(documents.reduce(0) { $0 + $1.bugs }, "bug")) checked, \(counted(count, "error")) found")
     }
     return count == 0
@@ -51,24 +51,24 @@ struct BugsCheck {
   }
 
   private static func summary(of document: Document) -> String {
-    let faults = document.faults.isEmpty ? "all compile" : counted(document.faults.count, "error")
-    return "Lesson \(document.lesson): \(counted(document.bugs, "bug")), \(faults)"
+    let errors = document.faults.isEmpty ? "all compile" : counted(document.faults.count, "error")
+    return "Lesson \(document.lesson): \(counted(document.bugs, "bug")), \(errors)"
   }
 
-  private func check(_ lesson: Lesson, against base: BaselineBuild) throws -> Document {
+  private func check(_ lesson: Lesson, against baseline: BaselineBuild) throws -> Document {
     let zoo = Zoo(lesson: lesson, checkout: context.checkout)
-    let entries = try request.chosen(from: try zoo.entries(), of: lesson)
+    let entries = try request.selected(from: try zoo.entries(), of: lesson)
     let unreadable = entries.compactMap { entry in
-      if case .failure(let problem) = entry.bug { BugFileError(of: entry, problem) } else { nil }
+      if case .failure(let error) = entry.bug { BugFileError(of: entry, error) } else { nil }
     }
     let duplicates = try Self.duplicates(among: entries, in: zoo)
-    try tell(unreadable + duplicates)
-    let queue = WorkQueue<BugGroup, [BugFileError]>(BugGroup.groups(of: entries, in: zoo)) { [terminal] group, faults in
+    try report(unreadable + duplicates)
+    let queue = WorkQueue<BugGroup, [BugFileError]>(BugGroup.groups(of: entries, in: zoo)) { [terminal] group, errors in
       terminal.progress(group.entries.map(\.id).joined(separator: " "))
-      try tell(faults)
+      try report(errors)
     }
-    let compilers = try (1...request.jobs).map { try base.compiler(number: $0) }
-    let broken = try queue.run(with: compilers) { compiler, group in try Self.faults(in: group, zoo, &compiler) }
+    let compilers = try (1...request.jobs).map { try baseline.compiler(number: $0) }
+    let broken = try queue.run(with: compilers) { compiler, group in try Self.errors(in: group, zoo, &compiler) }
     terminal.endProgress()
     return Document(lesson: lesson.number, bugs: entries.count, faults: unreadable + duplicates + broken.joined())
   }
@@ -79,22 +79,24 @@ struct BugsCheck {
     let groups = try Dictionary(grouping: bugs) {
       try zoo.edited($0).mapValues { Tokenizer.tokens(of: $0).map(\.text) }
     }
-    let twins = groups.values.filter { $0.count > 1 }.map { $0.map(\.id) }
+    let duplicateIDs = groups.values.filter { $0.count > 1 }.map { $0.map(\.id) }
     return entries.compactMap { entry in
-      guard let others = twins.first(where: { $0.contains(entry.id) })?.filter({ $0 != entry.id }) else { return nil }
+      guard let others = duplicateIDs.first(where: { $0.contains(entry.id) })?.filter({ $0 != entry.id }) else {
+        return nil
+      }
       let message = "\(entry.id) makes the same edit as \(listed(others)); keep only one of them"
       return BugFileError(file: entry.path, message: message)
     }
   }
 
-  private func tell(_ faults: [BugFileError]) throws {
-    guard request.format == .text, !faults.isEmpty else { return }
+  private func report(_ errors: [BugFileError]) throws {
+    guard request.format == .text, !errors.isEmpty else { return }
     terminal.endProgress()
-    for fault in faults { try terminal.say("\(fault.file): \(fault.message)") }
+    for fault in errors { try terminal.printLine("\(fault.file): \(fault.message)") }
   }
 
   /// The bugs of a group that do not compile. If the group does not compile, each half is compiled alone.
-  private static func faults(in group: BugGroup, _ zoo: Zoo, _ compiler: inout ModuleCompiler) throws -> [BugFileError]
+  private static func errors(in group: BugGroup, _ zoo: Zoo, _ compiler: inout ModuleCompiler) throws -> [BugFileError]
   {
     guard let output = try compiler.check(group.texts) else { return [] }
     if group.entries.count == 1 {
@@ -103,16 +105,16 @@ struct BugsCheck {
     }
     let half = group.entries.count / 2
     let halves = [group.entries.prefix(half), group.entries.dropFirst(half)]
-    return try halves.flatMap { BugGroup.groups(of: Array($0), in: zoo) }.flatMap { try faults(in: $0, zoo, &compiler) }
+    return try halves.flatMap { BugGroup.groups(of: Array($0), in: zoo) }.flatMap { try errors(in: $0, zoo, &compiler) }
   }
 }
 
 extension BugsCheck.BugFileError {
   /// A bug that could not be loaded.
-  fileprivate init(of entry: Zoo.Entry, _ problem: CommandError) {
+  fileprivate init(of entry: Zoo.Entry, _ error: CommandError) {
     // The error may already start with the file's path.
     let prefix = "\(entry.path): "
-    let message = problem.message.hasPrefix(prefix) ? problem.message.dropFirst(prefix.count) : problem.message[...]
+    let message = error.message.hasPrefix(prefix) ? error.message.dropFirst(prefix.count) : error.message[...]
     self.init(file: entry.path, message: String(message))
   }
 }

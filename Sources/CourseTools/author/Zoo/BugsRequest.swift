@@ -28,9 +28,9 @@ struct BugsRequest: Equatable {
 extension BugsRequest {
   static var processors: Int { max(1, ProcessInfo.processInfo.activeProcessorCount) }
 
-  init(parsing words: ArraySlice<String>) throws {
+  init(parsing rawArguments: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--check", "--all", "--write", "--shrink", "--search", "--hints"],
+      rawArguments, of: Self.name, flags: ["--check", "--all", "--write", "--shrink", "--search", "--hints"],
       values: ["--sample", "--jobs", "--format"])
     lessons = try arguments.operands.first.map { [try Lesson.named($0)] } ?? Lesson.all
     only = Array(arguments.operands.dropFirst())
@@ -59,11 +59,11 @@ extension BugsRequest {
 
   func run(in context: Context) throws -> Bool {
     // On an interrupt, terminate the workers' child processes before exiting.
-    let interrupts = Interrupts.hold()
-    defer { interrupts.release() }
+    let interrupts = Interrupts.block()
+    defer { interrupts.unblock() }
     for lesson in lessons { try context.require(lesson, from: .reference) }
-    return try FolderLock.hold(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
-      if let survey { return try BugSurvey(subject: survey, request: self, context: context).run() }
+    return try FolderLock.withLock(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
+      if let survey { return try BugSurvey(metric: survey, request: self, context: context).run() }
       return isCheck
         ? try BugsCheck(request: self, context: context).run()
         : try BugsCommand(request: self, context: context).run()
@@ -73,21 +73,21 @@ extension BugsRequest {
 
 extension BugsRequest {
   /// Selects the requested bugs. The ID of an unparsable file is taken from its name.
-  func chosen(from entries: [Zoo.Entry], of lesson: Lesson) throws -> [Zoo.Entry] {
+  func selected(from entries: [Zoo.Entry], of lesson: Lesson) throws -> [Zoo.Entry] {
     let names = entries.map(\.id)
     for id in only where !names.contains(id) {
-      let meant = Spelling.nearest(to: id, among: names).map { "did you mean \($0)?" }
+      let suggestion = Spelling.nearest(to: id, among: names).map { "did you mean \($0)?" }
       let known = "the bugs are \(names.joined(separator: ", "))"
-      throw CommandError.usage("lesson \(lesson.number) has no bug \"\(id)\"; \(meant ?? known)")
+      throw CommandError.usage("lesson \(lesson.number) has no bug \"\(id)\"; \(suggestion ?? known)")
     }
     if !only.isEmpty { return entries.filter { only.contains($0.id) } }
     guard let sample else { return entries }
-    let chosen = sample.of(entries)
-    guard !chosen.isEmpty else {
+    let selected = sample.select(entries)
+    guard !selected.isEmpty else {
       throw CommandError.usage(
         "the sample is empty: it starts at offset \(sample.from), but the lesson has only"
           + " \(counted(entries.count, "bug"))")
     }
-    return chosen
+    return selected
   }
 }

@@ -8,16 +8,18 @@ struct ClusterBugsCommand {
   /// The IDs of the selected bugs; empty for all.
   let only: [String]
 
-  init(parsing words: ArraySlice<String>) throws { only = try Arguments(words, of: BugsRequest.name).operands }
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    only = try Arguments(rawArguments, of: BugsRequest.name).operands
+  }
 
   func run(in context: Context) throws -> Bool {
     let (checkout, terminal) = (context.checkout, context.terminal)
-    let bugs = try chosen(from: try ClusterBug.all(in: checkout))
-    let interrupts = Interrupts.hold()
-    defer { interrupts.release() }
+    let bugs = try selected(from: try ClusterBug.all(in: checkout))
+    let interrupts = Interrupts.block()
+    defer { interrupts.unblock() }
     let folder = try checkout.makeFolder(".build/lab/zoo/cluster")
-    let caught = try FolderLock.hold(folder, on: terminal) {
-      terminal.note("Building the tests …")
+    let caught = try FolderLock.withLock(folder, on: terminal) {
+      terminal.printStatus("Building the tests …")
       var tests = try PackageTests(of: checkout.root, in: folder, on: terminal)
       try tests.edit([:])
       if let failing = try Set(bugs.map(\.test)).sorted().first(where: { try !tests.passes($0) }) {
@@ -26,16 +28,16 @@ struct ClusterBugsCommand {
       return try bugs.count { known in
         try tests.edit(known.texts)
         let isCaught = try !tests.passes(known.test)
-        let id = terminal.paint(known.bug.id.padded(to: 4), isCaught ? .green : .red)
-        try terminal.say("\(id)  \(known.bug.name)\n      \(isCaught ? "caught" : "NOT caught") by \(known.test)")
+        let id = terminal.styled(known.bug.id.padded(to: 4), isCaught ? .green : .red)
+        try terminal.printLine("\(id)  \(known.bug.name)\n      \(isCaught ? "caught" : "NOT caught") by \(known.test)")
         return isCaught
       }
     }
-    try terminal.say("\n\(caught) of \(counted(bugs.count, "bug")) caught")
+    try terminal.printLine("\n\(caught) of \(counted(bugs.count, "bug")) caught")
     return caught == bugs.count
   }
 
-  private func chosen(from all: [ClusterBug]) throws -> [ClusterBug] {
+  private func selected(from all: [ClusterBug]) throws -> [ClusterBug] {
     let names = all.map(\.bug.id)
     guard !names.isEmpty else { throw CommandError.usage("there are no bugs in \(ClusterBug.folder)") }
     if let id = only.first(where: { !names.contains($0) }) {

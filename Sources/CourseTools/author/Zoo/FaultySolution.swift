@@ -48,8 +48,10 @@ struct FaultySolution: Sendable {
     try zoo.edited(bug).reduce(into: []) { holes, edited in
       let original = try zoo.checkout.text(of: edited.key)
       let lines = original.lines
-      for mark in HoleMarkers(in: original).marks
-      where !edited.value.containsBytes(lines[mark.lines].joined(separator: "\n")) { holes.insert(mark.hole) }
+      for markedHole in HoleMarkers(in: original).holes
+      where !edited.value.containsBytes(lines[markedHole.lines].joined(separator: "\n")) {
+        holes.insert(markedHole.hole)
+      }
     }
   }
 
@@ -60,18 +62,18 @@ struct FaultySolution: Sendable {
   /// Fixes the cause of the reported failure until all tests pass, and rates the hint of each report.
   func repair(with runner: inout BugRunner) throws -> [Step] {
     runner.compiler.allowsWarnings = true
-    var (left, steps) = (bugs, [Step]())
-    while !left.isEmpty {
-      let results = try results(with: left, &runner)
-      guard let shown = try ShownFailure(of: left, in: zoo, from: results, runner: runner) else { break }
-      let causes = try left.count == 1 ? left : causes(of: shown.result, among: left, &runner)
-      let hinted = shown.hint.flatMap { hole in left.first { holes[$0.id]?.contains(hole) == true } }
+    var (remaining, steps) = (bugs, [Step]())
+    while !remaining.isEmpty {
+      let results = try results(with: remaining, &runner)
+      guard let shown = try ShownFailure(of: remaining, in: zoo, from: results, runner: runner) else { break }
+      let causes = try remaining.count == 1 ? remaining : causes(of: shown.result, among: remaining, &runner)
+      let hinted = shown.hint.flatMap { hole in remaining.first { holes[$0.id]?.contains(hole) == true } }
       let fixed = causes.first { $0 == hinted } ?? causes[0]
       let hint: Hint = shown.hint == nil ? .none : hinted == nil ? .correctCode : hinted == fixed ? .right : .otherBug
       let cause = "\(fixed.id) in \(listed(holes[fixed.id, default: []].sorted()))"
       let target = (shown.hint.map { "\($0), " } ?? "") + hint.rawValue
       steps.append(Step(hint: hint, text: "\(shown.result.test) (\(cause)): \(target)"))
-      left.removeAll { $0 == fixed }
+      remaining.removeAll { $0 == fixed }
     }
     return steps
   }
@@ -91,10 +93,10 @@ struct FaultySolution: Sendable {
   }
 
   private func results(
-    with bugs: [Bug], on extent: BugRunner.TestScope = .allScripts, _ runner: inout BugRunner
+    with bugs: [Bug], on scope: BugRunner.TestScope = .allScripts, _ runner: inout BugRunner
   ) throws -> [TestResult] {
-    switch try runner.runTests(texts(with: bugs), on: extent, until: { _ in false }) {
-    case .played(let results): return results
+    switch try runner.runTests(texts(with: bugs), on: scope, until: { _ in false }) {
+    case .completed(let results): return results
     case .doesNotCompile(let output):
       throw CommandError.failed("\(listed(bugs.map(\.id))) do not compile together:\n\(output.summary)")
     }

@@ -26,12 +26,12 @@ final class KillingTestCache: Sendable {
   }
 
   /// The tests that are most likely to catch an edit.
-  func likely(for edit: String, in file: String) -> [String] {
+  func likelyTests(for edit: String, in file: String) -> [String] {
     state.withLock { state in state.known[edit].map { [$0] } ?? state.recent[file] ?? [] }
   }
 
   /// Records the test that caught an edit, or nil if none did.
-  func note(_ test: String?, for edit: String, in file: String) {
+  func record(_ test: String?, for edit: String, in file: String) {
     state.withLock { state in
       state.known[edit] = test
       guard let test else { return }

@@ -6,16 +6,16 @@ import Foundation
 /// directly, which is faster.
 struct Linker: Sendable {
   /// The arguments before and after the object files.
-  private let beginning: [String]
-  private let end: [String]
+  private let leadingArguments: [String]
+  private let trailingArguments: [String]
 
-  /// - Parameter keepsLines: whether backtraces need source locations, which make linking slower.
-  init(of plan: CompilePlan, in folder: URL, keepsLines: Bool = false) throws {
+  /// - Parameter keepsDebugInfo: whether backtraces need source locations, which make linking slower.
+  init(of plan: CompilePlan, in folder: URL, keepsDebugInfo: Bool = false) throws {
     guard let tests = plan.tests else {
       throw CommandError.environment("the build plan has no command that links the tests")
     }
     let log = folder.appending(path: "linker.txt")
-    let options = ["-use-ld=lld", "-v"] + (keepsLines ? [] : ["-Xlinker", "--strip-debug"])
+    let options = ["-use-ld=lld", "-v"] + (keepsDebugInfo ? [] : ["-Xlinker", "--strip-debug"])
     // Use a separate output path, so that the build's own executable is not overwritten.
     let output = ["-o", folder.appending(path: "linked").path]
     let driver = ChildProcess(
@@ -24,11 +24,11 @@ struct Linker: Sendable {
     // On a busy machine, the driver occasionally omits the libraries from the linker command, so retry.
     for _ in 1...3 where try driver.run() == .exited(0) {
       let lines = try String(contentsOf: log, encoding: .utf8).lines
-      guard let words = Self.command(in: lines),
-        let first = words.firstIndex(where: tests.objects.contains),
-        let last = words.lastIndex(where: tests.objects.contains)
+      guard let arguments = Self.command(in: lines),
+        let first = arguments.firstIndex(where: tests.objects.contains),
+        let last = arguments.lastIndex(where: tests.objects.contains)
       else { break }
-      (beginning, end) = (Array(words[..<first]), Array(words[(last + 1)...]))
+      (leadingArguments, trailingArguments) = (Array(arguments[..<first]), Array(arguments[(last + 1)...]))
       return
     }
     throw Self.failure(log)
@@ -39,16 +39,17 @@ struct Linker: Sendable {
     try? FileManager.default.removeItem(at: program)
     let log = program.appendingPathExtension("txt")
     // The linker uses the last `-o` option.
-    let arguments = beginning.dropFirst() + objects + end + ["-o", program.path]
-    let linker = ChildProcess(program: URL(filePath: beginning[0]), arguments: Array(arguments), output: .file(log))
+    let arguments = leadingArguments.dropFirst() + objects + trailingArguments + ["-o", program.path]
+    let linker = ChildProcess(
+      program: URL(filePath: leadingArguments[0]), arguments: Array(arguments), output: .file(log))
     guard try linker.run() == .exited(0) else { throw Self.failure(log) }
   }
 
   /// The driver's last command. A long command uses a response file, whose contents the driver prints below it.
   private static func command(in lines: [Substring]) -> [String]? {
-    guard let place = lines.lastIndex(where: { $0.hasPrefix(" \"") }) else { return nil }
-    let inFile = lines[place...].first { $0.hasPrefix("\"") }?.shellWords
-    return lines[place].shellWords.flatMap { $0.hasPrefix("@") ? inFile ?? [$0] : [$0] }
+    guard let index = lines.lastIndex(where: { $0.hasPrefix(" \"") }) else { return nil }
+    let responseFileArguments = lines[index...].first { $0.hasPrefix("\"") }?.shellWords
+    return lines[index].shellWords.flatMap { $0.hasPrefix("@") ? responseFileArguments ?? [$0] : [$0] }
   }
 
   private static func failure(_ log: URL) -> CommandError {

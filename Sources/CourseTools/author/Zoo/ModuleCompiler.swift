@@ -47,8 +47,8 @@ struct ModuleCompiler {
     let replacements = try write(texts)
     do {
       return .compiled(try compile(replacing: replacements))
-    } catch let refusal as CompileFailure {
-      return .broken(refusal.output)
+    } catch let failure as CompileFailure {
+      return .broken(failure.output)
     }
   }
 
@@ -64,8 +64,8 @@ struct ModuleCompiler {
           ] + sources)
       }
       return nil
-    } catch let refusal as CompileFailure {
-      return refusal.output
+    } catch let failure as CompileFailure {
+      return failure.output
     }
   }
 
@@ -132,29 +132,31 @@ extension ModuleCompiler {
   }
 
   private mutating func originalInterface(of source: String, in module: CompilePlan.Module) throws -> Data {
-    if let known = interfaces[source] { return known }
+    if let cached = interfaces[source] { return cached }
     do {
       let originals = folder.appending(path: "originals")
       let interface = try compile(source, of: module, replacing: [:], to: originals).interface
       interfaces[source] = interface
       return interface
-    } catch let refusal as CompileFailure {
-      throw CommandError.failed("\(module.name) does not compile even without edits:\n\(refusal.output.summary)")
+    } catch let failure as CompileFailure {
+      throw CommandError.failed("\(module.name) does not compile even without edits:\n\(failure.output.summary)")
     }
   }
 
   /// The command that compiles one file, without its output path. The driver's commands are cached, because querying it
   /// takes as long as compiling a small file.
   private mutating func command(for source: String, of module: CompilePlan.Module) throws -> [String] {
-    if let known = commands[source] { return known }
+    if let cached = commands[source] { return cached }
     let list = folder.appending(path: "commands.txt")
     let arguments = module.settings + ["-c", "-driver-print-jobs"] + module.sources
-    _ = try ChildProcess(program: URL(filePath: module.command[0]), arguments: arguments, output: .result(list)).run()
+    _ = try ChildProcess(program: URL(filePath: module.command[0]), arguments: arguments, output: .stdoutFile(list))
+      .run()
     for line in ((try? String(contentsOf: list, encoding: .utf8)) ?? "").lines {
-      var words = line.shellWords
-      guard let file = words.firstIndex(of: "-primary-file"), let output = words.lastIndex(of: "-o") else { continue }
-      words.removeSubrange(output...output + 1)
-      commands[words[file + 1]] = words
+      var jobArguments = line.shellWords
+      guard let file = jobArguments.firstIndex(of: "-primary-file"), let output = jobArguments.lastIndex(of: "-o")
+      else { continue }
+      jobArguments.removeSubrange(output...output + 1)
+      commands[jobArguments[file + 1]] = jobArguments
     }
     guard let command = commands[source] else {
       throw CommandError.environment("the compiler driver did not report a command for \(source)")

@@ -12,13 +12,13 @@ final class WorkQueue<WorkItem: Sendable, Result: Sendable>: Sendable {
     var hasFailed = false
   }
 
-  private let things: [WorkItem]
-  private let tell: @Sendable (WorkItem, Result) throws -> Void
+  private let items: [WorkItem]
+  private let report: @Sendable (WorkItem, Result) throws -> Void
   private let state = Mutex(State())
 
-  init(_ things: [WorkItem], telling tell: @escaping @Sendable (WorkItem, Result) throws -> Void) {
-    self.things = things
-    self.tell = tell
+  init(_ items: [WorkItem], reporting report: @escaping @Sendable (WorkItem, Result) throws -> Void) {
+    self.items = items
+    self.report = report
   }
 
   /// Runs each worker on its own thread until the list is exhausted, and returns all results in order.
@@ -30,30 +30,30 @@ final class WorkQueue<WorkItem: Sendable, Result: Sendable>: Sendable {
     try Parallel.forEach(workers) { worker in
       var worker = worker
       do {
-        while let (number, thing) = try self.takeNext() { try self.note(try body(&worker, thing), number) }
+        while let (index, item) = try self.takeNext() { try self.record(try body(&worker, item), index) }
       } catch {
         self.state.withLock { $0.hasFailed = true }
         throw error
       }
     }
-    return state.withLock { state in things.indices.compactMap { state.results[$0] } }
+    return state.withLock { state in items.indices.compactMap { state.results[$0] } }
   }
 
   private func takeNext() throws -> (Int, WorkItem)? {
     if Interrupts.arePending { throw Interrupted() }
     return state.withLock { state in
-      guard state.next < things.count, !state.hasFailed else { return nil }
+      guard state.next < items.count, !state.hasFailed else { return nil }
       defer { state.next += 1 }
-      return (state.next, things[state.next])
+      return (state.next, items[state.next])
     }
   }
 
   /// Stores a result, and reports every result whose predecessors have been reported.
-  private func note(_ result: Result, _ number: Int) throws {
+  private func record(_ result: Result, _ index: Int) throws {
     try state.withLock { state in
-      state.results[number] = result
+      state.results[index] = result
       while let result = state.results[state.told] {
-        try tell(things[state.told], result)
+        try report(items[state.told], result)
         state.told += 1
       }
     }

@@ -12,7 +12,7 @@ protocol Command: Equatable, Sendable {
   static var help: String { get }
 
   /// Parses the arguments after the command's name, and throws a usage error if they are invalid.
-  init(parsing words: ArraySlice<String>) throws
+  init(parsing rawArguments: ArraySlice<String>) throws
 
   /// Runs the command and returns whether it succeeded.
   func run(in context: Context) throws -> Bool

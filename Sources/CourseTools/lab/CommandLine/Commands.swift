@@ -54,31 +54,31 @@ struct Commands {
   init(in checkout: Checkout?) { self.checkout = checkout }
 
   /// All available commands.
-  var all: [Entry] { here(Self.known) }
+  var all: [Entry] { available(Self.known) }
 
-  private var hasSolutions: Bool { checkout.map { !Lesson.all.allSatisfy($0.withholds) } ?? true }
+  private var hasSolutions: Bool { checkout.map { !Lesson.all.allSatisfy($0.withholdsSolution) } ?? true }
 
-  private func here(_ entries: [Entry]) -> [Entry] {
+  private func available(_ entries: [Entry]) -> [Entry] {
     entries.filter { entry in
       switch entry {
       case .command(let command): command != DiffCommand.self || hasSolutions
-      case .tool(let tool): checkout.map(tool.isHere) ?? false
+      case .tool(let tool): checkout.map(tool.isAvailable) ?? false
       case .initialize: true
       }
     }
   }
 
   /// Parses a command line, excluding the program name.
-  func invocation(of words: [String]) throws -> Invocation {
-    guard let name = words.first else { return .command(MapCommand()) }
-    let rest = words.dropFirst()
-    if name == "help" || Program.asksForHelp(name) { return .help(try help(about: Array(rest))) }
+  func invocation(of arguments: [String]) throws -> Invocation {
+    guard let name = arguments.first else { return .command(MapCommand()) }
+    let rest = arguments.dropFirst()
+    if name == "help" || Program.isHelpFlag(name) { return .help(try help(about: Array(rest))) }
     // The map is the default command, even if options are given.
-    guard !name.hasPrefix("-") || name == "-" else { return .command(try MapCommand(parsing: words[...])) }
+    guard !name.hasPrefix("-") || name == "-" else { return .command(try MapCommand(parsing: arguments[...])) }
     let entry = try named(name) { suggestion in
       "unknown command \"\(name)\"; the commands are \(names) and help\(suggestion)"
     }
-    if rest.contains(where: Program.asksForHelp) { return .help(try help(about: entry)) }
+    if rest.contains(where: Program.isHelpFlag) { return .help(try help(about: entry)) }
     switch entry {
     case .command(let command): return .command(try command.init(parsing: rest))
     case .tool(let tool): return .tool(tool, Array(rest))
@@ -89,9 +89,9 @@ struct Commands {
   private var names: String { all.map(\.name).joined(separator: ", ") }
 
   /// Looks up a command by name.
-  private func named(_ name: String, orSay message: (_ suggestion: String) -> String) throws -> Entry {
+  private func named(_ name: String, errorMessage message: (_ suggestion: String) -> String) throws -> Entry {
     if let entry = Self.known.first(where: { $0.name == name }) {
-      if case .tool(let tool) = entry, let checkout, !tool.isHere(checkout) { throw tool.absence }
+      if case .tool(let tool) = entry, let checkout, !tool.isAvailable(checkout) { throw tool.unavailableError }
       return entry
     }
     throw CommandError.usage(message(Spelling.suggestion(for: name, among: all.map(\.name) + ["help"])))
@@ -101,13 +101,13 @@ struct Commands {
 // MARK: Help
 
 extension Commands {
-  private func help(about words: [String]) throws -> String {
-    guard let word = words.first else { return overview }
+  private func help(about arguments: [String]) throws -> String {
+    guard let name = arguments.first else { return overview }
     func message(_ suggestion: String) -> String {
-      "no help for \"\(words.joined(separator: " "))\"; the commands are \(names)\(suggestion)"
+      "no help for \"\(arguments.joined(separator: " "))\"; the commands are \(names)\(suggestion)"
     }
-    guard words.count == 1 else { throw CommandError.usage(message("")) }
-    return try help(about: named(word, orSay: message))
+    guard arguments.count == 1 else { throw CommandError.usage(message("")) }
+    return try help(about: named(name, errorMessage: message))
   }
 
   private func help(about entry: Entry) throws -> String {
@@ -116,7 +116,7 @@ extension Commands {
     case .command(let command): text = command.help
     case .initialize: text = InitCommand.help
     case .tool(let tool):
-      guard let checkout else { throw tool.absence }
+      guard let checkout else { throw tool.unavailableError }
       text = try tool.help(in: checkout)
     }
     return hasSolutions ? text : Self.withoutSolutions(text)
@@ -124,8 +124,8 @@ extension Commands {
 
   /// Removes the options that need the reference solution, and their examples, from a help text.
   private static func withoutSolutions(_ help: String) -> String {
-    let choice = #/\[--mine( \| --reference)?\] | \[--mine( \| --reference)?\]|--compare \| /#
-    return help.replacing(choice, with: "").lines.filter { !$0.contains(/--(mine|reference|compare)/) }
+    let optionPattern = #/\[--mine( \| --reference)?\] | \[--mine( \| --reference)?\]|--compare \| /#
+    return help.replacing(optionPattern, with: "").lines.filter { !$0.contains(/--(mine|reference|compare)/) }
       .joined(separator: "\n")
   }
 
@@ -134,7 +134,7 @@ extension Commands {
     let version = Self.row("--version", "print the version of the course")
     let others =
       checkout == nil
-      ? ["  Run `lab help` inside a checkout to list these commands."] : here(Self.forInstructors).map(\.row)
+      ? ["  Run `lab help` inside a checkout to list these commands."] : available(Self.forInstructors).map(\.row)
     return """
       RaftLabs, a course on the Raft consensus algorithm.
 
@@ -144,7 +144,7 @@ extension Commands {
 
       More commands:
 
-      \((here(Self.forStudents).map(\.row) + [help, version]).joined(separator: "\n"))
+      \((available(Self.forStudents).map(\.row) + [help, version]).joined(separator: "\n"))
 
       For instructors and authors:
 

@@ -11,14 +11,14 @@ extension LessonSelection {
   }
 
   /// The lessons whose code a layer consists of. A lab in open form uses no earlier components.
-  private func parts(of provider: Lesson, in checkout: Checkout) -> [Lesson] {
+  private func components(of provider: Lesson, in checkout: Checkout) -> [Lesson] {
     let isOpen = own.contains(provider) && checkout.form(of: provider) == .open
     return provider.stack.filter { $0 == provider || !isOpen && provider.components.contains($0.number) }
   }
 
   /// The student's labs whose code runs. That excludes the earlier copies of a server in open form.
   func running(in checkout: Checkout) -> [Lesson] {
-    own.filter(layers.flatMap { parts(of: $0, in: checkout) }.contains)
+    own.filter(layers.flatMap { components(of: $0, in: checkout) }.contains)
   }
 
   /// The running labs for which `lab test` would use the reference solutions.
@@ -29,8 +29,10 @@ extension LessonSelection {
   /// Whose code each layer is, such as `Raft server: your lab 4; journal: reference lesson 3`.
   func layerSummary(in checkout: Checkout) -> String {
     layers.map { provider in
-      let parts = parts(of: provider, in: checkout).filter { $0.layer == provider.layer }
-      let owners = [("your lab", parts.filter(own.contains)), ("reference lesson", parts.filter { !own.contains($0) })]
+      let components = components(of: provider, in: checkout).filter { $0.layer == provider.layer }
+      let owners = [
+        ("your lab", components.filter(own.contains)), ("reference lesson", components.filter { !own.contains($0) }),
+      ]
       let sources = owners.filter { !$0.1.isEmpty }.map {
         "\($0)\($1.count > 1 ? "s" : "") \(listed($1.map(\.number)))"
       }
@@ -55,7 +57,7 @@ extension LessonSelection {
   /// The explanation for a test that fails on these labs, but passes on the reference solutions.
   func attribution(of test: String, in checkout: Checkout) -> String {
     "Lesson \(lesson.number) passes \(test) on the reference solutions, so the cause is probably in your code for"
-      + " \(substitutes(in: checkout).inWords)."
+      + " \(substitutes(in: checkout).phrase)."
   }
 
   /// The selection to try next if the compile errors are in an earlier lab that `source` does not require.
@@ -63,7 +65,7 @@ extension LessonSelection {
     let required = LessonSelection(of: lesson, from: source, in: context.checkout)
     let broken = own.first { lab in errors.files.contains { $0.hasPrefix(lab.labFolder + "/") } }
     guard let broken, !required.own.contains(broken) else { return nil }
-    context.terminal.note("Your lab \(broken.number) does not compile in this build; --mine shows the errors.")
+    context.terminal.printStatus("Your lab \(broken.number) does not compile in this build; --mine shows the errors.")
     return required
   }
 
@@ -71,6 +73,8 @@ extension LessonSelection {
   func announce(in context: Context) throws {
     let checkout = context.checkout
     let summary = layers.count > 1 && !own.isEmpty ? layerSummary(in: checkout) + "." : nil
-    for case let line? in [words, summary, try earlierFailure(in: checkout)] { context.terminal.note(line.wrapped()) }
+    for case let line? in [sourceDescription, summary, try earlierFailure(in: checkout)] {
+      context.terminal.printStatus(line.wrapped())
+    }
   }
 }

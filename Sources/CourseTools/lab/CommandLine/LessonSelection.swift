@@ -15,14 +15,16 @@ struct LessonSelection: Equatable {
   var built: [Lesson] { Lesson.all.filter((lesson.stack + extras).contains) }
 
   /// A sentence that tells the user whose code the servers run.
-  var words: String {
+  var sourceDescription: String {
     guard !own.isEmpty else { return "These servers run the reference solution." }
     let rest = own == built ? "" : ", and the reference solution for the rest"
-    return "These servers run your code for \(own.inWords)\(rest)."
+    return "These servers run your code for \(own.phrase)\(rest)."
   }
 
   /// Describes the first piece of these servers that the student has not written; nil if they are complete.
-  func gap(in checkout: Checkout) throws -> String? { try running(in: checkout).compactMap(checkout.gap).first }
+  func unfinishedWork(in checkout: Checkout) throws -> String? {
+    try running(in: checkout).compactMap(checkout.unfinishedWork).first
+  }
 }
 
 // MARK: Selecting
@@ -30,13 +32,13 @@ struct LessonSelection: Equatable {
 extension LessonSelection {
   /// Selects a lesson's servers from the given source.
   init(of lesson: Lesson, from source: CodeSource, in checkout: Checkout) {
-    self.init(lesson: lesson, own: checkout.usable(source.ownLessons(for: lesson), among: lesson.stack))
+    self.init(lesson: lesson, own: checkout.usableLabs(source.ownLessons(for: lesson), among: lesson.stack))
   }
 
   /// Like `init(of:from:in:)`, but by default it also uses the earlier labs that the student has written.
   init(onWrittenLabs lesson: Lesson, from source: CodeSource, in checkout: Checkout) throws {
     let written = try source == .labs ? lesson.prerequisites.filter(checkout.isWritten) : []
-    self.init(lesson: lesson, own: checkout.usable(written + source.ownLessons(for: lesson), among: lesson.stack))
+    self.init(lesson: lesson, own: checkout.usableLabs(written + source.ownLessons(for: lesson), among: lesson.stack))
   }
 
   /// Selects a lesson's servers, using the student's code wherever possible: for earlier lessons that are complete, and
@@ -45,13 +47,13 @@ extension LessonSelection {
     let hasWork = try checkout.hasWork(in: lesson)
     guard hasWork || checkout.exists(lesson.sourceFolder) else { return nil }
     let wanted = try lesson.prerequisites.filter(checkout.isWritten) + (hasWork ? [lesson] : [])
-    self.init(lesson: lesson, own: checkout.usable(wanted, among: lesson.stack))
+    self.init(lesson: lesson, own: checkout.usableLabs(wanted, among: lesson.stack))
   }
 
   /// Selects the latest lesson, up to `last`, whose servers are complete and contain the student's Raft server.
   static func furthest(upTo last: Lesson, in checkout: Checkout) throws -> LessonSelection? {
     let complete = try last.stack.reversed().compactMap { try LessonSelection(asFarAsWritten: $0, in: checkout) }
-      .filter { try $0.gap(in: checkout) == nil }
+      .filter { try $0.unfinishedWork(in: checkout) == nil }
     let server = try last.stack.last { try $0.layer == .raftServer && checkout.isWritten($0) }
     return complete.first { server.map($0.own.contains) ?? true } ?? complete.first
   }
@@ -60,7 +62,7 @@ extension LessonSelection {
 extension Checkout {
   /// The labs that a build of `lessons` takes from `Labs/`: those without a solution, and the wanted ones, unless one
   /// is in open form and guided code imports its components.
-  func usable(_ wanted: [Lesson], among lessons: [Lesson]) -> [Lesson] {
+  func usableLabs(_ wanted: [Lesson], among lessons: [Lesson]) -> [Lesson] {
     var imported: Set<Int> = []
     return lessons.reversed().filter { lesson in
       let isOpen = form(of: lesson) == .open
@@ -72,18 +74,18 @@ extension Checkout {
   }
 
   /// Whether the student has written a lab, although it may not pass its tests.
-  func isWritten(_ lesson: Lesson) throws -> Bool { try gap(in: lesson) == nil }
+  func isWritten(_ lesson: Lesson) throws -> Bool { try unfinishedWork(in: lesson) == nil }
 
   /// Whether the student has written any code for a lesson.
   fileprivate func hasWork(in lesson: Lesson) throws -> Bool {
-    guard holds(lesson), try pagesToCome(of: lesson).isEmpty else { return false }
+    guard hasLab(lesson), try lockedServerFiles(of: lesson).isEmpty else { return false }
     guard form(of: lesson) == .guided else { return try hasOpenFormCode(in: lesson) }
     return try openHoles(of: lesson).count < holeCount(of: lesson) ?? 0
   }
 
   /// Describes the first unwritten piece of a lesson.
-  fileprivate func gap(in lesson: Lesson) throws -> String? {
-    if let hole = try openHoles(of: lesson).first { return "hole \(hole.number) is still open (\(hole.place))" }
+  fileprivate func unfinishedWork(in lesson: Lesson) throws -> String? {
+    if let hole = try openHoles(of: lesson).first { return "hole \(hole.number) is still open (\(hole.location))" }
     return try hasWork(in: lesson) ? nil : "you have not written the server for lesson \(lesson.number) yet"
   }
 }

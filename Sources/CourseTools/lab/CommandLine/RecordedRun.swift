@@ -8,7 +8,7 @@ struct RecordedRun {
   static let path = StoryFile.demoTranscript
 
   /// The factor by which playback is slower than simulated time.
-  private static let slowness = 10.0
+  private static let slowdownFactor = 10.0
   /// The maximum pause before a line, in seconds.
   private static let maxPause = 2.0
 
@@ -24,28 +24,30 @@ struct RecordedRun {
     for line in try context.checkout.text(of: Self.path).split(separator: "\n", omittingEmptySubsequences: false) {
       if let time = Self.time(of: line) {
         // The final verdict also starts with a number, which is not a timestamp.
-        let pause = min(max(0, time - last) * Self.slowness / 1000, Self.maxPause)
+        let pause = min(max(0, time - last) * Self.slowdownFactor / 1000, Self.maxPause)
         if isatty(1) == 1 { usleep(UInt32(pause * 1_000_000)) }
         last = time
       }
-      try terminal.say(String(line))
+      try terminal.printLine(String(line))
     }
-    return ExitCode(isGood: true)
+    return ExitCode(isSuccess: true)
   }
 
   /// Prints the story that the arguments name, with its stored output. Returns false unless it is one of the lesson's
   /// stories and has been recorded.
-  func printStory(namedIn words: [String], of lesson: Lesson, because reason: String) throws -> Bool {
-    let story = try StoryFile.all(of: context.checkout).first { story in words.contains { $0.hasSuffix(story.path) } }
+  func printStory(namedIn arguments: [String], of lesson: Lesson, because reason: String) throws -> Bool {
+    let story = try StoryFile.all(of: context.checkout).first { story in arguments.contains { $0.hasSuffix(story.path) }
+    }
     guard let story, story.lesson == lesson.number, story.recording != nil else { return false }
     explain(reason)
-    try context.terminal.say(story.readableText.lines.filter { !$0.hasPrefix("```") }.joined(separator: "\n").trimmed)
+    try context.terminal.printLine(
+      story.readableText.lines.filter { !$0.hasPrefix("```") }.joined(separator: "\n").trimmed)
     return true
   }
 
   private func explain(_ reason: String) {
     let beginning = reason.prefix(1).uppercased() + reason.dropFirst()
-    context.terminal.note("\(beginning), so this is a recording of the reference solution.\n")
+    context.terminal.printStatus("\(beginning), so this is a recording of the reference solution.\n")
   }
 
   /// The timestamp at the start of a line, in milliseconds.

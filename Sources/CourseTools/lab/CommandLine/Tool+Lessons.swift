@@ -6,47 +6,48 @@ import Course
 extension Tool {
   private static let sourceFlags = ["--mine", "--reference"]
   /// The lesson whose servers the full demo runs.
-  private static let lessonOfStory = Lesson.all(with: .fullDemo)[0]
+  private static let fullDemoLesson = Lesson.all(with: .fullDemo)[0]
 
   /// Runs a program that is built with lessons. `--mine` and `--reference` select the code and are not passed on.
-  func runWithLessons(_ words: [String], in context: Context) throws -> ExitCode {
-    let source = try Arguments(words.filter(Self.sourceFlags.contains), of: name, flags: Self.sourceFlags).source()
-    let words = words.filter { !Self.sourceFlags.contains($0) }
-    if self == .demo { return try playDemo(words, from: source, in: context) }
+  func runWithLessons(_ arguments: [String], in context: Context) throws -> ExitCode {
+    let source = try Arguments(arguments.filter(Self.sourceFlags.contains), of: name, flags: Self.sourceFlags).source()
+    let arguments = arguments.filter { !Self.sourceFlags.contains($0) }
+    if self == .demo { return try runDemo(arguments, from: source, in: context) }
     // The quiz takes its answers from the servers, and a cluster stores data with them: they have to be complete.
-    let selection = try self == .cluster ? ofCluster(words, source, context) : ofQuiz(words, source, context)
-    if let gap = try selection.gap(in: context.checkout) {
-      throw CommandError.failed("the \(name) needs complete servers, but \(gap)")
+    let selection =
+      try self == .cluster ? clusterSelection(arguments, source, context) : quizSelection(arguments, source, context)
+    if let unfinished = try selection.unfinishedWork(in: context.checkout) {
+      throw CommandError.failed("the \(name) needs complete servers, but \(unfinished)")
     }
     if self == .cluster, !selection.own.isEmpty { try selection.announce(in: context) }
-    return try launch(words, with: selection, in: context)
+    return try launch(arguments, with: selection, in: context)
   }
 
-  private func playDemo(_ words: [String], from source: CodeSource, in context: Context) throws -> ExitCode {
-    let named = try Self.operand(in: words).map(Lesson.named)
-    let lesson = named ?? Self.lessonOfStory
-    let hasScript = words.contains { $0.hasPrefix("--script") }
+  private func runDemo(_ arguments: [String], from source: CodeSource, in context: Context) throws -> ExitCode {
+    let named = try Self.operand(in: arguments).map(Lesson.named)
+    let lesson = named ?? Self.fullDemoLesson
+    let hasScript = arguments.contains { $0.hasPrefix("--script") }
     if !hasScript { try lesson.require(.demo) }
     // The scenarios that --story selects need the servers of the full demo.
-    let mayBeEarlier = named == nil && !words.contains { $0.hasPrefix("--story") }
-    guard let selection = try Self.ofDemo(lesson, orEarlier: mayBeEarlier, source, context) else {
+    let mayBeEarlier = named == nil && !arguments.contains { $0.hasPrefix("--story") }
+    guard let selection = try Self.demoSelection(lesson, orEarlier: mayBeEarlier, source, context) else {
       let missing = mayBeEarlier ? Lesson.all[0] : lesson
       let reason = "you have not written the server for lesson \(missing.number) yet"
       guard hasScript else { return try RecordedRun(context).play(because: reason) }
-      if try RecordedRun(context).printStory(namedIn: words, of: lesson, because: reason) {
-        return ExitCode(isGood: true)
+      if try RecordedRun(context).printStory(namedIn: arguments, of: lesson, because: reason) {
+        return ExitCode(isSuccess: true)
       }
       throw CommandError.failed("--script needs the servers of lesson \(missing.number); finish that lab first")
     }
     try selection.announce(in: context)
-    if let gap = try selection.gap(in: context.checkout) {
-      context.terminal.note("They are incomplete: \(gap).".wrapped())
+    if let unfinished = try selection.unfinishedWork(in: context.checkout) {
+      context.terminal.printStatus("They are incomplete: \(unfinished).".wrapped())
     }
     let operand = selection.lesson == lesson ? [] : ["\(selection.lesson.number)"]
-    return try launch(operand + words, with: selection, from: source, in: context)
+    return try launch(operand + arguments, with: selection, from: source, in: context)
   }
 
-  private static func ofDemo(
+  private static func demoSelection(
     _ lesson: Lesson, orEarlier: Bool, _ source: CodeSource, _ context: Context
   ) throws -> LessonSelection? {
     guard source == .labs else {
@@ -57,8 +58,9 @@ extension Tool {
     return try LessonSelection(asFarAsWritten: lesson, in: context.checkout)
   }
 
-  private func ofQuiz(_ words: [String], _ source: CodeSource, _ context: Context) throws -> LessonSelection {
-    guard let lesson = try Self.operand(in: words).map(Lesson.named) else {
+  private func quizSelection(_ arguments: [String], _ source: CodeSource, _ context: Context) throws -> LessonSelection
+  {
+    guard let lesson = try Self.operand(in: arguments).map(Lesson.named) else {
       throw CommandError.usage("name the lesson, as in `swift run lab quiz 1`")
     }
     try lesson.require(.quiz)
@@ -67,17 +69,19 @@ extension Tool {
     return LessonSelection(of: lesson, from: source, in: context.checkout)
   }
 
-  private func ofCluster(_ words: [String], _ source: CodeSource, _ context: Context) throws -> LessonSelection {
-    let words = words.flatMap { $0.split(separator: "=", maxSplits: 1).map(String.init) }
-    let named = try zip(words, words.dropFirst()).first { $0.0 == "--lesson" }.map { try Lesson.named($1) }
+  private func clusterSelection(_ arguments: [String], _ source: CodeSource, _ context: Context) throws
+    -> LessonSelection
+  {
+    let arguments = arguments.flatMap { $0.split(separator: "=", maxSplits: 1).map(String.init) }
+    let named = try zip(arguments, arguments.dropFirst()).first { $0.0 == "--lesson" }.map { try Lesson.named($1) }
     try named?.require(.cluster)
-    return try .ofCluster(named, from: source, in: context)
+    return try .forCluster(named, from: source, in: context)
   }
 
   /// The first argument that is neither an option nor the value of one.
-  private static func operand(in words: [String]) -> String? {
-    zip([""] + words, words).first { before, word in
-      !word.hasPrefix("--") && (!before.hasPrefix("--") || before == "--plain" || before.contains("="))
+  private static func operand(in arguments: [String]) -> String? {
+    zip([""] + arguments, arguments).first { before, argument in
+      !argument.hasPrefix("--") && (!before.hasPrefix("--") || before == "--plain" || before.contains("="))
     }?.1
   }
 }

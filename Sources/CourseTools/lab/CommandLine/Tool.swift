@@ -21,7 +21,7 @@ struct Tool: Equatable, Sendable {
   /// Whether it links the lessons' servers.
   var needsLessons = false
   /// Whether the executable has several subcommands, and takes `name` as its first argument.
-  var isOneOfSeveral = false
+  var isSubcommand = false
 
   static let demo = Tool(
     name: "demo", target: "demo", example: "demo", purpose: "watch a simulated cluster in the terminal",
@@ -64,44 +64,44 @@ struct Tool: Equatable, Sendable {
     _ name: String, example: String, purpose: String, usesTerminal: Bool = false
   ) -> Tool {
     Tool(
-      name: name, target: "author", example: example, purpose: purpose, usesTerminal: usesTerminal, isOneOfSeveral: true
+      name: name, target: "author", example: example, purpose: purpose, usesTerminal: usesTerminal, isSubcommand: true
     )
   }
 
   private var folder: String { Layout.folder(of: target) }
 
-  func isHere(_ checkout: Checkout) -> Bool { checkout.exists(folder) }
+  func isAvailable(_ checkout: Checkout) -> Bool { checkout.exists(folder) }
 
   /// The error for a tool that is not in this checkout.
-  var absence: CommandError {
+  var unavailableError: CommandError {
     let remedy = self == .cluster ? "; it is handed out with the lab on the key-value service" : ""
     return .environment("`lab \(name)` is not available in this checkout (\(folder) is missing)\(remedy)")
   }
 
   func help(in checkout: Checkout) throws -> String {
-    Lesson.expanding(try checkout.text(of: "\(folder)/\(isOneOfSeveral ? "Help/\(name)" : "help").txt").trimmed)
+    Lesson.expanding(try checkout.text(of: "\(folder)/\(isSubcommand ? "Help/\(name)" : "help").txt").trimmed)
   }
 }
 
 extension Tool {
   /// Builds the tool, runs it, and returns its exit code.
-  func run(_ words: [String], in context: Context) throws -> ExitCode {
-    try needsLessons ? runWithLessons(words, in: context) : launch(words, with: nil, in: context)
+  func run(_ arguments: [String], in context: Context) throws -> ExitCode {
+    try needsLessons ? runWithLessons(arguments, in: context) : launch(arguments, with: nil, in: context)
   }
 
   /// Builds and runs the tool with the selected servers, or with the reference solutions if `selection` is nil.
   func launch(
-    _ words: [String], with selection: LessonSelection?, from source: CodeSource = .labs, in context: Context
+    _ arguments: [String], with selection: LessonSelection?, from source: CodeSource = .labs, in context: Context
   ) throws -> ExitCode {
-    guard let program = try build(with: selection, in: context) else { return ExitCode(isGood: false) }
+    guard let program = try build(with: selection, in: context) else { return ExitCode(isSuccess: false) }
     let settings = usesTerminal ? Self.terminalSettings : nil
     let variables = environment(for: selection, in: context.checkout).merging([CommandName.labVariable: source.option])
     { $1 }
     let child = ChildProcess(
-      program: program, arguments: (isOneOfSeveral ? [name] : []) + words,
+      program: program, arguments: (isSubcommand ? [name] : []) + arguments,
       environment: ProcessInfo.processInfo.environment.merging(variables) { $1 },
       output: usesTerminal ? .terminal : .inherited)
-    switch try child.run(endingWith: { ProcessTree.ask($0, within: 10) }) {
+    switch try child.run(terminatingWith: { ProcessTree.terminateGracefully($0, within: 10) }) {
     case .exited(let code): return ExitCode(code)
     case .signalled(let signal):
       if let settings { try restore(settings, on: context.terminal) }
@@ -127,28 +127,28 @@ extension Tool {
   private func build(with selection: LessonSelection?, in context: Context) throws -> URL? {
     let terminal = context.terminal
     let folder = try BuildFolder(
-      scratch(for: context.checkout, isMine: selection?.own.isEmpty == false),
+      scratch(for: context.checkout, usesStudentCode: selection?.own.isEmpty == false),
       configuration: isOptimized ? .release : .debug, selecting: .selected(), of: .find())
     let build = try PackageBuild(
       of: context.checkout.root, in: folder, environment: environment(for: selection, in: context.checkout))
-    return try FolderLock.hold(folder.root, on: terminal) {
-      terminal.note("Building \(target) …")
+    return try FolderLock.withLock(folder.root, on: terminal) {
+      terminal.printStatus("Building \(target) …")
       let product = ["--product", target]
       // A server spends much of its time in runtime calls, which are slower through a shared library.
-      let broken =
+      let errors =
         try isOptimized ? build.runLinkingStatically(product, on: terminal) : build.run(product, on: terminal)
-      try broken?.requireEvidence(against: selection?.own ?? [], in: context.checkout)
-      if let broken { try terminal.say(broken.summary) }
-      return broken == nil ? folder.program(target) : nil
+      try errors?.requireEvidence(against: selection?.own ?? [], in: context.checkout)
+      if let errors { try terminal.printLine(errors.summary) }
+      return errors == nil ? folder.program(target) : nil
     }
   }
 
   /// The build folder. Optimized programs use other compiler flags than everything else, so they have their own. The
   /// others share the simulator with the suites, or else `Course` with `lab`. A read-only checkout builds in the user's
   /// cache folder.
-  private func scratch(for checkout: Checkout, isMine: Bool) throws -> URL {
+  private func scratch(for checkout: Checkout, usesStudentCode: Bool) throws -> URL {
     let shared = needsLessons || self == .book ? BuildFolder.lessons : ".build"
-    let path = isOptimized ? ".build/lab/programs\(isMine ? "-mine" : "")" : shared
+    let path = isOptimized ? ".build/lab/programs\(usesStudentCode ? "-mine" : "")" : shared
     if let folder = try? checkout.makeFolder(path) { return folder }
     let caches = FileManager.default.urls(for: .cachesDirectory, in: .userDomainMask)
     let digest = SHA256.hexadecimal(of: Array(checkout.root.path.utf8)).prefix(16)
@@ -165,6 +165,6 @@ extension Tool {
   private func restore(_ settings: termios, on terminal: Terminal) throws {
     var settings = settings
     tcsetattr(0, TCSANOW, &settings)
-    try terminal.say("\u{1B}[?1049l\u{1B}[?25h")
+    try terminal.printLine("\u{1B}[?1049l\u{1B}[?25h")
   }
 }

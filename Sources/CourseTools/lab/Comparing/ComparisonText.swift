@@ -7,38 +7,38 @@ struct ComparisonText {
   let terminal: Terminal
 
   /// The minimum terminal width for the side-by-side format.
-  private static let wide = 120
+  private static let minSideBySideWidth = 120
 
   var text: String { comparison.passages.map(text(of:)).joined(separator: "\n\n") }
 
-  private func text(of passage: DiffHunk) -> String {
-    let title = terminal.paint("\(name(of: passage)), \(passage.file):\(passage.line)", .bold)
-    let rows = Alignment(passage.own, passage.solution).rows
-    let lines = terminal.columns >= Self.wide ? sideBySide(rows) : oneAfterTheOther(rows)
+  private func text(of hunk: DiffHunk) -> String {
+    let title = terminal.styled("\(name(of: hunk)), \(hunk.file):\(hunk.line)", .bold)
+    let rows = Alignment(hunk.own, hunk.solution).rows
+    let lines = terminal.columns >= Self.minSideBySideWidth ? sideBySide(rows) : unified(rows)
     return ([title] + lines).joined(separator: "\n")
   }
 
-  private func name(of passage: DiffHunk) -> String {
-    guard !passage.holes.isEmpty else { return "Outside the holes" }
-    return "Hole\(passage.holes.count == 1 ? "" : "s") \(listed(passage.holes))"
+  private func name(of hunk: DiffHunk) -> String {
+    guard !hunk.holes.isEmpty else { return "Outside the holes" }
+    return "Hole\(hunk.holes.count == 1 ? "" : "s") \(listed(hunk.holes))"
   }
 
-  private func oneAfterTheOther(_ rows: [Alignment.Row]) -> [String] {
+  private func unified(_ rows: [Alignment.Row]) -> [String] {
     blocks(of: rows).flatMap { block in
       block.isSame
         ? block.left.map { $0.isEmpty ? "" : "  \($0)" }
-        : signed(block.left, "-", .red) + signed(block.right, "+", .green)
+        : prefixed(block.left, "-", .red) + prefixed(block.right, "+", .green)
     }
   }
 
-  private func signed(_ lines: [String], _ sign: String, _ colour: Terminal.Style) -> [String] {
-    lines.map { terminal.paint($0.isEmpty ? sign : "\(sign) \($0)", colour) }
+  private func prefixed(_ lines: [String], _ sign: String, _ style: Terminal.Style) -> [String] {
+    lines.map { terminal.styled($0.isEmpty ? sign : "\(sign) \($0)", style) }
   }
 
   /// Puts the student's lines on the left and the solution's on the right. Long lines are wrapped.
   private func sideBySide(_ rows: [Alignment.Row]) -> [String] {
     let width = (terminal.columns - 3) / 2
-    let heading = terminal.paint("yours".padded(to: width) + " │ reference solution", .faint)
+    let heading = terminal.styled("yours".padded(to: width) + " │ reference solution", .faint)
     return [heading] + blocks(of: rows).flatMap { pairs(in: $0, width: width) }
   }
 
@@ -49,7 +49,7 @@ struct ComparisonText {
       let own = (number < left.count ? left[number] : "").padded(to: width)
       let solution = number < right.count && !right[number].isEmpty ? " \(right[number])" : ""
       guard !block.isSame else { return "\(own) │\(solution)" }
-      return terminal.paint(own, .red) + " │" + terminal.paint(solution, .green)
+      return terminal.styled(own, .red) + " │" + terminal.styled(solution, .green)
     }
   }
 

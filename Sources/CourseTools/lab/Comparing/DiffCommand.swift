@@ -31,7 +31,7 @@ struct DiffCommand: Command {
     if !spoil { try requireAllPassed(in: context.checkout) }
     let comparison = try SolutionComparison(of: lesson, in: context.checkout, only: only)
     let text = ComparisonText(comparison: comparison, terminal: context.terminal).text
-    try context.show(format, text: text.isEmpty ? sameness : text, document: comparison)
+    try context.show(format, text: text.isEmpty ? identicalMessage : text, document: comparison)
     return true
   }
 
@@ -45,7 +45,7 @@ struct DiffCommand: Command {
 
   /// Throws unless all tests passed in the last run, so that students do not see the solution by accident.
   private func requireAllPassed(in checkout: Checkout) throws {
-    let tests = try checkout.testNames(of: lesson).names
+    let tests = try checkout.pointsTable(of: lesson).names
     let passed = Set(try checkout.currentResults(of: lesson).filter(\.passed).map(\.test))
     let missing = tests.filter { !passed.contains($0) }
     guard !missing.isEmpty else { return }
@@ -55,17 +55,17 @@ struct DiffCommand: Command {
         + " add --spoil to see it anyway")
   }
 
-  private var sameness: String {
-    let what = only.map { $0.first?.isNumber == true ? "Hole \($0)" : $0 } ?? "Lesson \(lesson.number)"
-    return "\(what) is identical to the reference solution."
+  private var identicalMessage: String {
+    let subject = only.map { $0.first?.isNumber == true ? "Hole \($0)" : $0 } ?? "Lesson \(lesson.number)"
+    return "\(subject) is identical to the reference solution."
   }
 }
 
 extension DiffCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name, flags: ["--spoil"], values: ["--format"])
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name, flags: ["--spoil"], values: ["--format"])
     lesson = try arguments.lesson(for: Self.name)
-    try arguments.refuseOperands(after: 2)
+    try arguments.rejectOperands(after: 2)
     let second = arguments.operands.dropFirst().first
     later = try second.flatMap { Int($0) }.map { try Lesson.named(String($0)) }
     only = later == nil ? second : nil

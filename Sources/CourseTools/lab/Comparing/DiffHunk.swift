@@ -18,18 +18,18 @@ extension DiffHunk {
   /// Finds the differences between a student's file and its solution, in file order.
   ///
   /// The provided lines that both files share serve as anchors. A passage is the text between two consecutive anchors.
-  static func passages(in own: String, solution: String, file: String) -> [DiffHunk] {
+  static func hunks(in own: String, solution: String, file: String) -> [DiffHunk] {
     let marked = MarkedLines(solution)
-    var comparison = HunkBuilder(file: file, marked: marked)
+    var builder = HunkBuilder(file: file, marked: marked)
     for row in Alignment(marked.given, own.lines.map(String.init)).rows {
       switch (row.left, row.right) {
-      case (_?, _?): comparison.meet()
-      case (_?, nil): comparison.passGiven()
-      case (nil, let line?): comparison.passOwn(line)
+      case (_?, _?): builder.consumeCommonLine()
+      case (_?, nil): builder.consumeRemovedLine()
+      case (nil, let line?): builder.consumeAddedLine(line)
       case (nil, nil): break
       }
     }
-    return comparison.finish()
+    return builder.finish()
   }
 }
 
@@ -43,16 +43,16 @@ private struct MarkedLines {
 
   private(set) var given: [String] = []
   /// The solutions of the holes, keyed by the index of the provided line that follows them.
-  private(set) var fillings: [Int: [HoleSolution]] = [:]
+  private(set) var holeSolutions: [Int: [HoleSolution]] = [:]
 
   init(_ text: String) {
     let lines = text.lines.map(String.init)
     var next = 0
-    for mark in HoleMarkers(in: text).marks {
-      given += lines[next..<mark.lines.lowerBound]
-      let filling = lines[mark.lines].dropFirst().dropLast()
-      fillings[given.count, default: []].append(HoleSolution(hole: mark.hole, lines: Array(filling)))
-      next = mark.lines.upperBound + 1
+    for markedHole in HoleMarkers(in: text).holes {
+      given += lines[next..<markedHole.lines.lowerBound]
+      let holeSolution = lines[markedHole.lines].dropFirst().dropLast()
+      holeSolutions[given.count, default: []].append(HoleSolution(hole: markedHole.hole, lines: Array(holeSolution)))
+      next = markedHole.lines.upperBound + 1
     }
     given += lines[next...]
   }
@@ -63,7 +63,7 @@ private struct HunkBuilder {
   let file: String
   let marked: MarkedLines
 
-  private var passages: [DiffHunk] = []
+  private var hunks: [DiffHunk] = []
   private var holes: [String] = []
   private var solution: [String] = []
   private var own: [String] = []
@@ -76,42 +76,42 @@ private struct HunkBuilder {
   }
 
   /// Consumes a provided line that the student's file also contains.
-  mutating func meet() {
-    fill()
-    close()
+  mutating func consumeCommonLine() {
+    appendHoleSolutions()
+    endHunk()
     given += 1
     line += 1
   }
 
   /// Consumes a provided line that is missing from the student's file.
-  mutating func passGiven() {
-    fill()
+  mutating func consumeRemovedLine() {
+    appendHoleSolutions()
     solution.append(marked.given[given])
     given += 1
   }
 
   /// Consumes a line that the student wrote.
-  mutating func passOwn(_ text: String) {
+  mutating func consumeAddedLine(_ text: String) {
     own.append(text)
     line += 1
   }
 
   mutating func finish() -> [DiffHunk] {
-    fill()
-    close()
-    return passages
+    appendHoleSolutions()
+    endHunk()
+    return hunks
   }
 
-  private mutating func fill() {
-    for filling in marked.fillings[given] ?? [] {
-      holes.append(filling.hole)
-      solution += filling.lines
+  private mutating func appendHoleSolutions() {
+    for holeSolution in marked.holeSolutions[given] ?? [] {
+      holes.append(holeSolution.hole)
+      solution += holeSolution.lines
     }
   }
 
-  private mutating func close() {
+  private mutating func endHunk() {
     if own != solution {
-      passages.append(
+      hunks.append(
         DiffHunk(file: file, line: line - own.count + 1, holes: holes, own: own, solution: solution))
     }
     (holes, solution, own) = ([], [], [])

@@ -7,8 +7,8 @@ struct SolutionComparison: Encodable {
   let lesson: Int
   let passages: [DiffHunk]
 
-  /// Compares the hole or file that `word` names, or the whole lesson if `word` is nil.
-  init(of lesson: Lesson, in checkout: Checkout, only word: String? = nil) throws {
+  /// Compares the hole or file that `selector` names, or the whole lesson if `selector` is nil.
+  init(of lesson: Lesson, in checkout: Checkout, only selector: String? = nil) throws {
     self.lesson = lesson.number
     let folders = [lesson.sourceFolder, lesson.labFolder]
     let names = Set(folders.flatMap { checkout.files(in: $0, endingIn: ".swift") }).sorted()
@@ -16,18 +16,18 @@ struct SolutionComparison: Encodable {
       checkout.exists("\(folder)/\(name)") ? try checkout.text(of: "\(folder)/\(name)") : ""
     }
     let solutions = try names.map { (name: $0, text: try text(lesson.sourceFolder, $0)) }
-    let holes = solutions.flatMap { HoleMarkers(in: $0.text).marks.map(\.hole) }.sorted(by: OpenHole.precedes)
-    if let word, !names.contains(word), !holes.contains(word) {
+    let holes = solutions.flatMap { HoleMarkers(in: $0.text).holes.map(\.hole) }.sorted(by: OpenHole.precedes)
+    if let selector, !names.contains(selector), !holes.contains(selector) {
       throw CommandError.usage(
-        "lesson \(lesson.number) has no hole or file \"\(word)\"; its holes are \(holes.first ?? "none") to"
+        "lesson \(lesson.number) has no hole or file \"\(selector)\"; its holes are \(holes.first ?? "none") to"
           + " \(holes.last ?? "none"), and its files are \(listed(names))")
     }
-    let passages = try solutions.flatMap { name, solution in
-      DiffHunk.passages(
+    let hunks = try solutions.flatMap { name, solution in
+      DiffHunk.hunks(
         in: try text(lesson.labFolder, name), solution: solution, file: "\(lesson.labFolder)/\(name)")
     }
-    let wanted = passages.filter { passage in
-      word.map { passage.holes.contains($0) || passage.file == "\(lesson.labFolder)/\($0)" } ?? true
+    let wanted = hunks.filter { hunk in
+      selector.map { hunk.holes.contains($0) || hunk.file == "\(lesson.labFolder)/\($0)" } ?? true
     }
     self.passages =
       holes.compactMap { hole in wanted.first { $0.holes.first == hole } } + wanted.filter(\.holes.isEmpty)

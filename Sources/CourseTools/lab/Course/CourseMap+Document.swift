@@ -4,8 +4,8 @@ import Course
 extension CourseMap {
   var document: Document {
     Document(
-      lessons: places.map { Document.LessonSummary($0, state: state(of: $0), progress: progress) },
-      totals: totals, missing: losses.map(\.folder), next: next)
+      lessons: entries.map { Document.LessonSummary($0, state: state(of: $0), progress: progress) },
+      totals: totals, missing: missingFolders.map(\.folder), next: next)
   }
 
   /// The JSON representation of the map.
@@ -52,16 +52,17 @@ extension CourseMap {
 }
 
 extension CourseMap.Document.LessonSummary {
-  fileprivate init(_ place: CourseMap.LessonEntry, state: LessonStatus.State, progress: Progress) {
-    let lesson = place.lesson
-    let own = place.standing ?? LessonStatus(lesson: lesson, open: [], holes: nil, tests: [])
+  fileprivate init(_ entry: CourseMap.LessonEntry, state: LessonStatus.State, progress: Progress) {
+    let lesson = entry.lesson
+    let status = entry.status ?? LessonStatus(lesson: lesson, open: [], holes: nil, tests: [])
     self.init(
       number: lesson.number, title: lesson.title, teaches: lesson.teaches,
-      state: state, form: own.form, isHere: place.standing != nil,
-      holes: own.holes, openHoles: own.open.map(\.number), hints: progress.hintsShown(in: lesson),
-      tests: own.testCount, passed: own.passed.count, points: own.earned, of: own.points, mark: own.mark?.value,
-      hasChanged: own.hasChanged,
-      results: own.tests.map {
+      state: state, form: status.form, isHere: entry.status != nil,
+      holes: status.holes, openHoles: status.open.map(\.number), hints: progress.hintsShown(in: lesson),
+      tests: status.testCount, passed: status.passed.count, points: status.earned, of: status.points,
+      mark: status.mark?.value,
+      hasChanged: status.hasChanged,
+      results: status.tests.map {
         Test(test: $0.test, passed: $0.passed, points: $0.passed ? $0.points : 0, of: $0.points)
       })
   }

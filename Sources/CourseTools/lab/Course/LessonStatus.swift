@@ -13,7 +13,7 @@ struct LessonStatus {
   /// The number of tests and points in the lesson's suite.
   var suite = SuiteSize()
   /// Whether the student has started the lesson or filled any hole.
-  var hasBegun = true
+  var hasStarted = true
   /// Whether the student's files have changed since some of the tests ran.
   var hasChanged = false
   /// Whether some results come from an older version of the tests. Those results are not counted.
@@ -26,7 +26,7 @@ struct LessonStatus {
   var mark: Mark?
 
   /// How many holes are filled; nil if that is unknown.
-  var filled: Int? { missing.isEmpty && hasBegun ? holes.map { max(0, $0 - open.count) } : nil }
+  var filled: Int? { missing.isEmpty && hasStarted ? holes.map { max(0, $0 - open.count) } : nil }
   var passed: [Progress.Test] { tests.filter(\.passed) }
   var earned: Int { passed.reduce(0) { $0 + $1.points } }
   /// The total number of tests.
@@ -42,7 +42,7 @@ struct LessonStatus {
   /// The next step in this lesson; nil if the lesson is done.
   var next: String? {
     let command = "`swift run lab test \(lesson.number)`"
-    guard hasBegun else { return "start lesson \(lesson.number) with `swift run lab start \(lesson.number)`" }
+    guard hasStarted else { return "start lesson \(lesson.number) with `swift run lab start \(lesson.number)`" }
     if let file = missing.first {
       return "\(file) is missing; restore the original with `swift run lab start \(lesson.number)`"
     }
@@ -69,18 +69,18 @@ extension LessonStatus {
     let form = checkout.form(of: lesson)
     let holes = form == .guided ? try checkout.holeCount(of: lesson) : nil
     let checksum = try checkout.checksum(of: lesson)
-    let (table, rubric) = try (checkout.testNames(of: lesson, in: form), checkout.settings(for: [lesson]).rubric)
+    let (table, rubric) = try (checkout.pointsTable(of: lesson, in: form), checkout.settings(for: [lesson]).rubric)
     let withdrawn = table.names.filter { rubric?.withdraws($0, inLab: lesson.number) == true }
     let current = try checkout.currentResults(of: lesson)
     let tests = current.filter { !withdrawn.contains($0.test) }
-    let isToCome = try !checkout.pagesToCome(of: lesson).isEmpty
-    let hasBegun = !isToCome && (progress.hasBegun(lesson) || holes.map { open.count < $0 } ?? true)
-    let files = hasBegun ? try LessonFiles(of: lesson, in: checkout) : nil
+    let isLocked = try !checkout.lockedServerFiles(of: lesson).isEmpty
+    let hasStarted = !isLocked && (progress.hasStarted(lesson) || holes.map { open.count < $0 } ?? true)
+    let files = hasStarted ? try LessonFiles(of: lesson, in: checkout) : nil
     self.init(
       lesson: lesson, form: form,
       open: try files.map { try checkout.openHoles(of: lesson, originals: $0.originals) } ?? open, holes: holes,
       tests: tests, suite: try checkout.suiteSize(of: lesson),
-      hasBegun: hasBegun,
+      hasStarted: hasStarted,
       hasChanged: tests.contains { $0.files != nil && $0.files != checksum },
       hasOutdatedResults: current.count < progress.tests(of: lesson).count,
       isBroken: progress.isBroken(lesson, files: checksum),

@@ -12,7 +12,7 @@ struct MapCommand: Command {
   func run(in context: Context) throws -> Bool {
     let map = try CourseMap(of: context.checkout)
     if try context.checkout.isProgressDamaged {
-      context.terminal.note(
+      context.terminal.printStatus(
         "\(Progress.file) is damaged, so no results are shown. Run the tests again to record new ones.")
     }
     try context.show(format, text: map.text(on: context.terminal), document: map.document)
@@ -21,9 +21,9 @@ struct MapCommand: Command {
 }
 
 extension MapCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name, values: ["--format"])
-    try arguments.refuseOperands(after: 0)
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name, values: ["--format"])
+    try arguments.rejectOperands(after: 0)
     format = try arguments.format()
   }
 

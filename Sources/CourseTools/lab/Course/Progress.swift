@@ -51,19 +51,20 @@ struct Progress: Codable, Equatable {
 extension Progress {
   func tests(of lesson: Lesson) -> [Test] { lessons["\(lesson.number)"] ?? [] }
 
-  func hasBegun(_ lesson: Lesson) -> Bool { lessons["\(lesson.number)"] != nil }
+  func hasStarted(_ lesson: Lesson) -> Bool { lessons["\(lesson.number)"] != nil }
 
-  mutating func begin(_ lesson: Lesson) { lessons["\(lesson.number)", default: []] += [] }
+  mutating func start(_ lesson: Lesson) { lessons["\(lesson.number)", default: []] += [] }
 
   /// Restarts a lesson and discards its results.
-  mutating func beginAnew(_ lesson: Lesson) {
+  mutating func restart(_ lesson: Lesson) {
     lessons["\(lesson.number)"] = []
     broken["\(lesson.number)"] = nil
   }
 
-  /// Records new results. Unless `areAll` is true, the results of other tests are kept.
+  /// Records new results. Unless `isFullSuite` is true, the results of other tests are kept.
   mutating func record(
-    _ results: [TestResult], of lesson: Lesson, from source: CodeSource = .labs, areAll: Bool, files: UInt32? = nil,
+    _ results: [TestResult], of lesson: Lesson, from source: CodeSource = .labs, isFullSuite: Bool,
+    files: UInt32? = nil,
     suite: UInt32? = nil
   ) {
     let new = results.map {
@@ -72,7 +73,7 @@ extension Progress {
         run: $0.passed ? nil : $0.shownFailure?.run ?? $0.lastRun, source: source, files: files, suite: suite,
         violations: $0.violations, inconclusive: $0.inconclusive, limitingHoles: $0.limitingHoles)
     }
-    let old = areAll ? [] : tests(of: lesson)
+    let old = isFullSuite ? [] : tests(of: lesson)
     let kept = old.map { test in new.first { $0.test == test.test } ?? test }
     lessons["\(lesson.number)"] = kept + new.filter { test in !kept.contains { $0.test == test.test } }
     broken["\(lesson.number)"] = nil
@@ -80,7 +81,7 @@ extension Progress {
 
   /// Records that a lesson's files do not compile. Earlier test results are kept.
   mutating func recordBroken(_ lesson: Lesson, files: UInt32) {
-    begin(lesson)
+    start(lesson)
     broken["\(lesson.number)"] = files
   }
 
@@ -112,7 +113,7 @@ extension Checkout {
   /// Nil if the file is missing or damaged.
   private func storedProgress() throws -> Progress? {
     guard let data = FileManager.default.contents(atPath: url(Progress.file).path) else { return nil }
-    try CourseVersion.refuseNewer(data, named: Progress.file)
+    try CourseVersion.rejectNewer(data, named: Progress.file)
     return try? JSONDecoder().decode(Progress.self, from: data)
   }
 
@@ -122,7 +123,7 @@ extension Checkout {
     guard !results.isEmpty else { return [] }
     let suite = try suiteChecksum(of: lesson)
     // Older files have no checksum. Version 2 had the same tests and points as version 3, and version 1 had others.
-    let points = try testNames(of: lesson, in: form(of: lesson)).points
+    let points = try pointsTable(of: lesson, in: form(of: lesson)).points
     let olderMatch = points.isEmpty || results.allSatisfy { $0.suite != nil || points[$0.test] == $0.points }
     return results.filter { $0.suite.map { $0 == suite } ?? olderMatch }
   }
@@ -156,7 +157,7 @@ extension Context {
     var changed = try checkout.progress
     change(&changed)
     if try changed == checkout.progress { return }
-    try FolderLock.hold(checkout.makeFolder(".build/lab"), on: terminal) {
+    try FolderLock.withLock(checkout.makeFolder(".build/lab"), on: terminal) {
       if try checkout.isProgressDamaged { try setDamagedProgressAside() }
       var progress = try checkout.progress
       change(&progress)
@@ -168,6 +169,6 @@ extension Context {
     let folder = checkout.newBackupFolder(named: "progress")
     let file = try checkout.makeFolder(folder).appending(path: Progress.file)
     try FileManager.default.moveItem(at: checkout.url(Progress.file), to: file)
-    terminal.note("\(Progress.file) is damaged. It was moved to \(folder) and replaced with a new file.")
+    terminal.printStatus("\(Progress.file) is damaged. It was moved to \(folder) and replaced with a new file.")
   }
 }

@@ -19,7 +19,7 @@ struct HintCommand: Command {
   /// How many hints are shown.
   enum RevealMode: Equatable {
     /// One more hint than last time.
-    case further
+    case oneMore
     /// The same hints as last time.
     case again
     case all
@@ -27,19 +27,19 @@ struct HintCommand: Command {
     /// The number of hints to show to a user who has already seen `seen` of them.
     func shown(after seen: Int) -> Int {
       switch self {
-      case .further: min(seen + 1, Hints.count)
+      case .oneMore: min(seen + 1, Hints.count)
       case .again: min(seen, Hints.count)
       case .all: Hints.count
       }
     }
   }
 
-  var subject = HintTarget.next
-  var extent = RevealMode.further
+  var target = HintTarget.next
+  var mode = RevealMode.oneMore
   var format = OutputFormat.text
 
   func run(in context: Context) throws -> Bool {
-    switch subject {
+    switch target {
     case .lesson(let lesson): try list(lesson, in: context)
     case .hole(let hole, let lesson): try show(hole, of: lesson, in: context)
     case .next:
@@ -51,47 +51,48 @@ struct HintCommand: Command {
 
   /// The next hole to fill, according to the course map.
   private func nextHole(in checkout: Checkout) throws -> (String, Lesson) {
-    guard let standing = try CourseMap(of: checkout).current else {
+    guard let status = try CourseMap(of: checkout).current else {
       throw CommandError.failed(
         "all lessons are complete; to reread hints, name a lesson, as in `swift run lab hint 1`")
     }
-    if standing.form == .open, standing.open.isEmpty {
+    if status.form == .open, status.open.isEmpty {
       throw CommandError.failed(
-        "you are solving lesson \(standing.lesson.number) with your own design (--open), which has no holes."
+        "you are solving lesson \(status.lesson.number) with your own design (--open), which has no holes."
           + " The hints for the guided form explain the same rules; list them with"
-          + " `swift run lab hint \(standing.lesson.number)`")
+          + " `swift run lab hint \(status.lesson.number)`")
     }
-    guard let hole = standing.open.first else {
+    guard let hole = status.open.first else {
       throw CommandError.failed(
-        "you have filled every hole in lesson \(standing.lesson.number); to choose a hole anyway, list them with"
-          + " `swift run lab hint \(standing.lesson.number)`")
+        "you have filled every hole in lesson \(status.lesson.number); to choose a hole anyway, list them with"
+          + " `swift run lab hint \(status.lesson.number)`")
     }
-    return (hole.number, standing.lesson)
+    return (hole.number, status.lesson)
   }
 
   // MARK: One hole
 
   private func show(_ hole: String, of lesson: Lesson, in context: Context) throws {
     let checkout = context.checkout
-    let page = try checkout.hints(of: lesson)
-    guard let hints = page.hints(for: hole) else {
-      let last = page.holes.last?.hole ?? ""
+    let file = try checkout.hints(of: lesson)
+    guard let hints = file.hints(for: hole) else {
+      let last = file.holes.last?.hole ?? ""
       throw CommandError.usage(
         "there is no hole \(hole); lesson \(lesson.number) has holes \(lesson.number).1 to \(last)")
     }
-    let shown = extent.shown(after: try checkout.progress.hintsShown(for: hole))
+    let shown = mode.shown(after: try checkout.progress.hintsShown(for: hole))
     guard shown > 0 else {
       throw CommandError.failed("you have not seen any hints for hole \(hole) yet; omit --again to see the first one")
     }
-    if try !checkout.pagesToCome(of: lesson).isEmpty { try context.require(lesson, from: .labs) }
+    if try !checkout.lockedServerFiles(of: lesson).isEmpty { try context.require(lesson, from: .labs) }
     record(shown, for: hole, in: context)
-    let answer = HintReport(
-      hints: hints, shown: shown, lesson: lesson, place: try checkout.openHoles(of: lesson).first { $0.number == hole },
+    let report = HintReport(
+      hints: hints, shown: shown, lesson: lesson,
+      openHole: try checkout.openHoles(of: lesson).first { $0.number == hole },
       hasSolution: checkout.exists(lesson.sourceFolder),
-      isLost: try !LessonFiles(of: lesson, in: checkout).missing.isEmpty,
+      hasMissingFiles: try !LessonFiles(of: lesson, in: checkout).missing.isEmpty,
       form: checkout.form(of: lesson), hasNote: checkout.exists(lesson.note))
-    let text = answer.text(on: context.terminal).reflowed(to: context.terminal.reportColumns)
-    try context.show(format, text: text, document: answer.document)
+    let text = report.text(on: context.terminal).reflowed(to: context.terminal.reportColumns)
+    try context.show(format, text: text, document: report.document)
   }
 
   /// Records how many hints were shown. A failed write only prints a warning, so hints work in a read-only checkout.
@@ -100,7 +101,8 @@ struct HintCommand: Command {
       try context.updateProgress { $0.recordHints(shown: shown, for: hole) }
     } catch {
       let reason = (error as? CommandError)?.message ?? error.localizedDescription
-      context.terminal.note("lab: \(reason); this hint was not recorded, so use --all to see the remaining hints")
+      context.terminal.printStatus(
+        "lab: \(reason); this hint was not recorded, so use --all to see the remaining hints")
     }
   }
 
@@ -114,7 +116,7 @@ struct HintCommand: Command {
       lesson: lesson,
       rows: try context.checkout.hints(of: lesson).holes.map {
         HintList.Row(
-          hole: $0.hole, about: $0.about, isOpen: isGuided ? open.contains($0.hole) : nil,
+          hole: $0.hole, about: $0.topic, isOpen: isGuided ? open.contains($0.hole) : nil,
           shown: min(progress.hintsShown(for: $0.hole), Hints.count))
       })
     try context.show(format, text: list.text(on: context.terminal), document: list)
@@ -122,19 +124,19 @@ struct HintCommand: Command {
 }
 
 extension HintCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name, flags: ["--again", "--all"], values: ["--format"])
-    try arguments.refuseOperands(after: 1)
-    subject = try arguments.operands.first.map(HintTarget.init(naming:)) ?? .next
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name, flags: ["--again", "--all"], values: ["--format"])
+    try arguments.rejectOperands(after: 1)
+    target = try arguments.operands.first.map(HintTarget.init(naming:)) ?? .next
     format = try arguments.format()
     switch (arguments.has("--again"), arguments.has("--all")) {
     case (true, true):
       throw CommandError.usage("--again and --all cannot be combined")
-    case (true, false): extent = .again
-    case (false, true): extent = .all
-    case (false, false): extent = .further
+    case (true, false): mode = .again
+    case (false, true): mode = .all
+    case (false, false): mode = .oneMore
     }
-    if case .lesson(let lesson) = subject, extent != .further {
+    if case .lesson(let lesson) = target, mode != .oneMore {
       throw CommandError.usage(
         "--again and --all require a single hole, as in `swift run lab hint \(lesson.number).1 --all`")
     }
@@ -162,13 +164,13 @@ extension HintCommand {
 
 extension HintCommand.HintTarget {
   /// Parses a hole number or a lesson number.
-  init(naming word: String) throws {
-    let numbers = word.split(separator: ".", omittingEmptySubsequences: false)
+  init(naming argument: String) throws {
+    let numbers = argument.split(separator: ".", omittingEmptySubsequences: false)
     guard numbers.count == 2, let hole = Int(numbers[1]), hole > 0 else {
-      guard numbers.count == 1, Int(word) != nil else {
-        throw CommandError.usage("expected a hole number such as 1.3 or a lesson number such as 1, not \"\(word)\"")
+      guard numbers.count == 1, Int(argument) != nil else {
+        throw CommandError.usage("expected a hole number such as 1.3 or a lesson number such as 1, not \"\(argument)\"")
       }
-      self = .lesson(try .named(word))
+      self = .lesson(try .named(argument))
       return
     }
     let lesson = try Lesson.named(String(numbers[0]))

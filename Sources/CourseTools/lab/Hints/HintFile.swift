@@ -16,14 +16,14 @@ import Course
 struct HintFile: Equatable {
   private(set) var holes: [Hints] = []
   /// The format errors in the file, with their locations.
-  private(set) var faults: [String] = []
+  private(set) var errors: [String] = []
 
   init(_ text: String) {
     for (number, line) in text.lines.enumerated() where !(number == 0 && line.hasPrefix("# ")) {
       read(line, number: number + 1)
     }
-    for place in holes.indices { holes[place].steps = holes[place].steps.map { $0.withoutTrailingSpace } }
-    faults += holes.filter { $0.steps.count != Hints.count }.map {
+    for index in holes.indices { holes[index].steps = holes[index].steps.map { $0.withoutTrailingSpace } }
+    errors += holes.filter { $0.steps.count != Hints.count }.map {
       "hole \($0.hole) has \(counted($0.steps.count, "hint")), but needs \(Hints.count)"
     }
   }
@@ -32,17 +32,17 @@ struct HintFile: Equatable {
 
   private mutating func read(_ line: Substring, number: Int) {
     if let heading = line.wholeMatch(of: /## (\d+\.\d+) (\S.*)/) {
-      holes.append(Hints(hole: String(heading.1), about: String(heading.2)))
+      holes.append(Hints(hole: String(heading.1), topic: String(heading.2)))
     } else if let item = line.wholeMatch(of: /(\d+)\. (\S.*)/), let hints = holes.last {
-      if Int(item.1) != hints.steps.count + 1 { faults.append("line \(number): hint \(item.1) is out of order") }
+      if Int(item.1) != hints.steps.count + 1 { errors.append("line \(number): hint \(item.1) is out of order") }
       holes[holes.count - 1].steps.append(String(item.2))
-    } else if !goOn(with: line) {
-      faults.append("line \(number): \"\(line.shortened(to: 40))\" is not part of a hint")
+    } else if !continueHint(with: line) {
+      errors.append("line \(number): \"\(line.shortened(to: 40))\" is not part of a hint")
     }
   }
 
   /// Appends a continuation line to the current hint. Returns false if the line cannot be part of a hint.
-  private mutating func goOn(with line: Substring) -> Bool {
+  private mutating func continueHint(with line: Substring) -> Bool {
     guard !line.trimmed.isEmpty else {
       if let last = holes.last?.steps.indices.last { holes[holes.count - 1].steps[last] += "\n" }
       return true
@@ -62,8 +62,8 @@ extension Checkout {
         "\(lesson.hints) is missing, so there are no hints for lesson \(lesson.number). If you deleted it,"
           + " restore it with `git restore \(lesson.hints)`")
     }
-    let page = HintFile(try text(of: lesson.hints))
-    if let fault = page.faults.first { throw CommandError.environment("cannot parse \(lesson.hints): \(fault)") }
-    return page
+    let file = HintFile(try text(of: lesson.hints))
+    if let error = file.errors.first { throw CommandError.environment("cannot parse \(lesson.hints): \(error)") }
+    return file
   }
 }

@@ -21,13 +21,13 @@ struct HintList: Encodable {
   }
 
   func text(on terminal: Terminal) -> String {
-    let heading = terminal.paint("Holes in lesson \(lesson): \(title.lowercased())", .bold)
+    let heading = terminal.styled("Holes in lesson \(lesson): \(title.lowercased())", .bold)
     let width = holes.map(\.about.count).max() ?? 0
     let rows = holes.map { row in
       let shown = row.shown == 0 ? "" : "\(row.shown) of \(Hints.count) hints seen"
       let state = row.isOpen.map { $0 ? "open  " : "filled" } ?? ""
       let line = "  \(row.hole.padded(to: 6))\(row.about.padded(to: width))  \(state)  \(shown)".withoutTrailingSpace
-      return row.isOpen == false ? terminal.paint(line, .faint) : line
+      return row.isOpen == false ? terminal.styled(line, .faint) : line
     }
     return [heading, rows.joined(separator: "\n"), footer].joined(separator: "\n\n")
   }

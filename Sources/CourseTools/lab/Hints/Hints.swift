@@ -7,23 +7,23 @@ struct Hints: Equatable {
   /// The number of the hole, as in `1.3`.
   let hole: String
   /// A short title that does not reveal the answer.
-  let about: String
+  let topic: String
   /// The hints in order, with their original line breaks. Code is indented by four spaces.
   var steps: [String] = []
 
   /// Formats the first `step` hints as a numbered list, 80 columns wide.
   func text(through step: Int) -> String {
     steps.prefix(step).enumerated()
-      .map { place, hint in Self.screenText(hint, after: "  \(place + 1). ") }
+      .map { index, hint in Self.screenText(hint, after: "  \(index + 1). ") }
       .joined(separator: "\n\n")
   }
 
   private static func screenText(_ hint: String, after number: String) -> String {
     let indentation = "".padded(to: number.count)
-    let paragraphs = paragraphs(of: hint).enumerated().map { place, lines in
+    let paragraphs = paragraphs(of: hint).enumerated().map { index, lines in
       isCode(lines[0])
         ? lines.map { indentation + $0 }.joined(separator: "\n")
-        : lines.joined(separator: " ").wrapped(after: place == 0 ? number : indentation)
+        : lines.joined(separator: " ").wrapped(after: index == 0 ? number : indentation)
     }
     return paragraphs.joined(separator: "\n\n")
   }

@@ -16,7 +16,7 @@ struct SearchCommand: Command {
   var maxStates: Int?
   var release = false
   /// Whether to open a finding in the interactive player.
-  var isPlayed = false
+  var opensPlayer = false
   var format = OutputFormat.text
 
   func run(in context: Context) throws -> Bool {
@@ -29,7 +29,7 @@ struct SearchCommand: Command {
     try selection.announce(in: context)
     let runner = try runner(for: selection.own, in: context)
     var errors: CompilerOutput?
-    let report = try FolderLock.hold(runner.build.scratch, on: context.terminal) {
+    let report = try FolderLock.withLock(runner.build.scratch, on: context.terminal) {
       context.announce(runner.build)
       errors = try runner.build.build(on: context.terminal)
       return errors == nil ? try search(presets, with: runner, in: context) : nil
@@ -52,10 +52,10 @@ struct SearchCommand: Command {
   }
 
   private func show(_ report: SearchReport, with runner: SuiteRunner, in context: Context) throws -> Bool {
-    if isPlayed, let finding = report.finding, finding.death == nil, finding.shownFailure?.run != nil {
-      var choice = self.choice(of: finding.test)
-      choice.options.shrinks = finding.shownFailure?.diagnosis?.shrinking != nil
-      try runner.play(choice, isFailing: true, verdict: "")
+    if opensPlayer, let finding = report.finding, finding.death == nil, finding.shownFailure?.run != nil {
+      var runRequest = self.runRequest(of: finding.test)
+      runRequest.options.shrinks = finding.shownFailure?.diagnosis?.shrinking != nil
+      try runner.play(runRequest, isFailing: true, verdict: "")
     } else {
       try context.show(format, text: report.text, document: report.document)
       try reportEarlierCause(of: report, in: context)
@@ -68,15 +68,15 @@ struct SearchCommand: Command {
     let (selection, checkout) = (LessonSelection(lesson: lesson, own: report.own), context.checkout)
     guard let finding = report.finding, finding.verdict == .failed, !selection.substitutes(in: checkout).isEmpty
     else { return }
-    context.terminal.note("\nChecking whether an earlier lab is the cause …")
+    context.terminal.printStatus("\nChecking whether an earlier lab is the cause …")
     let runner = try runner(for: checkout.ownLessons(for: lesson, .labs), in: context)
-    let passes = try FolderLock.hold(runner.build.scratch, on: context.terminal) {
+    let passes = try FolderLock.withLock(runner.build.scratch, on: context.terminal) {
       try runner.build.build(on: context.terminal) == nil
-        && runner.runProcess(choice(of: finding.test)).results.first?.passed == true
+        && runner.runProcess(runRequest(of: finding.test)).results.first?.passed == true
     }
     context.terminal.endProgress()
     let verdict = "Lesson \(lesson.number) also fails on the reference solutions, so start with this lab."
-    context.terminal.note(
+    context.terminal.printStatus(
       (passes ? selection.attribution(of: "`\(finding.shortName)`", in: checkout) : verdict).wrapped())
   }
 
@@ -85,22 +85,22 @@ struct SearchCommand: Command {
     defer { context.terminal.endProgress() }
     var report = SearchReport(command: self, own: runner.build.own, terminal: context.terminal)
     for preset in presets where report.finding == nil {
-      var choice = self.choice(of: "\(lesson.searchSuite)/\(preset)")
-      var process = try runner.runProcess(choice)
-      if process.died {
+      var runRequest = self.runRequest(of: "\(lesson.searchSuite)/\(preset)")
+      var process = try runner.runProcess(runRequest)
+      if process.terminatedEarly {
         // The code may have trapped only while a finding was being shrunk.
-        choice.options.shrinks = false
-        process = try runner.runProcess(choice)
+        runRequest.options.shrinks = false
+        process = try runner.runProcess(runRequest)
       }
       guard let result = process.results.first else {
         throw CommandError.environment(
-          "the search exited before it started. Its last output was:\n\(process.lastWords)")
+          "the search exited before it started. Its last output was:\n\(process.outputTail)")
       }
       report.results.append(result)
     }
     report.skipped = Array(presets.dropFirst(report.results.count))
     guard let finding = report.finding else { return report }
-    report.postMortem = try runner.postMortem(of: finding, options: choice(of: finding.test).options)
+    report.postMortem = try runner.postMortem(of: finding, options: runRequest(of: finding.test).options)
     let page = finding.shownFailure?.recording.flatMap {
       RunPage(title: "Lesson \(lesson.number), \(finding.test): \(finding.title)", recordedIn: URL(filePath: $0))
     }
@@ -109,16 +109,18 @@ struct SearchCommand: Command {
     return report
   }
 
-  private func choice(of test: String) -> SuiteRunner.RunRequest {
-    var choice = SuiteRunner.RunRequest(only: test)
-    (choice.options.maxStates, choice.options.maxFaults, choice.options.shrinks) = (maxStates, maxFaults, true)
-    return choice
+  private func runRequest(of test: String) -> SuiteRunner.RunRequest {
+    var runRequest = SuiteRunner.RunRequest(only: test)
+    (runRequest.options.maxStates, runRequest.options.maxFaults, runRequest.options.shrinks) = (
+      maxStates, maxFaults, true
+    )
+    return runRequest
   }
 
   /// The names of the selected presets.
   private func presets(in checkout: Checkout) throws -> [String] {
     guard lesson.tools.contains(.search) else {
-      let supported = Lesson.all(with: .search).filter(checkout.holds).map(\.number)
+      let supported = Lesson.all(with: .search).filter(checkout.hasLab).map(\.number)
       throw CommandError.usage(
         "lesson \(lesson.number) has no search presets; the lessons that do are \(listed(supported))")
     }
@@ -145,19 +147,19 @@ extension Checkout {
 }
 
 extension SearchCommand {
-  init(parsing words: ArraySlice<String>) throws {
+  init(parsing rawArguments: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--mine", "--reference", "--release", "--play"],
+      rawArguments, of: Self.name, flags: ["--mine", "--reference", "--release", "--play"],
       values: ["--only", "--faults", "--states", "--format"])
     lesson = try arguments.lesson(for: Self.name)
-    try arguments.refuseOperands(after: 1)
+    try arguments.rejectOperands(after: 1)
     source = try arguments.source()
     only = arguments.text("--only")
     maxFaults = try arguments.number("--faults", atLeast: 0, atMost: 100)
     maxStates = try arguments.number("--states", atLeast: 1, atMost: 15_000_000)
-    (release, isPlayed) = (arguments.has("--release"), arguments.has("--play"))
+    (release, opensPlayer) = (arguments.has("--release"), arguments.has("--play"))
     format = try arguments.format()
-    guard !isPlayed || format == .text else {
+    guard !opensPlayer || format == .text else {
       throw CommandError.usage("--play is interactive, so it cannot be combined with --format json")
     }
   }
@@ -168,7 +170,7 @@ extension SearchCommand {
 
     Runs your servers for lesson N through every schedule within a few small bounds, and checks the same rules as the
     tests. Each preset injects one kind of fault. A violation is shrunk and reported like a test failure; otherwise the
-    command states what it covered. It supports \(Lesson.all(with: .search).inWords), and is not graded.
+    command states what it covered. It supports \(Lesson.all(with: .search).phrase), and is not graded.
     See Notes/guides/search.md.
 
       --mine           use your own code for all earlier lessons, and not just for those that you have written

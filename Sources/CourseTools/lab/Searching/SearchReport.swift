@@ -27,11 +27,11 @@ struct SearchReport {
   var text: String {
     let (lesson, columns) = (command.lesson, terminal.reportColumns)
     let heading =
-      "Lesson \(lesson.number), \(lesson.title.lowercased()): \(command.source.words(for: lesson, own: own))"
+      "Lesson \(lesson.number), \(lesson.title.lowercased()): \(command.source.description(for: lesson, own: own))"
     let presets = results.filter(\.passed).map { result in
       let title = "\(result.shortName): \(result.title)".wrapped(to: columns, after: "      ").trimmed
       return FittedReport.Element.text(
-        "\(terminal.paint("ok", .green))    \(title)\n\(result.status.wrapped(to: columns, after: "      "))")
+        "\(terminal.styled("ok", .green))    \(title)\n\(result.status.wrapped(to: columns, after: "      "))")
     }
     let conclusion = finding.map(elements(of:)) ?? [.text(Self.caveat.wrapped(to: columns))]
     let elements = [.text(heading.wrapped(to: columns)), .blank] + presets + [.blank] + conclusion

@@ -26,7 +26,7 @@ struct CarryOver: Encodable {
     for (name, text) in server.files { try checkout.write(text, to: path(name)) }
     return CarryOver(
       from: origin.number, files: server.originals.keys.sorted().map(path), stubs: server.stubs,
-      madePublic: server.published, requirements: path(lesson.requirementsFile))
+      madePublic: server.madePublic, requirements: path(lesson.requirementsFile))
   }
 
   func text(for lesson: Lesson) -> String {

@@ -13,7 +13,7 @@ struct EditCommand: Command {
   func run(in context: Context) throws -> Bool {
     if let lesson { try context.require(lesson, from: .labs) }
     try EditedLab.select(lesson, in: context.checkout)
-    try context.terminal.say(
+    try context.terminal.printLine(
       paragraphs.map { $0.wrapped(to: context.terminal.reportColumns) }.joined(separator: "\n\n"))
     return true
   }
@@ -30,10 +30,10 @@ struct EditCommand: Command {
 }
 
 extension EditCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name, flags: ["--off"])
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name, flags: ["--off"])
     lesson = try arguments.has("--off") ? nil : arguments.lesson(for: Self.name)
-    try arguments.refuseOperands(after: lesson == nil ? 0 : 1)
+    try arguments.rejectOperands(after: lesson == nil ? 0 : 1)
   }
 
   static let help = """

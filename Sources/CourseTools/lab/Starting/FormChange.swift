@@ -10,26 +10,26 @@ struct FormChange {
 
   /// Switches to a form. Returns the folder to which the previous form's files were moved; nil if there were none.
   @discardableResult
-  func make(_ form: Form) throws -> String? {
-    let former = checkout.form(of: lesson)
-    guard form != former else { return nil }
+  func switchTo(_ form: Form) throws -> String? {
+    let previous = checkout.form(of: lesson)
+    guard form != previous else { return nil }
     guard form == .guided || checkout.exists(lesson.emptyServerFolder) else {
       throw CommandError.failed("lesson \(lesson.number) has no open form")
     }
     let files = names(in: lesson.labFolder).filter { !lesson.has($0, in: form) }
-    let shelf = lesson.shelf(of: form)
-    let returning = names(in: shelf)
+    let stashFolder = lesson.stashFolder(of: form)
+    let returning = names(in: stashFolder)
     // Check for conflicts first, so that either all files move or none do.
-    try expectRoom(for: files, from: lesson.labFolder, in: lesson.shelf(of: former))
-    try expectRoom(for: returning, from: shelf, in: lesson.labFolder, without: files)
-    try move(files, from: lesson.labFolder, to: lesson.shelf(of: former))
+    try requireNoConflicts(for: files, from: lesson.labFolder, in: lesson.stashFolder(of: previous))
+    try requireNoConflicts(for: returning, from: stashFolder, in: lesson.labFolder, without: files)
+    try move(files, from: lesson.labFolder, to: lesson.stashFolder(of: previous))
     switch form {
     case .open: _ = try checkout.makeFolder(lesson.openFolder)
     case .guided: try remove(lesson.openFolder)
     }
-    try move(returning, from: shelf, to: lesson.labFolder)
-    if checkout.exists(shelf) { try remove(shelf) }
-    return files.isEmpty ? nil : lesson.shelf(of: former)
+    try move(returning, from: stashFolder, to: lesson.labFolder)
+    if checkout.exists(stashFolder) { try remove(stashFolder) }
+    return files.isEmpty ? nil : lesson.stashFolder(of: previous)
   }
 
   /// The files below a folder, relative to it. Editor backups are included, because they may contain work.
@@ -38,7 +38,7 @@ struct FormChange {
   }
 
   /// Throws if a move would overwrite a file. Files in `leaving` are moved away first, so they do not conflict.
-  private func expectRoom(
+  private func requireNoConflicts(
     for files: [String], from folder: String, in other: String, without leaving: [String] = []
   ) throws {
     if let file = files.first(where: { !leaving.contains($0) && checkout.exists("\(other)/\($0)") }) {
@@ -49,9 +49,10 @@ struct FormChange {
 
   private func move(_ files: [String], from folder: String, to other: String) throws {
     for file in files {
-      let place = checkout.url("\(other)/\(file)")
-      try FileManager.default.createDirectory(at: place.deletingLastPathComponent(), withIntermediateDirectories: true)
-      try FileManager.default.moveItem(at: checkout.url("\(folder)/\(file)"), to: place)
+      let destination = checkout.url("\(other)/\(file)")
+      try FileManager.default.createDirectory(
+        at: destination.deletingLastPathComponent(), withIntermediateDirectories: true)
+      try FileManager.default.moveItem(at: checkout.url("\(folder)/\(file)"), to: destination)
     }
   }
 

@@ -25,17 +25,17 @@ struct LessonFiles {
   let files: [File]
 
   init(of lesson: Lesson, in checkout: Checkout) throws {
-    let first = try OriginalFiles(lesson: lesson, checkout: checkout).texts()
-    let here = checkout.files(in: lesson.labFolder, endingIn: ".swift").map { "\(lesson.labFolder)/\($0)" }
-    files = Set(here).union(first.keys).sorted().map { path in
-      guard checkout.exists(path) else { return File(path: path, state: .missing, text: first[path]) }
-      let isUntouched = first[path].map { $0 == (try? checkout.text(of: path)) } ?? false
-      return File(path: path, state: isUntouched ? .untouched : .yours, text: first[path])
+    let originalTexts = try OriginalFiles(lesson: lesson, checkout: checkout).texts()
+    let existing = checkout.files(in: lesson.labFolder, endingIn: ".swift").map { "\(lesson.labFolder)/\($0)" }
+    files = Set(existing).union(originalTexts.keys).sorted().map { path in
+      guard checkout.exists(path) else { return File(path: path, state: .missing, text: originalTexts[path]) }
+      let isUntouched = originalTexts[path].map { $0 == (try? checkout.text(of: path)) } ?? false
+      return File(path: path, state: isUntouched ? .untouched : .yours, text: originalTexts[path])
     }
   }
 
   /// Recreates the missing files from their originals.
-  func bringMissing(to checkout: Checkout) throws {
+  func restoreMissing(to checkout: Checkout) throws {
     for file in files where file.state == .missing {
       if let text = file.text { try checkout.write(text, to: file.path) }
     }
@@ -48,15 +48,15 @@ struct LessonFiles {
   var originals: [String: String] { files.filter { $0.state == .yours }.reduce(into: [:]) { $0[$1.path] = $1.text } }
 
   /// Whether there are any Swift files, counting the missing ones.
-  var haveCode: Bool { files.contains { $0.path.hasSuffix(".swift") } }
+  var hasCode: Bool { files.contains { $0.path.hasSuffix(".swift") } }
 
   /// Whether the student has edited or created any Swift file.
-  var haveWork: Bool { files.contains { $0.state == .yours && $0.path.hasSuffix(".swift") } }
+  var hasWork: Bool { files.contains { $0.state == .yours && $0.path.hasSuffix(".swift") } }
 }
 
 extension Checkout {
   /// Backs up the student's edited files to a new folder and returns its path; nil if there is nothing to back up.
-  func keep(_ files: [LessonFiles.File], of lesson: Lesson) throws -> String? {
+  func backUp(_ files: [LessonFiles.File], of lesson: Lesson) throws -> String? {
     let own = files.filter { $0.state == .yours }
     guard !own.isEmpty else { return nil }
     let folder = newBackupFolder(named: "\(lesson.number)-\(lesson.name)")
@@ -76,40 +76,41 @@ private struct OriginalFiles {
   /// The contents keyed by path; empty if they are unknown.
   func texts() throws -> [String: String] {
     let form = checkout.form(of: lesson)
-    var texts = (checkout.exists(lesson.sourceFolder) ? try cut() : try handedOut()).filter { path, _ in
+    var texts = (checkout.exists(lesson.sourceFolder) ? try generated() : try handedOut()).filter { path, _ in
       lesson.has(String(path.dropFirst(lesson.labFolder.count + 1)), in: form)
     }
     if form == .guided {
-      let toCome = try checkout.pagesToCome(of: lesson)
-      for (path, page) in try checkout.hiddenPages(of: lesson) {
-        texts[path] = toCome[path] == nil ? page : checkout.emptyPage(path, of: lesson)
+      let locked = try checkout.lockedServerFiles(of: lesson)
+      for (path, serverText) in try checkout.hiddenServerFiles(of: lesson) {
+        texts[path] = locked[path] == nil ? serverText : checkout.placeholder(path, of: lesson)
       }
     }
     if form == .open { texts.merge(try checkout.emptyServer(of: lesson)) { $1 } }
     // Students do not edit the handout, and it may receive corrections, so use the latest committed version.
-    texts[lesson.handout] = try git?.text(answering: ["show", "HEAD:./\(lesson.handout)"])
+    texts[lesson.handout] = try git?.output(of: ["show", "HEAD:./\(lesson.handout)"])
     return texts
   }
 
   private var git: Git? { Git(of: checkout) }
 
-  private func cut() throws -> [String: String] {
+  private func generated() throws -> [String: String] {
     let lab = LabFiles(lesson: lesson, checkout: checkout)
-    if let fault = try lab.faults().first {
-      throw CommandError.failed("cannot generate the lab from \(fault.file), line \(fault.line): \(fault.message)")
+    if let markerError = try lab.markerErrors().first {
+      throw CommandError.failed(
+        "cannot generate the lab from \(markerError.file), line \(markerError.line): \(markerError.message)")
     }
-    return Dictionary(uniqueKeysWithValues: try lab.cuts())
+    return Dictionary(uniqueKeysWithValues: try lab.starterFiles())
   }
 
   /// The originals from `.handout.json`, or else from the first commit that contains this lesson.
   private func handedOut() throws -> [String: String] {
     if let originals = try HandoutRecord(in: checkout)?.originals(of: lesson), !originals.isEmpty { return originals }
     let folder = lesson.labFolder
-    let commits = try git?.answer(to: ["log", "-z", "--diff-filter=A", "--reverse", "--format=%H", "--", folder])
+    let commits = try git?.fields(of: ["log", "-z", "--diff-filter=A", "--reverse", "--format=%H", "--", folder])
     guard let git, let first = commits?.first else { return [:] }
-    let paths = try git.answer(to: ["ls-tree", "-r", "-z", "--name-only", first, "--", folder]) ?? []
+    let paths = try git.fields(of: ["ls-tree", "-r", "-z", "--name-only", first, "--", folder]) ?? []
     return try paths.filter { $0.hasSuffix(".swift") }.reduce(into: [:]) { texts, path in
-      texts[path] = try git.text(answering: ["show", "\(first):./\(path)"])
+      texts[path] = try git.output(of: ["show", "\(first):./\(path)"])
     }
   }
 }

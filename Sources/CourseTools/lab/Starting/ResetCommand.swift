@@ -22,20 +22,20 @@ struct ResetCommand: Command {
     }
     let changed = try chosen(from: files).filter { $0.state != .untouched }
     guard !changed.isEmpty else {
-      try context.terminal.say("Nothing to reset: the files already match the originals.")
+      try context.terminal.printLine("Nothing to reset: the files already match the originals.")
       return true
     }
-    let folder = try checkout.keep(changed, of: lesson)
+    let folder = try checkout.backUp(changed, of: lesson)
     for file in changed {
       if let text = file.text {
         try checkout.write(text, to: file.path)
-        try context.terminal.say("restored  \(file.path)")
+        try context.terminal.printLine("restored  \(file.path)")
       } else {
         try FileManager.default.removeItem(at: checkout.url(file.path))
-        try context.terminal.say("removed   \(file.path)")
+        try context.terminal.printLine("removed   \(file.path)")
       }
     }
-    if let folder { try context.terminal.say("\nYour previous files were saved in \(folder).") }
+    if let folder { try context.terminal.printLine("\nYour previous files were saved in \(folder).") }
     return true
   }
 
@@ -55,8 +55,8 @@ struct ResetCommand: Command {
 }
 
 extension ResetCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name)
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name)
     lesson = try arguments.lesson(for: Self.name)
     names = Array(arguments.operands.dropFirst())
   }

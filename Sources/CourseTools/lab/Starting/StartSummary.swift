@@ -6,14 +6,14 @@ struct StartSummary {
   let lesson: Lesson
   var form = Form.guided
   /// The folder with the previous form's files, if the form was switched.
-  var shelf: String?
+  var stashFolder: String?
   /// The server that was copied from another lab, if any.
   var carried: CarryOver?
   /// The files in the state in which the command found them. Missing files have since been created.
   let files: [LessonFiles.File]
   let open: [OpenHole]
   /// The open holes in the earlier lessons that this one depends on.
-  var below: [OpenHole] = []
+  var prerequisiteHoles: [OpenHole] = []
   let hasHandout: Bool
   var hasHints = true
   /// Whether editors have been switched to this lab.
@@ -24,15 +24,15 @@ struct StartSummary {
   /// The text output.
   func text(on terminal: Terminal) -> String {
     let form = form == .open ? ", in open form" : ""
-    let title = terminal.paint("Lesson \(lesson.number): \(lesson.title.lowercased())\(form)", .bold)
-    let next = (foundation ?? next ?? "this lesson is complete").wrapped(after: "Next: ")
-    let work = carried?.text(for: lesson) ?? (self.form == .open ? design : holes)
-    let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, otherForm, editor, watch, next]
+    let title = terminal.styled("Lesson \(lesson.number): \(lesson.title.lowercased())\(form)", .bold)
+    let next = (prerequisiteStep ?? next ?? "this lesson is complete").wrapped(after: "Next: ")
+    let work = carried?.text(for: lesson) ?? (self.form == .open ? openFormInstructions : holeSummary)
+    let parts = [title + "\n" + lesson.teaches, fileTable, reading, work, otherFormTip, editorTip, watchTip, next]
     return parts.joined(separator: "\n\n").reflowed(to: terminal.reportColumns)
   }
 
   private var fileTable: String {
-    let words: [LessonFiles.State: String] = [
+    let labels: [LessonFiles.State: String] = [
       .missing: "created    ", .untouched: "untouched  ", .yours: "yours      ",
     ]
     let hasWork = files.contains { $0.state == .yours }
@@ -41,9 +41,9 @@ struct StartSummary {
       if let carried, file.path.hasPrefix(lesson.openFolder) {
         return "  \(carried.files.contains(file.path) ? "carried" : "created")    \(file.path)"
       }
-      return "  \(file.text == nil ? "kept       " : words[file.state] ?? "")\(file.path)"
+      return "  \(file.text == nil ? "kept       " : labels[file.state] ?? "")\(file.path)"
     }
-    let kept = shelf.map {
+    let kept = stashFolder.map {
       "Your files for the other form are saved in \($0), and will be restored if you switch back.".wrapped()
     }
     let remark = kept ?? (hasWork ? "Your own files were not changed." : nil)
@@ -53,28 +53,29 @@ struct StartSummary {
   private var reading: String {
     let part = form == .open ? " (skip the instructions about holes, which are for the guided form)" : ""
     let handout = hasHandout ? [(lesson.handout + part).wrapped(after: "  - ")] : []
-    let text = "\(lesson.text.title) (\(lesson.text.address)): \(lesson.reading)"
+    let text = "\(lesson.publication.title) (\(lesson.publication.url)): \(lesson.reading)"
     return (["Read first:"] + handout + [text.wrapped(after: "  - ")]).joined(separator: "\n")
   }
 
   /// Offers the form that is not active.
-  private var otherForm: String {
-    let (choice, option) =
+  private var otherFormTip: String {
+    let (alternative, option) =
       form == .open ? ("fill holes in a given design", "--guided") : ("design the server yourself", "--open")
-    return "To \(choice) instead, for the same points, run `swift run lab start \(lesson.number) \(option)`.".wrapped()
+    return "To \(alternative) instead, for the same points, run `swift run lab start \(lesson.number) \(option)`."
+      .wrapped()
   }
 
-  private var watch: String {
+  private var watchTip: String {
     "To rerun the tests whenever you save a file, run `swift run lab watch \(lesson.number)`."
   }
 
-  private var editor: String {
+  private var editorTip: String {
     guard !isEditing else { return "Your editor and `swift test` now use this lab." }
     return "For code completion and tests in VS Code or Xcode, run `swift run lab edit \(lesson.number)`.".wrapped()
   }
 
   /// The instructions for the open form.
-  private var design: String {
+  private var openFormInstructions: String {
     let files = files.map(\.path).filter { $0.hasPrefix(lesson.openFolder) }
     return """
       In the open form, you design the server yourself. The tests call only the API declared in \(listed(files)), \
@@ -84,23 +85,23 @@ struct StartSummary {
   }
 
   /// The next step if an earlier lesson that this one depends on has open holes; nil otherwise.
-  private var foundation: String? {
-    guard let first = below.first, let number = first.number.split(separator: ".").first else { return nil }
-    let count = below.count { $0.number.hasPrefix("\(number).") }
-    let are = count == 1 ? "is" : "are"
+  private var prerequisiteStep: String? {
+    guard let first = prerequisiteHoles.first, let number = first.number.split(separator: ".").first else { return nil }
+    let count = prerequisiteHoles.count { $0.number.hasPrefix("\(number).") }
+    let verb = count == 1 ? "is" : "are"
     return """
-      this lesson depends on your code for lesson \(number), where \(counted(count, "hole")) \(are) still open. \
-      Fill hole \(first.number) (\(first.place)) first, then run `swift run lab test \(number)`
+      this lesson depends on your code for lesson \(number), where \(counted(count, "hole")) \(verb) still open. \
+      Fill hole \(first.number) (\(first.location)) first, then run `swift run lab test \(number)`
       """
   }
 
   /// The number of open holes in each file.
-  private var holes: String {
+  private var holeSummary: String {
     guard let first = open.first else { return "All holes are filled." }
-    let are = open.count == 1 ? "is" : "are"
-    let places = holesByFile.map { "\($0.count) in \($0.file)" }.joined(separator: ", ")
+    let verb = open.count == 1 ? "is" : "are"
+    let counts = holesByFile.map { "\($0.count) in \($0.file)" }.joined(separator: ", ")
     let help = hasHints ? "For a hint, run `swift run lab hint \(first.number)`." : ""
-    return "\(counted(open.count, "hole")) \(are) open: \(places). \(help)".wrapped()
+    return "\(counted(open.count, "hole")) \(verb) open: \(counts). \(help)".wrapped()
   }
 
   /// The files with holes, in the order of the holes.
@@ -120,7 +121,8 @@ extension StartSummary {
       lesson: lesson.number, form: form, title: lesson.title, teaches: lesson.teaches, reading: lesson.reading,
       handout: hasHandout ? lesson.handout : nil,
       files: files.map { Document.File(path: $0.path, state: $0.state == .missing ? "made" : $0.state.rawValue) },
-      openHoles: open.map { Document.Hole(hole: $0.number, file: $0.file, line: $0.line) }, next: foundation ?? next,
+      openHoles: open.map { Document.Hole(hole: $0.number, file: $0.file, line: $0.line) },
+      next: prerequisiteStep ?? next,
       carried: carried)
   }
 

@@ -42,12 +42,12 @@ struct SubmissionArchive {
         }
       }
       let answers = files.filter { $0.path.lowercased() == lesson.answers.lowercased() }
-      let texts = answers.compactMap { try? DecodedText($0.bytes, oddness: \.oddProseCount).text }
+      let texts = answers.compactMap { try? DecodedText($0.bytes, penalty: \.garbledWordCount).text }
       unanswered[lesson] = questions.unanswered(in: texts.joined(separator: "\n"))
       if let server = servers[lesson] { Self.substitute(server, for: lesson, in: &files) }
     }
     let version = try Git(of: checkout)?
-      .text(answering: ["log", "-1", "--format=%H", "--", "Package.swift", "Sources", "Tests"])?.trimmed
+      .output(of: ["log", "-1", "--format=%H", "--", "Package.swift", "Sources", "Tests"])?.trimmed
     manifest = Manifest(
       version: version.flatMap { $0.isEmpty ? nil : $0 }, lessons: lessons.map(\.number), files: files.map(\.path),
       hasRubric: try checkout.settings(for: lessons).rubric != nil)
@@ -56,7 +56,7 @@ struct SubmissionArchive {
   private static func substitute(
     _ server: PortedServer, for lesson: Lesson, in files: inout [(path: String, bytes: [UInt8])]
   ) {
-    let shared = lesson.shared.map { "\(lesson.labFolder)/\($0)" }
+    let shared = lesson.sharedFiles.map { "\(lesson.labFolder)/\($0)" }
     files.removeAll {
       $0.path.hasPrefix(lesson.labFolder + "/") && $0.path.hasSuffix(".swift") && !shared.contains($0.path)
     }
@@ -72,7 +72,7 @@ struct SubmissionArchive {
   }
 
   /// Whether a file is a submission archive, which starts with a RaftLabs manifest.
-  static func wrote(_ bytes: [UInt8]) -> Bool {
+  static func isSubmission(_ bytes: [UInt8]) -> Bool {
     let beginning = String(decoding: bytes.prefix(200), as: UTF8.self)
     return beginning.hasPrefix("PK\u{3}\u{4}") && beginning.contains(Manifest.file + "{")
       && beginning.contains("\"course\" : \"\(Manifest.course)\"")
@@ -86,7 +86,7 @@ struct SubmissionArchive {
       throw CommandError.usage(
         "\(file.relativePath) is a folder; --output needs a file name, such as \(file.relativePath)/mine.zip")
     }
-    if exists, !force, !Self.wrote((try? Array(Data(contentsOf: file))) ?? []) {
+    if exists, !force, !Self.isSubmission((try? Array(Data(contentsOf: file))) ?? []) {
       throw CommandError.failed(
         "\(file.relativePath) already exists and is not a submission; choose another name, or add --force")
     }

@@ -6,7 +6,7 @@ struct SubmissionReceipt {
   let archive: String
   let manifest: SubmissionArchive.Manifest
   /// The status of each submitted lesson.
-  let standings: [LessonStatus]
+  let statuses: [LessonStatus]
   /// The files in the labs' folders that the archive does not contain.
   var omitted: [String] = []
   /// For each lesson whose server was replaced, the later lab that the server comes from.
@@ -15,12 +15,13 @@ struct SubmissionReceipt {
   var unanswered: [Lesson: [Int]] = [:]
 
   func text(on terminal: Terminal) -> String {
-    let title = terminal.paint("\(archive): \(counted(manifest.files.count, "file"))", .bold)
+    let title = terminal.styled("\(archive): \(counted(manifest.files.count, "file"))", .bold)
     let files = manifest.files.map { "  \($0)" }.joined(separator: "\n")
-    let results = standings.map(result).joined(separator: "\n")
-    let advice = warnings.map { $0.wrapped(after: "  - ") }.joined(separator: "\n")
-    let look = terminal.paint("Check these before you submit:", .yellow)
-    return ([title, files, results, scoring.wrapped()] + (warnings.isEmpty ? [] : ["\(look)\n\(advice)"]))
+    let results = statuses.map(result).joined(separator: "\n")
+    let warningList = warnings.map { $0.wrapped(after: "  - ") }.joined(separator: "\n")
+    let warningsHeading = terminal.styled("Check these before you submit:", .yellow)
+    return
+      ([title, files, results, scoring.wrapped()] + (warnings.isEmpty ? [] : ["\(warningsHeading)\n\(warningList)"]))
       .joined(separator: "\n\n")
   }
 
@@ -30,7 +31,7 @@ struct SubmissionReceipt {
   }
 
   private var scoring: String {
-    standings.contains { $0.mark != nil }
+    statuses.contains { $0.mark != nil }
       ? "The grader uses the same rubric, with its own seeds and any hidden tests. Late penalties are not included."
       : "By default, the grader skips the component tests, so it reports a maximum below 100 points per lab. Passing"
         + " every test earns full marks either way."
@@ -44,8 +45,8 @@ struct SubmissionReceipt {
   }
 
   private var warnings: [String] {
-    let answers: [String] = standings.compactMap(answersWarning)
-    return standings.filter { origins[$0.lesson] == nil }.flatMap(\.warnings)
+    let answers: [String] = statuses.compactMap(answersWarning)
+    return statuses.filter { origins[$0.lesson] == nil }.flatMap(\.warnings)
       + origins.keys.map(\.number).sorted().map {
         "lesson \($0): the latest server may earn a different mark; `swift run lab test \($0) --latest` shows it"
       }
@@ -56,7 +57,7 @@ struct SubmissionReceipt {
   var document: Document {
     Document(
       archive: archive, version: manifest.version, files: manifest.files,
-      lessons: standings.map {
+      lessons: statuses.map {
         Document.LessonSummary(
           lesson: $0.lesson.number, tests: $0.testCount, passed: $0.passed.count, points: $0.earned, of: $0.points,
           mark: $0.tests.isEmpty && !$0.isBroken ? nil : $0.mark?.value,

@@ -19,17 +19,17 @@ struct SubmitCommand: Command {
 
   /// The default archive name. It includes the selected lessons, so that archives for different lessons do not
   /// overwrite each other.
-  private var usualName: String { "submission\(lessons.map { "-\($0.number)" }.joined()).zip" }
+  private var defaultName: String { "submission\(lessons.map { "-\($0.number)" }.joined()).zip" }
 
   func run(in context: Context) throws -> Bool {
     let lessons = try chosenLessons(in: context)
     let servers = try usesLatest ? latestServers(for: lessons, in: context.checkout) : [:]
     let archive = try SubmissionArchive(of: lessons, servers: servers, in: context.checkout)
-    let file = output.map { URL(fileURLWithPath: $0) } ?? context.checkout.url(usualName)
+    let file = output.map { URL(fileURLWithPath: $0) } ?? context.checkout.url(defaultName)
     try archive.write(to: file, force: force)
     let receipt = SubmissionReceipt(
-      archive: output ?? usualName, manifest: archive.manifest,
-      standings: try lessons.map { try status(of: $0, isReplaced: servers[$0] != nil, in: context.checkout) },
+      archive: output ?? defaultName, manifest: archive.manifest,
+      statuses: try lessons.map { try status(of: $0, isReplaced: servers[$0] != nil, in: context.checkout) },
       omitted: archive.omitted, origins: servers.mapValues(\.origin), unanswered: archive.unanswered)
     try context.show(format, text: receipt.text(on: context.terminal), document: receipt.document)
     return true
@@ -45,7 +45,7 @@ struct SubmitCommand: Command {
   /// The recorded results do not apply to a lab whose server is replaced.
   private func status(of lesson: Lesson, isReplaced: Bool, in checkout: Checkout) throws -> LessonStatus {
     guard isReplaced else { return try LessonStatus(of: lesson, in: checkout) }
-    let table = try checkout.testNames(of: lesson, in: .open)
+    let table = try checkout.pointsTable(of: lesson, in: .open)
     var status = LessonStatus(lesson: lesson, form: .open, open: [], holes: nil, tests: [])
     status.suite = SuiteSize(
       tests: table.names.count, points: table.names.reduce(0) { $0 + table.points[$1, default: 0] })
@@ -58,7 +58,7 @@ struct SubmitCommand: Command {
       for lesson in lessons { try context.require(lesson, from: .labs) }
       return lessons
     }
-    let worked = try Lesson.all.filter { try LessonFiles(of: $0, in: context.checkout).haveWork }
+    let worked = try Lesson.all.filter { try LessonFiles(of: $0, in: context.checkout).hasWork }
     guard !worked.isEmpty else {
       throw CommandError.failed(
         "you have not changed any lesson's files; to submit one anyway, name it, as in `swift run lab submit 1`")
@@ -68,9 +68,9 @@ struct SubmitCommand: Command {
 }
 
 extension SubmitCommand {
-  init(parsing words: ArraySlice<String>) throws {
+  init(parsing rawArguments: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--force", "--latest"], values: ["--output", "--format"])
+      rawArguments, of: Self.name, flags: ["--force", "--latest"], values: ["--output", "--format"])
     let named = Set(try arguments.operands.map { try Lesson.named($0) })
     lessons = named.sorted { $0.number < $1.number }
     output = arguments.text("--output")

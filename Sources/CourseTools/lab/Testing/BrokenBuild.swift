@@ -23,8 +23,9 @@ struct BrokenBuild {
 
   /// The first errors and the conclusion, in at most `height` rows.
   func text(fitting height: Int, on terminal: Terminal) -> String {
-    let room = max(2, height - terminal.height(of: conclusion) - 1)
-    return terminal.cutting("\(terminal.cutting(output.screenful, to: room))\n\n\(conclusion)", to: height)
+    let availableRows = max(2, height - terminal.height(of: conclusion) - 1)
+    return terminal.truncating(
+      "\(terminal.truncating(output.screenful, to: availableRows))\n\n\(conclusion)", to: height)
   }
 
   private var conclusion: String { ([verdict] + advice).map { $0.wrapped(to: columns) }.joined(separator: "\n\n") }

@@ -25,8 +25,8 @@ struct CourseTestRun {
     let checkout = context.checkout
     lessons = try Lesson.all.filter { lesson in
       if command.source == .latest { return try checkout.labsOfLatestServer().contains(lesson) }
-      guard command.source.isOwn else { return !checkout.withholds(lesson) }
-      return try !checkout.lacks(lesson) && LessonStatus(of: lesson, in: checkout).hasBegun
+      guard command.source.isOwn else { return !checkout.withholdsSolution(lesson) }
+      return try !checkout.isUnreleased(lesson) && LessonStatus(of: lesson, in: checkout).hasStarted
     }
     guard lessons.isEmpty else { return }
     throw command.source.isOwn
@@ -41,9 +41,9 @@ struct CourseTestRun {
     for group in groups { try run(group, adding: &outcomes) }
     for lesson in lessons where outcomes[lesson] == nil { outcomes[lesson] = try testRun(of: lesson).run() }
     let results = lessons.compactMap { lesson in outcomes[lesson].map { (lesson: lesson, outcome: $0) } }
-    let passed = results.count(where: \.outcome.isGood)
-    let causes = try results.filter { !$0.outcome.isGood }.map { try cause(of: $0.outcome) }
-    if command.format == .json { for case let cause? in causes { terminal.note(cause) } }
+    let passed = results.count(where: \.outcome.isSuccess)
+    let causes = try results.filter { !$0.outcome.isSuccess }.map { try cause(of: $0.outcome) }
+    if command.format == .json { for case let cause? in causes { terminal.printStatus(cause) } }
     try context.show(
       command.format, text: text(of: results, causes: causes),
       document: Document(lessons: results.map(\.outcome.document), passed: passed, of: lessons.count))
@@ -58,7 +58,8 @@ struct CourseTestRun {
 
   /// The labs that a lesson runs on, if they all work.
   private func stack(of lesson: Lesson) -> [Lesson] {
-    checkout.ownLessons(for: lesson, asking: command.source == .labs ? lessons : command.source.ownLessons(for: lesson))
+    checkout.ownLessons(
+      for: lesson, requesting: command.source == .labs ? lessons : command.source.ownLessons(for: lesson))
   }
 
   /// The sets of lessons that can share a build. There are several if a guided lab follows one in open form, because
@@ -78,8 +79,8 @@ struct CourseTestRun {
     let build = try SuiteBuild(
       of: checkout, lesson: group[0], and: group, source: command.source, labs: group.flatMap(stack),
       release: command.release)
-    try FolderLock.hold(build.scratch, on: terminal) {
-      terminal.note("Building \(group.inWords) …")
+    try FolderLock.withLock(build.scratch, on: terminal) {
+      terminal.printStatus("Building \(group.phrase) …")
       guard try build.build(on: terminal) == nil else { return }
       for (lesson, files) in zip(group, try group.map(checkout.checksum)) {
         let earlier = substitutes(in: LessonSelection(lesson: lesson, own: stack(of: lesson)))
@@ -96,11 +97,12 @@ struct CourseTestRun {
 
   /// Explains a failure that comes from an earlier lab. To find out, it repeats the tests on the reference solutions.
   private func cause(of outcome: TestRun.Outcome) throws -> String? {
-    guard case .graded(let report) = outcome, report.focus?.verdict == .failed else { return nil }
+    guard case .graded(let report) = outcome, report.reportedTest?.verdict == .failed else { return nil }
     let (grade, selection) = (report.grade, report.grade.selection)
     guard !substitutes(in: selection).isEmpty else { return try selection.earlierFailure(in: checkout) }
-    guard case .graded(let alone) = try testRun(of: grade.lesson).run(),
-      let test = alone.grade.results.first(where: { $0.passed && grade.failing.map(\.test).contains($0.test) })?.test
+    guard case .graded(let onReference) = try testRun(of: grade.lesson).run(),
+      let test = onReference.grade.results.first(where: { $0.passed && grade.failing.map(\.test).contains($0.test) })?
+        .test
     else { return nil }
     return selection.attribution(of: test, in: checkout)
       + " To see the failure, run `swift run lab test \(grade.lesson.number) --mine\(command.seedOptions)`."
@@ -116,10 +118,10 @@ struct CourseTestRun {
     }
     let note = "Later labs ran on your own finished labs. `swift run lab test N` uses the reference solutions instead."
     lines += ((hasSubstitutes ? [note] : []) + causes.compactMap(\.self)).map { $0.wrapped(to: terminal.reportColumns) }
-    if let lesson = results.first(where: { !$0.outcome.isGood })?.lesson, causes[0] == nil {
+    if let lesson = results.first(where: { !$0.outcome.isSuccess })?.lesson, causes[0] == nil {
       lines.append("Details: swift run lab test \(lesson.number)\(command.seedOptions)\(command.source.option)")
     }
-    lines.append("\(results.count(where: \.outcome.isGood)) of \(counted(results.count, "lesson")) passed.")
+    lines.append("\(results.count(where: \.outcome.isSuccess)) of \(counted(results.count, "lesson")) passed.")
     return lines.joined(separator: "\n")
   }
 
@@ -127,20 +129,20 @@ struct CourseTestRun {
     guard case .graded(let report) = outcome else {
       return "\(TestResult.Verdict.failed.label(on: terminal))  \(name)  The code does not compile."
     }
-    let verdict = report.isGood ? .passed : report.focus?.verdict ?? .failed
-    let tests = counted(report.grade.results.count + report.missing, "test")
+    let verdict = report.isSuccess ? .passed : report.reportedTest?.verdict ?? .failed
+    let tests = counted(report.grade.results.count + report.skippedCount, "test")
     var row = "\(verdict.label(on: terminal))  \(name)  \(report.grade.passed) of \(tests) passed\(report.score)"
     if let own = report.ownTotal { row += "\n        \(own)" }
     guard command.source == .labs || command.source == .ownStack else { return row }
     let layers = report.grade.selection.layerSummary(in: checkout)
-    return row + "\n" + terminal.paint(layers.wrapped(to: terminal.reportColumns, after: "        "), .faint)
+    return row + "\n" + terminal.styled(layers.wrapped(to: terminal.reportColumns, after: "        "), .faint)
   }
 }
 
 extension TestRun.Outcome {
   /// Whether the code is complete, safe and live, so that later labs can run on it.
   fileprivate var breaksOnlyConventions: Bool {
-    guard case .graded(let report) = self, report.unexplained == nil else { return false }
+    guard case .graded(let report) = self, report.unexplainedFailure == nil else { return false }
     return report.grade.failing.allSatisfy { $0.verdict == .failed && $0.violation == .convention }
   }
 }

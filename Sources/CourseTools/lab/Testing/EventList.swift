@@ -11,11 +11,11 @@ struct EventList {
   init?(of failure: Failure, showsSeed: Bool, on terminal: Terminal) {
     guard let diagnosis = failure.diagnosis, let run = failure.run, !diagnosis.events.isEmpty else { return nil }
     let seed = showsSeed ? ", seed \(run.seed); \(failure.failing) of \(failure.played) seeds fail" : ""
-    let circumstances = "(\(counted(run.servers, "server"))\(seed))"
+    let conditions = "(\(counted(run.servers, "server"))\(seed))"
     let opening =
       diagnosis.shrinking.map {
-        "The run \(circumstances) was shrunk from \($0.from) events to \($0.to); other messages are lost."
-      } ?? "The last events \(circumstances)."
+        "The run \(conditions) was shrunk from \($0.from) events to \($0.to); other messages are lost."
+      } ?? "The last events \(conditions)."
     let roles = Set(diagnosis.events.map(\.role))
     let legend =
       !roles.contains(.violation)
@@ -46,14 +46,14 @@ struct EventList {
   private static func text(of event: Diagnosis.Event, timeWidth: Int, on terminal: Terminal) -> String {
     let marker = event.role == .violation ? "!" : event.role == .cause ? ">" : " "
     let prefix = "\(marker) \(event.time.alignedRight(in: timeWidth))  "
-    let room = terminal.reportColumns - prefix.count
+    let availableColumns = terminal.reportColumns - prefix.count
     // One event can apply hundreds of entries.
-    let line = event.text.shortened(to: 2 * room - 10).wrapped(to: terminal.reportColumns, after: prefix)
+    let line = event.text.shortened(to: 2 * availableColumns - 10).wrapped(to: terminal.reportColumns, after: prefix)
     let printed = event.printed.suffix(event.role == .violation ? 6 : 3)
     let output = (printed.count < event.printed.count ? ["…"] : []) + printed
     return
-      ([event.role == .other ? line : terminal.paint(line, .bold)]
-      + output.map { "".padded(to: prefix.count) + "print: \($0.inOneLine)".shortened(to: room) })
+      ([event.role == .other ? line : terminal.styled(line, .bold)]
+      + output.map { "".padded(to: prefix.count) + "print: \($0.singleLine)".shortened(to: availableColumns) })
       .joined(separator: "\n")
   }
 }

@@ -6,21 +6,21 @@ struct FailureSummary {
   let result: TestResult
   /// The crash diagnostics, if the test terminated its process.
   var postMortem: PostMortem?
-  var places = SuspectFunctions()
+  var suspects = SuspectFunctions()
   /// The location in the test, if the failed check is elsewhere.
   var caller: String?
   let terminal: Terminal
 
   var elements: [FittedReport.Element] {
-    let mark = result.verdict.label(on: terminal)
+    let label = result.verdict.label(on: terminal)
     let name = "\(result.test): \(result.shownTitle)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
     let body = postMortem?.elements(columns: terminal.reportColumns) ?? result.shownFailure.map(elements(of:)) ?? []
-    return [.text("\(mark)  \(terminal.paint(name, .bold))")] + body + [.text(places.text)]
+    return [.text("\(label)  \(terminal.styled(name, .bold))")] + body + [.text(suspects.text)]
   }
 
   private func elements(of failure: Failure) -> [FittedReport.Element] {
     let diagnosis = failure.diagnosis ?? Diagnosis()
-    let output = diagnosis.printed.lines.map { String($0).inOneLine.shortened(to: terminal.reportColumns - 2) }
+    let output = diagnosis.printed.lines.map { String($0).singleLine.shortened(to: terminal.reportColumns - 2) }
     let lastOutput = ((output.count > 6 ? ["…"] : []) + output.suffix(6)).joined(separator: "\n")
     let printed = FittedReport.Element.text(Self.block("Your code printed:", lastOutput), .printed)
     guard result.verdict == .failed else { return [.text(wrapped(result.summary)), printed] }

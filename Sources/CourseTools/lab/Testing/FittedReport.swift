@@ -39,16 +39,16 @@ struct FittedReport {
       limit = Self.events(before: part)
       omitted.insert(part)
     }
-    return squeezed(paragraphs(events: 0, without: omitted), into: height)
+    return truncated(paragraphs(events: 0, without: omitted), into: height)
   }
 
   /// Shortens the tallest paragraphs, so that one long message does not push out the lines after it.
-  private func squeezed(_ paragraphs: [String], into height: Int) -> String {
+  private func truncated(_ paragraphs: [String], into height: Int) -> String {
     func text(rowsEach rows: Int) -> String {
-      paragraphs.map { terminal.cutting($0, to: rows) }.joined(separator: "\n")
+      paragraphs.map { terminal.truncating($0, to: rows) }.joined(separator: "\n")
     }
     let rows = stride(from: height, to: 2, by: -1).first { terminal.height(of: text(rowsEach: $0)) <= height }
-    return terminal.cutting(text(rowsEach: rows ?? 2), to: height)
+    return terminal.truncating(text(rowsEach: rows ?? 2), to: height)
   }
 
   private func paragraphs(events limit: Int, without omitted: Set<Part>) -> [String] {

@@ -50,10 +50,10 @@ struct Grade {
   }
 
   /// The test to report. The course's tests come before the student's own, because they are known to be right.
-  var focus: TestResult? { focus(among: results) ?? focus(among: ownResults) }
+  var reportedTest: TestResult? { reportedTest(among: results) ?? reportedTest(among: ownResults) }
 
   /// Returns a failed test, or else the first test that needs the lowest hole and the fewest others.
-  private func focus(among results: [TestResult]) -> TestResult? {
+  private func reportedTest(among results: [TestResult]) -> TestResult? {
     if let failure = results.reportedFailure { return failure }
     guard let hole = results.flatMap(\.holes).min(by: OpenHole.precedes) else { return nil }
     return results.filter { $0.holes.contains(hole) }.min { $0.holes.count < $1.holes.count }

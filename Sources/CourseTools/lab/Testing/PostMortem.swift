@@ -8,15 +8,15 @@ struct PostMortem: Equatable {
   enum RerunOutcome: Equatable {
     /// The process terminated again, after this trace. The trace is empty if the test calls the student's code
     /// directly.
-    case died(trace: [String])
+    case terminated(trace: [String])
     /// The test ran to completion.
-    case ended
+    case completed
   }
 
   let result: TestResult
   let lesson: Int
   let source: CodeSource
-  let again: RerunOutcome
+  let rerun: RerunOutcome
   /// The backtrace of the crash, if there is one.
   var stack = CallStack()
   /// The statement in the test that called the student's code.
@@ -29,11 +29,11 @@ struct PostMortem: Equatable {
   var holes: [String] = []
 
   /// The location of the endless loop or the crash.
-  var culprit: CallStack.StackFrame? { loop ?? stack.inLesson }
+  var culprit: CallStack.StackFrame? { loop ?? stack.lessonFrame }
 
   /// The maximum number of trace lines and output lines to show.
-  private static let lines = 25
-  private static let printedLines = 12
+  private static let maxTraceLines = 25
+  private static let maxPrintedLines = 12
 
   /// The text output.
   var text: String { ([headline] + caveat + details).joined(separator: "\n\n") }
@@ -41,13 +41,13 @@ struct PostMortem: Equatable {
   /// The short form of the text output.
   func elements(columns: Int) -> [FittedReport.Element] {
     let opening: [FittedReport.Element] = ([headline] + caveat).map { .text($0.wrapped(to: columns)) } + [.blank]
-    guard case .died(let trace) = again else { return opening + [.text(details.joined().wrapped(to: columns))] }
+    guard case .terminated(let trace) = rerun else { return opening + [.text(details.joined().wrapped(to: columns))] }
     let events = trace.dropFirst().map { $0.shortened(to: columns) }
     let list = FittedReport.Element.events { limit in
       let lines = trace.prefix(1) + events.suffix(1 + limit)
       return (["The run stopped during the last of these events:"] + lines).joined(separator: "\n")
     }
-    return opening + place.map { .text($0.replacing("\n\n", with: "\n")) } + [
+    return opening + location.map { .text($0.replacing("\n\n", with: "\n")) } + [
       .blank, events.isEmpty ? .text("") : list, .text(output.joined(), .printed),
     ]
   }
@@ -63,28 +63,28 @@ struct PostMortem: Equatable {
   }
 
   private var details: [String] {
-    switch again {
-    case .ended:
+    switch rerun {
+    case .completed:
       [
         "The same run finished normally when it was repeated, so the code is not deterministic. Check whether it"
           + " depends on a clock, random numbers, or the iteration order of a Set or Dictionary."
       ]
-    case .died(let trace):
-      place + (result.lastRun == nil ? [] : traceText(trace)) + output + replay
+    case .terminated(let trace):
+      location + (result.lastRun == nil ? [] : traceText(trace)) + output + replay
     }
   }
 
   /// The location of the crash and, for a direct call, the statement in the test that caused it.
-  private var place: [String] {
-    guard let call = culprit else { return [] }
-    let place = "\(loop == nil ? "Location:" : "The endless loop is in") \(call.function) at \(call.place)"
-    guard result.lastRun == nil, let test = stack.inTest else { return [place] }
-    return ["\(place)\nCalled from the test at \(test.place):\n\n\(testCall.text)"]
+  private var location: [String] {
+    guard let frame = culprit else { return [] }
+    let location = "\(loop == nil ? "Location:" : "The endless loop is in") \(frame.function) at \(frame.location)"
+    guard result.lastRun == nil, let test = stack.testFrame else { return [location] }
+    return ["\(location)\nCalled from the test at \(test.location):\n\n\(testCall.text)"]
   }
 
   private var output: [String] {
     printed.isEmpty
-      ? [] : ["Your code printed:\n" + printed.suffix(Self.printedLines).map { "  \($0)" }.joined(separator: "\n")]
+      ? [] : ["Your code printed:\n" + printed.suffix(Self.maxPrintedLines).map { "  \($0)" }.joined(separator: "\n")]
   }
 
   /// The last events of the trace, under its header line of server names.
@@ -93,7 +93,7 @@ struct PostMortem: Equatable {
     guard let names = trace.first, let last = events.last else {
       return ["The run stopped before its first event."]
     }
-    let shown = events.suffix(Self.lines).map { "  \($0)" }
+    let shown = events.suffix(Self.maxTraceLines).map { "  \($0)" }
     let omitted = events.count > shown.count ? ["  … \(events.count - shown.count) earlier lines omitted"] : []
     return [
       "The last events were:\n\n" + (["  \(names)"] + omitted + shown).joined(separator: "\n"),
@@ -115,23 +115,24 @@ extension SuiteRunner {
     guard result.death != nil else { return nil }
     // Outside the harness, no watchdog provides a backtrace, so a rerun would only double the wait.
     if ownTests.contains(result.test), result.death?.kind == .endless, result.lastRun == nil, result.spinning.isEmpty {
-      return PostMortem(result: result, lesson: build.lesson.number, source: build.source, again: .died(trace: []))
+      return PostMortem(
+        result: result, lesson: build.lesson.number, source: build.source, rerun: .terminated(trace: []))
     }
     defer { terminal.endProgress() }
     let trace = try emptyTrace()
-    var choice = RunRequest(only: result.test, run: result.lastRun, trace: trace)
-    (choice.options.maxStates, choice.options.maxFaults) = (options.maxStates, options.maxFaults)
-    choice.options.isPostMortem = true
-    let round = try runProcess(choice)
+    var runRequest = RunRequest(only: result.test, run: result.lastRun, trace: trace)
+    (runRequest.options.maxStates, runRequest.options.maxFaults) = (options.maxStates, options.maxFaults)
+    runRequest.options.isPostMortem = true
+    let process = try runProcess(runRequest)
     let lines = try Trace.lines(of: trace)
     var postMortem = PostMortem(
       result: result, lesson: build.lesson.number, source: build.source,
-      again: round.died ? .died(trace: lines) : .ended)
+      rerun: process.terminatedEarly ? .terminated(trace: lines) : .completed)
     postMortem.holes = Trace.holes(during: trace)
-    postMortem.stack = CallStack(in: round.output, of: build.package)
-    if let call = postMortem.stack.inTest {
+    postMortem.stack = CallStack(in: process.output, of: build.package)
+    if let frame = postMortem.stack.testFrame {
       postMortem.testCall = TestCall(
-        at: call.line, in: try Checkout(root: build.package).text(of: call.path), cases: Trace.cases(during: trace)
+        at: frame.line, in: try Checkout(root: build.package).text(of: frame.path), cases: Trace.cases(during: trace)
       ) { try? String(contentsOfFile: $0, encoding: .utf8) }
     }
     postMortem.printed = Array(Trace.printed(during: trace).dropFirst(lines.count(where: Trace.isOutput)))
@@ -145,7 +146,7 @@ extension SuiteRunner {
   /// Creates an empty trace file, and removes the leftovers of an earlier run.
   func emptyTrace() throws -> URL {
     let trace = build.scratch.appending(path: "trace.txt")
-    for ending in [".cases", ".holes", ".printed"] { try? FileManager.default.removeItem(atPath: trace.path + ending) }
+    for suffix in [".cases", ".holes", ".printed"] { try? FileManager.default.removeItem(atPath: trace.path + suffix) }
     guard FileManager.default.createFile(atPath: trace.path, contents: nil) else {
       throw CommandError.environment("cannot write \(trace.path)")
     }
@@ -156,18 +157,18 @@ extension SuiteRunner {
 /// Reads the trace files that a suite writes. A trace has one line per event.
 enum Trace {
   /// The lines that the student's code printed in that run.
-  static func printed(during file: URL) -> [String] { notes(in: file.path + ".printed") }
+  static func printed(during file: URL) -> [String] { nonEmptyLines(in: file.path + ".printed") }
 
   /// Whether a line of a trace contains output of the student's code.
   static func isOutput(_ line: String) -> Bool { line.containsBytes(" — print: ") }
 
   /// The values of the test's loop variables when the process terminated.
-  static func cases(during file: URL) -> [String] { notes(in: file.path + ".cases") }
+  static func cases(during file: URL) -> [String] { nonEmptyLines(in: file.path + ".cases") }
 
   /// The open holes that the run had reached when the process terminated.
-  static func holes(during file: URL) -> [String] { notes(in: file.path + ".holes") }
+  static func holes(during file: URL) -> [String] { nonEmptyLines(in: file.path + ".holes") }
 
-  private static func notes(in path: String) -> [String] {
+  private static func nonEmptyLines(in path: String) -> [String] {
     let data = FileManager.default.contents(atPath: path) ?? Data()
     return String(decoding: data, as: UTF8.self).lines.map(String.init).filter { !$0.isEmpty }
   }

@@ -49,7 +49,7 @@ struct Replay: Encodable {
 
   private static func verdict(on result: TestResult) -> String {
     let run = "The run" + (result.lastRun.map { " with \(counted($0.servers, "server")) and seed \($0.seed)" } ?? "")
-    if let death = result.death { return "\(run) \(death.words) (during the last event above)" }
+    if let termination = result.death { return "\(run) \(termination.words) (during the last event above)" }
     guard let failure = result.shownFailure else { return "\(run) passed." }
     guard failure.run != nil else { return failure.report }
     if failure.isUnjudged { return "\(run) did not violate any invariant. \(failure.headline)" }

@@ -12,9 +12,9 @@ struct ReplayCommand: Command {
   let test: String
   var run: Run?
   /// Whether to repeat the run with the reference solution too, and show both on the web page.
-  var isCompared = false
+  var comparesWithReference = false
   /// Whether to open the run in the interactive player instead of printing it.
-  var isPlayed = false
+  var opensPlayer = false
   /// Whether to show a failing randomized run as it happened, instead of shrinking it.
   var isOriginal = false
   /// Selects the lines of the text output.
@@ -23,36 +23,36 @@ struct ReplayCommand: Command {
   var format = OutputFormat.text
 
   /// A comparison needs the same seed for both solutions, and programs that read the JSON expect the seed's run.
-  private var shrinks: Bool { !isOriginal && !isCompared && format == .text }
+  private var shrinks: Bool { !isOriginal && !comparesWithReference && format == .text }
 
   func run(in context: Context) throws -> Bool {
     try context.require(lesson, from: source)
     try requireOneTest(among: selection(from: source, in: context.checkout).courseTests)
-    guard let played = try simulate(run ?? lastFailure(in: context.checkout), from: source, in: context) else {
+    guard let simulated = try simulate(run ?? lastFailure(in: context.checkout), from: source, in: context) else {
       return false
     }
-    if isPlayed { return try open(played.replay, in: context) }
-    if isCompared {
+    if opensPlayer { return try open(simulated.replay, in: context) }
+    if comparesWithReference {
       try context.require(lesson, from: .reference)
-      guard let solution = try simulate(played.replay.run, from: .reference, in: context) else { return false }
-      try played.page?.write(besides: solution.page, in: context.checkout)
+      guard let solution = try simulate(simulated.replay.run, from: .reference, in: context) else { return false }
+      try simulated.page?.write(alongside: solution.page, in: context.checkout)
     } else {
-      try played.page?.write(in: context.checkout)
+      try simulated.page?.write(in: context.checkout)
     }
-    let replay = played.replay
+    let replay = simulated.replay
     var lines = filter.lines(of: replay.trace)
     let lastOutput = replay.printed.dropFirst(replay.trace.count(where: Trace.isOutput))
     if !lastOutput.isEmpty { lines += ["", "Your code printed:"] + lastOutput.map { "  \($0)" } }
     if let shrinking = replay.shrinking {
-      let words =
+      let message =
         "This run was shrunk from \(shrinking.from) events to \(shrinking.to), so its timers may expire early or late."
         + " Add --original to replay all events."
-      lines += ["", words.wrapped(to: context.terminal.reportColumns)]
+      lines += ["", message.wrapped(to: context.terminal.reportColumns)]
     }
     lines += ["", replay.verdict.reflowed(to: context.terminal.reportColumns)]
-    lines += [replay.check.map { "Check: \($0)" }, played.page?.invitation].compactMap(\.self)
+    lines += [replay.check.map { "Check: \($0)" }, simulated.page?.browserHint].compactMap(\.self)
     try context.show(format, text: lines.joined(separator: "\n"), document: replay.document)
-    return played.replay.passed
+    return simulated.replay.passed
   }
 
   /// Builds the given source and simulates a run. If the build fails, prints the errors and returns nil.
@@ -61,7 +61,7 @@ struct ReplayCommand: Command {
   ) throws -> (replay: Replay, page: RunPage?)? {
     var build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
     let selection = try selection(from: source, in: context.checkout)
-    return try FolderLock.hold(build.scratch, on: context.terminal) {
+    return try FolderLock.withLock(build.scratch, on: context.terminal) {
       context.announce(build)
       if let output = try build.build(ownTestsAreOptional: !selection.isOnlyOwn, on: context.terminal).errors {
         let outcome = TestRun.Outcome.broken(
@@ -76,23 +76,23 @@ struct ReplayCommand: Command {
       let original = try simulate(run, with: runner, shrinks: false)
       guard shrinks, original.replay.canShrink else { return original }
       // A shorter run may make the code trap, which must not hide the failure that the user asked for.
-      let short = try simulate(original.replay.run, with: runner, shrinks: true)
-      return short.replay.shrinking == nil ? original : short
+      let shrunk = try simulate(original.replay.run, with: runner, shrinks: true)
+      return shrunk.replay.shrinking == nil ? original : shrunk
     }
   }
 
   private func simulate(_ run: Run?, with runner: SuiteRunner, shrinks: Bool) throws -> (replay: Replay, page: RunPage?)
   {
     var trace = try runner.emptyTrace()
-    var choice = SuiteRunner.RunRequest(only: test, run: run, trace: trace)
-    choice.options.shrinks = shrinks
-    let round = try runner.runProcess(choice)
+    var runRequest = SuiteRunner.RunRequest(only: test, run: run, trace: trace)
+    runRequest.options.shrinks = shrinks
+    let process = try runner.runProcess(runRequest)
     runner.terminal.endProgress()
-    guard var result = round.results.first else {
+    guard var result = process.results.first else {
       throw CommandError.environment(
-        "the test process exited before its first test. Its last output was:\n\(round.lastWords)")
+        "the test process exited before its first test. Its last output was:\n\(process.outputTail)")
     }
-    try refuseNoRun(result, wanted: run)
+    try requireSimulatedRun(result, wanted: run)
     // Other runs may have followed the failing one, so use the numbered trace that the suite keeps for each failure.
     if result.death == nil, let failure = result.shownFailure, let number = result.failures.firstIndex(of: failure) {
       if run == nil, let failed = failure.run { return try simulate(failed, with: runner, shrinks: shrinks) }
@@ -113,9 +113,9 @@ struct ReplayCommand: Command {
     }
     let build = try SuiteBuild(of: context.checkout, lesson: lesson, source: source)
     let runner = try SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal)
-    var choice = SuiteRunner.RunRequest(only: test, run: run)
-    choice.options.shrinks = replay.shrinking != nil
-    try runner.play(choice, isFailing: replay.breaksRule, verdict: replay.verdict)
+    var runRequest = SuiteRunner.RunRequest(only: test, run: run)
+    runRequest.options.shrinks = replay.shrinking != nil
+    try runner.play(runRequest, isFailing: replay.breaksRule, verdict: replay.verdict)
     return replay.passed
   }
 
@@ -134,7 +134,7 @@ struct ReplayCommand: Command {
   }
 
   /// Throws if nothing was simulated, which would otherwise look like a passing run.
-  private func refuseNoRun(_ result: TestResult, wanted run: Run?) throws {
+  private func requireSimulatedRun(_ result: TestResult, wanted run: Run?) throws {
     guard result.lastRun == nil, result.passed else { return }
     if let run {
       throw CommandError.usage("\(test) has no run with \(counted(run.servers, "server")) and seed \(run.seed)")
@@ -144,9 +144,9 @@ struct ReplayCommand: Command {
 }
 
 extension ReplayCommand {
-  init(parsing words: ArraySlice<String>) throws {
+  init(parsing rawArguments: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--reference", "--mine", "--latest", "--compare", "--play", "--original"],
+      rawArguments, of: Self.name, flags: ["--reference", "--mine", "--latest", "--compare", "--play", "--original"],
       values: ["--servers", "--seed"] + TraceFilter.options + ["--format"])
     lesson = try arguments.lesson(for: Self.name)
     guard arguments.operands.count > 1 else {
@@ -154,7 +154,7 @@ extension ReplayCommand {
         "replay needs the name of a test; `swift run lab test \(lesson.number) --verbose` lists them")
     }
     test = arguments.operands[1]
-    try arguments.refuseOperands(after: 2)
+    try arguments.rejectOperands(after: 2)
     let servers: Int? = try arguments.number("--servers", atLeast: 1)
     let seed: UInt64? = try arguments.number("--seed", atLeast: 0)
     switch (servers, seed) {
@@ -165,15 +165,15 @@ extension ReplayCommand {
     }
     filter = try TraceFilter(arguments)
     source = try arguments.source()
-    isCompared = arguments.has("--compare")
-    guard !isCompared || source.isOwn else {
+    comparesWithReference = arguments.has("--compare")
+    guard !comparesWithReference || source.isOwn else {
       throw CommandError.usage(
         "--compare already includes the reference solution, so it cannot be combined with --reference")
     }
     isOriginal = arguments.has("--original")
     format = try arguments.format()
-    isPlayed = arguments.has("--play")
-    guard !isPlayed || !isCompared && format == .text else {
+    opensPlayer = arguments.has("--play")
+    guard !opensPlayer || !comparesWithReference && format == .text else {
       throw CommandError.usage("--play is interactive, so it cannot be combined with --compare or --format json")
     }
   }

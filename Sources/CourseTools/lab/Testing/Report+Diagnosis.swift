@@ -4,21 +4,23 @@ import Course
 extension Report {
   /// Adds what helps to find the cause of the reported failure.
   mutating func diagnose(for command: TestCommand, with runner: SuiteRunner, in checkout: Checkout) throws {
-    guard focus != nil else { return }
+    guard reportedTest != nil else { return }
     let starter = StarterCode(of: grade, in: checkout)
     let locator = try locator(with: runner, starter: starter)
-    if command.format == .text { shrunk = try grade.focus.flatMap(runner.shrinking) }
-    let page = RunPage(of: grade, focus: shrunk)
+    if command.format == .text { shrunk = try grade.reportedTest.flatMap(runner.shrinking) }
+    let page = RunPage(of: grade, reportedTest: shrunk)
     try page?.write(in: checkout)
-    invitation = page?.invitation
-    postMortem = try grade.focus.flatMap { try runner.postMortem(of: $0) }
-    if let locator, let focus {
-      let terminated = postMortem.map { locator.suspects(ofTerminated: focus, stack: $0.stack, in: checkout.root) }
-      places = starter.places(of: terminated ?? locator.suspects(of: focus))
+    browserHint = page?.browserHint
+    postMortem = try grade.reportedTest.flatMap { try runner.postMortem(of: $0) }
+    if let locator, let reportedTest {
+      let terminated = postMortem.map {
+        locator.suspects(ofTerminated: reportedTest, stack: $0.stack, in: checkout.root)
+      }
+      suspects = starter.suspectFunctions(of: terminated ?? locator.suspects(of: reportedTest))
     }
     warnings = runner.build.warnings.filter { !starter.causes($0, openHoles: grade.openHoles) }
-    let located = command.tellsEditor ? grade.allResults : [grade.focus].compactMap(\.self)
-    testPlaces = TestLocations(
+    let located = command.printsEditorProblems ? grade.allResults : [grade.reportedTest].compactMap(\.self)
+    testLocations = TestLocations(
       files: checkout.files(below: grade.lesson.testFolder),
       statements: try runner.failingStatements(of: located.filter { $0.verdict == .failed }))
   }
@@ -26,7 +28,7 @@ extension Report {
   /// Lists at most `limit` compiler warnings, starting with those in the likeliest suspects.
   func warningList(limit: Int) -> String {
     func rank(_ warning: CompilerWarning) -> Int {
-      places.places.firstIndex { $0.path == warning.path && $0.lines.contains(warning.line) } ?? .max
+      suspects.locations.firstIndex { $0.path == warning.path && $0.lines.contains(warning.line) } ?? .max
     }
     let shown = warnings.sorted { (rank($0), $0.isAboutLet ? 1 : 0) < (rank($1), $1.isAboutLet ? 1 : 0) }.prefix(limit)
     let rest = warnings.count > limit ? ["… and \(counted(warnings.count - limit, "more warning")); see --verbose"] : []
@@ -35,12 +37,13 @@ extension Report {
 
   /// Nil unless a failure shows that the lab's code is wrong.
   private func locator(with runner: SuiteRunner, starter: StarterCode) throws -> FaultLocator? {
-    guard let focus = grade.focus, focus.verdict == .failed else { return nil }
+    guard let reportedTest = grade.reportedTest, reportedTest.verdict == .failed else { return nil }
     // A student's own test may itself be wrong, unless the servers violate safety or trap in it.
     let isOwn = grade.failing.isEmpty
-    let isConclusive = !isOwn || focus.category == .safety || focus.death != nil && focus.lastRun != nil
+    let isConclusive =
+      !isOwn || reportedTest.category == .safety || reportedTest.death != nil && reportedTest.lastRun != nil
     guard isConclusive, let map = try runner.counterMap() else { return nil }
-    let results = grade.results + (isOwn ? [focus] : [])
-    return FaultLocator(results, isWholeSuite: only == nil && !isCut, map: map, origin: starter.origin)
+    let results = grade.results + (isOwn ? [reportedTest] : [])
+    return FaultLocator(results, isWholeSuite: only == nil && !stoppedEarly, map: map, origin: starter.origin)
   }
 }

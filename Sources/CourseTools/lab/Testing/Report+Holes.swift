@@ -5,21 +5,22 @@ import Course
 extension Report {
   /// Confirms the hole that the student has just filled; empty if there is none.
   var finishedHole: String {
-    guard let number = grade.finishedHole, !isCut, unexplained == nil else { return "" }
+    guard let number = grade.finishedHole, !stoppedEarly, unexplainedFailure == nil else { return "" }
     // A selection of tests may not cover the hole.
     let state = only == nil ? "done: no test fails so far" : "filled, and none of the selected tests fails"
-    return terminal.paint("Hole \(number) is \(state).", .green)
+    return terminal.styled("Hole \(number) is \(state).", .green)
   }
 
   /// Names the call to delete or the hole to fill next, with its location; empty if there is none.
   var nextHole: String {
     if let hole = grade.openHoles.first(where: \.isLeftOver) {
       let reason = "You have written code for hole \(hole.number), but no test that reaches this call can pass."
-      return terminal.paint("Delete the call to `hole` at \(hole.place)", .bold) + "\n"
+      return terminal.styled("Delete the call to `hole` at \(hole.location)", .bold) + "\n"
         + reason.wrapped(to: terminal.reportColumns)
     }
     guard let number = grade.nextHole else { return "" }
-    let place = grade.openHoles.first { $0.number == number }.map { " (\($0.place))" } ?? ""
-    return terminal.paint("Fill hole \(number) \(focus?.verdict == .failed ? "after that" : "first")\(place)", .bold)
+    let location = grade.openHoles.first { $0.number == number }.map { " (\($0.location))" } ?? ""
+    return terminal.styled(
+      "Fill hole \(number) \(reportedTest?.verdict == .failed ? "after that" : "first")\(location)", .bold)
   }
 }

@@ -10,25 +10,26 @@ extension Report {
   func summary(fitting height: Int) -> String {
     let score: [FittedReport.Element] = [
       .text(heading.wrapped(to: terminal.reportColumns), .extras), .text(suites, .suites), .text(total),
-      .text(otherOwnFailures, .extras), .text(ownTestErrors.map { terminal.cutting($0.screenful, to: 8) } ?? ""),
+      .text(otherOwnFailures, .extras), .text(ownTestErrors.map { terminal.truncating($0.screenful, to: 8) } ?? ""),
       .blank,
     ]
-    return FittedReport(elements: score + (focus.map(nextStep) ?? success), terminal: terminal).text(fitting: height)
+    return FittedReport(elements: score + (reportedTest.map(nextStep) ?? success), terminal: terminal).text(
+      fitting: height)
   }
 
   /// The number of passed tests in each suite.
   private var suites: String {
     var names: [String] = []
-    for result in grade.results where result.chapter != names.last { names.append(result.chapter) }
+    for result in grade.results where result.suiteName != names.last { names.append(result.suiteName) }
     var (lines, width) = ([String](), Int.max / 2)
     for name in names {
-      let results = grade.results.filter { $0.chapter == name }
-      let words = "  \(name) \(results.count(where: \.passed))/\(results.count)"
-      if width + words.count > terminal.reportColumns { (lines, width) = (lines + [""], 0) }
+      let results = grade.results.filter { $0.suiteName == name }
+      let cell = "  \(name) \(results.count(where: \.passed))/\(results.count)"
+      if width + cell.count > terminal.reportColumns { (lines, width) = (lines + [""], 0) }
       let verdicts = Set(results.map(\.verdict))
-      lines[lines.count - 1] += terminal.paint(
-        words, verdicts.contains(.failed) ? .red : verdicts.contains(.open) ? .yellow : .green)
-      width += words.count
+      lines[lines.count - 1] += terminal.styled(
+        cell, verdicts.contains(.failed) ? .red : verdicts.contains(.open) ? .yellow : .green)
+      width += cell.count
     }
     return lines.joined(separator: "\n")
   }
@@ -39,23 +40,24 @@ extension Report {
     ]
   }
 
-  private func nextStep(_ focus: TestResult) -> [FittedReport.Element] {
+  private func nextStep(_ reportedTest: TestResult) -> [FittedReport.Element] {
     var failure = FailureSummary(
-      result: focus, postMortem: postMortem, places: places, caller: testPlaces.caller(of: focus), terminal: terminal
+      result: reportedTest, postMortem: postMortem, suspects: suspects, caller: testLocations.caller(of: reportedTest),
+      terminal: terminal
     ).elements
     failure.append(.text(warningList(limit: 2)))
     let steps =
-      focus.verdict == .failed
+      reportedTest.verdict == .failed
       ? failure + [.blank, .text(nextHole)] : [.text(finishedHole), .text(nextHole), .blank] + failure
     let (number, source) = (grade.lesson.number, grade.source.option)
-    let hole = focus.verdict == .failed ? places.hole : grade.nextHole
+    let hole = reportedTest.verdict == .failed ? suspects.hole : grade.nextHole
     let hint = areHintsWithheld ? nil : hole ?? (hasHints ? "\(number)" : nil)
-    let replay = focus.failingRun?.replayCommand(lesson: number, test: focus.test, sourceOption: source)
-    let rerun = "swift run lab test \(number) --only \(focus.test.shellWord)\(seedOptions)\(source)"
+    let replay = reportedTest.failingRun?.replayCommand(lesson: number, test: reportedTest.test, sourceOption: source)
+    let rerun = "swift run lab test \(number) --only \(reportedTest.test.shellWord)\(seedOptions)\(source)"
     return steps + [
       .blank, .step("Hint", hint.map { "swift run lab hint \($0)" }),
       .step(replay == nil ? "Rerun" : "Replay", replay ?? rerun),
-      .step("Browser", replay != nil && invitation != nil && focus.death == nil ? RunPage.path : nil, .extras),
+      .step("Browser", replay != nil && browserHint != nil && reportedTest.death == nil ? RunPage.path : nil, .extras),
       .step(
         "Details",
         "swift run lab test \(number) --verbose\(only.map { " --only \($0.shellWord)" } ?? "")\(seedOptions)\(source)"),

@@ -4,15 +4,15 @@ import Course
 /// The text output of `lab test`. With `--verbose`, it is a table of results followed by one failure in full.
 struct Report {
   var grade: Grade
-  /// The result of `grade.focus` with a shrunk run, if it could be shrunk.
+  /// The result of `grade.reportedTest` with a shrunk run, if it could be shrunk.
   var shrunk: TestResult?
   /// The line that points to the web page of the failing run.
-  var invitation: String?
+  var browserHint: String?
   /// The crash diagnostics for the reported test, if it terminated its process.
   var postMortem: PostMortem?
   /// The functions most likely to contain the bug.
-  var places = SuspectFunctions()
-  var testPlaces = TestLocations()
+  var suspects = SuspectFunctions()
+  var testLocations = TestLocations()
   /// The compiler's warnings about the code that the student has written.
   var warnings: [CompilerWarning] = []
   /// The errors because of which the student's own tests were left out.
@@ -24,31 +24,32 @@ struct Report {
   var only: String?
   var seedOptions = ""
   /// The number of tests that were skipped because too many others timed out.
-  var missing = 0
+  var skippedCount = 0
   /// Whether so many tests timed out that the run was cut short.
-  var isCut = false
+  var stoppedEarly = false
   /// The next steps to suggest if every test passed.
   var next: String?
   /// The last output of a test process that failed even though all of its tests passed.
-  var unexplained: String?
+  var unexplainedFailure: String?
   var terminal: Terminal
 
-  private static let otherLines = 10
+  private static let maxOtherFailures = 10
   private static let maxPrintouts = 3
 
   /// The whole report.
   var text: String { paragraphs([heading, table] + printouts + [total, ownTestErrors?.screenful ?? ""] + advice) }
 
   /// The failing test to describe.
-  var focus: TestResult? { shrunk ?? grade.focus }
+  var reportedTest: TestResult? { shrunk ?? grade.reportedTest }
 
-  var isGood: Bool { grade.allResults.allSatisfy(\.passed) && unexplained == nil && ownTestErrors == nil }
+  var isSuccess: Bool { grade.allResults.allSatisfy(\.passed) && unexplainedFailure == nil && ownTestErrors == nil }
 
   private func paragraphs(_ parts: [String]) -> String { parts.filter { !$0.isEmpty }.joined(separator: "\n\n") }
 
   var heading: String {
     let lesson = grade.lesson
-    return "Lesson \(lesson.number), \(lesson.title.lowercased()): \(grade.source.words(for: lesson, own: grade.own))"
+    return
+      "Lesson \(lesson.number), \(lesson.title.lowercased()): \(grade.source.description(for: lesson, own: grade.own))"
   }
 
   var total: String {
@@ -57,8 +58,10 @@ struct Report {
     let rest = [(failed, "failed"), (grade.failing.count - failed, "open")].filter { $0.0 > 0 }
     let passed = "\(grade.passed) of \(counted(grade.results.count, "test")) passed"
     let counts = ([passed] + rest.map { "\($0) \($1)" }).joined(separator: ", ")
-    let skipped = "\(counted(missing, "other test was", "other tests were")) not run, because too many tests timed out."
-    return [counts + score, capNotice, missing > 0 ? skipped : nil, ownTotal].compactMap(\.self).joined(separator: "\n")
+    let skipped =
+      "\(counted(skippedCount, "other test was", "other tests were")) not run, because too many tests timed out."
+    return [counts + score, capNotice, skippedCount > 0 ? skipped : nil, ownTotal].compactMap(\.self).joined(
+      separator: "\n")
   }
 
   var score: String {
@@ -76,11 +79,11 @@ struct Report {
   /// The results, grouped by suite.
   private var table: String {
     let width = grade.allResults.map(\.shortName.count).max() ?? 0
-    var lines = [terminal.paint("        points  \(isWide ? "seeds    time  " : "")test", .faint)]
-    var chapter: String?
+    var lines = [terminal.styled("        points  \(isWide ? "seeds    time  " : "")test", .faint)]
+    var suiteName: String?
     for result in grade.allResults {
-      if result.chapter != chapter { lines.append(terminal.paint(result.chapter, .bold)) }
-      chapter = result.chapter
+      if result.suiteName != suiteName { lines.append(terminal.styled(result.suiteName, .bold)) }
+      suiteName = result.suiteName
       lines.append(row(result, nameWidth: width))
     }
     if grade.mark != nil { lines.append("\nNotes/reference/marks.md explains how these points become the mark.") }
@@ -94,18 +97,18 @@ struct Report {
     let time = "\(result.seconds.twoDecimals) s".alignedRight(in: 6)
     let name = result.shortName.padded(to: nameWidth)
     let figures = isWide ? "\(points)  \(seeds)  \(time)" : points
-    let words = "\(figures)  \(name)  \(result.shownTitle)"
-    return "  \(result.verdict.label(on: terminal)) \(words.shortened(to: terminal.reportColumns - 7))"
+    let message = "\(figures)  \(name)  \(result.shownTitle)"
+    return "  \(result.verdict.label(on: terminal)) \(message.shortened(to: terminal.reportColumns - 7))"
   }
 
   /// The output of the student's code in passing tests. A failing test includes the output in its own report.
   var printouts: [String] {
     let printing = grade.allResults.filter { $0.passed && !$0.printed.isEmpty }
     guard printing.count <= Self.maxPrintouts else {
-      let words =
+      let message =
         "Your code printed output in \(printing.count) passing tests. To see it, select one test with"
         + " `--only \(printing[0].test)`."
-      return [words.wrapped(to: terminal.reportColumns)]
+      return [message.wrapped(to: terminal.reportColumns)]
     }
     return printing.map { result in
       (["In \(result.test), your code printed:"] + result.printed.lines.map { "  \($0)" }).joined(separator: "\n")
@@ -115,42 +118,42 @@ struct Report {
   // MARK: What to do next
 
   private var advice: [String] {
-    (grade.focus.map { [others(than: $0)] } ?? []) + firstThing
+    (grade.reportedTest.map { [others(than: $0)] } ?? []) + mainAdvice
   }
 
   /// The reported failure and the next hole to fill, or the next steps if every test passed.
-  private var firstThing: [String] {
-    guard let focus else { return next.map { [$0.reflowed(to: terminal.reportColumns)] } ?? [] }
-    let failure = [details(of: focus), warningList(limit: .max)]
-    return focus.verdict == .failed ? failure + [nextHole] : [finishedHole, nextHole] + failure
+  private var mainAdvice: [String] {
+    guard let reportedTest else { return next.map { [$0.reflowed(to: terminal.reportColumns)] } ?? [] }
+    let failure = [details(of: reportedTest), warningList(limit: .max)]
+    return reportedTest.verdict == .failed ? failure + [nextHole] : [finishedHole, nextHole] + failure
   }
 
   private func details(of result: TestResult) -> String {
     let name = "\(result.test): \(result.shownTitle)".wrapped(to: terminal.reportColumns, after: "      ").trimmed
-    let title = result.verdict.label(on: terminal) + "  " + terminal.paint(name, .bold)
+    let title = result.verdict.label(on: terminal) + "  " + terminal.styled(name, .bold)
     let report = result.shownFailure.map { $0.report.isEmpty ? $0.headline : $0.report } ?? ""
     let others = result.otherCases.map { "(\($0))" } ?? ""
-    let death = result.death == nil ? "" : postMortem?.text.reflowed(to: terminal.reportColumns) ?? ""
-    let caller = testPlaces.caller(of: result).map { "Test: \($0)" } ?? ""
-    return paragraphs([title, caller, report, others, death, invitation ?? "", places.text])
+    let crashReport = result.death == nil ? "" : postMortem?.text.reflowed(to: terminal.reportColumns) ?? ""
+    let caller = testLocations.caller(of: result).map { "Test: \($0)" } ?? ""
+    return paragraphs([title, caller, report, others, crashReport, browserHint ?? "", suspects.text])
   }
 
   /// Summarizes the other failures in one line each, up to a limit that keeps the full report on the screen. Tests that
   /// reached open holes are only counted.
-  private func others(than focus: TestResult) -> String {
-    let others = grade.allResults.filter { !$0.passed && $0.test != focus.test }
-    let judged = others.filter { $0.verdict == .failed }
-    let shown = judged.prefix(Self.otherLines)
+  private func others(than reportedTest: TestResult) -> String {
+    let others = grade.allResults.filter { !$0.passed && $0.test != reportedTest.test }
+    let failed = others.filter { $0.verdict == .failed }
+    let shown = failed.prefix(Self.maxOtherFailures)
     let width = shown.map(\.test.count).max() ?? 0
     let lines = shown.map { "  \($0.test.padded(to: width))  \($0.summary)".shortened(to: terminal.reportColumns) }
-    let more = judged.count - shown.count
+    let more = failed.count - shown.count
     let rest = more > 0 ? ["  … and \(more) more (see the table above)"] : []
-    let list = judged.isEmpty ? [] : ["Other failures:"] + lines + rest
-    return ([list.joined(separator: "\n")] + waiting(others.count - judged.count))
+    let list = failed.isEmpty ? [] : ["Other failures:"] + lines + rest
+    return ([list.joined(separator: "\n")] + openTestsNotice(others.count - failed.count))
       .filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 
-  private func waiting(_ count: Int) -> [String] {
+  private func openTestsNotice(_ count: Int) -> [String] {
     guard count > 0 else { return [] }
     return [
       "\(counted(count, "other test")) reached an open hole and cannot be judged yet.".wrapped(
@@ -163,9 +166,9 @@ extension TestResult.Verdict {
   /// The verdict in four columns.
   func label(on terminal: Terminal) -> String {
     switch self {
-    case .passed: terminal.paint("ok  ", .green)
-    case .failed: terminal.paint("FAIL", .red)
-    case .open: terminal.paint("open", .yellow)
+    case .passed: terminal.styled("ok  ", .green)
+    case .failed: terminal.styled("FAIL", .red)
+    case .open: terminal.styled("open", .yellow)
     }
   }
 }

@@ -11,13 +11,13 @@ struct SuspectFunctions: Equatable {
     let hole: String?
   }
 
-  var places: [FunctionLocation] = []
+  var locations: [FunctionLocation] = []
   /// The hole that the evidence singles out, if any.
   var hole: String?
 
   /// One location per line; empty if there are none.
   var text: String {
-    let lines = places.map {
+    let lines = locations.map {
       "\($0.path):\($0.lines.lowerBound): \($0.function)\($0.hole.map { " (hole \($0))" } ?? "")"
     }
     return FailureSummary.block("Suspects, from the code that this test ran:", lines.joined(separator: "\n"))
@@ -51,12 +51,12 @@ struct StarterCode {
     return original.lines.contains(line)
   }
 
-  func places(of suspects: Suspects) -> SuspectFunctions {
-    let places = suspects.functions.map {
+  func suspectFunctions(of suspects: Suspects) -> SuspectFunctions {
+    let locations = suspects.functions.map {
       SuspectFunctions.FunctionLocation(
         path: $0.path(in: checkout.root), lines: $0.line...$0.lastLine, function: $0.name, hole: hole(of: $0))
     }
-    return SuspectFunctions(places: places, hole: suspects.hole(hole))
+    return SuspectFunctions(locations: locations, hole: suspects.hole(hole))
   }
 
   private func hole(of function: SourceFunction) -> String? {

@@ -54,8 +54,8 @@ extension TestCall {
   }
 
   /// Pairs the values that the suite recorded for a loop with the variable names in the loop's source line.
-  private static func values(of note: String, _ read: (String) -> String?) -> [String] {
-    let fields = note.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
+  private static func values(of record: String, _ read: (String) -> String?) -> [String] {
+    let fields = record.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
     guard fields.count >= 3, let line = Int(fields[1]), line > 0,
       let pattern = read(fields[0])?.lines.dropFirst(line - 1).first?.firstMatch(of: /for (.+?)(?::.*)? in noted/)?.1
     else { return [] }

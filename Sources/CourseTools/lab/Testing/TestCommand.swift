@@ -17,14 +17,14 @@ struct TestCommand: Command {
   var release = false
   var format = OutputFormat.text
   /// Whether to print the result as compiler diagnostics too.
-  var tellsEditor = false
+  var printsEditorProblems = false
   /// Whether to print the table of all results, and the failure in full.
   var isVerbose = false
   /// Whether the tests that the student has written run too.
   var runsOwnTests = true
 
   /// Whether only a single seed runs, in which case the result is not recorded as progress.
-  var isLook: Bool { seeds == 1 }
+  var isSingleSeed: Bool { seeds == 1 }
 
   /// The options that select the seeds, each with a leading space.
   var seedOptions: String { (seeds.map { " --seeds \($0)" } ?? "") + (seedBase.map { " --seed-base \($0)" } ?? "") }
@@ -35,30 +35,35 @@ struct TestCommand: Command {
     let terminal = context.terminal.resized
     let notes = try notes(on: outcome, in: context.checkout)
     // Leave room for the notes and for a prompt of two lines. An editor reads all lines, whatever its panel's height.
-    let height = tellsEditor ? nil : terminal.rows.map { max(10, $0 - 2 - notes.map(terminal.height).reduce(0, +)) }
+    let height =
+      printsEditorProblems ? nil : terminal.rows.map { max(10, $0 - 2 - notes.map(terminal.height).reduce(0, +)) }
     try context.show(
       format, text: isVerbose ? outcome.text : outcome.summary(fitting: height, on: terminal),
       document: outcome.document)
-    try tellEditor(of: outcome, on: terminal)
-    notes.forEach(terminal.note)
-    return outcome.isGood
+    try printEditorProblems(of: outcome, on: terminal)
+    notes.forEach(terminal.printStatus)
+    return outcome.isSuccess
   }
 
   /// The remarks that follow the report.
   private func notes(on outcome: TestRun.Outcome, in checkout: Checkout) throws -> [String] {
     guard case .graded(let report) = outcome else { return [] }
-    let earlier = report.focus?.verdict == .failed ? try report.grade.selection.earlierFailure(in: checkout) : nil
+    let earlier =
+      report.reportedTest?.verdict == .failed ? try report.grade.selection.earlierFailure(in: checkout) : nil
     return [
       earlier.map { "\n" + $0.wrapped() },
-      report.unexplained.map { "lab: the test process failed without reporting a reason. Its last output was:\n\($0)" },
+      report.unexplainedFailure.map {
+        "lab: the test process failed without reporting a reason. Its last output was:\n\($0)"
+      },
     ].compactMap(\.self)
   }
 
   /// Prints the editor diagnostics if `--problems` was given. Compile errors already have that format.
-  func tellEditor(of outcome: TestRun.Outcome, on terminal: Terminal) throws {
-    guard tellsEditor, format == .text, case .graded(let report) = outcome else { return }
-    let problems = EditorProblems(grade: report.grade, postMortem: report.postMortem, places: report.testPlaces).text
-    if !problems.isEmpty { try terminal.say("\n\(problems)") }
+  func printEditorProblems(of outcome: TestRun.Outcome, on terminal: Terminal) throws {
+    guard printsEditorProblems, format == .text, case .graded(let report) = outcome else { return }
+    let problems = EditorProblems(grade: report.grade, postMortem: report.postMortem, locations: report.testLocations)
+      .text
+    if !problems.isEmpty { try terminal.printLine("\n\(problems)") }
   }
 }
 
@@ -67,17 +72,17 @@ extension TestCommand {
   static let flags = ["--mine", "--release", "--problems"]
   static let values = ["--only", "--seed", "--seeds", "--seed-base", "--format"]
 
-  init(parsing words: ArraySlice<String>) throws {
+  init(parsing rawArguments: ArraySlice<String>) throws {
     try self.init(
       Arguments(
-        words, of: Self.name, flags: ["--latest", "--reference", "--verbose"] + Self.flags, values: Self.values),
+        rawArguments, of: Self.name, flags: ["--latest", "--reference", "--verbose"] + Self.flags, values: Self.values),
       of: Self.name)
   }
 
   init(_ arguments: Arguments, of command: String) throws {
     isAll = command == Self.name && arguments.operands.first == "all"
     lesson = try isAll ? Lesson.all[0] : arguments.lesson(for: command)
-    try arguments.refuseOperands(after: 1)
+    try arguments.rejectOperands(after: 1)
     source = try arguments.source()
     only = arguments.text("--only")
     seeds = try arguments.number("--seeds", atLeast: 1, atMost: SuiteOptions.maxSeeds)
@@ -90,9 +95,9 @@ extension TestCommand {
     }
     release = arguments.has("--release")
     format = try arguments.format()
-    tellsEditor = arguments.has("--problems")
+    printsEditorProblems = arguments.has("--problems")
     isVerbose = arguments.has("--verbose")
-    if isAll, only != nil || isVerbose || tellsEditor {
+    if isAll, only != nil || isVerbose || printsEditorProblems {
       throw CommandError.usage("--only, --verbose and --problems need a lesson number instead of `all`")
     }
   }

@@ -8,18 +8,18 @@ struct TestLocations {
   var statements: [String: String] = [:]
 
   /// Returns the most precise location in the test itself, as a path and a line.
-  func place(of result: TestResult) -> String? {
+  func location(of result: TestResult) -> String? {
     if let statement = statements[result.test] { return statement }
     // A test reports only the name of its file, which is unique in a module.
-    guard let place = result.place, let colon = place.lastIndex(of: ":"),
-      let file = files.first(where: { "/\($0)".hasSuffix("/\(place[..<colon])") })
+    guard let location = result.place, let colon = location.lastIndex(of: ":"),
+      let file = files.first(where: { "/\($0)".hasSuffix("/\(location[..<colon])") })
     else { return nil }
     if let check = result.shownFailure?.check, check.hasPrefix(file + ":") { return check }
-    return file + place[colon...]
+    return file + location[colon...]
   }
 
   /// Returns the location in the test, unless that is the failed check itself.
   func caller(of result: TestResult) -> String? {
-    result.verdict != .failed || place(of: result) == result.shownFailure?.check ? nil : place(of: result)
+    result.verdict != .failed || location(of: result) == result.shownFailure?.check ? nil : location(of: result)
   }
 }

@@ -6,14 +6,14 @@ extension TestResult {
   /// The failing cluster sizes, in ascending order. Failures that reached an open hole count only if there are no
   /// others.
   private var failingSizes: [Int] {
-    let shown = isJudged ? failures.filter(\.holes.isEmpty) : failures
+    let shown = hasConclusiveFailure ? failures.filter(\.holes.isEmpty) : failures
     return Set(shown.compactMap(\.run?.servers)).sorted()
   }
 
   private var passedSizes: [Int] { sizes.subtracting(failures.compactMap(\.run?.servers)).sorted() }
 
   /// The conditions of the reported failure, such as `with 5 servers, on 2 of 20 seeds`; nil if the test always fails.
-  var occasion: String? {
+  var failureConditions: String? {
     guard let failure = shownFailure, death == nil else { return nil }
     let sizes = passedSizes.isEmpty || failingSizes.isEmpty ? [] : ["with \(Self.servers(failingSizes))"]
     let seeds = failingSizes.count > 1 ? "some" : "\(failure.failing) of \(failure.played)"
@@ -38,8 +38,8 @@ extension TestResult {
       let numbers = listed(holes.sorted(by: OpenHole.precedes))
       return "Not judged yet: this test needs \(holes.count == 1 ? "hole" : "holes") \(numbers)."
     }
-    let words = headline?.lines.first.map(String.init) ?? ""
-    return occasion.map { "\($0): \(words)" } ?? words
+    let message = headline?.lines.first.map(String.init) ?? ""
+    return failureConditions.map { "\($0): \(message)" } ?? message
   }
 
   private static func servers(_ sizes: [Int]) -> String { "\(listed(sizes)) server\(sizes == [1] ? "" : "s")" }

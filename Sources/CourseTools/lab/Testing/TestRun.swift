@@ -31,7 +31,7 @@ struct TestRun {
     if command.source.isOwn { _ = try context.checkout.progress }
     let form = context.checkout.form(of: command.lesson, from: command.source)
     selection = try TestSelection(command.only, of: command.lesson, in: form, context.checkout)
-    suite = try context.checkout.testNames(of: command.lesson, in: form)
+    suite = try context.checkout.pointsTable(of: command.lesson, in: form)
     settings = try context.checkout.settings(for: [command.lesson])
     build = try SuiteBuild(
       of: context.checkout, lesson: command.lesson, source: command.source, release: command.release)
@@ -43,7 +43,7 @@ struct TestRun {
   ///   - first: a test to run before the others.
   ///   - preview: receives that test's result as soon as it is known.
   func run(first: String? = nil, preview: (TestResult) -> Void = { _ in }) throws -> Outcome {
-    try FolderLock.hold(build.scratch, on: context.terminal) { try buildAndTest(first: first, preview: preview) }
+    try FolderLock.withLock(build.scratch, on: context.terminal) { try buildAndTest(first: first, preview: preview) }
   }
 
   /// Tests the lesson in a finished build of several suites, without diagnosing a failure.
@@ -74,7 +74,7 @@ struct TestRun {
     let runner = try SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal)
     _ = try selection.allTests(in: runner)
     var early: TestResult?
-    if let first, tests.count > 1 { early = try runner.run(choice(only: first)).results.first }
+    if let first, tests.count > 1 { early = try runner.run(runRequest(only: first)).results.first }
     if let early { preview(early) }
     var report = try test(with: runner, files: files, reusing: early)
     if command.runsOwnTests { report.ownTestErrors = ownTestErrors }
@@ -85,28 +85,31 @@ struct TestRun {
   /// Runs the tests and records their results.
   private func test(with runner: SuiteRunner, files: UInt32, reusing known: TestResult? = nil) throws -> Report {
     let outcome = try selection.isOnlyOwn ? SuiteRunner.Outcome() : runTests(with: runner, reusing: known)
-    if !selection.isOnlyOwn { try refuseNothing(outcome) }
-    try suite.requireMatch(outcome.results, expecting: outcome.cut == nil ? tests : [], of: lesson)
+    if !selection.isOnlyOwn { try requireResults(outcome) }
+    try suite.requireMatch(outcome.results, expecting: outcome.stopReason == nil ? tests : [], of: lesson)
     var grade = Grade(
       lesson: lesson, source: command.source, own: runner.build.own.filter(lesson.stack.contains),
       results: outcome.results.filter(isReported), openHoles: try openHoles())
     (grade.rubric, grade.mark) = (settings.rubric, mark(for: outcome.results))
-    if !command.isLook, isAboutThisLesson(grade) {
+    if !command.isSingleSeed, isAboutThisLesson(grade) {
       let suite = try context.checkout.suiteChecksum(of: lesson)
       try record {
         // Optional exercises are worth no points, and must not be suggested as the next step.
         let graded = grade.results.filter { $0.points > 0 || PointsTable.isSafetyTest($0.test) }
-        $0.record(graded, of: lesson, from: command.source, areAll: command.only == nil, files: files, suite: suite)
+        $0.record(
+          graded, of: lesson, from: command.source, isFullSuite: command.only == nil, files: files, suite: suite)
       }
     }
-    if command.runsOwnTests { grade.ownResults = try runner.runOwnTests(choice(only: command.only)) }
+    if command.runsOwnTests { grade.ownResults = try runner.runOwnTests(runRequest(only: command.only)) }
     if grade.allResults.isEmpty { throw CommandError.failed("all of the selected tests are disabled") }
     return Report(
       grade: grade,
       hasHints: command.source.isOwn && context.checkout.form(of: lesson, from: command.source) == .guided,
       areHintsWithheld: settings.withholdHints, only: command.only, seedOptions: command.seedOptions,
-      missing: outcome.cut == nil ? 0 : tests.count - outcome.results.count, isCut: outcome.cut != nil,
-      next: outcome.unexplained == nil ? try nextSteps(after: grade)?.text : nil, unexplained: outcome.unexplained,
+      skippedCount: outcome.stopReason == nil ? 0 : tests.count - outcome.results.count,
+      stoppedEarly: outcome.stopReason != nil,
+      next: outcome.unexplainedFailure == nil ? try nextSteps(after: grade)?.text : nil,
+      unexplainedFailure: outcome.unexplainedFailure,
       terminal: context.terminal)
   }
 
@@ -115,25 +118,25 @@ struct TestRun {
     command.only != nil || settings.rubric?.withdraws(result.test, inLab: lesson.number) != true
   }
 
-  private func choice(only: String?) -> SuiteRunner.RunRequest {
-    var choice = SuiteRunner.RunRequest(only: only, seeds: command.seeds, seedBase: command.seedBase)
-    choice.maxHangs = Self.maxHangs
-    choice.options.points = suite.points
-    return choice
+  private func runRequest(only: String?) -> SuiteRunner.RunRequest {
+    var runRequest = SuiteRunner.RunRequest(only: only, seeds: command.seeds, seedBase: command.seedBase)
+    runRequest.maxHangs = Self.maxHangs
+    runRequest.options.points = suite.points
+    return runRequest
   }
 
   private func runTests(with runner: SuiteRunner, reusing known: TestResult?) throws -> SuiteRunner.Outcome {
-    var choice = choice(only: command.only)
-    var outcome = try runner.runInParallel(choice, of: tests.count, reusing: known)
-    guard outcome.cut != nil, settings.rubric != nil, command.only == nil else { return outcome }
+    var runRequest = runRequest(only: command.only)
+    var outcome = try runner.runInParallel(runRequest, of: tests.count, reusing: known)
+    guard outcome.stopReason != nil, settings.rubric != nil, command.only == nil else { return outcome }
     // The grader counts the hangs of its two groups of tests separately. The marks agree only if the same tests run.
-    choice.options.timeLimit = 2
+    runRequest.options.timeLimit = 2
     for isForgeable in [false, true] {
       let group = tests.filter { suite.traits[$0]?.isForgeable == isForgeable }
       let done = outcome.results.filter { group.contains($0.test) }
-      choice.among = group.filter { !done.map(\.test).contains($0) }
-      choice.maxHangs = Self.maxHangs - done.count { $0.death?.kind == .endless }
-      if choice.maxHangs > 0, choice.among != [] { outcome.results += try runner.run(choice).results }
+      runRequest.included = group.filter { !done.map(\.test).contains($0) }
+      runRequest.maxHangs = Self.maxHangs - done.count { $0.death?.kind == .endless }
+      if runRequest.maxHangs > 0, runRequest.included != [] { outcome.results += try runner.run(runRequest).results }
     }
     return outcome
   }
@@ -162,11 +165,11 @@ struct TestRun {
   }
 
   /// Throws if no test ran, which must not count as passing.
-  private func refuseNothing(_ outcome: SuiteRunner.Outcome) throws {
+  private func requireResults(_ outcome: SuiteRunner.Outcome) throws {
     guard outcome.results.isEmpty else { return }
-    let words =
-      outcome.unexplained.map { "exited before its first test. Its last output was:\n\($0)" } ?? "ran no tests"
-    throw CommandError.environment("the test process for lesson \(lesson.number) \(words)")
+    let reason =
+      outcome.unexplainedFailure.map { "exited before its first test. Its last output was:\n\($0)" } ?? "ran no tests"
+    throw CommandError.environment("the test process for lesson \(lesson.number) \(reason)")
   }
 
   /// Updates the progress file, if the course's tests ran on the lab's own files.
@@ -179,18 +182,18 @@ struct TestRun {
     guard command.source.isOwn else { return nil }
     return NextSteps(
       lesson: lesson, checkout: context.checkout, source: command.source,
-      areAll: command.only == nil && !command.isLook,
-      areOtherSeeds: command.seeds != nil || command.seedBase != nil, openHoles: grade.openHoles,
+      isFullSuite: command.only == nil && !command.isSingleSeed,
+      usesCustomSeeds: command.seeds != nil || command.seedBase != nil, openHoles: grade.openHoles,
       unfinished: try LessonStatus(of: lesson, in: context.checkout).next)
   }
 }
 
 extension TestRun.Outcome {
   /// Whether all tests passed.
-  var isGood: Bool {
+  var isSuccess: Bool {
     switch self {
     case .broken: false
-    case .graded(let report): report.isGood
+    case .graded(let report): report.isSuccess
     }
   }
 
@@ -227,6 +230,7 @@ extension TestRun.Outcome {
 extension Context {
   /// Prints what is being built, because the build may take a while.
   func announce(_ build: SuiteBuild) {
-    terminal.note("Building lesson \(build.lesson.number): \(build.source.words(for: build.lesson, own: build.own)) …")
+    terminal.printStatus(
+      "Building lesson \(build.lesson.number): \(build.source.description(for: build.lesson, own: build.own)) …")
   }
 }

@@ -15,15 +15,15 @@ struct TestSelection {
   init(_ name: String?, of lesson: Lesson, in form: Form, _ checkout: Checkout) throws {
     (self.name, self.lesson, self.form, self.checkout) = (name, lesson, form, checkout)
     isOnlyOwn =
-      try name.map(checkout.testNames(of: lesson, in: form).chosen) == []
+      try name.map(checkout.pointsTable(of: lesson, in: form).selected) == []
       && OwnTestFiles(of: lesson, in: checkout).hasTests
-    courseTests = isOnlyOwn ? [] : try checkout.tests(of: lesson, in: form, chosenBy: name)
+    courseTests = isOnlyOwn ? [] : try checkout.tests(of: lesson, in: form, matching: name)
   }
 
   /// Returns the selected tests in a finished build. Throws if the name matches none.
   func allTests(in runner: SuiteRunner) throws -> [String] {
-    let own = runner.ownTests(chosenBy: name)
+    let own = runner.ownTests(matching: name)
     guard isOnlyOwn, own.isEmpty else { return courseTests + own }
-    return try checkout.tests(of: lesson, in: form, chosenBy: name, suggesting: runner.ownTests)
+    return try checkout.tests(of: lesson, in: form, matching: name, suggesting: runner.ownTests)
   }
 }

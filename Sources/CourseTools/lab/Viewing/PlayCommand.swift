@@ -19,25 +19,25 @@ struct PlayCommand: Command {
   private static let path = ".build/lab/play.html"
 
   func run(in context: Context) throws -> Bool {
-    guard lesson != nil || !Lesson.required.contains(where: context.checkout.withholds) else {
+    guard lesson != nil || !Lesson.required.contains(where: context.checkout.withholdsSolution) else {
       throw CommandError.usage("play needs a lesson number, as in `swift run lab play 1`")
     }
     let lessons =
       lesson.map { [$0] } ?? Lesson.all.filter { !$0.isOptional || context.checkout.exists($0.sourceFolder) }
     for lesson in lessons { try context.require(lesson, from: source) }
-    let stories = try StoryFile.all(of: context.checkout) { context.terminal.note($0) }
+    let stories = try StoryFile.all(of: context.checkout) { context.terminal.printStatus($0) }
     var page = Playgrounds(
       .playground, stories: stories.filter { lessons.map(\.number).contains($0.lesson) }, lessons: lessons)
     (page.count, page.seed) = (servers, "\(seed)")
-    context.terminal.note("Building \(subject) for the browser …")
+    context.terminal.printStatus("Building \(subject) for the browser …")
     switch try build(lessons, in: context) {
     case .built(let module):
       page.add(module, for: lessons)
       let path = try write(page, showing: source.isOwn ? "your servers" : "reference servers", in: context.checkout)
-      try context.terminal.say("Open this page in a browser: \(path)")
+      try context.terminal.printLine("Open this page in a browser: \(path)")
       return true
     case .failed(let problems):
-      try context.terminal.say(problems.screenful + "\n\n" + Self.restriction)
+      try context.terminal.printLine(problems.screenful + "\n\n" + Self.restriction)
       return false
     case .unsupported(let reason):
       let path = try write(page, showing: "recorded scenarios", in: context.checkout)
@@ -82,11 +82,11 @@ struct PlayCommand: Command {
 }
 
 extension PlayCommand {
-  init(parsing words: ArraySlice<String>) throws {
+  init(parsing rawArguments: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--reference", "--mine"], values: ["--servers", "--seed", "--output"])
+      rawArguments, of: Self.name, flags: ["--reference", "--mine"], values: ["--servers", "--seed", "--output"])
     lesson = arguments.operands.isEmpty ? nil : try arguments.lesson(for: Self.name)
-    try arguments.refuseOperands(after: 1)
+    try arguments.rejectOperands(after: 1)
     guard lesson != nil || !arguments.has("--mine") else {
       throw CommandError.usage("--mine requires a lesson number, as in `swift run lab play 1 --mine`")
     }

@@ -29,18 +29,18 @@ struct ViewCommand: Command {
         "\(recording) is from a newer version of RaftLabs (recording format \(format)). Update the course to use it")
     }
     try page.write(to: output, in: context.checkout)
-    try context.terminal.say("Open this page in a browser: \(output?.path ?? RunPage.path)")
+    try context.terminal.printLine("Open this page in a browser: \(output?.path ?? RunPage.path)")
     return true
   }
 }
 
 extension ViewCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name, values: ["--output"])
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name, values: ["--output"])
     guard let file = arguments.operands.first else {
       throw CommandError.usage("view needs a recording, as in `swift run lab view run.jsonl`")
     }
-    try arguments.refuseOperands(after: 1)
+    try arguments.rejectOperands(after: 1)
     recording = file
     output = arguments.text("--output").map { URL(fileURLWithPath: $0) }
   }

@@ -26,9 +26,9 @@ extension Checkout {
       for file in files(in: folder, endingIn: ".swift") {
         let path = "\(folder)/\(file)"
         // An editor that saves by renaming may have removed the file since it was listed.
-        guard let facts = try? FileManager.default.attributesOfItem(atPath: url(path).path) else { continue }
+        guard let attributes = try? FileManager.default.attributesOfItem(atPath: url(path).path) else { continue }
         state.files[path] = FolderState.Stamp(
-          size: facts[.size] as? Int ?? 0, modified: facts[.modificationDate] as? Date ?? .distantPast)
+          size: attributes[.size] as? Int ?? 0, modified: attributes[.modificationDate] as? Date ?? .distantPast)
       }
     }
     return state

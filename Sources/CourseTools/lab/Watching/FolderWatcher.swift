@@ -2,36 +2,36 @@
 /// at a time, and may briefly remove a file when it saves by renaming.
 struct FolderWatcher {
   /// Takes a snapshot of the files.
-  let look: () -> FolderState
+  let takeSnapshot: () -> FolderState
   /// Sleeps for one polling interval. Returns false to stop watching.
   let wait: () -> Bool
   /// The latest snapshot.
-  private var known: FolderState
+  private var lastSnapshot: FolderState
 
-  init(look: @escaping () -> FolderState, wait: @escaping () -> Bool) {
-    self.look = look
+  init(takeSnapshot: @escaping () -> FolderState, wait: @escaping () -> Bool) {
+    self.takeSnapshot = takeSnapshot
     self.wait = wait
-    known = look()
+    lastSnapshot = takeSnapshot()
   }
 
   /// Waits until files have changed since the last call, and returns them. Nil if watching was stopped.
   mutating func nextChanges() -> [String]? {
     while true {
-      guard let state = settled() else { return nil }
-      let changes = state.changes(since: known)
-      known = state
+      guard let state = stableSnapshot() else { return nil }
+      let changes = state.changes(since: lastSnapshot)
+      lastSnapshot = state
       if !changes.isEmpty { return changes }
       guard wait() else { return nil }
     }
   }
 
   /// Returns a snapshot once the files have been stable for one interval, or immediately if nothing has changed.
-  private func settled() -> FolderState? {
-    var state = look()
-    guard state != known else { return state }
+  private func stableSnapshot() -> FolderState? {
+    var state = takeSnapshot()
+    guard state != lastSnapshot else { return state }
     while true {
       guard wait() else { return nil }
-      let later = look()
+      let later = takeSnapshot()
       if later == state { return state }
       state = later
     }

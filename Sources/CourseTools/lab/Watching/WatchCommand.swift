@@ -11,44 +11,44 @@ struct WatchCommand: Command {
   /// The test command to run after every save.
   let test: TestCommand
   /// The command that regenerates the interactive page, if `--play` was given.
-  var page: PlayCommand?
+  var playCommand: PlayCommand?
 
   /// The polling interval in microseconds. If a "save all" takes longer, the build detects that and starts again.
   private static let interval: UInt32 = 40_000
 
   func run(in context: Context) throws -> Bool {
-    let attempt = try TestRun(test, in: context)
+    let testRun = try TestRun(test, in: context)
     let checkout = context.checkout
     let lessons = checkout.ownLessons(for: test.lesson, test.source)
-    var watch = FolderWatcher(
-      look: { Platform.withAutoreleasePool { checkout.labState(of: lessons, andTestsOf: test.lesson) } },
+    var watcher = FolderWatcher(
+      takeSnapshot: { Platform.withAutoreleasePool { checkout.labState(of: lessons, andTestsOf: test.lesson) } },
       wait: { usleep(Self.interval) == 0 })
     var changes: [String]? = []
-    var isGood = false
+    var isSuccess = false
     var reported: String?
     while let changed = changes {
-      let outcome = try runTests(attempt, first: reported, after: changed, on: context.terminal)
-      if case .graded(let report) = outcome, test.format == .text { reported = report.focus?.test }
-      isGood = outcome?.isGood ?? false
-      try tolerate(on: context.terminal) {
-        guard try page?.run(in: context) == true else { return }
+      let outcome = try runTests(testRun, first: reported, after: changed, on: context.terminal)
+      if case .graded(let report) = outcome, test.format == .text { reported = report.reportedTest?.test }
+      isSuccess = outcome?.isSuccess ?? false
+      try reportingErrors(on: context.terminal) {
+        guard try playCommand?.run(in: context) == true else { return }
         // The page's build has scrolled the result away.
         if let outcome, fillsScreen(context.terminal) { try show(outcome, after: changed, on: context.terminal) }
-        context.terminal.note("Reload the page to continue the same run with your new code.")
+        context.terminal.printStatus("Reload the page to continue the same run with your new code.")
       }
-      context.terminal.note("\nWaiting for the next save. Press Ctrl-C to stop.")
-      changes = watch.nextChanges()
+      context.terminal.printStatus("\nWaiting for the next save. Press Ctrl-C to stop.")
+      changes = watcher.nextChanges()
     }
-    return isGood
+    return isSuccess
   }
 
-  private func runTests(_ attempt: TestRun, first: String?, after changed: [String], on terminal: Terminal) throws
+  private func runTests(_ testRun: TestRun, first: String?, after changed: [String], on terminal: Terminal) throws
     -> TestRun.Outcome?
   {
     terminal.clear()
-    if !changed.isEmpty { terminal.note("\(listed(changed.map(fileName))) changed") }
-    let outcome = try tolerate(on: terminal) {
-      try attempt.run(first: first) { terminal.note(Self.preview(of: $0, on: terminal.resized)) }
+    if !changed.isEmpty { terminal.printStatus("\(listed(changed.map(fileName))) changed") }
+    let outcome = try reportingErrors(on: terminal) {
+      try testRun.run(first: first) { terminal.printStatus(Self.preview(of: $0, on: terminal.resized)) }
     }
     if let outcome { try show(outcome, after: changed, on: terminal) }
     return outcome
@@ -64,31 +64,31 @@ struct WatchCommand: Command {
 
   /// Runs an action and prints its error instead of throwing it, because the next save may fix the problem.
   @discardableResult
-  private func tolerate<Result>(on terminal: Terminal, _ action: () throws -> Result) throws -> Result? {
+  private func reportingErrors<Result>(on terminal: Terminal, _ action: () throws -> Result) throws -> Result? {
     do {
       return try Platform.withAutoreleasePool(action)
-    } catch let problem as CommandError {
-      terminal.note("lab: \(problem.message)")
+    } catch let error as CommandError {
+      terminal.printStatus("lab: \(error.message)")
       return nil
     }
   }
 
   private func show(_ outcome: TestRun.Outcome, after changed: [String], on terminal: Terminal) throws {
     guard test.format == .text else {
-      return try terminal.say(Document(changed: changed, grade: outcome.document).jsonLine())
+      return try terminal.printLine(Document(changed: changed, grade: outcome.document).jsonLine())
     }
     guard fillsScreen(terminal), let rows = terminal.resized.rows else {
-      try terminal.say("\n\(outcome.summary(on: terminal))")
-      return try test.tellEditor(of: outcome, on: terminal)
+      try terminal.printLine("\n\(outcome.summary(on: terminal))")
+      return try test.printEditorProblems(of: outcome, on: terminal)
     }
     terminal.clear()
     // Leave room for the notes below the result, and for the cursor.
-    try terminal.say(outcome.summary(fitting: max(2, rows - (page == nil ? 3 : 4)), on: terminal.resized))
+    try terminal.printLine(outcome.summary(fitting: max(2, rows - (playCommand == nil ? 3 : 4)), on: terminal.resized))
   }
 
   /// Whether each result replaces the contents of the screen. An editor needs all lines, including the earlier notes.
   private func fillsScreen(_ terminal: Terminal) -> Bool {
-    terminal.rows != nil && terminal.showsProgress && test.format == .text && !test.tellsEditor
+    terminal.rows != nil && terminal.showsProgress && test.format == .text && !test.printsEditorProblems
   }
 
   private func fileName(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
@@ -102,11 +102,11 @@ struct WatchCommand: Command {
 }
 
 extension WatchCommand {
-  init(parsing words: ArraySlice<String>) throws {
+  init(parsing rawArguments: ArraySlice<String>) throws {
     let arguments = try Arguments(
-      words, of: Self.name, flags: TestCommand.flags + ["--play"], values: TestCommand.values)
+      rawArguments, of: Self.name, flags: TestCommand.flags + ["--play"], values: TestCommand.values)
     test = try TestCommand(arguments, of: Self.name)
-    page = arguments.has("--play") ? PlayCommand(lesson: test.lesson, source: test.source) : nil
+    playCommand = arguments.has("--play") ? PlayCommand(lesson: test.lesson, source: test.source) : nil
   }
 
   static let help = """

@@ -12,7 +12,7 @@ struct CourseSource {
   private static let personalFiles: Set = [".git", ".build", ".swiftpm", ".progress.json", ".replaced", ".hunt"]
 
   /// Lets git read another user's repository. Whoever names a course is about to run its code, and so trusts it.
-  private static let trust = ["-c", "safe.directory=*"]
+  private static let safeDirectoryOptions = ["-c", "safe.directory=*"]
 
   /// The source as the user typed it.
   private let name: String
@@ -39,7 +39,7 @@ struct CourseSource {
   private static func hasCommits(_ folder: Checkout) throws -> Bool {
     guard folder.exists(".git") || folder.exists("HEAD") && folder.isFolder("objects") else { return false }
     guard let git = Git(of: folder) else { return false }
-    return try git.text(answering: trust + ["rev-list", "--all", "--max-count=1"])?.isEmpty != true
+    return try git.output(of: safeDirectoryOptions + ["rev-list", "--all", "--max-count=1"])?.isEmpty != true
   }
 
   private static func kind(ofArchive name: String) throws -> Kind {
@@ -70,7 +70,7 @@ extension CourseSource {
   }
 
   private func clone(to folder: URL, log: URL, on terminal: Terminal) throws {
-    terminal.note("Cloning \(name) …")
+    terminal.printStatus("Cloning \(name) …")
     // Git does not pass its own settings to the process that reads the source.
     let isLocal = location.hasPrefix("/") || location.hasPrefix("file://")
     let options = isLocal ? ["--no-local", "--upload-pack", "git -c 'safe.directory=*' upload-pack"] : []
@@ -78,9 +78,9 @@ extension CourseSource {
     try run(
       "git", ["clone", "--quiet"] + options + ["--", location, folder.path], log: terminal.showsProgress ? nil : log)
     guard location.hasPrefix("/"), let git = Git(of: Checkout(root: URL(filePath: location))),
-      try git.text(answering: Self.trust + ["--no-optional-locks", "status", "--porcelain"])?.isEmpty == false
+      try git.output(of: Self.safeDirectoryOptions + ["--no-optional-locks", "status", "--porcelain"])?.isEmpty == false
     else { return }
-    terminal.note("\(name) has uncommitted changes. The workspace contains only its last commit.")
+    terminal.printStatus("\(name) has uncommitted changes. The workspace contains only its last commit.")
   }
 
   private func copy(to folder: URL) throws {
@@ -110,8 +110,9 @@ extension CourseSource {
   private func commit(_ course: Checkout, on terminal: Terminal) throws {
     let settings = ["user.name=lab init", "user.email=lab@localhost", "commit.gpgsign=false"].flatMap { ["-c", $0] }
     let commands = [["init"], ["add", "--all"], settings + ["commit", "--no-verify", "--message", "Add the course"]]
-    if let git = Git(of: course), try commands.allSatisfy({ try git.text(answering: $0) != nil }) { return }
-    terminal.note("Warning: git is missing or failed, so `lab reset` may be unable to restore the original files.")
+    if let git = Git(of: course), try commands.allSatisfy({ try git.output(of: $0) != nil }) { return }
+    terminal.printStatus(
+      "Warning: git is missing or failed, so `lab reset` may be unable to restore the original files.")
   }
 
   /// Runs a system program. Without a log it uses the terminal.

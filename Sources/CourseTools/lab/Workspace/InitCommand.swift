@@ -24,7 +24,7 @@ struct InitCommand: Equatable {
     // Version 2 kept a solution in a folder without a number.
     let assigned = Lesson.all.filter { workspace.assigns($0) && !workspace.exists("Sources/\($0.name)") }
     let first = assigned.first ?? Lesson.all[0]
-    try terminal.say(
+    try terminal.printLine(
       """
       Created a workspace in \(folder). Change to that folder, then run:
 
@@ -60,9 +60,9 @@ struct InitCommand: Equatable {
 }
 
 extension InitCommand {
-  init(parsing words: ArraySlice<String>) throws {
-    let arguments = try Arguments(words, of: Self.name, values: ["--from"], help: "lab help init")
-    try arguments.refuseOperands(after: 1)
+  init(parsing rawArguments: ArraySlice<String>) throws {
+    let arguments = try Arguments(rawArguments, of: Self.name, values: ["--from"], help: "lab help init")
+    try arguments.rejectOperands(after: 1)
     guard let folder = arguments.operands.first, !folder.isEmpty, let source = arguments.text("--from") else {
       throw CommandError.usage("init needs a new folder and the course, as in `lab init raft --from RaftLabs.zip`")
     }

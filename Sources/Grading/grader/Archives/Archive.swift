@@ -40,11 +40,12 @@ struct Archive {
   /// Lists uploaded files under their original names. Canvas numbers a file that is uploaded again: `Log-1.swift`.
   private static func entries(uploadedAt urls: [URL], limits: ArchiveLimits) -> [Entry] {
     let names = urls.map { UploadName($0.lastPathComponent)?.file ?? $0.lastPathComponent }
-    let usual = names.map { $0.replacing(/-\d+\.swift$/, with: ".swift") }
-    return urls.indices.map { place in
-      let isOnly = usual.count { $0 == usual[place] } == 1
-      return Entry(path: isOnly ? usual[place] : names[place], kind: FileStatus(of: urls[place])?.kind ?? .other) {
-        () throws(Unreadable) in try readFile(at: urls[place], limit: limits.fileBytes)
+    let unnumbered = names.map { $0.replacing(/-\d+\.swift$/, with: ".swift") }
+    return urls.indices.map { index in
+      let isUnique = unnumbered.count { $0 == unnumbered[index] } == 1
+      return Entry(path: isUnique ? unnumbered[index] : names[index], kind: FileStatus(of: urls[index])?.kind ?? .other)
+      {
+        () throws(Unreadable) in try readFile(at: urls[index], limit: limits.fileBytes)
       }
     }
   }
@@ -58,16 +59,18 @@ struct Archive {
       if ZipDirectory.endRecord(in: bytes) != nil { return try ZipReader(bytes: bytes, limits: limits).entries() }
       throw Unreadable("it is neither a folder nor a .zip, .tar, .tar.gz or .tgz archive")
     }
-    let inside = try Gzip.unpack(bytes, limit: limits.allBytes)
-    guard TarReader.recognizes(inside) else { throw Unreadable("it is gzipped, but does not contain a tar archive") }
-    return try TarReader(bytes: inside, limits: limits).entries()
+    let decompressed = try Gzip.decompress(bytes, limit: limits.totalBytes)
+    guard TarReader.recognizes(decompressed) else {
+      throw Unreadable("it is gzipped, but does not contain a tar archive")
+    }
+    return try TarReader(bytes: decompressed, limits: limits).entries()
   }
 }
 
 extension Archive {
   /// Whether a path belongs to the system or to a tool, such as `.git`, `.build` or `__MACOSX/._Log.swift`. Such
   /// entries are skipped, and do not count toward the limits.
-  static func isOutOfSight(_ path: String) -> Bool {
+  static func isHidden(_ path: String) -> Bool {
     path.split { $0 == "/" || $0 == "\\" }.contains { name in
       name.hasPrefix(".") && name != "." && name != ".." || ["__MACOSX", "DerivedData"].contains(name)
     }

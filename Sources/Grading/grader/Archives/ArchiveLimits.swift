@@ -10,7 +10,7 @@ struct ArchiveLimits: Equatable {
   /// The size of a file that is graded, in bytes.
   var fileBytes = 1 << 20
   /// The total unpacked size, in bytes.
-  var allBytes = 64 << 20
+  var totalBytes = 64 << 20
   /// The length of a path, in bytes of UTF-8.
   var pathBytes = 512
 }
@@ -18,8 +18,8 @@ struct ArchiveLimits: Equatable {
 extension ArchiveLimits {
   /// Creates limits with this total unpacked size. Above the default size, the other limits grow in proportion.
   init(mebibytes: Int) {
-    let factor = max(1, (mebibytes << 20) / allBytes)
-    allBytes = mebibytes << 20
+    let factor = max(1, (mebibytes << 20) / totalBytes)
+    totalBytes = mebibytes << 20
     archiveBytes *= factor
     entries *= factor
     fileBytes *= factor
@@ -27,19 +27,19 @@ extension ArchiveLimits {
   }
 
   /// Refuses a path that is too long.
-  func accept(path: String) throws(Unreadable) {
+  func check(path: String) throws(Unreadable) {
     guard path.utf8.count <= pathBytes else {
       throw Unreadable("it contains a path longer than \(counted(pathBytes, "byte"))")
     }
   }
 
   /// Refuses an archive with so many entries that even skipping them would be slow.
-  func accept(listed count: Int) throws(Unreadable) {
-    if count > 200_000 { try accept(entries: count) }
+  func check(listed count: Int) throws(Unreadable) {
+    if count > 200_000 { try check(entries: count) }
   }
 
   /// Refuses an archive with too many entries.
-  func accept(entries count: Int) throws(Unreadable) {
+  func check(entries count: Int) throws(Unreadable) {
     guard count <= entries else { throw Unreadable("it contains more than \(entries) files and folders") }
   }
 }

@@ -5,40 +5,40 @@ import Console
 struct BitReader {
   private let bytes: ArraySlice<UInt8>
   /// The index of the first unread byte.
-  private(set) var place: Int
+  private(set) var offset: Int
   /// The unread bits of the previous byte, with the next one in the lowest position.
-  private var rest = 0
-  private var restCount = 0
+  private var bitBuffer = 0
+  private var bitCount = 0
 
   init(_ bytes: ArraySlice<UInt8>) {
     self.bytes = bytes
-    place = bytes.startIndex
+    offset = bytes.startIndex
   }
 
   /// Reads up to 16 bits as a number, least significant bit first.
   mutating func bits(_ count: Int) throws(Unreadable) -> Int {
-    while restCount < count {
-      rest |= Int(try byte()) << restCount
-      restCount += 8
+    while bitCount < count {
+      bitBuffer |= Int(try byte()) << bitCount
+      bitCount += 8
     }
     defer {
-      rest >>= count
-      restCount -= count
+      bitBuffer >>= count
+      bitCount -= count
     }
-    return rest & (1 << count - 1)
+    return bitBuffer & (1 << count - 1)
   }
 
   /// Skips to the next byte boundary, and reads whole bytes.
-  mutating func wholeBytes(_ count: Int) throws(Unreadable) -> ArraySlice<UInt8> {
-    (rest, restCount) = (0, 0)
-    guard count <= bytes.endIndex - place else { throw .damaged("unexpected end of data") }
-    defer { place += count }
-    return bytes[place..<place + count]
+  mutating func alignedBytes(_ count: Int) throws(Unreadable) -> ArraySlice<UInt8> {
+    (bitBuffer, bitCount) = (0, 0)
+    guard count <= bytes.endIndex - offset else { throw .damaged("unexpected end of data") }
+    defer { offset += count }
+    return bytes[offset..<offset + count]
   }
 
   private mutating func byte() throws(Unreadable) -> UInt8 {
-    guard place < bytes.endIndex else { throw .damaged("unexpected end of data") }
-    defer { place += 1 }
-    return bytes[place]
+    guard offset < bytes.endIndex else { throw .damaged("unexpected end of data") }
+    defer { offset += 1 }
+    return bytes[offset]
   }
 }

@@ -2,9 +2,9 @@ import Console
 
 extension [UInt8] {
   /// Returns `count` bytes starting at a zero-based offset, or throws if they are out of bounds.
-  func part(at place: Int, count: Int) throws(Unreadable) -> ArraySlice<UInt8> {
-    guard place >= 0, count >= 0, place <= self.count - count else { throw .damaged("unexpected end of data") }
-    return self[place..<place + count]
+  func slice(at offset: Int, count: Int) throws(Unreadable) -> ArraySlice<UInt8> {
+    guard offset >= 0, count >= 0, offset <= self.count - count else { throw .damaged("unexpected end of data") }
+    return self[offset..<offset + count]
   }
 }
 
@@ -15,5 +15,5 @@ extension ArraySlice<UInt8> {
   }
 
   /// The bytes before the first zero, as text. Invalid UTF-8 becomes the replacement character.
-  var textBeforeZero: String { String(decoding: prefix { $0 != 0 }, as: UTF8.self) }
+  var nullTerminatedString: String { String(decoding: prefix { $0 != 0 }, as: UTF8.self) }
 }

@@ -11,10 +11,10 @@ struct FolderReader {
     var entries: [Archive.Entry] = []
     var folders = [""]
     while let folder = folders.popLast() {
-      for name in try names(in: folder) where !Archive.isOutOfSight(name) {
+      for name in try names(in: folder) where !Archive.isHidden(name) {
         let entry = try entry(at: folder + name)
         entries.append(entry)
-        try limits.accept(entries: entries.count)
+        try limits.check(entries: entries.count)
         if entry.kind == .folder { folders.append(entry.path + "/") }
       }
     }
@@ -30,7 +30,7 @@ struct FolderReader {
   }
 
   private func entry(at path: String) throws(Unreadable) -> Archive.Entry {
-    try limits.accept(path: path)
+    try limits.check(path: path)
     let url = root.appending(path: path)
     let limit = limits.fileBytes
     return Archive.Entry(path: path, kind: FileStatus(of: url)?.kind ?? .other) { () throws(Unreadable) in

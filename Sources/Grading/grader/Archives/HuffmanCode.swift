@@ -3,7 +3,7 @@ import Console
 /// A canonical Huffman code, which is fully determined by its code lengths (RFC 1951, section 3.2.2). Codes of equal
 /// length are consecutive numbers in symbol order, and follow the shorter codes.
 struct HuffmanCode {
-  private static let longest = 15
+  private static let maxCodeLength = 15
 
   /// The number of symbols for each code length.
   private let counts: [Int]
@@ -12,7 +12,7 @@ struct HuffmanCode {
 
   /// Builds the code from each symbol's code length. A length of 0 means that the symbol is unused.
   init(lengths: ArraySlice<Int>) {
-    var counts = [Int](repeating: 0, count: Self.longest + 1)
+    var counts = [Int](repeating: 0, count: Self.maxCodeLength + 1)
     for length in lengths where length > 0 { counts[length] += 1 }
     var next = counts.indices.map { counts[..<$0].reduce(0, +) }
     var symbols = [Int](repeating: 0, count: counts.reduce(0, +))
@@ -25,19 +25,19 @@ struct HuffmanCode {
 
   /// Whether the code is valid. An oversubscribed code would be ambiguous, and an incomplete one is allowed only if it
   /// has at most one symbol (section 3.2.7).
-  var isUsable: Bool {
-    let free = counts.dropFirst().reduce(1) { $0 < 0 ? $0 : 2 * $0 - $1 }
-    return free == 0 || free > 0 && symbols.count <= 1
+  var isValid: Bool {
+    let unusedCodes = counts.dropFirst().reduce(1) { $0 < 0 ? $0 : 2 * $0 - $1 }
+    return unusedCodes == 0 || unusedCodes > 0 && symbols.count <= 1
   }
 
   /// Decodes the next symbol. Codes are stored most significant bit first.
   func next(from input: inout BitReader) throws(Unreadable) -> Int {
-    var (code, first, passed) = (0, 0, 0)
-    for length in 1...Self.longest {
+    var (code, first, symbolOffset) = (0, 0, 0)
+    for length in 1...Self.maxCodeLength {
       code |= try input.bits(1)
       let count = counts[length]
-      if code - first < count { return symbols[passed + code - first] }
-      passed += count
+      if code - first < count { return symbols[symbolOffset + code - first] }
+      symbolOffset += count
       first = (first + count) << 1
       code <<= 1
     }

@@ -11,19 +11,19 @@ struct TarHeader {
   let size: Int
 
   /// Parses the header at an offset. Returns nil at the end of the archive: a block of zeros, or the end of the file.
-  init?(in bytes: [UInt8], at place: Int) throws(Unreadable) {
-    if place >= bytes.count { return nil }
-    let block = try bytes.part(at: place, count: Self.length)
+  init?(in bytes: [UInt8], at offset: Int) throws(Unreadable) {
+    if offset >= bytes.count { return nil }
+    let block = try bytes.slice(at: offset, count: Self.length)
     if block.allSatisfy({ $0 == 0 }) { return nil }
     guard try Self.number(in: block, at: 148, count: 8) == Self.checksum(of: block) else {
       throw .damaged("header checksum mismatch")
     }
-    type = Character(UnicodeScalar(block[place + 156]))
+    type = Character(UnicodeScalar(block[offset + 156]))
     size = try Self.number(in: block, at: 124, count: 12)
-    let name = block[place..<place + 100].textBeforeZero
+    let name = block[offset..<offset + 100].nullTerminatedString
     // Only POSIX archives have a prefix field; GNU archives use these bytes for something else.
-    let isPosix = block[(place + 257)...].starts(with: Array("ustar\0".utf8))
-    let prefix = isPosix ? block[place + 345..<place + 500].textBeforeZero : ""
+    let isPosix = block[(offset + 257)...].starts(with: Array("ustar\0".utf8))
+    let prefix = isPosix ? block[offset + 345..<offset + 500].nullTerminatedString : ""
     path = prefix.isEmpty ? name : "\(prefix)/\(name)"
   }
 
@@ -42,8 +42,8 @@ struct TarHeader {
 
   /// The sum of all bytes, with the checksum field counted as spaces.
   private static func checksum(of block: ArraySlice<UInt8>) -> Int {
-    let own = block.startIndex + 148..<block.startIndex + 156
-    return block.reduce(0) { $0 + Int($1) } - block[own].reduce(0) { $0 + Int($1) } + 8 * 0x20
+    let checksumField = block.startIndex + 148..<block.startIndex + 156
+    return block.reduce(0) { $0 + Int($1) } - block[checksumField].reduce(0) { $0 + Int($1) } + 8 * 0x20
   }
 
   /// Reads an octal number, or a big-endian binary one if the first bit is set.

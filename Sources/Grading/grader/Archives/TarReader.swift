@@ -10,37 +10,37 @@ struct TarReader {
 
   func entries() throws(Unreadable) -> [Archive.Entry] {
     var entries: [Archive.Entry] = []
-    var (place, listed) = (0, 0)
-    var announced = TarExtendedHeader()
-    while let header = try TarHeader(in: bytes, at: place) {
+    var (offset, listed) = (0, 0)
+    var extended = TarExtendedHeader()
+    while let header = try TarHeader(in: bytes, at: offset) {
       listed += 1
-      try limits.accept(listed: listed)
-      let size = header.hasData ? announced.size ?? header.size : 0
-      let data = try bytes.part(at: place + TarHeader.length, count: size)
+      try limits.check(listed: listed)
+      let size = header.hasData ? extended.size ?? header.size : 0
+      let data = try bytes.slice(at: offset + TarHeader.length, count: size)
       switch header.type {
-      case "x": try announced.take(pax: data)
-      case "L": announced.path = data.textBeforeZero
+      case "x": try extended.parse(pax: data)
+      case "L": extended.path = data.nullTerminatedString
       // Global headers and long link targets are not needed.
       case "g", "K": break
       default:
-        let entry = entry(header, announced, data)
-        announced = TarExtendedHeader()
-        if Archive.isOutOfSight(entry.path) { break }
-        try limits.accept(path: entry.path)
+        let entry = entry(header, extended, data)
+        extended = TarExtendedHeader()
+        if Archive.isHidden(entry.path) { break }
+        try limits.check(path: entry.path)
         entries.append(entry)
-        try limits.accept(entries: entries.count)
+        try limits.check(entries: entries.count)
       }
-      place = data.endIndex + (-size & (TarHeader.length - 1))
+      offset = data.endIndex + (-size & (TarHeader.length - 1))
     }
     return entries
   }
 
   private func entry(
-    _ header: TarHeader, _ announced: TarExtendedHeader, _ data: ArraySlice<UInt8>
+    _ header: TarHeader, _ extended: TarExtendedHeader, _ data: ArraySlice<UInt8>
   ) -> Archive.Entry {
-    let path = announced.path ?? header.path
+    let path = extended.path ?? header.path
     let limit = limits.fileBytes
-    return Archive.Entry(path: path, kind: announced.isSparse ? .other : header.kind(of: path)) {
+    return Archive.Entry(path: path, kind: extended.isSparse ? .other : header.kind(of: path)) {
       () throws(Unreadable) in
       guard data.count <= limit else { throw .tooLarge(limit: limit) }
       return Array(data)
@@ -57,22 +57,22 @@ struct TarExtendedHeader {
 
   /// Parses the records of a pax header, such as `21 path=Labs/a.swift` and a line feed. The number is the length of
   /// the record, in bytes.
-  mutating func take(pax data: ArraySlice<UInt8>) throws(Unreadable) {
+  mutating func parse(pax data: ArraySlice<UInt8>) throws(Unreadable) {
     var rest = data
     while !rest.isEmpty {
-      guard let blank = rest.prefix(20).firstIndex(of: UInt8(ascii: " ")),
-        let length = Int(String(decoding: rest[..<blank], as: UTF8.self)),
-        length > blank - rest.startIndex + 1, length <= rest.count
+      guard let space = rest.prefix(20).firstIndex(of: UInt8(ascii: " ")),
+        let length = Int(String(decoding: rest[..<space], as: UTF8.self)),
+        length > space - rest.startIndex + 1, length <= rest.count
       else { throw .damaged("invalid pax header") }
-      try take(record: rest[(blank + 1)..<(rest.startIndex + length - 1)])
+      try parse(record: rest[(space + 1)..<(rest.startIndex + length - 1)])
       rest = rest.dropFirst(length)
     }
   }
 
-  private mutating func take(record: ArraySlice<UInt8>) throws(Unreadable) {
-    guard let sign = record.firstIndex(of: UInt8(ascii: "=")) else { return }
-    let value = String(decoding: record[(sign + 1)...], as: UTF8.self)
-    switch String(decoding: record[..<sign], as: UTF8.self) {
+  private mutating func parse(record: ArraySlice<UInt8>) throws(Unreadable) {
+    guard let equalsSign = record.firstIndex(of: UInt8(ascii: "=")) else { return }
+    let value = String(decoding: record[(equalsSign + 1)...], as: UTF8.self)
+    switch String(decoding: record[..<equalsSign], as: UTF8.self) {
     case "path": path = value
     case "size":
       guard let size = Int(value), size >= 0 else { throw .damaged("invalid pax header") }

@@ -5,17 +5,17 @@ struct ZipDirectory {
   /// The number of entries.
   let count: Int
   /// The offset of the directory.
-  let place: Int
+  let startOffset: Int
   /// The number of bytes before the archive, as in a self-extracting program. The archive's offsets do not include
   /// them.
-  let lead: Int
+  let prefixLength: Int
 
   private static let recordLength = 22
 
   /// Locates the directory of an archive, which may be surrounded by other data.
   init(in bytes: [UInt8]) throws(Unreadable) {
     guard let end = Self.endRecord(in: bytes) else { throw .damaged("missing central directory") }
-    let record = try bytes.part(at: end, count: Self.recordLength)
+    let record = try bytes.slice(at: end, count: Self.recordLength)
     var (count, size, offset) = (
       record.number(at: 10, bytes: 2), record.number(at: 12, bytes: 4), record.number(at: 16, bytes: 4)
     )
@@ -24,26 +24,26 @@ struct ZipDirectory {
     if count == 0xFFFF || size == 0xFFFF_FFFF || offset == 0xFFFF_FFFF {
       // That record has 56 bytes, and is followed by a 20-byte locator.
       limit = end - 76
-      guard let wide = try? bytes.part(at: limit, count: 56), wide.number(at: 0, bytes: 4) == 0x0606_4B50 else {
+      guard let zip64 = try? bytes.slice(at: limit, count: 56), zip64.number(at: 0, bytes: 4) == 0x0606_4B50 else {
         throw .damaged("missing zip64 directory")
       }
-      (count, size, offset) = (wide.size(at: 32), wide.size(at: 40), wide.size(at: 48))
+      (count, size, offset) = (zip64.size(at: 32), zip64.size(at: 40), zip64.size(at: 48))
     } else if record.number(at: 4, bytes: 4) != 0 {
       throw Unreadable("it is one part of a split archive")
     }
     self.count = count
-    let isThere = (try? bytes.part(at: offset, count: 4))?.number(at: 0, bytes: 4) == 0x0201_4B50
-    guard isThere || size <= limit && offset <= limit - size else { throw .damaged("invalid central directory") }
-    lead = isThere ? 0 : limit - size - offset
-    place = offset + lead
+    let isAtOffset = (try? bytes.slice(at: offset, count: 4))?.number(at: 0, bytes: 4) == 0x0201_4B50
+    guard isAtOffset || size <= limit && offset <= limit - size else { throw .damaged("invalid central directory") }
+    prefixLength = isAtOffset ? 0 : limit - size - offset
+    startOffset = offset + prefixLength
   }
 
   /// The offset of the last end record. A comment of up to 65,535 bytes may follow it.
   static func endRecord(in bytes: [UInt8]) -> Int? {
     guard bytes.count >= recordLength else { return nil }
     // Mail programs and uploads may also append data, so search the last mebibyte.
-    return (max(0, bytes.count - (1 << 20))...bytes.count - recordLength).last { place in
-      bytes[place] == 0x50 && bytes[place..<place + 4].elementsEqual([0x50, 0x4B, 5, 6])
+    return (max(0, bytes.count - (1 << 20))...bytes.count - recordLength).last { offset in
+      bytes[offset] == 0x50 && bytes[offset..<offset + 4].elementsEqual([0x50, 0x4B, 5, 6])
     }
   }
 }

@@ -14,21 +14,21 @@ struct ZipReader {
   func entries() throws(Unreadable) -> [Archive.Entry] {
     let directory = try ZipDirectory(in: bytes)
     var files: [File] = []
-    var place = directory.place
+    var offset = directory.startOffset
     for listed in 0..<directory.count {
-      try limits.accept(listed: listed)
-      let file = try File(in: bytes, at: place, after: directory.lead)
-      place = file.end
-      guard !Archive.isOutOfSight(file.path) else { continue }
-      try limits.accept(path: file.path)
+      try limits.check(listed: listed)
+      let file = try File(in: bytes, at: offset, after: directory.prefixLength)
+      offset = file.end
+      guard !Archive.isHidden(file.path) else { continue }
+      try limits.check(path: file.path)
       files.append(file)
-      try limits.accept(entries: files.count)
+      try limits.check(entries: files.count)
     }
     // Zip bombs use overlapping entries to expand a small archive into a huge one.
-    var packed = 0
+    var compressed = 0
     for file in files {
-      packed += file.packedSize
-      guard packed <= bytes.count else { throw .damaged("overlapping entries") }
+      compressed += file.compressedSize
+      guard compressed <= bytes.count else { throw .damaged("overlapping entries") }
     }
     return files.map { file in
       Archive.Entry(path: file.path, kind: file.kind) { () throws(Unreadable) in try contents(of: file) }
@@ -39,22 +39,22 @@ struct ZipReader {
   private func contents(of file: File) throws(Unreadable) -> [UInt8] {
     guard !file.isEncrypted else { throw Unreadable("it is encrypted") }
     guard file.size <= limits.fileBytes else { throw .tooLarge(limit: limits.fileBytes) }
-    let header = try bytes.part(at: file.headerPlace, count: 30)
+    let header = try bytes.slice(at: file.headerOffset, count: 30)
     guard header.number(at: 0, bytes: 4) == 0x0403_4B50 else { throw .damaged("missing local header") }
-    let place = file.headerPlace + 30 + header.number(at: 26, bytes: 2) + header.number(at: 28, bytes: 2)
-    let contents = try unpack(try bytes.part(at: place, count: file.packedSize), of: file)
+    let offset = file.headerOffset + 30 + header.number(at: 26, bytes: 2) + header.number(at: 28, bytes: 2)
+    let contents = try decompress(try bytes.slice(at: offset, count: file.compressedSize), of: file)
     guard contents.count == file.size, CRC32.of(contents) == file.checksum else {
       throw .damaged("checksum mismatch")
     }
     return contents
   }
 
-  private func unpack(_ packed: ArraySlice<UInt8>, of file: File) throws(Unreadable) -> [UInt8] {
+  private func decompress(_ compressed: ArraySlice<UInt8>, of file: File) throws(Unreadable) -> [UInt8] {
     switch file.method {
     case 0:
-      guard packed.count == file.size else { throw .damaged("size mismatch") }
-      return Array(packed)
-    case 8: return try Inflate(packed, limit: limits.fileBytes).output
+      guard compressed.count == file.size else { throw .damaged("size mismatch") }
+      return Array(compressed)
+    case 8: return try Inflate(compressed, limit: limits.fileBytes).output
     default: throw Unreadable("it uses the unsupported compression method \(file.method)")
     }
   }
@@ -69,29 +69,29 @@ extension ZipReader {
     /// The compression method: 0 is stored, and 8 is DEFLATE (4.4.5).
     let method: Int
     let checksum: UInt32
-    let packedSize: Int
+    let compressedSize: Int
     let size: Int
     /// The offset of the local header.
-    let headerPlace: Int
+    let headerOffset: Int
     /// The offset of the next directory entry.
     let end: Int
 
-    /// Reads the entry at an offset, in an archive that starts after `lead` bytes.
-    init(in bytes: [UInt8], at place: Int, after lead: Int) throws(Unreadable) {
-      let fixed = try bytes.part(at: place, count: 46)
+    /// Reads the entry at an offset, in an archive that starts after `prefixLength` bytes.
+    init(in bytes: [UInt8], at offset: Int, after prefixLength: Int) throws(Unreadable) {
+      let fixed = try bytes.slice(at: offset, count: 46)
       guard fixed.number(at: 0, bytes: 4) == 0x0201_4B50 else { throw .damaged("invalid central directory") }
       isEncrypted = fixed.number(at: 8, bytes: 2) & 1 == 1
       method = fixed.number(at: 10, bytes: 2)
       checksum = UInt32(fixed.number(at: 16, bytes: 4))
       let nameLength = fixed.number(at: 28, bytes: 2)
       let extraLength = fixed.number(at: 30, bytes: 2)
-      path = String(decoding: try bytes.part(at: place + 46, count: nameLength), as: UTF8.self)
+      path = String(decoding: try bytes.slice(at: offset + 46, count: nameLength), as: UTF8.self)
       kind = Self.kind(mode: fixed.number(at: 40, bytes: 2), path: path)
-      var wide = Zip64ExtraField(in: try bytes.part(at: place + 46 + nameLength, count: extraLength))
-      size = wide.number(for: fixed.number(at: 24, bytes: 4))
-      packedSize = wide.number(for: fixed.number(at: 20, bytes: 4))
-      headerPlace = lead + wide.number(for: fixed.number(at: 42, bytes: 4))
-      end = place + 46 + nameLength + extraLength + fixed.number(at: 32, bytes: 2)
+      var zip64 = Zip64ExtraField(in: try bytes.slice(at: offset + 46 + nameLength, count: extraLength))
+      size = zip64.number(for: fixed.number(at: 24, bytes: 4))
+      compressedSize = zip64.number(for: fixed.number(at: 20, bytes: 4))
+      headerOffset = prefixLength + zip64.number(for: fixed.number(at: 42, bytes: 4))
+      end = offset + 46 + nameLength + extraLength + fixed.number(at: 32, bytes: 2)
     }
 
     /// The upper half of the external attributes is the Unix file mode, or zero (4.4.15).

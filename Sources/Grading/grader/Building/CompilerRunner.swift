@@ -36,24 +36,26 @@ struct CompilerRunner {
       environment: environment, output: .file(log))
     for attempt in 1... {
       var problem: (any Error)?
-      let ending = try child.run(while: { process in
+      let exitStatus = try child.run(while: { process in
         problem = check(process)
         return problem == nil
       })
       if let problem { throw problem }
-      if hasWrittenTooMuch { throw diskLimit }
-      if ending == .exited(0) { return }
+      if exceedsDiskLimit { throw diskLimitFailure }
+      if exitStatus == .exited(0) { return }
       try MachineFailure.requireFreeSpace(at: folder)
       let output = try output()
       if output.files.isEmpty, attempt < 3 { continue }
-      guard case .exited = ending else { throw MachineFailure.killed }
+      guard case .exited = exitStatus else { throw MachineFailure.killed }
       // With `#error`, a submission can make the compiler print any text.
-      if output.files.isEmpty, let fault = output.machineFault { throw MachineFailure(fault) }
+      if output.files.isEmpty, let fault = output.machineFailure { throw MachineFailure(fault) }
       throw BuildFailure.errors(output.summary)
     }
   }
 
-  private var diskLimit: BuildFailure { .limit("the compiler wrote more than \(limits.diskMebibytes) MiB to disk") }
+  private var diskLimitFailure: BuildFailure {
+    .limit("the compiler wrote more than \(limits.diskMebibytes) MiB to disk")
+  }
 
   /// Returns the reason to terminate the compiler, if there is one.
   private mutating func check(_ process: pid_t) -> (any Error)? {
@@ -70,10 +72,10 @@ struct CompilerRunner {
     if Self.size(of: log.path) > limits.buildOutputMebibytes << 20 {
       return BuildFailure.limit("the compiler wrote more than \(limits.buildOutputMebibytes) MiB of errors")
     }
-    return hasWrittenTooMuch ? diskLimit : nil
+    return exceedsDiskLimit ? diskLimitFailure : nil
   }
 
-  private var hasWrittenTooMuch: Bool {
+  private var exceedsDiskLimit: Bool {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     return names.reduce(0) { $0 + Self.size(of: "\(folder.path)/\($1)") } > limits.diskMebibytes << 20
   }

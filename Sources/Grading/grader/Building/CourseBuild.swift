@@ -19,7 +19,8 @@ struct CourseBuild: Sendable {
     // SwiftPM would repeat this long build on a machine with another number of CPUs, as in a container image.
     let inputs = "\(course.digest) \(course.lessons.asOption) \(build.toolchain.identity) \(package.root.path)"
     try BuildStamp(in: scratch).update(from: inputs) {
-      terminal.note(program == .judge ? "Building the tests …" : "Building the modules that all submissions share …")
+      terminal.printStatus(
+        program == .judge ? "Building the tests …" : "Building the modules that all submissions share …")
       guard let output = try build.build(on: terminal) else { return }
       throw CommandError.environment("the course does not compile:\n\(output.summary)")
     }

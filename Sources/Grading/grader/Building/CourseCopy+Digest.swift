@@ -17,17 +17,17 @@ extension CourseCopy {
   func behaviorDigest(with checkout: Checkout, cache: Checkout) throws -> String {
     let grader = Dictionary(uniqueKeysWithValues: try Self.graderFolders.flatMap(checkout.sources))
     let entry = "digests/\(digest)-\(Self.digest(of: grader))"
-    if let known = try? cache.text(of: entry), !known.isEmpty { return known }
+    if let cached = try? cache.text(of: entry), !cached.isEmpty { return cached }
     let unused = Self.sharedFolders.filter { folder in
       let statement = "import \(URL(filePath: folder).lastPathComponent)"
       return !files.values.contains { $0.containsBytes(statement) }
     }
-    var essentials: [String: String] = [:]
+    var normalized: [String: String] = [:]
     for (path, text) in files.merging(grader, uniquingKeysWith: { $1 })
     where !unused.contains(where: { path.hasPrefix($0 + "/") }) {
-      essentials[path] = SourceNormalizer.normalize(text, at: path)
+      normalized[path] = SourceNormalizer.normalize(text, at: path)
     }
-    let digest = Self.digest(of: essentials)
+    let digest = Self.digest(of: normalized)
     try cache.write(digest, to: entry)
     return digest
   }

@@ -39,15 +39,15 @@ struct CourseCopy: Sendable {
     }
     // Labs are cut out of the solutions: any other file in Labs/ would be built into every submission.
     for lesson in lessons.withPrerequisites where checkout.exists(lesson.sourceFolder) {
-      for (path, text) in try LabFiles(lesson: lesson, checkout: checkout).cuts() { files[path] = text }
+      for (path, text) in try LabFiles(lesson: lesson, checkout: checkout).starterFiles() { files[path] = text }
     }
     files["Package.swift"] = EditedLab.setting(nil, in: try checkout.text(of: "Package.swift"))
     (self.files, digest) = (files, Self.digest(of: files))
   }
 
   /// The student's files of a lesson, untouched, as far as they belong to the form in which these files solve it.
-  func untouched(_ lesson: Lesson, beside own: [String: String]) -> [String: String] {
-    let form = lesson.form(of: own)
+  func starterFiles(_ lesson: Lesson, beside submittedFiles: [String: String]) -> [String: String] {
+    let form = lesson.form(of: submittedFiles)
     return files.filter { path, _ in
       path.hasPrefix(lesson.labFolder + "/") && path.hasSuffix(".swift")
         && lesson.has(String(path.dropFirst(lesson.labFolder.count + 1)), in: form)
@@ -55,9 +55,11 @@ struct CourseCopy: Sendable {
   }
 
   /// The submitted files of some labs, and the starter files in place of those that are missing.
-  func completing(_ own: [String: String], of lessons: [Lesson]) -> [String: String] {
-    lessons.reduce(into: own) { files, lesson in
-      files.merge(Self.adapting(untouched(lesson, beside: own), to: own)) { submitted, _ in submitted }
+  func addingStarterFiles(_ submittedFiles: [String: String], of lessons: [Lesson]) -> [String: String] {
+    lessons.reduce(into: submittedFiles) { files, lesson in
+      files.merge(Self.adapting(starterFiles(lesson, beside: submittedFiles), to: submittedFiles)) { submitted, _ in
+        submitted
+      }
     }
   }
 
@@ -71,19 +73,19 @@ struct CourseCopy: Sendable {
   }
 
   /// Updates a package to match this copy. The files of other lessons stay, so that their builds remain current.
-  func lay(in package: Checkout) throws {
+  func install(in package: Checkout) throws {
     for path in folders.flatMap(package.files(below:)) where files[path] == nil {
       try FileManager.default.removeItem(at: package.url(path))
     }
-    for (path, text) in files where !path.hasPrefix("Labs/") { try package.bring(text, to: path) }
+    for (path, text) in files where !path.hasPrefix("Labs/") { try package.writeIfChanged(text, to: path) }
   }
 
   /// Makes a lab's files use a declaration's former name if the submitted file that declares it predates the new name.
   /// A submission that has only some of a lab's files then still compiles with the others.
-  private static func adapting(_ lab: [String: String], to own: [String: String]) -> [String: String] {
+  private static func adapting(_ lab: [String: String], to submittedFiles: [String: String]) -> [String: String] {
     let renames = lab.flatMap { path, text in
       text.matches(of: /renamed: "(\w+)"\)\s+public (?:static let|typealias) (\w+)/)
-        .filter { own[path]?.contains($0.1) == false }
+        .filter { submittedFiles[path]?.contains($0.1) == false }
     }
     return lab.mapValues { text in renames.reduce(text) { $0.replacing($1.1, with: $1.2) } }
   }

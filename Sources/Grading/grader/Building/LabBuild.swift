@@ -42,7 +42,7 @@ struct LabBuild {
   /// - Throws: a `BuildFailure`, or a `MachineFailure`.
   mutating func build(_ programs: [Program], from files: [String: String], reference: LabBuild?) throws {
     for (path, text) in files { try Checkout(root: folder).write(text, to: path) }
-    let form = modules.exam.lesson.form(of: files)
+    let form = modules.target.lesson.form(of: files)
     if form == .guided {
       do {
         try compileSubmission(withEvolution: true)
@@ -93,7 +93,9 @@ struct LabBuild {
       try compile(module, (withEvolution ? evolution : []) + sources, as: module.name)
       replaced[module.name] = folder
     }
-    if let refusal = try LinkerCheck(objectFiles: submittedObjects).refusal() { throw BuildFailure.errors(refusal) }
+    if let diagnostic = try LinkerCheck(objectFiles: submittedObjects).diagnostic() {
+      throw BuildFailure.errors(diagnostic)
+    }
   }
 
   /// Compiles a module into one object file. It can import only the modules that the course's version depends on.
@@ -137,8 +139,8 @@ struct LabBuild {
       replaced[module.name].map { [$0.appending(path: "\(module.name).o").path] } ?? link.objects.filter(module.owns)
     }
     // The driver writes a list of libraries next to the first object, which must not be in a folder that jobs share.
-    let own = submittedObjects.map(\.path).filter(objects.contains)
-    let ordered = own + objects.filter { !own.contains($0) }
+    let submitted = submittedObjects.map(\.path).filter(objects.contains)
+    let ordered = submitted + objects.filter { !submitted.contains($0) }
     let linker = try Toolchain.find().hasLLD ? ["-use-ld=lld"] : []
     try compiler.run(
       link.command.filter { !$0.hasSuffix(".LinkFileList") } + linker + ordered

@@ -4,7 +4,7 @@ import Foundation
 
 /// The modules of a `CourseBuild` from which a lab's programs are made.
 struct LabModules: Sendable {
-  let exam: GradingTarget
+  let target: GradingTarget
   let plan: CompilePlan
   let package: Checkout
   /// The modules that a submission replaces, in dependency order.
@@ -14,17 +14,17 @@ struct LabModules: Sendable {
   /// The lab's tests; nil if only the judge runs tests.
   let tests: CompilePlan.Module?
 
-  init(of exam: GradingTarget, in plan: CompilePlan, package: Checkout) throws {
+  init(of target: GradingTarget, in plan: CompilePlan, package: Checkout) throws {
     func module(_ name: String) throws -> CompilePlan.Module {
       guard let module = plan.modules.first(where: { $0.name == name }) else {
         throw CommandError.environment("the build plan has no module \(name)")
       }
       return module
     }
-    (self.exam, self.plan, self.package) = (exam, plan, package)
-    submitted = try exam.own.map { ($0, try module($0.name)) }
-    host = try module(exam.lesson.submissionTarget.replacing("-", with: "_"))
-    tests = try? module(exam.lesson.testTarget)
+    (self.target, self.plan, self.package) = (target, plan, package)
+    submitted = try target.submittedLessons.map { ($0, try module($0.name)) }
+    host = try module(target.lesson.submissionTarget.replacing("-", with: "_"))
+    tests = try? module(target.lesson.testTarget)
   }
 
   /// The course's modules that `main` imports, and that import a submitted module themselves.
@@ -37,10 +37,11 @@ struct LabModules: Sendable {
 
   /// The test files for a lab in this form.
   func testSources(for form: Form, withHidden: Bool) -> [String] {
-    let folder = exam.lesson.testFolder
+    let folder = target.lesson.testFolder
     return (tests?.sources ?? []).filter { source in
       let path = String(source[(source.ranges(of: folder + "/").last?.lowerBound ?? source.startIndex)...])
-      return (withHidden || !exam.lesson.isHiddenTest(path)) && (form == .guided || !path.hasPrefix(folder + "/Parts/"))
+      return (withHidden || !target.lesson.isHiddenTest(path))
+        && (form == .guided || !path.hasPrefix(folder + "/Parts/"))
     }
   }
 

@@ -15,7 +15,7 @@ struct LinkerCheck {
   let objectFiles: [URL]
 
   /// Returns an error to report like a compiler error, or nil if the files are safe to link.
-  func refusal() throws -> String? {
+  func diagnostic() throws -> String? {
     #if os(Linux)
       let files = objectFiles.map(\.path)
       guard !files.isEmpty else {
@@ -26,15 +26,15 @@ struct LinkerCheck {
       defer { try? FileManager.default.removeItem(at: output) }
       // Process the files in batches, because the length of a command line is limited.
       for start in stride(from: 0, to: files.count, by: 500) {
-        let some = Array(files[start..<min(start + 500, files.count)])
-        let ending = try ChildProcess(program: extract, arguments: some, output: .result(output)).run()
-        guard ending == .exited(0) else {
-          throw CommandError.environment("\(extract.lastPathComponent) failed: \(ending)")
+        let batch = Array(files[start..<min(start + 500, files.count)])
+        let exitStatus = try ChildProcess(program: extract, arguments: batch, output: .stdoutFile(output)).run()
+        guard exitStatus == .exited(0) else {
+          throw CommandError.environment("\(extract.lastPathComponent) failed: \(exitStatus)")
         }
         let options = String(decoding: try Data(contentsOf: output), as: UTF8.self).lines
-        let isLibrary = /-l[A-Za-z0-9_.+-]+/
-        if let strange = options.first(where: { !$0.isEmpty && $0.wholeMatch(of: isLibrary) == nil }) {
-          return "error: the code passes linker options other than library names: \(shortList([String(strange)]))"
+        let libraryOption = /-l[A-Za-z0-9_.+-]+/
+        if let forbidden = options.first(where: { !$0.isEmpty && $0.wholeMatch(of: libraryOption) == nil }) {
+          return "error: the code passes linker options other than library names: \(shortList([String(forbidden)]))"
         }
       }
     #endif
@@ -44,14 +44,14 @@ struct LinkerCheck {
 
 extension LinkerCheck {
   /// Checks all object files below the folders that follow the command's name.
-  init(parsing words: [String]) {
-    let folders = words.dropFirst().map { Checkout(root: URL(filePath: $0)) }
+  init(parsing commandLine: [String]) {
+    let folders = commandLine.dropFirst().map { Checkout(root: URL(filePath: $0)) }
     self.init(objectFiles: folders.flatMap { $0.files(in: "", endingIn: ".o").map($0.url) })
   }
 
   func run(on terminal: Terminal) throws -> ExitCode {
-    let refusal = try refusal()
-    if let refusal { terminal.note(refusal) }
-    return ExitCode(isGood: refusal == nil)
+    let diagnostic = try diagnostic()
+    if let diagnostic { terminal.printStatus(diagnostic) }
+    return ExitCode(isSuccess: diagnostic == nil)
   }
 }

@@ -2,7 +2,7 @@ import Console
 
 /// Chooses the attempts that count among those of one student.
 struct AttemptChoice {
-  private(set) var counting: [Gradebook.Row]
+  private(set) var selected: [Gradebook.Row]
   /// Why there is no mark, if it depends on an unknown order.
   private(set) var conflict: String?
   /// What the instructor should check, if the mark depends on an order that no learning system recorded.
@@ -10,7 +10,7 @@ struct AttemptChoice {
 
   /// - Parameter attempts: a row for each graded attempt.
   init(among attempts: [Gradebook.Row], by rule: AttemptRule) {
-    counting = attempts
+    selected = attempts
     guard rule != .all, attempts.count > 1 else { return }
     let candidates = rule == .best ? attempts : Self.possiblyLatest(among: attempts)
     guard var chosen = candidates.max(by: { $0.result ?? -1 <= $1.result ?? -1 }) else { return }
@@ -24,7 +24,7 @@ struct AttemptChoice {
         inference = "\(chosen.summary) counts, instead of \(listed(others.map(\.summary)))"
       }
     }
-    counting = [chosen]
+    selected = [chosen]
   }
 
   private static func possiblyLatest(among attempts: [Gradebook.Row]) -> [Gradebook.Row] {

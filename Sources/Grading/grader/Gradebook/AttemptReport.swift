@@ -2,21 +2,22 @@ import Console
 
 /// Tells the instructor what the gradebook had to infer about attempts: whose they are, and which is the latest.
 struct AttemptReport {
-  let book: Gradebook
+  let gradebook: Gradebook
 
   /// The headings and items of its lists.
   var lists: [(heading: String, items: [String])] {
-    let namesakes = Dictionary(grouping: book.entries.filter { $0.author.hasNamesake == true && $0.match != .ignored })
-    {
+    let namesakes = Dictionary(
+      grouping: gradebook.entries.filter { $0.author.hasNamesake == true && $0.match != .ignored }
+    ) {
       $0.students.isEmpty ? [ManualAssignment.Owner($0.author)] : Set($0.students.map(ManualAssignment.Owner.student))
     }.values
     let joined = namesakes.filter { $0.count > 1 }.map { listed($0.map(\.name)) }
-    let separate = namesakes.filter { $0.count == 1 && book.roster == nil }.map { $0[0].name }
-    let inferred = book.choices.compactMap { student, choice in choice.inference.map { "\(student): \($0)" } }
+    let separate = namesakes.filter { $0.count == 1 && gradebook.roster == nil }.map { $0[0].name }
+    let inferred = gradebook.choices.compactMap { student, choice in choice.inference.map { "\(student): \($0)" } }
     let exclusion =
-      "exclude one with \(book.roster == nil ? "a --roster and " : "")"
+      "exclude one with \(gradebook.roster == nil ? "a --roster and " : "")"
       + #""submissions": { "NAME": null } in the settings"#
-    let isOpen = book.choices.contains { $0.choice.conflict != nil || $0.choice.inference != nil }
+    let needsReview = gradebook.choices.contains { $0.choice.conflict != nil || $0.choice.inference != nil }
     return [
       ("Equal names, counted as attempts of one student", joined.sorted()),
       (
@@ -24,7 +25,7 @@ struct AttemptReport {
         separate.sorted()
       ),
       ("The latest attempt was inferred from file dates or the order of your commands; review these", inferred),
-      ("To choose between attempts yourself", isOpen ? ["Pass --attempts best, or \(exclusion)."] : []),
+      ("To choose between attempts yourself", needsReview ? ["Pass --attempts best, or \(exclusion)."] : []),
     ]
   }
 }

@@ -3,13 +3,13 @@ import Course
 
 /// Tells the instructor which manual points were read, and whom the feedback archives reach.
 struct FeedbackReport {
-  let book: Gradebook
+  let gradebook: Gradebook
   let folder: Checkout
 
   var text: String {
-    let uploads = book.uploads
-    var lines = book.manual.map { ["Read \(counted($0.file.rows.count, "row")) from \($0.file.path)."] } ?? []
-    if let encoding = book.manual?.file.assumedEncoding {
+    let uploads = gradebook.uploads
+    var lines = gradebook.manual.map { ["Read \(counted($0.file.rows.count, "row")) from \($0.file.path)."] } ?? []
+    if let encoding = gradebook.manual?.file.assumedEncoding {
       lines.append("Its encoding was assumed to be \(encoding). If the comments look wrong, save it as CSV in UTF-8.")
     }
     for service in FeedbackUpload.Service.allCases {
@@ -17,8 +17,8 @@ struct FeedbackReport {
       guard count > 0 else { continue }
       lines.append("Wrote \(counted(count, "feedback page")) to \(folder.url(service.archive).relativePath).")
     }
-    let teams = Dictionary(grouping: book.rows, by: \.grade?.submission)
-    let others = book.rows.filter { row in
+    let teams = Dictionary(grouping: gradebook.rows, by: \.grade?.submission)
+    let others = gradebook.rows.filter { row in
       guard let name = row.grade?.submission, row.result != nil else { return false }
       return uploads[name] == nil || teams[name]?.haveSameFeedback == false
     }
@@ -26,6 +26,6 @@ struct FeedbackReport {
       lines.append("Marks that are not in the feedback archives:")
       lines += others.map { "  \($0.student): \($0.grade?.submission ?? "")" }
     }
-    return lines.map(\.inOneLine).joined(separator: "\n")
+    return lines.map(\.singleLine).joined(separator: "\n")
   }
 }

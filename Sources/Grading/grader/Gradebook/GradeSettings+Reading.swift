@@ -11,11 +11,11 @@ extension GradeSettings {
       throw CommandError.usage("cannot read the settings file \(path)")
     }
     try self.init(Array(data), named: URL(filePath: path).lastPathComponent, over: options.courseSettings)
-    let own = try SettingsValue(parsing: DecodedText(Array(data)).text)
-    let ownLabs = try own.withoutNulls["weights"]?.fields().compactMap { Int($0.key) } ?? []
-    weights = weights.filter { (labs + ownLabs).contains($0.key) }
-    if options.roster == nil, Self.rosterKeys.allSatisfy({ own[$0] == nil }) { self = withoutRoster }
-    late?.isRequired = options.roster != nil || own["late"] != nil
+    let overrides = try SettingsValue(parsing: DecodedText(Array(data)).text)
+    let overriddenLabs = try overrides.withoutNulls["weights"]?.fields().compactMap { Int($0.key) } ?? []
+    weights = weights.filter { (labs + overriddenLabs).contains($0.key) }
+    if options.roster == nil, Self.rosterKeys.allSatisfy({ overrides[$0] == nil }) { self = withoutRoster }
+    late?.isRequired = options.roster != nil || overrides["late"] != nil
     try checkWeights(for: labs)
   }
 
@@ -32,7 +32,7 @@ extension GradeSettings {
   init(_ bytes: [UInt8], named name: String, over base: String? = nil) throws {
     do throws(Unreadable) {
       let settings = try SettingsValue(parsing: base ?? "{}").applying(SettingsValue(parsing: DecodedText(bytes).text))
-      try settings.accept(CourseSettings.keys)
+      try settings.requireKnownKeys(CourseSettings.keys)
       try read(settings.withoutNulls)
     } catch {
       throw CommandError.usage("\(name): \(error.reason)")
@@ -81,15 +81,15 @@ extension GradeSettings {
   }
 
   private mutating func readLateRule(_ rule: SettingsValue) throws(Unreadable) {
-    try rule.accept(["percentPerDay", "atMost", "graceMinutes"])
+    try rule.requireKnownKeys(["percentPerDay", "atMost", "graceMinutes"])
     guard let rate = try rule["percentPerDay"]?.number() else { throw Unreadable("\"late\" needs \"percentPerDay\"") }
     let limit = min(100, try rule["atMost"]?.number() ?? 100)
     let grace = try rule["graceMinutes"]?.number() ?? 0
-    if rate > 0, limit > 0 { late = LateRule(percentPerDay: rate, atMost: limit, graceMinutes: grace) }
+    if rate > 0, limit > 0 { late = LateRule(percentPerDay: rate, maxPercent: limit, graceMinutes: grace) }
   }
 
   private mutating func readColumns(_ columns: SettingsValue) throws(Unreadable) {
-    try columns.accept(["id", "name", "group", "late"])
+    try columns.requireKnownKeys(["id", "name", "group", "late"])
     idColumns = try columns["id"]?.texts() ?? []
     nameColumns = try columns["name"]?.texts() ?? []
     if let group = columns["group"] { groupColumn = .some(try group.textOrNull()) }

@@ -8,7 +8,7 @@ struct GradeSettings: Equatable {
     /// The share of the result that each day costs, in percent.
     let percentPerDay: Double
     /// The largest total penalty, in percent.
-    var atMost = 100.0
+    var maxPercent = 100.0
     /// The time that is subtracted from the lateness before it is rounded up to days.
     var graceMinutes = 0.0
     /// Whether a command without lateness data is refused. The course's rule is required only for a roster's marks.
@@ -41,7 +41,7 @@ struct GradeSettings: Equatable {
     let weight = labs.reduce(0) { $0 + (weights[$1.lesson] ?? 0) }
     let parts = labs.map { (weights[$0.lesson] ?? 0) * $0.exactPoints / Double(max(1, $0.of)) }
     let earned = weight > 0 ? parts.reduce(0, +) / weight : grade.exactPoints / Double(max(1, grade.of))
-    return earned * (100 - (late.map { min($0.atMost, $0.percentPerDay * Double(daysLate)) } ?? 0))
+    return earned * (100 - (late.map { min($0.maxPercent, $0.percentPerDay * Double(daysLate)) } ?? 0))
   }
 
   /// Refuses a weight for a lab that is not graded.

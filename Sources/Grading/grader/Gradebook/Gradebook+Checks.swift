@@ -35,7 +35,7 @@ extension Gradebook {
       guard let entry = entries.first(where: { $0.name == name || $0.author.student == name }) else {
         throw CommandError.usage(
           "the settings name the submission \(name.quoted), which does not exist"
-            + Spelling.suggestion(for: name, among: entries.map(\.name)).inOneLine)
+            + Spelling.suggestion(for: name, among: entries.map(\.name)).singleLine)
       }
       guard let owner, let reason = entry.mismatch else { continue }
       throw CommandError.usage("the settings assign \(name.quoted) to \(owner.quoted): \(reason)")

@@ -10,7 +10,7 @@ struct Gradebook {
     var result: Double?
     var daysLate = 0
     /// Why there is no grade, or no result for a conclusive one.
-    var absence = "nothing was submitted"
+    var noResultReason = "nothing was submitted"
     var remarks: [String] = []
     /// The student's position on the roster.
     var studentIndex: Int?
@@ -85,15 +85,15 @@ struct Gradebook {
   }
 
   private mutating func addStudents(of roster: Roster, _ matcher: RosterMatcher) {
-    var own: [Int: [Entry]] = [:]
-    var doubts: [Int: String] = [:]
+    var entriesByStudent: [Int: [Entry]] = [:]
+    var reviewReasons: [Int: String] = [:]
     for index in entries.indices {
       switch entries[index].match {
       case .students(let students):
-        for student in matcher.withTeammates(students) { own[student, default: []].append(entries[index]) }
+        for student in matcher.withTeammates(students) { entriesByStudent[student, default: []].append(entries[index]) }
       case .unmatched(_, let candidates):
         for student in matcher.withTeammates(candidates) {
-          doubts[student] = "may have submitted \(entries[index].name)"
+          reviewReasons[student] = "may have submitted \(entries[index].name)"
         }
       case .ignored: break
       }
@@ -102,13 +102,13 @@ struct Gradebook {
       let first = rows.count
       defer { for row in first..<rows.count { rows[row].studentIndex = index } }
       let points = manual?[.student(index)] ?? ManualPoints()
-      if let entries = own[index] {
+      if let entries = entriesByStudent[index] {
         outcomes.append(add(entries, of: student.displayName, lateness: roster.lateness(of: student), manual: points))
       } else {
-        let absence = doubts[index] ?? "nothing was submitted"
-        rows.append(Row(student: student.displayName, absence: absence, manual: points))
+        let noResultReason = reviewReasons[index] ?? "nothing was submitted"
+        rows.append(Row(student: student.displayName, noResultReason: noResultReason, manual: points))
         let hasPoints = points.answers ?? 0 > 0 || points.adjustment ?? 0 > 0
-        let reason = doubts[index] ?? (hasPoints ? "has points in \(ManualFile.name), but no submission" : nil)
+        let reason = reviewReasons[index] ?? (hasPoints ? "has points in \(ManualFile.name), but no submission" : nil)
         outcomes.append(reason.map(Outcome.review) ?? .missing)
       }
     }
@@ -123,12 +123,12 @@ struct Gradebook {
         authors.append([entry])
       }
     }
-    for own in authors {
+    for attempts in authors {
       let first = rows.count
-      let points = manual?[.init(own[0].author)] ?? ManualPoints()
-      _ = add(own, of: own[0].author.student, lateness: .blank, manual: points)
+      let points = manual?[.init(attempts[0].author)] ?? ManualPoints()
+      _ = add(attempts, of: attempts[0].author.student, lateness: .blank, manual: points)
       guard roster != nil else { continue }
-      for index in first..<rows.count { rows[index].remarks.append(own[0].mismatch ?? "excluded by the settings") }
+      for index in first..<rows.count { rows[index].remarks.append(attempts[0].mismatch ?? "excluded by the settings") }
     }
   }
 
@@ -136,34 +136,35 @@ struct Gradebook {
   private mutating func add(_ entries: [Entry], of student: String, lateness: Lateness, manual: ManualPoints) -> Outcome
   {
     let graded = entries.compactMap(\.grade).sorted { $0.author.isBefore($1.author) }
-    let marked = graded.map(\.author).filter(\.isLate)
+    let lateAttempts = graded.map(\.author).filter(\.isLate)
     let attempts = graded.map { grade in
       // If Canvas marks one attempt as late, the roster's lateness applies only to it, and to a file that replaces it.
       let isLate =
-        grade.author.isLate || marked.contains { !$0.hasSource(of: grade.author) && $0.isBefore(grade.author) }
+        grade.author.isLate || lateAttempts.contains { !$0.hasSource(of: grade.author) && $0.isBefore(grade.author) }
       return row(
-        grade, of: student, lateness: marked.isEmpty || isLate ? lateness : .blank, isLate: isLate, manual: manual)
+        grade, of: student, lateness: lateAttempts.isEmpty || isLate ? lateness : .blank, isLate: isLate, manual: manual
+      )
     }
     let choice = AttemptChoice(among: attempts, by: rule)
     if attempts.count > 1 { choices.append((student, choice)) }
-    var counting = choice.counting
+    var selected = choice.selected
     // An attempt without a conclusive grade might be the one that counts.
     let inconclusive = rule == .latest ? choice.conflict : graded.first(where: \.isInconclusive)?.reviewReason
     let ungraded = entries.first { $0.grade == nil }.map { "\($0.name) is not graded yet" }
-    let isPending = manual.isPending && counting.contains { $0.result != nil }
+    let isPending = manual.isPending && selected.contains { $0.result != nil }
     if let reason = ungraded ?? inconclusive ?? (isPending ? "the answers have no points in \(ManualFile.name)" : nil) {
-      for index in counting.indices where counting[index].result != nil {
-        (counting[index].result, counting[index].absence) = (nil, reason)
-        counting[index].remarks.append(reason)
+      for index in selected.indices where selected[index].result != nil {
+        (selected[index].result, selected[index].noResultReason) = (nil, reason)
+        selected[index].remarks.append(reason)
       }
-      rows += counting.isEmpty ? [Row(student: student, absence: reason, manual: manual)] : counting
+      rows += selected.isEmpty ? [Row(student: student, noResultReason: reason, manual: manual)] : selected
       return .review(reason)
     }
-    rows += counting
-    guard let result = counting.compactMap(\.result).max() else {
-      return .review(counting[0].grade?.reviewReason ?? "")
+    rows += selected
+    guard let result = selected.compactMap(\.result).max() else {
+      return .review(selected[0].grade?.reviewReason ?? "")
     }
-    if settings.late != nil, lateness == .blank, counting.contains(where: { $0.daysLate > 0 }),
+    if settings.late != nil, lateness == .blank, selected.contains(where: { $0.daysLate > 0 }),
       roster == nil || !entries[0].students.isEmpty
     {
       assumedOneDayLate.append(student)
@@ -176,12 +177,12 @@ struct Gradebook {
   {
     let grace = settings.late?.graceMinutes ?? 0
     let days = lateness.days(graceMinutes: grace) ?? (isLate ? 1 : 0)
-    let forgiven = lateness.days(graceMinutes: 0) ?? 0 > days ? ["the grace period was applied"] : []
+    let graceRemarks = lateness.days(graceMinutes: 0) ?? 0 > days ? ["the grace period was applied"] : []
     let result = manual.adjusting(settings.result(of: grade, with: manual, daysLate: days))
     return Row(
       student: student, grade: grade,
       result: grade.reviewReason == nil ? result : nil, daysLate: days,
-      remarks: (days > 0 ? [days == 1 ? "late" : "\(days) days late"] : []) + forgiven,
+      remarks: (days > 0 ? [days == 1 ? "late" : "\(days) days late"] : []) + graceRemarks,
       lacksGrace: grace > 0 && days > 0 && !lateness.isExact, manual: manual)
   }
 }

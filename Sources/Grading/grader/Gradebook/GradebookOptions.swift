@@ -4,7 +4,7 @@ import Foundation
 
 /// The options that turn grades into the marks of a class. Changing them does not regrade anything.
 struct GradebookOptions: Codable, Equatable, Sendable {
-  static let values = ["--attempts", "--settings", "--roster", "--missing", "--points"]
+  static let optionNames = ["--attempts", "--settings", "--roster", "--missing", "--points"]
 
   /// Which of a student's submissions counts.
   var attempts: AttemptRule?
@@ -41,34 +41,36 @@ struct GradebookOptions: Codable, Equatable, Sendable {
     -> GradebookOptions
   {
     if let settings {
-      let folders = try output.readBookOptions()?.settings == nil ? parts : [output]
-      for stored in try folders.compactMap({ try $0.readBookOptions()?.settings }) {
+      let folders = try output.readGradebookOptions()?.settings == nil ? parts : [output]
+      for stored in try folders.compactMap({ try $0.readGradebookOptions()?.settings }) {
         try GradeSettings.checkReplacement(of: stored, by: settings)
       }
     }
-    var all = self
+    var merged = self
     for folders in [[output], parts] {
-      let stored = try folders.compactMap { try $0.readBookOptions() }
+      let stored = try folders.compactMap { try $0.readGradebookOptions() }
       func inherit<Value>(_ option: WritableKeyPath<Self, Value?>, _ name: String, by identity: (Value) -> AnyHashable)
         throws
       {
         let values = stored.compactMap { $0[keyPath: option] }
-        guard all[keyPath: option] == nil else { return }
+        guard merged[keyPath: option] == nil else { return }
         guard Set(values.map(identity)).count <= 1 else {
           throw CommandError.usage("the folders were graded with different \(name) values; pass \(name) to choose one")
         }
-        all[keyPath: option] = values.first
+        merged[keyPath: option] = values.first
       }
       try inherit(\.attempts, "--attempts") { $0 }
       try inherit(\.settings, "--settings") { FileManager.default.contents(atPath: $0) }
       try inherit(\.roster, "--roster") { FileManager.default.contents(atPath: $0) }
       try inherit(\.missing, "--missing") { $0 }
       try inherit(\.points, "--points") { $0 }
-      all.courseSettings = all.courseSettings ?? stored.compactMap(\.courseSettings).first
+      merged.courseSettings = merged.courseSettings ?? stored.compactMap(\.courseSettings).first
     }
-    let inherited = all.words.filter { !words.contains($0) }.joined(separator: " ")
-    if !inherited.isEmpty { terminal.note("Using the options stored in \(GradeReports.bookOptions): \(inherited)") }
-    return all
+    let inherited = merged.commandLineOptions.filter { !commandLineOptions.contains($0) }.joined(separator: " ")
+    if !inherited.isEmpty {
+      terminal.printStatus("Using the options stored in \(GradeReports.optionsFile): \(inherited)")
+    }
+    return merged
   }
 
   /// Gives a new folder the course's gradebook settings. Later edits are usually meant for the next assignment, so an
@@ -79,14 +81,14 @@ struct GradebookOptions: Codable, Equatable, Sendable {
     } else if isNewFolder {
       courseSettings = try GradeSettings.text(in: context.checkout)
     } else if (try? GradeSettings.text(in: context.checkout)) != courseSettings {
-      context.terminal.note(
+      context.terminal.printStatus(
         "The grades keep their own gradebook settings, although \(CourseSettings.file) differs; --settings changes them."
       )
     }
   }
 
-  private var words: [String] {
-    zip(Self.values, [attempts?.rawValue, settings, roster, missing?.rawValue, points?.compact])
+  private var commandLineOptions: [String] {
+    zip(Self.optionNames, [attempts?.rawValue, settings, roster, missing?.rawValue, points?.compact])
       .compactMap { name, value in value.map { "\(name) \($0)" } }
   }
 }

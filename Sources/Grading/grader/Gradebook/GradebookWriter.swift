@@ -17,7 +17,8 @@ struct GradebookWriter {
     let settings = try GradeSettings(options, labs: labs)
     self.settings = settings
     roster = try options.roster.map {
-      try Roster(RosterFile(reading: URL(filePath: $0), settings: settings), settings: settings, points: options.points)
+      try Roster(
+        RosterFile(candidate: URL(filePath: $0), settings: settings), settings: settings, points: options.points)
     }
   }
 
@@ -25,19 +26,19 @@ struct GradebookWriter {
   ///
   /// - Parameter isShard: whether this is one part of a class, whose roster may only be given when it is merged.
   @discardableResult
-  func book(
+  func makeGradebook(
     _ grades: [SubmissionGrade], received: [ReceivedSubmission], isShard: Bool = false, on terminal: Terminal
   ) throws -> Gradebook {
     let ungraded = received.latestOfEach.filter { !$0.isGraded(among: grades, counting: options.rule) }
-    let book = Gradebook(
+    let gradebook = Gradebook(
       grades, ungraded: ungraded, counting: options.attempts, by: settings, of: roster, manual: try manualFile())
     do {
-      if !isShard || roster != nil { try book.check(missing: options.missing ?? .keep) }
+      if !isShard || roster != nil { try gradebook.check(missing: options.missing ?? .keep) }
     } catch let problem as CommandError {
-      if roster != nil { terminal.note(RosterReport(book: book).text + "\n") }
+      if roster != nil { terminal.printStatus(RosterReport(gradebook: gradebook).text + "\n") }
       throw CommandError(kind: problem.kind, message: "\(problem.message). No marks were written.")
     }
-    return book
+    return gradebook
   }
 
   /// Reads the manual points for each gradebook, because the instructor may enter them during a long run.
@@ -49,23 +50,23 @@ struct GradebookWriter {
   }
 
   /// Writes the table, the overview page and the import file, and returns the report on them.
-  func write(_ book: Gradebook) throws -> RosterReport {
-    if let file = book.manual?.file { try reports.adopt(file) }
-    try reports.writeOverview(book)
+  func write(_ gradebook: Gradebook) throws -> RosterReport {
+    if let file = gradebook.manual?.file { try reports.adopt(file) }
+    try reports.writeOverview(gradebook)
     try reports.write(options)
-    guard let roster else { return RosterReport(book: book) }
-    let file = ImportFile(roster, outcomes: book.outcomes, missing: options.missing ?? .keep)
-    return RosterReport(book: book, written: (try reports.write(file), file))
+    guard let roster else { return RosterReport(gradebook: gradebook) }
+    let file = ImportFile(roster, outcomes: gradebook.outcomes, missing: options.missing ?? .keep)
+    return RosterReport(gradebook: gradebook, written: (try reports.write(file), file))
   }
 
   /// Writes the gradebook, and prints the summary and the report. In JSON format, the report goes to standard error.
-  func publish(_ book: Gradebook, _ format: OutputFormat, in context: Context) throws {
-    let report = try [write(book).text, FeedbackReport(book: book, folder: reports.output).text]
+  func publish(_ gradebook: Gradebook, _ format: OutputFormat, in context: Context) throws {
+    let report = try [write(gradebook).text, FeedbackReport(gradebook: gradebook, folder: reports.output).text]
       .filter { !$0.isEmpty }.joined(separator: "\n\n")
-    let summary = GradeSummary(terminal: context.terminal).text(of: book.grades)
-    let maxima = LabMaxima(of: book.grades).text
+    let summary = GradeSummary(terminal: context.terminal).text(of: gradebook.grades)
+    let maxima = LabMaxima(of: gradebook.grades).text
     let text = [summary, maxima, report].filter { !$0.isEmpty }.joined(separator: "\n\n")
-    try context.show(format, text: text, document: format == .json ? book.grades.map(reports.unabridged) : [])
-    if format == .json, !report.isEmpty { context.terminal.note(report) }
+    try context.show(format, text: text, document: format == .json ? gradebook.grades.map(reports.unabridged) : [])
+    if format == .json, !report.isEmpty { context.terminal.printStatus(report) }
   }
 }

@@ -56,7 +56,7 @@ struct ImportFile {
       write(mark, for: student)
       markCount += 1
     case .missing:
-      if let reason = existing.map({ "kept \($0.quoted)" }) ?? roster.excuse(of: student) {
+      if let reason = existing.map({ "kept \($0.quoted)" }) ?? roster.exemptionReason(of: student) {
         missing.append("\(name): \(reason)")
       } else if policy == .zero {
         write(0.twoDecimals, for: student)

@@ -22,11 +22,11 @@ struct ReceivedSubmission: Codable, Equatable {
 }
 
 extension ReceivedSubmission {
-  init(_ place: SubmissionList.Entry, isInThisShard: Bool) {
-    var attempt = place.attempt
+  init(_ entry: SubmissionList.Entry, isInThisShard: Bool) {
+    var attempt = entry.attempt
     // Another shard grades its own copy of the file, which has another modification time.
     if !isInThisShard { attempt.changed = 0 }
-    self.init(submission: place.name, attempt: attempt)
+    self.init(submission: entry.name, attempt: attempt)
   }
 }
 
@@ -53,13 +53,13 @@ extension SubmissionGrade {
 
 extension LabGrade {
   /// The suffix of the reason for stopping after several tests hung, which only the submitted code can cause.
-  static let afterHangs = "timed out, so the remaining tests were not run"
+  static let timeoutSuffix = "timed out, so the remaining tests were not run"
 
   /// The same suffix in grades that were stored by earlier releases.
-  private static let legacyAfterHangs = "had to be ended; the others were not run"
+  private static let legacyTimeoutSuffix = "had to be ended; the others were not run"
 
   fileprivate var isInconclusive: Bool {
-    guard case .stopped(let why) = state else { return isWithheld }
-    return ![Self.afterHangs, Self.legacyAfterHangs].contains(where: why.hasSuffix)
+    guard case .stopped(let reason) = state else { return isWithheld }
+    return ![Self.timeoutSuffix, Self.legacyTimeoutSuffix].contains(where: reason.hasSuffix)
   }
 }

@@ -2,57 +2,60 @@ import Console
 
 /// Tells the instructor how the roster was read and matched, and what the import file contains.
 struct RosterReport {
-  let book: Gradebook
+  let gradebook: Gradebook
   /// Nil if no import file was written.
   var written: (path: String, file: ImportFile)?
 
-  var text: String { paragraphs([unweightedLabs, details] + AttemptReport(book: book).lists.map(list)) }
+  var text: String { paragraphs([unweightedLabs, details] + AttemptReport(gradebook: gradebook).lists.map(list)) }
 
   private var unweightedLabs: String {
-    let weights = book.settings.weights
-    let labs = (book.grades.first?.labs ?? []).filter { $0.counts && !weights.isEmpty && weights[$0.lesson] == nil }
+    let weights = gradebook.settings.weights
+    let labs = (gradebook.grades.first?.labs ?? []).filter {
+      $0.counts && !weights.isEmpty && weights[$0.lesson] == nil
+    }
     return list("Graded, but not counted because the settings give them no weight", labs.map(\.name))
   }
 
   private var withoutGrace: String {
     list(
       "The grace period could not be applied, because only whole days or Canvas's LATE marker are known; use a roster"
-        + " column \"minutes late\"", book.rows.filter { $0.lacksGrace && $0.result != nil }.map(\.student))
+        + " column \"minutes late\"", gradebook.rows.filter { $0.lacksGrace && $0.result != nil }.map(\.student))
   }
 
   private var details: String {
     let assumed = list(
       "Marked LATE by Canvas and counted as 1 day late; a roster column \"days late\" overrides this",
-      book.assumedOneDayLate)
-    guard let roster = book.roster else {
-      let ungraded = book.rows.filter { $0.result == nil }.map {
-        "\($0.student): \($0.grade?.reviewReason ?? $0.absence)"
+      gradebook.assumedOneDayLate)
+    guard let roster = gradebook.roster else {
+      let ungraded = gradebook.rows.filter { $0.result == nil }.map {
+        "\($0.student): \($0.grade?.reviewReason ?? $0.noResultReason)"
       }
-      let skipped = book.lacksLatenessData ? "The late rule was not applied; it needs a --roster with lateness." : ""
+      let skipped =
+        gradebook.lacksLatenessData ? "The late rule was not applied; it needs a --roster with lateness." : ""
       return paragraphs([list("No result; review these", ungraded), skipped, assumed, withoutGrace])
     }
-    let unmatched = book.entries.compactMap { entry in entry.mismatch.map { "\(entry.name): \($0)" } }
-    let teams = book.teamsWithoutMembers.map(\.name)
+    let unmatched = gradebook.entries.compactMap { entry in entry.mismatch.map { "\(entry.name): \($0)" } }
+    let teams = gradebook.teamsWithoutMembers.map(\.name)
     return paragraphs(
       [
-        reading(of: roster), list("Unmatched submissions, for which no mark was written", unmatched),
+        summary(of: roster), list("Unmatched submissions, for which no mark was written", unmatched),
         unmatched.isEmpty ? "" : #"To assign a submission, add "submissions": { "NAME": "ID" } to the settings."#,
         list("Possibly team submissions, matched to one student only; add a \"group\" column for the others", teams),
         list("Marks that come from a teammate's submission", sharedMarks(in: roster)), assumed, withoutGrace,
       ] + (written.map { contents(of: $0.file, at: $0.path) } ?? []))
   }
 
-  private func reading(of roster: Roster) -> String {
+  private func summary(of roster: Roster) -> String {
     let (file, columns, result) = (roster.file, roster.columns, roster.result)
     func headings(_ columns: [Int]) -> String { columns.map { file.headings[$0].quoted }.joined(separator: ", ") }
-    let prefix = book.matcher?.repositoryPrefix.map { "; repository names start with \($0.quoted)" } ?? ""
+    let prefix = gradebook.matcher?.repositoryPrefix.map { "; repository names start with \($0.quoted)" } ?? ""
     let sharing = columns.groupsAreTeams ? "members share a submission" : "only for submissions named after a group"
-    let hasMarkers = book.entries.contains { $0.author.system == .canvas }
+    let hasMarkers = gradebook.entries.contains { $0.author.system == .canvas }
     let sources =
       columns.lateness.map { file.headings[$0].quoted } + (hasMarkers ? ["LATE in Canvas's file names"] : [])
     let source = sources.isEmpty ? "no column" : sources.joined(separator: ", ")
-    let rule = book.settings.late.map {
-      "; each day or part of a day costs \($0.percentPerDay.compact) %, up to \($0.atMost.compact) %"
+    let rule = gradebook.settings.late.map {
+      "; each day or part of a day costs \($0.percentPerDay.compact) %, up to \($0.maxPercent.compact) %"
         + ($0.graceMinutes > 0 ? ", after a grace period of \($0.graceMinutes.compact) min" : "")
     }
     let repeated = roster.students.count { $0.rows.count > 1 }
@@ -64,7 +67,10 @@ struct RosterReport {
       ("Groups", columns.group.map { "\(headings([$0])); \(sharing)" } ?? "no column"),
       ("Lateness", source + (rule ?? "; no late rule")),
       ("Results", "\(result.isNew ? "new column " : "")\(result.heading.quoted), out of \(maximum)"),
-      ("Matched", "\(book.entries.count { !$0.students.isEmpty }) of \(counted(book.entries.count, "submission"))"),
+      (
+        "Matched",
+        "\(gradebook.entries.count { !$0.students.isEmpty }) of \(counted(gradebook.entries.count, "submission"))"
+      ),
     ]
     return list("Read \(file.name) as a \(columns.layout.rawValue)", facts.map { "\($0):".padded(to: 10) + $1 })
   }
@@ -73,9 +79,9 @@ struct RosterReport {
   private func sharedMarks(in roster: Roster) -> [String] {
     guard roster.columns.group != nil else { return [] }
     return roster.students.enumerated().compactMap { index, student in
-      let own = book.entries.filter { $0.students.contains(index) }.compactMap(\.grade?.digest)
-      let counting = book.rows.filter { $0.studentIndex == index }.compactMap(\.grade)
-      guard let grade = counting.first, !counting.contains(where: { own.contains($0.digest) }) else { return nil }
+      let own = gradebook.entries.filter { $0.students.contains(index) }.compactMap(\.grade?.digest)
+      let selected = gradebook.rows.filter { $0.studentIndex == index }.compactMap(\.grade)
+      guard let grade = selected.first, !selected.contains(where: { own.contains($0.digest) }) else { return nil }
       return "\(student.displayName): \(grade.submission)\(own.isEmpty ? "" : ", instead of their own")"
     }
   }
@@ -89,7 +95,7 @@ struct RosterReport {
   }
 
   private func list(_ heading: String, _ items: [String]) -> String {
-    items.isEmpty ? "" : (["\(heading):"] + items.map { "  \($0)" }).map(\.inOneLine).joined(separator: "\n")
+    items.isEmpty ? "" : (["\(heading):"] + items.map { "  \($0)" }).map(\.singleLine).joined(separator: "\n")
   }
 
   private func paragraphs(_ parts: [String]) -> String { parts.filter { !$0.isEmpty }.joined(separator: "\n\n") }

@@ -15,15 +15,15 @@ final class Batch: Sendable {
     var begin = ContinuousClock.now
   }
 
-  let places: [SubmissionList.Entry]
+  let entries: [SubmissionList.Entry]
   private let options: GradeOptions
   private let course: Checkout
   private let reports: GradeReports
   private let terminal: Terminal
   private let state = Mutex(State())
 
-  init(places: [SubmissionList.Entry], options: GradeOptions, reports: GradeReports, context: Context) {
-    self.places = places
+  init(entries: [SubmissionList.Entry], options: GradeOptions, reports: GradeReports, context: Context) {
+    self.entries = entries
     self.options = options
     self.reports = reports
     course = context.checkout
@@ -32,33 +32,33 @@ final class Batch: Sendable {
 
   /// The abridged grades so far, in the order of the submissions.
   var grades: [SubmissionGrade] {
-    state.withLock { state in places.indices.compactMap { state.grades[$0] } }
+    state.withLock { state in entries.indices.compactMap { state.grades[$0] } }
   }
 
   /// Grades the submissions that have no grade yet. If the grader itself fails, each job finishes its current
   /// submission, and no new one starts.
   ///
   /// - Throws: the grader's error, or `Interrupted`.
-  func grade(with examiner: SubmissionGrader, jobs: Int) throws {
+  func grade(with submissionGrader: SubmissionGrader, jobs: Int) throws {
     state.withLock { $0.begin = .now }
     defer { terminal.endProgress() }
     let earlier = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
     try Parallel.forEach(Array(1...jobs)) { _ in
       do {
-        while let (number, place) = self.takeNext() {
+        while let (number, entry) = self.takeNext() {
           do {
-            try Platform.withAutoreleasePool { try self.grade(place, number, examiner, earlier) }
+            try Platform.withAutoreleasePool { try self.grade(entry, number, submissionGrader, earlier) }
           } catch let interrupt as Interrupted {
             throw interrupt
           } catch is Workspace.Modified {
             throw CommandError.failed(
-              "the grader's own files changed while \(place.name.printable) was graded; check the submissions that were"
+              "the grader's own files changed while \(entry.name.printable) was graded; check the submissions that were"
                 + " in progress, and rerun the command without the one that is responsible")
           } catch {
             // One submission must not block the class. The error is attributed to the grader only if several
             // submissions fail.
             guard self.state.withLock({ $0.skipped.count }) < Self.maxSkipped else { throw error }
-            self.skip(place.name, because: error)
+            self.skip(entry.name, because: error)
           }
         }
       } catch {
@@ -78,7 +78,7 @@ final class Batch: Sendable {
   }
 
   /// Throws an error that lists the submissions that could not be graded, if there are any.
-  func expectAllGraded() throws {
+  func requireAllGraded() throws {
     let skipped = state.withLock(\.skipped)
     guard skipped.isEmpty else {
       throw CommandError.failed("could not grade \(shortList(skipped)) (see above); rerun the command to retry")
@@ -88,63 +88,67 @@ final class Batch: Sendable {
   private func skip(_ name: String, because error: any Error) {
     state.withLock { $0.skipped.append(name) }
     terminal.endProgress()
-    terminal.note("\(name.printable): \((error as? CommandError)?.message ?? error.localizedDescription)")
+    terminal.printStatus("\(name.printable): \((error as? CommandError)?.message ?? error.localizedDescription)")
   }
 
   private func grade(
-    _ place: SubmissionList.Entry, _ number: Int, _ examiner: SubmissionGrader,
+    _ entry: SubmissionList.Entry, _ number: Int, _ submissionGrader: SubmissionGrader,
     _ earlier: [String: SubmissionGrade]
   ) throws {
-    let submission = try Submission(at: place.url, and: place.others, of: course, limits: options.archives)
-    let digest = try examiner.plan.digest(of: submission)
-    let remarks = place.remarks + submission.remarks
-    var place = place
-    place.name = options.book.rule.name(for: place.name, digest, place.attempt, beside: earlier)
+    let submission = try Submission(at: entry.url, and: entry.otherFiles, of: course, limits: options.archiveLimits)
+    let digest = try submissionGrader.plan.digest(of: submission)
+    let remarks = entry.remarks + submission.remarks
+    var entry = entry
+    entry.name = options.gradebook.rule.name(for: entry.name, digest, entry.attempt, beside: earlier)
     // Downloading the same work again does not make it later than a correction that arrived in the meantime.
-    if let former = earlier[place.name], former.digest == digest { place.attempt.received = former.author.received }
-    if var kept = earlier[place.name], kept.digest == digest, kept.remarks == remarks, !kept.isInconclusive {
-      (kept.attempt, kept.visibility, kept.assignmentPoints) = (place.attempt, options.visibility, options.book.points)
-      kept.submissionVersion = submission.origin?.version
-      if kept != earlier[place.name] { try reports.write(reports.unabridged(kept)) }
-      return note(kept, number, isNew: false)
+    if let previous = earlier[entry.name], previous.digest == digest {
+      entry.attempt.received = previous.author.received
+    }
+    if var stored = earlier[entry.name], stored.digest == digest, stored.remarks == remarks, !stored.isInconclusive {
+      (stored.attempt, stored.visibility, stored.assignmentPoints) = (
+        entry.attempt, options.visibility, options.gradebook.points
+      )
+      stored.submissionVersion = submission.origin?.version
+      if stored != earlier[entry.name] { try reports.write(reports.unabridged(stored)) }
+      return record(stored, number, isNew: false)
     }
     // With several submissions, progress is reported as one line per submission.
-    var grade = try examiner.grade(submission, at: place, on: places.count == 1 ? terminal : .silent)
-    (grade.visibility, grade.assignmentPoints) = (options.visibility, options.book.points)
+    var grade = try submissionGrader.grade(submission, at: entry, on: entries.count == 1 ? terminal : .silent)
+    (grade.visibility, grade.assignmentPoints) = (options.visibility, options.gradebook.points)
     try reports.write(grade)
-    note(grade.abridged, number, isNew: true)
-    if let former = earlier[place.name], former.digest != digest {
+    record(grade.abridged, number, isNew: true)
+    if let previous = earlier[entry.name], previous.digest != digest {
       terminal.endProgress()
-      terminal.note("  This replaces an earlier submission with the same name (\(former.total)).")
+      terminal.printStatus("  This replaces an earlier submission with the same name (\(previous.total)).")
     }
   }
 
   private func takeNext() -> (Int, SubmissionList.Entry)? {
     state.withLock { state in
-      guard state.next < places.count, !state.hasFailed, !Interrupts.arePending else { return nil }
+      guard state.next < entries.count, !state.hasFailed, !Interrupts.arePending else { return nil }
       defer { state.next += 1 }
-      return (state.next, places[state.next])
+      return (state.next, entries[state.next])
     }
   }
 
   /// Prints a submission's result, and an estimate of the remaining time.
-  private func note(_ grade: SubmissionGrade, _ number: Int, isNew: Bool) {
+  private func record(_ grade: SubmissionGrade, _ number: Int, isNew: Bool) {
     let (done, new) = state.withLock { state in
       state.grades[number] = grade
       state.new += isNew ? 1 : 0
       return (state.grades.count, state.new)
     }
     terminal.endProgress()
-    let line = GradeSummary(terminal: terminal).line(grade, number: done, of: places.count)
-    terminal.note(isNew ? line : "\(line) (already graded)")
-    guard new > 0, done < places.count else { return }
+    let line = GradeSummary(terminal: terminal).line(grade, number: done, of: entries.count)
+    terminal.printStatus(isNew ? line : "\(line) (already graded)")
+    guard new > 0, done < entries.count else { return }
     let begin = state.withLock(\.begin)
-    let left = (ContinuousClock.now - begin) / .seconds(1) / Double(new) * Double(places.count - done)
-    terminal.progress("\(places.count - done) remaining, about \(left.inMinutes)")
+    let remaining = (ContinuousClock.now - begin) / .seconds(1) / Double(new) * Double(entries.count - done)
+    terminal.progress("\(entries.count - done) remaining, about \(remaining.durationText)")
   }
 }
 
 extension Double {
   /// Formats a number of seconds, as in `40 s` or `3 min`.
-  fileprivate var inMinutes: String { self < 90 ? "\(Int(rounded())) s" : "\(Int((self / 60).rounded())) min" }
+  fileprivate var durationText: String { self < 90 ? "\(Int(rounded())) s" : "\(Int((self / 60).rounded())) min" }
 }

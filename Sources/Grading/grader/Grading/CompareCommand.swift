@@ -6,28 +6,28 @@ import Foundation
 struct CompareCommand {
   static let name = "compare"
 
-  private let former: String
+  private let old: String
   private let new: String
   private let format: OutputFormat
 
-  init(parsing words: some Sequence<String>) throws {
+  init(parsing commandLine: some Sequence<String>) throws {
     let arguments = try Arguments(
-      words, of: "grade compare", values: ["--format"], help: "swift run lab help grade")
+      commandLine, of: "grade compare", values: ["--format"], help: "swift run lab help grade")
     guard arguments.operands.count == 2 else {
       throw CommandError.usage("grade compare needs two grade folders, as in `lab grade compare before after`")
     }
-    (former, new) = (arguments.operands[0], arguments.operands[1])
+    (old, new) = (arguments.operands[0], arguments.operands[1])
     format = try arguments.format()
   }
 
   func run(in context: Context) throws {
-    let (before, after) = (try read(former), try read(new))
+    let (before, after) = (try read(old), try read(new))
     if before.plan.testsVersion != .current || after.plan.testsVersion != .current {
-      context.terminal.note(
-        "\(former) was graded with course version \(before.plan.testsVersion), and \(new) with version"
+      context.terminal.printStatus(
+        "\(old) was graded with course version \(before.plan.testsVersion), and \(new) with version"
           + " \(after.plan.testsVersion). This is version \(CourseVersion.current).")
     } else if before.plan.course != after.plan.course {
-      context.terminal.note("The course changed between the two grading runs, so their tests may differ.")
+      context.terminal.printStatus("The course changed between the two grading runs, so their tests may differ.")
     }
     let changes = GradeChange.changes(from: before.grades, to: after.grades)
     let lines = changes.map(\.description)
@@ -62,35 +62,35 @@ struct GradeChange: Equatable, Encodable {
   var failing: [String] = []
 
   /// The changes of all submissions, largest first.
-  static func changes(from former: [SubmissionGrade], to new: [SubmissionGrade]) -> [GradeChange] {
-    let pairs = Dictionary(grouping: former.map { ($0, isNew: false) } + new.map { ($0, isNew: true) }) {
+  static func changes(from old: [SubmissionGrade], to new: [SubmissionGrade]) -> [GradeChange] {
+    let pairs = Dictionary(grouping: old.map { ($0, isNew: false) } + new.map { ($0, isNew: true) }) {
       $0.0.submission
     }
     let changes = pairs.map { name, grades in
       GradeChange(of: name, from: grades.first { !$0.isNew }?.0, to: grades.first { $0.isNew }?.0)
     }
-    return changes.filter(\.isListed).sorted { ($1.size, $0.submission) < ($0.size, $1.submission) }
+    return changes.filter(\.hasChanges).sorted { ($1.magnitude, $0.submission) < ($0.magnitude, $1.submission) }
   }
 
-  private init(of submission: String, from former: SubmissionGrade?, to new: SubmissionGrade?) {
+  private init(of submission: String, from old: SubmissionGrade?, to new: SubmissionGrade?) {
     self.submission = submission
-    (before, after) = (former?.points, new?.points)
-    (beforeOf, afterOf) = (former?.of, new?.of)
-    (beforeTestsVersion, afterTestsVersion) = (former?.testsVersion, new?.testsVersion)
-    guard let former, let new else { return }
-    let differing = former.labs.filter { (LabColumn(of: $0).lab(of: new) ?? $0).testsVersion != $0.testsVersion }
+    (before, after) = (old?.points, new?.points)
+    (beforeOf, afterOf) = (old?.of, new?.of)
+    (beforeTestsVersion, afterTestsVersion) = (old?.testsVersion, new?.testsVersion)
+    guard let old, let new else { return }
+    let differing = old.labs.filter { (LabColumn(of: $0).lab(of: new) ?? $0).testsVersion != $0.testsVersion }
     isComparable = differing.isEmpty
-    let (earlier, later) = (former.passedTests(outside: differing), new.passedTests(outside: differing))
+    let (earlier, later) = (old.passedTests(outside: differing), new.passedTests(outside: differing))
     passing = later.subtracting(earlier).sorted()
     failing = earlier.subtracting(later).sorted()
   }
 
-  private var isListed: Bool {
+  private var hasChanges: Bool {
     before != after || beforeOf != afterOf || !passing.isEmpty || !failing.isEmpty || !isComparable
   }
 
   /// The absolute change in points.
-  private var size: Int { abs((after ?? 0) - (before ?? 0)) }
+  private var magnitude: Int { abs((after ?? 0) - (before ?? 0)) }
 
   var description: String {
     func text(_ points: Int?, of maximum: Int?, _ version: CourseVersion?) -> String? {
@@ -107,7 +107,7 @@ struct GradeChange: Equatable, Encodable {
       }
     let tests = [("passing", passing), ("failing", failing)].filter { !$0.1.isEmpty }.map { "now \($0): \(listed($1))" }
     let caveat = isComparable ? [] : ["different tests, not comparable"]
-    return "\(submission.inOneLine)  \(([points] + caveat + tests).joined(separator: "; "))"
+    return "\(submission.singleLine)  \(([points] + caveat + tests).joined(separator: "; "))"
   }
 }
 

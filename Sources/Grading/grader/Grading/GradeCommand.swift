@@ -11,13 +11,13 @@ struct GradeCommand {
 
   func run() throws -> Bool {
     // On an interrupt, terminate the child processes of all jobs before the command exits.
-    let interrupts = Interrupts.hold()
-    defer { interrupts.release() }
+    let interrupts = Interrupts.block()
+    defer { interrupts.unblock() }
     do {
       try grade()
       return true
     } catch is Interrupted {
-      terminal.note("lab: interrupted; rerun the command to resume")
+      terminal.printStatus("lab: interrupted; rerun the command to resume")
       return false
     }
   }
@@ -27,111 +27,118 @@ struct GradeCommand {
     let stored = try reports.readPlan().flatMap { reports.gradeFiles.isEmpty ? nil : $0 }
     try stored?.requireCurrentTests(in: options.output)
     var options = options
-    options.book = try options.book.inheriting(from: reports, on: terminal)
-    try options.book.useCourseSettings(isNewFolder: stored == nil || reports.readBookOptions() == nil, in: context)
-    let keeper = try GradebookWriter(options.book, labs: options.labs.map(\.number), reports: reports)
+    options.gradebook = try options.gradebook.inheriting(from: reports, on: terminal)
+    try options.gradebook.useCourseSettings(
+      isNewFolder: stored == nil || reports.readGradebookOptions() == nil, in: context)
+    let writer = try GradebookWriter(options.gradebook, labs: options.labs.map(\.number), reports: reports)
     let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: scratch) }
-    let ungraded = try reports.readUngraded(counting: options.book.rule)
-    let all = try recordingArrival(of: listSubmissions(options.book, unpackingInto: scratch), resuming: ungraded)
-    options.rubric = try rubric(with: options.book, for: stored, of: all)
-    let places = options.shard?.part(of: all) ?? all
+    let ungraded = try reports.readUngraded(counting: options.gradebook.rule)
+    let all = try recordingArrival(of: listSubmissions(options.gradebook, unpackingInto: scratch), resuming: ungraded)
+    options.rubric = try rubric(with: options.gradebook, for: stored, of: all)
+    let entries = options.shard?.part(of: all) ?? all
     try requireSolutions()
     let course = try CourseCopy(of: context.checkout, for: options.labs)
     let names = Set(all.map(\.name))
     let received =
       ungraded.filter { !names.contains($0.submission) }
-      + all.map { ReceivedSubmission($0, isInThisShard: places.contains($0)) }
+      + all.map { ReceivedSubmission($0, isInThisShard: entries.contains($0)) }
     // Refuse an unusable roster now, not after hours of grading.
-    try keeper.book(reports.readAbridgedGrades(), received: received, isShard: options.shard != nil, on: terminal)
+    try writer.makeGradebook(
+      reports.readAbridgedGrades(), received: received, isShard: options.shard != nil, on: terminal)
 
     try lock(reports.makeFolder())
     let folder = Checkout(root: try context.checkout.makeFolder(Workspace.path))
     try lock(folder.root)
     try FolderAccess.require(toReach: context.checkout.root)
-    noteIsolation()
+    warnAboutIsolation()
     let plan = try GradingPlan(
       for: options, course: try course.behaviorDigest(with: context.checkout, cache: folder), tools: try .current(),
-      kept: reports.gradeFiles.isEmpty ? nil : try reports.readPlan())
+      stored: reports.gradeFiles.isEmpty ? nil : try reports.readPlan())
     try reports.write(plan)
     try reports.write(received)
     // With few submissions and many shards, some shards are empty.
-    guard !places.isEmpty else { return try conclude(after: 0, keeper, reports) }
+    guard !entries.isEmpty else { return try finish(after: 0, writer, reports) }
 
-    let batch = Batch(places: places, options: options, reports: reports, context: context)
+    let batch = Batch(entries: entries, options: options, reports: reports, context: context)
     let workspace = try Workspace(at: folder, for: course, countsParts: plan.countsParts, on: terminal)
-    try grade(batch, by: plan, in: workspace, keeper, reports)
+    try grade(batch, by: plan, in: workspace, writer, reports)
   }
 
-  private func listSubmissions(_ book: GradebookOptions, unpackingInto scratch: URL) throws -> [SubmissionList.Entry] {
+  private func listSubmissions(_ gradebook: GradebookOptions, unpackingInto scratch: URL) throws -> [SubmissionList
+    .Entry]
+  {
     let list = try SubmissionList(
-      options.submissions, output: options.output, ignoring: [book.roster, book.settings].compactMap(\.self),
-      counting: book.rule, scratch: scratch)
-    guard !list.places.isEmpty else {
+      options.submissions, output: options.output, ignoring: [gradebook.roster, gradebook.settings].compactMap(\.self),
+      counting: gradebook.rule, scratch: scratch)
+    guard !list.entries.isEmpty else {
       throw CommandError.usage("there are no submissions in \(options.submissions[0])")
     }
     if !list.downloads.isEmpty {
       let names = shortList(list.downloads.map(\.lastPathComponent))
-      terminal.note("Found \(counted(list.places.count, "submission")) in the class download \(names).")
+      terminal.printStatus("Found \(counted(list.entries.count, "submission")) in the class download \(names).")
     }
-    return list.places
+    return list.entries
   }
 
   /// Records when the submissions arrived. Those that an interrupted command left ungraded keep that command's time.
-  private func recordingArrival(of places: [SubmissionList.Entry], resuming ungraded: [ReceivedSubmission])
+  private func recordingArrival(of entries: [SubmissionList.Entry], resuming ungraded: [ReceivedSubmission])
     -> [SubmissionList.Entry]
   {
-    guard options.shard == nil else { return places }
+    guard options.shard == nil else { return entries }
     let now = Int(Date.now.timeIntervalSince1970)
-    return places.map { place in
-      var place = place
-      place.attempt.received = ungraded.first { $0.submission == place.name }?.attempt.received ?? now
-      return place
+    return entries.map { entry in
+      var entry = entry
+      entry.attempt.received = ungraded.first { $0.submission == entry.name }?.attempt.received ?? now
+      return entry
     }
   }
 
-  private func rubric(with book: GradebookOptions, for plan: GradingPlan?, of places: [SubmissionList.Entry]) throws
+  private func rubric(with gradebook: GradebookOptions, for plan: GradingPlan?, of entries: [SubmissionList.Entry])
+    throws
     -> Rubric?
   {
     func origins() -> [SubmissionOrigin?] {
-      places.map { try? Submission(at: $0.url, and: $0.others, of: context.checkout, limits: options.archives).origin }
+      entries.map {
+        try? Submission(at: $0.url, and: $0.otherFiles, of: context.checkout, limits: options.archiveLimits).origin
+      }
     }
 
-    let choice = RubricChoice(given: options.book, inherited: book, in: context)
+    let choice = RubricChoice(given: options.gradebook, inherited: gradebook, in: context)
     let rubric =
       if let plan { try choice.rubric(for: plan) } else { try choice.rubric(for: options.labs, origins: origins) }
     guard rubric?.onlyUnforgeable == true, options.countsParts else { return rubric }
     throw CommandError.usage("--parts counts the component tests, but the rubric sets \"onlyUnforgeable\"")
   }
 
-  private func noteIsolation() {
+  private func warnAboutIsolation() {
     let isolation = Isolation.current
-    if let weakness = isolation.weakness { terminal.note("\(weakness); see Notes/guides/grading.md.") }
+    if let weakness = isolation.weakness { terminal.printStatus("\(weakness); see Notes/guides/grading.md.") }
     if !isolation.controlGroups {
-      terminal.note(
+      terminal.printStatus(
         "This system has no cgroups available to the grader, so memory and process limits are enforced by polling.")
     }
   }
 
   private func grade(
-    _ batch: Batch, by plan: GradingPlan, in workspace: Workspace, _ keeper: GradebookWriter, _ reports: GradeReports
+    _ batch: Batch, by plan: GradingPlan, in workspace: Workspace, _ writer: GradebookWriter, _ reports: GradeReports
   ) throws {
     // The judge and a submission's servers alternate, so each job uses one CPU.
     let machine = ProcessInfo.processInfo
     let mebibytes = Int(machine.physicalMemory >> 20)
-    let capacity = min(machine.activeProcessorCount, max(1, mebibytes / Limits.enoughMebibytes))
-    let jobs = min(batch.places.count, options.jobs ?? capacity)
-    let examiner = try SubmissionGrader(
+    let capacity = min(machine.activeProcessorCount, max(1, mebibytes / Limits.minBuildMebibytes))
+    let jobs = min(batch.entries.count, options.jobs ?? capacity)
+    let submissionGrader = try SubmissionGrader(
       plan: plan, in: workspace, limits: options.limits.fitting(mebibytes: mebibytes / jobs), context: context)
-    let result = Result { try batch.grade(with: examiner, jobs: jobs) }
+    let result = Result { try batch.grade(with: submissionGrader, jobs: jobs) }
     if Isolation.current.landlock == 0 { try batch.discardAlteredGrades() }
     if case .failure(let error) = result {
       // The grades so far are useful, and the same command continues from here.
-      _ = try? keeper.write(book(keeper, reports))
+      _ = try? writer.write(gradebook(writer, reports))
       throw error
     }
-    try conclude(after: batch.grades.count, keeper, reports)
-    try batch.expectAllGraded()
+    try finish(after: batch.grades.count, writer, reports)
+    try batch.requireAllGraded()
   }
 
   private func requireSolutions() throws {
@@ -149,16 +156,16 @@ struct GradeCommand {
     }
   }
 
-  private func conclude(after count: Int, _ keeper: GradebookWriter, _ reports: GradeReports) throws {
+  private func finish(after count: Int, _ writer: GradebookWriter, _ reports: GradeReports) throws {
     let earlier = reports.gradeFiles.count - count
-    if earlier > 0 { terminal.note("\(options.output) also contains \(counted(earlier, "earlier grade")).") }
-    try keeper.publish(book(keeper, reports), options.format, in: context)
+    if earlier > 0 { terminal.printStatus("\(options.output) also contains \(counted(earlier, "earlier grade")).") }
+    try writer.publish(gradebook(writer, reports), options.format, in: context)
   }
 
-  private func book(_ keeper: GradebookWriter, _ reports: GradeReports) throws -> Gradebook {
-    if keeper.options.missing == .zero { try reports.requireReadableGrades() }
-    return try keeper.book(
-      reports.readAbridgedGrades(), received: reports.readUngraded(counting: keeper.options.rule),
+  private func gradebook(_ writer: GradebookWriter, _ reports: GradeReports) throws -> Gradebook {
+    if writer.options.missing == .zero { try reports.requireReadableGrades() }
+    return try writer.makeGradebook(
+      reports.readAbridgedGrades(), received: reports.readUngraded(counting: writer.options.rule),
       isShard: options.shard != nil, on: terminal)
   }
 }

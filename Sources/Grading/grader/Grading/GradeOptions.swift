@@ -23,10 +23,10 @@ struct GradeOptions: Equatable, Sendable {
   /// The subset of the submissions to grade; nil for all.
   var shard: Shard?
   /// The size limits for archives.
-  var archives = ArchiveLimits()
+  var archiveLimits = ArchiveLimits()
   /// When Gradescope shows the test results to students.
   var visibility = GradescopeResults.Visibility.visible
-  var book = GradebookOptions()
+  var gradebook = GradebookOptions()
   /// The folder for the grades.
   let output: String
   var format = OutputFormat.text
@@ -38,10 +38,10 @@ extension GradeOptions {
     [
       "--labs", "--seeds", "--seed-base", "--jobs", "--time-limit", "--memory-limit", "--archive-limit", "--shard",
       "--visibility", "--output", "--format",
-    ] + GradebookOptions.values
+    ] + GradebookOptions.optionNames
 
-  init(parsing words: [String]) throws {
-    let arguments = try Arguments(words, of: "grade", flags: Self.flags, values: Self.values)
+  init(parsing commandLine: [String]) throws {
+    let arguments = try Arguments(commandLine, of: "grade", flags: Self.flags, values: Self.values)
     guard !arguments.operands.isEmpty else {
       throw CommandError.usage("grade needs submissions, as in `swift run lab grade submissions/ --output grades`")
     }
@@ -57,7 +57,8 @@ extension GradeOptions {
     // The upper bounds are one day and one tebibyte.
     limits.seconds = try arguments.number("--time-limit", atLeast: 1, atMost: 86_400) ?? limits.seconds
     limits.mebibytes = try arguments.number("--memory-limit", atLeast: 64, atMost: 1 << 20) ?? limits.mebibytes
-    archives = try arguments.number("--archive-limit", atLeast: 1, atMost: 4096).map(ArchiveLimits.init) ?? archives
+    archiveLimits =
+      try arguments.number("--archive-limit", atLeast: 1, atMost: 4096).map(ArchiveLimits.init) ?? archiveLimits
     countsParts = arguments.has("--parts")
     isCumulative = arguments.has("--cumulative")
     hasOwnSeeds = arguments.has("--own-seeds")
@@ -68,7 +69,7 @@ extension GradeOptions {
     visibility =
       try arguments.choice("--visibility", of: GradescopeResults.Visibility.allCases.map(\.rawValue))
       .flatMap(GradescopeResults.Visibility.init) ?? .visible
-    book = try GradebookOptions(arguments)
+    gradebook = try GradebookOptions(arguments)
     format = try arguments.format()
   }
 }

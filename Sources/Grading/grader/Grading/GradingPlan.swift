@@ -43,10 +43,10 @@ struct GradingPlan: Codable, Equatable {
   var lessons: [Lesson] { Lesson.all.filter { labs.contains($0.number) } }
 
   /// Each lab, with each set of earlier lessons that it is graded on.
-  var exams: [GradingTarget] {
-    let own = isCumulative ? lessons.dropFirst(lessons.first?.number == 1 ? 1 : 0) : []
+  var targets: [GradingTarget] {
+    let cumulative = isCumulative ? lessons.dropFirst(lessons.first?.number == 1 ? 1 : 0) : []
     return lessons.map { GradingTarget(lesson: $0, stack: .reference) }
-      + own.map { GradingTarget(lesson: $0, stack: .own) }
+      + cumulative.map { GradingTarget(lesson: $0, stack: .own) }
   }
 }
 
@@ -64,14 +64,14 @@ struct GradingTarget: Hashable {
   var source: CodeSource { stack == .own ? .ownStack : .labs }
 
   /// The lessons whose files come from the submission.
-  var own: [Lesson] { source.ownLessons(for: lesson) }
+  var submittedLessons: [Lesson] { source.ownLessons(for: lesson) }
 }
 
 extension GradingPlan {
   static let file = "plan.json"
 
   /// Creates the plan for these options. If the folder already has a plan, the two must be equal.
-  init(for options: GradeOptions, course: String, tools: Tools, kept: GradingPlan?) throws {
+  init(for options: GradeOptions, course: String, tools: Tools, stored: GradingPlan?) throws {
     testsVersion = .current
     labs = options.labs.map(\.number)
     isCumulative = options.isCumulative
@@ -81,22 +81,22 @@ extension GradingPlan {
     hasOwnSeeds = options.hasOwnSeeds
     // A higher --time-limit only lets submissions finish that have no mark yet, so the stored grades remain valid.
     var limits = options.limits
-    limits.seconds = min(limits.seconds, kept?.limits.seconds ?? .max)
+    limits.seconds = min(limits.seconds, stored?.limits.seconds ?? .max)
     self.limits = limits
     self.course = course
     self.tools = tools
-    seedBase = options.seedBase ?? kept?.seedBase ?? UInt64.random(in: 1_000_000..<1_000_000_000_000)
-    guard let difference = kept?.difference(from: self) else { return }
+    seedBase = options.seedBase ?? stored?.seedBase ?? UInt64.random(in: 1_000_000..<1_000_000_000_000)
+    guard let difference = stored?.difference(from: self) else { return }
     let problem =
       "\(options.output) contains grades that were produced with a different \(difference) (see its \(Self.file))"
-    guard kept?.course == course else {
+    guard stored?.course == course else {
       throw CommandError.usage(
         "\(problem).\n\(Self.adviceForOtherTests)\nIf you removed a faulty test, restore it and give it 0 in the rubric."
       )
     }
-    let canRemark = difference == "rubric" && kept?.rubric?.onlyUnforgeable == rubric?.onlyUnforgeable
+    let canReuseResults = difference == "rubric" && stored?.rubric?.onlyUnforgeable == rubric?.onlyUnforgeable
     let remedy =
-      canRemark
+      canReuseResults
       ? "apply the new one with `lab grade merge`, using --settings and a new --output"
       : "grade into a new folder, and compare the two with `lab grade compare`"
     throw CommandError.usage("\(problem); \(remedy)")

@@ -46,5 +46,5 @@ extension SubmissionGrade {
   }
 
   /// The reasons to review a grade that has a mark: a cap that the student may not have seen, and system functions.
-  var doubts: [String] { unexpectedCaps + labs.compactMap { lab in lab.doubt.map { "\(lab.name): \($0)" } } }
+  var reviewWarnings: [String] { unexpectedCaps + labs.compactMap { lab in lab.doubt.map { "\(lab.name): \($0)" } } }
 }

@@ -9,23 +9,23 @@ extension LabGrade {
   ///   - reference: the reference solution's results, which list all tests that count and their points.
   ///   - remarks: the remarks so far.
   init(
-    _ exam: GradingTarget, _ finding: LabTester.LabResult, reference: ReferenceResults, plan: GradingPlan,
+    _ target: GradingTarget, _ labResult: LabTester.LabResult, reference: ReferenceResults, plan: GradingPlan,
     remarks: [String],
     seconds: Double
   ) {
     var remarks = remarks
     let state: State
     var tests = TestGrade.notRun(reference)
-    switch finding {
-    case .notCompiled(let output): state = .notCompiled(output.cut(to: 20_000))
-    case .notTested(let why): state = .stopped(why)
+    switch labResult {
+    case .notCompiled(let output): state = .notCompiled(output.truncatedWithSize(to: 20_000))
+    case .notTested(let reason): state = .stopped(reason)
     case .tested(let outcome, _):
       state = Self.state(of: outcome, tests: reference.all.count, plan)
       tests = zip(tests, reference.all).map { test, reference in
         guard var result = outcome.results.first(where: { $0.test == test.test }) else { return test }
         // A rubric marks behavior, so reaching a placeholder is not a failure in itself.
         if plan.rubric != nil { result.failures.removeAll(where: \.isUnjudged) }
-        return TestGrade(test, result, reference, exam)
+        return TestGrade(test, result, reference, target)
       }
       // A remark may contain text from the submission's process, which can read the hidden tests that it runs.
       let visible = outcome.results.filter { reference.traits[$0.test]?.contains(.hidden) != true }
@@ -35,22 +35,22 @@ extension LabGrade {
       remarks += Self.remarks(on: visible) + (plan.rubric == nil ? Self.remarks(on: tests) : [])
     }
     self.init(
-      lesson: exam.lesson.number, title: exam.lesson.title, stack: exam.stack, state: state, tests: tests,
+      lesson: target.lesson.number, title: target.lesson.title, stack: target.stack, state: state, tests: tests,
       remarks: remarks, seconds: seconds)
   }
 
   /// The grade of a lab for which no files were submitted.
-  init(missing exam: GradingTarget, reference: ReferenceResults) {
+  init(missing target: GradingTarget, reference: ReferenceResults) {
     self.init(
-      lesson: exam.lesson.number, title: exam.lesson.title, stack: exam.stack, state: .missing,
+      lesson: target.lesson.number, title: target.lesson.title, stack: target.stack, state: .missing,
       tests: TestGrade.notRun(reference))
   }
 
   private static func state(of outcome: SuiteRunner.Outcome, tests count: Int, _ plan: GradingPlan) -> State {
-    switch outcome.cut {
+    switch outcome.stopReason {
     case .time: return .stopped("the tests did not finish within \(plan.limits.seconds) s")
     case .hangs(let number) where outcome.results.count < count:
-      return .stopped("\(counted(number, "test")) \(afterHangs)")
+      return .stopped("\(counted(number, "test")) \(timeoutSuffix)")
     case .hangs, nil: break
     }
     if outcome.results.isEmpty {
@@ -60,10 +60,10 @@ extension LabGrade {
   }
 
   private static func remarks(on results: [TestResult]) -> [String] {
-    let deaths = Dictionary(grouping: results.compactMap(\.death), by: \.summary)
-    let counts = deaths.sorted { $0.key < $1.key }.map { "\(counted($1.count, "test")): \($0)" }
-    let changeable = results.count { $0.properties.contains("Determinism") }
-    return counts + (changeable == 0 ? [] : ["not deterministic in \(counted(changeable, "test"))"])
+    let terminations = Dictionary(grouping: results.compactMap(\.death), by: \.summary)
+    let counts = terminations.sorted { $0.key < $1.key }.map { "\(counted($1.count, "test")): \($0)" }
+    let nondeterministic = results.count { $0.properties.contains("Determinism") }
+    return counts + (nondeterministic == 0 ? [] : ["not deterministic in \(counted(nondeterministic, "test"))"])
   }
 
   private static func remarks(on tests: [TestGrade]) -> [String] {
@@ -86,7 +86,7 @@ extension TestGrade {
   }
 
   /// The grade of a test that ran. Its points come from the reference results, not from the submission's.
-  fileprivate init(_ test: TestGrade, _ result: TestResult, _ reference: TestResult, _ exam: GradingTarget) {
+  fileprivate init(_ test: TestGrade, _ result: TestResult, _ reference: TestResult, _ target: GradingTarget) {
     self.init(
       test: test.test, title: test.title, section: test.section,
       passed: result.passed && result.digests.count == reference.digests.count, of: test.of, seeds: result.seeds,
@@ -94,16 +94,17 @@ extension TestGrade {
     guard !passed else { return }
     category = result.category ?? .progress
     inconclusive = result.passed ? .notRun : result.inconclusive
-    scriptedPeer = result.shownFailure?.scriptedPeer?.cut(to: 500)
-    headline = (result.death.map { "the run \($0.words)" } ?? result.headline ?? Self.incomplete).cut(to: 500)
-    report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).cut(to: 20_000) }
+    scriptedPeer = result.shownFailure?.scriptedPeer?.truncatedWithSize(to: 500)
+    headline = (result.death.map { "the run \($0.words)" } ?? result.headline ?? Self.incomplete).truncatedWithSize(
+      to: 500)
+    report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).truncatedWithSize(to: 20_000) }
     failedRuns = result.failures.compactMap(\.run) + (result.death == nil ? [] : result.lastRun.map { [$0] } ?? [])
-    rule = (result.death?.property ?? result.shownFailure?.property)?.cut(to: 100)
+    rule = (result.death?.property ?? result.shownFailure?.property)?.truncatedWithSize(to: 100)
     let reached = inconclusive == .hole && category != .safety ? result.limitingHoles : result.shownFailure?.holes
-    holes = reached?.prefix(100).map { $0.cut(to: 10) } ?? []
+    holes = reached?.prefix(100).map { $0.truncatedWithSize(to: 10) } ?? []
     guard !traits.contains(.hidden) else { return }
     replay = result.failingRun?.replayCommand(
-      lesson: exam.lesson.number, test: test.test, sourceOption: exam.source.option)
+      lesson: target.lesson.number, test: test.test, sourceOption: target.source.option)
   }
 
   private static let incomplete = "the test reported success without completing all of its runs"
@@ -123,7 +124,7 @@ extension Termination {
 
 extension String {
   /// Truncates the text and notes its full size. A submission can produce text of any length.
-  fileprivate func cut(to length: Int) -> String {
+  fileprivate func truncatedWithSize(to length: Int) -> String {
     utf8.count <= length ? self : prefix(length) + " … (truncated from \(utf8.count) bytes)"
   }
 }

@@ -4,23 +4,24 @@ import Foundation
 
 /// Builds and tests the reference solution. Both results are kept, so a later command need not repeat the work.
 extension LabTester {
-  var referenceBuild: LabBuild { LabBuild(of: modules, in: workspace.referenceFolder(of: exam), limits: Limits()) }
+  var referenceBuild: LabBuild { LabBuild(of: modules, in: workspace.referenceFolder(of: target), limits: Limits()) }
 
   /// Builds the reference solution like a submission, unless that build is up to date.
   func buildReference(on terminal: Terminal) throws {
     var build = referenceBuild
-    let grader = try FileManager.default.attributesOfItem(atPath: Sandbox.ownProgram.path)
+    let grader = try FileManager.default.attributesOfItem(atPath: Sandbox.currentExecutable.path)
     let inputs = [
       workspace.course.digest, "\(plan.countsParts)", try Toolchain.find().identity, build.folder.path,
       "\(grader[.size] ?? 0) \(grader[.modificationDate] ?? 0)",
     ]
     try BuildStamp(in: build.folder).update(from: inputs.joined(separator: " ")) {
-      terminal.note("Preparing \(exam.title) with the reference solution …")
+      terminal.printStatus("Preparing \(target.title) with the reference solution …")
       try FolderTree(build.folder).remove()
       let tests: [LabBuild.Program] = suite.hidden.isEmpty ? [.tests] : [.tests, .hiddenTests]
       do {
         try build.build(
-          [.servers] + (plan.countsParts ? tests : []), from: workspace.course.solutions(of: exam.own), reference: nil)
+          [.servers] + (plan.countsParts ? tests : []), from: workspace.course.solutions(of: target.submittedLessons),
+          reference: nil)
       } catch BuildFailure.errors(let text), BuildFailure.limit(let text) {
         throw CommandError.environment("the reference solution does not compile:\n\(text)")
       }
@@ -31,16 +32,18 @@ extension LabTester {
   func referenceResults(on terminal: Terminal) throws -> ReferenceResults {
     let conditions = ["plan": try plan.json(), "isolation": Isolation.current.description, "user": "\(geteuid())"]
     let (folder, file) = (Checkout(root: referenceBuild.folder), "results-\(CourseCopy.digest(of: conditions)).json")
-    if let known = try? JSONDecoder().decode(ReferenceResults.self, from: Data(folder.bytes(of: file))) { return known }
-    terminal.note("Testing the reference solution for \(exam.title) …")
+    if let cached = try? JSONDecoder().decode(ReferenceResults.self, from: Data(folder.bytes(of: file))) {
+      return cached
+    }
+    terminal.printStatus("Testing the reference solution for \(target.title) …")
     let results = try testReference()
     try folder.write(results.json(), to: file)
     return results
   }
 
   private func testReference() throws -> ReferenceResults {
-    let all = try passed(.servers, among: nil)
-    try suite.requireMatch(all, expecting: suite.names, of: exam.lesson)
+    let all = try requirePassing(.servers, among: nil)
+    try suite.requireMatch(all, expecting: suite.names, of: target.lesson)
     // Component tests start no simulation in the judge, so they record no cluster sizes.
     let (judged, others) = (all.filter { !$0.sizes.isEmpty }, all.filter(\.sizes.isEmpty).map(\.test))
     let unlabeled = others.first { suite.traits[$0]?.isForgeable == false }
@@ -48,14 +51,14 @@ extension LabTester {
       throw CommandError.environment("\(unlabeled) calls the student's code; label it `direct` in its points.txt")
     }
     let program: LabBuild.Program = suite.hidden.isEmpty ? .tests : .hiddenTests
-    let reported = plan.countsParts && !others.isEmpty ? try passed(program, among: others) : []
+    let reported = plan.countsParts && !others.isEmpty ? try requirePassing(program, among: others) : []
     return ReferenceResults(judged: judged, reported: reported, traits: suite.traits)
   }
 
   /// Runs tests against the reference solution, and throws unless it passes all of them.
-  private func passed(_ program: LabBuild.Program, among tests: [String]?) throws -> [TestResult] {
-    let (outcome, lesson) = (try run(program, of: referenceBuild, among: tests, from: plan.seedBase), exam.lesson)
-    guard outcome.cut == nil else {
+  private func requirePassing(_ program: LabBuild.Program, among tests: [String]?) throws -> [TestResult] {
+    let (outcome, lesson) = (try run(program, of: referenceBuild, among: tests, from: plan.seedBase), target.lesson)
+    guard outcome.stopReason == nil else {
       throw CommandError.usage(
         "the tests of lesson \(lesson.number) take longer than \(limits.seconds) s with the reference solution;"
           + " increase --time-limit")
@@ -67,7 +70,8 @@ extension LabTester {
           + " \(failing.headline ?? ""). Use a different --seed-base, and report this to the course's maintainers")
     }
     guard outcome.results.count >= tests?.count ?? 1 else {
-      throw CommandError.environment("the tests of lesson \(lesson.number) did not run: \(outcome.unexplained ?? "")")
+      throw CommandError.environment(
+        "the tests of lesson \(lesson.number) did not run: \(outcome.unexplainedFailure ?? "")")
     }
     return lesson.inOrder(outcome.results)
   }

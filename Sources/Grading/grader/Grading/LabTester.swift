@@ -14,7 +14,7 @@ struct LabTester: Sendable {
   /// Tests that run in the same process.
   private typealias Group = (program: LabBuild.Program, tests: [TestResult])
 
-  let exam: GradingTarget
+  let target: GradingTarget
   let workspace: Workspace
   let plan: GradingPlan
   /// The limits of one job. They may allow more time than the plan's.
@@ -22,10 +22,10 @@ struct LabTester: Sendable {
   let suite: PointsTable
   let modules: LabModules
 
-  init(of exam: GradingTarget, in workspace: Workspace, plan: GradingPlan, limits: Limits) throws {
-    (self.exam, self.workspace, self.plan, self.limits) = (exam, workspace, plan, limits)
-    suite = try workspace.shared.package.testNames(of: exam.lesson)
-    modules = try LabModules(of: exam, in: workspace.compilePlan, package: workspace.shared.package)
+  init(of target: GradingTarget, in workspace: Workspace, plan: GradingPlan, limits: Limits) throws {
+    (self.target, self.workspace, self.plan, self.limits) = (target, workspace, plan, limits)
+    suite = try workspace.shared.package.pointsTable(of: target.lesson)
+    modules = try LabModules(of: target, in: workspace.compilePlan, package: workspace.shared.package)
   }
 
   /// Builds and tests a lab with a submission's files.
@@ -40,7 +40,8 @@ struct LabTester: Sendable {
       return try workspace.guardingSharedFiles {
         do {
           try build.build(
-            programs, from: workspace.course.completing(files, of: exam.own), reference: referenceBuild)
+            programs, from: workspace.course.addingStarterFiles(files, of: target.submittedLessons),
+            reference: referenceBuild)
         } catch BuildFailure.errors(let output) {
           try requireWorkingCompiler(for: programs)
           return .notCompiled(output)
@@ -58,7 +59,8 @@ struct LabTester: Sendable {
     try workspace.withTemporaryFolder { folder in
       var build = LabBuild(of: modules, in: folder, limits: limits)
       do {
-        try build.build(programs, from: workspace.course.solutions(of: exam.own), reference: referenceBuild)
+        try build.build(
+          programs, from: workspace.course.solutions(of: target.submittedLessons), reference: referenceBuild)
       } catch is BuildFailure {
         throw MachineFailure("even the reference solution no longer builds; check Swift, and delete \(Workspace.path)")
       }
@@ -79,7 +81,7 @@ struct LabTester: Sendable {
     _ groups: [Group], of build: LabBuild, from seedBase: UInt64
   ) throws -> SuiteRunner.Outcome {
     var all = SuiteRunner.Outcome()
-    for (program, tests) in groups where all.cut == nil {
+    for (program, tests) in groups where all.stopReason == nil {
       guard build.url(of: program) != nil else {
         all.results += tests.map(\.notCompiled)
         continue
@@ -87,7 +89,7 @@ struct LabTester: Sendable {
       let names = tests.map(\.test)
       let outcome = try run(program, of: build, among: names, from: seedBase)
       all.results += outcome.results.filter { names.contains($0.test) }
-      all.cut = outcome.cut
+      all.stopReason = outcome.stopReason
     }
     return all
   }
@@ -97,16 +99,17 @@ struct LabTester: Sendable {
     _ program: LabBuild.Program, of build: LabBuild, among tests: [String]?, from seedBase: UInt64
   ) throws -> SuiteRunner.Outcome {
     var choice = SuiteRunner.RunRequest(seeds: plan.seeds, seedBase: seedBase)
-    (choice.among, choice.maxHangs, choice.budget) = (tests, 3, .seconds(limits.seconds))
+    (choice.included, choice.maxHangs, choice.timeBudget) = (tests, 3, .seconds(limits.seconds))
     // Tests in the sandbox cannot read the package.
     (choice.options.points, choice.options.hiddenTests) = (suite.points, suite.hidden)
-    choice.options.sourceOption = exam.source.option
+    choice.options.sourceOption = target.source.option
     // A run normally takes less than a second. The limit keeps one hanging run from using up the time for all tests.
     choice.options.timeLimit = min(20, max(2, plan.limits.seconds / 8))
 
     let (isJudged, url) = (program == .servers, build.url(of: program))
     let base =
-      try isJudged ? workspace.judge.build(of: exam.lesson) : workspace.shared.build(of: exam.lesson, from: exam.source)
+      try isJudged
+      ? workspace.judge.build(of: target.lesson) : workspace.shared.build(of: target.lesson, from: target.source)
     return try workspace.withTemporaryFolder { folder in
       let runner = SuiteRunner(build: base, terminal: Terminal(), program: isJudged ? nil : url) { [limits] in
         try Sandbox(in: folder, servers: isJudged ? url : nil, limits: limits)

@@ -12,11 +12,11 @@ struct MergeCommand {
   private let folders: [String]
   private let output: String
   private let format: OutputFormat
-  private let book: GradebookOptions
+  private let givenOptions: GradebookOptions
 
-  init(parsing words: some Sequence<String>) throws {
+  init(parsing commandLine: some Sequence<String>) throws {
     let arguments = try Arguments(
-      words, of: "grade merge", values: ["--output", "--format"] + GradebookOptions.values,
+      commandLine, of: "grade merge", values: ["--output", "--format"] + GradebookOptions.optionNames,
       help: "swift run lab help grade")
     guard !arguments.operands.isEmpty, let output = arguments.text("--output") else {
       throw CommandError.usage(
@@ -25,7 +25,7 @@ struct MergeCommand {
     folders = arguments.operands
     self.output = output
     format = try arguments.format()
-    book = try GradebookOptions(arguments)
+    givenOptions = try GradebookOptions(arguments)
   }
 
   func run(in context: Context) throws {
@@ -34,19 +34,19 @@ struct MergeCommand {
     let common = try commonPlan(of: operands, and: reports)
     let parts = operands.filter { !$0.isSame(as: reports) }
     for folder in parts + [reports] { try folder.requireReadableGrades() }
-    var options = try book.inheriting(from: reports, parts: parts, on: context.terminal)
+    var options = try givenOptions.inheriting(from: reports, parts: parts, on: context.terminal)
     try options.useCourseSettings(isNewFolder: false, in: context)
-    let rubric = try RubricChoice(given: book, inherited: options, in: context).rubric(for: common)
+    let rubric = try RubricChoice(given: givenOptions, inherited: options, in: context).rubric(for: common)
     let isNewFolder = try reports.readPlan() == nil
     let plan = try common.applying(rubric, isNewFolder: isNewFolder)
-    let keeper = try GradebookWriter(options, labs: plan.labs, reports: reports, parts: parts)
+    let writer = try GradebookWriter(options, labs: plan.labs, reports: reports, parts: parts)
     let stored = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
     let sources = merge(parts, into: reports, stored, options)
     let grades = try sources.map { source in
       source.grade.marked(by: rubric) == source.grade ? source.grade : try load(source).marked(by: rubric).abridged
     }
     let received = try ([reports] + parts).flatMap { try $0.readUngraded(counting: options.rule) }
-    let gradebook = try keeper.book(grades, received: received, on: context.terminal)
+    let gradebook = try writer.makeGradebook(grades, received: received, on: context.terminal)
 
     _ = try reports.makeFolder()
     // Rewriting the plan would raise its format version, and lock out the release that can add to an older folder.
@@ -56,7 +56,7 @@ struct MergeCommand {
     where source.folder.output.root != reports.output.root || stored[source.name] != grade {
       try reports.write(load(source).marked(by: rubric))
     }
-    try keeper.publish(gradebook, format, in: context)
+    try writer.publish(gradebook, format, in: context)
   }
 
   private func commonPlan(of parts: [GradeReports], and reports: GradeReports) throws -> GradingPlan {

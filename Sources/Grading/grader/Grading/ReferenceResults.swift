@@ -12,17 +12,17 @@ struct ReferenceResults: Codable, Equatable {
 
   /// The tests that apply to a lesson solved in this form. An open-form solution has none of the reference components,
   /// so their tests' points are redistributed to the other tests.
-  func fitting(_ form: Form, of lesson: Lesson, at course: Checkout) throws -> ReferenceResults {
+  func adjusted(_ form: Form, of lesson: Lesson, at course: Checkout) throws -> ReferenceResults {
     guard form == .open else { return self }
-    let points = try course.testNames(of: lesson, in: form).points
-    func fitting(_ results: [TestResult]) -> [TestResult] {
+    let points = try course.pointsTable(of: lesson, in: form).points
+    func adjusted(_ results: [TestResult]) -> [TestResult] {
       results.compactMap { result in
         var result = result
-        guard let worth = points[result.test] else { return nil }
-        result.points = worth
+        guard let testPoints = points[result.test] else { return nil }
+        result.points = testPoints
         return result
       }
     }
-    return ReferenceResults(judged: fitting(judged), reported: fitting(reported), traits: traits)
+    return ReferenceResults(judged: adjusted(judged), reported: adjusted(reported), traits: traits)
   }
 }

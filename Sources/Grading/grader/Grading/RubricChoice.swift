@@ -23,7 +23,7 @@ struct RubricChoice {
     if !plan.agrees(with: (try? rubric(for: plan.lessons)) ?? requested) {
       let remedy =
         plan.rubric == nil ? "grade into a new folder" : "use `lab grade merge` with --settings and a new --output"
-      context.terminal.note(
+      context.terminal.printStatus(
         "The grades keep the rules in their \(GradingPlan.file), although the settings now have another rubric. To apply"
           + " it, \(remedy).")
     }
@@ -44,7 +44,8 @@ struct RubricChoice {
       isMajority
       ? "The class is graded without one; to change that, use `--settings \(CourseSettings.file)` and a new --output."
       : "The class is graded with the course's; to change that, set \"rubric\": null and use a new --output."
-    context.terminal.note("Submissions from a repository without a rubric: \(count) of \(all.count).\n\(decision)")
+    context.terminal.printStatus(
+      "Submissions from a repository without a rubric: \(count) of \(all.count).\n\(decision)")
     return isMajority ? nil : recommended
   }
 

@@ -98,15 +98,15 @@ extension LabGrade.State: Codable {
 
   func encode(to encoder: any Encoder) throws {
     var fields = encoder.container(keyedBy: Key.self)
-    let (word, detail): (Kind, String?) =
+    let (kind, detail): (Kind, String?) =
       switch self {
       case .graded: (.graded, nil)
       case .missing: (.missing, nil)
       case .notCompiled(let output): (.notCompiled, output)
-      case .stopped(let why): (.stopped, why)
-      case .withheld(let why): (.withheld, why)
+      case .stopped(let reason): (.stopped, reason)
+      case .withheld(let reason): (.withheld, reason)
       }
-    try fields.encode(word, forKey: .state)
+    try fields.encode(kind, forKey: .state)
     try fields.encodeIfPresent(detail, forKey: .detail)
   }
 

@@ -33,33 +33,35 @@ extension SubmissionList {
   /// those ungraded.
   func checkLayout() throws {
     var example: String?
-    for place in places where place.url.isFolder || place.url.isArchive {
-      guard place.url.uploadName?.isDistinctive != true, let doubt = LabCopies(at: place.url).doubt else { return }
-      example = example ?? "\(place.url.lastPathComponent.quoted) \(doubt)"
+    for entry in entries where entry.url.isFolder || entry.url.isArchive {
+      guard entry.url.uploadName?.isDistinctive != true, let warning = LabCopies(at: entry.url).authorshipWarning else {
+        return
+      }
+      example = example ?? "\(entry.url.lastPathComponent.quoted) \(warning)"
     }
-    guard let example, !places.contains(where: { $0.url.pathExtension == "swift" }) else { return }
+    guard let example, !entries.contains(where: { $0.url.pathExtension == "swift" }) else { return }
     throw CommandError.usage(example)
   }
 
   /// The positions of the submissions that have the same name in different folders, which may be dates or sections. The
   /// gradebook decides whose they are. Throws if a shared name does not identify any student.
   func namesakes() throws -> [Int] {
-    let work = places.indices.filter { index in
-      let url = places[index].url
+    let work = entries.indices.filter { index in
+      let url = entries[index].url
       return url.isFolder || url.isArchive || url.pathExtension == "swift"
     }
-    let groups = Dictionary(grouping: work) { [places[$0].attempt.student, places[$0].attempt.account] }.values
+    let groups = Dictionary(grouping: work) { [entries[$0].attempt.student, entries[$0].attempt.account] }.values
     return try groups.filter { $0.count > 1 }.sorted { $0[0] < $1[0] }.flatMap { indices -> [Int] in
-      let group = indices.map { places[$0] }
+      let group = indices.map { entries[$0] }
       let student = group[0].attempt.student
-      let plain = indices.filter { UploadName(places[$0].name) == nil }
+      let plain = indices.filter { UploadName(entries[$0].name) == nil }
       if plain.isEmpty ? imitateCanvas(group) : Self.isGeneric(student) || student.hasSuffix(".swift") {
         throw CommandError.usage(
-          "\(shortList(group.map { $0.tail(3) })) would count as attempts of \(student.quoted), but may be from different"
+          "\(shortList(group.map { $0.pathSuffix(3) })) would count as attempts of \(student.quoted), but may be from different"
             + " students. If they are, name each after its student's ID. Otherwise, grade the later attempt into the same"
             + " folder with a separate command")
       }
-      let folders = Set(plain.map { places[$0].url.pathComponents.dropLast().filter { $0 != student } })
+      let folders = Set(plain.map { entries[$0].url.pathComponents.dropLast().filter { $0 != student } })
       return folders.count > 1 ? plain : []
     }
   }
@@ -69,7 +71,7 @@ extension SubmissionList {
     let student = group[0].attempt.student
     guard group[0].attempt.system == .canvas else { return false }
     let files = group.compactMap { UploadName($0.name)?.file.replacing(/(-\d{1,2})+$/, with: "") }
-    let isOnlyName = places.allSatisfy { $0.attempt.system != .canvas || $0.attempt.student == student }
+    let isOnlyName = entries.allSatisfy { $0.attempt.system != .canvas || $0.attempt.student == student }
     return isOnlyName && (Self.isGeneric(student) || Set(files.compactMap(LabCopies.author)).count > 1)
   }
 }

@@ -9,7 +9,7 @@ struct SubmissionList: Equatable {
     var name: String
     /// The archive or folder, or the first of several files that were uploaded together.
     let url: URL
-    let others: [URL]
+    let otherFiles: [URL]
     var attempt: Attempt
     /// Remarks that name the student's other submissions, which are not graded.
     var remarks: [String] = []
@@ -18,7 +18,7 @@ struct SubmissionList: Equatable {
   /// The file in a Gradescope export that is not a submission.
   static let gradescopeMetadata = "submission_metadata.yml"
 
-  private(set) var places: [Entry] = []
+  private(set) var entries: [Entry] = []
   /// The class downloads that were unpacked.
   private(set) var downloads: [URL] = []
 
@@ -32,31 +32,31 @@ struct SubmissionList: Equatable {
   init(
     _ operands: [String], output: String, ignoring: [String] = [], counting rule: AttemptRule = .latest, scratch: URL
   ) throws {
-    let output = Self.place(of: URL(filePath: output))
+    let output = Self.canonicalPath(of: URL(filePath: output))
     var found: [URL] = []
     for operand in operands {
       let url = URL(filePath: operand)
       guard FileManager.default.fileExists(atPath: url.path) else {
         throw CommandError.usage("the submission \(operand) does not exist")
       }
-      guard Self.place(of: url) != output else {
+      guard Self.canonicalPath(of: url) != output else {
         throw CommandError.usage("--output must be a separate folder, but \(operand) contains the submissions")
       }
       found += Self.submissions(in: url, without: output, isAlone: operands.count == 1) ?? [url]
     }
-    let ignored = ignoring.map { Self.place(of: URL(filePath: $0)) }
-    found.removeAll { ignored.contains(Self.place(of: $0)) || $0.lastPathComponent == Self.gradescopeMetadata }
+    let ignored = ignoring.map { Self.canonicalPath(of: URL(filePath: $0)) }
+    found.removeAll { ignored.contains(Self.canonicalPath(of: $0)) || $0.lastPathComponent == Self.gradescopeMetadata }
     let uploads = Self.withoutDownloads(try unpackingDownloads(found, into: scratch))
     try Self.checkEncodings(of: uploads)
     try Self.checkCanvasIDs(of: uploads)
-    places = Self.places(of: uploads)
+    entries = Self.entries(of: uploads)
     nameByFolders()
     nameByAncestors()
     findBlackboardUsernames()
     try checkLayout()
-    for index in try namesakes() { places[index].attempt.hasNamesake = true }
+    for index in try namesakes() { entries[index].attempt.hasNamesake = true }
     if rule == .latest { try keepLatest() }
-    tellApart()
+    disambiguateNames()
   }
 
   /// Returns the submissions in a folder, or nil if the folder is itself one submission.
@@ -72,14 +72,14 @@ struct SubmissionList: Equatable {
     let isCourse = names.contains { ["Labs", "Package.swift"].contains($0) || lessons.contains($0) }
     let isLab = names.contains { $0.hasSuffix(".swift") && UploadName($0) == nil }
     guard !isCourse, !isLab, !names.isEmpty else { return nil }
-    let urls = names.map { folder.appending(path: $0) }.filter { place(of: $0) != output }
+    let urls = names.map { folder.appending(path: $0) }.filter { canonicalPath(of: $0) != output }
     guard urls.count == 1 else { return urls }
     guard urls[0].isFolder else { return isAlone ? urls : nil }
     return submissions(in: urls[0], without: output) ?? (isAlone ? urls : nil)
   }
 
   /// The canonical path, with symbolic links resolved.
-  private static func place(of url: URL) -> String { url.standardizedFileURL.resolvingSymlinksInPath().path }
+  private static func canonicalPath(of url: URL) -> String { url.standardizedFileURL.resolvingSymlinksInPath().path }
 }
 
 // MARK: Downloads from learning management systems
@@ -97,9 +97,9 @@ extension SubmissionList {
     return try archives.indices.flatMap { index in
       let folder = scratch.appending(path: "\(index)/\(Submission.name(of: found[index]))")
       try archives[index].unpack(into: folder)
-      let contents = folder.visible
+      let contents = folder.visibleEntries
       let isWrapped = contents.count == 1 && contents[0].isFolder && UploadName(contents[0].lastPathComponent) == nil
-      return isWrapped ? contents[0].visible : contents
+      return isWrapped ? contents[0].visibleEntries : contents
     }
   }
 
@@ -108,20 +108,20 @@ extension SubmissionList {
   private static func withoutDownloads(_ found: [URL]) -> [URL] {
     let folders = found.filter { $0.isFolder && UploadName($0.lastPathComponent) == nil }
     guard folders.allSatisfy(\.isDownload) else { return found }
-    return found.flatMap { folders.contains($0) ? $0.visible : [$0] }
+    return found.flatMap { folders.contains($0) ? $0.visibleEntries : [$0] }
   }
 
   private mutating func findBlackboardUsernames() {
-    let stems = places.map { $0.attempt.blackboardStem(in: $0.name) }
+    let stems = entries.map { $0.attempt.blackboardStem(in: $0.name) }
     let usernames = BlackboardNames(stems: stems.compactMap(\.self)).usernames
-    for case (let index, let stem?) in stems.enumerated() { places[index].attempt.student = usernames[stem] ?? stem }
+    for case (let index, let stem?) in stems.enumerated() { entries[index].attempt.student = usernames[stem] ?? stem }
   }
 
   /// Groups the files that a student uploaded individually into one submission. If none of them is a Swift file, each
   /// archive is a submission, and other files, such as a report, are ignored.
-  private static func places(of found: [URL]) -> [Entry] {
-    var uploads = Dictionary(grouping: Set(found), by: \.upload)
-    return found.compactMap { uploads.removeValue(forKey: $0.upload) }.flatMap { upload in
+  private static func entries(of found: [URL]) -> [Entry] {
+    var uploads = Dictionary(grouping: Set(found), by: \.uploadKey)
+    return found.compactMap { uploads.removeValue(forKey: $0.uploadKey) }.flatMap { upload in
       let files = upload.sorted { $0.path < $1.path }
       let archives = files.filter(\.isArchive)
       let isLoose = archives.isEmpty || files.contains { $0.pathExtension == "swift" }
@@ -136,9 +136,9 @@ extension SubmissionList.Entry {
   fileprivate init(of files: [URL]) {
     let first = files[0].standardizedFileURL
     url = first.onlyArchive ?? first
-    others = Array(files.dropFirst())
+    otherFiles = Array(files.dropFirst())
     let last = Submission.name(of: files[files.count - 1])
-    name = others.isEmpty ? last : UploadName(last)?.upload ?? last
+    name = otherFiles.isEmpty ? last : UploadName(last)?.upload ?? last
     attempt = Attempt(named: last)
     let date = try? FileManager.default.attributesOfItem(atPath: self.url.path)[.modificationDate] as? Date
     attempt.changed = Int(date?.timeIntervalSince1970 ?? 0)
@@ -151,12 +151,12 @@ extension SubmissionList.Entry {
     return isCopy ? other.url.path < url.path : other.attempt.isBefore(attempt)
   }
 
-  fileprivate var remarksIfSkipped: [String] { remarks + ["skipped the earlier submission \(tail(2).printable)"] }
+  fileprivate var remarksIfSkipped: [String] { remarks + ["skipped the earlier submission \(pathSuffix(2).printable)"] }
 
   fileprivate mutating func rename(_ new: String) { (name, attempt) = (new, attempt.renamed(new)) }
 
   /// The last components of the path.
-  func tail(_ count: Int) -> String { url.pathComponents.suffix(count).joined(separator: "/") }
+  func pathSuffix(_ count: Int) -> String { url.pathComponents.suffix(count).joined(separator: "/") }
 }
 
 // MARK: Several submissions from one student
@@ -165,25 +165,26 @@ extension SubmissionList {
   /// Names submissions after their folders if they have the default name from `lab submit`, even if each folder is
   /// graded by a separate command. Several such archives in one folder may belong to different students.
   private mutating func nameByFolders() {
-    let usual = places.indices.filter { places[$0].name.wholeMatch(of: /submission(-\d+)*/) != nil }
-    let folders = Dictionary(grouping: usual) { places[$0].url.deletingLastPathComponent().path }
-    let isAlone = places.count == 1 && places[0].url.deletingLastPathComponent().visible.count(where: \.isArchive) == 1
+    let defaultNamed = entries.indices.filter { entries[$0].name.wholeMatch(of: /submission(-\d+)*/) != nil }
+    let folders = Dictionary(grouping: defaultNamed) { entries[$0].url.deletingLastPathComponent().path }
+    let isAlone =
+      entries.count == 1 && entries[0].url.deletingLastPathComponent().visibleEntries.count(where: \.isArchive) == 1
     guard folders.count > 1 || isAlone else { return }
-    for index in usual {
-      let folder = places[index].url.deletingLastPathComponent()
+    for index in defaultNamed {
+      let folder = entries[index].url.deletingLastPathComponent()
       let isOnly = folders[folder.path]?.count == 1 || UploadName(folder.lastPathComponent) != nil
-      places[index].rename(folder.lastPathComponent + (isOnly ? "" : "/\(places[index].name)"))
+      entries[index].rename(folder.lastPathComponent + (isOnly ? "" : "/\(entries[index].name)"))
     }
   }
 
   /// Separates submissions that share a name which identifies nobody, as in `ann/lab1.zip` and `ben/lab1.zip`.
   private mutating func nameByAncestors() {
-    for (name, indices) in Dictionary(grouping: places.indices, by: { places[$0].name }) where indices.count > 1 {
-      let folders = indices.map { places[$0].url.pathComponents.dropLast().last { !Self.isGeneric($0) } ?? name }
+    for (name, indices) in Dictionary(grouping: entries.indices, by: { entries[$0].name }) where indices.count > 1 {
+      let folders = indices.map { entries[$0].url.pathComponents.dropLast().last { !Self.isGeneric($0) } ?? name }
       guard Set(folders).count > 1, Self.isGeneric(name) || folders.allSatisfy({ UploadName($0) != nil }) else {
         continue
       }
-      for (index, folder) in zip(indices, folders) { places[index].rename(folder) }
+      for (index, folder) in zip(indices, folders) { entries[index].rename(folder) }
     }
   }
 
@@ -197,20 +198,20 @@ extension SubmissionList {
   /// Drops the superseded submissions. The gradebook chooses among the rest.
   private mutating func keepLatest() throws {
     var latest: [Entry] = []
-    for var place in places {
-      for other in latest where other.attempt.hasAuthor(of: place.attempt) {
-        try Self.checkOrder(of: other, and: place)
+    for var entry in entries {
+      for other in latest where other.attempt.hasAuthor(of: entry.attempt) {
+        try Self.checkOrder(of: other, and: entry)
       }
-      if let index = latest.firstIndex(where: { $0.supersedes(place) }) {
-        latest[index].remarks += place.remarksIfSkipped
+      if let index = latest.firstIndex(where: { $0.supersedes(entry) }) {
+        latest[index].remarks += entry.remarksIfSkipped
         continue
       }
-      let position = latest.firstIndex(where: place.supersedes) ?? latest.endIndex
-      place.remarks = latest.filter(place.supersedes).flatMap(\.remarksIfSkipped)
-      latest.removeAll(where: place.supersedes)
-      latest.insert(place, at: position)
+      let position = latest.firstIndex(where: entry.supersedes) ?? latest.endIndex
+      entry.remarks = latest.filter(entry.supersedes).flatMap(\.remarksIfSkipped)
+      latest.removeAll(where: entry.supersedes)
+      latest.insert(entry, at: position)
     }
-    places = latest
+    entries = latest
   }
 
   private static func checkOrder(of one: Entry, and other: Entry) throws {
@@ -224,14 +225,14 @@ extension SubmissionList {
 
   /// Disambiguates equal names with the shortest path suffix that distinguishes them. The suffix includes the name,
   /// because other students may have called their archives the same.
-  private mutating func tellApart() {
-    let alike = Dictionary(grouping: places.indices) { places[$0].name }.values.filter { $0.count > 1 }
-    for indices in alike {
+  private mutating func disambiguateNames() {
+    let duplicates = Dictionary(grouping: entries.indices) { entries[$0].name }.values.filter { $0.count > 1 }
+    for indices in duplicates {
       let length = (1...20).first { length in
-        Set(indices.map { places[$0].tail(length) }).count == indices.count
-          && indices.allSatisfy { places[$0].tail(length).contains(places[$0].name) }
+        Set(indices.map { entries[$0].pathSuffix(length) }).count == indices.count
+          && indices.allSatisfy { entries[$0].pathSuffix(length).contains(entries[$0].name) }
       }
-      for index in indices { places[index].name = places[index].tail(length ?? 20) }
+      for index in indices { entries[index].name = entries[index].pathSuffix(length ?? 20) }
     }
   }
 }

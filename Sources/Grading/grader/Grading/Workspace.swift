@@ -22,7 +22,7 @@ struct Workspace: Sendable {
     // A process of that command may still be writing there.
     try? FolderTree(folder.url("temporary")).remove()
     let package = Checkout(root: try folder.makeFolder("package"))
-    try course.lay(in: package)
+    try course.install(in: package)
     func build(_ program: GradingProgram) throws -> CourseBuild {
       try CourseBuild(program, of: course, in: package, scratch: folder.makeFolder("builds/\(program)"), on: terminal)
     }
@@ -31,7 +31,7 @@ struct Workspace: Sendable {
   }
 
   /// The folder with the reference solution's build and results for a lab.
-  func referenceFolder(of exam: GradingTarget) -> URL { folder.url("references/\(exam.name)") }
+  func referenceFolder(of target: GradingTarget) -> URL { folder.url("references/\(target.name)") }
 
   /// Runs `body` with a new folder, which is removed afterwards.
   func withTemporaryFolder<Result>(_ body: (URL) throws -> Result) throws -> Result {

@@ -51,19 +51,19 @@ struct ManualAssignment {
   private static func key(of name: String) -> String { name.isDigits ? name.identifierKey : name.lowercased() }
 
   private func owners(named name: String) throws(Unreadable) -> Set<Owner> {
-    var readings = exact[name] ?? loose[Self.key(of: name)] ?? []
+    var matches = exact[name] ?? loose[Self.key(of: name)] ?? []
     switch matcher?.match(name: name) {
     case .students(let students):
       let owners = Set(students.map(Owner.student))
-      readings = readings.filter { !$0.isSubset(of: owners) }.union([owners])
+      matches = matches.filter { !$0.isSubset(of: owners) }.union([owners])
     case .unmatched(let reason, let candidates) where !candidates.isEmpty:
       throw Unreadable("is \(reason); use an ID")
     default: break
     }
-    guard let owners = readings.first else {
-      throw Unreadable("matches no student or submission; use an ID, or a name from \(GradeReports.table)")
+    guard let owners = matches.first else {
+      throw Unreadable("matches no student or submission; use an ID, or a name from \(GradeReports.tableFile)")
     }
-    guard readings.count == 1 else { throw Unreadable("is ambiguous; use an ID or the submission's name") }
+    guard matches.count == 1 else { throw Unreadable("is ambiguous; use an ID or the submission's name") }
     return owners
   }
 

@@ -25,7 +25,7 @@ struct ManualFile {
     var line: Int?
     do throws(Unreadable) {
       guard !ZipReader.recognizes(bytes) else { throw Unreadable("it is a workbook; save it as CSV") }
-      let decoded = try DecodedText(bytes, legacy: encoding, oddness: Self.oddness)
+      let decoded = try DecodedText(bytes, legacy: encoding, penalty: Self.encodingPenalty)
       if decoded.isEncodingAssumed { assumedEncoding = decoded.encoding }
       let (table, header) = try Self.table(in: decoded.text)
       line = table.lines[header]
@@ -48,11 +48,11 @@ struct ManualFile {
   }
 
   /// Punctuation is a sign of the wrong encoding in a student's name, but not in a comment.
-  private static func oddness(of text: String) -> Int {
+  private static func encodingPenalty(of text: String) -> Int {
     guard let (table, header) = try? table(in: text), let columns = try? ManualColumns(table.rows[header]) else {
       return .max
     }
-    return table.rows.reduce(text.oddProseCount) { $0 + columns.cell(.student, in: $1).oddNameCount }
+    return table.rows.reduce(text.garbledWordCount) { $0 + columns.cell(.student, in: $1).garbledNameCount }
   }
 
   /// Finds the separator and the header row together, like `RosterFile`.
@@ -60,14 +60,14 @@ struct ManualFile {
     if let format = text.prefixMatch(of: /(?i)\W*format (\d+)/)?.1, Int(format) != currentFormat {
       throw Unreadable("it is in format \(format), but this version reads format \(currentFormat); update the course")
     }
-    let candidates = ValueTable.readings(of: text).flatMap { table in
+    let candidates = ValueTable.candidateParses(of: text).flatMap { table in
       table.rows.prefix(RosterFile.maxTitleRows + 1).enumerated().map {
         (table: table, header: $0, roles: $1.compactMap(ManualColumns.Role.init(heading:)))
       }
     }
     guard let best = candidates.filter({ $0.roles.contains(.student) }).max(by: { $0.roles.count < $1.roles.count })
     else { throw Unreadable("it needs a header row, such as \(ManualColumns.example)") }
-    if let defect = best.table.defect { throw Unreadable(defect) }
+    if let defect = best.table.syntaxError { throw Unreadable(defect) }
     return (best.table, best.header)
   }
 

@@ -35,7 +35,7 @@ extension GradeSettings {
   /// The result in percent with the written answers, which are as late as the code, but before the adjustment.
   func result(of grade: SubmissionGrade, with manual: ManualPoints, daysLate: Int) -> Double {
     var manual = manual
-    let penalty = late.map { min($0.atMost, $0.percentPerDay * Double(daysLate)) } ?? 0
+    let penalty = late.map { min($0.maxPercent, $0.percentPerDay * Double(daysLate)) } ?? 0
     manual.answers? *= 1 - penalty / 100
     return manual.addingAnswers(to: result(of: grade, daysLate: daysLate), labPoints: grade.of)
   }

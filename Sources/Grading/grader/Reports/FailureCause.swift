@@ -39,7 +39,7 @@ extension LabGrade {
   var causes: [FailureCause] {
     let blocked = Set(blockedTests.map(\.test))
     let failed = activeTests.filter { !$0.passed && $0.wasRun && !blocked.contains($0.test) }
-      .sorted { ($0.peerRank, $0.effort) < ($1.peerRank, $1.effort) }
+      .sorted { ($0.peerRank, $0.debuggingEffort) < ($1.peerRank, $1.debuggingEffort) }
     return Dictionary(grouping: failed) { [$0.rule ?? $0.test, $0.category?.rawValue] }
       .values.map(FailureCause.init).sorted { $0.rank < $1.rank }
   }
@@ -49,5 +49,5 @@ extension TestGrade {
   fileprivate var peerRank: Int { scriptedPeer == nil ? 0 : 1 }
 
   /// How hard the failure is to debug. A simulation with no seeds was skipped after a hang, and shows nothing.
-  fileprivate var effort: Int { seeds == 0 && failedRuns.contains(where: \.isSimulated) ? .max : seeds }
+  fileprivate var debuggingEffort: Int { seeds == 0 && failedRuns.contains(where: \.isSimulated) ? .max : seeds }
 }

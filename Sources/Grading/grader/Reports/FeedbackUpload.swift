@@ -14,8 +14,8 @@ struct FeedbackUpload: Encodable {
   let path: String
 
   /// Nil if the upload's name lacks the numbers that the service needs.
-  init?(answering name: String, by author: Attempt) {
-    let student = String(author.student.withoutControls.map { "/\\".contains($0) ? "-" : $0 })
+  init?(forUpload name: String, by author: Attempt) {
+    let student = String(author.student.sanitized.map { "/\\".contains($0) ? "-" : $0 })
     if author.system == .moodle, let account = author.account {
       // Moodle skips files that look hidden.
       service = .moodle
@@ -26,7 +26,7 @@ struct FeedbackUpload: Encodable {
       // Canvas takes a name that ends in "link" for a URL submission, and ignores it.
       let isUsable = name.hasPrefix(prefix) && !name.contains(where: "/\\".contains) && !name.contains("_link")
       service = .canvas
-      path = (isUsable ? name.withoutControls : prefix + "feedback") + ".zip"
+      path = (isUsable ? name.sanitized : prefix + "feedback") + ".zip"
     } else {
       return nil
     }
@@ -56,7 +56,7 @@ extension Gradebook {
       else { continue }
       // A submission that the settings assign may have come from another student's account.
       if [grade.submission, grade.author.student].contains(where: settings.submissions.keys.contains) { continue }
-      uploads[grade.submission] = FeedbackUpload(answering: latest.name, by: latest.author)
+      uploads[grade.submission] = FeedbackUpload(forUpload: latest.name, by: latest.author)
     }
     return uploads
   }

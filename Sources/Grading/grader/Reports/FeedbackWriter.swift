@@ -27,15 +27,15 @@ struct FeedbackWriter {
 
   private static let uploadFile = ".upload.cache"
 
-  let book: Gradebook
+  let gradebook: Gradebook
   let reports: GradeReports
 
   private var output: Checkout { reports.output }
 
   func write() throws {
-    let (rows, uploads) = (Dictionary(grouping: book.rows, by: \.grade?.submission), book.uploads)
+    let (rows, uploads) = (Dictionary(grouping: gradebook.rows, by: \.grade?.submission), gradebook.uploads)
     var members: [FeedbackUpload.Service: [Member]] = [:]
-    for grade in book.entries.compactMap(\.grade) {
+    for grade in gradebook.entries.compactMap(\.grade) {
       let (folder, upload) = (GradeReports.folder(of: grade.submission), uploads[grade.submission])
       let checksum = try update(grade, rows[grade.submission] ?? [], upload, in: folder).checksum
       guard let upload else { continue }
@@ -47,16 +47,16 @@ struct FeedbackWriter {
   private func update(
     _ grade: SubmissionGrade, _ rows: [Gradebook.Row], _ upload: FeedbackUpload?, in folder: String
   ) throws -> CacheEntry {
-    let settings = book.settings
+    let settings = gradebook.settings
     let inputs = try Inputs(
       author: grade.author, students: rows.map(\.student), results: rows.map(\.result), daysLate: rows.map(\.daysLate),
       manual: rows.map(\.manual), weights: settings.weights,
-      lateRule: [settings.late?.percentPerDay, settings.late?.atMost], upload: upload
+      lateRule: [settings.late?.percentPerDay, settings.late?.maxPercent], upload: upload
     ).jsonLine()
     let cache = ReportCache<CacheEntry>(
       folder: "\(output.root.path)/\(folder)", name: ".page.cache",
-      files: [GradeReports.document, "index.html", "results.json", Self.uploadFile])
-    if let written = cache.read(), written.inputs == inputs { return written }
+      files: [GradeReports.gradeFile, "index.html", "results.json", Self.uploadFile])
+    if let cacheEntry = cache.read(), cacheEntry.inputs == inputs { return cacheEntry }
 
     let page = GradePage(grade: try reports.unabridged(grade).withoutHiddenDetails, rows: rows, settings: settings)
     let html = page.html
@@ -67,10 +67,10 @@ struct FeedbackWriter {
     try output.write(results.json() + "\n", to: "\(folder)/results.json")
     let bytes = try upload?.contents(page: page.redacted?.html ?? html)
     if let bytes { try Data(bytes).write(to: output.url("\(folder)/\(Self.uploadFile)"), options: .atomic) }
-    let written = CacheEntry(inputs: inputs, checksum: CRC32.of(bytes ?? []))
-    reports.cacheGrade(in: "\(folder)/\(GradeReports.document)")
-    cache.write(written)
-    return written
+    let cacheEntry = CacheEntry(inputs: inputs, checksum: CRC32.of(bytes ?? []))
+    reports.cacheGrade(in: "\(folder)/\(GradeReports.gradeFile)")
+    cache.write(cacheEntry)
+    return cacheEntry
   }
 
   /// Replaces an archive. An outdated or partial one must never be left under its name.

@@ -6,7 +6,7 @@ extension LabGrade {
   var name: String { LabColumn(of: self).name }
 
   /// The suffix for points that are not part of the total.
-  var aside: String { counts ? "" : " (not in the total)" }
+  var uncountedSuffix: String { counts ? "" : " (not in the total)" }
 
   /// The lab's grading status. Scripts read these values from `grades.csv` and `junit.xml`, so they must not change.
   var outcome: String {
@@ -14,8 +14,8 @@ extension LabGrade {
     case .graded: "graded"
     case .missing: "no files of this lab"
     case .notCompiled: "does not compile"
-    case .stopped(let why): "not graded to its end: \(why)"
-    case .withheld(let why): "not graded: \(why)"
+    case .stopped(let reason): "not graded to its end: \(reason)"
+    case .withheld(let reason): "not graded: \(reason)"
     }
   }
 
@@ -57,10 +57,10 @@ extension SubmissionGrade {
   }
 
   /// The items that the instructor should review: the remarks, and the labs whose grading was stopped.
-  var oddities: [String] {
+  var reviewItems: [String] {
     let stopped = labs.filter { if case .stopped = $0.state { true } else { false } }
     // The summary states once if a whole folder comes from older tests.
-    return doubts + allRemarks.filter { !$0.hasSuffix(LabGrade.olderTests) }
+    return reviewWarnings + allRemarks.filter { !$0.hasSuffix(LabGrade.olderTests) }
       + stopped.map { "\($0.name): \($0.outcome)" }
   }
 
@@ -92,14 +92,14 @@ extension TestGrade {
   }
 
   /// The command that replays the first failed run, unless the report already contains it.
-  var furtherReplay: String? {
+  var additionalReplayCommand: String? {
     replay.flatMap { report?.contains($0) == true ? nil : $0 }
   }
 
   /// The complete failure report as plain text, without duplicate paragraphs.
-  var story: String {
+  var fullReport: String {
     let opening = headline.flatMap { report?.contains($0) == true ? nil : $0 }
-    let replay = furtherReplay.map { "To replay this failure:\n  \($0)" }
+    let replay = additionalReplayCommand.map { "To replay this failure:\n  \($0)" }
     return [opening, report, failedRunsList, replay].compactMap(\.self).joined(separator: "\n\n")
   }
 }

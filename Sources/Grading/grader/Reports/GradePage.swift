@@ -28,7 +28,7 @@ struct GradePage {
     let name = rows.isEmpty ? grade.submission : listed(rows.map(\.student))
     let summary = MarkSummary(grade: grade, rows: rows, settings: settings)
     return Page(
-      title: "\(name): \(summary.isPercentage ? summary.headline : grade.score)",
+      title: "\(name): \(summary.isPercentage ? summary.markText : grade.score)",
       content: """
         <h1>\(name)</h1>
         \(summary.markup)
@@ -52,7 +52,7 @@ struct GradePage {
     let rows: [Markup] = grade.labs.map { lab in
       """
       <tr><td><a href="#\(lab.anchor)">\(lab.name)</a></td><td>\(lab.title)</td>\
-      <td class="number">\(lab.score)\(lab.aside)</td>\
+      <td class="number">\(lab.score)\(lab.uncountedSuffix)</td>\
       <td class="number">\(lab.passed) of \(lab.tests.count)</td>\
       <td class="number">\(lab.seconds.twoDecimals) s</td><td>\(lab.outcome.excerpt(of: 400))</td></tr>
       """
@@ -69,8 +69,8 @@ struct GradePage {
   private func section(_ lab: LabGrade) -> Markup {
     """
     <h2 id="\(lab.anchor)">Lab \(lab.lesson): \(lab.title)</h2>
-    <p>\(lab.total)\(lab.aside), \(lab.passed) of \(counted(lab.tests.count, "test"))\
-    \(ground(of: lab)).</p>
+    <p>\(lab.total)\(lab.uncountedSuffix), \(lab.passed) of \(counted(lab.tests.count, "test"))\
+    \(stackDescription(of: lab)).</p>
     \(state(of: lab))
     \(Self.remarks(lab.remarks))
     \(lab.wasRun ? LabTable(lab: lab).markup : "")
@@ -92,7 +92,7 @@ struct GradePage {
   }
 
   /// Describes which implementation of the earlier lessons the lab was built on.
-  private func ground(of lab: LabGrade) -> String {
+  private func stackDescription(of lab: LabGrade) -> String {
     switch lab.stack {
     case .own: ", built on the submission's own earlier labs"
     case .reference:
@@ -166,8 +166,8 @@ private struct FailureSection {
     \(paragraph(test.headline))
     \(verbatim(test.report))
     \(paragraph(test.failedRunsList))
-    \(paragraph(test.furtherReplay.map { _ in "To replay this failure:" }))
-    \(verbatim(test.furtherReplay))
+    \(paragraph(test.additionalReplayCommand.map { _ in "To replay this failure:" }))
+    \(verbatim(test.additionalReplayCommand))
     """
   }
 

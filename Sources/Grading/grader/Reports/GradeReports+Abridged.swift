@@ -14,7 +14,7 @@ extension GradeReports {
 
   /// The stored grade of one submission.
   func readFullGrade(of submission: String) throws -> SubmissionGrade {
-    let path = "\(Self.folder(of: submission))/\(Self.document)"
+    let path = "\(Self.folder(of: submission))/\(Self.gradeFile)"
     guard let grade = grade(in: path) else {
       throw CommandError.environment("cannot read \(output.url(path).relativePath); grade that submission again")
     }
@@ -31,7 +31,7 @@ extension GradeReports {
   /// Removes a stored grade unless it matches its abridged form, and returns whether it did.
   func discardIfAltered(_ abridged: SubmissionGrade) throws -> Bool {
     let folder = Self.folder(of: abridged.submission)
-    let path = "\(folder)/\(Self.document)"
+    let path = "\(folder)/\(Self.gradeFile)"
     if grade(in: path)?.abridged == abridged, abridgedGrade(in: path) == abridged { return false }
     try FolderTree(output.url(folder)).remove()
     return true
@@ -55,7 +55,7 @@ extension GradeReports {
 
   private func cache(for path: String) -> ReportCache<Abridged> {
     ReportCache(
-      folder: "\(output.root.path)/\(path.dropLast(Self.document.count + 1))", name: ".grade.cache",
-      files: [Self.document])
+      folder: "\(output.root.path)/\(path.dropLast(Self.gradeFile.count + 1))", name: ".grade.cache",
+      files: [Self.gradeFile])
   }
 }

@@ -4,21 +4,21 @@ import Foundation
 
 /// Reads and writes a grade folder: a table and an overview page for the class, and four files for each submission.
 struct GradeReports: Sendable {
-  static let table = "grades.csv"
-  static let bookOptions = "class.json"
-  static let document = "grade.json"
+  static let tableFile = "grades.csv"
+  static let optionsFile = "class.json"
+  static let gradeFile = "grade.json"
 
-  private static let overview = "index.html"
-  private static let roster = "roster.csv"
-  private static let received = "received.json"
-  private static let submissions = "submissions"
+  private static let overviewFile = "index.html"
+  private static let rosterFile = "roster.csv"
+  private static let receivedFile = "received.json"
+  private static let submissionsFolder = "submissions"
 
   let output: Checkout
 
   init(in folder: URL) { output = Checkout(root: folder) }
 
   /// A submission's folder, relative to the grade folder.
-  static func folder(of submission: String) -> String { "\(submissions)/\(FolderName(of: submission).text)" }
+  static func folder(of submission: String) -> String { "\(submissionsFolder)/\(FolderName(of: submission).text)" }
 
   /// Creates the grade folder if necessary.
   func makeFolder() throws -> URL { try output.makeFolder(".") }
@@ -32,21 +32,21 @@ struct GradeReports: Sendable {
     try output.write(GradescopeResults(shown).json() + "\n", to: "\(folder)/results.json")
     try output.write(JUnitReport(grade: shown).xml, to: "\(folder)/junit.xml")
     // Written last, so that its presence implies that the other files exist.
-    try output.write(grade.json() + "\n", to: "\(folder)/\(Self.document)")
-    cacheGrade(in: "\(folder)/\(Self.document)")
+    try output.write(grade.json() + "\n", to: "\(folder)/\(Self.gradeFile)")
+    cacheGrade(in: "\(folder)/\(Self.gradeFile)")
   }
 
   /// Writes the table and the page of the class, each student's final feedback, and the archives for upload.
-  func writeOverview(_ book: Gradebook) throws {
-    try output.write(GradeTable(book: book).csv, to: Self.table)
-    try output.write(OverviewPage(book: book).html, to: Self.overview)
-    try FeedbackWriter(book: book, reports: self).write()
+  func writeOverview(_ gradebook: Gradebook) throws {
+    try output.write(GradeTable(gradebook: gradebook).csv, to: Self.tableFile)
+    try output.write(OverviewPage(gradebook: gradebook).html, to: Self.overviewFile)
+    try FeedbackWriter(gradebook: gradebook, reports: self).write()
   }
 
   /// Writes the import file, and returns its path.
   func write(_ file: ImportFile) throws -> String {
-    try output.write(file.table.text, to: Self.roster)
-    return output.url(Self.roster).relativePath
+    try output.write(file.table.text, to: Self.rosterFile)
+    return output.url(Self.rosterFile).relativePath
   }
 
   /// Stores the plan.
@@ -57,14 +57,14 @@ struct GradeReports: Sendable {
   func readPlan() throws -> GradingPlan? {
     let plan: GradingPlan? = try read(GradingPlan.file)
     for path in gradeFiles where cachedGrade(in: path) == nil {
-      try CourseVersion.refuseNewer((try? Data(contentsOf: output.url(path))) ?? Data(), named: output.url(path).path)
+      try CourseVersion.rejectNewer((try? Data(contentsOf: output.url(path))) ?? Data(), named: output.url(path).path)
     }
     return plan
   }
 
   /// Stores the options, with copies of the roster and the settings: the folder may be merged on another machine.
   func write(_ options: GradebookOptions) throws {
-    try output.write(options.json() + "\n", to: Self.bookOptions)
+    try output.write(options.json() + "\n", to: Self.optionsFile)
     for case (let role, let path?) in [("roster", options.roster), ("settings", options.settings)] {
       let copy = Self.copy(of: path, role)
       _ = try output.makeFolder("inputs/\(role)")
@@ -74,8 +74,8 @@ struct GradeReports: Sendable {
 
   /// The stored options; nil if there are none. A roster or settings file that no longer exists is replaced by its
   /// copy.
-  func readBookOptions() throws -> GradebookOptions? {
-    guard var options: GradebookOptions = try read(Self.bookOptions) else { return nil }
+  func readGradebookOptions() throws -> GradebookOptions? {
+    guard var options: GradebookOptions = try read(Self.optionsFile) else { return nil }
     func existing(_ path: String, _ role: String) -> String {
       let copy = Self.copy(of: path, role)
       return FileManager.default.fileExists(atPath: path) || !output.exists(copy)
@@ -100,16 +100,16 @@ struct GradeReports: Sendable {
 
   /// Stores the list of the submissions that are expected to have a grade.
   func write(_ received: [ReceivedSubmission]) throws {
-    try output.write(Received(submissions: received.latestOfEach).json() + "\n", to: Self.received)
+    try output.write(Received(submissions: received.latestOfEach).json() + "\n", to: Self.receivedFile)
   }
 
   /// The submissions that were received, but have no grade in this folder. Release cd285d9e did not list them.
   func readUngraded(counting rule: AttemptRule) throws -> [ReceivedSubmission] {
     struct Version: Decodable { let format: Int }
-    if let version: Version = try read(Self.received), version.format > Received.currentFormat {
-      throw CommandError.usage("\(output.root.path)/\(Self.received) was written by a newer version of the course")
+    if let version: Version = try read(Self.receivedFile), version.format > Received.currentFormat {
+      throw CommandError.usage("\(output.root.path)/\(Self.receivedFile) was written by a newer version of the course")
     }
-    guard let received: Received = try read(Self.received), !received.submissions.isEmpty else { return [] }
+    guard let received: Received = try read(Self.receivedFile), !received.submissions.isEmpty else { return [] }
     let grades = readAbridgedGrades()
     return received.submissions.filter { !$0.isGraded(among: grades, counting: rule) }
   }
@@ -117,7 +117,7 @@ struct GradeReports: Sendable {
   private func read<Document: Decodable>(_ file: String) throws -> Document? {
     guard output.exists(file) else { return nil }
     let data = Data(try output.text(of: file).utf8)
-    try CourseVersion.refuseNewer(data, named: output.url(file).path)
+    try CourseVersion.rejectNewer(data, named: output.url(file).path)
     guard let document = try? JSONDecoder().decode(Document.self, from: data) else {
       throw CommandError.usage("cannot parse \(output.root.path)/\(file); use a different folder")
     }
@@ -136,12 +136,12 @@ struct GradeReports: Sendable {
   }
 
   var gradeFiles: [String] {
-    output.files(in: Self.submissions, endingIn: "/\(Self.document)").map { "\(Self.submissions)/\($0)" }
+    output.files(in: Self.submissionsFolder, endingIn: "/\(Self.gradeFile)").map { "\(Self.submissionsFolder)/\($0)" }
   }
 
   func grade(in path: String) -> SubmissionGrade? {
     guard var grade = try? JSONDecoder().decode(SubmissionGrade.self, from: Data(output.bytes(of: path))),
-      path == "\(Self.folder(of: grade.submission))/\(Self.document)"
+      path == "\(Self.folder(of: grade.submission))/\(Self.gradeFile)"
     else { return nil }
     // Version 1 did not interpret the file names of learning systems.
     if grade.attempt == nil, grade.testsVersion == .first { grade.attempt = Attempt(named: grade.submission) }

@@ -7,9 +7,9 @@ struct GradeStatistics {
     let lab: LabColumn
     let test: String
     let failed: Int
-    let played: Int
+    let ran: Int
 
-    var description: String { "\(failed) of \(played) failed \(test) (\(lab.name))" }
+    var description: String { "\(failed) of \(ran) failed \(test) (\(lab.name))" }
   }
 
   private let grades: [SubmissionGrade]
@@ -24,8 +24,9 @@ struct GradeStatistics {
   var average: String {
     let withheld = grades.count - marked.count
     let submissions = counted(grades.count, "submission") + (withheld > 0 ? " (\(withheld) not graded)" : "")
-    guard let most = marked.map(\.of).max() else { return submissions }
-    return "\(submissions): mean \(mean.twoDecimals), median \(median.twoDecimals), out of \(counted(most, "point"))"
+    guard let maxPoints = marked.map(\.of).max() else { return submissions }
+    return
+      "\(submissions): mean \(mean.twoDecimals), median \(median.twoDecimals), out of \(counted(maxPoints, "point"))"
   }
 
   private var mean: Double { Double(marked.reduce(0) { $0 + $1.points }) / Double(max(1, marked.count)) }
@@ -47,17 +48,17 @@ struct GradeStatistics {
   private func failures(in lab: LabColumn) -> [FailedTest] {
     // An older test may have the name of a current one.
     let labs = grades.compactMap(lab.lab).filter { $0.scaledTo == nil }.map(\.totals)
-    var counts: [Substring: (failed: Int, played: Int)] = [:]
-    var longest: [Substring] = []
+    var counts: [Substring: (failed: Int, ran: Int)] = [:]
+    var testNames: [Substring] = []
     for (list, labs) in Dictionary(grouping: labs, by: \.testNames).sorted(by: { $0.key < $1.key }) {
       let names = list.split(separator: "\n")
-      if names.count > longest.count { longest = names }
-      for name in names { counts[name, default: (0, 0)].played += labs.count }
-      for index in labs.flatMap(\.notRun) where index < names.count { counts[names[index]]?.played -= 1 }
+      if names.count > testNames.count { testNames = names }
+      for name in names { counts[name, default: (0, 0)].ran += labs.count }
+      for index in labs.flatMap(\.notRun) where index < names.count { counts[names[index]]?.ran -= 1 }
       for index in labs.flatMap(\.failed) where index < names.count { counts[names[index]]?.failed += 1 }
     }
-    return longest.compactMap { name in
-      counts[name].map { FailedTest(lab: lab, test: String(name), failed: $0.failed, played: $0.played) }
+    return testNames.compactMap { name in
+      counts[name].map { FailedTest(lab: lab, test: String(name), failed: $0.failed, ran: $0.ran) }
     }
   }
 }

@@ -9,12 +9,12 @@ struct GradeSummary {
   /// The progress line for a graded submission.
   func line(_ grade: SubmissionGrade, number: Int, of total: Int) -> String {
     let count = "\(number)".alignedRight(in: "\(total)".count) + "/\(total)"
-    let words = [grade.shownName.padded(to: 16), grade.total.padded(to: 17), remainder(of: grade).inOneLine]
-    return "\(count)  \(words.joined(separator: "  ").trimmed)".shortened(to: Self.columns)
+    let fields = [grade.displayName.padded(to: 16), grade.total.padded(to: 17), details(of: grade).singleLine]
+    return "\(count)  \(fields.joined(separator: "  ").trimmed)".shortened(to: Self.columns)
   }
 
   /// The failed tests of a submission, and the labs without a grade.
-  private func remainder(of grade: SubmissionGrade) -> String {
+  private func details(of grade: SubmissionGrade) -> String {
     let state = grade.outcome == "graded" ? [] : [grade.outcome]
     let failed = grade.labs.map(\.totals).flatMap { totals in
       let names = totals.failed.isEmpty ? [] : totals.testNames.lines
@@ -28,9 +28,9 @@ struct GradeSummary {
   func text(of grades: [SubmissionGrade]) -> String {
     let statistics = GradeStatistics(of: grades)
     return [
-      terminal.paint(statistics.average, .bold) + ".",
+      terminal.styled(statistics.average, .bold) + ".",
       list("Most frequently failed tests:", statistics.mostFailed.map(\.description)),
-      list("Needs review:", oddities(grades)),
+      list("Needs review:", reviewItems(grades)),
       olderSubmissions(grades),
     ].filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
@@ -49,16 +49,16 @@ struct GradeSummary {
   }
 
   /// One line for each remark that needs the instructor's attention.
-  private func oddities(_ grades: [SubmissionGrade]) -> [String] {
-    let odd = grades.filter { !$0.oddities.isEmpty }
-    let width = odd.map(\.shownName.count).max() ?? 0
-    return odd.flatMap { grade in
-      grade.oddities.map { "\(grade.shownName.padded(to: width))  \($0.inOneLine)" }
+  private func reviewItems(_ grades: [SubmissionGrade]) -> [String] {
+    let flagged = grades.filter { !$0.reviewItems.isEmpty }
+    let width = flagged.map(\.displayName.count).max() ?? 0
+    return flagged.flatMap { grade in
+      grade.reviewItems.map { "\(grade.displayName.padded(to: width))  \($0.singleLine)" }
     }
   }
 }
 
 extension SubmissionGrade {
   /// The name, shortened to fit its column.
-  fileprivate var shownName: String { submission.inOneLine.shortened(to: 32) }
+  fileprivate var displayName: String { submission.singleLine.shortened(to: 32) }
 }

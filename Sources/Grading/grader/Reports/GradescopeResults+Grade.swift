@@ -21,7 +21,7 @@ extension GradescopeResults {
       let testScale = mark.isEmpty ? scale.map { $0 * (lab.wasRun ? lab.scale : 1) } : nil
       return mark
         + zip((lab.wasRun ? 1 : 0)..., lab.listedTests).map {
-          Test($1, of: lab, place: $0, scale: testScale, visibility: visibility)
+          Test($1, of: lab, position: $0, scale: testScale, visibility: visibility)
         }
     }
     tests = automatic + Test.entries(for: manual, adjustment: total - earned, scale: scale, visibility: visibility)
@@ -32,7 +32,7 @@ extension GradescopeResults {
   private static func output(of grade: SubmissionGrade, maximum: Double, _ visibility: Visibility) -> String {
     let labs = grade.labs.map {
       visibility == .visible
-        ? "\($0.name): \($0.total)\($0.aside), \($0.outcome)"
+        ? "\($0.name): \($0.total)\($0.uncountedSuffix), \($0.outcome)"
         : "\($0.name): \($0.wasRun ? "compiled and tested" : $0.outcome)"
     }
     let remarks =
@@ -49,20 +49,20 @@ extension GradescopeResults {
       ([notice, labs.joined(separator: "\n"), LabMaxima(of: [grade]).text + scaling] + compiler + [
         remarks.joined(separator: "\n")
       ])
-      .filter { !$0.isEmpty }.joined(separator: "\n\n").readable
+      .filter { !$0.isEmpty }.joined(separator: "\n\n").sanitizedExcerpt
   }
 }
 
 extension GradescopeResults.Test {
   fileprivate init(
-    _ test: TestGrade, of lab: LabGrade, place: Int, scale: Double?, visibility: GradescopeResults.Visibility
+    _ test: TestGrade, of lab: LabGrade, position: Int, scale: Double?, visibility: GradescopeResults.Visibility
   ) {
     self.visibility = visibility
     score = scale.map(Double(test.points).scaled)
     maxScore = scale.map(Double(test.of).scaled)
     status = test.passed ? .passed : .failed
     name = "\(test.test): \(test.title)"
-    number = Self.number(place, in: lab)
+    number = Self.number(position, in: lab)
     output = Self.output(of: test, in: lab)
     tags = [lab.name, test.section]
     extraData = .init(
@@ -73,7 +73,7 @@ extension GradescopeResults.Test {
     self.init(
       score: scale.map(lab.exactPoints.scaled), maxScore: scale.map(Double(lab.of).scaled),
       status: lab.points == lab.of ? .passed : .failed, name: "Mark for \(lab.name)", number: Self.number(0, in: lab),
-      output: ([lab.total] + lab.markNotices + lab.causes.map(\.title)).joined(separator: "\n").readable,
+      output: ([lab.total] + lab.markNotices + lab.causes.map(\.title)).joined(separator: "\n").sanitizedExcerpt,
       tags: [lab.name], visibility: visibility,
       extraData: .init(lab: lab.lesson, stack: lab.stack, seeds: 0, seconds: lab.seconds, failedRuns: []))
   }
@@ -85,7 +85,7 @@ extension GradescopeResults.Test {
     func entry(_ name: String, _ text: String, _ points: Double, of maximum: Double) -> Self {
       Self(
         score: scale.map(points.scaled), maxScore: scale.map(maximum.scaled),
-        status: points >= maximum ? .passed : .failed, name: name, number: "manual", output: text.readable,
+        status: points >= maximum ? .passed : .failed, name: name, number: "manual", output: text.sanitizedExcerpt,
         tags: ["manual"], visibility: visibility, extraData: nil)
     }
     return [
@@ -95,13 +95,13 @@ extension GradescopeResults.Test {
     ].compactMap(\.self)
   }
 
-  private static func number(_ place: Int, in lab: LabGrade) -> String {
-    "\(lab.lesson).\(place)\(lab.stack == .own ? " own stack" : "")"
+  private static func number(_ position: Int, in lab: LabGrade) -> String {
+    "\(lab.lesson).\(position)\(lab.stack == .own ? " own stack" : "")"
   }
 
   private static func output(of test: TestGrade, in lab: LabGrade) -> String {
     if test.passed { return "Passed\(test.seedCount.map { " on \($0)" } ?? "")." }
-    return (test.wasRun ? test.story : "Not run: \(lab.outcome).").readable
+    return (test.wasRun ? test.fullReport : "Not run: \(lab.outcome).").sanitizedExcerpt
   }
 }
 
@@ -111,5 +111,5 @@ extension Double {
 
 extension String {
   /// The text without control characters, and truncated, because a Gradescope page shows dozens of reports.
-  fileprivate var readable: String { withoutControls.excerpt(of: 20_000) }
+  fileprivate var sanitizedExcerpt: String { sanitized.excerpt(of: 20_000) }
 }

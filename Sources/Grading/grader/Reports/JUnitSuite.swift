@@ -63,20 +63,20 @@ struct JUnitSuite {
       """
     return """
       <testcase classname="\(name)" name="\(test.shortName)" time="\(test.seconds.twoDecimals)">
-      \([blemish(of: test), output])
+      \([resultElement(of: test), output])
       </testcase>
       """
   }
 
   /// The element that says that a test has not passed, and why.
-  private func blemish(of test: TestGrade) -> Markup {
+  private func resultElement(of test: TestGrade) -> Markup {
     switch result(of: test) {
     case .passed: ""
     case .skipped: "<skipped message=\"\(lab.outcome)\"/>"
     case .error: "<error type=\"NotRun\" message=\"\(lab.outcome)\"/>"
     case .failure:
       """
-      <failure type="TestFailed" message="\(test.headline ?? "failed")">\(test.story.shortenedForReport)</failure>
+      <failure type="TestFailed" message="\(test.headline ?? "failed")">\(test.fullReport.shortenedForReport)</failure>
       """
     }
   }

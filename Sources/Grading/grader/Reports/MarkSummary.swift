@@ -9,18 +9,18 @@ struct MarkSummary {
 
   var isPercentage: Bool { grade.hasRubric || rows.contains(where: \.manual.affectsMark) }
 
-  var headline: String {
+  var markText: String {
     guard grade.reviewReason == nil else { return "no mark yet" }
     if rows.contains(where: \.manual.affectsMark), rows.allSatisfy({ $0.result == nil }) { return "no mark yet" }
     guard isPercentage else { return grade.total }
     let results = Set(rows.compactMap(\.result))
     if rows.contains(where: \.manual.affectsMark), Set(rows.map(\.result)).count > 1 { return "Individual marks" }
-    return "Mark: \((results.count == 1 ? results.first ?? onTime : onTime).compact) of 100"
+    return "Mark: \((results.count == 1 ? results.first ?? onTimeResult : onTimeResult).compact) of 100"
   }
 
   var markup: Markup {
     """
-    <p class="total">\(headline)</p>
+    <p class="total">\(markText)</p>
     \(remarks + rows.filter { !$0.manual.comment.isEmpty }.map(comment))
     \(grade.labs.filter(\.counts).map(reasons))
     """
@@ -28,7 +28,7 @@ struct MarkSummary {
 
   private var remarks: [Markup] { (weights + rows.flatMap(steps)).map { "<p class=\"remark\">\($0)</p>" } }
 
-  private var onTime: Double { settings.result(of: grade, daysLate: 0) }
+  private var onTimeResult: Double { settings.result(of: grade, daysLate: 0) }
 
   private var weights: [String] {
     let weights = settings.weights.sorted { $0.key < $1.key }.map { "\($1.compact) for lab \($0)" }
@@ -50,7 +50,7 @@ struct MarkSummary {
     let late = settings.result(of: grade, with: manual, daysLate: row.daysLate)
     var steps: [String] = []
     if let answers {
-      let labs = (onTime * Double(grade.of) / 100).compact
+      let labs = (onTimeResult * Double(grade.of) / 100).compact
       steps.append("\(answers) With \(labs) of \(grade.of) points for the code, that makes \(earned.compact) of 100.")
     }
     if late < earned {
@@ -76,7 +76,7 @@ struct MarkSummary {
     items += shown.map { cause -> Markup in
       """
       <li><a href="#\(lab.anchor(of: cause.example))">\(cause.title)</a>: \
-      \((cause.example.headline ?? "").excerpt(of: 1200).inOneLine.withCodeSpans)</li>
+      \((cause.example.headline ?? "").excerpt(of: 1200).singleLine.withCodeSpans)</li>
       """
     }
     if causes.count > shown.count {

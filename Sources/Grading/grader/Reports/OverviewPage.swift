@@ -2,14 +2,14 @@ import Console
 
 /// The overview web page of a class, with a link to each submission's page.
 struct OverviewPage {
-  private let book: Gradebook
+  private let gradebook: Gradebook
   private let statistics: GradeStatistics
   private let columns: [LabColumn]
 
-  init(book: Gradebook) {
-    self.book = book
-    statistics = GradeStatistics(of: book.grades)
-    columns = LabColumn.columns(of: book.grades)
+  init(gradebook: Gradebook) {
+    self.gradebook = gradebook
+    statistics = GradeStatistics(of: gradebook.grades)
+    columns = LabColumn.columns(of: gradebook.grades)
   }
 
   var html: String {
@@ -18,11 +18,11 @@ struct OverviewPage {
       content: """
         <h1>Grades</h1>
         <p class="total">\(statistics.average)</p>
-        <p class="faint">\(LabMaxima(of: book.grades).text.withCodeSpans)</p>
-        <p><a href="\(GradeReports.table)">Download all grades as CSV</a></p>
+        <p class="faint">\(LabMaxima(of: gradebook.grades).text.withCodeSpans)</p>
+        <p><a href="\(GradeReports.tableFile)">Download all grades as CSV</a></p>
         <div class="wide"><table>
         \(heading)
-        \(book.rows.map(row))
+        \(gradebook.rows.map(row))
         </table></div>
         \(mostFailed)
         """
@@ -40,7 +40,7 @@ struct OverviewPage {
     guard let grade = row.grade else {
       let empty: [Markup] = columns.map { _ in "<td></td>" }
       return """
-        <tr><td>\(row.student)</td>\(empty)<td></td><td></td><td class="bad">\(row.absence)</td></tr>
+        <tr><td>\(row.student)</td>\(empty)<td></td><td></td><td class="bad">\(row.noResultReason)</td></tr>
         """
     }
     let labs: [Markup] = columns.map { column in
@@ -56,11 +56,11 @@ struct OverviewPage {
     let remarks = (state + row.remarks + notices + grade.allRemarks).joined(separator: "; ").excerpt(
       of: 400)
     let result: Markup = row.result.map { "<b>\($0.twoDecimals) %</b>" } ?? "<span class=\"bad\">review</span>"
-    let doubts: [Markup] = grade.doubts.map { "<div class=\"bad\">review \($0.excerpt(of: 400))</div>" }
+    let warnings: [Markup] = grade.reviewWarnings.map { "<div class=\"bad\">review \($0.excerpt(of: 400))</div>" }
     return """
       <tr><td><a href="\(GradeReports.folder(of: grade.submission))/index.html">\(row.student)</a></td>\(labs)\
       <td class="number">\(grade.score)</td>\
-      <td class="number">\(result)</td><td>\(doubts)\(remarks)</td></tr>
+      <td class="number">\(result)</td><td>\(warnings)\(remarks)</td></tr>
       """
   }
 

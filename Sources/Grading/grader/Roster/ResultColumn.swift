@@ -24,8 +24,8 @@ struct ResultColumn {
       throw CommandError.usage(
         "\(file.name): the marks would overwrite \(heading.quoted), which is needed to compute them")
     }
-    let described = ResultHeading(heading)
-    guard described.takesPoints else {
+    let parsedHeading = ResultHeading(heading)
+    guard parsedHeading.takesPoints else {
       throw CommandError.usage("\(file.name): \(heading.quoted) does not hold points; set \"column\" to a numeric one")
     }
     let cells = try Self.maximumCells(of: index, heading, in: file, columns)
@@ -33,7 +33,7 @@ struct ResultColumn {
     if let stated, let points, stated != points {
       throw CommandError.usage("--points is \(points.compact), but the maximum in \(file.name) is \(stated.compact)")
     }
-    guard stated ?? points != nil || !described.needsMaximum || isNew || columns.layout == .canvas else {
+    guard stated ?? points != nil || !parsedHeading.needsMaximum || isNew || columns.layout == .canvas else {
       throw CommandError.usage("\(file.name) does not state the maximum of \(heading.quoted); specify it with --points")
     }
     isMaximumAssumed = stated == nil && points == nil
@@ -121,8 +121,8 @@ struct ResultColumn {
   {
     let values = cells.filter { !$0.isBlank }
     guard let first = values.first else { return nil }
-    if let odd = values.first(where: { $0.number == nil || $0.number != first.number }) {
-      let found = odd == first ? odd.quoted : "both \(first.quoted) and \(odd.quoted)"
+    if let mismatch = values.first(where: { $0.number == nil || $0.number != first.number }) {
+      let found = mismatch == first ? mismatch.quoted : "both \(first.quoted) and \(mismatch.quoted)"
       throw CommandError.usage("\(file.name): the maximum of \(heading.quoted) must be one number, but is \(found)")
     }
     // A Canvas assignment that is worth no points receives percentages.

@@ -116,8 +116,8 @@ struct Roster {
         let text = cell(row, column)
         let lateness =
           column == columns.status ? Lateness(status: text) : Lateness(text, heading: heading)
-        guard case .unknown(let why) = lateness else { return lateness == .blank ? nil : lateness }
-        return .unknown("\(file.name), \(lines([row])): \(text.quoted) in column \(heading.quoted) \(why)")
+        guard case .unknown(let reason) = lateness else { return lateness == .blank ? nil : lateness }
+        return .unknown("\(file.name), \(lines([row])): \(text.quoted) in column \(heading.quoted) \(reason)")
       }
       guard let first = stated.first else { continue }
       if let days = first.days(graceMinutes: graceMinutes),
@@ -131,7 +131,7 @@ struct Roster {
   }
 
   /// Why a student without a graded submission must not get a zero; nil if the work is simply missing.
-  func excuse(of student: Student) -> String? {
+  func exemptionReason(of student: Student) -> String? {
     let statuses = columns.status.map { column in student.rows.map { cell($0, column) } } ?? []
     if statuses.contains(where: { MoodleStatus($0).hasExtension }) { return "has an extension" }
     if let status = statuses.first(where: { !$0.isEmpty && !MoodleStatus($0).isUnsubmitted }) {

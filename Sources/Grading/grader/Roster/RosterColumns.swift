@@ -140,15 +140,15 @@ struct RosterColumns {
   private mutating func findLateness(in file: RosterFile, _ settings: GradeSettings) throws {
     if let named = settings.lateColumn { return lateness = try named.map { [try file.column($0)] } ?? [] }
     // Gradescope's export of a whole course has one lateness column per assignment.
-    let ofAssignment = settings.column.map { $0.key + "latenesshms" }
-    let explicit = try file.onlyColumn(for: "late") { Lateness.isHeading($0) || $0.key == ofAssignment }
+    let assignmentKey = settings.column.map { $0.key + "latenesshms" }
+    let explicit = try file.onlyColumn(for: "late") { Lateness.isHeading($0) || $0.key == assignmentKey }
     lateness = [explicit, status].compactMap(\.self)
     guard explicit == nil else { return }
-    let doubtful = file.headings.filter { heading in
+    let ambiguous = file.headings.filter { heading in
       let isAssignment = heading.canvasAssignment != nil && heading.words.compactMap(RosterTerms.seconds).isEmpty
       return !isAssignment && heading.words.contains { RosterTerms.late.contains($0) || $0 == "slip" }
     }
-    guard doubtful.isEmpty else { throw file.ambiguity(of: doubtful, for: "late") }
+    guard ambiguous.isEmpty else { throw file.ambiguity(of: ambiguous, for: "late") }
   }
 
   // MARK: Recognizing a header
@@ -231,7 +231,7 @@ extension RosterFile {
   func missing(_ heading: String) -> CommandError {
     .usage(
       "the settings name the column \(heading.quoted), but \(name) only has \(listed(headings.map(\.quoted)))"
-        + Spelling.suggestion(for: heading, among: headings).inOneLine)
+        + Spelling.suggestion(for: heading, among: headings).singleLine)
   }
 
   /// The column whose heading fits a role, if there is one. Several are refused.

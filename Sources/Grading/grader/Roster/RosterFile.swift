@@ -16,7 +16,7 @@ struct RosterFile {
   /// How many rows may be above the header.
   static let maxTitleRows = 30
 
-  init(reading file: URL, settings: GradeSettings) throws {
+  init(candidate file: URL, settings: GradeSettings) throws {
     guard let data = try? Data(contentsOf: file) else {
       throw CommandError.usage("cannot read the roster \(file.path)")
     }
@@ -42,24 +42,25 @@ struct RosterFile {
 
   private static func text(in bytes: [UInt8], _ settings: GradeSettings) throws(Unreadable) -> (ValueTable, String) {
     let decoded = try DecodedText(bytes, legacy: settings.encoding)
-    guard decoded.isEncodingAssumed, readings(of: decoded, settings).isEmpty else {
+    guard decoded.isEncodingAssumed, candidateParses(of: decoded, settings).isEmpty else {
       return try table(in: decoded, isAssumed: decoded.isEncodingAssumed, settings)
     }
     // Headings that are not ASCII are only known in the right encoding.
     let others = DecodedText.legacyEncodings.lazy.compactMap { try? DecodedText(bytes, legacy: $0.key) }
-    return try table(in: others.first { !readings(of: $0, settings).isEmpty } ?? decoded, isAssumed: true, settings)
+    return try table(
+      in: others.first { !candidateParses(of: $0, settings).isEmpty } ?? decoded, isAssumed: true, settings)
   }
 
-  private static func readings(of decoded: DecodedText, _ settings: GradeSettings) -> [CandidateParse] {
-    ValueTable.readings(of: decoded.text).compactMap { CandidateParse($0, settings) }
+  private static func candidateParses(of decoded: DecodedText, _ settings: GradeSettings) -> [CandidateParse] {
+    ValueTable.candidateParses(of: decoded.text).compactMap { CandidateParse($0, settings) }
   }
 
   private static func table(
     in decoded: DecodedText, isAssumed: Bool, _ settings: GradeSettings
   ) throws(Unreadable) -> (ValueTable, String) {
-    let best = readings(of: decoded, settings).max { $0.rank.lexicographicallyPrecedes($1.rank) }
+    let best = candidateParses(of: decoded, settings).max { $0.rank.lexicographicallyPrecedes($1.rank) }
     guard let table = try best?.checkedTable() else {
-      throw noHeader(in: ValueTable.readings(of: decoded.text), settings)
+      throw noHeader(in: ValueTable.candidateParses(of: decoded.text), settings)
     }
     let separator = table.separator == "\t" ? "tabs" : "\"\(table.separator)\""
     let assumed = isAssumed ? " (assumed; set \"encoding\" if names look wrong)" : ""
@@ -75,12 +76,12 @@ struct RosterFile {
       throw Unreadable("it has no sheet \(wanted.quoted), only \(listed(all.map(\.name.quoted)))")
     }
     let rosters = sheets.compactMap { sheet in CandidateParse(sheet.table, settings).map { (sheet.name.quoted, $0) } }
-    guard let (name, reading) = rosters.first else { throw noHeader(in: sheets.map(\.table), settings) }
+    guard let (name, candidate) = rosters.first else { throw noHeader(in: sheets.map(\.table), settings) }
     guard rosters.count == 1 else {
       throw Unreadable(
         "the sheets \(listed(rosters.map(\.0))) list students; choose one with \"sheet\" in the settings")
     }
-    return (try reading.checkedTable(), "xlsx, sheet \(name)")
+    return (try candidate.checkedTable(), "xlsx, sheet \(name)")
   }
 
   private static func noHeader(in tables: [ValueTable], _ settings: GradeSettings) -> Unreadable {
@@ -110,7 +111,7 @@ struct RosterFile {
 
   /// A table, and its row that looks most like a header.
   private struct CandidateParse {
-    private let whole: ValueTable
+    private let fullTable: ValueTable
     private let header: Int
     /// Higher is better: the number of known headings, whether the rows fit the header, and the number of headings.
     let rank: [Int]
@@ -124,19 +125,19 @@ struct RosterFile {
         return (index, [known, fits ? 1 : 0, headings.count { !$0.isEmpty }])
       }
       guard let header = headers.max(by: { $0.rank.lexicographicallyPrecedes($1.rank) }) else { return nil }
-      (whole, self.header, rank) = (table, header.index, header.rank)
+      (fullTable, self.header, rank) = (table, header.index, header.rank)
     }
 
     /// The table from its header on. A second, different header means that the columns change their meaning.
     func checkedTable() throws(Unreadable) -> ValueTable {
-      if let defect = whole.defect { throw Unreadable(defect) }
+      if let defect = fullTable.syntaxError { throw Unreadable(defect) }
       func keys(_ row: [String]) -> [String] { row.map(\.key).filter { !$0.isEmpty } }
-      let headings = keys(whole.rows[header])
-      if let other = whole.rows.firstIndex(where: { RosterColumns.startsLikeHeader($0) && keys($0) != headings }) {
-        let lines = [whole.lines[other], whole.lines[header]].sorted()
+      let headings = keys(fullTable.rows[header])
+      if let other = fullTable.rows.firstIndex(where: { RosterColumns.startsLikeHeader($0) && keys($0) != headings }) {
+        let lines = [fullTable.lines[other], fullTable.lines[header]].sorted()
         throw Unreadable("lines \(listed(lines)) are different headers; list all students under one header")
       }
-      var table = whole
+      var table = fullTable
       table.rows.removeFirst(header)
       table.lines.removeFirst(header)
       return table

@@ -20,7 +20,7 @@ struct RosterMatcher {
   private var names: [String: Set<Int>] = [:]
   private var logins: [String: Set<Int>] = [:]
   /// The students by the part of their email address before the `@`.
-  private var mailboxes: [String: Set<Int>] = [:]
+  private var emailLocalParts: [String: Set<Int>] = [:]
   private var submissions: [String: Set<Int>] = [:]
   private var groups: [String: Set<Int>] = [:]
   /// The students and columns that hold a number.
@@ -60,7 +60,7 @@ struct RosterMatcher {
       if kind == .login { logins[cell.lowercased(), default: []].insert(index) }
       if let at = cell.firstIndex(of: "@") {
         loose[cell[..<at].key, default: []].insert(index)
-        mailboxes[cell[..<at].lowercased(), default: []].insert(index)
+        emailLocalParts[cell[..<at].lowercased(), default: []].insert(index)
       }
       // An identifier is whatever the instructor chose, often a name.
       if kind == .account, cell.contains(" ") { fullNames.append(cell) }
@@ -93,19 +93,19 @@ struct RosterMatcher {
     }
     return entries.indices.map { index in
       guard case .students(let students) = matches[index], decisions[index] == nil,
-        authors[students, default: []].contains(where: { isInDoubt(entries[index].author, beside: $0) })
+        authors[students, default: []].contains(where: { isAmbiguous(entries[index].author, beside: $0) })
       else { return matches[index] }
       return .unmatched("ambiguous: several accounts have the name of \(describe(students))", candidates: students)
     }
   }
 
   /// Whether two authors who match the same student may be two people, and no identifier confirms the first.
-  private func isInDoubt(_ author: Attempt, beside other: Attempt) -> Bool {
+  private func isAmbiguous(_ author: Attempt, beside other: Attempt) -> Bool {
     if let account = author.account { return other.account ?? account != account && holders(of: author).isEmpty }
     let name = author.student.lowercased()
     guard other.account == nil, name != other.student.lowercased(), exact[name] == nil else { return false }
     if author.hasUsername, other.hasUsername { return true }
-    return name.key == other.student.key && names[name.key] == nil && mailboxes[name] == nil
+    return name.key == other.student.key && names[name.key] == nil && emailLocalParts[name] == nil
   }
 
   /// The students and the other members of their teams.
@@ -127,12 +127,12 @@ struct RosterMatcher {
     // Canvas uses the number of one member of a group. The others use the group's own number.
     if author.system != .canvas, !group.isEmpty, named.isEmpty { return .students(group) }
     let holders = Set(holders(of: author).map(\.student))
-    if !holders.isEmpty { return holders.isSubset(of: group) ? .students(group) : one(of: holders) }
+    if !holders.isEmpty { return holders.isSubset(of: group) ? .students(group) : uniqueMatch(of: holders) }
     if !group.isEmpty, named.isEmpty { return .students(group) }
-    let free = named.filter { student in
+    let withoutAccount = named.filter { student in
       accountColumns.allSatisfy { roster.cell(roster.students[student].rows[0], $0).isPlaceholder }
     }
-    if !free.isEmpty { return one(of: free) }
+    if !withoutAccount.isEmpty { return uniqueMatch(of: withoutAccount) }
     if !named.isEmpty { return .unmatched("\(describe(named)) has this name, but not the ID \(account)") }
     guard let others = numbers[account.identifierKey] else { return .unmatched(Self.notListed) }
     return .unmatched("\(describe(Set(others.map(\.student)))) has the ID \(account), but a different name")
@@ -171,9 +171,9 @@ struct RosterMatcher {
     }
     let found = isUsername ? students(withUsername: name) : students(named: name)
     if let group = groups[name.groupKey] {
-      return found.isSubset(of: group) ? .students(group) : one(of: found.union(group))
+      return found.isSubset(of: group) ? .students(group) : uniqueMatch(of: found.union(group))
     }
-    if !found.isEmpty { return one(of: found) }
+    if !found.isEmpty { return uniqueMatch(of: found) }
     guard let prefix = repositoryPrefix, name.lowercased().hasPrefix(prefix) else { return .unmatched(Self.notListed) }
     return owner(ofRepository: name.lowercased().dropFirst(prefix.count)) ?? .unmatched(Self.notListed)
   }
@@ -184,13 +184,13 @@ struct RosterMatcher {
 
   /// Punctuation is significant in a username: `a_one` and `aone` are two accounts.
   private func students(withUsername name: String) -> Set<Int> {
-    let found = exact[name.lowercased()] ?? mailboxes[name.lowercased()]
+    let found = exact[name.lowercased()] ?? emailLocalParts[name.lowercased()]
     let named = names[name.key]?.filter { roster.values(of: roster.students[$0], .login).isEmpty }
     return found ?? (name.isDigits ? loose[name.identifierKey] : named) ?? []
   }
 
   private func owner(ofRepository suffix: Substring) -> Match? {
-    logins[String(suffix)].map(one) ?? groups[suffix.groupKey].map(Match.students)
+    logins[String(suffix)].map(uniqueMatch) ?? groups[suffix.groupKey].map(Match.students)
   }
 
   /// The prefix that most repositories share and that leaves the most known owners. All repositories must use the same
@@ -209,7 +209,7 @@ struct RosterMatcher {
       .max { ($0.value.owned, $1.key.count) < ($1.value.owned, $0.key.count) }?.key
   }
 
-  private func one(of students: Set<Int>) -> Match {
+  private func uniqueMatch(of students: Set<Int>) -> Match {
     students.count == 1 ? .students(students) : .unmatched("ambiguous: \(describe(students))", candidates: students)
   }
 

@@ -16,8 +16,8 @@ struct Confinement {
   /// The program's absolute path, and its arguments.
   let command: [String]
 
-  init(parsing words: [String]) throws {
-    let parts = words.dropFirst().split(separator: "--", maxSplits: 1, omittingEmptySubsequences: false)
+  init(parsing commandLine: [String]) throws {
+    let parts = commandLine.dropFirst().split(separator: "--", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, !parts[1].isEmpty else { throw CommandError.usage("confine needs a program after --") }
     policy = try SandboxPolicy(parts[0])
     command = Array(parts[1])
@@ -27,12 +27,12 @@ struct Confinement {
   func run() throws -> Never {
     // Core dumps and oversized files would fill the disk. The CPU limit stops a runaway process even if nothing is
     // monitoring it. These limits apply per file and per process, not to the sandbox as a whole.
-    ResourceLimit.set(.cores, to: 0)
+    ResourceLimit.set(.coreDumpSize, to: 0)
     ResourceLimit.set(.fileSize, to: UInt(policy.fileMebibytes) << 20)
-    ResourceLimit.set(.processorTime, to: UInt(policy.processorSeconds))
+    ResourceLimit.set(.cpuTime, to: UInt(policy.cpuSeconds))
     try enterSandbox()
     let error = withCStrings(command) { execv(command[0], $0) == 0 ? 0 : errno }
-    if error == EACCES, let problem = FolderAccess.obstacle(before: URL(filePath: command[0])) { throw problem }
+    if error == EACCES, let problem = FolderAccess.accessError(onPath: URL(filePath: command[0])) { throw problem }
     throw CommandError.environment("cannot run \(command[0]): \(String(cString: strerror(error)))")
   }
 
@@ -55,18 +55,18 @@ struct Confinement {
 
 /// An rlimit, which applies to one process and is inherited by its children.
 enum ResourceLimit {
-  case cores, fileSize, processorTime
+  case coreDumpSize, fileSize, cpuTime
 
   /// Sets both the soft and the hard limit, so that an unprivileged process cannot raise it again. Errors are ignored,
   /// and leave the inherited limit in place.
   static func set(_ resource: ResourceLimit, to value: UInt) {
     var limit = rlimit(rlim_cur: rlim_t(value), rlim_max: rlim_t(value))
-    let known = (cores: RLIMIT_CORE, fileSize: RLIMIT_FSIZE, processorTime: RLIMIT_CPU)
+    let known = (coreDumpSize: RLIMIT_CORE, fileSize: RLIMIT_FSIZE, cpuTime: RLIMIT_CPU)
     let chosen =
       switch resource {
-      case .cores: known.cores
+      case .coreDumpSize: known.coreDumpSize
       case .fileSize: known.fileSize
-      case .processorTime: known.processorTime
+      case .cpuTime: known.cpuTime
       }
     #if canImport(Glibc)
       setrlimit(Int32(chosen.rawValue), &limit)

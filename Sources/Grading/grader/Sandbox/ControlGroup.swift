@@ -11,23 +11,23 @@ import Foundation
     /// The directory of a cgroup, and that of the cgroup that this process was in before it joined.
     private struct JoinedGroup: Hashable {
       let folder: URL
-      let former: URL
+      let previous: URL
     }
 
     /// One entry per controller, because cgroup v1 can mount each controller as a separate hierarchy.
-    private let places: [JoinedGroup]
+    private let joinedGroups: [JoinedGroup]
 
-    /// A controller: its name, and the file that sets its limit in cgroup v1 (`old`) and v2 (`new`).
+    /// A controller: its name, and the file that sets its limit in cgroup v1 (`v1File`) and v2 (`v2File`).
     private struct Controller {
       let name: String
-      let old: String
-      let new: String
+      let v1File: String
+      let v2File: String
     }
 
-    private static let memory = Controller(name: "memory", old: "memory.limit_in_bytes", new: "memory.max")
-    private static let tasks = Controller(name: "pids", old: "pids.max", new: "pids.max")
+    private static let memory = Controller(name: "memory", v1File: "memory.limit_in_bytes", v2File: "memory.max")
+    private static let tasks = Controller(name: "pids", v1File: "pids.max", v2File: "pids.max")
     /// Caps CPU bandwidth, so that a submission with many threads cannot starve those that are graded in parallel.
-    private static let processors = Controller(name: "cpu", old: "cpu.cfs_quota_us", new: "cpu.max")
+    private static let cpu = Controller(name: "cpu", v1File: "cpu.cfs_quota_us", v2File: "cpu.max")
 
     /// Whether this process can create a cgroup. The check briefly moves the process into one with generous limits.
     static var isAvailable: Bool {
@@ -41,10 +41,10 @@ import Foundation
     ///
     /// - Parameter tasks: the maximum number of threads in all processes together.
     init?(mebibytes: Int, tasks: Int) {
-      let needed = [Self.place(with: Self.memory, mebibytes << 20), Self.place(with: Self.tasks, tasks)]
+      let needed = [Self.join(with: Self.memory, mebibytes << 20), Self.join(with: Self.tasks, tasks)]
       // A quota of 200 ms in each default period of 100 ms, which is equivalent to two CPUs.
-      let more = Self.place(with: Self.processors, 200_000)
-      places = (needed + [more]).compactMap(\.self)
+      let cpuGroup = Self.join(with: Self.cpu, 200_000)
+      joinedGroups = (needed + [cpuGroup]).compactMap(\.self)
       guard !needed.contains(nil) else {
         remove()
         return nil
@@ -53,28 +53,28 @@ import Foundation
 
     /// Sets a controller's limit in the first candidate cgroup that accepts it, and moves this process there. Returns
     /// nil if none does.
-    private static func place(with kind: Controller, _ value: Int) -> JoinedGroup? {
-      candidates(for: kind).first { place, file in
-        try? FileManager.default.createDirectory(at: place.folder, withIntermediateDirectories: false)
-        if write(value, to: place.folder.appending(path: file)) && write(getpid(), to: place.folder.members) {
+    private static func join(with controller: Controller, _ value: Int) -> JoinedGroup? {
+      candidates(for: controller).first { group, file in
+        try? FileManager.default.createDirectory(at: group.folder, withIntermediateDirectories: false)
+        if write(value, to: group.folder.appending(path: file)) && write(getpid(), to: group.folder.procsFile) {
           return true
         }
         // This fails harmlessly if the process has already joined the cgroup for another controller.
-        rmdir(place.folder.path)
+        rmdir(group.folder.path)
         return false
-      }?.place
+      }?.group
     }
 
     /// Moves this process back and removes the cgroup. The cgroup remains if it still contains other processes.
     func remove() {
-      for place in Set(places) {
-        _ = Self.write(getpid(), to: place.former.members)
-        rmdir(place.folder.path)
+      for group in Set(joinedGroups) {
+        _ = Self.write(getpid(), to: group.previous.procsFile)
+        rmdir(group.folder.path)
       }
     }
 
     /// The directories in which to try creating a cgroup for a controller, each with the name of its limit file.
-    private static func candidates(for kind: Controller) -> [(place: JoinedGroup, file: String)] {
+    private static func candidates(for controller: Controller) -> [(group: JoinedGroup, file: String)] {
       let system = URL(filePath: "/sys/fs/cgroup")
       let name = "raftlabs-\(getpid())"
       // A line has the form `4:memory:/user` in cgroup v1, and `0::/user` in v2.
@@ -82,15 +82,15 @@ import Foundation
       return lines.flatMap { line -> [(JoinedGroup, String)] in
         let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
         guard parts.count == 3 else { return [] }
-        let own = system.appending(path: "\(parts[1])\(parts[2])")
-        if parts[1].split(separator: ",").contains(Substring(kind.name)) {
-          return [(JoinedGroup(folder: own.appending(path: name), former: own), kind.old)]
+        let current = system.appending(path: "\(parts[1])\(parts[2])")
+        if parts[1].split(separator: ",").contains(Substring(controller.name)) {
+          return [(JoinedGroup(folder: current.appending(path: name), previous: current), controller.v1File)]
         }
         guard parts[1].isEmpty else { return [] }
         // In v2, a non-root cgroup that contains processes cannot enable the memory controller for its children, so try
         // a sibling first. A sibling is not subject to the limits of this process's current cgroup.
-        return [own.deletingLastPathComponent(), own].map {
-          (JoinedGroup(folder: $0.appending(path: name), former: own), kind.new)
+        return [current.deletingLastPathComponent(), current].map {
+          (JoinedGroup(folder: $0.appending(path: name), previous: current), controller.v2File)
         }
       }
     }
@@ -103,7 +103,7 @@ import Foundation
 
   extension URL {
     /// The cgroup's member list. Writing a PID to it moves that process into the cgroup.
-    fileprivate var members: URL { appending(path: "cgroup.procs") }
+    fileprivate var procsFile: URL { appending(path: "cgroup.procs") }
   }
 #else
   /// macOS has no cgroups, so these limits are enforced only by polling.

@@ -13,7 +13,7 @@ enum FolderAccess {
       let done = DispatchSemaphore(value: 0)
       // Capabilities belong to a thread, so the rest of the grader keeps them.
       Thread.detachNewThread {
-        if Kernel.dropPrivileges() { found.withLock { $0 = obstacle(before: path) } }
+        if Kernel.dropPrivileges() { found.withLock { $0 = accessError(onPath: path) } }
         done.signal()
       }
       done.wait()
@@ -22,7 +22,7 @@ enum FolderAccess {
   }
 
   /// Describes the first folder on the path that the calling thread may not enter.
-  static func obstacle(before path: URL) -> CommandError? {
+  static func accessError(onPath path: URL) -> CommandError? {
     var (folder, status) = ("", stat())
     for name in path.pathComponents.dropFirst() {
       folder += "/\(name)"

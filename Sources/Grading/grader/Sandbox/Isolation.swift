@@ -36,16 +36,16 @@ struct Isolation: Codable, Equatable, Sendable {
     case (true, true): nil
     case (true, false): "This system has no seccomp, so submitted code can open sockets and access other processes"
     case (false, true):
-      "This system has no Landlock, so submitted code can \(Self.reading). If the component tests count, it can also"
-        + " \(Self.writing)"
+      "This system has no Landlock, so submitted code can \(Self.readRisk). If the component tests count, it can also"
+        + " \(Self.writeRisk)"
     case (false, false):
-      "This system has no sandbox, so submitted code can use the network and \(Self.reading). It can also"
-        + " \(Self.writing)"
+      "This system has no sandbox, so submitted code can use the network and \(Self.readRisk). It can also"
+        + " \(Self.writeRisk)"
     }
   }
 
-  private static let reading =
+  private static let readRisk =
     "read all your files, including the solutions, hidden tests and other submissions, and copy them to its feedback"
-  private static let writing =
+  private static let writeRisk =
     "write or delete your files, including every student's grade. Grade each submission in its own container"
 }

@@ -6,18 +6,18 @@ import Foundation
   enum Kernel {
     private typealias Function = @convention(c) (Int, Int, Int, Int, Int, Int) -> Int
 
-    private static func named(_ name: String) -> Function? {
+    private static func lookUp(_ name: String) -> Function? {
       dlsym(nil, name).map { unsafeBitCast($0, to: Function.self) }
     }
 
     /// Makes a system call by number. Returns -1 if it fails.
-    static func call(_ number: Int, _ one: Int = 0, _ two: Int = 0, _ three: Int = 0, _ four: Int = 0) -> Int {
-      named("syscall")?(number, one, two, three, four, 0) ?? -1
+    static func syscall(_ number: Int, _ arg1: Int = 0, _ arg2: Int = 0, _ arg3: Int = 0, _ arg4: Int = 0) -> Int {
+      lookUp("syscall")?(number, arg1, arg2, arg3, arg4, 0) ?? -1
     }
 
     /// Calls `prctl`. The operations used here return 0 on success.
-    static func control(_ operation: Int32, _ value: Int, _ more: Int = 0) -> Int {
-      named("prctl")?(Int(operation), value, more, 0, 0, 0) ?? -1
+    static func prctl(_ operation: Int32, _ value: Int, _ argument: Int = 0) -> Int {
+      lookUp("prctl")?(Int(operation), value, argument, 0, 0, 0) ?? -1
     }
 
     /// Sets `PR_SET_NO_NEW_PRIVS` and clears the calling thread's capabilities (`capset`). Returns whether both
@@ -28,7 +28,7 @@ import Foundation
     /// of an unprivileged process. The user ID does not change, so the thread keeps an owner's access to that user's
     /// files, even if the user is root.
     static func dropPrivileges() -> Bool {
-      guard control(38, 1) == 0 else { return false }
+      guard prctl(38, 1) == 0 else { return false }
       #if arch(x86_64)
         let setCapabilities = 126
       #else
@@ -40,18 +40,18 @@ import Foundation
       var sets = [UInt32](repeating: 0, count: 6)
       return header.withUnsafeMutableBytes { header in
         sets.withUnsafeMutableBytes { sets in
-          call(setCapabilities, Int(bitPattern: header.baseAddress), Int(bitPattern: sets.baseAddress)) == 0
+          syscall(setCapabilities, Int(bitPattern: header.baseAddress), Int(bitPattern: sets.baseAddress)) == 0
         }
       }
     }
 
     /// Makes this process a subreaper (`PR_SET_CHILD_SUBREAPER`). Orphaned descendants are reparented to it instead of
     /// init, so they cannot leave its process tree by daemonizing.
-    static func adoptOrphans() { _ = control(36, 1) }
+    static func becomeSubreaper() { _ = prctl(36, 1) }
   }
 #else
   /// Other systems have no subreapers, so an orphan leaves the supervisor's process tree.
   enum Kernel {
-    static func adoptOrphans() {}
+    static func becomeSubreaper() {}
   }
 #endif

@@ -12,7 +12,7 @@ import Foundation
   /// that), or revoke file descriptors that are already open.
   enum Landlock {
     /// The kernel's Landlock ABI version, or 0 if Landlock is unavailable.
-    static var version: Int { max(0, Kernel.call(createRuleset, 0, 0, 1)) }
+    static var version: Int { max(0, Kernel.syscall(createRuleset, 0, 0, 1)) }
 
     private static let createRuleset = 444
     private static let addRule = 445
@@ -26,7 +26,7 @@ import Foundation
     private static let truncate: UInt64 = 1 << 14
 
     /// All file access rights that an ABI version can restrict.
-    private static func all(_ version: Int) -> UInt64 {
+    private static func allRights(_ version: Int) -> UInt64 {
       let rights = version >= 5 ? 16 : version >= 3 ? 15 : version >= 2 ? 14 : 13
       return 1 << rights - 1
     }
@@ -36,11 +36,11 @@ import Foundation
     static func enter(_ policy: SandboxPolicy) throws {
       let version = version
       let ruleset = try ruleset(version)
-      for path in policy.writable { allow(all(version), beneath: path, ruleset) }
+      for path in policy.writable { allow(allRights(version), beneath: path, ruleset) }
       for path in policy.readable + systemFolders { allow(execute | readFile | readFolder, beneath: path, ruleset) }
-      keepOwnProcess()
+      pinProcSelf()
       for path in devices { allow(readFile | writeFile | (version >= 3 ? truncate : 0), beneath: path, ruleset) }
-      guard Kernel.call(restrictSelf, ruleset) == 0 else {
+      guard Kernel.syscall(restrictSelf, ruleset) == 0 else {
         throw CommandError.environment("cannot enter the Landlock sandbox")
       }
       close(Int32(ruleset))
@@ -50,10 +50,10 @@ import Foundation
       // The fields of `landlock_ruleset_attr` select what is denied unless a rule allows it: file access, TCP bind and
       // connect (from version 4), and signals and abstract UNIX sockets that cross the sandbox's boundary (from version
       // 6). The rules allow only file access.
-      var rights: [UInt64] = [all(version), version >= 4 ? 0b11 : 0, version >= 6 ? 0b11 : 0]
+      var rights: [UInt64] = [allRights(version), version >= 4 ? 0b11 : 0, version >= 6 ? 0b11 : 0]
       let size = version >= 6 ? 24 : version >= 4 ? 16 : 8
       let ruleset = rights.withUnsafeMutableBytes {
-        Kernel.call(createRuleset, Int(bitPattern: $0.baseAddress), size, 0)
+        Kernel.syscall(createRuleset, Int(bitPattern: $0.baseAddress), size, 0)
       }
       guard ruleset >= 0 else { throw CommandError.environment("cannot create a Landlock ruleset") }
       return ruleset
@@ -73,17 +73,17 @@ import Foundation
     }
 
     /// Keeps /proc/self open. Otherwise the kernel may recreate the folder's inode, to which the rules would not apply.
-    private static func keepOwnProcess() { _ = open("/proc/self", onlyItsPlace) }
+    private static func pinProcSelf() { _ = open("/proc/self", pathOnlyFlag) }
 
     /// `O_PATH`
-    private static let onlyItsPlace: Int32 = 0o10000000
+    private static let pathOnlyFlag: Int32 = 0o10000000
 
     private static let devices = ["/dev/null", "/dev/zero", "/dev/urandom", "/dev/random"]
 
     /// Grants rights to a file, or to everything beneath a folder. Errors, such as a missing path, are ignored, which
     /// leaves the access denied.
     private static func allow(_ rights: UInt64, beneath path: String, _ ruleset: Int) {
-      let file = open(path, onlyItsPlace | O_CLOEXEC)
+      let file = open(path, pathOnlyFlag | O_CLOEXEC)
       guard file >= 0 else { return }
       defer { close(file) }
       var status = stat()
@@ -95,7 +95,7 @@ import Foundation
       rule.withUnsafeMutableBytes {
         $0.storeBytes(of: rights, as: UInt64.self)
         $0.storeBytes(of: file, toByteOffset: 8, as: Int32.self)
-        _ = Kernel.call(addRule, ruleset, 1, Int(bitPattern: $0.baseAddress), 0)
+        _ = Kernel.syscall(addRule, ruleset, 1, Int(bitPattern: $0.baseAddress), 0)
       }
     }
   }

@@ -23,12 +23,12 @@ struct Sandbox: TestSandbox {
   private let toolchain: Toolchain
 
   /// Creates a sandbox in the folder that contains all sandboxes and the tests' output.
-  init(in place: URL, servers: URL?, limits: Limits) throws {
-    folder = place.appending(path: "sandbox-\(UUID().uuidString)")
-    output = place.appending(path: "tests.txt")
+  init(in parent: URL, servers: URL?, limits: Limits) throws {
+    folder = parent.appending(path: "sandbox-\(UUID().uuidString)")
+    output = parent.appending(path: "tests.txt")
     (self.limits, self.servers) = (limits, servers)
     toolchain = try Toolchain.find()
-    try FolderAccess.require(toReach: servers ?? place)
+    try FolderAccess.require(toReach: servers ?? parent)
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     } catch {
@@ -38,14 +38,14 @@ struct Sandbox: TestSandbox {
 
   /// The command that the judge runs to start a server process. It can read only its executable and libraries.
   func serverCommand() throws -> [String]? {
-    try servers.map { [try Self.ownProgram.path] + confined([$0.path], by: policy(writing: [], reading: [$0])) }
+    try servers.map { [try Self.currentExecutable.path] + confined([$0.path], by: policy(writing: [], reading: [$0])) }
   }
 
   /// Returns the supervisor process that runs the tests. They are confined only if they contain submitted code.
   func child(running tests: [String], with launcher: SuiteBuild.Launcher, _ variables: [String: String]) throws
     -> ChildProcess
   {
-    let grader = try Self.ownProgram.path
+    let grader = try Self.currentExecutable.path
     let command = [launcher.program.path] + launcher.arguments + tests
     let environment = environment(variables).merging(launcher.environment) { $1 }
     guard servers != nil else {
@@ -55,26 +55,26 @@ struct Sandbox: TestSandbox {
       let policy = policy(writing: [folder], reading: readable)
       return ChildProcess(
         program: URL(filePath: grader),
-        arguments: Supervisor.words(starting: [grader] + confined(command, by: policy), within: limits),
+        arguments: Supervisor.arguments(starting: [grader] + confined(command, by: policy), within: limits),
         environment: environment, output: .file(output))
     }
     return ChildProcess(
-      program: URL(filePath: grader), arguments: Supervisor.words(starting: command, within: limits),
+      program: URL(filePath: grader), arguments: Supervisor.arguments(starting: command, within: limits),
       environment: environment, output: .file(output))
   }
 
   /// The arguments that make this program enter a sandbox and execute a command.
   private func confined(_ command: [String], by policy: SandboxPolicy) -> [String] {
-    [Confinement.name] + policy.words + ["--"] + command
+    [Confinement.name] + policy.arguments + ["--"] + command
   }
 
   private func policy(writing writable: [URL], reading readable: [URL]) -> SandboxPolicy {
     SandboxPolicy(
       writable: writable.map(\.path), readable: (readable + [toolchain.libraries]).map(\.path), fileMebibytes: 256,
-      processorSeconds: limits.seconds * 4)
+      cpuSeconds: limits.seconds * 4)
   }
 
-  func end(_ process: pid_t) -> ChildProcess.ExitStatus { ProcessTree.ask(process, within: 3) }
+  func terminate(_ process: pid_t) -> ChildProcess.ExitStatus { ProcessTree.terminateGracefully(process, within: 3) }
 
   func remove() throws { try FolderTree(folder).remove() }
 
@@ -90,7 +90,7 @@ struct Sandbox: TestSandbox {
   }
 
   /// The path of the running program.
-  static var ownProgram: URL {
+  static var currentExecutable: URL {
     get throws {
       guard let program = Bundle.main.executableURL?.resolvingSymlinksInPath() else {
         throw CommandError.environment("cannot determine the path of the grader's executable")

@@ -11,26 +11,26 @@ struct SandboxPolicy: Equatable, Sendable {
   /// The maximum size of each file that the program writes (`RLIMIT_FSIZE`). It does not limit the number of files.
   var fileMebibytes = 256
   /// The maximum CPU time of each process (`RLIMIT_CPU`). Time spent sleeping or blocked does not count.
-  var processorSeconds = 1200
+  var cpuSeconds = 1200
 
   /// The policy as command-line options.
-  var words: [String] {
+  var arguments: [String] {
     writable.flatMap { ["--write", $0] } + readable.flatMap { ["--read", $0] }
-      + ["--file-mebibytes", "\(fileMebibytes)", "--processor-seconds", "\(processorSeconds)"]
+      + ["--file-mebibytes", "\(fileMebibytes)", "--processor-seconds", "\(cpuSeconds)"]
   }
 }
 
 extension SandboxPolicy {
   /// Parses a policy from command-line options.
-  init(_ words: some Sequence<String>) throws {
-    var words = Array(words)[...]
-    while let option = words.popFirst() {
-      guard let value = words.popFirst() else { throw CommandError.usage("\(option) needs a value") }
+  init(_ arguments: some Sequence<String>) throws {
+    var arguments = Array(arguments)[...]
+    while let option = arguments.popFirst() {
+      guard let value = arguments.popFirst() else { throw CommandError.usage("\(option) needs a value") }
       switch option {
       case "--write": writable.append(value)
       case "--read": readable.append(value)
       case "--file-mebibytes": fileMebibytes = try Self.number(value, of: option)
-      case "--processor-seconds": processorSeconds = try Self.number(value, of: option)
+      case "--processor-seconds": cpuSeconds = try Self.number(value, of: option)
       default: throw CommandError.usage("unknown sandbox option \(option)")
       }
     }

@@ -4,11 +4,11 @@
     private let x86: UInt32?
     private let arm: UInt32?
     /// Whether a PID of 0 means the calling process. For `kill` it means the whole process group, so it is denied.
-    let takesZero: Bool
+    let allowsZeroPID: Bool
 
     /// The name only documents the numbers.
-    private init(_: StaticString, _ x86: UInt32?, _ arm: UInt32?, takesZero: Bool = false) {
-      (self.x86, self.arm, self.takesZero) = (x86, arm, takesZero)
+    private init(_: StaticString, _ x86: UInt32?, _ arm: UInt32?, allowsZeroPID: Bool = false) {
+      (self.x86, self.arm, self.allowsZeroPID) = (x86, arm, allowsZeroPID)
     }
 
     /// The call's number on the current architecture.
@@ -24,8 +24,9 @@
   extension SystemCall {
     /// The calls whose first argument is a PID. They may target only the process that installed the filter, so that it
     /// can call `abort` or query its rlimits, but cannot signal the judge or lower the judge's rlimits.
-    static let onProcess = [
-      SystemCall("kill", 62, 129), SystemCall("tgkill", 234, 131), SystemCall("prlimit64", 302, 261, takesZero: true),
+    static let withPID = [
+      SystemCall("kill", 62, 129), SystemCall("tgkill", 234, 131),
+      SystemCall("prlimit64", 302, 261, allowsZeroPID: true),
     ]
 
     /// The calls whose second argument is a command, each with the commands that are denied. They make the kernel

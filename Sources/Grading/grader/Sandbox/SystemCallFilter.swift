@@ -18,7 +18,7 @@
     }
 
     /// The `AUDIT_ARCH` value of the current architecture; nil if `SystemCall` has no numbers for it.
-    private static var processor: UInt32? {
+    private static var architecture: UInt32? {
       #if arch(x86_64)
         0xC000_003E
       #elseif arch(arm64)
@@ -33,7 +33,7 @@
 
     /// Whether the kernel supports filters. If it does, it reports a null filter as a bad address.
     static var isAvailable: Bool {
-      processor != nil && Kernel.control(setSeccomp, filterMode, 0) != 0 && errno == EFAULT
+      architecture != nil && Kernel.prctl(setSeccomp, filterMode, 0) != 0 && errno == EFAULT
     }
 
     /// Installs the filter on the calling thread, and returns whether that succeeded. Call `Kernel.dropPrivileges`
@@ -42,15 +42,15 @@
     /// - Parameter forbiddingWrites: whether to also deny writes to every path, as a fallback where Landlock is
     ///   unavailable.
     static func install(forbiddingWrites: Bool) -> Bool {
-      guard let processor else { return false }
-      return install(instructions(on: processor) + commandRules + (forbiddingWrites ? writeRules : []) + [allow])
+      guard let architecture else { return false }
+      return install(instructions(on: architecture) + commandRules + (forbiddingWrites ? writeRules : []) + [allow])
     }
 
     private static func install(_ program: [Instruction]) -> Bool {
       program.withUnsafeBufferPointer { instructions in
         // The kernel's `sock_fprog`: a length and an address.
         let header = [UInt64(instructions.count), UInt64(UInt(bitPattern: instructions.baseAddress))]
-        return header.withUnsafeBytes { Kernel.control(setSeccomp, filterMode, Int(bitPattern: $0.baseAddress)) == 0 }
+        return header.withUnsafeBytes { Kernel.prctl(setSeccomp, filterMode, Int(bitPattern: $0.baseAddress)) == 0 }
       }
     }
 
@@ -60,18 +60,19 @@
     /// The architecture is checked first, because another ABI, such as i386 on x86-64, numbers its calls differently
     /// and would bypass the denylist. The permitted PID is fixed when the filter is built, so a forked child may target
     /// the original process, but not its own PID.
-    private static func instructions(on processor: UInt32) -> [Instruction] {
+    private static func instructions(on architecture: UInt32) -> [Instruction] {
       // Offsets in `seccomp_data`. Only the low 32 bits of an argument are loaded, which is the size of a PID.
-      let (numberPlace, processorPlace, firstArgument): (UInt32, UInt32, UInt32) = (0, 4, 16)
+      let (numberOffset, architectureOffset, firstArgumentOffset): (UInt32, UInt32, UInt32) = (0, 4, 16)
       // The x32 ABI shares x86-64's architecture value, but sets this bit in its call numbers. Deny all of them.
-      let otherCalls: UInt32 = 0x4000_0000
-      return [load(processorPlace), skip(1, ifEqual: processor), refuse, load(numberPlace)]
-        + [skip(0, ifFrom: otherCalls, else: 1), refuse]
-        + SystemCall.forbidden.compactMap(\.number).flatMap { [skip(0, ifEqual: $0, else: 1), refuse] }
-        + SystemCall.onProcess.flatMap { call -> [Instruction] in
+      let x32Bit: UInt32 = 0x4000_0000
+      return [load(architectureOffset), skip(1, ifEqual: architecture), deny, load(numberOffset)]
+        + [skip(0, ifAtLeast: x32Bit, else: 1), deny]
+        + SystemCall.forbidden.compactMap(\.number).flatMap { [skip(0, ifEqual: $0, else: 1), deny] }
+        + SystemCall.withPID.flatMap { call -> [Instruction] in
           guard let number = call.number else { return [] }
-          let own = [UInt32(getpid())] + (call.takesZero ? [0] : [])
-          let checks = [load(firstArgument)] + own.flatMap { [skip(0, ifEqual: $0, else: 1), allow] } + [refuse]
+          let allowedPIDs = [UInt32(getpid())] + (call.allowsZeroPID ? [0] : [])
+          let checks =
+            [load(firstArgumentOffset)] + allowedPIDs.flatMap { [skip(0, ifEqual: $0, else: 1), allow] } + [deny]
           return [skip(0, ifEqual: number, else: checks.count)] + checks
         }
     }
@@ -80,7 +81,7 @@
     private static var commandRules: [Instruction] {
       SystemCall.withCommand.flatMap { call, denied -> [Instruction] in
         guard let number = call.number else { return [] }
-        let checks = [load(16 + 8)] + denied.flatMap { [skip(0, ifEqual: $0, else: 1), refuse] } + [allow]
+        let checks = [load(16 + 8)] + denied.flatMap { [skip(0, ifEqual: $0, else: 1), deny] } + [allow]
         return [skip(0, ifEqual: number, else: checks.count)] + checks
       }
     }
@@ -89,21 +90,21 @@
     /// already open remain writable, and reading is not restricted.
     private static var writeRules: [Instruction] {
       let writing = UInt32(O_WRONLY | O_RDWR | O_CREAT | O_TRUNC)
-      return SystemCall.changingFolders.compactMap(\.number).flatMap { [skip(0, ifEqual: $0, else: 1), refuse] }
+      return SystemCall.changingFolders.compactMap(\.number).flatMap { [skip(0, ifEqual: $0, else: 1), deny] }
         + SystemCall.opening.flatMap { call, flagsArgument -> [Instruction] in
           guard let number = call.number else { return [] }
           // `BPF_JSET`, which tests whether any of these flags is set.
           let hasAnyBit = Instruction(code: 0x45, ifFalse: 1, value: writing)
-          return [skip(0, ifEqual: number, else: 4), load(16 + 8 * flagsArgument), hasAnyBit, refuse, allow]
+          return [skip(0, ifEqual: number, else: 4), load(16 + 8 * flagsArgument), hasAnyBit, deny, allow]
         }
     }
 
     /// Return instructions for `SECCOMP_RET_ALLOW` and `SECCOMP_RET_ERRNO`.
     private static let allow = Instruction(code: 0x06, value: 0x7FFF_0000)
-    private static let refuse = Instruction(code: 0x06, value: 0x0005_0000 | UInt32(EPERM))
+    private static let deny = Instruction(code: 0x06, value: 0x0005_0000 | UInt32(EPERM))
 
     /// Loads the 32-bit word at an offset in `seccomp_data`: the call's number, its architecture or an argument.
-    private static func load(_ place: UInt32) -> Instruction { Instruction(code: 0x20, value: place) }
+    private static func load(_ offset: UInt32) -> Instruction { Instruction(code: 0x20, value: offset) }
 
     /// Skips `count` instructions if the loaded word equals `value`, and `other` instructions otherwise (`BPF_JEQ`).
     private static func skip(_ count: Int, ifEqual value: UInt32, else other: Int = 0) -> Instruction {
@@ -112,7 +113,7 @@
 
     /// Skips `count` instructions if the loaded word is at least `value`, and `other` instructions otherwise
     /// (`BPF_JGE`).
-    private static func skip(_ count: Int, ifFrom value: UInt32, else other: Int) -> Instruction {
+    private static func skip(_ count: Int, ifAtLeast value: UInt32, else other: Int) -> Instruction {
       Instruction(code: 0x35, ifTrue: UInt8(count), ifFalse: UInt8(other), value: value)
     }
   }

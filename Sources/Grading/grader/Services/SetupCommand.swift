@@ -14,8 +14,8 @@ struct SetupCommand {
   private let service: GradingService
   private let folder: String
 
-  init(parsing words: some Sequence<String>) throws {
-    let arguments = try Arguments(words, of: "grade setup", help: "swift run lab help grade")
+  init(parsing commandLine: some Sequence<String>) throws {
+    let arguments = try Arguments(commandLine, of: "grade setup", help: "swift run lab help grade")
     let services = GradingService.allCases.map(\.rawValue)
     guard arguments.operands.count == 2, let service = GradingService(rawValue: arguments.operands[0]) else {
       throw CommandError.usage(
@@ -33,11 +33,11 @@ struct SetupCommand {
     if service == .gradescope { try pack(context.checkout, into: output) }
     for file in service.files {
       try output.write(file.text, to: file.path)
-      guard file.isProgram else { continue }
+      guard file.isExecutable else { continue }
       try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: output.url(file.path).path)
     }
 
-    try context.terminal.say(
+    try context.terminal.printLine(
       (service.files.map { "\(folder)/\($0.path)" } + ["", service.advice, Self.rubricAdvice]).joined(separator: "\n"))
   }
 
@@ -55,8 +55,8 @@ struct SetupCommand {
       ["--prefix=\(path.dropLast(folder.url(path).lastPathComponent.count))", "--add-file=\(folder.url(path).path)"]
     }
     let archive = try output.makeFolder(".").appending(path: GradingService.course).standardizedFileURL.path
-    _ = try git.requiredText(
-      answering: ["archive", "--format=tar", "--output=\(archive)"] + additions + ["--prefix=", "HEAD"])
+    _ = try git.requiredOutput(
+      of: ["archive", "--format=tar", "--output=\(archive)"] + additions + ["--prefix=", "HEAD"])
   }
 }
 
@@ -67,7 +67,7 @@ enum GradingService: String, CaseIterable {
   struct File {
     let path: String
     let text: String
-    var isProgram = false
+    var isExecutable = false
   }
 
   /// The name of the course archive, for a service that has no checkout.
@@ -77,8 +77,8 @@ enum GradingService: String, CaseIterable {
     switch self {
     case .gradescope:
       [
-        File(path: "setup.sh", text: Gradescope.setup, isProgram: true),
-        File(path: "run_autograder", text: Gradescope.autograder, isProgram: true),
+        File(path: "setup.sh", text: Gradescope.setup, isExecutable: true),
+        File(path: "run_autograder", text: Gradescope.autograder, isExecutable: true),
       ]
     case .github: [File(path: ".github/workflows/grade.yml", text: GradingWorkflow.github)]
     case .gitlab: [File(path: ".gitlab-ci.yml", text: GradingWorkflow.gitlab)]

@@ -3,23 +3,23 @@ import Course
 /// The structure of some code, regardless of names, comments, layout and the order of functions. Each token contributes
 /// one mark: a hash of the tokens that start with it.
 struct Fingerprint {
-  private(set) var marks: Set<UInt64> = []
+  private(set) var hashes: Set<UInt64> = []
 
-  private static let tokensPerMark = 16
+  private static let tokensPerHash = 16
 
   init(of bodies: [FunctionBody]) {
     for body in bodies {
       let codes = body.tokens.filter { $0 != "self" && $0 != ";" }.map(Self.code)
-      marks.formUnion(codes.indices.map { Self.hash(codes[$0...].prefix(Self.tokensPerMark)) })
+      hashes.formUnion(codes.indices.map { Self.hash(codes[$0...].prefix(Self.tokensPerHash)) })
     }
   }
 
   /// Operators and keywords stand for themselves. All names are equal, and so are all numbers and all strings.
   private static func code(of token: Token) -> UInt64 {
     switch token.kind {
-    case .word where !keywords.contains(token.text): 1
+    case .identifier where !keywords.contains(token.text): 1
     case .number: 2
-    case .text: 3
+    case .stringLiteral: 3
     default: hash(token.text.utf8.map(UInt64.init)[...])
     }
   }

@@ -7,7 +7,7 @@ import Course
 struct LabSimilarity {
   private struct Solution {
     let name: String
-    let marks: Set<UInt64>
+    let hashes: Set<UInt64>
     /// The marks that the reference solution does not have.
     let original: Set<UInt64>
     /// The original marks that few other solutions have.
@@ -28,7 +28,7 @@ struct LabSimilarity {
       guard one.count <= other.count else { return overlap(other, one) }
       let needed = max(count, Int((Double(one.count) * fraction).rounded(.up)))
       var shared = one.count
-      for mark in one where !other.contains(mark) {
+      for hash in one where !other.contains(hash) {
         shared -= 1
         if shared < needed { break }
       }
@@ -46,24 +46,24 @@ struct LabSimilarity {
     let solved = try checkout.sources(in: lesson.sourceFolder).map {
       (lesson.labFolder + $0.path.dropFirst(lesson.sourceFolder.count), $0.text)
     }
-    let reference = starter.ownMarks(in: Dictionary(uniqueKeysWithValues: solved))
-    let marks = submissions.map { starter.ownMarks(in: $0.files) }
+    let reference = starter.studentHashes(in: Dictionary(uniqueKeysWithValues: solved))
+    let hashes = submissions.map { starter.studentHashes(in: $0.files) }
     // Identical copies count once, so that a large group does not make its code seem usual.
-    let holders = Dictionary(Set(marks).joined().map { ($0, 1) }, uniquingKeysWith: +)
-    let few = max(3, submissions.count / 10)
+    let counts = Dictionary(Set(hashes).joined().map { ($0, 1) }, uniquingKeysWith: +)
+    let maxRareCount = max(3, submissions.count / 10)
     (lab, self.reference) = (lesson.number, reference)
-    solutions = zip(submissions, marks).map { submission, marks in
-      let original = marks.subtracting(reference)
+    solutions = zip(submissions, hashes).map { submission, hashes in
+      let original = hashes.subtracting(reference)
       return Solution(
-        name: submission.name, marks: marks, original: original,
-        rare: original.filter { holders[$0, default: 0] <= few })
+        name: submission.name, hashes: hashes, original: original,
+        rare: original.filter { counts[$0, default: 0] <= maxRareCount })
     }
   }
 
   /// The copies of the reference solution, followed by the similar pairs of submissions.
   func pairs() -> [SimilarPair] {
     var pairs = solutions.compactMap { solution in
-      Threshold.whole.overlap(solution.marks, reference).map {
+      Threshold.whole.overlap(solution.hashes, reference).map {
         SimilarPair(
           one: solution.name, other: "the reference solution", shared: $0.shared, of: $0.of, lab: lab, isReference: true
         )
@@ -77,7 +77,7 @@ struct LabSimilarity {
 
   private func pair(_ one: Solution, _ other: Solution) -> SimilarPair? {
     let overlap =
-      Threshold.whole.overlap(one.marks, other.marks)
+      Threshold.whole.overlap(one.hashes, other.hashes)
       ?? Threshold.original.overlap(one.original, other.original) ?? Threshold.rare.overlap(one.rare, other.rare)
     return overlap.map { SimilarPair(one: one.name, other: other.name, shared: $0.shared, of: $0.of, lab: lab) }
   }

@@ -11,9 +11,9 @@ struct SimilarCommand {
   private let labs: [Lesson]
   private let format: OutputFormat
 
-  init(parsing words: some Sequence<String>) throws {
+  init(parsing commandLine: some Sequence<String>) throws {
     let arguments = try Arguments(
-      words, of: "grade similar", values: ["--labs", "--format"], help: "swift run lab help grade")
+      commandLine, of: "grade similar", values: ["--labs", "--format"], help: "swift run lab help grade")
     guard !arguments.operands.isEmpty else {
       throw CommandError.usage("grade similar needs submissions, as in `lab grade similar submissions`")
     }
@@ -25,16 +25,16 @@ struct SimilarCommand {
   func run(in context: Context) throws {
     let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: scratch) }
-    let places = try SubmissionList(submissions, output: "", scratch: scratch).places
-    let all = try places.map { try Submission(at: $0.url, and: $0.others, of: context.checkout) }
+    let entries = try SubmissionList(submissions, output: "", scratch: scratch).entries
+    let all = try entries.map { try Submission(at: $0.url, and: $0.otherFiles, of: context.checkout) }
     let pairs = try labs.map { lab in
-      let submitted = zip(places, all).map { (name: $0.name, files: $1.files(of: lab)) }.filter { !$0.files.isEmpty }
+      let submitted = zip(entries, all).map { (name: $0.name, files: $1.files(of: lab)) }.filter { !$0.files.isEmpty }
       return submitted.isEmpty ? [] : try LabSimilarity(of: lab, in: context.checkout, submissions: submitted).pairs()
     }
     let shown = pairs.flatMap(SimilarGroup.all).map(\.description)
     let text =
       shown.isEmpty
-      ? "Found no unusually similar pairs among \(counted(places.count, "submission"))."
+      ? "Found no unusually similar pairs among \(counted(entries.count, "submission"))."
       : (["Similar submissions to review (similarity alone does not prove copying):"] + shown).joined(separator: "\n")
     try context.show(
       format, text: text, document: pairs.joined().sorted { ($1.percent, $0.one) < ($0.percent, $1.one) })

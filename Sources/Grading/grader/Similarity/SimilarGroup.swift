@@ -21,8 +21,8 @@ struct SimilarGroup {
 
   /// The copies of the reference solution, followed by the other groups, largest first.
   static func all(in pairs: [SimilarPair]) -> [SimilarGroup] {
-    let ofReference = pairs.filter(\.isReference)
-    let copies = Set(ofReference.map(\.one))
+    let referencePairs = pairs.filter(\.isReference)
+    let copies = Set(referencePairs.map(\.one))
     let others = pairs.filter { !$0.isReference && !copies.isSuperset(of: [$0.one, $0.other]) }
     var groups: [Set<String>] = []
     for pair in others {
@@ -31,12 +31,12 @@ struct SimilarGroup {
       groups = groups.filter(names.isDisjoint) + [joined]
     }
     let members = groups.sorted { $0.count > $1.count }.map { group in others.filter { group.contains($0.one) } }
-    return ([ofReference] + members).filter { !$0.isEmpty }.map(SimilarGroup.init)
+    return ([referencePairs] + members).filter { !$0.isEmpty }.map(SimilarGroup.init)
   }
 
   var description: String {
     let (first, percents) = (pairs[0], pairs.map(\.percent).sorted())
-    let names = Set(pairs.flatMap { $0.isReference ? [$0.one] : [$0.one, $0.other] }).sorted().map(\.inOneLine)
+    let names = Set(pairs.flatMap { $0.isReference ? [$0.one] : [$0.one, $0.other] }).sorted().map(\.singleLine)
     let range = Set([percents[0], percents[percents.count - 1]]).sorted().map(String.init).joined(separator: " to ")
     let size = pairs.count == 1 ? "\(first.shared) of \(first.of) fingerprints" : counted(names.count, "submission")
     return

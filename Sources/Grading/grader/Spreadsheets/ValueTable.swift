@@ -7,12 +7,12 @@ struct ValueTable: Equatable {
   var lines: [Int] = []
   var separator: Unicode.Scalar = ","
   /// Why the text is not a well-formed table with this separator, if it is not.
-  private(set) var defect: String?
+  private(set) var syntaxError: String?
 
   init(rows: [[String]]) { self.rows = rows }
 
   /// Reads a text once with each separator that it might use. Excel's `sep=` line leaves only one.
-  static func readings(of text: String) -> [ValueTable] {
+  static func candidateParses(of text: String) -> [ValueTable] {
     let declared = text.prefixMatch(of: /"?sep=(.)/)?.1.unicodeScalars.first
     let common: [Unicode.Scalar] = [",", ";", "\t", "|"]
     return (declared.map { [$0] } ?? common).map { ValueTable(reading: text, separator: $0) }
@@ -42,24 +42,26 @@ struct ValueTable: Equatable {
     var cell = String.UnicodeScalarView()
     let start = line
     let unindented = rest.drop { $0 == " " }
-    var isOpen = unindented.first == "\""
-    let isQuoted = isOpen
+    var isInQuotes = unindented.first == "\""
+    let isQuoted = isInQuotes
     if isQuoted { rest = unindented.dropFirst() }
-    while isOpen, let scalar = rest.popFirst() {
+    while isInQuotes, let scalar = rest.popFirst() {
       if scalar == "\n" || scalar == "\r" && rest.first != "\n" { line += 1 }
       if scalar != "\"" {
         cell.append(scalar)
       } else if rest.first == "\"" {
         cell.append(rest.removeFirst())
       } else {
-        isOpen = false
+        isInQuotes = false
       }
     }
     let tail = rest.prefix { $0 != separator && $0 != "\n" && $0 != "\r" }
     rest = rest[tail.endIndex...]
     let isBlank = tail.allSatisfy { $0 == " " }
     // A stray quote swallows rows up to the next quote, which is then in the middle of a cell.
-    if isOpen || line > start && !isBlank, defect == nil { defect = "the quote on line \(start) is never closed" }
+    if isInQuotes || line > start && !isBlank, syntaxError == nil {
+      syntaxError = "the quote on line \(start) is never closed"
+    }
     if !isQuoted || !isBlank { cell += tail }
     return String(cell)
   }

@@ -78,8 +78,9 @@ extension AttemptRule {
   /// The name under which a submission is kept beside others that were graded before. Learning systems may give all
   /// attempts of a student one name: the latest takes the place of the one before, but otherwise each counts.
   /// An older attempt that is graded afterwards takes no place away.
-  func name(for name: String, _ digest: String, _ attempt: Attempt, beside kept: [String: SubmissionGrade]) -> String {
-    guard let other = kept[name], other.digest != digest else { return name }
+  func name(for name: String, _ digest: String, _ attempt: Attempt, beside stored: [String: SubmissionGrade]) -> String
+  {
+    guard let other = stored[name], other.digest != digest else { return name }
     return self == .latest && !attempt.isBefore(other.author) ? name : "\(name)-\(digest.prefix(8))"
   }
 }

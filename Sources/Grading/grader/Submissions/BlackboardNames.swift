@@ -26,20 +26,20 @@ struct BlackboardNames {
   /// Chooses the title that leaves usernames from the roster, if there is one.
   private mutating func split(_ stems: [Parts], by isListed: (String) -> Bool) {
     let maxLength = Self.maxTitleLength(of: stems)
-    let readings = (1...maxLength).map { length in
+    let candidates = (1...maxLength).map { length in
       (length: length, listed: stems.count { isListed(Self.username(in: $0, after: length)) })
     }.filter { $0.listed > 0 || $0.length == 1 && Self.hasEvidentTitle(stems) }
-    guard let first = readings.first else {
+    guard let first = candidates.first else {
       // These may be several assignments whose titles start alike, such as `Lab_1_Monday` and `Lab_1_Friday`.
       let assignments = Dictionary(grouping: stems.filter { $0.count > maxLength + 1 }) { $0[maxLength] }.values
       for stems in assignments where stems.count > 1 { split(stems, by: isListed) }
       return
     }
     split(stems, after: first.length)
-    let rivals = readings.filter { $0.listed >= first.listed }
-    guard rivals.count > 1 else { return }
+    let alternatives = candidates.filter { $0.listed >= first.listed }
+    guard alternatives.count > 1 else { return }
     for stem in stems {
-      ambiguous[stem.joined(separator: "_")] = rivals.map { Self.username(in: stem, after: $0.length) }
+      ambiguous[stem.joined(separator: "_")] = alternatives.map { Self.username(in: stem, after: $0.length) }
     }
   }
 
@@ -65,9 +65,11 @@ extension Attempt {
   /// folders or a digest to the name.
   func blackboardStem(in name: String) -> String? {
     guard hasUsername else { return nil }
-    let marks = name.ranges(of: "_attempt_")
-    let mark = marks.first { name[$0.upperBound...].filter { $0 != "-" }.drop { $0 == "0" }.hasPrefix("\(number)") }
-    let stem = mark.flatMap { name[..<$0.lowerBound].split(separator: "/").last }
+    let separators = name.ranges(of: "_attempt_")
+    let separator = separators.first {
+      name[$0.upperBound...].filter { $0 != "-" }.drop { $0 == "0" }.hasPrefix("\(number)")
+    }
+    let stem = separator.flatMap { name[..<$0.lowerBound].split(separator: "/").last }
     return stem.flatMap { $0.contains("_") ? String($0) : nil }
   }
 }

@@ -39,7 +39,7 @@ struct ClassDownload {
   private static func areSubmissions(_ names: Set<String>) -> Bool {
     let names = withoutMetadata(Array(names))
     let uploads = names.count { UploadName($0) != nil }
-    let archives = names.count { Submission.archiveEnding(of: URL(filePath: $0)) != nil }
+    let archives = names.count { Submission.archiveExtension(of: URL(filePath: $0)) != nil }
     return uploads * 2 > names.count || archives > 1 && archives == names.count
   }
 
@@ -51,7 +51,7 @@ struct ClassDownload {
     for (path, entry) in files {
       let file = folder.appending(path: path.text)
       let hasOwner = path.components.contains { UploadName($0) != nil }
-      guard hasOwner || Submission.archiveEnding(of: file) == nil || FileStatus(of: file) == nil else {
+      guard hasOwner || Submission.archiveExtension(of: file) == nil || FileStatus(of: file) == nil else {
         throw CommandError.usage(
           "\(url.lastPathComponent) contains two archives named \(path.text.printable), which may be from different"
             + " students; unpack them under different names, and grade the folder")

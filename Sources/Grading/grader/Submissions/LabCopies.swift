@@ -18,7 +18,7 @@ struct LabCopies {
   var mayHaveSeveralAuthors: Bool { examples.count > 1 }
 
   /// The problem and its remedies, to follow the submission's name; nil if it has one author.
-  var doubt: String? {
+  var authorshipWarning: String? {
     guard mayHaveSeveralAuthors else { return nil }
     return "may contain the work of several students: \(shortList(examples)). If it does, pass an unpacked folder for"
       + " each section, with one entry per student and no Swift files or lab folders beside them. If it is one"
@@ -34,8 +34,10 @@ struct LabCopies {
     let files = entries.filter { $0.kind == .file }
       .compactMap { entry in (try? SubmittedPath(entry.path)).map { (path: $0, entry: entry) } }
       .filter { !$0.path.components.contains { $0 == "Tests" || $0 == "Sources" } }
-    let archives = files.filter { !$0.path.isSwift && Submission.archiveEnding(of: URL(filePath: $0.path.name)) != nil }
-      .enumerated().filter { $0.offset >= Self.maxOpenedArchives || Self.mayContainLab($0.element.entry) }
+    let archives = files.filter {
+      !$0.path.isSwift && Submission.archiveExtension(of: URL(filePath: $0.path.name)) != nil
+    }
+    .enumerated().filter { $0.offset >= Self.maxOpenedArchives || Self.mayContainLab($0.element.entry) }
     let copies = Self.folders(of: files.map(\.path).filter(\.isSwift)) + archives.map(\.element.path.components)
     let current = copies.filter { !$0.contains(where: Self.isBackup) }
     let authors = Dictionary(grouping: current.isEmpty ? copies : current) { $0.compactMap(Self.author) }
@@ -52,13 +54,13 @@ struct LabCopies {
 
   /// The lab folders, and the folders outside them that repeat the name of another folder's Swift file.
   private static func folders(of files: [SubmittedPath]) -> [Path] {
-    let homes = files.map { Array($0.folder.prefix { $0 != "Open" }) }
-    let labs = Set(homes.filter { $0.last.map(isLabFolder) == true })
+    let parents = files.map { Array($0.folder.prefix { $0 != "Open" }) }
+    let labs = Set(parents.filter { $0.last.map(isLabFolder) == true })
     let counts = Dictionary(files.map { ($0.name, 1) }, uniquingKeysWith: +)
-    let loose = zip(files, homes).compactMap { file, home -> Path? in
-      guard !file.folders.contains(where: labs.contains) else { return nil }
+    let loose = zip(files, parents).compactMap { file, parent -> Path? in
+      guard !file.ancestors.contains(where: labs.contains) else { return nil }
       if UploadName(file.name) != nil { return file.components }
-      return counts[file.name] == 1 || ["Package.swift", "main.swift"].contains(file.name) ? nil : home
+      return counts[file.name] == 1 || ["Package.swift", "main.swift"].contains(file.name) ? nil : parent
     }
     return Array(labs.union(loose))
   }

@@ -2,7 +2,7 @@ import Console
 
 /// The reason why a file in a submission is not graded.
 enum Omission: Error, Hashable {
-  case absolute, leadsOut, strange, link, special, twice, otherCapitals, notText, notSwift, outside
+  case absolutePath, pathTraversal, invalidName, link, specialFile, duplicate, wrongCase, notText, notSwift, outsideLabs
   case unreadable(String)
   /// The name looks like that of a lab file, but contains this letter from another alphabet.
   case lookAlike(of: String, letter: Unicode.Scalar)
@@ -10,16 +10,16 @@ enum Omission: Error, Hashable {
   /// The reason, as it appears after the file names and a colon.
   var text: String {
     switch self {
-    case .absolute: "skipped because the path is absolute"
-    case .leadsOut: "skipped because the path points outside the submission"
-    case .strange: "skipped because the name is not allowed"
+    case .absolutePath: "skipped because the path is absolute"
+    case .pathTraversal: "skipped because the path points outside the submission"
+    case .invalidName: "skipped because the name is not allowed"
     case .link: "skipped because links are never followed"
-    case .special: "skipped because it is not a regular file or folder"
-    case .twice: "submitted more than once; the last copy is graded"
-    case .otherCapitals: "skipped in favor of a file whose name has the correct capitalization"
+    case .specialFile: "skipped because it is not a regular file or folder"
+    case .duplicate: "submitted more than once; the last copy is graded"
+    case .wrongCase: "skipped in favor of a file whose name has the correct capitalization"
     case .notText: "skipped because it is not UTF-8 text"
     case .notSwift: "skipped because only Swift files are graded"
-    case .outside: "skipped because only files in the lab folders are graded"
+    case .outsideLabs: "skipped because only files in the lab folders are graded"
     case .unreadable(let reason): "skipped because \(reason)"
     case .lookAlike(let name, let letter):
       "looks like \(name), but its \"\(letter)\" is from another alphabet (U+\(letter.hexadecimal))"
@@ -33,7 +33,7 @@ struct Omissions {
   private var names: [Omission: [String]] = [:]
   private var known: [Omission: Set<String>] = [:]
 
-  mutating func note(_ name: String, _ reason: Omission) {
+  mutating func record(_ name: String, _ reason: Omission) {
     guard known[reason, default: []].insert(name).inserted else { return }
     if names[reason] == nil { reasons.append(reason) }
     names[reason, default: []].append(name)

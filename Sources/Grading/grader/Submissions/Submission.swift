@@ -31,7 +31,9 @@ extension Submission {
     name = Self.name(of: url)
     do throws(Unreadable) {
       let archive = try Archive(at: url, and: others, limits: limits)
-      if url.uploadName == nil, let doubt = LabCopies(among: archive.entries).doubt { throw Unreadable("it \(doubt)") }
+      if url.uploadName == nil, let warning = LabCopies(among: archive.entries).authorshipWarning {
+        throw Unreadable("it \(warning)")
+      }
       let filter = try SubmissionFilter(archive, of: course, limits: limits)
       (files, answers) = (filter.files, filter.answers)
       remarks = filter.remarks
@@ -45,19 +47,19 @@ extension Submission {
   /// The name of the folder, or of the archive without its extension.
   static func name(of url: URL) -> String {
     let name = url.lastPathComponent
-    let ending = archiveEnding(of: url) ?? ""
-    return name.count > ending.count ? String(name.dropLast(ending.count)) : name
+    let suffix = archiveExtension(of: url) ?? ""
+    return name.count > suffix.count ? String(name.dropLast(suffix.count)) : name
   }
 
   /// The archive extension of a file name, or nil if it has none. Canvas renames a second `a.tar.gz` to `a.tar-1.gz`.
-  static func archiveEnding(of url: URL) -> String? {
+  static func archiveExtension(of url: URL) -> String? {
     let name = url.lastPathComponent.lowercased()
-    return endings.first(where: name.hasSuffix)
+    return archiveExtensions.first(where: name.hasSuffix)
       ?? name.firstMatch(of: /\.tar(?:-\d+| ?\(\d+\))+\.gz$/).map { String($0.0) }
   }
 
   /// Archive extensions, including unsupported ones. Compound extensions come first.
-  private static let endings = [".tar.gz", ".tar.bz2", ".tar.xz", ".tgz", ".tar", ".zip", ".rar", ".7z"]
+  private static let archiveExtensions = [".tar.gz", ".tar.bz2", ".tar.xz", ".tgz", ".tar", ".zip", ".rar", ".7z"]
 
   /// A hexadecimal digest of all paths and contents, which identifies the submission.
   var digest: String {

@@ -3,13 +3,13 @@ struct SubmittedPath: Hashable {
   /// The names of the folders, and of the file at last; at least one.
   let components: [String]
 
-  init(_ written: String) throws(Omission) {
+  init(_ rawPath: String) throws(Omission) {
     // Some packers on Windows write a backslash between names.
-    let parts = written.split(omittingEmptySubsequences: false) { $0 == "/" || $0 == "\\" }
-    guard parts.first?.isEmpty == false, parts.first?.contains(":") == false else { throw .absolute }
-    guard !parts.contains("..") else { throw .leadsOut }
+    let parts = rawPath.split(omittingEmptySubsequences: false) { $0 == "/" || $0 == "\\" }
+    guard parts.first?.isEmpty == false, parts.first?.contains(":") == false else { throw .absolutePath }
+    guard !parts.contains("..") else { throw .pathTraversal }
     components = parts.filter { !$0.isEmpty && $0 != "." }.map(String.init)
-    guard !components.isEmpty else { throw .strange }
+    guard !components.isEmpty else { throw .invalidName }
   }
 
   var name: String { components[components.count - 1] }
@@ -20,12 +20,12 @@ struct SubmittedPath: Hashable {
   var folder: [String] { components.dropLast() }
 
   /// That folder and those around it, the outermost first.
-  var folders: [[String]] { components.indices.dropFirst().map { Array(components[..<$0]) } }
+  var ancestors: [[String]] { components.indices.dropFirst().map { Array(components[..<$0]) } }
 }
 
 extension String {
   /// Whether any disk takes the text as a name, and any terminal shows it as it is.
-  var isUsualName: Bool { utf8.count <= 200 && self == printable && !contains { "\u{FFFD}\"\\".contains($0) } }
+  var isPortableName: Bool { utf8.count <= 200 && self == printable && !contains { "\u{FFFD}\"\\".contains($0) } }
 
   /// The text with a replacement character for all that is not seen, such as what moves a terminal's cursor.
   var printable: String {

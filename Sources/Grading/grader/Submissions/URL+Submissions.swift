@@ -6,7 +6,7 @@ extension URL {
     return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) && isFolder.boolValue
   }
 
-  var isArchive: Bool { !isFolder && Submission.archiveEnding(of: self) != nil }
+  var isArchive: Bool { !isFolder && Submission.archiveExtension(of: self) != nil }
 
   /// Whether every entry in the folder was named by a learning management system.
   var isDownload: Bool {
@@ -20,29 +20,30 @@ extension URL {
   }
 
   /// A key that is shared by exactly the files that a student uploaded together.
-  var upload: String {
+  var uploadKey: String {
     guard !isFolder, let name = UploadName(lastPathComponent) else { return path }
     return deletingLastPathComponent().appending(path: name.upload).path
   }
 
   /// The only archive in a folder that has no Swift files, and nobody else's archive in a subfolder.
   var onlyArchive: URL? {
-    let files = isFolder ? visible : []
+    let files = isFolder ? visibleEntries : []
     let archives = files.count == 1 ? files.filter { !$0.isFolder } : files.filter(\.isArchive)
-    guard archives.count == 1, !holdsSwift else { return nil }
+    guard archives.count == 1, !containsSwiftFile else { return nil }
     return uploadName != nil || !LabCopies(at: self).mayHaveSeveralAuthors ? archives[0] : nil
   }
 
   /// Whether this is a Swift file, or a folder that contains one at any depth.
-  private var holdsSwift: Bool {
-    FileStatus(of: self)?.kind == .folder ? visible.contains(where: \.holdsSwift) : pathExtension == "swift"
+  private var containsSwiftFile: Bool {
+    FileStatus(of: self)?.kind == .folder
+      ? visibleEntries.contains(where: \.containsSwiftFile) : pathExtension == "swift"
   }
 
   /// The folder's entries, without hidden files and metadata.
-  var visible: [URL] { visibleNames.map { appending(path: $0) } }
+  var visibleEntries: [URL] { visibleNames.map { appending(path: $0) } }
 
   var visibleNames: [String] {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-    return ClassDownload.withoutMetadata(names).filter { !Archive.isOutOfSight($0) }.sorted()
+    return ClassDownload.withoutMetadata(names).filter { !Archive.isHidden($0) }.sorted()
   }
 }

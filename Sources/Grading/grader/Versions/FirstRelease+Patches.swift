@@ -24,10 +24,10 @@ extension FirstRelease {
 
   /// The commands of this program that the patched grader calls, with one word on each line.
   static func environment(within limits: Limits) throws -> [String: String] {
-    let grader = try Sandbox.ownProgram.path
+    let grader = try Sandbox.currentExecutable.path
     // Tests run on Dispatch, which needs /proc. The old grader appends the rest of the policy and the test program.
     let confine = [grader, Confinement.name, "--read", "/proc", "--read", try Toolchain.find().libraries.path]
-    let sandbox = [grader] + Supervisor.words(starting: confine, within: limits)
+    let sandbox = [grader] + Supervisor.arguments(starting: confine, within: limits)
     let commands = ["RAFTLABS_SANDBOX": sandbox, "RAFTLABS_LINKER_CHECK": [grader, LinkerCheck.name]]
     return PackageBuild.inheritedEnvironment.merging(commands.mapValues { $0.joined(separator: "\n") }) { $1 }
   }

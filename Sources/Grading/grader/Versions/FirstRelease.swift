@@ -71,12 +71,12 @@ final class FirstRelease: Sendable {
       program: URL(filePath: "/bin/sh"),
       arguments: shell + ["grade", work.url("submission").path, "--output", grades.path] + options,
       environment: try Self.environment(within: limits), output: .file(log))
-    let ending = try child.run(endingWith: { ProcessTree.ask($0, within: 5) })
-    guard ending == .exited(0), let grade = GradeReports(in: grades).readGrades().first else {
+    let exitStatus = try child.run(terminatingWith: { ProcessTree.terminateGracefully($0, within: 5) })
+    guard exitStatus == .exited(0), let grade = GradeReports(in: grades).readGrades().first else {
       let output = String(decoding: try work.bytes(of: "log.txt"), as: UTF8.self).trimmed.lines
       let message = output.drop { !$0.hasPrefix("lab: ") }.joined(separator: " ").excerpt(of: 500)
       throw CommandError.environment(
-        "that version's grader failed (\(ending); \(message)). Rerun the command to retry")
+        "that version's grader failed (\(exitStatus); \(message)). Rerun the command to retry")
     }
     return grade.labs.map { lab in
       var lab = lab
@@ -100,11 +100,11 @@ final class FirstRelease: Sendable {
     if (try? cache.text(of: "built-from.txt")) != fingerprint {
       try extract()
       terminal.endProgress()
-      terminal.note("Building version 1 of the course, for the submissions that were written for it …")
+      terminal.printStatus("Building version 1 of the course, for the submissions that were written for it …")
       let build = try PackageBuild(of: package.root, in: folder, environment: PackageBuild.inheritedEnvironment)
       if let output = try build.run(["--product", "lab"], on: .silent) {
         throw CommandError.environment(
-          "that version does not build (\(output.summary.inOneLine.excerpt(of: 500))). Grade it with Swift 6.3")
+          "that version does not build (\(output.summary.singleLine.excerpt(of: 500))). Grade it with Swift 6.3")
       }
       try cache.write(fingerprint, to: "built-from.txt")
     }
@@ -115,7 +115,7 @@ final class FirstRelease: Sendable {
     try FolderTree(cache.root).remove()
     let folder = try package.makeFolder(".")
     let archive = cache.url("release.tar").path
-    guard try Git(of: checkout)?.text(answering: ["archive", "--output", archive, Self.commit]) != nil else {
+    guard try Git(of: checkout)?.output(of: ["archive", "--output", archive, Self.commit]) != nil else {
       throw CommandError.environment(
         "this checkout's Git history lacks that release (\(Self.commit.prefix(7))). Run `git fetch --unshallow` if it"
           + " is a shallow clone, or else use a full `git clone` of the course; then run `lab grade` there again")

@@ -7,9 +7,9 @@ extension LabGrade {
   static let olderTests = "not the current ones"
 
   /// A lab that gets no mark, although its code may be right.
-  init(withheld exam: GradingTarget, because reason: String, reference: ReferenceResults) {
+  init(withheld target: GradingTarget, because reason: String, reference: ReferenceResults) {
     self.init(
-      lesson: exam.lesson.number, title: exam.lesson.title, stack: exam.stack, state: .withheld(reason),
+      lesson: target.lesson.number, title: target.lesson.title, stack: target.stack, state: .withheld(reason),
       tests: TestGrade.notRun(reference))
   }
 

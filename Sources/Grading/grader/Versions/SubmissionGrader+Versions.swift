@@ -9,25 +9,25 @@ extension SubmissionGrader {
     gradeCurrent: (GradingTarget) throws -> LabGrade
   ) throws -> [LabGrade] {
     if let newer = submission.newerVersion {
-      return plan.exams.map { withhold($0, newer.refusal(of: "the submission")) }
+      return plan.targets.map { withhold($0, newer.tooNewMessage(of: "the submission")) }
     }
     let submitted = Lesson.all.filter { !submission.files(of: $0).isEmpty }
     let versions = Dictionary(
       uniqueKeysWithValues: submitted.map { ($0, LabVersion(of: submission.files(of: $0), in: $0)) })
     let oldGrades = try gradeOld(plan.lessons.filter { versions[$0] == .first }, of: submission, seedBase, terminal)
     let hasLastOldLab = versions.contains { $0.number == LabVersion.firstLabs.upperBound && $1 == .first }
-    return try plan.exams.map { exam in
-      let version = versions[exam.lesson]
-      if version == nil, hasLastOldLab, !LabVersion.firstLabs.contains(exam.lesson.number) {
-        return withhold(exam, "written for course version 1, which ends with lab 6. Grade it with --labs 1-6")
+    return try plan.targets.map { target in
+      let version = versions[target.lesson]
+      if version == nil, hasLastOldLab, !LabVersion.firstLabs.contains(target.lesson.number) {
+        return withhold(target, "written for course version 1, which ends with lab 6. Grade it with --labs 1-6")
       }
-      if version != nil, Set(exam.own.compactMap { versions[$0] }.map { $0 == .first }).count > 1 {
-        return withhold(exam, "its labs were written for different versions of the course")
+      if version != nil, Set(target.submittedLessons.compactMap { versions[$0] }.map { $0 == .first }).count > 1 {
+        return withhold(target, "its labs were written for different versions of the course")
       }
-      let grade = try oldGrades[exam] ?? gradeCurrent(exam)
+      let grade = try oldGrades[target] ?? gradeCurrent(target)
       guard case .mixed(let oldFiles) = version, grade.compilerOutput != nil else { return grade }
       return withhold(
-        exam,
+        target,
         "it does not compile, and mixes current files with files of course version 1 (\(shortList(oldFiles)))."
           + " Keep the files of one version, and grade it again")
     }
@@ -38,7 +38,7 @@ extension SubmissionGrader {
     _ lessons: [Lesson], of submission: Submission, _ seedBase: UInt64, _ terminal: Terminal
   ) throws -> [GradingTarget: LabGrade] {
     guard !lessons.isEmpty else { return [:] }
-    terminal.note("Grading the labs that were written for course version 1 …")
+    terminal.printStatus("Grading the labs that were written for course version 1 …")
     var labs: [LabGrade] = []
     var failure = "that version's grader returned no grade"
     do {
@@ -46,11 +46,11 @@ extension SubmissionGrader {
     } catch let problem as CommandError {
       failure = problem.message
     }
-    return plan.exams.filter { lessons.contains($0.lesson) }.reduce(into: [:]) { grades, exam in
-      let lab = labs.first { $0.lesson == exam.lesson.number && $0.stack == exam.stack }
-      grades[exam] =
-        lab?.scaled(to: maximum(of: exam.lesson))
-        ?? withhold(exam, "written for course version 1, but \(failure)")
+    return plan.targets.filter { lessons.contains($0.lesson) }.reduce(into: [:]) { grades, target in
+      let lab = labs.first { $0.lesson == target.lesson.number && $0.stack == target.stack }
+      grades[target] =
+        lab?.scaled(to: maximum(of: target.lesson))
+        ?? withhold(target, "written for course version 1, but \(failure)")
     }
   }
 
@@ -58,7 +58,7 @@ extension SubmissionGrader {
     plan.rubric == nil ? references[lesson]?.all.reduce(0) { $0 + $1.points } ?? 0 : 100
   }
 
-  private func withhold(_ exam: GradingTarget, _ reason: String) -> LabGrade {
-    LabGrade(withheld: exam, because: reason, reference: references[exam.lesson] ?? ReferenceResults())
+  private func withhold(_ target: GradingTarget, _ reason: String) -> LabGrade {
+    LabGrade(withheld: target, because: reason, reference: references[target.lesson] ?? ReferenceResults())
   }
 }

@@ -22,7 +22,7 @@ package struct AdminCall {
   /// Whether an attempt may have taken effect, or may still do so.
   package private(set) var mayHaveEffect: Bool
   /// Why the call has not ended yet.
-  package private(set) var obstacle: String?
+  package private(set) var retryReason: String?
   /// The status in the current attempt, and in the first one that may have taken effect.
   private var view: ClusterView?, firstView: ClusterView?
   /// The highest commit index in any status. A server that is behind it may show an obsolete configuration.
@@ -47,7 +47,7 @@ package struct AdminCall {
 
   /// The result if the deadline passes between two attempts.
   var resultAtDeadline: AdminResult {
-    let reason = obstacle ?? "no server replied"
+    let reason = retryReason ?? "no server replied"
     return mayHaveEffect ? .unknown("the command timed out but may still take effect (\(reason))") : .tooEarly(reason)
   }
 
@@ -107,7 +107,7 @@ package struct AdminCall {
   private mutating func recordPossibleEffect() { (mayHaveEffect, firstView) = (true, firstView ?? view) }
 
   private mutating func retry(because reason: String, after delay: Duration = retryInterval) -> Step {
-    obstacle = reason
+    retryReason = reason
     return .retry(after: delay)
   }
 }

@@ -45,14 +45,14 @@ package enum AdminCommand: Hashable, Sendable {
     """
 
   /// Parses the arguments of `RAFT`. Returns nil if they are invalid.
-  package init?(_ words: [String]) {
-    if words.count == 3, words[0].uppercased() == "SET", let value = Int(words[2]) {
-      self = .set(words[1].lowercased(), to: value)
+  package init?(_ arguments: [String]) {
+    if arguments.count == 3, arguments[0].uppercased() == "SET", let value = Int(arguments[2]) {
+      self = .set(arguments[1].lowercased(), to: value)
       return
     }
-    let numbers = words.dropFirst().map { Int($0).flatMap { ServerID(exactly: $0) } }
+    let numbers = arguments.dropFirst().map { Int($0).flatMap { ServerID(exactly: $0) } }
     let ids = numbers.compactMap(\.self)
-    guard let name = words.first?.uppercased(), ids.count == numbers.count else { return nil }
+    guard let name = arguments.first?.uppercased(), ids.count == numbers.count else { return nil }
     switch (name, ids.count) {
     case ("STATUS", 0): self = .status
     case ("SETTINGS", 0): self = .settings
@@ -68,7 +68,7 @@ package enum AdminCommand: Hashable, Sendable {
   }
 
   /// The command as arguments of `RAFT`.
-  package var words: [String] {
+  package var arguments: [String] {
     switch self {
     case .status: ["STATUS"]
     case .settings: ["SETTINGS"]

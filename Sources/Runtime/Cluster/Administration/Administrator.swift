@@ -24,7 +24,7 @@ public struct Administrator {
     connection = Connection(socket)
   }
 
-  /// Executes an admin command on a cluster. `words` are the arguments of `RAFT`, such as `["ADD", "4"]`.
+  /// Executes an admin command on a cluster. `arguments` are the arguments of `RAFT`, such as `["ADD", "4"]`.
   ///
   /// Any server can forward a membership change or a leadership transfer to the leader, so for these commands the
   /// method tries each address in turn. All other commands apply to the server at the first address. After a temporary
@@ -32,18 +32,18 @@ public struct Administrator {
   ///
   /// - Throws: `ClusterFailure` if no server responds. In that case the command was not sent.
   public static func execute(
-    _ words: [String], in group: Int = 0, atOneOf addresses: [Address]
+    _ arguments: [String], in group: Int = 0, atOneOf addresses: [Address]
   ) throws(ClusterFailure) -> AdminResult {
-    try execute(words, in: group, atOneOf: addresses, password: nil)
+    try execute(arguments, in: group, atOneOf: addresses, password: nil)
   }
 
   /// Like `execute(_:in:atOneOf:)`, for a cluster that may require a password.
   ///
   /// - Throws: `ClusterFailure` if no server responds. In that case the command was not sent.
   public static func execute(
-    _ words: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
+    _ arguments: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
   ) throws(ClusterFailure) -> AdminResult {
-    try execute(words, in: group, atOneOf: addresses, password: password, timeout: nil)
+    try execute(arguments, in: group, atOneOf: addresses, password: password, timeout: nil)
   }
 
   /// Executes a command, and starts no attempt after `timeout` or, if that is nil, after the command's default.
@@ -52,28 +52,28 @@ public struct Administrator {
   ///   - mayHaveEffect: whether the command may have been executed before, so that finding it completed is a success.
   ///   - onRetry: called with the reason for each retry.
   package static func execute(
-    _ words: [String], in group: Int, atOneOf addresses: [Address], password: Password?, timeout: Duration?,
+    _ arguments: [String], in group: Int, atOneOf addresses: [Address], password: Password?, timeout: Duration?,
     mayHaveEffect: Bool = false, onRetry: (String) -> Void = { _ in }
   ) throws(ClusterFailure) -> AdminResult {
     guard let first = addresses.first else { throw ClusterFailure("no server address was given") }
-    let command = AdminCommand(words)
-    let end = MonotonicInstant.now + (timeout ?? command?.timeout ?? .zero)
+    let command = AdminCommand(arguments)
+    let deadline = MonotonicInstant.now + (timeout ?? command?.timeout ?? .zero)
     guard let command, command.isForLeader else {
-      return try Administrator(at: first, password: password).execute(words, in: group, until: end, onRetry)
+      return try Administrator(at: first, password: password).execute(arguments, in: group, until: deadline, onRetry)
     }
     var call = AdminCall(command, mayHaveEffect: mayHaveEffect)
     while true {
       for address in addresses {
         let server = try? Administrator(at: address, password: password, timeout: AdminCall.resultTimeout)
-        let step = try? server?.attempt(&call, words, in: group)
+        let step = try? server?.attempt(&call, arguments, in: group)
         if case .end(let result)? = step { return result }
-        guard let obstacle = call.obstacle else { continue }
-        guard MonotonicInstant.now < end else { return call.resultAtDeadline }
-        onRetry(obstacle)
+        guard let retryReason = call.retryReason else { continue }
+        guard MonotonicInstant.now < deadline else { return call.resultAtDeadline }
+        onRetry(retryReason)
         if case .retry(let delay)? = step { sleep(for: delay) } else { sleep(for: AdminCall.retryInterval) }
       }
       // If no server has ever responded, the addresses are probably wrong.
-      guard call.obstacle != nil else {
+      guard call.retryReason != nil else {
         throw ClusterFailure("no response from \(addresses.map(\.description).joined(separator: ", "))")
       }
     }
@@ -81,19 +81,19 @@ public struct Administrator {
 
   /// Makes one attempt at a command for the leader. Throws only if the command was not sent.
   private func attempt(
-    _ call: inout AdminCall, _ words: [String], in group: Int
+    _ call: inout AdminCall, _ arguments: [String], in group: Int
   ) throws(ClusterFailure) -> AdminCall.Step {
-    let step = call.receive(status: try execute(AdminCommand.status.words, in: group))
-    return step == .send ? call.receive(result: try execute(words, in: group)) : step
+    let step = call.receive(status: try execute(AdminCommand.status.arguments, in: group))
+    return step == .send ? call.receive(result: try execute(arguments, in: group)) : step
   }
 
   /// Repeats a command for this server while its obstacle is temporary.
   private func execute(
-    _ words: [String], in group: Int, until end: MonotonicInstant, _ onRetry: (String) -> Void
+    _ arguments: [String], in group: Int, until deadline: MonotonicInstant, _ onRetry: (String) -> Void
   ) throws(ClusterFailure) -> AdminResult {
     while true {
-      let result = try execute(words, in: group)
-      guard result.kind == .tooEarly, MonotonicInstant.now < end else { return result }
+      let result = try execute(arguments, in: group)
+      guard result.kind == .tooEarly, MonotonicInstant.now < deadline else { return result }
       onRetry(result.text)
       // Each attempt at a snapshot serializes the whole state.
       sleep(for: .seconds(1))
@@ -103,39 +103,39 @@ public struct Administrator {
   /// Sends an admin command and waits for its result. The server forwards the command to the leader if necessary.
   ///
   /// - Throws: `ClusterFailure` if the server does not respond. In that case the command was not sent.
-  public func execute(_ words: [String], in group: Int = 0) throws(ClusterFailure) -> AdminResult {
-    func request(_ words: [String]) -> RedisReply { .array(words.map(RedisReply.text)) }
+  public func execute(_ arguments: [String], in group: Int = 0) throws(ClusterFailure) -> AdminResult {
+    func request(_ arguments: [String]) -> RedisReply { .array(arguments.map(RedisReply.text)) }
     let authentication = password.map { RedisReply.array([.text("AUTH"), .bulk($0.bytes)]) }
-    for preparation in [authentication, request(["SELECT", "\(group)"])].compactMap(\.self) {
-      guard let answer = reply(to: preparation) else {
+    for setupCommand in [authentication, request(["SELECT", "\(group)"])].compactMap(\.self) {
+      guard let answer = reply(to: setupCommand) else {
         throw ClusterFailure("no response from \(address)")
       }
       guard answer.kind == .done else { return answer }
     }
-    return reply(to: request(["RAFT"] + words))
+    return reply(to: request(["RAFT"] + arguments))
       ?? .unknown("the server at \(address) did not report a result; the command may still take effect")
   }
 
   /// The former name of `execute(_:in:atOneOf:)`.
   @available(*, deprecated, renamed: "execute(_:in:atOneOf:)")
   public static func carryOut(
-    _ words: [String], in group: Int = 0, atOneOf addresses: [Address]
+    _ arguments: [String], in group: Int = 0, atOneOf addresses: [Address]
   ) throws(ClusterFailure) -> OrderOutcome {
-    try execute(words, in: group, atOneOf: addresses)
+    try execute(arguments, in: group, atOneOf: addresses)
   }
 
   /// The former name of `execute(_:in:atOneOf:password:)`.
   @available(*, deprecated, renamed: "execute(_:in:atOneOf:password:)")
   public static func carryOut(
-    _ words: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
+    _ arguments: [String], in group: Int = 0, atOneOf addresses: [Address], password: Password?
   ) throws(ClusterFailure) -> OrderOutcome {
-    try execute(words, in: group, atOneOf: addresses, password: password)
+    try execute(arguments, in: group, atOneOf: addresses, password: password)
   }
 
   /// The former name of `execute(_:in:)`.
   @available(*, deprecated, renamed: "execute(_:in:)")
-  public func carryOut(_ words: [String], in group: Int = 0) throws(ClusterFailure) -> OrderOutcome {
-    try execute(words, in: group)
+  public func carryOut(_ arguments: [String], in group: Int = 0) throws(ClusterFailure) -> OrderOutcome {
+    try execute(arguments, in: group)
   }
 
   /// Returns the server's status as `name:value` lines.
@@ -149,13 +149,13 @@ public struct Administrator {
 
   /// Sends a command and waits for the reply. Returns nil on a timeout or a broken connection.
   private func reply(to command: RedisReply) -> AdminResult? {
-    let end = MonotonicInstant.now + timeout
+    let deadline = MonotonicInstant.now + timeout
     connection.send { command.encode(version: 2, into: &$0) }
-    while MonotonicInstant.now < end, connection.isOpen {
+    while MonotonicInstant.now < deadline, connection.isOpen {
       connection.flush()
       var sockets = WatchedSockets()
       sockets.add(connection.socket, toWrite: connection.backlog > 0)
-      sockets.wait(until: end)
+      sockets.wait(until: deadline)
       connection.receive(limit: 1 << 20)
       if let reply = takeReply() { return reply }
     }
@@ -169,7 +169,7 @@ public struct Administrator {
     guard let end = connection.input.firstIndex(of: 0x0A) else { return nil }
     let line = String(decoding: connection.input[..<end], as: UTF8.self).filter { !$0.isNewline }
     let rest = connection.input[(end + 1)...]
-    if line.hasPrefix("-") || line.hasPrefix("+") { connection.remove(connection.input.count - rest.count) }
+    if line.hasPrefix("-") || line.hasPrefix("+") { connection.consume(connection.input.count - rest.count) }
     if line.hasPrefix("-NOAUTH") { return .failed("the server at \(address) requires a password (--password-file)") }
     if line.hasPrefix("-") {
       let kind = AdminResult.Kind(rawValue: String(line.dropFirst().prefix { $0 != " " }))
@@ -177,7 +177,7 @@ public struct Administrator {
     }
     if line.hasPrefix("+") { return .done(String(line.dropFirst())) }
     guard let length = Int(line.dropFirst()), length >= 0, rest.count - 2 >= length else { return nil }
-    defer { connection.remove(connection.input.count - rest.count + length + 2) }
+    defer { connection.consume(connection.input.count - rest.count + length + 2) }
     return .done(String(decoding: rest.prefix(length), as: UTF8.self).replacing("\r\n", with: "\n"))
   }
 }

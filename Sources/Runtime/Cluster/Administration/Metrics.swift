@@ -2,7 +2,7 @@
 struct Metrics {
   /// A metric's help text and its samples.
   private struct Family {
-    let meaning: String
+    let help: String
     var lines: [String] = []
   }
 
@@ -29,13 +29,13 @@ struct Metrics {
 
   private mutating func add(_ field: NodeStatus.Field, _ labels: String) {
     guard case .number(let value) = field.value else { return }
-    families[field.name, default: Family(meaning: field.meaning)].lines.append("{\(labels)} \(value)\n")
+    families[field.name, default: Family(help: field.help)].lines.append("{\(labels)} \(value)\n")
   }
 
   /// The response body: the samples, grouped by metric, each group preceded by its help text.
   var text: String {
     families.sorted { $0.key < $1.key }.map { name, family in
-      "# HELP raft_\(name) \(family.meaning).\n# TYPE raft_\(name) gauge\n"
+      "# HELP raft_\(name) \(family.help).\n# TYPE raft_\(name) gauge\n"
         + family.lines.map { "raft_\(name)\($0)" }.joined()
     }.joined()
   }

@@ -4,21 +4,24 @@ import Vocabulary
 
 extension Node {
   /// Starts an admin command in a group. The result may be reported later.
-  func execute(_ order: AdminCommand, in group: GroupID, from client: ClientID) {
-    guard order.feature.isSupported(byLesson: plan.lesson) else {
-      let reason = "this command requires lesson \(order.feature.lesson), but the server runs lesson \(plan.lesson)"
+  func execute(_ command: AdminCommand, in group: GroupID, from client: ClientID) {
+    guard command.feature.isSupported(byLesson: configuration.lesson) else {
+      let reason =
+        "this command requires lesson \(command.feature.lesson), but the server runs lesson \(configuration.lesson)"
       return report(.failed(reason), to: client)
     }
-    if order.isForLeader, !servers[group].server.status.isLeader { return handOn(order, in: group, from: client) }
-    switch order {
-    case .status where ClientIDAllocator.server(of: client) != plan.id:
+    if command.isForLeader, !servers[group].server.status.isLeader {
+      return forwardToLeader(command, in: group, from: client)
+    }
+    switch command {
+    case .status where ClientIDAllocator.server(of: client) != configuration.id:
       // A peer's survey needs only the fields of the group, which are cheap to compute.
-      report(.done(NodeStatus(servers[group], of: plan, process: [], settings: []).text), to: client)
+      report(.done(NodeStatus(servers[group], of: configuration, process: [], settings: []).text), to: client)
     case .status: report(.done(status(of: group).text), to: client)
     case .settings: report(.done(status(of: group).settingsText), to: client)
     case .set(let name, let value): report(set(name, to: value), to: client)
     case .snapshot:
-      servers[group].waiting.snapshot.append(client)
+      servers[group].pendingCommands.snapshot.append(client)
       servers[group].snapshots.request()
     case .change(let change): begin(change, in: group, for: client)
     case .transfer(let target): beginTransfer(to: target, in: group, for: client)
@@ -28,8 +31,8 @@ extension Node {
 
   private func set(_ name: String, to value: Int) -> AdminResult {
     do throws(ClusterFailure) {
-      try running.set(name, to: value)
-      log("\(plan.id) set \(name) to \(value)")
+      try runtimeSettings.set(name, to: value)
+      log("\(configuration.id) set \(name) to \(value)")
       return .done()
     } catch {
       return .failed(error.description)
@@ -44,41 +47,43 @@ extension Node {
       case .postponed: .tooEarly("postponed, a follower is receiving a snapshot or catching up")
       case .beyondCommitted, .tooLarge: .failed("\(compaction)")
       }
-    for client in servers[group].waiting.snapshot { report(outcome, to: client) }
-    servers[group].waiting.snapshot = []
+    for client in servers[group].pendingCommands.snapshot { report(outcome, to: client) }
+    servers[group].pendingCommands.snapshot = []
   }
 
-  private func handOn(_ order: AdminCommand, in group: GroupID, from client: ClientID) {
+  private func forwardToLeader(_ command: AdminCommand, in group: GroupID, from client: ClientID) {
     // The command may have waited here during a pause, while its client completed it elsewhere and moved on.
-    guard ClientIDAllocator.server(of: client) == plan.id else {
-      return report(.tooEarly("\(plan.id) is no longer the leader"), to: client)
+    guard ClientIDAllocator.server(of: client) == configuration.id else {
+      return report(.tooEarly("\(configuration.id) is no longer the leader"), to: client)
     }
     // Followers keep following a crashed leader until their election timers expire, so check the connection too.
     guard let leader = servers[group].server.status.role.followed, network.connected.contains(leader) else {
       return report(.tooEarly("no leader is known; retry, or try another server"), to: client)
     }
-    network.send(.order(order.words, in: group, from: client), to: leader)
+    network.send(.adminCommand(command.arguments, in: group, from: client), to: leader)
   }
 
   private func begin(_ change: MembershipChange, in group: GroupID, for client: ClientID) {
-    let newcomers = change.servers.subtracting(servers[group].members)
-    if let reason = newcomers.compactMap({ registry.refusals[$0] }).first { return report(.failed(reason), to: client) }
+    let newMembers = change.servers.subtracting(servers[group].members)
+    if let reason = newMembers.compactMap({ registry.refusals[$0] }).first {
+      return report(.failed(reason), to: client)
+    }
     let unknown = change.servers.filter { !network.knows($0) }
     guard unknown.isEmpty else {
       // A program may add a server as soon as it has started it, so `RaftClient` retries.
       let reason =
-        "\(ServerSet(unknown)) has not connected to this server: start it with \(plan.advice.join) first, or "
+        "\(ServerSet(unknown)) has not connected to this server: start it with \(configuration.optionNames.join) first, or "
         + "check its log"
-      return report(plan.acceptsClientAdministration ? .tooEarly(reason) : .failed(reason), to: client)
+      return report(configuration.acceptsClientAdministration ? .tooEarly(reason) : .failed(reason), to: client)
     }
     // A sole voter completes a change at once, but announces it only with the round's other effects.
-    guard servers[group].waiting.change == nil else {
+    guard servers[group].pendingCommands.change == nil else {
       return report(.tooEarly("\(ChangeAnswer.Refusal.anotherChange)"), to: client)
     }
     let (answer, effects) = servers[group].server.change(change)
     servers[group].effects.add(effects)
     switch answer {
-    case .accepted: servers[group].waiting.change = client
+    case .accepted: servers[group].pendingCommands.change = client
     case .refused(let reason):
       let isTemporary = reason.isTemporary(for: change, voters: servers[group].server.configuration.voters)
       report(isTemporary ? .tooEarly("\(reason)") : .failed("\(reason)"), to: client)
@@ -86,20 +91,22 @@ extension Node {
   }
 
   private func beginTransfer(to target: ServerID?, in group: GroupID, for client: ClientID) {
-    let candidates = servers[group].server.configuration.voters.subtracting([plan.id])
+    let candidates = servers[group].server.configuration.voters.subtracting([configuration.id])
     // The attempt would block all writes for an election timeout, and leave its outcome unknown.
     if let target, candidates.contains(target), !network.connected.contains(target) {
       return report(.tooEarly("\(target) is not connected to the leader"), to: client)
     }
-    let busy = servers[group].backlog.busyServers(at: plan.now())
-    let unfit = busy.intersection(candidates)
-    let successor = target ?? (unfit.isEmpty ? nil : readySuccessor(of: servers[group], at: plan.now())?.id)
+    let busy = servers[group].backlog.busyServers(at: configuration.now())
+    let busyCandidates = busy.intersection(candidates)
+    let successor =
+      target ?? (busyCandidates.isEmpty ? nil : readySuccessor(of: servers[group], at: configuration.now())?.id)
     // A leader that is busy itself loses nothing, and must be able to hand over before a restart.
-    if successor.map(unfit.contains) ?? !unfit.isEmpty, !busy.contains(plan.id) {
-      return report(.tooEarly("\(successor.map { [$0] } ?? unfit) must first apply a backlog of entries"), to: client)
+    if successor.map(busyCandidates.contains) ?? !busyCandidates.isEmpty, !busy.contains(configuration.id) {
+      return report(
+        .tooEarly("\(successor.map { [$0] } ?? busyCandidates) must first apply a backlog of entries"), to: client)
     }
     switch transferLeadership(of: servers[group], to: successor) {
-    case .accepted: servers[group].waiting.transfer = client
+    case .accepted: servers[group].pendingCommands.transfer = client
     case .refused(let reason):
       report(reason.isTemporary(candidates: candidates) ? .tooEarly("\(reason)") : .failed("\(reason)"), to: client)
     }
@@ -116,8 +123,8 @@ extension Node {
   /// Reports the outcome of a membership change.
   func changeEnded(_ outcome: ChangeOutcome, in group: GroupID) {
     log("\(name(of: servers[group])): membership change: \(outcome)")
-    guard let client = servers[group].waiting.change else { return }
-    servers[group].waiting.change = nil
+    guard let client = servers[group].pendingCommands.change else { return }
+    servers[group].pendingCommands.change = nil
     switch outcome {
     case .done: report(.done("\(outcome)"), to: client)
     case .notCaughtUp: report(.tooEarly("\(outcome)"), to: client)
@@ -128,8 +135,8 @@ extension Node {
   /// Reports the outcome of a leadership transfer.
   func transferEnded(_ outcome: TransferOutcome, in group: GroupID) {
     log("\(name(of: servers[group])): \(outcome)")
-    guard let client = servers[group].waiting.transfer else { return }
-    servers[group].waiting.transfer = nil
+    guard let client = servers[group].pendingCommands.transfer else { return }
+    servers[group].pendingCommands.transfer = nil
     let status = servers[group].server.status
     switch outcome {
     case .steppedDown(let target) where target == status.role.followed ?? status.vote:
@@ -143,17 +150,17 @@ extension Node {
 
   /// Sends the result of an admin command to the administrator.
   func report(_ outcome: AdminResult, to client: ClientID) {
-    let home = ClientIDAllocator.server(of: client)
-    if home == plan.id {
+    let origin = ClientIDAllocator.server(of: client)
+    if origin == configuration.id {
       deliver(outcome, to: client)
     } else {
-      network.send(.outcome(outcome, to: client), to: home)
+      network.send(.adminResult(outcome, to: client), to: origin)
     }
   }
 
   /// Passes a result to an administrator who is connected to either port of this process.
   func deliver(_ outcome: AdminResult, to client: ClientID) {
-    if !network.reply(.outcome(outcome, to: client), to: client) { clients.end(outcome, for: client) }
+    if !network.reply(.adminResult(outcome, to: client), to: client) { clients.complete(outcome, for: client) }
   }
 }
 

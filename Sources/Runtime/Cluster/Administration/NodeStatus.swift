@@ -5,7 +5,7 @@ struct NodeStatus: Sendable {
   /// A named value with a description.
   struct Field: Sendable {
     let name: String
-    let meaning: String
+    let help: String
     let value: Value
   }
 
@@ -27,18 +27,21 @@ struct NodeStatus: Sendable {
   let settings: [Field]
   let followers: [Follower]
 
-  init(_ hosted: HostedServer<some ProcessServer>, of plan: NodeConfiguration, process: [Field], settings: [Field]) {
+  init(
+    _ hosted: HostedServer<some ProcessServer>, of nodeConfiguration: NodeConfiguration, process: [Field],
+    settings: [Field]
+  ) {
     (self.process, self.settings) = (process, settings)
     let (server, quarantine, committed) = (hosted.server, hosted.quarantine, hosted.committedLog.committed)
     let status = server.status
     let (configuration, divergent) = (server.configuration, hosted.divergentPeers)
-    let leader = status.isLeader ? plan.id : status.role.followed
+    let leader = status.isLeader ? nodeConfiguration.id : status.role.followed
     fields = [
-      .text("cluster", "Cluster name", plan.cluster), .text("server", "Server ID", plan.id),
-      .text("service", "Kind of service: key-value, typed or byte-level", plan.service.rawValue),
-      .number("group", "Raft group shown here (0 to \(plan.groups - 1))", hosted.group),
-      .number("lesson", "Lesson whose server is running", plan.lesson),
-      .text("role", "Current role", status.role.word),
+      .text("cluster", "Cluster name", nodeConfiguration.cluster), .text("server", "Server ID", nodeConfiguration.id),
+      .text("service", "Kind of service: key-value, typed or byte-level", nodeConfiguration.service.rawValue),
+      .number("group", "Raft group shown here (0 to \(nodeConfiguration.groups - 1))", hosted.group),
+      .number("lesson", "Lesson whose server is running", nodeConfiguration.lesson),
+      .text("role", "Current role", status.role.name),
       .text("leader", "Current leader, if known", leader?.description ?? "none"),
       .number("term", "Current term", Int(clamping: status.term.number)),
       .text("configuration", "Voters; in a joint configuration, each set needs a majority", configuration),
@@ -86,7 +89,7 @@ struct NodeStatus: Sendable {
 
   /// The settings with their descriptions, one per line.
   var settingsText: String {
-    settings.map { "\($0.name):\($0.value.text)".padding(to: 40) + "\($0.meaning)\r\n" }.joined()
+    settings.map { "\($0.name):\($0.value.text)".padding(to: 40) + "\($0.help)\r\n" }.joined()
   }
 
   /// The status as a JSON object.
@@ -99,12 +102,12 @@ struct NodeStatus: Sendable {
 }
 
 extension NodeStatus.Field {
-  static func number(_ name: String, _ meaning: String, _ value: Int) -> Self {
-    Self(name: name, meaning: meaning, value: .number(value))
+  static func number(_ name: String, _ help: String, _ value: Int) -> Self {
+    Self(name: name, help: help, value: .number(value))
   }
 
-  static func text(_ name: String, _ meaning: String, _ value: some CustomStringConvertible) -> Self {
-    Self(name: name, meaning: meaning, value: .text("\(value)"))
+  static func text(_ name: String, _ help: String, _ value: some CustomStringConvertible) -> Self {
+    Self(name: name, help: help, value: .text("\(value)"))
   }
 }
 
@@ -130,7 +133,7 @@ extension NodeStatus.Value {
 
 extension Role {
   /// The name of the role, without the leader's ID.
-  fileprivate var word: String {
+  fileprivate var name: String {
     switch self {
     case .follower: "follower"
     case .candidate: "candidate"

@@ -10,17 +10,17 @@
 enum ResourceUsage {
   /// The peak resident memory, in bytes.
   static var peakMemory: Int {
-    var use = rusage()
+    var usage = rusage()
     #if canImport(Glibc)
-      getrusage(__rusage_who_t(RUSAGE_SELF.rawValue), &use)
+      getrusage(__rusage_who_t(RUSAGE_SELF.rawValue), &usage)
     #else
-      getrusage(RUSAGE_SELF, &use)
+      getrusage(RUSAGE_SELF, &usage)
     #endif
     // `ru_maxrss` is in bytes on macOS and in kilobytes elsewhere.
     #if canImport(Darwin)
-      return use.ru_maxrss
+      return usage.ru_maxrss
     #else
-      return use.ru_maxrss << 10
+      return usage.ru_maxrss << 10
     #endif
   }
 

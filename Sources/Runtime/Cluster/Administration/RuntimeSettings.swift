@@ -15,8 +15,8 @@ struct RuntimeSettings {
   private static let maxSockets = DescriptorBudget.current.redisClients
 
   /// The initial settings of a process.
-  init(_ plan: NodeConfiguration) throws(ClusterFailure) {
-    try set("spare_delay", to: Int(plan.spareDelay.nanoseconds / 1_000_000))
+  init(_ configuration: NodeConfiguration) throws(ClusterFailure) {
+    try set("spare_delay", to: Int(configuration.spareDelay.nanoseconds / 1_000_000))
   }
 
   /// Changes a setting. Throws if the name is unknown or the value is out of range.

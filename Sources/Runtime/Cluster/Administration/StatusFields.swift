@@ -16,7 +16,7 @@ package struct StatusFields {
   package func servers(_ name: Substring) -> ServerSet { servers(in: self[name]) }
 
   /// The configuration, without its learners.
-  package var voting: Configuration {
+  package var votingConfiguration: Configuration {
     let voters = self["configuration"].split(separator: ", learners").first ?? ""
     return Configuration(groups: voters.split(separator: "}").map(servers(in:)))
   }

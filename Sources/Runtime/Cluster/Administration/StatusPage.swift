@@ -2,11 +2,11 @@ extension NodeStatus {
   /// The status page. It reloads every second and links to the pages of the other groups.
   func html(_ group: GroupID, of groups: Range<GroupID>) -> String {
     func rows(_ fields: [Field]) -> [String] {
-      fields.map { "<tr><th>\($0.name)</th><td>\($0.value.text.htmlEscaped)</td><td>\($0.meaning)</td></tr>" }
+      fields.map { "<tr><th>\($0.name)</th><td>\($0.value.text.htmlEscaped)</td><td>\($0.help)</td></tr>" }
     }
-    let meaning = "Highest index known to be replicated on this follower"
+    let help = "Highest index known to be replicated on this follower"
     let others = followers.map {
-      "<tr><th>match_index of \($0.id)</th><td>\($0.matchIndex)</td><td>\(meaning)</td></tr>"
+      "<tr><th>match_index of \($0.id)</th><td>\($0.matchIndex)</td><td>\(help)</td></tr>"
     }
     let links = groups.map { "<a href=\"/?group=\($0)\">\($0)</a>" }.joined(separator: " ")
     return """

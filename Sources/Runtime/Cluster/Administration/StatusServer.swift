@@ -36,7 +36,7 @@ struct StatusServer {
   func watch(_ sockets: inout WatchedSockets) {
     sockets.add(listener)
     for connection in exchanges.lazy.map({ $0.connection }) {
-      sockets.add(connection.socket, toRead: !connection.hasEnded, toWrite: connection.backlog > 0)
+      sockets.add(connection.socket, toRead: !connection.isAtEOF, toWrite: connection.backlog > 0)
     }
   }
 
@@ -55,58 +55,58 @@ struct StatusServer {
   private mutating func serve(_ sockets: WatchedSockets, _ status: Source) {
     let (end, hadWork) = (MonotonicInstant.now + Self.timeSlice, hasWork)
     hasWork = false
-    for place in exchanges.indices {
+    for index in exchanges.indices {
       let (connection, isReadable) = (
-        exchanges[place].connection, sockets.isReadable(exchanges[place].connection.socket)
+        exchanges[index].connection, sockets.isReadable(exchanges[index].connection.socket)
       )
       if isReadable { connection.receiveRequests(limit: Self.maxRequestLength) }
-      if exchanges[place].phase == .reading, isReadable || hadWork {
+      if exchanges[index].phase == .reading, isReadable || hadWork {
         guard MonotonicInstant.now < end else {
           hasWork = true
           continue
         }
-        if answer(connection, status) { exchanges[place].phase = .writing }
+        if respond(connection, status) { exchanges[index].phase = .writing }
       }
       connection.flush()
       // Closing with unread input, such as the body of a POST, would reset the connection and could lose the response.
-      if exchanges[place].phase != .reading { connection.remove(connection.input.count) }
-      if exchanges[place].phase == .writing, connection.backlog == 0 {
+      if exchanges[index].phase != .reading { connection.consume(connection.input.count) }
+      if exchanges[index].phase == .writing, connection.backlog == 0 {
         connection.socket.finishSending()
-        exchanges[place].phase = .done
+        exchanges[index].phase = .done
       }
-      if connection.hasEnded, exchanges[place].phase != .writing { connection.close() }
+      if connection.isAtEOF, exchanges[index].phase != .writing { connection.close() }
     }
     exchanges.removeAll { !$0.connection.isOpen }
   }
 
   /// Sends the response if the request headers are complete. Returns whether it sent a response.
-  private func answer(_ connection: Connection, _ status: Source) -> Bool {
+  private func respond(_ connection: Connection, _ status: Source) -> Bool {
     let input = connection.input.drop { $0 == 0x0D || $0 == 0x0A }
     let lines = input.split(separator: 0x0A, omittingEmptySubsequences: false)
     let isComplete = lines.dropLast().contains { $0.isEmpty || $0.elementsEqual([0x0D]) }
     guard isComplete || connection.input.count >= Self.maxRequestLength else { return false }
-    let words = lines[0].split { $0 == 0x20 || $0 == 0x0D }.map { String(decoding: $0, as: UTF8.self) }
+    let requestLine = lines[0].split { $0 == 0x20 || $0 == 0x0D }.map { String(decoding: $0, as: UTF8.self) }
     let response =
       isComplete
-      ? response(to: words, status)
+      ? response(to: requestLine, status)
       : Response(status: "431 Request Header Fields Too Large", body: "The request headers exceed 16 KiB.\n")
     let head = [
       "HTTP/1.1 \(response.status)", "Date: \(httpDate())", "Allow: GET, HEAD", "Content-Type: \(response.contentType)",
       "Content-Length: \(response.body.utf8.count)", "X-Content-Type-Options: nosniff", "Cache-Control: no-store",
-      "Connection: close", "", words.first == "HEAD" ? "" : response.body,
+      "Connection: close", "", requestLine.first == "HEAD" ? "" : response.body,
     ]
     connection.send(Array(head.joined(separator: "\r\n").utf8))
     return true
   }
 
-  private func response(to words: [String], _ status: Source) -> Response {
-    guard (2...3).contains(words.count), words.count == 2 || words[2].hasPrefix("HTTP/") else {
+  private func response(to requestLine: [String], _ status: Source) -> Response {
+    guard (2...3).contains(requestLine.count), requestLine.count == 2 || requestLine[2].hasPrefix("HTTP/") else {
       return Response(status: "400 Bad Request", body: "The request line is malformed.\n")
     }
-    guard words[0] == "GET" || words[0] == "HEAD" else {
+    guard requestLine[0] == "GET" || requestLine[0] == "HEAD" else {
       return Response(status: "405 Method Not Allowed", body: "Only GET and HEAD are supported.\n")
     }
-    let (path, query) = Self.parse(target: words[1])
+    let (path, query) = Self.parse(target: requestLine[1])
     if path == "/metrics" {
       let text = Metrics(of: status(groups)).text
       return Response(status: "200 OK", contentType: "text/plain; version=0.0.4; charset=utf-8", body: text)

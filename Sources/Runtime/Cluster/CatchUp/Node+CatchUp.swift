@@ -6,7 +6,7 @@ extension Node {
   /// Updates a leader's view of its followers, and logs when it starts or stops keeping its log for one.
   func monitorFollowers(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
     guard Server.compactsLog, let status = hosted.durable, status.isLeader else {
-      return hosted.retention = LogRetention(plan.settings.snapshots)
+      return hosted.retention = LogRetention(configuration.settings.snapshots)
     }
     let before = hosted.retention.awaited
     let endings = hosted.retention.update(status, log: hosted.server.persistent, connected: network.connected, at: now)
@@ -32,9 +32,9 @@ extension Node {
     guard let expiry = hosted.timers[.election], expiry <= now, let leader = hosted.durable?.role.followed else {
       return
     }
-    let (election, delay) = (plan.settings.election, hosted.electionDelay)
+    let (election, delay) = (configuration.settings.election, hosted.electionDelay)
     let isReceiving = network.partialFrames[leader].map { now - $0 < election.minimumTimeout / 2 } ?? false
-    let isBusy = hosted.backlog.busyServers(at: now).contains(plan.id)
+    let isBusy = hosted.backlog.busyServers(at: now).contains(configuration.id)
     guard (isReceiving && delay < Peer.maxSilence) || (isBusy && delay < election.timeout.upperBound * 2) else {
       return
     }

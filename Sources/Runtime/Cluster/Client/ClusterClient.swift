@@ -54,35 +54,35 @@ public final class ClusterClient {
   }
 
   func execute(_ command: [UInt8], isBatched: Bool) throws(StoreFailure) -> [UInt8] {
-    if caller.isSpent { beginAnew() }
+    if caller.needsReplacement { resetSession() }
     // A request on a connection that closed while the client was idle would leave the outcome needlessly unknown.
     if .now - lastCall > Self.maxUncheckedIdleTime { _ = receive(until: .now) }
     defer { lastCall = .now }
     (hasSent, unsent) = (false, nil)
     caller.call(command, isBatched: isBatched)
-    var mayRepeat = true
+    var mayRetry = true
     while true {
-      switch turn() {
+      switch pollOnce() {
       case .done(let result)?: return result
       // An earlier copy may have reached a leader with another version of the service, which accepted it.
       case .refused? where hasSent && caller.hasSession && !servers.isRejectionConclusive: throw .unknown
       case .refused(let reason)?: throw .refused(hasSent ? reason : servers.refusal ?? reason)
       // The session had expired before the command arrived, so it is safe to repeat it in a new one.
-      case .unknown? where mayRepeat && !caller.hasSession && servers.isRejectionConclusive:
-        (mayRepeat, unsent) = (false, nil)
+      case .unknown? where mayRetry && !caller.hasSession && servers.isRejectionConclusive:
+        (mayRetry, unsent) = (false, nil)
         caller.call(command, isBatched: isBatched)
       case .unknown?: throw hasSent ? .unknown : .refused(servers.refusal ?? StoreFailure.noLeader)
       case nil:
         guard !hasSent, servers.isRefusedByAll, let reason = servers.refusal else { continue }
-        beginAnew()
+        resetSession()
         throw .refused(reason)
       }
     }
   }
 
   /// Starts a new session on new connections, so that a late response cannot be mistaken for one in the new session.
-  private func beginAnew() {
-    caller = StoreCaller(caller.name, of: caller.group, at: servers.ids, settings)
+  private func resetSession() {
+    caller = StoreCaller(caller.clientID, of: caller.group, at: servers.ids, settings)
     servers.reset()
   }
 
@@ -90,7 +90,7 @@ public final class ClusterClient {
 
   /// Sends the pending request, then waits for and handles one round of events. Returns the call's outcome if it has
   /// ended.
-  private func turn() -> CallOutcome? {
+  private func pollOnce() -> CallOutcome? {
     while let request = caller.takeRequest() { unsent = request }
     if let (request, group, id, client) = unsent, servers.isConnected(to: id) {
       servers.send(.request(request, in: group, from: client), to: id)

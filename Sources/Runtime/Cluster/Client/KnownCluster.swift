@@ -10,21 +10,21 @@ package final class KnownCluster {
   /// The other kinds of service whose encodings a byte-level client's commands have had.
   private var compatibleServices: Set<ServiceKind> = []
   /// For a node's own client, that node. It alone determines the cluster.
-  let home: ServerID?
+  let localServer: ServerID?
   private(set) var identity: ClusterIdentity?
 
   /// The servers whose addresses are known.
   private(set) var ids: ServerSet
-  private let given: [ServerID: Address]
+  private let configured: [ServerID: Address]
   /// Each server's address according to each of its peers. They differ while some have outdated lists.
   private var announced: [ServerID: [ServerID: Address]] = [:]
 
   package init(
     _ name: String, running service: ServiceKind, at addresses: [ServerID: Address], password: Password?,
-    home: ServerID? = nil
+    localServer: ServerID? = nil
   ) {
-    (self.name, self.service, self.password, self.home) = (name, service, password, home)
-    (given, ids) = (addresses, ServerSet(addresses.keys))
+    (self.name, self.service, self.password, self.localServer) = (name, service, password, localServer)
+    (configured, ids) = (addresses, ServerSet(addresses.keys))
   }
 
   // MARK: Identity
@@ -32,13 +32,13 @@ package final class KnownCluster {
   /// Lets a byte-level client use another kind of service if it encodes that service's commands itself.
   func prepare(for command: [UInt8]) {
     if Request(number: 0, .command(command, in: .zero)).hasOneCommand { compatibleServices.insert(.keyValue) }
-    if command.first == TypedFormat.commandsMark || command.first == TypedFormat.queriesMark {
+    if command.first == TypedFormat.commandsTag || command.first == TypedFormat.queriesTag {
       compatibleServices.insert(.typed)
     }
   }
 
   /// Why the client must not use a server, or nil if nothing is known against it.
-  func objection(to server: ServerIntroduction) -> String? {
+  func rejectionReason(to server: ServerIntroduction) -> String? {
     let isCompatible = compatibleServices.contains(server.service) || (service == .keyValue && server.takesBatches)
     guard server.service == service || isCompatible else {
       return "this client is for \(service.name), but \(server.server) runs \(server.service.name)"
@@ -55,14 +55,16 @@ package final class KnownCluster {
   ///
   /// The first server to answer may be a stray, so the largest cluster is chosen, and only once the `awaited` servers
   /// that have yet to answer could not change the result.
-  func choose(among servers: [ServerID: ServerIntroduction], awaiting awaited: Int) {
+  func chooseIdentity(among servers: [ServerID: ServerIntroduction], awaiting awaited: Int) {
     guard identity == nil else { return }
     let votes = ServerSet(servers.keys).compactMap { servers[$0]?.identity }.filter(\.isEstablished)
-    if let home { return identity = servers[home].flatMap { votes.first(where: $0.identity.hasSameFounding) } }
+    if let localServer {
+      return identity = servers[localServer].flatMap { votes.first(where: $0.identity.hasSameFounding) }
+    }
     func size(_ cluster: ClusterIdentity) -> Int { votes.count(where: cluster.hasSameFounding) }
     guard let largest = votes.max(by: { size($0) < size($1) }) else { return }
-    let rival = votes.filter { !largest.hasSameFounding(as: $0) }.map(size).max() ?? 0
-    if size(largest) > rival + awaited { identity = largest }
+    let runnerUp = votes.filter { !largest.hasSameFounding(as: $0) }.map(size).max() ?? 0
+    if size(largest) > runnerUp + awaited { identity = largest }
   }
 
   // MARK: Addresses
@@ -79,8 +81,8 @@ package final class KnownCluster {
   /// The addresses at which a server may be. A given one comes first and is never dropped, because the announced ones
   /// may be unreachable, as behind NAT.
   func addresses(of id: ServerID) -> [Address] {
-    let others = Set((announced[id] ?? [:]).values).filter { $0 != given[id] }
-    return [given[id]].compactMap(\.self) + others.sorted { $0.description < $1.description }
+    let others = Set((announced[id] ?? [:]).values).filter { $0 != configured[id] }
+    return [configured[id]].compactMap(\.self) + others.sorted { $0.description < $1.description }
   }
 
   /// The address to try after a server did not answer at `failed`.
@@ -90,7 +92,7 @@ package final class KnownCluster {
   }
 
   /// Whether a server has moved away from an address at which `occupant` now answers.
-  func hasMoved(_ id: ServerID, from address: Address, nowOf occupant: ServerID) -> Bool {
+  func hasMoved(_ id: ServerID, from address: Address, nowUsedBy occupant: ServerID) -> Bool {
     occupant != id && announced[occupant]?.values.contains(address) == true && addresses(of: id).count > 1
   }
 }

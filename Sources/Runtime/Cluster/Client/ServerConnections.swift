@@ -90,7 +90,7 @@ package final class ServerConnections {
     addNewServers()
     let now = MonotonicInstant.now
     for (id, server) in servers {
-      if server.connect(at: now) == .begun, id == latest?.server { latest?.server = nil }
+      if server.connect(at: now) == .started, id == latest?.server { latest?.server = nil }
       server.flush(at: now)
       if let (connection, wantsToWrite) = server.watched { sockets.add(connection.socket, toWrite: wantsToWrite) }
     }
@@ -101,24 +101,24 @@ package final class ServerConnections {
     var frames: [(frame: PeerFrame, from: ServerID)] = []
     let now = MonotonicInstant.now
     for (id, server) in servers {
-      var objection: String?
+      var rejectionReason: String?
       do throws(Undecodable) {
         try server.receive(sockets, at: now) { frame in
-          guard objection == nil else { return }
+          guard rejectionReason == nil else { return }
           refusals[id] = nil
-          if case .server(let introduction)? = Notice(frame) { return objection = meet(introduction, as: id) }
+          if case .server(let introduction)? = Notice(frame) { return rejectionReason = register(introduction, as: id) }
           observe(frame, from: id)
           if undecided[id] == nil { frames.append((frame, id)) }
         }
       } catch {
         refusals[id] = "the connection to \(server.address) failed: \(error)"
       }
-      if let objection { reject(id, because: objection, at: now) }
+      if let rejectionReason { reject(id, because: rejectionReason, at: now) }
       if !server.hasAnswered { (introductions[id], undecided[id]) = (nil, nil) }
     }
-    decide(at: now)
+    chooseCluster(at: now)
     for (id, other) in introductions where other.server != id {
-      guard let address = servers[id]?.address, cluster.hasMoved(id, from: address, nowOf: other.server) else {
+      guard let address = servers[id]?.address, cluster.hasMoved(id, from: address, nowUsedBy: other.server) else {
         continue
       }
       reject(id, because: "expected \(id), but reached \(other.server)", at: now)
@@ -141,13 +141,13 @@ package final class ServerConnections {
   // MARK: The cluster's identity
 
   /// Records a server's introduction, or returns why the server must be rejected.
-  private func meet(_ introduction: ServerIntroduction, as id: ServerID) -> String? {
-    if let objection = cluster.objection(to: introduction) { return objection }
+  private func register(_ introduction: ServerIntroduction, as id: ServerID) -> String? {
+    if let rejectionReason = cluster.rejectionReason(to: introduction) { return rejectionReason }
     let isInUse = introductions.updateValue(introduction, forKey: id) != nil && undecided.isEmpty
     // The client connected before the first election, and a call to this server may be in progress.
-    if isInUse { cluster.choose(among: introductions, awaiting: 0) }
+    if isInUse { cluster.chooseIdentity(among: introductions, awaiting: 0) }
     guard cluster.identity == nil, introduction.identity.isEstablished else {
-      return cluster.objection(to: introduction)
+      return cluster.rejectionReason(to: introduction)
     }
     undecided[id] = undecided[id] ?? []
     // A response that is dropped meanwhile could have shown that the request was accepted.
@@ -156,19 +156,19 @@ package final class ServerConnections {
   }
 
   /// Chooses the cluster if possible, and then accepts or rejects the servers that were waiting for the choice.
-  private func decide(at now: MonotonicInstant) {
+  private func chooseCluster(at now: MonotonicInstant) {
     choiceDeadline = undecided.isEmpty ? nil : choiceDeadline ?? now + Self.maxChoiceDelay
     isChoiceDue = choiceDeadline.map { $0 <= now } ?? false
     guard !undecided.isEmpty else { return }
     let awaited = isChoiceDue ? 0 : servers.values.count { !$0.wasTried }
-    cluster.choose(among: introductions, awaiting: awaited)
+    cluster.chooseIdentity(among: introductions, awaiting: awaited)
     guard cluster.identity != nil else {
-      if awaited == 0, cluster.home == nil { reportTie() }
+      if awaited == 0, cluster.localServer == nil { reportTie() }
       return
     }
     for (id, addresses) in undecided {
-      if let objection = introductions[id].flatMap(cluster.objection) {
-        reject(id, because: objection, at: now)
+      if let rejectionReason = introductions[id].flatMap(cluster.rejectionReason) {
+        reject(id, because: rejectionReason, at: now)
       } else {
         refusals[id] = nil
         cluster.learn(addresses, from: id)

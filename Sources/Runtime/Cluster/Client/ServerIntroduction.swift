@@ -10,24 +10,26 @@ package struct ServerIntroduction: Equatable {
   let identity: ClusterIdentity
 
   /// The arguments of `Notice.server`.
-  var words: [String] {
-    let words = ["\(server.number)", service.rawValue, "\(takesBatches)", "\(identity.isEstablished)"]
+  var arguments: [String] {
+    let header = ["\(server.number)", service.rawValue, "\(takesBatches)", "\(identity.isEstablished)"]
     let founders = identity.founders.map { id in "\(id.number)=\(identity.folders[id]?.description ?? "?")" }
-    return words + founders
+    return header + founders
   }
 }
 
 extension ServerIntroduction {
-  init?(_ words: [String]) {
-    func id(_ word: some StringProtocol) -> ServerID? { Int(word).flatMap { ServerID(exactly: $0) } }
-    guard words.count >= 4, let server = id(words[0]), let service = ServiceKind(rawValue: words[1]) else { return nil }
-    var identity = ClusterIdentity(folders: [:], isEstablished: words[3] == "true")
-    for word in words[4...] {
-      let parts = word.split(separator: "=")
+  init?(_ arguments: [String]) {
+    func id(_ argument: some StringProtocol) -> ServerID? { Int(argument).flatMap { ServerID(exactly: $0) } }
+    guard arguments.count >= 4, let server = id(arguments[0]), let service = ServiceKind(rawValue: arguments[1]) else {
+      return nil
+    }
+    var identity = ClusterIdentity(folders: [:], isEstablished: arguments[3] == "true")
+    for argument in arguments[4...] {
+      let parts = argument.split(separator: "=")
       guard parts.count == 2, let founder = id(parts[0]) else { continue }
       identity.founders.insert(founder)
       identity.folders[founder] = UInt64(parts[1])
     }
-    self.init(server: server, service: service, takesBatches: words[2] == "true", identity: identity)
+    self.init(server: server, service: service, takesBatches: arguments[2] == "true", identity: identity)
   }
 }

@@ -9,10 +9,10 @@ extension Node {
     let status = hosted.server.status
     let entries = status.commitIndex.distance(to: status.last.index)
     guard hosted.backlog.isLong(entries: entries) else { return }
-    if !hosted.backlog.busyServers(at: now).contains(plan.id) {
+    if !hosted.backlog.busyServers(at: now).contains(configuration.id) {
       log("\(name(of: hosted)) has a backlog of unapplied entries (\(entries))", topic: .backlog)
     }
-    hosted.backlog.markBusy(plan.id, at: now)
+    hosted.backlog.markBusy(configuration.id, at: now)
     for peer in network.connected { network.send(Notice.busy.frame(in: hosted.group), to: peer) }
     // A busy server can still win: it may have the longest log, or learn of its backlog only once it leads.
     guard status.isLeader, status.commitIndex < hosted.termStart, hosted.backlog.isComparable,

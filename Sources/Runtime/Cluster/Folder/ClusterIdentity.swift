@@ -36,7 +36,9 @@ package struct ClusterIdentity: Hashable, Sendable {
   var reset = Reset()
 
   /// Decides whether `server`, which has this identity, can work with `peer`, which has `other`.
-  func verdict(of server: ServerID, on peer: ServerID, with other: ClusterIdentity, advice: OptionNames = OptionNames())
+  func verdict(
+    of server: ServerID, on peer: ServerID, with other: ClusterIdentity, optionNames: OptionNames = OptionNames()
+  )
     -> Verdict
   {
     if isEstablished, other.isEstablished {
@@ -49,7 +51,8 @@ package struct ClusterIdentity: Hashable, Sendable {
     {
       return .refuse(
         "the initial members differ: \(peer) has \(other.founders), but \(server) has \(founders); "
-          + "start all initial members with the same \(advice.servers), and later servers with \(advice.join)")
+          + "start all initial members with the same \(optionNames.servers), and later servers with \(optionNames.join)"
+      )
     }
     // If only one side is established, its folder numbers are authoritative.
     if other.isEstablished || !isEstablished, let known = other.folders[server], known != folders[server] {
@@ -58,7 +61,8 @@ package struct ClusterIdentity: Hashable, Sendable {
     }
     if isEstablished || !other.isEstablished, let known = folders[peer], known != other.folders[peer] {
       return .refuse(
-        "\(peer) has a different data folder than before, so it has lost its votes. \(advice.replace(peer))")
+        "\(peer) has a different data folder than before, so it has lost its votes. \(optionNames.replacementAdvice(peer))"
+      )
     }
     return .accept
   }

@@ -10,13 +10,13 @@ struct CourseJournal {
   static let preparedFile = "journal.prepared"
 
   #if OPEN_LESSON_3
-    private static let absence = DiskFailure("this program was built without the course's journal format")
+    private static let unavailableError = DiskFailure("this program was built without the course's journal format")
 
     var length: Int { 0 }
-    static func state(in bytes: [UInt8]) throws(DiskFailure) -> PersistentState { throw absence }
-    static func write(of state: PersistentState) throws(DiskFailure) -> DiskWrite? { throw absence }
+    static func state(in bytes: [UInt8]) throws(DiskFailure) -> PersistentState { throw unavailableError }
+    static func write(of state: PersistentState) throws(DiskFailure) -> DiskWrite? { throw unavailableError }
     mutating func append(_ entries: [Entry], after index: Index) throws(DiskFailure) -> DiskWrite? {
-      throw Self.absence
+      throw Self.unavailableError
     }
   #else
     private var journal = Journal()

@@ -18,7 +18,7 @@ struct DataFolder {
   /// The kinds of service to which the data may belong.
   private(set) var possibleServices = Set(ServiceKind.allCases)
 
-  private let plan: NodeConfiguration
+  private let configuration: NodeConfiguration
   /// Whether the folder is only being read as a backup, which changes the advice in error messages.
   private let isBackup: Bool
   /// The files, with the writes of the shared journal applied.
@@ -30,31 +30,33 @@ struct DataFolder {
   private var previousGroups = 0
 
   /// Reads and validates the files of a folder.
-  init(_ found: [String: [UInt8]], for plan: NodeConfiguration, isBackup: Bool = false) throws(DiskFailure) {
-    (self.plan, self.isBackup) = (plan, isBackup)
+  init(_ found: [String: [UInt8]], for configuration: NodeConfiguration, isBackup: Bool = false) throws(DiskFailure) {
+    (self.configuration, self.isBackup) = (configuration, isBackup)
     files = found
-    record = FolderRecord(for: plan)
+    record = FolderRecord(for: configuration)
     isNew = found[FolderRecord.file] == nil && !found.contains { Self.holdsHistory($0.key) && !$0.value.isEmpty }
-    if let reason = Self.formatMismatch(of: isNew ? nil : found, for: plan, isBackup: isBackup) {
+    if let reason = Self.formatMismatch(of: isNew ? nil : found, for: configuration, isBackup: isBackup) {
       throw DiskFailure(reason)
     }
-    sharedWrites = try SharedJournal.writes(in: found, of: plan.folder)
+    sharedWrites = try SharedJournal.writes(in: found, of: configuration.folder)
     for write in sharedWrites { write.apply(to: &files) }
     if !record.hasOwnFormat { try checkService() }
     if !isNew { try readRecord(found) }
-    samples = try Self.samples(replacing: isNew ? nil : found[OwnFormat.file], for: plan)
+    samples = try Self.samples(replacing: isNew ? nil : found[OwnFormat.file], for: configuration)
     try checkOptions()
     detectCopy()
-    if plan.trustsFolder { (record.watermarks[plan.id], record.fingerprints, record.reasonToStop) = (nil, [:], nil) }
+    if configuration.trustsFolder {
+      (record.watermarks[configuration.id], record.fingerprints, record.reasonToStop) = (nil, [:], nil)
+    }
     // Release 1179732d stopped a server that a reset had excluded, even if a stray copy had made the reset.
-    if record.reasonToStop?.hasPrefix("\(plan.id) was excluded when") == true { record.reasonToStop = nil }
-    if let reason = record.reasonToStop { throw loss(reason, canTrust: true) }
+    if record.reasonToStop?.hasPrefix("\(configuration.id) was excluded when") == true { record.reasonToStop = nil }
+    if let reason = record.reasonToStop { throw dataLossError(reason, canTrust: true) }
   }
 
   /// Reads and validates a server's own folder. An unfinished journal can be as large as the state, and is skipped.
-  init(on disk: FileDisk, for plan: NodeConfiguration) throws(DiskFailure) {
+  init(on disk: FileDisk, for configuration: NodeConfiguration) throws(DiskFailure) {
     let found = try disk.files { $0.hasPrefix(OwnFormat.prefix) || !$0.hasSuffix(CourseJournal.preparedFile) }
-    try self.init(found, for: plan)
+    try self.init(found, for: configuration)
   }
 
   /// Frees the contents of the journals, once the servers have recovered their state.
@@ -66,11 +68,13 @@ struct DataFolder {
   static func lockTime(in folder: String) -> Int? { birthTime(of: "\(folder)/\(DiskWrite.lockFile)") }
 
   private mutating func detectCopy() {
-    let created = Self.lockTime(in: plan.folder)
+    let created = Self.lockTime(in: configuration.folder)
     let wasCopied = created ?? .min > record.lockTime ?? .max
     // A copy at a new address may be running alongside the original, so it contacts only the servers that it is given.
-    if wasCopied, record.addresses[plan.id] != plan.addresses[plan.id] { record.addresses = [:] }
-    isCopy = wasCopied && !plan.trustsFolder
+    if wasCopied, record.addresses[configuration.id] != configuration.addresses[configuration.id] {
+      record.addresses = [:]
+    }
+    isCopy = wasCopied && !configuration.trustsFolder
     // A copy keeps the old time until its quarantine ends, so that the quarantine survives a restart.
     if !isCopy { record.lockTime = created }
   }
@@ -89,20 +93,20 @@ struct DataFolder {
       return try CourseJournal.state(in: image(of: group).files[CourseJournal.file] ?? [])
     } catch {
       let reason = error.description.replacing("\"\(CourseJournal.file)\"", with: "\"\(Self.journal(of: group))\"")
-      throw DiskFailure("\(rejection): \(reason)")
+      throw DiskFailure("\(errorPrefix): \(reason)")
     }
   }
 
   /// Throws if a server's journal does not match the recorded watermark and entry.
   func check(_ state: PersistentState, endingAt log: LogEnd, of group: GroupID) throws(DiskFailure) {
     let file = record.hasOwnFormat ? "the recovered log" : "the file \"\(Self.journal(of: group))\""
-    if let watermark = record.watermarks[plan.id]?[group], !log.reaches(watermark) {
+    if let watermark = record.watermarks[configuration.id]?[group], !log.reaches(watermark) {
       let end = Watermark(term: log.term, index: log.last.index)
-      throw loss("\(file) previously reached \(watermark), but now ends at \(end)", canTrust: true)
+      throw dataLossError("\(file) previously reached \(watermark), but now ends at \(end)", canTrust: true)
     }
     guard let entry = record.fingerprints[group] else { return }
     guard EntryFingerprint(at: entry.index, in: state) ?? entry == entry else {
-      throw loss("\(file) does not match the committed entry at index \(entry.index)", canTrust: true)
+      throw dataLossError("\(file) does not match the committed entry at index \(entry.index)", canTrust: true)
     }
   }
 
@@ -149,21 +153,23 @@ struct DataFolder {
     return (0..<record.groups).map(Self.journal) + (record.groups > 1 ? [SharedJournal.file] : [])
   }
 
-  private var advice: OptionNames { plan.advice }
+  private var optionNames: OptionNames { configuration.optionNames }
 
-  private var rejection: String {
-    isBackup ? "\(plan.folder) is not a valid backup" : "\(plan.id) cannot start from \(plan.folder)"
+  private var errorPrefix: String {
+    isBackup
+      ? "\(configuration.folder) is not a valid backup"
+      : "\(configuration.id) cannot start from \(configuration.folder)"
   }
 
-  private func loss(_ what: String, canTrust: Bool = false) -> DiskFailure {
+  private func dataLossError(_ reason: String, canTrust: Bool = false) -> DiskFailure {
     if isBackup {
       let advice = canTrust ? ". If there is no other copy, `raft restore --trust-folder` restores what remains" : ""
-      return DiskFailure("\(rejection): \(what)\(advice)")
+      return DiskFailure("\(errorPrefix): \(reason)\(advice)")
     }
     return DiskFailure(
-      "\(rejection): \(what). The server may have lost votes and acknowledged writes. "
-        + "\(advice.replace(plan.id))."
-        + (canTrust ? " If no other server has the data, use \(advice.trust) to start with what remains." : ""))
+      "\(errorPrefix): \(reason). The server may have lost votes and acknowledged writes. "
+        + "\(optionNames.replacementAdvice(configuration.id))."
+        + (canTrust ? " If no other server has the data, use \(optionNames.trust) to start with what remains." : ""))
   }
 
   // MARK: The service
@@ -174,12 +180,12 @@ struct DataFolder {
     if let stored { service = try decodeService(stored) }
     let groups = files.filter { !$0.value.isEmpty }.keys.compactMap(Self.group(ofJournal:))
     // A server that has stored nothing may have been started with the wrong program, so its folder remains usable.
-    if isNew || (groups.isEmpty && !isBackup && isUnestablished) { service.kind = plan.service }
+    if isNew || (groups.isEmpty && !isBackup && isUnestablished) { service.kind = configuration.service }
     possibleServices = service.kind.map { [$0] } ?? inferServices(from: groups)
     service.kind = possibleServices.only
-    guard !isBackup, !possibleServices.contains(plan.service) else { return }
+    guard !isBackup, !possibleServices.contains(configuration.service) else { return }
     throw DiskFailure(
-      "\(rejection): this program runs \(plan.service.name), but the folder belongs to \(possibleServices.names). "
+      "\(errorPrefix): this program runs \(configuration.service.name), but the folder belongs to \(possibleServices.names). "
         + "Start the program that wrote the data, or use another folder")
   }
 
@@ -189,7 +195,7 @@ struct DataFolder {
 
   private func decodeService(_ bytes: [UInt8]) throws(DiskFailure) -> ServiceRecord {
     if let record = ServiceRecord(decoding: bytes) { return record }
-    let problem = "\(rejection): the file \"\(ServiceRecord.file)\""
+    let problem = "\(errorPrefix): the file \"\(ServiceRecord.file)\""
     guard let format = ServiceRecord.format(of: bytes), format > ServiceRecord.format else {
       throw DiskFailure("\(problem) is damaged: delete it, and the kind of service will be inferred from the log")
     }
@@ -209,13 +215,15 @@ struct DataFolder {
 
   private mutating func readRecord(_ found: [String: [UInt8]]) throws(DiskFailure) {
     guard let owner = found[FolderRecord.file] else {
-      guard plan.trustsFolder else { throw loss("the file \"\(FolderRecord.file)\" is missing", canTrust: true) }
+      guard configuration.trustsFolder else {
+        throw dataLossError("the file \"\(FolderRecord.file)\" is missing", canTrust: true)
+      }
       return try inferRecord()
     }
     let format = FolderRecord.format(of: owner) ?? 1
     guard format <= FolderRecord.openFormFormat else {
       throw DiskFailure(
-        "\(plan.folder) has format \(format), but this program supports only formats up to "
+        "\(configuration.folder) has format \(format), but this program supports only formats up to "
           + "\(FolderRecord.openFormFormat): use a newer release")
     }
     do throws(Undecodable) {
@@ -226,26 +234,27 @@ struct DataFolder {
           owner: owner, others: found[FolderRecord.format1Others] ?? [])
       }
     } catch {
-      guard plan.trustsFolder else {
-        throw loss("the file \"\(FolderRecord.file)\" is damaged: \(error)", canTrust: true)
+      guard configuration.trustsFolder else {
+        throw dataLossError("the file \"\(FolderRecord.file)\" is damaged: \(error)", canTrust: true)
       }
       return try inferRecord()
     }
-    guard record.server == plan.id, record.cluster == plan.cluster else {
+    guard record.server == configuration.id, record.cluster == configuration.cluster else {
       throw DiskFailure(
-        "\(plan.folder) belongs to \(record.server) of cluster \(record.cluster.printable), not to \(plan.id) of "
-          + "cluster \(plan.cluster.printable): check \(advice.id), \(advice.cluster) and \(advice.folder)")
+        "\(configuration.folder) belongs to \(record.server) of cluster \(record.cluster.printable), not to \(configuration.id) of "
+          + "cluster \(configuration.cluster.printable): check \(optionNames.id), \(optionNames.cluster) and \(optionNames.folder)"
+      )
     }
     guard format >= FolderRecord.format else { return try inferRecord() }
     if let missing = requiredFiles.first(where: { found[$0] == nil }) {
-      throw loss("the file \"\(missing)\" is missing")
+      throw dataLossError("the file \"\(missing)\" is missing")
     }
   }
 
   /// Reconstructs the record from the journals, for a folder in format 1 or one whose record is lost.
   private mutating func inferRecord() throws(DiskFailure) {
     guard !record.hasOwnFormat else {
-      throw loss(OwnFormat.refusal(of: "rebuilding the file \"\(FolderRecord.file)\""))
+      throw dataLossError(OwnFormat.refusal(of: "rebuilding the file \"\(FolderRecord.file)\""))
     }
     var journals: [GroupID: PersistentState] = [:]
     for (name, bytes) in files where !bytes.isEmpty {
@@ -256,70 +265,80 @@ struct DataFolder {
     let known = ServerSet(record.identity.folders.keys)
     // Format 1 creates a journal only when it writes the first record. A joining server has no journal in groups that
     // have not added it, and a founder has none until it has connected to a peer.
-    let mayLackJournals = plan.isJoining || (known.count == 1 && plan.servers.count > 1 && journals.isEmpty)
-    if mayLackJournals { record.groups = max(record.groups, plan.groups) }
-    if !mayLackJournals, let missing = (0..<max(record.groups, plan.groups)).first(where: { journals[$0] == nil }) {
+    let mayLackJournals =
+      configuration.isJoining || (known.count == 1 && configuration.servers.count > 1 && journals.isEmpty)
+    if mayLackJournals { record.groups = max(record.groups, configuration.groups) }
+    if !mayLackJournals,
+      let missing = (0..<max(record.groups, configuration.groups)).first(where: { journals[$0] == nil })
+    {
       let hint =
-        missing >= record.groups ? " (to add groups, first start once with \(advice.groups(record.groups)))" : ""
-      throw loss("the file \"\(Self.journal(of: missing))\" is missing or empty\(hint)")
+        missing >= record.groups ? " (to add groups, first start once with \(optionNames.groups(record.groups)))" : ""
+      throw dataLossError("the file \"\(Self.journal(of: missing))\" is missing or empty\(hint)")
     }
-    if record.identity.isEstablished, !namesFounders, known != plan.servers, !plan.trustsFolder {
+    if record.identity.isEstablished, !namesFounders, known != configuration.servers, !configuration.trustsFolder {
       throw DiskFailure(
-        "\(plan.folder) appears to belong to a cluster of \(known), but \(advice.servers) lists \(plan.servers): "
-          + "list the original servers, or add \(advice.trust) if this list is already correct")
+        "\(configuration.folder) appears to belong to a cluster of \(known), but \(optionNames.servers) lists \(configuration.servers): "
+          + "list the original servers, or add \(optionNames.trust) if this list is already correct")
     }
   }
 
   // MARK: Options
 
   private mutating func checkOptions() throws(DiskFailure) {
-    func refusal(_ reason: String) -> DiskFailure { DiskFailure("\(plan.folder) \(reason)") }
+    func refusal(_ reason: String) -> DiskFailure { DiskFailure("\(configuration.folder) \(reason)") }
     let identity = record.identity
     let isUnused = !identity.isEstablished && identity.folders.count == 1
-    guard !(min(plan.groups, record.groups)..<record.groups).contains(where: hasState) else {
+    guard !(min(configuration.groups, record.groups)..<record.groups).contains(where: hasState) else {
       throw refusal(
-        "contains \(record.groups) groups, not \(plan.groups): start the server with \(advice.groups(record.groups))")
+        "contains \(record.groups) groups, not \(configuration.groups): start the server with \(optionNames.groups(record.groups))"
+      )
     }
     let stored = ServerFeature(ofLesson: record.lesson)
-    guard isUnused || stored.isSupported(byLesson: plan.lesson) else {
+    guard isUnused || stored.isSupported(byLesson: configuration.lesson) else {
       throw refusal(
-        "contains a log that a lesson \(plan.lesson) server would misread: start the server with "
-          + "\(advice.lesson(stored.lesson)) or later")
+        "contains a log that a lesson \(configuration.lesson) server would misread: start the server with "
+          + "\(optionNames.lesson(stored.lesson)) or later")
     }
-    if plan.isJoining, identity.isEstablished, identity.founders == [plan.id], identity.folders.count == 1 {
+    if configuration.isJoining, identity.isEstablished, identity.founders == [configuration.id],
+      identity.folders.count == 1
+    {
       throw refusal(
-        "already contains a single-server cluster and cannot join another: use an empty folder, or omit \(advice.join)")
+        "already contains a single-server cluster and cannot join another: use an empty folder, or omit \(optionNames.join)"
+      )
     }
     if isUnused {
       // The server has no log and has never connected to a peer, so nothing depends on its earlier options.
-      (record.isJoining, record.identity.founders) = (plan.isJoining, plan.isJoining ? [] : plan.servers)
+      (record.isJoining, record.identity.founders) = (
+        configuration.isJoining, configuration.isJoining ? [] : configuration.servers
+      )
     } else if !identity.isEstablished, !identity.founders.isEmpty {
-      record.isJoining = plan.isJoining
+      record.isJoining = configuration.isJoining
     }
-    let hasFixedMembers = !ServerFeature.membership.isSupported(byLesson: plan.lesson)
-    if hasFixedMembers, !record.isJoining, plan.servers != record.identity.founders {
+    let hasFixedMembers = !ServerFeature.membership.isSupported(byLesson: configuration.lesson)
+    if hasFixedMembers, !record.isJoining, configuration.servers != record.identity.founders {
       throw refusal(
         "belongs to a cluster of \(identity.founders), and membership changes require lesson "
           + "\(ServerFeature.membership.lesson): "
-          + "list exactly these servers in \(advice.servers)")
+          + "list exactly these servers in \(optionNames.servers)")
     }
     previousGroups = record.groups
-    (record.groups, record.lesson) = (plan.groups, plan.lesson)
+    (record.groups, record.lesson) = (configuration.groups, configuration.lesson)
   }
 
   /// Whether the server has stored anything that its peers may rely on in a group.
   private func hasState(in group: GroupID) -> Bool {
     guard record.identity.isEstablished else { return false }
-    return files[Self.journal(of: group)]?.isEmpty == false || record.watermarks[plan.id]?[group] != nil
+    return files[Self.journal(of: group)]?.isEmpty == false || record.watermarks[configuration.id]?[group] != nil
   }
 
   /// Rejects new groups after a membership change, because a new group starts with the founders, which may be gone. On
   /// a server that joined, a new group starts without a configuration, which is always safe.
   func checkNewGroups(members: ServerSet) throws(DiskFailure) {
-    guard plan.groups > previousGroups, !record.isJoining, !members.isEmpty, members != record.identity.founders
+    guard configuration.groups > previousGroups, !record.isJoining, !members.isEmpty,
+      members != record.identity.founders
     else { return }
     throw DiskFailure(
-      "\(plan.folder) contains \(previousGroups) groups, and groups cannot be added after a membership change: "
-        + "start the server with \(advice.groups(previousGroups))")
+      "\(configuration.folder) contains \(previousGroups) groups, and groups cannot be added after a membership change: "
+        + "start the server with \(optionNames.groups(previousGroups))")
   }
 }

@@ -37,8 +37,8 @@ extension FolderRecord {
     identity.isEstablished = states.contains { $0.snapshot != nil || !$0.entries.isEmpty }
     // A snapshot's configuration may be newer than the first one. That is harmless as long as the members know it.
     let first = states.lazy.compactMap { $0.snapshot?.metadata.configuration ?? $0.configurations.first }.first
-    let planned = identity.founders
-    lesson = states.map { $0.lastFeature(startedWith: planned).lesson }.max() ?? ServerFeature.elections.lesson
+    let configured = identity.founders
+    lesson = states.map { $0.lastFeature(startedWith: configured).lesson }.max() ?? ServerFeature.elections.lesson
     if let first { identity.founders = first.voters }
     return first != nil
   }

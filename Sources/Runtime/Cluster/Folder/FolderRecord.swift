@@ -36,10 +36,13 @@ struct FolderRecord: Equatable {
   var reasonToStop: String?
 
   /// The record of a new folder.
-  init(for plan: NodeConfiguration, number: UInt64 = .random(in: .min ... .max)) {
-    (server, cluster, groups, lesson, isJoining) = (plan.id, plan.cluster, plan.groups, plan.lesson, plan.isJoining)
-    hasOwnFormat = plan.ownFormat != nil
-    identity = ClusterIdentity(founders: plan.isJoining ? [] : plan.servers, folders: [plan.id: number])
+  init(for configuration: NodeConfiguration, number: UInt64 = .random(in: .min ... .max)) {
+    (server, cluster, groups, lesson, isJoining) = (
+      configuration.id, configuration.cluster, configuration.groups, configuration.lesson, configuration.isJoining
+    )
+    hasOwnFormat = configuration.ownFormat != nil
+    identity = ClusterIdentity(
+      founders: configuration.isJoining ? [] : configuration.servers, folders: [configuration.id: number])
   }
 
   /// The configuration that applies until the log contains one.
@@ -76,8 +79,8 @@ extension FolderRecord {
     for id in ServerSet(first: 64) {
       if let number = identity.folders[id] { lines.append("folder \(id.number) \(number)") }
       if let address = addresses[id] { lines.append("address \(id.number) \(address.description.percentEncoded)") }
-      for (group, mark) in (watermarks[id] ?? [:]).sorted(by: { $0.key < $1.key }) {
-        lines.append("watermark \(id.number) \(group) \(mark.term) \(mark.index)")
+      for (group, watermark) in (watermarks[id] ?? [:]).sorted(by: { $0.key < $1.key }) {
+        lines.append("watermark \(id.number) \(group) \(watermark.term) \(watermark.index)")
       }
     }
     for (group, entry) in fingerprints.sorted(by: { $0.key < $1.key }) {
@@ -109,36 +112,36 @@ extension FolderRecord {
     (server, cluster, identity) = (1, "", ClusterIdentity(folders: [:]))
     hasOwnFormat = Self.format(of: bytes) == Self.openFormFormat
     for line in bytes[..<end].split(separator: 0x0A).dropFirst() {
-      var words = FieldReader(rest: line.split(separator: 0x20).map { String(decoding: $0, as: UTF8.self) }[...])
-      try read(&words)
+      var fields = FieldReader(rest: line.split(separator: 0x20).map { String(decoding: $0, as: UTF8.self) }[...])
+      try read(&fields)
     }
     guard identity.folders[server] != nil, groups >= 1 else { throw Undecodable("it is incomplete") }
   }
 
-  private mutating func read(_ words: inout FieldReader) throws(Undecodable) {
-    switch try words.next() as String {
-    case "server": server = try words.server()
-    case "cluster": cluster = words.text()
-    case "groups": groups = try words.next()
-    case "lesson": lesson = try words.next()
-    case "joining": isJoining = try words.next()
-    case "founders": identity.founders = try words.servers()
-    case "established": identity.isEstablished = try words.next()
-    case "reset": identity.reset = ClusterIdentity.Reset(time: try words.next(), survivors: try words.servers())
-    case "stopped": reasonToStop = words.text()
-    case "lock": lockTime = try words.next() as Int
+  private mutating func read(_ fields: inout FieldReader) throws(Undecodable) {
+    switch try fields.next() as String {
+    case "server": server = try fields.server()
+    case "cluster": cluster = fields.text()
+    case "groups": groups = try fields.next()
+    case "lesson": lesson = try fields.next()
+    case "joining": isJoining = try fields.next()
+    case "founders": identity.founders = try fields.servers()
+    case "established": identity.isEstablished = try fields.next()
+    case "reset": identity.reset = ClusterIdentity.Reset(time: try fields.next(), survivors: try fields.servers())
+    case "stopped": reasonToStop = fields.text()
+    case "lock": lockTime = try fields.next() as Int
     case "folder":
-      let id = try words.server()
-      identity.folders[id] = try words.next() as UInt64
+      let id = try fields.server()
+      identity.folders[id] = try fields.next() as UInt64
     case "address":
-      let id = try words.server()
-      addresses[id] = try? Address(words.text())
+      let id = try fields.server()
+      addresses[id] = try? Address(fields.text())
     case "watermark":
-      let (id, group): (ServerID, GroupID) = (try words.server(), try words.next())
-      watermarks[id, default: [:]][group] = Watermark(term: Term(try words.next()), index: Index(try words.next()))
+      let (id, group): (ServerID, GroupID) = (try fields.server(), try fields.next())
+      watermarks[id, default: [:]][group] = Watermark(term: Term(try fields.next()), index: Index(try fields.next()))
     case "entry":
-      let group: GroupID = try words.next()
-      fingerprints[group] = EntryFingerprint(index: Index(try words.next()), checksum: try words.next())
+      let group: GroupID = try fields.next()
+      fingerprints[group] = EntryFingerprint(index: Index(try fields.next()), checksum: try fields.next())
     case let key: throw Undecodable("it has an unknown line, \"\(key.printable)\"")
     }
   }

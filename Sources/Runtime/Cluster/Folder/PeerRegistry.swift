@@ -14,7 +14,7 @@ final class PeerRegistry {
   /// Whether the identity has changed since it was last sent to the peers.
   var hasNewIdentity = false
 
-  private let plan: NodeConfiguration
+  private let configuration: NodeConfiguration
   private let isRestored: Bool
   /// This server's logs by group, at startup and now.
   private let initialLogs: [LogEnd]
@@ -33,15 +33,16 @@ final class PeerRegistry {
   private static let saveInterval = Duration.seconds(1)
 
   /// Creates a registry from a folder's record. Addresses in the startup options override the recorded ones.
-  init(_ record: FolderRecord, for plan: NodeConfiguration, logs: [LogEnd], isRestored: Bool = false) {
-    (self.record, self.plan, self.logs, initialLogs) = (record, plan, logs, logs)
-    (services, self.isRestored) = (ServiceFilter(for: plan.service), isRestored)
-    nextSave = plan.now() + Self.saveInterval
-    let planned = Set(plan.addresses.values)
-    self.record.addresses = record.addresses.filter { !planned.contains($0.value) }.merging(plan.addresses) { $1 }
+  init(_ record: FolderRecord, for configuration: NodeConfiguration, logs: [LogEnd], isRestored: Bool = false) {
+    (self.record, self.configuration, self.logs, initialLogs) = (record, configuration, logs, logs)
+    (services, self.isRestored) = (ServiceFilter(for: configuration.service), isRestored)
+    nextSave = configuration.now() + Self.saveInterval
+    let configured = Set(configuration.addresses.values)
+    self.record.addresses = record.addresses.filter { !configured.contains($0.value) }.merging(configuration.addresses)
+    { $1 }
     if logs.contains(where: { $0.last != .origin }) { self.record.identity.isEstablished = true }
     // The addresses from a mistaken first start would lead clients to the other cluster.
-    if isFreshlyRestored { self.record.addresses = plan.addresses }
+    if isFreshlyRestored { self.record.addresses = configuration.addresses }
   }
 
   /// Whether `raft restore` created this cluster, and no other server has joined it.
@@ -50,19 +51,22 @@ final class PeerRegistry {
   // MARK: Admitting peers
 
   /// The cluster's name in greetings. Servers with the course's format could not decode a student's entries.
-  private var nameForPeers: String { record.hasOwnFormat ? "\(plan.cluster) (open form)" : plan.cluster }
+  private var nameForPeers: String {
+    record.hasOwnFormat ? "\(configuration.cluster) (open form)" : configuration.cluster
+  }
 
   func greeting(for peer: ServerID) -> Greeting {
     var greeting = Greeting(
-      cluster: nameForPeers, sender: plan.id, receiver: peer, address: plan.addresses[plan.id]?.description ?? "",
+      cluster: nameForPeers, sender: configuration.id, receiver: peer,
+      address: configuration.addresses[configuration.id]?.description ?? "",
       identity: record.identity)
-    (greeting.lesson, greeting.logs, greeting.service) = (plan.lesson, logs, plan.service)
+    (greeting.lesson, greeting.logs, greeting.service) = (configuration.lesson, logs, configuration.service)
     greeting.watermarks = logs.indices.map { record.watermarks[peer]?[$0] ?? .zero }
     return greeting
   }
 
   /// Throws if a client has a different cluster name.
-  func check(cluster: String) throws(Undecodable) { try check(cluster: cluster, is: plan.cluster) }
+  func check(cluster: String) throws(Undecodable) { try check(cluster: cluster, is: configuration.cluster) }
 
   private func check(cluster: String, is expected: String) throws(Undecodable) {
     guard cluster != expected else { return }
@@ -70,13 +74,13 @@ final class PeerRegistry {
   }
 
   /// Throws if a greeting was meant for another cluster or server.
-  func checkAddressee(of greeting: Greeting) throws(Undecodable) {
+  func checkReceiver(of greeting: Greeting) throws(Undecodable) {
     let peer = greeting.sender
     try check(cluster: greeting.cluster, is: nameForPeers)
-    guard greeting.receiver == plan.id else {
-      throw Undecodable("\(peer) expected \(greeting.receiver) at this address, but reached \(plan.id)")
+    guard greeting.receiver == configuration.id else {
+      throw Undecodable("\(peer) expected \(greeting.receiver) at this address, but reached \(configuration.id)")
     }
-    guard peer != plan.id else { throw Undecodable("two servers have the same ID, \(peer)") }
+    guard peer != configuration.id else { throw Undecodable("two servers have the same ID, \(peer)") }
   }
 
   /// Admits the sender of a greeting, or throws the reason for rejecting it.
@@ -85,19 +89,20 @@ final class PeerRegistry {
   /// at its known address can therefore make it stop. Any other peer with such a claim is rejected.
   func admit(_ greeting: Greeting, dialed: Bool) throws(Undecodable) {
     let peer = greeting.sender
-    try checkAddressee(of: greeting)
+    try checkReceiver(of: greeting)
     if let kinds = services.mismatch(in: greeting) { throw refusal(of: peer, running: kinds) }
-    guard ServerFeature(ofLesson: greeting.lesson) == ServerFeature(ofLesson: plan.lesson) else {
-      throw refusal(of: peer, "\(peer) runs lesson \(greeting.lesson), but \(plan.id) runs lesson \(plan.lesson)")
+    guard ServerFeature(ofLesson: greeting.lesson) == ServerFeature(ofLesson: configuration.lesson) else {
+      throw refusal(
+        of: peer, "\(peer) runs lesson \(greeting.lesson), but \(configuration.id) runs lesson \(configuration.lesson)")
     }
     if dialed { checkRestore(against: greeting) }
-    try judge(peer, with: greeting.identity, mayStop: dialed)
+    try checkIdentity(peer, with: greeting.identity, mayStop: dialed)
     try compareGroups(with: greeting, mayStop: dialed)
     // Nothing is sent to a peer before its first greeting, so the watermarks in that greeting predate this process.
     let isFirst = !greeted.contains(peer)
     for (log, watermark) in zip(isFirst ? initialLogs : logs, greeting.watermarks) where !log.reaches(watermark) {
       let claim =
-        "\(peer) recorded that \(plan.id) had reached \(watermark), but the log ends at index \(log.last.index) in "
+        "\(peer) recorded that \(configuration.id) had reached \(watermark), but the log ends at index \(log.last.index) in "
         + "term \(log.term)"
       guard dialed, isFirst else { throw refusal(of: peer, claim) }
       throw stop("its folder is out of date, possibly because an old backup was restored: \(claim)")
@@ -117,20 +122,20 @@ final class PeerRegistry {
   private func refusal(of peer: ServerID, running kinds: Set<ServiceKind>) -> Undecodable {
     refusal(
       of: peer,
-      "\(plan.id) runs \(plan.service.name), but \(peer) runs \(kinds.names): start all servers of a cluster with the "
+      "\(configuration.id) runs \(configuration.service.name), but \(peer) runs \(kinds.names): start all servers of a cluster with the "
         + "same program")
   }
 
   /// Stops a freshly restored server whose list names a server of another cluster. Its clients probably have the same
   /// list, and Redis clients cannot tell the two clusters apart.
   private func checkRestore(against greeting: Greeting) {
-    guard isFreshlyRestored, let address = plan.addresses[greeting.sender], greeting.identity.isEstablished,
+    guard isFreshlyRestored, let address = configuration.addresses[greeting.sender], greeting.identity.isEstablished,
       !record.identity.hasSameFounding(as: greeting.identity)
     else { return }
     wrongOption =
       "it was restored from a backup as a new cluster, but \(greeting.sender) at \(address) belongs to another "
-      + "cluster. Restore a backup on one server only, and start the others with \(plan.advice.join) and empty "
-      + "folders. To try out a backup, list only \(plan.id) in \(plan.advice.servers), at an unused address"
+      + "cluster. Restore a backup on one server only, and start the others with \(configuration.optionNames.join) and empty "
+      + "folders. To try out a backup, list only \(configuration.id) in \(configuration.optionNames.servers), at an unused address"
   }
 
   /// Throws if a server without a log has a different number of groups than a server with one. Two servers with logs
@@ -139,17 +144,17 @@ final class PeerRegistry {
     let (isEmpty, isPeerEmpty) = (logs.allSatisfy(\.isEmpty), greeting.logs.allSatisfy(\.isEmpty))
     guard greeting.logs.count != logs.count, isEmpty != isPeerEmpty else { return }
     let (newcomer, wrong, right) =
-      isEmpty ? (plan.id, logs.count, greeting.logs.count) : (greeting.sender, greeting.logs.count, logs.count)
+      isEmpty ? (configuration.id, logs.count, greeting.logs.count) : (greeting.sender, greeting.logs.count, logs.count)
     let reason =
-      "\(newcomer) was started with \(plan.advice.groups(wrong)), which does not match its cluster: "
-      + "restart \(newcomer) with \(plan.advice.groups(right))"
+      "\(newcomer) was started with \(configuration.optionNames.groups(wrong)), which does not match its cluster: "
+      + "restart \(newcomer) with \(configuration.optionNames.groups(right))"
     if isEmpty, mayStop { wrongOption = reason }
     throw refusal(of: greeting.sender, reason)
   }
 
   /// Records a peer's current identity, or throws the reason for rejecting the peer from now on.
   func update(_ peer: ServerID, to other: ClusterIdentity) throws(Undecodable) {
-    try judge(peer, with: other, mayStop: false)
+    try checkIdentity(peer, with: other, mayStop: false)
     (identities[peer], refusals[peer]) = (other, nil)
     expelled.remove(peer)
     let before = record.identity
@@ -158,9 +163,10 @@ final class PeerRegistry {
     changeIdentity { $0.merge(other, of: peer) }
   }
 
-  private func judge(_ peer: ServerID, with other: ClusterIdentity, mayStop: Bool) throws(Undecodable) {
+  private func checkIdentity(_ peer: ServerID, with other: ClusterIdentity, mayStop: Bool) throws(Undecodable) {
     guard other.folders[peer] != nil else { throw refusal(of: peer, "\(peer) did not send its folder number") }
-    switch record.identity.verdict(of: plan.id, on: peer, with: other, advice: plan.advice) {
+    switch record.identity.verdict(of: configuration.id, on: peer, with: other, optionNames: configuration.optionNames)
+    {
     case .accept: break
     case .refuse(let reason): throw refusal(of: peer, reason)
     case .stop(let reason): throw mayStop ? stop(reason) : refusal(of: peer, reason)
@@ -174,7 +180,7 @@ final class PeerRegistry {
 
   private func stop(_ reason: String) -> Undecodable {
     stop(because: reason)
-    return Undecodable("\(plan.id) must stop: \(reason)")
+    return Undecodable("\(configuration.id) must stop: \(reason)")
   }
 
   private func changeIdentity(_ change: (inout ClusterIdentity) -> Void) {
@@ -182,7 +188,8 @@ final class PeerRegistry {
     change(&record.identity)
     guard record.identity != before else { return }
     (mustSave, hasNewIdentity) = (true, true)
-    for (peer, other) in identities where record.identity.verdict(of: plan.id, on: peer, with: other) != .accept {
+    for (peer, other) in identities
+    where record.identity.verdict(of: configuration.id, on: peer, with: other) != .accept {
       expelled.insert(peer)
     }
   }
@@ -214,8 +221,8 @@ final class PeerRegistry {
     }
     logs[group] = LogEnd(term: status.term, last: status.last)
     // The commit index starts over after a restart, but the entries remain committed.
-    let committed = max(status.commitIndex, record.watermarks[plan.id]?[group]?.index ?? .zero)
-    raise(to: Watermark(term: status.term, index: committed), in: group, of: plan.id)
+    let committed = max(status.commitIndex, record.watermarks[configuration.id]?[group]?.index ?? .zero)
+    raise(to: Watermark(term: status.term, index: committed), in: group, of: configuration.id)
     if !record.identity.isEstablished, status.last != .origin { changeIdentity { $0.isEstablished = true } }
   }
 
@@ -233,7 +240,7 @@ final class PeerRegistry {
 
   /// Records that the folder no longer counts as a copy.
   func endQuarantine() {
-    record.lockTime = DataFolder.lockTime(in: plan.folder)
+    record.lockTime = DataFolder.lockTime(in: configuration.folder)
     mustSave = true
   }
 
@@ -247,7 +254,7 @@ final class PeerRegistry {
   {
     guard mustSave || (shouldSave && nextSave <= now) else { return }
     let start = MonotonicInstant.now
-    for (group, watermark) in record.watermarks[plan.id] ?? [:] where watermark.index > .zero {
+    for (group, watermark) in record.watermarks[configuration.id] ?? [:] where watermark.index > .zero {
       record.fingerprints[group] = EntryFingerprint(at: watermark.index, in: state(group))
     }
     try record.save(on: &disk)

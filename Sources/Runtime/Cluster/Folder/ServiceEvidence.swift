@@ -62,12 +62,12 @@ struct ServiceEvidence {
   }
 
   private static func isStoreCommand(_ item: [UInt8]) -> Bool {
-    // The opcodes from `readMark` up are those that `RedisStore` adds to lesson 6's.
-    item.first ?? 0 >= BatchedRequest.readMark || (try? StoreCommand(item)) != nil
+    // The opcodes from `readTag` up are those that `RedisStore` adds to lesson 6's.
+    item.first ?? 0 >= BatchedRequest.readTag || (try? StoreCommand(item)) != nil
   }
 
   private static func isRedisRequest(_ item: [UInt8]) -> Bool {
-    guard item.first == BatchedRequest.writeMark, let request = try? BatchedRequest(decoding: item) else {
+    guard item.first == BatchedRequest.writeTag, let request = try? BatchedRequest(decoding: item) else {
       return false
     }
     return request.pipelines.contains { !$0.commands.isEmpty }

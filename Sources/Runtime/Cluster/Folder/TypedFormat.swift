@@ -5,19 +5,19 @@ package enum TypedFormat {
   /// The beginning of a snapshot in any version of the format, and of an entry that no client submitted.
   package static let snapshotSignature = "RaftApp", controlSignature = "RaftCtl1"
   /// The first byte of each kind of command.
-  package static let commandsMark: UInt8 = 0xC1, queriesMark: UInt8 = 0xD1, minPositionMark: UInt8 = 0xC2
+  package static let commandsTag: UInt8 = 0xC1, queriesTag: UInt8 = 0xD1, minPositionTag: UInt8 = 0xC2
 
   /// The command after which no command has a lower position than `position`.
   static func command(minPosition position: Int) -> [UInt8] {
-    var bytes = [minPositionMark]
+    var bytes = [minPositionTag]
     bytes.append(number: Int64(position))
     return bytes
   }
 
   /// The service's calls in a command, or nil if the command is not in this format.
   static func calls(in command: [UInt8]) -> [[UInt8]]? {
-    if command.first == minPositionMark, command.count == 9 { return [] }
-    return command.first == commandsMark ? try? Batch(decoding: Array(command.dropFirst())).items : nil
+    if command.first == minPositionTag, command.count == 9 { return [] }
+    return command.first == commandsTag ? try? Batch(decoding: Array(command.dropFirst())).items : nil
   }
 
   /// Whether a call is a JSON literal, or text within JSON's delimiters.

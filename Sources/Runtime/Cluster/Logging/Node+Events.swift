@@ -5,12 +5,12 @@ import Vocabulary
 extension Node {
   /// A server's name in log lines, including its group if there are several.
   func name(of hosted: HostedServer<Server>) -> String {
-    plan.groups > 1 ? "\(plan.id) of group \(hosted.group)" : "\(plan.id)"
+    configuration.groups > 1 ? "\(configuration.id) of group \(hosted.group)" : "\(configuration.id)"
   }
 
   func logConnections() {
     func report(_ event: String, _ peers: ServerSet) {
-      for id in peers { log("\(plan.id) \(event) \(id)", topic: .connection(id)) }
+      for id in peers { log("\(configuration.id) \(event) \(id)", topic: .connection(id)) }
     }
     let (connected, silent) = (network.connected, network.silent)
     report("is getting no replies from", silent.subtracting(loggedPeers.silent))
@@ -25,11 +25,11 @@ extension Node {
   func logTransfer(of chunk: InstallSnapshot, by hosted: HostedServer<Server>, to id: ServerID) {
     let last = chunk.snapshot.last
     guard network.connected.contains(id), hosted.snapshots.sent.updateValue(last, forKey: id) != last else { return }
-    log("\(name(of: hosted)) is sending \(id) its snapshot through \(last.words)", topic: .transfer(id))
+    log("\(name(of: hosted)) is sending \(id) its snapshot through \(last.longDescription)", topic: .transfer(id))
   }
 
   func logRole(of hosted: HostedServer<Server>) {
-    guard let (status, former) = hosted.takeChangeOfRole() else { return }
+    guard let (status, former) = hosted.takeRoleChange() else { return }
     if status.isLeader || former == .leader {
       log("\(name(of: hosted)) is \(status.role) in term \(status.term)")
     } else if let leader = status.role.followed {
@@ -42,9 +42,9 @@ extension Node {
   func logSnapshot(of hosted: HostedServer<Server>, isInstalled: Bool) {
     guard let snapshot = hosted.server.persistent.snapshot, let start = hosted.snapshots.jobTime?.start else { return }
     log(
-      "\(name(of: hosted)) \(isInstalled ? "installed" : "took") a snapshot through \(snapshot.last.words) "
-        + "(\(snapshot.data.count) bytes, \(Int((plan.now() - start) / .milliseconds(1))) ms)",
-      topic: isInstalled ? .transfer(plan.id) : .snapshot)
+      "\(name(of: hosted)) \(isInstalled ? "installed" : "took") a snapshot through \(snapshot.last.longDescription) "
+        + "(\(snapshot.data.count) bytes, \(Int((configuration.now() - start) / .milliseconds(1))) ms)",
+      topic: isInstalled ? .transfer(configuration.id) : .snapshot)
   }
 
   /// Reports a slow job whenever its age has doubled. Nothing else reveals a hung sync on the background thread.

@@ -4,7 +4,7 @@ import Vocabulary
 
 extension Array {
   /// Describes the state that the servers recovered.
-  func beginning<Server>(inNewFolder isNew: Bool) -> [String] where Element == HostedServer<Server> {
+  func startupLines<Server>(inNewFolder isNew: Bool) -> [String] where Element == HostedServer<Server> {
     guard count == 1 else { return ["started servers for \(count) groups"] }
     let (server, status) = (self[0].server, self[0].server.status)
     let snapshot = server.base == .origin ? "no snapshot" : "a snapshot through \(server.base)"
@@ -35,7 +35,7 @@ extension NodeConfiguration {
     guard password == nil, !exposed.isEmpty else { return nil }
     return
       "warning: \(id) is listening on \(exposed.map(\.description).joined(separator: ", ")) without a password, so "
-      + "anyone on that network can connect; use \(advice.password), and note that there is no TLS"
+      + "anyone on that network can connect; use \(optionNames.password), and note that there is no TLS"
   }
 
   /// The listening addresses and their purposes.

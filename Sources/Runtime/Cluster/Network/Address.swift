@@ -55,7 +55,7 @@ public struct Address: Hashable, Sendable {
   /// Parses a comma-separated list of addresses, such as `host:6401,host:6402`.
   ///
   /// - Throws: `ClusterFailure` if the text is malformed.
-  package static func alternatives(_ text: String) throws(ClusterFailure) -> [Address] {
+  package static func parseList(_ text: String) throws(ClusterFailure) -> [Address] {
     var addresses: [Address] = []
     for item in text.split(separator: ",", omittingEmptySubsequences: false) {
       addresses.append(try Address(String(item)))
@@ -69,7 +69,7 @@ public struct Address: Hashable, Sendable {
   package func resolved() throws(ClusterFailure) -> SocketAddress { try resolved(by: 0) }
 
   /// The socket address if the host is a numeric IP address, or nil. This never blocks.
-  var numbered: SocketAddress? { try? resolved(by: AI_NUMERICHOST) }
+  var numeric: SocketAddress? { try? resolved(by: AI_NUMERICHOST) }
 
   private func resolved(by flags: Int32) throws(ClusterFailure) -> SocketAddress {
     var hints = addrinfo()

@@ -5,7 +5,7 @@ struct ByteQueue {
   private var start = 0
 
   /// The maximum capacity that an empty queue retains.
-  var reserve = 1 << 12
+  var retainedCapacity = 1 << 12
 
   var bytes: ArraySlice<UInt8> { storage[start...] }
   var count: Int { storage.count - start }
@@ -14,7 +14,7 @@ struct ByteQueue {
   mutating func append(_ add: (inout [UInt8]) -> Void) {
     // Compaction moves fewer bytes than were removed, so the amortized cost per byte is constant.
     if start > count {
-      if storage.capacity <= reserve { storage.removeFirst(start) } else { storage = Array(bytes) }
+      if storage.capacity <= retainedCapacity { storage.removeFirst(start) } else { storage = Array(bytes) }
       start = 0
     }
     add(&storage)
@@ -24,7 +24,7 @@ struct ByteQueue {
     precondition(count <= self.count, "only queued bytes can be removed")
     start += count
     guard start >= storage.count else { return }
-    storage.removeAll(keepingCapacity: storage.capacity <= reserve)
+    storage.removeAll(keepingCapacity: storage.capacity <= retainedCapacity)
     start = 0
   }
 }

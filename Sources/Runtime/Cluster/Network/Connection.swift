@@ -1,15 +1,15 @@
 /// A non-blocking TCP connection with input and output buffers.
 package final class Connection {
   package let socket: Socket
-  private var arrived = ByteQueue()
+  private var received = ByteQueue()
   private var output = ByteQueue()
   /// False once the connection is closed or known to be broken.
   package private(set) var isOpen = true
   /// Whether the peer has closed its sending side.
-  private(set) var hasEnded = false
+  private(set) var isAtEOF = false
 
   /// The read buffer. It starts small and grows under load, so that an idle connection uses little memory.
-  private var part = [UInt8](repeating: 0, count: 1 << 10)
+  private var readBuffer = [UInt8](repeating: 0, count: 1 << 10)
   private static let maxChunkBytes = 1 << 16
 
   package init(_ socket: Socket) {
@@ -18,10 +18,10 @@ package final class Connection {
 
   /// Keeps large buffers between frames, so that they need not grow again for each. That suits the few connections
   /// between servers.
-  func retainBuffers() { (arrived.reserve, output.reserve) = (1 << 23, 1 << 23) }
+  func retainBuffers() { (received.retainedCapacity, output.retainedCapacity) = (1 << 23, 1 << 23) }
 
   /// The received bytes that have not been consumed.
-  package var input: ArraySlice<UInt8> { arrived.bytes }
+  package var input: ArraySlice<UInt8> { received.bytes }
 
   /// The number of unsent bytes.
   package var backlog: Int { output.count }
@@ -29,20 +29,20 @@ package final class Connection {
   /// Reads from the socket until `limit` bytes are buffered. Closes the connection at the end of the stream.
   package func receive(limit: Int) {
     receiveRequests(limit: limit)
-    if hasEnded { close() }
+    if isAtEOF { close() }
   }
 
   /// Reads from the socket until `limit` bytes are buffered. The connection stays open at the end of the stream,
   /// because the peer may still be waiting for the reply to its last request.
   func receiveRequests(limit: Int) {
-    while isOpen, arrived.count < limit {
-      switch part.withUnsafeMutableBytes({ socket.read(into: $0) }) {
+    while isOpen, received.count < limit {
+      switch readBuffer.withUnsafeMutableBytes({ socket.read(into: $0) }) {
       case .bytes(let count):
-        arrived.append { $0 += part[..<count] }
-        guard count == part.count else { return }
-        if count < Self.maxChunkBytes { part += part }
+        received.append { $0 += readBuffer[..<count] }
+        guard count == readBuffer.count else { return }
+        if count < Self.maxChunkBytes { readBuffer += readBuffer }
       case .end:
-        hasEnded = true
+        isAtEOF = true
         return
       case .failure: close()
       }
@@ -50,7 +50,7 @@ package final class Connection {
   }
 
   /// Consumes bytes from the input.
-  package func remove(_ count: Int) { arrived.removeFirst(count) }
+  package func consume(_ count: Int) { received.removeFirst(count) }
 
   /// Queues bytes for the next flush.
   package func send(_ bytes: [UInt8]) { send { $0 += bytes } }

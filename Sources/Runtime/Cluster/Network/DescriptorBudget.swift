@@ -4,7 +4,7 @@ struct DescriptorBudget {
   /// The maximum number of Redis connections.
   let redisClients: Int
   /// The maximum number of inbound connections to the server port.
-  let arrivals: Int
+  let inboundConnections: Int
   /// The maximum number of connections to the status server.
   let statusClients: Int
 
@@ -15,7 +15,7 @@ struct DescriptorBudget {
   init(limit: Int) {
     let sockets = limit - min(64, limit / 2)
     redisClients = max(1, min(limit / 2, sockets / 8 * 5))
-    arrivals = max(2, sockets / 4)
+    inboundConnections = max(2, sockets / 4)
     statusClients = max(1, min(64, sockets / 16))
   }
 }

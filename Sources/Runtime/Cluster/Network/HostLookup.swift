@@ -12,11 +12,11 @@ final class HostLookup: Sendable {
 
   /// Starts the lookup. A numeric address is resolved immediately.
   init(_ address: Address) {
-    state = Mutex(address.numbered.map { .found($0) })
+    state = Mutex(address.numeric.map { .found($0) })
     guard outcome == nil else { return }
     DispatchQueue.global().async {
-      let place = try? address.resolved()
-      self.state.withLock { $0 = place.map { .found($0) } ?? .unknown }
+      let resolved = try? address.resolved()
+      self.state.withLock { $0 = resolved.map { .found($0) } ?? .unknown }
     }
   }
 

@@ -29,8 +29,8 @@ package struct MonotonicInstant: Comparable, Hashable, Sendable {
 
   package static func < (one: MonotonicInstant, other: MonotonicInstant) -> Bool { one.nanoseconds < other.nanoseconds }
 
-  package static func + (moment: MonotonicInstant, duration: Duration) -> MonotonicInstant {
-    MonotonicInstant(nanoseconds: moment.nanoseconds + duration.nanoseconds)
+  package static func + (instant: MonotonicInstant, duration: Duration) -> MonotonicInstant {
+    MonotonicInstant(nanoseconds: instant.nanoseconds + duration.nanoseconds)
   }
 
   package static func - (later: MonotonicInstant, earlier: MonotonicInstant) -> Duration { earlier.duration(to: later) }

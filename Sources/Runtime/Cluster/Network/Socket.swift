@@ -26,10 +26,12 @@ package final class Socket {
   ///
   /// - Throws: `ClusterFailure` if the address cannot be bound, usually because it is in use.
   package static func listening(at address: Address) throws(ClusterFailure) -> Socket {
-    let place = try address.resolved()
-    guard let socket = make(place.family) else { throw failure("create a socket for", address) }
+    let socketAddress = try address.resolved()
+    guard let socket = make(socketAddress.family) else { throw failure("create a socket for", address) }
     socket.set(SOL_SOCKET, SO_REUSEADDR)
-    guard place.withPointer({ bind(socket.descriptor, $0, $1) }) == 0 else { throw failure("listen on", address) }
+    guard socketAddress.withPointer({ bind(socket.descriptor, $0, $1) }) == 0 else {
+      throw failure("listen on", address)
+    }
     guard listen(socket.descriptor, 1024) == 0 else { throw failure("listen on", address) }
     return socket
   }
@@ -41,9 +43,9 @@ package final class Socket {
   }
 
   /// Starts connecting to an address. Returns nil on an immediate error, such as no free descriptor or no route.
-  package static func connecting(to place: SocketAddress) -> Socket? {
-    guard let socket = make(place.family) else { return nil }
-    let result = place.withPointer { connect(socket.descriptor, $0, $1) }
+  package static func connecting(to socketAddress: SocketAddress) -> Socket? {
+    guard let socket = make(socketAddress.family) else { return nil }
+    let result = socketAddress.withPointer { connect(socket.descriptor, $0, $1) }
     return result == 0 || errno == EINPROGRESS ? socket : nil
   }
 
@@ -52,27 +54,27 @@ package final class Socket {
     var numbers: [Int32] = [0, 0]
     guard socketpair(AF_UNIX, stream, 0, &numbers) == 0 else { return nil }
     let (one, other) = (Socket(numbers[0]), Socket(numbers[1]))
-    return one.prepared() == nil || other.prepared() == nil ? nil : (one, other)
+    return one.configured() == nil || other.configured() == nil ? nil : (one, other)
   }
 
   /// Accepts a pending connection, or returns nil if there is none.
   package func accepted() -> Socket? {
     let number = accept(descriptor, nil, nil)
-    return number >= 0 ? Socket(number).prepared() : nil
+    return number >= 0 ? Socket(number).configured() : nil
   }
 
   private static func make(_ family: Int32) -> Socket? {
     let number = socket(family, stream, 0)
-    return number >= 0 ? Socket(number).prepared() : nil
+    return number >= 0 ? Socket(number).configured() : nil
   }
 
-  private func prepared() -> Socket? {
+  private func configured() -> Socket? {
     guard fcntl(descriptor, F_SETFL, O_NONBLOCK) == 0, fcntl(descriptor, F_SETFD, FD_CLOEXEC) == 0 else { return nil }
     // Disable Nagle's algorithm, which delays small messages.
     set(Self.tcp, TCP_NODELAY)
     // Without keepalives, a connection to a machine that has disappeared would stay open forever.
     set(SOL_SOCKET, SO_KEEPALIVE)
-    set(Self.tcp, Self.idleTime, to: 30)
+    set(Self.tcp, Self.keepAliveIdleOption, to: 30)
     set(Self.tcp, TCP_KEEPINTVL, to: 10)
     set(Self.tcp, TCP_KEEPCNT, to: 3)
     #if canImport(Darwin)
@@ -87,7 +89,7 @@ package final class Socket {
   }
 
   /// Makes the connection fail when sent data remains unacknowledged for `duration`.
-  func breakAfterSilence(of duration: Duration) {
+  func setUserTimeout(to duration: Duration) {
     #if canImport(Darwin)
       set(Self.tcp, TCP_RXT_CONNDROPTIME, to: Int32(max(1, duration / .seconds(1))))
     #else
@@ -98,10 +100,10 @@ package final class Socket {
   /// The process's file descriptor limit, which `DescriptorBudget` divides.
   static let limit: Int = {
     var limit = rlimit()
-    guard getrlimit(descriptors, &limit) == 0 else { return 256 }
+    guard getrlimit(descriptorResource, &limit) == 0 else { return 256 }
     // macOS allows no more than 10,240, regardless of the hard limit that it reports.
     limit.rlim_cur = max(limit.rlim_cur, min(limit.rlim_max, 10_240))
-    _ = setrlimit(descriptors, &limit)
+    _ = setrlimit(descriptorResource, &limit)
     return Int(clamping: limit.rlim_cur)
   }()
 
@@ -140,36 +142,36 @@ package final class Socket {
   func read(into buffer: UnsafeMutableRawBufferPointer) -> ReadResult {
     let count = recv(descriptor, buffer.baseAddress, buffer.count, 0)
     if count > 0 { return .bytes(count) }
-    return count == 0 ? .end : Self.mayGoOn ? .bytes(0) : .failure
+    return count == 0 ? .end : Self.isErrorTransient ? .bytes(0) : .failure
   }
 
   /// Writes without blocking. Returns the number of bytes written, or nil if the connection is broken.
   func write(_ bytes: ArraySlice<UInt8>) -> Int? {
     let count = bytes.withUnsafeBytes { send(descriptor, $0.baseAddress, $0.count, Self.noSignal) }
     if count >= 0 { return count }
-    return Self.mayGoOn ? 0 : nil
+    return Self.isErrorTransient ? 0 : nil
   }
 
   /// Shuts down the sending side.
   func finishSending() { shutdown(descriptor, Int32(SHUT_WR)) }
 
-  private static var mayGoOn: Bool { errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR }
+  private static var isErrorTransient: Bool { errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR }
 
   #if canImport(Glibc)
     static let stream = Int32(SOCK_STREAM.rawValue)
-    private static let descriptors = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
+    private static let descriptorResource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
   #else
     static let stream = SOCK_STREAM
-    private static let descriptors = RLIMIT_NOFILE
+    private static let descriptorResource = RLIMIT_NOFILE
   #endif
 
   private static let tcp = Int32(IPPROTO_TCP)
 
   #if canImport(Darwin)
     private static let noSignal: Int32 = 0
-    private static let idleTime = TCP_KEEPALIVE
+    private static let keepAliveIdleOption = TCP_KEEPALIVE
   #else
     private static let noSignal = Int32(MSG_NOSIGNAL)
-    private static let idleTime = TCP_KEEPIDLE
+    private static let keepAliveIdleOption = TCP_KEEPIDLE
   #endif
 }

@@ -10,26 +10,26 @@
 package struct WatchedSockets: Sendable {
   private var list: [pollfd] = []
   /// The position of each descriptor in the list, indexed by descriptor.
-  private var places: [Int] = []
+  private var positions: [Int] = []
 
-  private static let nowhere = -1
+  private static let unwatched = -1
 
   /// Creates an empty set.
   package init() {}
 
   /// Removes all sockets and keeps the storage for the next round.
   mutating func removeAll() {
-    for watched in list { places[Int(watched.fd)] = Self.nowhere }
+    for watched in list { positions[Int(watched.fd)] = Self.unwatched }
     list.removeAll(keepingCapacity: true)
   }
 
   /// Watches a socket for reading, writing or both. A broken connection is always reported.
   package mutating func add(_ socket: Socket, toRead: Bool = true, toWrite: Bool = false) {
     let descriptor = Int(socket.descriptor)
-    if descriptor >= places.count {
-      places += Array(repeating: Self.nowhere, count: descriptor + 1 - places.count)
+    if descriptor >= positions.count {
+      positions += Array(repeating: Self.unwatched, count: descriptor + 1 - positions.count)
     }
-    places[descriptor] = list.count
+    positions[descriptor] = list.count
     let events = (toRead ? Int32(POLLIN) : 0) | (toWrite ? Int32(POLLOUT) : 0)
     list.append(pollfd(fd: socket.descriptor, events: Int16(events), revents: 0))
   }
@@ -54,7 +54,7 @@ package struct WatchedSockets: Sendable {
 
   private func has(_ events: Int32, _ socket: Socket) -> Bool {
     let descriptor = Int(socket.descriptor)
-    guard descriptor < places.count, places[descriptor] != Self.nowhere else { return false }
-    return Int32(list[places[descriptor]].revents) & events != 0
+    guard descriptor < positions.count, positions[descriptor] != Self.unwatched else { return false }
+    return Int32(list[positions[descriptor]].revents) & events != 0
   }
 }

@@ -17,7 +17,7 @@ struct ClientIDAllocator: Hashable, Sendable {
   }
 
   /// Returns the next ID.
-  mutating func take() -> ClientID {
+  mutating func allocate() -> ClientID {
     defer { next += 1 }
     return ClientID(next)
   }

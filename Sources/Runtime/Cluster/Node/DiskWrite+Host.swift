@@ -2,17 +2,19 @@ import Vocabulary
 
 extension DiskWrite {
   /// The number of bytes that a device writes atomically.
-  private static let sector = 512
+  private static let sectorSize = 512
 
   /// The write, padded with zeros to the end of its last sector if it is a short append to the journal.
   ///
   /// The next short appends then leave the file size unchanged, which makes their syncs cheaper. Recovery treats the
   /// zeros as a torn tail (lesson 3). etcd preallocates 64 MB, but that is unsafe here: sectors reach the device in any
   /// order, so a crash could leave a gap that looks like corruption.
-  var fillingSector: DiskWrite {
-    guard case .bytes(let bytes, CourseJournal.file, let offset) = self, bytes.count < Self.sector else { return self }
-    let rest = (Self.sector - (offset + bytes.count) % Self.sector) % Self.sector
-    return .bytes(bytes + repeatElement(0, count: rest), of: CourseJournal.file, at: offset)
+  var paddedToSector: DiskWrite {
+    guard case .bytes(let bytes, CourseJournal.file, let offset) = self, bytes.count < Self.sectorSize else {
+      return self
+    }
+    let padding = (Self.sectorSize - (offset + bytes.count) % Self.sectorSize) % Self.sectorSize
+    return .bytes(bytes + repeatElement(0, count: padding), of: CourseJournal.file, at: offset)
   }
 
   /// The write, redirected to a group's files. Group 0 uses the file names without a prefix.

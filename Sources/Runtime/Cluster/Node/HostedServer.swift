@@ -17,7 +17,7 @@ final class HostedServer<Server: ProcessServer> {
   /// The effects waiting for the next group commit.
   var effects: GroupCommit
   /// The administrators waiting for a result.
-  var waiting = PendingAdminCommands()
+  var pendingCommands = PendingAdminCommands()
   /// Set while the server is kept out of elections, because its folder is a copy.
   var quarantine: Quarantine?
   /// The reset in progress, and the survey of the peers on which it or the quarantine is waiting.
@@ -101,8 +101,8 @@ final class HostedServer<Server: ProcessServer> {
     let log = committedLog
     guard message.term >= status.term, let position = log.firstConflict(in: message) else { return nil }
     return
-      "its log\(group > 0 ? " of group \(group)" : "") is committed through \(log.committed.words), but the leader "
-      + "\(leader) has a conflicting entry at \(position.words), probably after a reset or a restore. Keep this "
+      "its log\(group > 0 ? " of group \(group)" : "") is committed through \(log.committed.longDescription), but the leader "
+      + "\(leader) has a conflicting entry at \(position.longDescription), probably after a reset or a restore. Keep this "
       + "folder, because it may have the only copy of acknowledged writes"
   }
 
@@ -169,7 +169,7 @@ final class HostedServer<Server: ProcessServer> {
 
   /// Records that all state is durable, and returns the server's status.
   @discardableResult
-  func synced() -> Status {
+  func markSynced() -> Status {
     precondition(effects.isEmpty, "a pending effect may be a write")
     let status = server.statusWithoutCopy()
     durable = status
@@ -197,7 +197,7 @@ final class HostedServer<Server: ProcessServer> {
   }
 
   /// Returns the server's status and its former role, if the role has changed since the last call.
-  func takeChangeOfRole() -> (Status, former: Role?)? {
+  func takeRoleChange() -> (Status, former: Role?)? {
     guard let status = durable, status.role != role else { return nil }
     defer { role = status.role }
     return (status, role)

@@ -3,20 +3,21 @@ import Vocabulary
 extension Node {
   /// Starts the server of each group from a folder. It writes nothing.
   static func boot(
-    from folder: inout DataFolder, _ plan: NodeConfiguration
+    from folder: inout DataFolder, _ configuration: NodeConfiguration
   ) throws(DiskFailure) -> [HostedServer<Server>] {
     func failure(_ reason: String) -> DiskFailure {
-      DiskFailure("\(plan.id) cannot start from \(plan.folder): \(reason)")
+      DiskFailure("\(configuration.id) cannot start from \(configuration.folder): \(reason)")
     }
     var servers: [HostedServer<Server>] = []
-    for group in 0..<plan.groups {
+    for group in 0..<configuration.groups {
       do throws(BootFailure) {
         let image = folder.image(of: group)
         let (server, effects) = try Server.boot(
-          plan.id, in: folder.record.initialConfiguration, settings: plan.settings, from: image)
-        let committed = folder.record.watermarks[plan.id]?[group]?.index ?? .zero
-        servers.append(HostedServer(of: group, server, effects, committedThrough: committed, settings: plan.settings))
-        servers[group].storeLimit.maxSize = plan.maxStoreSize
+          configuration.id, in: folder.record.initialConfiguration, settings: configuration.settings, from: image)
+        let committed = folder.record.watermarks[configuration.id]?[group]?.index ?? .zero
+        servers.append(
+          HostedServer(of: group, server, effects, committedThrough: committed, settings: configuration.settings))
+        servers[group].storeLimit.maxSize = configuration.maxStoreSize
       } catch {
         throw failure(error.description)
       }

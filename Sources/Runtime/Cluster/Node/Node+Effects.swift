@@ -9,7 +9,7 @@ extension Node {
     var all: [(schedule: GroupCommit.Schedule, of: GroupID)] = []
     for hosted in servers where !hosted.effects.isEmpty { all.append((hosted.takeEffects(), of: hosted.group)) }
     guard !all.isEmpty else { return }
-    try stoppingAtFailure { () throws(DiskFailure) in
+    try performDiskIO { () throws(DiskFailure) in
       for (schedule, group) in all { for effect in schedule.early { try perform(effect, of: group) } }
       network.flush()
       try writeTogether(all.compactMap { schedule, group in schedule.write.map { (write: $0, of: group) } })
@@ -17,8 +17,8 @@ extension Node {
     }
     network.flush()
     for (_, group) in all {
-      registry.observe(durable: servers[group].synced(), in: group)
-      if running.spareDelay > .zero { servers[group].chooseSpares(of: plan.id) }
+      registry.observe(durable: servers[group].markSynced(), in: group)
+      if runtimeSettings.spareDelay > .zero { servers[group].chooseSpares(of: configuration.id) }
       logUnreachableMembers(of: servers[group])
       announceLeader(of: servers[group])
     }
@@ -26,7 +26,7 @@ extension Node {
 
   /// Tells the clients of a new leader, so that they resend their waiting calls without a timeout.
   private func announceLeader(of hosted: HostedServer<Server>) {
-    guard let notice = hosted.takeNewLeader(as: plan.id) else { return }
+    guard let notice = hosted.takeNewLeader(as: configuration.id) else { return }
     hosted.storeLimit.invalidate()
     clients.receive(notice, in: hosted.group)
     network.broadcast(notice.frame(in: hosted.group))
@@ -35,29 +35,29 @@ extension Node {
   /// Performs each group's first write, followed by one sync for all of them.
   private func writeTogether(_ round: [(write: DiskWrite, of: GroupID)]) throws(DiskFailure) {
     guard !round.isEmpty else { return }
-    try shared.write(round, on: &disk)
+    try sharedJournal.write(round, on: &disk)
     try sync()
   }
 
   private func sync() throws(DiskFailure) {
     try disk.sync()
-    if running.syncDelay > .zero { sleep(for: running.syncDelay) }
+    if runtimeSettings.syncDelay > .zero { sleep(for: runtimeSettings.syncDelay) }
   }
 
   private func perform(_ effect: Effect, of group: GroupID) throws(DiskFailure) {
     switch effect {
     case .write(let write):
-      try shared.checkpoint(on: &disk)
+      try sharedJournal.checkpoint(on: &disk)
       try disk.perform(write.inFiles(of: group))
     case .sync: try sync()
     case .send(.installSnapshot(let chunk), let receiver):
-      snapshotPace.add(chunk, of: group, to: receiver, at: plan.now())
+      snapshotThrottle.add(chunk, of: group, to: receiver, at: configuration.now())
     case .send(let message, let receiver): send(message, of: group, to: receiver)
     case .respond(let response, let client): respond(response, to: client)
     case .arm(.work, _): servers[group].hasWork = true
     case .arm(let timer, let range):
       if timer == .election { servers[group].electionDelay = .zero }
-      servers[group].timers[timer] = plan.now() + chance.duration(in: range)
+      servers[group].timers[timer] = configuration.now() + random.duration(in: range)
     case .disarm(let timer): servers[group].timers[timer] = nil
     case .takeSnapshot: servers[group].snapshots.request()
     case .announce(let outcome): changeEnded(outcome, in: group)
@@ -68,19 +68,19 @@ extension Node {
   }
 
   private func send(_ message: Message, of group: GroupID, to receiver: ServerID) {
-    if running.spareDelay > .zero, servers[group].spares.canWait(message, to: receiver) {
-      network.send(.message(message, in: group), to: receiver, within: running.spareDelay)
+    if runtimeSettings.spareDelay > .zero, servers[group].spares.canDelay(message, to: receiver) {
+      network.send(.message(message, in: group), to: receiver, within: runtimeSettings.spareDelay)
     } else {
       network.send(.message(message, in: group), to: receiver)
     }
   }
 
   private func respond(_ response: Response, to client: ClientID) {
-    let home = ClientIDAllocator.server(of: client)
-    if home != plan.id {
-      network.send(.response(response, to: client), to: home)
+    let origin = ClientIDAllocator.server(of: client)
+    if origin != configuration.id {
+      network.send(.response(response, to: client), to: origin)
     } else if !network.reply(.response(response, to: client), to: client) {
-      clients.receive(response, from: plan.id, to: client)
+      clients.receive(response, from: configuration.id, to: client)
     }
   }
 }

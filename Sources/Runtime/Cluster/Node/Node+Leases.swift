@@ -12,8 +12,8 @@ extension Node {
   func checkLeases(of hosted: HostedServer<Server>, against follower: ServerID) {
     // Only `raft` runs a lab in open form, and it never enables leases.
     #if !WITHOUT_LESSON_8 && !OPEN_LESSON_8
-      guard plan.settings.reads.mode == .lease else { return }
-      let own = plan.settings.election.minimumTimeout
+      guard configuration.settings.reads.mode == .lease else { return }
+      let own = configuration.settings.election.minimumTimeout
       let reported = network.electionTimeout(of: follower)
       if let reported, reported.nanoseconds >= own.nanoseconds {
         leaseBlockers.remove(follower)
@@ -23,7 +23,7 @@ extension Node {
       guard leaseBlockers.insert(follower).inserted else { return }
       let timeout = reported.map { "only \(Int($0 / .milliseconds(1))) ms" } ?? "unknown"
       log(
-        "\(plan.id) falls back from leases to ReadIndex, because its election timeout is "
+        "\(configuration.id) falls back from leases to ReadIndex, because its election timeout is "
           + "\(Int(own / .milliseconds(1))) ms and \(follower)'s is \(timeout)")
     #endif
   }

@@ -31,19 +31,19 @@ import Vocabulary
 /// A process runs one server per group, like braft's `NodeManager`. The groups share the ports, the thread and the
 /// syncs.
 public final class Node<Server: ProcessServer> {
-  let plan: NodeConfiguration
+  let configuration: NodeConfiguration
   let log: EventLog
   /// The servers, indexed by group.
   var servers: [HostedServer<Server>] = []
   var disk: FileDisk
-  var shared = SharedJournal()
+  var sharedJournal = SharedJournal()
   let registry: PeerRegistry
   let network: NodeNetwork
   let clients: RedisClients
-  var names: ClientIDAllocator
+  var clientIDs: ClientIDAllocator
   private var sockets = WatchedSockets()
   private var statusServer: StatusServer?
-  var running: RuntimeSettings
+  var runtimeSettings: RuntimeSettings
   /// The servers that the quarantine was last logged to be waiting for, or nil if no group is in quarantine.
   var quarantineAwaits: ServerSet?
   /// The members whose missing address has been logged.
@@ -53,8 +53,8 @@ public final class Node<Server: ProcessServer> {
   /// The followers that have been logged as preventing leases.
   var leaseBlockers: ServerSet = []
   private var nextMonitoring: MonotonicInstant?
-  var chance = FastRandom()
-  var snapshotPace: SnapshotThrottle
+  var random = FastRandom()
+  var snapshotThrottle: SnapshotThrottle
   /// The serial queue that takes and installs snapshots.
   let snapshotQueue = DispatchQueue(label: "snapshots")
 
@@ -71,40 +71,42 @@ public final class Node<Server: ProcessServer> {
   /// it has a handler, so that a closed log pipe does not kill it.
   ///
   /// - Throws: `ClusterFailure` if the folder or a port cannot be used, or if `Server` does not save its state.
-  public init(_ plan: NodeConfiguration, log: @escaping (String) -> Void) throws(ClusterFailure) {
+  public init(_ configuration: NodeConfiguration, log: @escaping (String) -> Void) throws(ClusterFailure) {
     guard Server.writesToDisk else {
       throw ClusterFailure("\(Server.self) saves nothing, so a restart would lose its data; wrap it in `Durable`")
     }
-    let plan = plan.running(Server.self)
-    self.plan = plan
+    let configuration = configuration.running(Server.self)
+    self.configuration = configuration
     LogOutput.ignoreClosedPipesOnce
-    self.log = EventLog(now: plan.now, write: log)
-    running = try RuntimeSettings(plan)
-    snapshotPace = SnapshotThrottle(heartbeatInterval: plan.settings.election.heartbeatInterval)
+    self.log = EventLog(now: configuration.now, write: log)
+    runtimeSettings = try RuntimeSettings(configuration)
+    snapshotThrottle = SnapshotThrottle(heartbeatInterval: configuration.settings.election.heartbeatInterval)
     var folder: DataFolder
     do throws(DiskFailure) {
-      disk = try FileDisk(folder: plan.folder, calls: plan.calls)
-      log("\(plan.id) locked its data folder")
-      log("\(plan.id) is reading \(plan.folder)")
-      folder = try DataFolder(on: disk, for: plan)
-      servers = try Self.boot(from: &folder, plan)
+      disk = try FileDisk(folder: configuration.folder, calls: configuration.calls)
+      log("\(configuration.id) locked its data folder")
+      log("\(configuration.id) is reading \(configuration.folder)")
+      folder = try DataFolder(on: disk, for: configuration)
+      servers = try Self.boot(from: &folder, configuration)
       let logs = servers.map { LogEnd(recovered: $0.server.status) }
       try folder.checkNewGroups(members: servers[0].server.configuration.voters)
-      registry = PeerRegistry(folder.record, for: plan, logs: logs, isRestored: folder.service.isRestored)
+      registry = PeerRegistry(folder.record, for: configuration, logs: logs, isRestored: folder.service.isRestored)
     } catch {
       throw ClusterFailure(error.description)
     }
-    log("\(plan.id) of cluster \(plan.cluster.printable) is using \(folder.isNew ? "a new" : "its existing") folder")
-    for line in servers.beginning(inNewFolder: folder.isNew) { log("\(plan.id) \(line)") }
-    names = ClientIDAllocator(at: plan.id, startedAt: systemNanoseconds())
-    network = try NodeNetwork(plan, registry, takesBatches: Server.self is any TakesBatches.Type, log: log)
-    clients = try RedisClients(plan, hasKeys: Server.self is any HasKeySpace.Type)
-    if let address = plan.status { statusServer = try StatusServer(at: address, groups: servers.indices) }
-    try stoppingAtFailure { () throws(DiskFailure) in try folder.prepare(registry.record, on: &disk) }
-    log("\(plan.id) is listening on \(plan.ports)")
-    if let warning = plan.exposureWarning { log(warning) }
+    log(
+      "\(configuration.id) of cluster \(configuration.cluster.printable) is using \(folder.isNew ? "a new" : "its existing") folder"
+    )
+    for line in servers.startupLines(inNewFolder: folder.isNew) { log("\(configuration.id) \(line)") }
+    clientIDs = ClientIDAllocator(at: configuration.id, startedAt: systemNanoseconds())
+    network = try NodeNetwork(configuration, registry, takesBatches: Server.self is any TakesBatches.Type, log: log)
+    clients = try RedisClients(configuration, hasKeys: Server.self is any HasKeySpace.Type)
+    if let address = configuration.status { statusServer = try StatusServer(at: address, groups: servers.indices) }
+    try performDiskIO { () throws(DiskFailure) in try folder.prepare(registry.record, on: &disk) }
+    log("\(configuration.id) is listening on \(configuration.ports)")
+    if let warning = configuration.exposureWarning { log(warning) }
     if folder.isCopy { beginQuarantine() }
-    network.connect(at: plan.now())
+    network.connect(at: configuration.now())
     try drain()
   }
 
@@ -118,19 +120,19 @@ public final class Node<Server: ProcessServer> {
   /// - Throws: `ClusterFailure` if the disk or the state machine fails, or a peer shows that this server must stop. Do
   ///   not call `turn` again after an error.
   public func turn(waitingAtMost limit: Duration = .seconds(1)) throws(ClusterFailure) {
-    let now = plan.now()
+    let now = configuration.now()
     network.connect(at: now)
     sockets.removeAll()
     network.watch(&sockets)
-    clients.watch(&sockets, atMost: running.maxClients)
+    clients.watch(&sockets, atMost: runtimeSettings.maxClients)
     statusServer?.watch(&sockets)
     let hasWork =
-      clients.haveWork || statusServer?.hasWork == true
+      clients.hasWork || statusServer?.hasWork == true
       || servers.contains { $0.hasWork || !$0.requests.isEmpty || !$0.effects.isEmpty }
     sockets.wait(atMost: hasWork ? .zero : min(limit, deadline.map { now.duration(to: $0) } ?? limit))
     do { try handleEvents() } catch {
       log.flush(all: true)
-      log("\(plan.id) is stopping")
+      log("\(configuration.id) is stopping")
       throw error
     }
   }
@@ -139,14 +141,14 @@ public final class Node<Server: ProcessServer> {
     for hosted in servers { try advanceSnapshot(of: hosted) }
     try receiveFromServers()
     logConnections()
-    clients.receive(sockets, naming: &names, atMost: running.maxClients)
+    clients.receive(sockets, using: &clientIDs, atMost: runtimeSettings.maxClients)
     // Read the clock after the sockets, so that a timer that expired before a message arrived is handled first.
-    let arrival = plan.now()
+    let arrival = configuration.now()
     for hosted in servers {
       extendElectionTimer(of: hosted, at: arrival)
       hosted.fireTimers(at: arrival)
     }
-    clients.fireTimers(at: arrival, connected: network.connected.union([plan.id]))
+    clients.fireTimers(at: arrival, connected: network.connected.union([configuration.id]))
     monitor(at: arrival)
     try drain()
     statusServer?.receive(sockets, describing: status)
@@ -155,7 +157,7 @@ public final class Node<Server: ProcessServer> {
   /// Runs the periodic checks, at most once per heartbeat interval.
   private func monitor(at now: MonotonicInstant) {
     guard nextMonitoring ?? now <= now else { return }
-    nextMonitoring = now + plan.settings.election.heartbeatInterval
+    nextMonitoring = now + configuration.settings.election.heartbeatInterval
     for hosted in servers {
       monitorFollowers(of: hosted, at: now)
       monitorBacklog(of: hosted, at: now)
@@ -166,7 +168,7 @@ public final class Node<Server: ProcessServer> {
 
   private func receiveFromServers() throws(ClusterFailure) {
     let wasJoining = registry.record.isJoining
-    network.receive(sockets, naming: &names, deliver: dispatch)
+    network.receive(sockets, using: &clientIDs, deliver: dispatch)
     if registry.record.reasonToStop == nil { advanceRecovery() }
     // These steps may have changed the record, which must be durable before any of their effects is performed.
     try saveRecord()
@@ -176,25 +178,28 @@ public final class Node<Server: ProcessServer> {
 
   private func stopIfRequired() throws(ClusterFailure) {
     if let reason = registry.record.reasonToStop {
-      throw ClusterFailure("\(plan.id) must stop: \(reason). \(plan.advice.replace(plan.id)).")
+      throw ClusterFailure(
+        "\(configuration.id) must stop: \(reason). \(configuration.optionNames.replacementAdvice(configuration.id)).")
     }
-    if let reason = registry.wrongOption { throw ClusterFailure("\(plan.id) must stop: \(reason)") }
+    if let reason = registry.wrongOption { throw ClusterFailure("\(configuration.id) must stop: \(reason)") }
   }
 
   private func saveRecord() throws(ClusterFailure) {
-    try stoppingAtFailure { () throws(DiskFailure) in
-      try registry.save(on: &disk, at: plan.now()) { servers[$0].server.persistent }
+    try performDiskIO { () throws(DiskFailure) in
+      try registry.save(on: &disk, at: configuration.now()) { servers[$0].server.persistent }
     }
   }
 
   /// Restarts the servers without a configuration. Their logs are still empty.
   private func restartAsJoining() throws(ClusterFailure) {
-    log("\(plan.id) found an existing cluster and is waiting to be added, as if started with \(plan.advice.join)")
+    log(
+      "\(configuration.id) found an existing cluster and is waiting to be added, as if started with \(configuration.optionNames.join)"
+    )
     let earlier = servers
-    try stoppingAtFailure { () throws(DiskFailure) in
-      try shared.checkpoint(on: &disk)
-      var folder = try DataFolder(on: disk, for: plan)
-      servers = try Self.boot(from: &folder, plan)
+    try performDiskIO { () throws(DiskFailure) in
+      try sharedJournal.checkpoint(on: &disk)
+      var folder = try DataFolder(on: disk, for: configuration)
+      servers = try Self.boot(from: &folder, configuration)
     }
     for (hosted, old) in zip(servers, earlier) { (hosted.quarantine, hosted.survey) = (old.quarantine, old.survey) }
   }
@@ -203,23 +208,27 @@ public final class Node<Server: ProcessServer> {
   func logUnreachableMembers(of hosted: HostedServer<Server>) {
     for id in hosted.members.subtracting(network.known).subtracting(unreachable) {
       unreachable.insert(id)
-      log("\(plan.id) has no address for \(id), a member of its cluster: \(plan.advice.addAddress(of: id))")
+      log(
+        "\(configuration.id) has no address for \(id), a member of its cluster: \(configuration.optionNames.missingAddressAdvice(of: id))"
+      )
     }
   }
 
   /// Runs a disk operation, logs it if it is slow, and turns a failure into a fatal error for the process.
-  func stoppingAtFailure(_ action: () throws(DiskFailure) -> Void) throws(ClusterFailure) {
+  func performDiskIO(_ action: () throws(DiskFailure) -> Void) throws(ClusterFailure) {
     let start = MonotonicInstant.now
     do throws(DiskFailure) { try action() } catch { throw ClusterFailure("stopping after a disk error: \(error)") }
     let time = MonotonicInstant.now - start
     guard time >= Self.slowSyncDuration else { return }
-    log("\(plan.id) took \(Int(time / .milliseconds(1))) ms to write and sync its disk", topic: .disk)
+    log("\(configuration.id) took \(Int(time / .milliseconds(1))) ms to write and sync its disk", topic: .disk)
   }
 
   /// The status of each group in a range.
   func status(of groups: Range<GroupID>) -> [NodeStatus] {
-    let (process, settings) = (NodeStatus.process(network, clients, registry), running.fields(with: plan.settings))
-    return servers[groups].map { NodeStatus($0, of: plan, process: process, settings: settings) }
+    let (process, settings) = (
+      NodeStatus.process(network, clients, registry), runtimeSettings.fields(with: configuration.settings)
+    )
+    return servers[groups].map { NodeStatus($0, of: configuration, process: process, settings: settings) }
   }
 
   /// The status of one group.
@@ -228,9 +237,9 @@ public final class Node<Server: ProcessServer> {
   /// The earliest time at which the event loop must run even without input.
   private var deadline: MonotonicInstant? {
     let timers = servers.reduce(nil) { earlier(earlier($0, $1.timers.values.min()), $1.survey?.nextPoll) }
-    let chunk = snapshotPace.deadline(bytesPerSecond: running.snapshotRate)
+    let chunk = snapshotThrottle.deadline(bytesPerSecond: runtimeSettings.snapshotRate)
     let isPolling = servers.contains { $0.snapshots.job != nil }
-    let poll = isPolling ? plan.now() + Self.pollInterval : nil
+    let poll = isPolling ? configuration.now() + Self.pollInterval : nil
     return [network.deadline, clients.deadline, registry.deadline, chunk, poll].reduce(timers, earlier)
   }
 
@@ -244,15 +253,15 @@ public final class Node<Server: ProcessServer> {
     case .request(let request, let group, let client):
       if has(group) { servers[group].requests.append((request, from: client)) }
     case .response(let response, let client): clients.receive(response, from: sender, to: client)
-    case .order(let words, let group, let client):
+    case .adminCommand(let arguments, let group, let client):
       guard has(group) else { return }
       switch Notice(frame, in: group) {
       case .digest(let digest)?: receive(digest, for: servers[group], from: sender)
       case .held?: clients.receive(.held, in: group)
-      case .busy?: servers[group].backlog.markBusy(sender, at: plan.now())
-      default: if let command = AdminCommand(words) { execute(command, in: group, from: client) }
+      case .busy?: servers[group].backlog.markBusy(sender, at: configuration.now())
+      default: if let command = AdminCommand(arguments) { execute(command, in: group, from: client) }
       }
-    case .outcome(let outcome, let client):
+    case .adminResult(let outcome, let client):
       if !receiveReport(outcome, from: sender, to: client) { deliver(outcome, to: client) }
     case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity: break
     }
@@ -273,13 +282,13 @@ public final class Node<Server: ProcessServer> {
       try performEffects()
       try runDeferredWork()
       clients.serve()
-      takeFromClients()
+      dispatchClientRequests()
       if network.isCheckingRestore { for hosted in servers { hosted.requests = [] } }
       try saveRecord()
       for hosted in servers { hosted.handleRequests() }
       if .now >= end { fireHeartbeats() }
       try performEffects()
-    } while (clients.haveWork && .now < end) || servers.contains { !$0.effects.isEmpty }
+    } while (clients.hasWork && .now < end) || servers.contains { !$0.effects.isEmpty }
     for hosted in servers {
       if let failure = hosted.failure { throw ClusterFailure("\(name(of: hosted)) must stop: \(failure)") }
       guard let conflict = hosted.conflict else { continue }
@@ -304,19 +313,21 @@ public final class Node<Server: ProcessServer> {
 
   /// Fires heartbeat timers that expired during a long round, so that the heartbeats are sent with the next effects.
   private func fireHeartbeats() {
-    let now = plan.now()
+    let now = configuration.now()
     for hosted in servers where hosted.timers[.heartbeat].map({ $0 <= now }) == true { hosted.fireTimers(at: now) }
   }
 
   /// Collects the requests and admin commands of local clients, and forwards those meant for other servers.
-  private func takeFromClients() {
-    for (request, group, target, client) in clients.takeRequests(naming: &names) {
-      if target == plan.id {
+  private func dispatchClientRequests() {
+    for (request, group, target, client) in clients.takeRequests(using: &clientIDs) {
+      if target == configuration.id {
         servers[group].requests.append((request, from: client))
       } else {
         network.send(.request(request, in: group, from: client), to: target)
       }
     }
-    for (order, group, name) in clients.takeOrders(naming: &names) { execute(order, in: group, from: name) }
+    for (command, group, clientID) in clients.takeAdminCommands(using: &clientIDs) {
+      execute(command, in: group, from: clientID)
+    }
   }
 }

@@ -65,9 +65,9 @@ public struct NodeConfiguration: Sendable {
 
   /// This configuration with the kind of service that a server type runs.
   func running(_ server: Any.Type) -> NodeConfiguration {
-    var plan = self
-    if service != .typed { plan.service = server is any HasKeySpace.Type ? .keyValue : .byteLevel }
-    return plan
+    var configuration = self
+    if service != .typed { configuration.service = server is any HasKeySpace.Type ? .keyValue : .byteLevel }
+    return configuration
   }
 
   /// The address on which the server listens for peers.

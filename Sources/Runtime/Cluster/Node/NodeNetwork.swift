@@ -9,7 +9,7 @@ final class NodeNetwork {
   /// An inbound connection.
   private struct InboundConnection {
     let connection: Connection
-    let begin: MonotonicInstant
+    let acceptedAt: MonotonicInstant
     var handshake: Handshake
     /// The process at the other end, once it has been admitted.
     var sender: Sender?
@@ -24,7 +24,7 @@ final class NodeNetwork {
 
     var maxFrameLength: Int {
       switch sender {
-      case .server?: PeerFrame.longest
+      case .server?: PeerFrame.maxLength
       case .client?: PeerFrame.maxRequestLength
       case nil: PeerFrame.maxGreetingLength
       }
@@ -44,14 +44,14 @@ final class NodeNetwork {
     }
   }
 
-  private let plan: NodeConfiguration
+  private let configuration: NodeConfiguration
   private let registry: PeerRegistry
   private let log: (String) -> Void
   /// Whether the state machine's commands are batches.
   private let takesBatches: Bool
   private let listener: Socket
   private var peers: [ServerID: Peer] = [:]
-  private var arrivals: [InboundConnection] = []
+  private var inbound: [InboundConnection] = []
   /// The admitted inbound connections, by sender.
   private var servers: [ServerID: Connection] = [:]
   private var clients: [ClientID: Connection] = [:]
@@ -68,24 +68,27 @@ final class NodeNetwork {
   /// When each rejection was last logged. The peer retries every second, so the log lines are rate-limited.
   private var loggedRefusals: [String: MonotonicInstant] = [:]
 
-  private static let maxArrivals = DescriptorBudget.current.arrivals
+  private static let maxInboundConnections = DescriptorBudget.current.inboundConnections
   /// Backpressure: a connection with this many bytes of unsent replies is not read.
   private static let maxBacklog = 1 << 22
 
   /// Starts listening on the server port.
   init(
-    _ plan: NodeConfiguration, _ registry: PeerRegistry, takesBatches: Bool = true, log: @escaping (String) -> Void
+    _ configuration: NodeConfiguration, _ registry: PeerRegistry, takesBatches: Bool = true,
+    log: @escaping (String) -> Void
   ) throws(ClusterFailure) {
     self.takesBatches = takesBatches
-    (self.plan, self.registry, self.log, known) = (plan, registry, log, [plan.id])
-    guard let address = plan.listeningAddress else { throw ClusterFailure("\(plan.id) has no address") }
+    (self.configuration, self.registry, self.log, known) = (configuration, registry, log, [configuration.id])
+    guard let address = configuration.listeningAddress else {
+      throw ClusterFailure("\(configuration.id) has no address")
+    }
     listener = try Socket.listening(at: address)
-    for (id, address) in registry.record.addresses where id != plan.id { addPeer(id, at: address) }
+    for (id, address) in registry.record.addresses where id != configuration.id { addPeer(id, at: address) }
   }
 
   private func addPeer(_ id: ServerID, at address: Address) {
     known.insert(id)
-    peers[id] = Peer(id, at: address, password: plan.password, from: plan.now()) { [registry] in
+    peers[id] = Peer(id, at: address, password: configuration.password, from: configuration.now()) { [registry] in
       .greeting(registry.greeting(for: id))
     }
   }
@@ -115,20 +118,20 @@ final class NodeNetwork {
   func connect(at now: MonotonicInstant) {
     for (id, peer) in peers {
       switch peer.connect(at: now) {
-      case .begun?: unknownHosts.remove(id)
+      case .started?: unknownHosts.remove(id)
       case .unknownHost? where unknownHosts.insert(id).inserted:
-        log("\(plan.id) cannot resolve the address of \(id) (\(peer.address.description.printable)); retrying")
+        log("\(configuration.id) cannot resolve the address of \(id) (\(peer.address.description.printable)); retrying")
       case .unknownHost?, nil: break
       }
     }
   }
 
   /// A frame with all known addresses, for a receiver that may have been started without some of them.
-  private var introduction: PeerFrame { .addresses(registry.record.addresses.map { ServerAddress($0, at: "\($1)") }) }
+  private var addressesFrame: PeerFrame { .addresses(registry.record.addresses.map { ServerAddress($0, at: "\($1)") }) }
 
   func watch(_ sockets: inout WatchedSockets) {
     sockets.add(listener)
-    for connection in arrivals.lazy.map({ $0.connection }) {
+    for connection in inbound.lazy.map({ $0.connection }) {
       sockets.add(connection.socket, toRead: connection.backlog < Self.maxBacklog, toWrite: connection.backlog > 0)
     }
     for case let (connection, wantsToWrite)? in peers.values.lazy.map({ $0.watched }) {
@@ -145,7 +148,7 @@ final class NodeNetwork {
   /// Queues a request to be sent with the next urgent frame, or after `delay` at the latest.
   func send(_ request: PeerFrame, to id: ServerID, within delay: Duration) {
     announceIdentity()
-    if !registry.expelled.contains(id) { peers[id]?.send(request, by: plan.now() + delay) }
+    if !registry.expelled.contains(id) { peers[id]?.send(request, by: configuration.now() + delay) }
   }
 
   /// Sends a changed identity to all servers and clients, ahead of any entry or response that depends on it.
@@ -158,7 +161,8 @@ final class NodeNetwork {
 
   private func introduceSelf(to client: Connection) {
     let identity = registry.record.identity
-    let own = ServerIntroduction(server: plan.id, service: plan.service, takesBatches: takesBatches, identity: identity)
+    let own = ServerIntroduction(
+      server: configuration.id, service: configuration.service, takesBatches: takesBatches, identity: identity)
     client.send(Notice.server(own).frame().bytes)
   }
 
@@ -177,8 +181,8 @@ final class NodeNetwork {
 
   func flush() {
     announceIdentity()
-    for peer in peers.values where peer.hasBacklog { peer.flush(at: plan.now()) }
-    for arrival in arrivals { arrival.connection.flush() }
+    for peer in peers.values where peer.hasBacklog { peer.flush(at: configuration.now()) }
+    for entry in inbound { entry.connection.flush() }
   }
 
   // MARK: Receiving
@@ -187,40 +191,40 @@ final class NodeNetwork {
   typealias FrameHandler = (PeerFrame, _ from: ServerID) -> Void
 
   /// Delivers the frames received from admitted servers and clients.
-  func receive(_ sockets: WatchedSockets, naming names: inout ClientIDAllocator, deliver: FrameHandler) {
-    let now = plan.now()
+  func receive(_ sockets: WatchedSockets, using clientIDs: inout ClientIDAllocator, deliver: FrameHandler) {
+    let now = configuration.now()
     for (id, peer) in peers { receiveReplies(of: peer, id, sockets, at: now, deliver) }
-    var introduced: [ServerAddress] = []
-    for place in arrivals.indices where sockets.isReadable(arrivals[place].connection.socket) {
-      let connection = arrivals[place].connection
-      connection.receive(limit: 2 * arrivals[place].maxFrameLength)
+    var discovered: [ServerAddress] = []
+    for index in inbound.indices where sockets.isReadable(inbound[index].connection.socket) {
+      let connection = inbound[index].connection
+      connection.receive(limit: 2 * inbound[index].maxFrameLength)
       do throws(Undecodable) {
-        try readFrames(at: place, &introduced, &names, deliver)
-        arrivals[place].acknowledgeInput(at: now, plan.settings.election)
-        if case .server(let id)? = arrivals[place].sender, !connection.input.isEmpty { partialFrames[id] = now }
+        try readFrames(at: index, &discovered, &clientIDs, deliver)
+        inbound[index].acknowledgeInput(at: now, configuration.settings.election)
+        if case .server(let id)? = inbound[index].sender, !connection.input.isEmpty { partialFrames[id] = now }
       } catch {
-        refuse("a connection from \(arrivals[place].sender?.name ?? "an unidentified process")", error)
+        refuse("a connection from \(inbound[index].sender?.name ?? "an unidentified process")", error)
         connection.send(PeerFrame.refusal(error.description).bytes)
         connection.flush()
         connection.close()
       }
     }
-    forgetConnections(at: now)
+    pruneConnections(at: now)
     if sockets.isReadable(listener) { accept(at: now) }
-    for server in introduced { meet(server) }
+    for server in discovered { addDiscoveredPeer(server) }
   }
 
   /// Accepts new connections. At the limit, the oldest unidentified one is closed.
   private func accept(at now: MonotonicInstant) {
     // Limit the accepts per round, so that each new connection is read before a later one can evict it.
-    for _ in 0..<max(1, Self.maxArrivals / 8) {
+    for _ in 0..<max(1, Self.maxInboundConnections / 8) {
       guard let socket = listener.accepted() else { return }
-      if arrivals.count >= Self.maxArrivals {
-        guard let oldest = arrivals.firstIndex(where: { $0.sender == nil }) else { return }
-        arrivals.remove(at: oldest)
+      if inbound.count >= Self.maxInboundConnections {
+        guard let oldest = inbound.firstIndex(where: { $0.sender == nil }) else { return }
+        inbound.remove(at: oldest)
       }
-      let handshake = Handshake(as: .acceptor, acceptor: plan.id, password: plan.password)
-      arrivals.append(InboundConnection(connection: Connection(socket), begin: now, handshake: handshake))
+      let handshake = Handshake(as: .acceptor, acceptor: configuration.id, password: configuration.password)
+      inbound.append(InboundConnection(connection: Connection(socket), acceptedAt: now, handshake: handshake))
     }
   }
 
@@ -247,28 +251,28 @@ final class NodeNetwork {
     if peer.hasAnswered, !hadAnswered {
       rejecting.remove(id)
       peer.watched?.connection.retainBuffers()
-      for frame in [.identity(registry.record.identity), introduction] { peer.send(frame) }
+      for frame in [.identity(registry.record.identity), addressesFrame] { peer.send(frame) }
     } else if peer.wasRejected, rejecting.insert(id).inserted {
       log(
-        "\(id) closed the connection from \(plan.id) without replying; it may run another version, so check its log "
+        "\(id) closed the connection from \(configuration.id) without replying; it may run another version, so check its log "
           + "(behind a proxy, it may simply be down)")
     }
   }
 
   /// Drops inbound connections that are closed or have not sent a greeting in time.
-  private func forgetConnections(at now: MonotonicInstant) {
-    func isOver(_ arrival: InboundConnection) -> Bool {
-      !arrival.connection.isOpen || (arrival.sender == nil && now - arrival.begin > Peer.greetingTimeout)
+  private func pruneConnections(at now: MonotonicInstant) {
+    func isStale(_ entry: InboundConnection) -> Bool {
+      !entry.connection.isOpen || (entry.sender == nil && now - entry.acceptedAt > Peer.greetingTimeout)
     }
-    guard arrivals.contains(where: isOver) else { return }
-    arrivals.removeAll(where: isOver)
+    guard inbound.contains(where: isStale) else { return }
+    inbound.removeAll(where: isStale)
     servers = servers.filter { $0.value.isOpen }
     clients = clients.filter { $0.value.isOpen }
   }
 
   private func refuse(_ connection: String, _ error: Undecodable) {
     refusals += 1
-    let (line, now) = ("\(plan.id) closed \(connection): \(error)", plan.now())
+    let (line, now) = ("\(configuration.id) closed \(connection): \(error)", configuration.now())
     loggedRefusals = loggedRefusals.filter { now - $0.value < .seconds(60) }
     let isStopping = registry.record.reasonToStop != nil || registry.wrongOption != nil
     guard !isStopping, loggedRefusals.count < 64, loggedRefusals[line] == nil else { return }
@@ -277,14 +281,14 @@ final class NodeNetwork {
   }
 
   /// Connects to a newly discovered server and announces its address to the other peers and to the clients.
-  private func meet(_ server: ServerAddress) {
+  private func addDiscoveredPeer(_ server: ServerAddress) {
     let addresses = registry.record.addresses
     guard let address = try? Address(server.address), addresses[server.id] != address else { return }
     // A server that was started with a running peer's address must not displace that peer.
     guard !peers.values.contains(where: { $0.address == address && $0.hasAnswered }) else { return }
-    log("\(plan.id) discovered \(server.id) at \(address.description.printable)")
+    log("\(configuration.id) discovered \(server.id) at \(address.description.printable)")
     // IDs are never reused, so a server that previously used this address is permanently gone.
-    for (id, old) in addresses where old == address && id != plan.id {
+    for (id, old) in addresses where old == address && id != configuration.id {
       registry.setAddress(nil, of: id)
       peers[id] = nil
       known.remove(id)
@@ -292,79 +296,81 @@ final class NodeNetwork {
     registry.setAddress(address, of: server.id)
     unknownHosts.remove(server.id)
     addPeer(server.id, at: address)
-    for id in peers.keys { send(introduction, to: id) }
-    broadcast(introduction)
+    for id in peers.keys { send(addressesFrame, to: id) }
+    broadcast(addressesFrame)
   }
 
   private func readFrames(
-    at place: Int, _ introduced: inout [ServerAddress], _ names: inout ClientIDAllocator, _ deliver: FrameHandler
+    at index: Int, _ discovered: inout [ServerAddress], _ clientIDs: inout ClientIDAllocator, _ deliver: FrameHandler
   ) throws(Undecodable) {
-    let connection = arrivals[place].connection
+    let connection = inbound[index].connection
     var request: PeerFrame?
-    while let frame = try PeerFrame.take(from: connection, longest: arrivals[place].maxFrameLength) {
-      switch (frame, arrivals[place].sender) {
-      case (_, nil) where !arrivals[place].handshake.isComplete:
-        if let reply = try arrivals[place].handshake.receive(frame) { connection.send(reply.bytes) }
-      case (.challenge, nil): throw Undecodable("a password was offered, but \(plan.id) was started without one")
+    while let frame = try PeerFrame.take(from: connection, maxLength: inbound[index].maxFrameLength) {
+      switch (frame, inbound[index].sender) {
+      case (_, nil) where !inbound[index].handshake.isComplete:
+        if let reply = try inbound[index].handshake.receive(frame) { connection.send(reply.bytes) }
+      case (.challenge, nil):
+        throw Undecodable("a password was offered, but \(configuration.id) was started without one")
       case (.greeting(let greeting), nil):
-        try admit(greeting, at: place)
+        try admit(greeting, at: index)
         // Use the address that the peer advertises, unless the startup options specify one.
         let sender = greeting.sender
-        if plan.addresses[sender] == nil { introduced.append(ServerAddress(sender, at: greeting.address)) }
-      case (.clientGreeting(let greeting), nil): try admit(greeting, as: names.take(), at: place)
+        if configuration.addresses[sender] == nil { discovered.append(ServerAddress(sender, at: greeting.address)) }
+      case (.clientGreeting(let greeting), nil): try admit(greeting, as: clientIDs.allocate(), at: index)
       case (_, nil): throw Undecodable("expected a greeting as the first frame")
       case (.identity(let identity), .server(let sender)): try registry.update(sender, to: identity)
       case (_, .server(let sender)) where registry.expelled.contains(sender):
         throw Undecodable("\(sender) no longer belongs to this cluster")
-      case (.order, _) where Notice(frame) == .alive(tolerance: 0):
-        arrivals[place].nextAcknowledgment = nil
-        connection.socket.breakAfterSilence(of: Peer.maxProbedSilence)
+      case (.adminCommand, _) where Notice(frame) == .alive(tolerance: 0):
+        inbound[index].nextAcknowledgment = nil
+        connection.socket.setUserTimeout(to: Peer.maxProbedSilence)
       case (.addresses(let servers), .server):
         let taken = Set(registry.record.addresses.values.map(\.description))
-        introduced += servers.filter { !knows($0.id) && !taken.contains($0.address) }
+        discovered += servers.filter { !knows($0.id) && !taken.contains($0.address) }
       case (.message(let message, let group), .server(let sender)):
         try registry.checkService(of: message, in: group, from: sender)
         deliver(frame, sender)
       case (_, .server(let sender)): deliver(frame, sender)
       // A client makes one call at a time, so only its latest request matters.
-      case (.request(let latest, let group, _), .client(let name)) where !takesBatches || latest.hasOneCommand:
-        request = .request(latest, in: group, from: name)
-      case (.order(let words, let group, _), .client(let name))
-      where plan.acceptsClientAdministration && AdminCommand(words).map { $0.isForLeader || $0 == .status } == true:
-        request = .order(words, in: group, from: name)
+      case (.request(let latest, let group, _), .client(let clientID)) where !takesBatches || latest.hasOneCommand:
+        request = .request(latest, in: group, from: clientID)
+      case (.adminCommand(let arguments, let group, _), .client(let clientID))
+      where configuration.acceptsClientAdministration
+        && AdminCommand(arguments).map { $0.isForLeader || $0 == .status } == true:
+        request = .adminCommand(arguments, in: group, from: clientID)
       case (_, .client): throw Undecodable("a client may send only single-command requests")
       }
     }
-    if let request { deliver(request, plan.id) }
+    if let request { deliver(request, configuration.id) }
   }
 
-  private func admit(_ greeting: Greeting, at place: Int) throws(Undecodable) {
-    let (connection, sender) = (arrivals[place].connection, greeting.sender)
+  private func admit(_ greeting: Greeting, at index: Int) throws(Undecodable) {
+    let (connection, sender) = (inbound[index].connection, greeting.sender)
     // Send the greeting even to a rejected server, which may learn from it that its own folder is at fault.
     connection.send(PeerFrame.greeting(registry.greeting(for: sender)).bytes)
-    try registry.checkAddressee(of: greeting)
+    try registry.checkReceiver(of: greeting)
     if peers[sender]?.hasAnswered == true, let real = advertised.outbound[sender], real != greeting.address {
       throw Undecodable(
         "\(sender) is already running at \(real.printable), so the \(sender) at \(greeting.address.printable) must be "
           + "stopped; to try out a backup, use `raft restore`")
     }
     try registry.admit(greeting, dialed: false)
-    connection.send(Notice.electionTimeout(plan.settings.election.minimumTimeout).frame().bytes)
+    connection.send(Notice.electionTimeout(configuration.settings.election.minimumTimeout).frame().bytes)
     advertised.inbound[sender] = greeting.address
     // The peer has reconnected, so its old connection is dead even if no error has been reported yet.
     servers[sender]?.close()
-    (arrivals[place].sender, servers[sender]) = (.server(sender), connection)
+    (inbound[index].sender, servers[sender]) = (.server(sender), connection)
     connection.retainBuffers()
-    connection.socket.breakAfterSilence(of: Peer.maxSilence)
+    connection.socket.setUserTimeout(to: Peer.maxSilence)
   }
 
-  private func admit(_ greeting: ClientGreeting, as name: ClientID, at place: Int) throws(Undecodable) {
+  private func admit(_ greeting: ClientGreeting, as clientID: ClientID, at index: Int) throws(Undecodable) {
     try registry.check(cluster: greeting.cluster)
     // Half of the inbound connections are reserved for servers.
-    guard clients.count < Self.maxArrivals / 2 else { throw Undecodable("too many clients are connected") }
-    (arrivals[place].sender, clients[name]) = (.client(name), arrivals[place].connection)
-    introduceSelf(to: arrivals[place].connection)
-    arrivals[place].connection.send(introduction.bytes)
+    guard clients.count < Self.maxInboundConnections / 2 else { throw Undecodable("too many clients are connected") }
+    (inbound[index].sender, clients[clientID]) = (.client(clientID), inbound[index].connection)
+    introduceSelf(to: inbound[index].connection)
+    inbound[index].connection.send(addressesFrame.bytes)
   }
 }
 

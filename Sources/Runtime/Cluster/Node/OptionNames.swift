@@ -18,10 +18,10 @@ struct OptionNames {
 
   private func option(_ flag: String, _ property: String) -> String { service == .keyValue ? flag : "`\(property)`" }
 
-  func addAddress(of server: ServerID) -> String { "add \(server.number)=HOST:PORT to \(servers)" }
+  func missingAddressAdvice(of server: ServerID) -> String { "add \(server.number)=HOST:PORT to \(servers)" }
 
   /// How to replace a server whose folder cannot be used.
-  func replace(_ server: ServerID) -> String {
+  func replacementAdvice(_ server: ServerID) -> String {
     let (remove, add) =
       service == .typed
       ? ("call `changeMembership(.remove(\(server.number)))`", "`changeMembership(.add(id))`")
@@ -32,5 +32,5 @@ struct OptionNames {
 }
 
 extension NodeConfiguration {
-  var advice: OptionNames { OptionNames(service: service) }
+  var optionNames: OptionNames { OptionNames(service: service) }
 }

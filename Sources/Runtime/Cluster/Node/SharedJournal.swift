@@ -15,7 +15,7 @@ struct SharedJournal {
   /// The file name.
   static let file = "shared"
   /// The size at which a checkpoint is due. A checkpoint costs one sync per group that has written.
-  private static let longest = 1 << 22
+  private static let maxLength = 1 << 22
 
   private var journal = CourseJournal()
   /// The writes since the last checkpoint. Each is stored in the file as a log entry.
@@ -35,14 +35,14 @@ struct SharedJournal {
 
   /// Writes one round's appends to a single file. The caller must sync the disk.
   mutating func write(_ round: [(write: DiskWrite, of: GroupID)], on disk: inout FileDisk) throws(DiskFailure) {
-    if journal.length >= Self.longest { try checkpoint(on: &disk) }
+    if journal.length >= Self.maxLength { try checkpoint(on: &disk) }
     if round.count == 1, writes.isEmpty {
-      return try disk.perform(round[0].write.fillingSector.inFiles(of: round[0].of))
+      return try disk.perform(round[0].write.paddedToSector.inFiles(of: round[0].of))
     }
     let new = round.map { $0.inFiles(of: $1) }
     let entries = new.map { Entry(term: .zero, .command($0.encoded)) }
     let write = try journal.append(entries, after: Index.zero.advanced(by: writes.count))
-    guard case .bytes(let bytes, _, let offset)? = write?.fillingSector else {
+    guard case .bytes(let bytes, _, let offset)? = write?.paddedToSector else {
       throw DiskFailure("expected lesson 3's Journal.append to return a write for a record, but it did not")
     }
     try disk.perform(.bytes(bytes, of: Self.file, at: offset))

@@ -21,9 +21,9 @@ func birthTime(of path: String) -> Int? {
     typealias Statx = @convention(c) (Int32, UnsafePointer<CChar>, Int32, UInt32, UnsafeMutableRawPointer) -> Int32
     guard let symbol = dlsym(nil, "statx") else { return nil }
     let birthTimeMask: UInt32 = 0x800
-    var words = [Int64](repeating: 0, count: 32)
-    guard unsafeBitCast(symbol, to: Statx.self)(AT_FDCWD, path, 0, birthTimeMask, &words) == 0 else { return nil }
-    return words.withUnsafeBytes { status in
+    var buffer = [Int64](repeating: 0, count: 32)
+    guard unsafeBitCast(symbol, to: Statx.self)(AT_FDCWD, path, 0, birthTimeMask, &buffer) == 0 else { return nil }
+    return buffer.withUnsafeBytes { status in
       guard status.load(as: UInt32.self) & birthTimeMask != 0 else { return nil }
       let seconds = status.load(fromByteOffset: 80, as: Int64.self)
       return Int(

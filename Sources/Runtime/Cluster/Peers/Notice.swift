@@ -21,9 +21,9 @@ package enum Notice: Equatable {
   case held
 
   func frame(in group: GroupID = 0) -> PeerFrame {
-    let words =
+    let arguments =
       switch self {
-      case .server(let introduction): ["SERVER"] + introduction.words
+      case .server(let introduction): ["SERVER"] + introduction.arguments
       case .leader(let id, let term): ["LEADER", "\(id.number)", "\(term.number)"]
       case .digest(let digest): ["DIGEST", "\(digest.position)", "\(digest.checksum)"]
       case .busy: ["BUSY"]
@@ -31,28 +31,30 @@ package enum Notice: Equatable {
       case .electionTimeout(let timeout): ["TIMEOUT", "\(timeout.nanoseconds)"]
       case .held: ["HELD"]
       }
-    return .order(words, in: group, from: 1)
+    return .adminCommand(arguments, in: group, from: 1)
   }
 
   /// Reads a notice about a group. Returns nil for an unknown or malformed one, and for any other frame.
   package init?(_ frame: PeerFrame, in group: GroupID = 0) {
-    guard case .order(let words, group, _) = frame else { return nil }
-    switch (words.first, words.count) {
+    guard case .adminCommand(let arguments, group, _) = frame else { return nil }
+    switch (arguments.first, arguments.count) {
     case ("SERVER", _):
-      guard let introduction = ServerIntroduction(Array(words.dropFirst())) else { return nil }
+      guard let introduction = ServerIntroduction(Array(arguments.dropFirst())) else { return nil }
       self = .server(introduction)
     case ("LEADER", 3):
-      guard let id = Int(words[1]).flatMap(ServerID.init(exactly:)), let term = UInt64(words[2]) else { return nil }
+      guard let id = Int(arguments[1]).flatMap(ServerID.init(exactly:)), let term = UInt64(arguments[2]) else {
+        return nil
+      }
       self = .leader(id, Term(term))
     case ("DIGEST", 3):
-      guard let position = Int(words[1]), let checksum = UInt32(words[2]) else { return nil }
+      guard let position = Int(arguments[1]), let checksum = UInt32(arguments[2]) else { return nil }
       self = .digest(StateDigest(position: position, checksum: checksum))
     case ("BUSY", 1): self = .busy
     case ("ALIVE", 2):
-      guard let tolerance = Int(words[1]) else { return nil }
+      guard let tolerance = Int(arguments[1]) else { return nil }
       self = .alive(tolerance: tolerance)
     case ("TIMEOUT", 2):
-      guard let nanoseconds = Int64(words[1]) else { return nil }
+      guard let nanoseconds = Int64(arguments[1]) else { return nil }
       self = .electionTimeout(.nanoseconds(nanoseconds))
     case ("HELD", 1): self = .held
     default: return nil

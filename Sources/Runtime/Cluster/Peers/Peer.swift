@@ -14,7 +14,7 @@ final class Peer {
   /// The state of a new connection attempt.
   enum Attempt {
     /// The attempt is in progress.
-    case begun
+    case started
     /// The host name could not be resolved.
     case unknownHost
   }
@@ -47,17 +47,17 @@ final class Peer {
   /// When the next attempt to connect is made.
   private(set) var nextAttempt: MonotonicInstant
   /// The backoff before the next attempt. It doubles whenever a connection fails or is short-lived.
-  private var pause = shortestPause
+  private var backoff = minBackoff
   private var latestAttempt: MonotonicInstant
   /// The deadline for sending delayed frames, or nil to send them with the next flush.
-  private var departure: MonotonicInstant?
+  private var flushDeadline: MonotonicInstant?
   /// When the next probe is due, or nil until the server has shown that its release answers probes.
   private var nextProbe: MonotonicInstant?
   /// The probes since the last input. Counting them instead of the time excludes this process's own pauses.
   private var unansweredProbes = 0
   private var maxUnansweredProbes = 5
 
-  private static let shortestPause = Duration.milliseconds(20), maxPause = Duration.seconds(1)
+  private static let minBackoff = Duration.milliseconds(20), maxBackoff = Duration.seconds(1)
   private static let connectTimeout = Duration.seconds(1)
   /// The timeout for the exchange of greetings.
   static let greetingTimeout = Duration.seconds(10)
@@ -67,9 +67,9 @@ final class Peer {
   static let maxProbedSilence = Duration.seconds(600)
   static let probeInterval = Duration.seconds(1)
   /// The backlog at which delayed frames are sent immediately, because they justify their own packet and sync.
-  private static let maxBundleBytes = 1 << 16
+  private static let maxBatchBytes = 1 << 16
   /// The polling interval for a host lookup.
-  private static let lookupCheck = Duration.milliseconds(10)
+  private static let lookupPollInterval = Duration.milliseconds(10)
 
   init(
     _ id: ServerID, at address: Address, password: Password?, from now: MonotonicInstant,
@@ -87,13 +87,13 @@ final class Peer {
 
   /// The connection to watch, if any, and whether to wait for it to become writable.
   var watched: (connection: Connection, wantsToWrite: Bool)? {
-    connection.map { ($0, !isConnected || (hasBacklog && departure == nil)) }
+    connection.map { ($0, !isConnected || (hasBacklog && flushDeadline == nil)) }
   }
 
   /// The earliest time at which the connection needs attention even without input.
   var deadline: MonotonicInstant? {
     if connection == nil { return nextAttempt }
-    if hasAnswered { return earlier(departure, nextProbe) }
+    if hasAnswered { return earlier(flushDeadline, nextProbe) }
     return latestAttempt + (isConnected ? Self.greetingTimeout : Self.connectTimeout)
   }
 
@@ -104,24 +104,24 @@ final class Peer {
     if isAddressSuspect { (address, isAddressSuspect) = (nextAddress(address), false) }
     let lookup = lookup ?? HostLookup(address)
     guard let outcome = lookup.outcome else {
-      (self.lookup, nextAttempt) = (lookup, now + Self.lookupCheck)
+      (self.lookup, nextAttempt) = (lookup, now + Self.lookupPollInterval)
       return nil
     }
     (self.lookup, latestAttempt) = (nil, now)
-    guard case .found(let place) = outcome else {
+    guard case .found(let socketAddress) = outcome else {
       fail(at: now)
       return .unknownHost
     }
-    guard let socket = Socket.connecting(to: place) else {
+    guard let socket = Socket.connecting(to: socketAddress) else {
       fail(at: now)
       return nil
     }
-    socket.breakAfterSilence(of: Self.maxSilence)
+    socket.setUserTimeout(to: Self.maxSilence)
     connection = Connection(socket)
     let handshake = Handshake(as: .dialer, acceptor: id, password: password)
     self.handshake = handshake
     connection?.send((handshake.isComplete ? greeting() : handshake.opening).bytes)
-    return .begun
+    return .started
   }
 
   /// Handles socket events and delivers the received frames. The first frame identifies the server and is passed to
@@ -137,11 +137,11 @@ final class Peer {
     defer { probe(at: now) }
     guard let connection, sockets.isReadable(connection.socket) else { return }
     unansweredProbes = 0
-    connection.receive(limit: 2 * PeerFrame.longest)
+    connection.receive(limit: 2 * PeerFrame.maxLength)
     defer { if !connection.isOpen { fail(at: now) } }
     do throws(Undecodable) {
       while let frame = try PeerFrame.take(
-        from: connection, longest: hasAnswered ? PeerFrame.longest : PeerFrame.maxGreetingLength)
+        from: connection, maxLength: hasAnswered ? PeerFrame.maxLength : PeerFrame.maxGreetingLength)
       {
         if case .refusal(let reason) = frame { throw Undecodable("rejected by \(id): \(reason.printable)") }
         if handshake?.isComplete == false {
@@ -171,7 +171,7 @@ final class Peer {
     guard nextProbe == nil else { return }
     nextProbe = now + Self.probeInterval
     maxUnansweredProbes = max(maxUnansweredProbes, tolerance)
-    connection?.socket.breakAfterSilence(of: Self.maxProbedSilence)
+    connection?.socket.setUserTimeout(to: Self.maxProbedSilence)
   }
 
   private func probe(at now: MonotonicInstant) {
@@ -197,16 +197,16 @@ final class Peer {
   /// deadline also flushes the delayed frames before it.
   func send(_ frame: PeerFrame, by deadline: MonotonicInstant? = nil) {
     guard let connection else { return }
-    guard hasAnswered else { return held += held.count < Self.maxBundleBytes ? frame.bytes : [] }
-    if !hasBacklog { departure = deadline }
+    guard hasAnswered else { return held += held.count < Self.maxBatchBytes ? frame.bytes : [] }
+    if !hasBacklog { flushDeadline = deadline }
     frame.send(on: connection)
-    if deadline == nil || connection.backlog >= Self.maxBundleBytes { departure = nil }
+    if deadline == nil || connection.backlog >= Self.maxBatchBytes { flushDeadline = nil }
   }
 
   /// Sends the frames that are due.
   func flush(at now: MonotonicInstant) {
-    guard isConnected, let connection, departure ?? now <= now else { return }
-    departure = nil
+    guard isConnected, let connection, flushDeadline ?? now <= now else { return }
+    flushDeadline = nil
     connection.flush()
     if !connection.isOpen { fail(at: now) }
   }
@@ -220,12 +220,12 @@ final class Peer {
   /// Drops the connection and schedules the next attempt.
   private func fail(at now: MonotonicInstant) {
     (connection, isAddressSuspect) = (nil, !hasAnswered)
-    (isConnected, hasAnswered, departure) = (false, false, nil)
+    (isConnected, hasAnswered, flushDeadline) = (false, false, nil)
     (wasTried, held) = (true, [])
     nextProbe = nil
     electionTimeout = nil
-    if now - latestAttempt > Self.maxPause { pause = Self.shortestPause }
-    nextAttempt = now + pause
-    pause = min(pause * 2, Self.maxPause)
+    if now - latestAttempt > Self.maxBackoff { backoff = Self.minBackoff }
+    nextAttempt = now + backoff
+    backoff = min(backoff * 2, Self.maxBackoff)
   }
 }

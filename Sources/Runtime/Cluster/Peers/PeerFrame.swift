@@ -23,16 +23,16 @@ package enum PeerFrame: Hashable, Sendable {
   /// A response to a client that is connected to the receiver.
   case response(Response, to: ClientID)
   /// The arguments of an admin command, from an administrator who is connected to the sender, or a `Notice`.
-  case order([String], in: GroupID = 0, from: ClientID)
+  case adminCommand([String], in: GroupID = 0, from: ClientID)
   /// The result of an admin command, for an administrator who is connected to the receiver.
-  case outcome(AdminResult, to: ClientID)
+  case adminResult(AdminResult, to: ClientID)
 
   /// Whether the frame is a reply to a request from the receiver.
   var isReply: Bool {
     switch self {
     case .message(let message, _): message.isReply
-    case .response, .outcome: true
-    case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity, .request, .order: false
+    case .response, .adminResult: true
+    case .challenge, .proof, .refusal, .greeting, .clientGreeting, .addresses, .identity, .request, .adminCommand: false
     }
   }
 }
@@ -55,7 +55,7 @@ extension Message {
 
 extension PeerFrame {
   /// The maximum payload length, in bytes.
-  static let longest = 1 << 26
+  static let maxLength = 1 << 26
   /// The maximum payload length before the sender is admitted, and for a client's frames.
   static let maxGreetingLength = 1 << 18, maxRequestLength = 1 << 22
   private static let headerLength = 12
@@ -89,7 +89,7 @@ extension PeerFrame {
   /// Decodes the first frame and returns it with its size, or returns nil if it is incomplete.
   ///
   /// - Throws: `Undecodable` if the frame is corrupt or too long.
-  package static func first(in bytes: ArraySlice<UInt8>, longest: Int = longest) throws(Undecodable) -> (
+  package static func first(in bytes: ArraySlice<UInt8>, maxLength: Int = maxLength) throws(Undecodable) -> (
     frame: PeerFrame, count: Int
   )? {
     guard bytes.count >= headerLength else { return nil }
@@ -98,7 +98,7 @@ extension PeerFrame {
     guard checksum(of: bytes.prefix(headerLength - 4)) == (try header.number() as UInt32) else {
       throw Undecodable("checksum mismatch in a frame header")
     }
-    guard length <= longest else { throw Undecodable("a frame of \(length) bytes is too long") }
+    guard length <= maxLength else { throw Undecodable("a frame of \(length) bytes is too long") }
     let count = headerLength + Int(length)
     guard bytes.count >= count else { return nil }
     let contents = bytes.dropFirst(headerLength).prefix(Int(length))
@@ -114,9 +114,9 @@ extension PeerFrame {
   /// Removes and returns the next frame, or returns nil if it is incomplete.
   ///
   /// - Throws: `Undecodable` if the frame is corrupt or too long.
-  static func take(from connection: Connection, longest: Int = longest) throws(Undecodable) -> PeerFrame? {
-    guard let (frame, count) = try first(in: connection.input, longest: longest) else { return nil }
-    connection.remove(count)
+  static func take(from connection: Connection, maxLength: Int = maxLength) throws(Undecodable) -> PeerFrame? {
+    guard let (frame, count) = try first(in: connection.input, maxLength: maxLength) else { return nil }
+    connection.consume(count)
     return frame
   }
 
@@ -151,15 +151,15 @@ extension PeerFrame: WireValue {
     case .response(let response, let client):
       bytes.encode(3, client)
       response.encode(into: &bytes)
-    case .order(let words, let group, let client):
+    case .adminCommand(let arguments, let group, let client):
       bytes.encode(4, client)
       bytes.append(number: UInt32(group))
-      bytes.encode(size: words.count)
-      for word in words { bytes.encode(text: word) }
-    case .outcome(let outcome, let client):
+      bytes.encode(size: arguments.count)
+      for argument in arguments { bytes.encode(text: argument) }
+    case .adminResult(let result, let client):
       bytes.encode(5, client)
-      bytes.encode(text: outcome.kind.rawValue)
-      bytes.encode(text: outcome.text)
+      bytes.encode(text: result.kind.rawValue)
+      bytes.encode(text: result.text)
     case .clientGreeting(let greeting):
       bytes.encode(6, greeting)
     case .addresses(let addresses):
@@ -191,14 +191,14 @@ extension PeerFrame: WireValue {
       self = .response(try reader.value(), to: client)
     case 4:
       let (client, group): (ClientID, UInt32) = (try reader.value(), try reader.number())
-      var words: [String] = []
-      for _ in 0..<(try reader.size()) { words.append(try reader.text()) }
-      self = .order(words, in: GroupID(group), from: client)
+      var arguments: [String] = []
+      for _ in 0..<(try reader.size()) { arguments.append(try reader.text()) }
+      self = .adminCommand(arguments, in: GroupID(group), from: client)
     case 5:
       let client: ClientID = try reader.value()
-      let word = try reader.text()
-      guard let kind = AdminResult.Kind(rawValue: word) else { throw Undecodable("unknown admin result \(word)") }
-      self = .outcome(AdminResult(kind: kind, text: try reader.text()), to: client)
+      let rawKind = try reader.text()
+      guard let kind = AdminResult.Kind(rawValue: rawKind) else { throw Undecodable("unknown admin result \(rawKind)") }
+      self = .adminResult(AdminResult(kind: kind, text: try reader.text()), to: client)
     case 6: self = .clientGreeting(try reader.value())
     case 7: self = .addresses(try reader.list())
     case 8: self = .identity(try reader.value())

@@ -12,7 +12,7 @@ struct ServiceFilter {
   /// of such a leader would prevent an election.
   private var foreign: [UInt64: Set<ServiceKind>] = [:]
   /// The snapshot that is arriving in each group. Its sessions come first, so the first chunk may not show its kind.
-  private var arriving: [GroupID: (metadata: SnapshotMetadata, data: [UInt8])] = [:]
+  private var incoming: [GroupID: (metadata: SnapshotMetadata, data: [UInt8])] = [:]
 
   init(for service: ServiceKind) { self.service = service }
 
@@ -38,9 +38,9 @@ struct ServiceFilter {
   }
 
   private mutating func assemble(_ chunk: InstallSnapshot, of group: GroupID) -> Snapshot? {
-    if arriving[group]?.metadata != chunk.snapshot { arriving[group] = (chunk.snapshot, []) }
-    guard chunk.offset == arriving[group]?.data.count else { return nil }
-    arriving[group]?.data += chunk.data
-    return chunk.isLast ? arriving.removeValue(forKey: group).map { Snapshot($0.metadata, data: $0.data) } : nil
+    if incoming[group]?.metadata != chunk.snapshot { incoming[group] = (chunk.snapshot, []) }
+    guard chunk.offset == incoming[group]?.data.count else { return nil }
+    incoming[group]?.data += chunk.data
+    return chunk.isLast ? incoming.removeValue(forKey: group).map { Snapshot($0.metadata, data: $0.data) } : nil
   }
 }

@@ -15,7 +15,7 @@ struct SpareFollowers {
   private var awaited = Index.zero
 
   /// Whether a message may be delayed, which is the case if it carries entries to a spare follower.
-  func canWait(_ message: Message, to follower: ServerID) -> Bool {
+  func canDelay(_ message: Message, to follower: ServerID) -> Bool {
     guard case .appendEntries(let request) = message else { return false }
     return spares.contains(follower) && !request.entries.isEmpty
   }

@@ -14,12 +14,12 @@ package struct Backup {
 
   /// Validates the files that were read from `folder`. If `trusting`, it accepts what `--trust-folder` accepts.
   package init(_ files: [String: [UInt8]], in folder: String, trusting: Bool) throws(ClusterFailure) {
-    let plan = try Self.plan(for: files, in: folder, trusting: trusting)
+    let nodeConfiguration = try Self.inferConfiguration(for: files, in: folder, trusting: trusting)
     var states: [PersistentState] = []
     do throws(DiskFailure) {
-      let data = try DataFolder(files, for: plan, isBackup: true)
+      let data = try DataFolder(files, for: nodeConfiguration, isBackup: true)
       guard !data.isNew else { throw DiskFailure("\(folder) is not a server's data folder") }
-      for group in 0..<plan.groups {
+      for group in 0..<nodeConfiguration.groups {
         let state = try data.state(of: group)
         try data.check(state, endingAt: LogEnd(term: state.term, last: state.last), of: group)
         states.append(state)
@@ -31,7 +31,7 @@ package struct Backup {
   }
 
   /// The options with which the folder's server ran, as far as the folder records them.
-  private static func plan(
+  private static func inferConfiguration(
     for files: [String: [UInt8]], in folder: String, trusting: Bool
   ) throws(ClusterFailure) -> NodeConfiguration {
     let owner = files[FolderRecord.file] ?? []
@@ -40,13 +40,15 @@ package struct Backup {
     let id = record?.server ?? old?.server ?? 1
     let servers = record?.identity.founders ?? ServerSet((old?.folders ?? [:]).keys)
     let addresses = Dictionary(uniqueKeysWithValues: servers.union([id]).map { ($0, Address(host: "", port: 0)) })
-    var plan = try NodeConfiguration(
+    var nodeConfiguration = try NodeConfiguration(
       id, of: record?.cluster ?? old?.cluster ?? "raft", at: addresses, redis: nil, folder: folder)
     let written = Array(files.keys) + ((try? SharedJournal.writes(in: files, of: folder)) ?? []).map(\.file)
-    plan.groups = record?.groups ?? (written.compactMap(DataFolder.group(ofJournal:)).max() ?? 0) + 1
-    (plan.lesson, plan.isJoining) = (record?.lesson ?? plan.lesson, record?.isJoining ?? false)
-    plan.trustsFolder = trusting
-    return plan
+    nodeConfiguration.groups = record?.groups ?? (written.compactMap(DataFolder.group(ofJournal:)).max() ?? 0) + 1
+    (nodeConfiguration.lesson, nodeConfiguration.isJoining) = (
+      record?.lesson ?? nodeConfiguration.lesson, record?.isJoining ?? false
+    )
+    nodeConfiguration.trustsFolder = trusting
+    return nodeConfiguration
   }
 
   /// The ID of the server from which the backup was taken.
@@ -85,9 +87,10 @@ package struct Backup {
   /// The new cluster has its own identity and knows no address of the old one, so neither can affect the other. Every
   /// configuration in the log is replaced, so the IDs of the old cluster can be used again.
   package func restore(to folder: String, as id: ServerID, of cluster: String) throws(ClusterFailure) {
-    var plan = try NodeConfiguration(id, of: cluster, at: [id: Address(host: "", port: 0)], redis: nil, folder: folder)
-    (plan.groups, plan.lesson) = (groups, lesson)
-    var record = FolderRecord(for: plan)
+    var nodeConfiguration = try NodeConfiguration(
+      id, of: cluster, at: [id: Address(host: "", port: 0)], redis: nil, folder: folder)
+    (nodeConfiguration.groups, nodeConfiguration.lesson) = (groups, lesson)
+    var record = FolderRecord(for: nodeConfiguration)
     record.identity.isEstablished = true
     do throws(DiskFailure) {
       var disk = try FileDisk(folder: folder)

@@ -5,14 +5,14 @@ import Vocabulary
 extension Node {
   /// Advances every quarantine and reset, and polls the peers for those that are still waiting.
   func advanceRecovery() {
-    let now = plan.now()
+    let now = configuration.now()
     for hosted in servers where hosted.survey != nil || hosted.quarantine != nil {
-      hosted.advanceQuarantine(of: plan.id)
+      hosted.advanceQuarantine(of: configuration.id)
       advanceReset(of: hosted, at: now)
       if hosted.reset == nil, hosted.quarantine.map({ $0.floor != nil }) ?? true { hosted.survey = nil }
-      guard let name = hosted.survey?.name else { continue }
+      guard let clientID = hosted.survey?.clientID else { continue }
       for peer in hosted.survey?.takeDue(among: network.connected, at: now) ?? [] {
-        network.send(.order(AdminCommand.status.words, in: hosted.group, from: name), to: peer)
+        network.send(.adminCommand(AdminCommand.status.arguments, in: hosted.group, from: clientID), to: peer)
       }
     }
     if quarantineAwaits != nil { logQuarantine() }
@@ -20,7 +20,7 @@ extension Node {
 
   /// Records a peer's reply to a survey. Returns false if the reply is for another client.
   func receiveReport(_ result: AdminResult, from peer: ServerID, to client: ClientID) -> Bool {
-    guard let hosted = servers.first(where: { $0.survey?.name == client }) else { return false }
+    guard let hosted = servers.first(where: { $0.survey?.clientID == client }) else { return false }
     hosted.survey?.reports[peer] = PeerReport(status: result.text)
     return true
   }
@@ -29,12 +29,14 @@ extension Node {
 
   func beginQuarantine() {
     log(
-      "\(plan.id)'s data folder is a copy and may be out of date, so \(plan.id) is in quarantine: it will not take "
+      "\(configuration.id)'s data folder is a copy and may be out of date, so \(configuration.id) is in quarantine: it will not take "
         + "part in elections until it has compared its log with the other voters "
-        + "(\(plan.advice.trust) skips this check)")
+        + "(\(configuration.optionNames.trust) skips this check)")
     quarantineAwaits = []
     for hosted in servers {
-      (hosted.quarantine, hosted.survey) = (Quarantine(plan.settings), PeerSurvey(names.take(), at: plan.now()))
+      (hosted.quarantine, hosted.survey) = (
+        Quarantine(configuration.settings), PeerSurvey(clientIDs.allocate(), at: configuration.now())
+      )
     }
     advanceRecovery()
   }
@@ -45,13 +47,15 @@ extension Node {
     guard !quarantines.isEmpty else {
       quarantineAwaits = nil
       registry.endQuarantine()
-      return log("\(plan.id) has left quarantine and can take part in elections")
+      return log("\(configuration.id) has left quarantine and can take part in elections")
     }
     let comparing = quarantines.filter { $0.floor == nil }
     let awaited = (comparing.isEmpty ? quarantines : comparing).reduce(into: ServerSet()) { $0.formUnion($1.awaited) }
     guard awaited != quarantineAwaits else { return }
     quarantineAwaits = awaited
-    log("\(plan.id) is in quarantine, waiting to \(comparing.isEmpty ? "catch up with" : "hear from") \(awaited)")
+    log(
+      "\(configuration.id) is in quarantine, waiting to \(comparing.isEmpty ? "catch up with" : "hear from") \(awaited)"
+    )
   }
 
   // MARK: Reset
@@ -61,45 +65,47 @@ extension Node {
     let hosted = servers[group]
     guard hosted.reset == nil else { return report(.failed("another reset is in progress"), to: client) }
     if let reason = hosted.refusal(ofResetTo: voters) { return report(.failed(reason), to: client) }
-    let now = plan.now()
-    hosted.survey = PeerSurvey(names.take(), at: now)
+    let now = configuration.now()
+    hosted.survey = PeerSurvey(clientIDs.allocate(), at: now)
     hosted.reset = PendingReset(
-      reset: Reset(server: plan.id, voters: voters), client: client, deadline: now + Reset.timeout)
+      reset: Reset(server: configuration.id, voters: voters), client: client, deadline: now + Reset.timeout)
     advanceRecovery()
   }
 
   private func advanceReset(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
     guard let pending = hosted.reset, let reports = hosted.survey?.reports else { return }
     let (reset, log) = (pending.reset, hosted.committedLog)
-    let silent = reset.voters.union(network.connected).subtracting([plan.id]).subtracting(ServerSet(reports.keys))
+    let silent = reset.voters.union(network.connected).subtracting([configuration.id]).subtracting(
+      ServerSet(reports.keys))
     guard silent.isEmpty || pending.deadline <= now else { return }
     hosted.reset = nil
     let rejected = silent.intersection(reset.voters).compactMap { registry.refusals[$0] }.first
     if let reason = hosted.refusal(ofResetTo: reset.voters) ?? rejected ?? reset.refusal(log, reports) {
       return report(.failed(reason), to: pending.client)
     }
-    let bystanders = bystanders(of: hosted, log, reports)
+    let retainedServers = retainedServers(of: hosted, log, reports)
     // The new leader also sends its log to the servers that it removed, which would stop one that has other entries.
-    let endangered = bystanders.subtracting(reset.voters).filter { id in
+    let conflicting = retainedServers.subtracting(reset.voters).filter { id in
       reports[id].map { !log.hasCommittedEntries(ofLogEndingAt: $0.last) } ?? false
     }
-    guard endangered.isEmpty else {
+    guard conflicting.isEmpty else {
       let reason =
-        "\(ServerSet(endangered)) may have committed entries that \(plan.id) lacks, and belongs to other groups: "
+        "\(ServerSet(conflicting)) may have committed entries that \(configuration.id) lacks, and belongs to other groups: "
         + "list it as a survivor, or stop it to exclude it from all groups"
       return report(.failed(reason), to: pending.client)
     }
     hosted.effects.add(hosted.server.resetPeers(to: reset.voters, after: reports).1)
     // A reset makes this log authoritative, even if it is out of date.
     hosted.quarantine = nil
-    registry.reset(to: reset.voters.union(bystanders))
-    self.log("\(name(of: hosted)) reset the voters to \(reset.voters), and kept its log through \(log.last.words)")
+    registry.reset(to: reset.voters.union(retainedServers))
+    self.log(
+      "\(name(of: hosted)) reset the voters to \(reset.voters), and kept its log through \(log.last.longDescription)")
     report(.done(), to: pending.client)
   }
 
   /// The servers that a reset of one group does not exclude from the cluster, although it does not name them: those
   /// that are waiting to be added, and those that other groups still need.
-  private func bystanders(
+  private func retainedServers(
     of hosted: HostedServer<Server>, _ log: CommittedLog, _ reports: [ServerID: PeerReport]
   ) -> ServerSet {
     let compatible = ServerSet(reports.filter { log.hasCommittedEntries(ofLogEndingAt: $0.value.last) }.keys)

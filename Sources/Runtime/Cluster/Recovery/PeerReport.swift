@@ -28,7 +28,7 @@ extension PeerReport {
     self.init(
       term: Term(term), last: LogPosition(term: Term(lastTerm), index: Index(lastIndex)),
       committed: LogPosition(term: Term(committedTerm), index: Index(committedIndex)),
-      configuration: fields.voting, configurationIndex: Index(configurationIndex),
+      configuration: fields.votingConfiguration, configurationIndex: Index(configurationIndex),
       activeLeader: hasLeader ? fields.servers("leader").min() : nil)
   }
 }
@@ -37,14 +37,14 @@ extension PeerReport {
 /// than the survey.
 struct PeerSurvey {
   /// The client ID under which the requests are sent.
-  let name: ClientID
+  let clientID: ClientID
   var reports: [ServerID: PeerReport] = [:]
   private(set) var nextPoll: MonotonicInstant
   private var asked: ServerSet = []
 
   private static let interval = Duration.seconds(1)
 
-  init(_ name: ClientID, at now: MonotonicInstant) { (self.name, nextPoll) = (name, now) }
+  init(_ clientID: ClientID, at now: MonotonicInstant) { (self.clientID, nextPoll) = (clientID, now) }
 
   /// Returns the connected peers that have not been asked in the current interval, and marks them as asked.
   mutating func takeDue(among connected: ServerSet, at now: MonotonicInstant) -> ServerSet {

@@ -27,17 +27,17 @@ struct Reset {
         + "\(leader); otherwise use `raft remove`"
     }
     // A server that has never been added does not vote, so it cannot help to elect the first leader.
-    let blank = ServerSet(
+    let uninitialized = ServerSet(
       others.filter { reports[$0]?.configuration == Configuration.none && reports[$0]?.last == .origin })
-    guard Configuration(voters: voters).canDecide(with: voters.subtracting(blank)) else {
-      return "\(blank) cannot vote without a log: list only the survivors, and then use `raft add`"
+    guard Configuration(voters: voters).canDecide(with: voters.subtracting(uninitialized)) else {
+      return "\(uninitialized) cannot vote without a log: list only the survivors, and then use `raft add`"
     }
     let ahead = others.compactMap { id in reports[id].map { (id: id, report: $0) } }
       .filter { !log.hasCommittedEntries(ofLogEndingAt: $0.report.last) }
     guard let newest = ahead.max(by: { $0.report.last < $1.report.last }) else { return nil }
     if newest.report.last > log.last {
       return
-        "the log of \(newest.id) ends at \(newest.report.last.words), but that of \(server) at \(log.last.words), so "
+        "the log of \(newest.id) ends at \(newest.report.last.longDescription), but that of \(server) at \(log.last.longDescription), so "
         + "committed entries could be lost: send the reset to \(newest.id)"
     }
     // This log is the most up to date, which makes it the better guess unless it is known to lack a committed entry.
@@ -53,7 +53,7 @@ struct Reset {
 
 extension LogPosition {
   /// The position as an operator's message shows it.
-  var words: String { "index \(index) in term \(term)" }
+  var longDescription: String { "index \(index) in term \(term)" }
 }
 
 /// A reset that is waiting for the peers' reports.

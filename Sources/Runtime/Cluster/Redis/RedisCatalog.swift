@@ -7,7 +7,7 @@ enum RedisCatalog {
     var keys = (first: 0, last: 0, step: 0)
     let parse: @Sendable (_ arguments: [[UInt8]]) -> RedisCommand
 
-    func accepts(wordCount: Int) -> Bool { arity < 0 ? wordCount >= -arity : wordCount == arity }
+    func accepts(argumentCount: Int) -> Bool { arity < 0 ? argumentCount >= -arity : argumentCount == arity }
   }
 
   static let entries: [String: Entry] = keyCommands.merging(otherCommands) { first, _ in first }
@@ -32,10 +32,11 @@ enum RedisCatalog {
     "DISCARD": Entry(arity: 1) { _ in .discard }, "UNWATCH": Entry(arity: 1) { _ in .unwatch },
     "PING": Entry(arity: -1, parse: RedisCommand.ping), "ECHO": Entry(arity: 2) { .reply(.bulk($0[0])) },
     "SELECT": Entry(arity: 2, parse: RedisCommand.selectGroup), "QUIT": Entry(arity: -1) { _ in .quit },
-    "AUTH": Entry(arity: -2, parse: RedisCommand.authenticate), "HELLO": Entry(arity: -1, parse: RedisCommand.greet),
+    "AUTH": Entry(arity: -2, parse: RedisCommand.authenticate),
+    "HELLO": Entry(arity: -1, parse: RedisCommand.parseHello),
     "CLIENT": Entry(arity: -2, parse: RedisCommand.client), "CONFIG": Entry(arity: -2, parse: RedisCommand.config),
-    "COMMAND": Entry(arity: -1, parse: command), "INFO": Entry(arity: -1) { _ in .order(.status, isInfo: true) },
-    "RAFT": Entry(arity: -2, parse: RedisCommand.administer),
+    "COMMAND": Entry(arity: -1, parse: command), "INFO": Entry(arity: -1) { _ in .admin(.status, isInfo: true) },
+    "RAFT": Entry(arity: -2, parse: RedisCommand.parseAdmin),
   ]
 
   private static func oneKey(_ arity: Int, _ operation: KeyCommand.Operation, number: Int64 = 0) -> Entry {

@@ -28,24 +28,28 @@ final class RedisClients {
   private let reads: [RequestBatcher]
   private let writes: [RequestBatcher]
   /// The queued admin commands.
-  private var orders: [(order: AdminCommand, group: GroupID, client: ClientID)] = []
+  private var queuedAdminCommands: [(command: AdminCommand, group: GroupID, client: ClientID)] = []
   /// The admin commands in progress, with their clients and deadlines. Each has its own ID, so that a late result
   /// cannot be mistaken for the reply to the client's next command.
-  private var openOrders: [ClientID: (client: ClientID, end: MonotonicInstant)] = [:]
+  private var activeAdminCommands: [ClientID: (client: ClientID, end: MonotonicInstant)] = [:]
 
   /// The timeout for an admin command.
   private static let commandTimeout = Duration.seconds(60)
   /// The time slice of `serve`, and the maximum numbers of admin commands and new connections in a round.
-  private static let timeSlice = Duration.milliseconds(5), ordersPerRound = 4, connectionsPerRound = 256
+  private static let timeSlice = Duration.milliseconds(5), adminCommandsPerRound = 4, connectionsPerRound = 256
   /// Above the soft limit, clients that have stalled for a second are closed; above the hard limit, any are.
   private static let memoryLimit = (soft: 1 << 26, hard: 1 << 28)
 
   /// Starts listening if the plan has a Redis address. Unless the state machine `hasKeys`, data commands are refused.
-  init(_ plan: NodeConfiguration, hasKeys: Bool = true) throws(ClusterFailure) {
-    (password, self.hasKeys) = (plan.password, hasKeys)
-    reads = (0..<plan.groups).map { RequestBatcher(of: $0, at: plan.servers, plan.settings.service) }
-    writes = (0..<plan.groups).map { RequestBatcher(of: $0, at: plan.servers, plan.settings.service) }
-    if let address = plan.redis { listener = try Socket.listening(at: address) } else { listener = nil }
+  init(_ configuration: NodeConfiguration, hasKeys: Bool = true) throws(ClusterFailure) {
+    (password, self.hasKeys) = (configuration.password, hasKeys)
+    reads = (0..<configuration.groups).map {
+      RequestBatcher(of: $0, at: configuration.servers, configuration.settings.service)
+    }
+    writes = (0..<configuration.groups).map {
+      RequestBatcher(of: $0, at: configuration.servers, configuration.settings.service)
+    }
+    if let address = configuration.redis { listener = try Socket.listening(at: address) } else { listener = nil }
   }
 
   /// The number of connected clients.
@@ -58,7 +62,7 @@ final class RedisClients {
   var deadline: MonotonicInstant? {
     let check = needsMemoryCheck ? nextMemoryCheck : nil
     let calls = reads.indices.reduce(check) { earlier($0, earlier(reads[$1].deadline, writes[$1].deadline)) }
-    return openOrders.values.reduce(calls) { earlier($0, $1.end) }
+    return activeAdminCommands.values.reduce(calls) { earlier($0, $1.end) }
   }
 
   /// Whether there is enough memory in use for a client to be blocked.
@@ -83,28 +87,29 @@ final class RedisClients {
   // MARK: Client requests
 
   /// Whether any work can start now.
-  var haveWork: Bool {
-    !queue.isEmpty || !orders.isEmpty || reads.contains { $0.canBegin } || writes.contains { $0.canBegin }
+  var hasWork: Bool {
+    !queue.isEmpty || !queuedAdminCommands.isEmpty || reads.contains { $0.canBegin } || writes.contains { $0.canBegin }
   }
 
   /// Removes and returns the requests to send to servers.
-  func takeRequests(naming names: inout ClientIDAllocator) -> [StoreRequest] {
+  func takeRequests(using clientIDs: inout ClientIDAllocator) -> [StoreRequest] {
     var requests: [StoreRequest] = []
     for group in reads.indices {
-      reads[group].takeRequests(into: &requests, naming: &names)
-      writes[group].takeRequests(into: &requests, naming: &names)
+      reads[group].takeRequests(into: &requests, using: &clientIDs)
+      writes[group].takeRequests(into: &requests, using: &clientIDs)
     }
     return requests
   }
 
   /// Removes and returns the next few admin commands.
-  func takeOrders(naming names: inout ClientIDAllocator) -> [(AdminCommand, in: GroupID, name: ClientID)] {
-    guard !orders.isEmpty else { return [] }
-    defer { orders.removeFirst(min(orders.count, Self.ordersPerRound)) }
-    return orders.prefix(Self.ordersPerRound).map { order, group, client in
-      let name = names.take()
-      openOrders[name] = (client, .now + Self.commandTimeout)
-      return (order, in: group, name: name)
+  func takeAdminCommands(using clientIDs: inout ClientIDAllocator) -> [(AdminCommand, in: GroupID, clientID: ClientID)]
+  {
+    guard !queuedAdminCommands.isEmpty else { return [] }
+    defer { queuedAdminCommands.removeFirst(min(queuedAdminCommands.count, Self.adminCommandsPerRound)) }
+    return queuedAdminCommands.prefix(Self.adminCommandsPerRound).map { command, group, client in
+      let clientID = clientIDs.allocate()
+      activeAdminCommands[clientID] = (client, .now + Self.commandTimeout)
+      return (command, in: group, clientID: clientID)
     }
   }
 
@@ -132,9 +137,9 @@ final class RedisClients {
     client.isQueued = false
     switch session.takeTurn() {
     case .store(let pipeline)?:
-      let calls = pipeline.commands.allSatisfy(\.isRead) ? reads : writes
-      calls[session.group].add(StoreWork(pipeline: pipeline, client: session.id))
-    case .order(let order)?: orders.append((order, session.group, session.id))
+      let batchers = pipeline.commands.allSatisfy(\.isRead) ? reads : writes
+      batchers[session.group].add(StoreWork(pipeline: pipeline, client: session.id))
+    case .admin(let command)?: queuedAdminCommands.append((command, session.group, session.id))
     case nil: break
     }
     guard session.connection.isOpen else { return remove(client) }
@@ -149,7 +154,7 @@ final class RedisClients {
     guard clients.removeValue(forKey: session.id) != nil else { return }
     session.connection.close()
     if session.isInvalid { refusals += 1 }
-    if session.isWaiting { for calls in [reads, writes] { calls[session.group].cancelWork(of: session.id) } }
+    if session.isWaiting { for batchers in [reads, writes] { batchers[session.group].cancelWork(of: session.id) } }
     memory -= client.memory
   }
 
@@ -165,7 +170,7 @@ final class RedisClients {
   // MARK: Events
 
   /// Accepts new clients, and queues those whose sockets are ready.
-  func receive(_ sockets: WatchedSockets, naming names: inout ClientIDAllocator, atMost maxClients: Int) {
+  func receive(_ sockets: WatchedSockets, using clientIDs: inout ClientIDAllocator, atMost maxClients: Int) {
     for client in clients.values {
       let connection = client.session.connection
       if sockets.isReadable(connection.socket) {
@@ -181,7 +186,7 @@ final class RedisClients {
     if count >= maxClients, let client = oldestUnauthenticated { remove(client) }
     for _ in 0..<Self.connectionsPerRound {
       guard count < maxClients, let socket = listener.accepted() else { return }
-      let id = names.take()
+      let id = clientIDs.allocate()
       let session = RedisSession(id, Connection(socket), groups: reads.count, password: password, hasKeys: hasKeys)
       clients[id] = Client(session)
     }
@@ -190,23 +195,23 @@ final class RedisClients {
   /// Handles a server's response.
   func receive(_ response: Response, from server: ServerID, to caller: ClientID) {
     for group in reads.indices {
-      end(reads[group].receive(response, from: server, to: caller))
-      end(writes[group].receive(response, from: server, to: caller))
+      complete(reads[group].receive(response, from: server, to: caller))
+      complete(writes[group].receive(response, from: server, to: caller))
     }
   }
 
   /// Handles a notice for a group's callers.
   func receive(_ notice: Notice, in group: GroupID) {
-    for calls in [reads, writes] { calls[group].receive(notice) }
+    for batchers in [reads, writes] { batchers[group].receive(notice) }
   }
 
   /// Handles timeouts of calls, admin commands and stalled clients.
   func fireTimers(at now: MonotonicInstant, connected: @autoclosure () -> ServerSet) {
     guard let deadline, deadline <= now else { return }
     let connected = connected()
-    for batcher in reads + writes { end(batcher.fireTimers(at: now, connected: connected)) }
-    for (name, order) in openOrders where order.end <= now {
-      end(.unknown("the command timed out but may still take effect; check RAFT STATUS"), for: name)
+    for batcher in reads + writes { complete(batcher.fireTimers(at: now, connected: connected)) }
+    for (clientID, command) in activeAdminCommands where command.end <= now {
+      complete(.unknown("the command timed out but may still take effect; check RAFT STATUS"), for: clientID)
     }
     guard needsMemoryCheck, nextMemoryCheck <= now else { return }
     nextMemoryCheck = now + .milliseconds(100)
@@ -214,18 +219,18 @@ final class RedisClients {
     evict(downTo: 0) { $0.isBlocked && now - $0.lastProgress >= .seconds(30) }
   }
 
-  private func end(_ outcomes: [(ClientID, StoreOutcome)]) {
+  private func complete(_ outcomes: [(ClientID, StoreOutcome)]) {
     for (id, outcome) in outcomes {
       guard let client = clients[id] else { continue }
-      client.session.end(outcome)
+      client.session.complete(outcome)
       enqueue(client)
     }
   }
 
   /// Handles the result of an admin command.
-  func end(_ outcome: AdminResult, for order: ClientID) {
-    guard let (id, _) = openOrders.removeValue(forKey: order), let client = clients[id] else { return }
-    client.session.end(outcome)
+  func complete(_ outcome: AdminResult, for clientID: ClientID) {
+    guard let (id, _) = activeAdminCommands.removeValue(forKey: clientID), let client = clients[id] else { return }
+    client.session.complete(outcome)
     enqueue(client)
   }
 }

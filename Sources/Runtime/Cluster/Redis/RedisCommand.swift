@@ -18,7 +18,7 @@ enum RedisCommand {
   /// Selects another database, that is, another group.
   case select(GroupID)
   /// An admin command.
-  case order(AdminCommand, isInfo: Bool)
+  case admin(AdminCommand, isInfo: Bool)
   case quit
   /// A protocol error. The rest of the input cannot be parsed.
   case invalid(String)
@@ -29,27 +29,28 @@ enum RedisCommand {
   }
 
   init(_ request: RedisRequest) {
-    let name = request.words[0].keyword
+    let name = request.arguments[0].keyword
     guard let entry = RedisCatalog.entries[name] else {
       // A web page can make a browser send an HTTP request to this port, with Redis commands in its body.
       let isHTTP = name == "POST" || name == "HOST:"
-      self = isHTTP ? .invalid("this port is for Redis clients, not for HTTP") : .unknown("command", request.words[0])
+      self =
+        isHTTP ? .invalid("this port is for Redis clients, not for HTTP") : .unknown("command", request.arguments[0])
       return
     }
-    guard entry.accepts(wordCount: request.words.count) else {
-      self = .rejected(Self.wrongCount(name), name: name)
+    guard entry.accepts(argumentCount: request.arguments.count) else {
+      self = .rejected(Self.arityError(name), name: name)
       return
     }
-    self = entry.parse(Array(request.words.dropFirst()))
+    self = entry.parse(Array(request.arguments.dropFirst()))
     if case .store(let command) = self, let error = command.sizeError { self = .rejected("ERR \(error)") }
   }
 
-  static func unknown(_ kind: String, _ word: [UInt8]) -> RedisCommand {
-    let word = String(decoding: word.prefix(64), as: UTF8.self)
-    return .rejected("ERR unknown \(kind) '\(word)'; COMMAND LIST shows the supported commands")
+  static func unknown(_ kind: String, _ name: [UInt8]) -> RedisCommand {
+    let name = String(decoding: name.prefix(64), as: UTF8.self)
+    return .rejected("ERR unknown \(kind) '\(name)'; COMMAND LIST shows the supported commands")
   }
 
-  static func wrongCount(_ name: String) -> String {
+  static func arityError(_ name: String) -> String {
     "ERR wrong number of arguments for '\(name.lowercased())' command"
   }
 }
@@ -74,7 +75,7 @@ extension RedisCommand {
   }
 
   static func setMany(_ arguments: [[UInt8]]) -> RedisCommand {
-    arguments.count % 2 == 0 ? .store(KeyCommand(.setMany, arguments)) : .reply(.error(wrongCount("MSET")))
+    arguments.count % 2 == 0 ? .store(KeyCommand(.setMany, arguments)) : .reply(.error(arityError("MSET")))
   }
 
   static func add(_ arguments: [[UInt8]], sign: Int64) -> RedisCommand {
@@ -95,10 +96,10 @@ extension RedisCommand {
       return .reply(.error("ERR invalid cursor"))
     }
     var (pattern, count, wantsStrings) = (Array("*".utf8), Array("10".utf8), true)
-    for place in stride(from: 1, to: arguments.count, by: 2) {
-      guard place + 1 < arguments.count else { return .reply(.syntaxError) }
-      let value = arguments[place + 1]
-      switch arguments[place].keyword {
+    for index in stride(from: 1, to: arguments.count, by: 2) {
+      guard index + 1 < arguments.count else { return .reply(.syntaxError) }
+      let value = arguments[index + 1]
+      switch arguments[index].keyword {
       case "MATCH": pattern = value
       case "TYPE": wantsStrings = value.keyword == "STRING"
       case "COUNT":
@@ -117,7 +118,7 @@ extension RedisCommand {
 
 extension RedisCommand {
   static func ping(_ arguments: [[UInt8]]) -> RedisCommand {
-    .reply(arguments.count > 1 ? .error(wrongCount("PING")) : arguments.first.map { .bulk($0) } ?? .simple("PONG"))
+    .reply(arguments.count > 1 ? .error(arityError("PING")) : arguments.first.map { .bulk($0) } ?? .simple("PONG"))
   }
 
   static func selectGroup(_ arguments: [[UInt8]]) -> RedisCommand {
@@ -129,7 +130,7 @@ extension RedisCommand {
     return .auth(Credentials(user: arguments.dropLast().first, password: password))
   }
 
-  static func greet(_ arguments: [[UInt8]]) -> RedisCommand {
+  static func parseHello(_ arguments: [[UInt8]]) -> RedisCommand {
     var rest = arguments[...]
     guard let first = rest.popFirst() else { return .hello(version: nil, credentials: nil, name: nil) }
     guard let version = Int64(redis: first) else {
@@ -157,7 +158,7 @@ extension RedisCommand {
     case ("SETNAME", 2): nameError(arguments[1]).map { .reply($0) } ?? .setName(arguments[1])
     case ("GETNAME", 1): .getName
     case ("SETINFO", 3): .reply(.ok)
-    case ("SETNAME", _), ("GETNAME", _), ("SETINFO", _): .rejected(wrongCount("CLIENT|\(arguments[0].keyword)"))
+    case ("SETNAME", _), ("GETNAME", _), ("SETINFO", _): .rejected(arityError("CLIENT|\(arguments[0].keyword)"))
     default: .unknown("subcommand", arguments[0])
     }
   }
@@ -171,14 +172,14 @@ extension RedisCommand {
   /// Supports only the two parameters that redis-benchmark queries.
   static func config(_ arguments: [[UInt8]]) -> RedisCommand {
     guard arguments[0].keyword == "GET" else { return .unknown("subcommand", arguments[0]) }
-    guard arguments.count > 1 else { return .rejected(wrongCount("CONFIG|GET")) }
+    guard arguments.count > 1 else { return .rejected(arityError("CONFIG|GET")) }
     let names = Set(arguments.dropFirst().map(\.keyword))
     let parameters = [("save", ""), ("appendonly", "yes")].filter { names.contains($0.0.uppercased()) }
     return .reply(.map(parameters.flatMap { [.text($0), .text($1)] }))
   }
 
-  static func administer(_ arguments: [[UInt8]]) -> RedisCommand {
-    AdminCommand(arguments.map { String(decoding: $0, as: UTF8.self) }).map { .order($0, isInfo: false) }
+  static func parseAdmin(_ arguments: [[UInt8]]) -> RedisCommand {
+    AdminCommand(arguments.map { String(decoding: $0, as: UTF8.self) }).map { .admin($0, isInfo: false) }
       ?? .rejected("ERR \(AdminCommand.usage)")
   }
 }
@@ -188,7 +189,7 @@ extension [UInt8] {
   var keyword: String {
     let length = Swift.min(count, 32)
     return String(unsafeUninitializedCapacity: length) { text in
-      for place in 0..<length { text[place] = (0x61...0x7A).contains(self[place]) ? self[place] - 0x20 : self[place] }
+      for index in 0..<length { text[index] = (0x61...0x7A).contains(self[index]) ? self[index] - 0x20 : self[index] }
       return length
     }
   }

@@ -4,7 +4,7 @@ import Bytes
 ///
 /// It arrives either as an array of bulk strings or as an inline command typed on one line.
 package struct RedisRequest: Hashable, Sendable {
-  let words: [[UInt8]]
+  let arguments: [[UInt8]]
 
   /// A malformed request. The connection is closed after the error is sent.
   package struct ProtocolError: Error, Hashable {
@@ -24,65 +24,66 @@ package struct RedisRequest: Hashable, Sendable {
 struct RedisParser {
   typealias Failure = RedisRequest.ProtocolError
 
-  static let maxWords = 1 << 16, maxWordLength = 1 << 21, maxRequestSize = 1 << 22
+  static let maxArguments = 1 << 16, maxArgumentLength = 1 << 21, maxRequestSize = 1 << 22
   private static let maxLineLength = 1 << 16
 
   /// Before a client has authenticated, its requests must be small.
   var isAuthenticated = true
   /// The bytes in the words of the incomplete request.
   private var size = 0
-  private var words: [[UInt8]] = []
+  private var arguments: [[UInt8]] = []
   /// How many words the request has, once its header has been read.
   private var expected: Int?
 
   /// The approximate memory used by the incomplete request, including per-word overhead.
-  var memory: Int { size + 48 * words.count }
+  var memory: Int { size + 48 * arguments.count }
 
   /// Continues with the bytes that have not been consumed, and returns a request if one is complete. An empty line or
   /// array is a request without words.
   mutating func next(in bytes: ArraySlice<UInt8>, consumed: inout Int) throws(Failure) -> RedisRequest? {
-    var place = bytes.startIndex
-    defer { consumed = place - bytes.startIndex }
+    var offset = bytes.startIndex
+    defer { consumed = offset - bytes.startIndex }
     if expected == nil {
       guard let first = bytes.first else { return nil }
-      guard first == UInt8(ascii: "*") else { return try inlineRequest(in: bytes, at: &place) }
-      guard let count = try wordCount(in: bytes, at: &place) else { return nil }
-      words.reserveCapacity(min(count, 16))
+      guard first == UInt8(ascii: "*") else { return try inlineRequest(in: bytes, at: &offset) }
+      guard let count = try argumentCount(in: bytes, at: &offset) else { return nil }
+      arguments.reserveCapacity(min(count, 16))
       expected = count
     }
-    while words.count < expected ?? 0 {
-      guard let word = try word(in: bytes, at: &place) else { return nil }
-      words.append(word)
-      size += word.count
+    while arguments.count < expected ?? 0 {
+      guard let argument = try argument(in: bytes, at: &offset) else { return nil }
+      arguments.append(argument)
+      size += argument.count
     }
-    defer { (words, size, expected) = ([], 0, nil) }
-    return RedisRequest(words: words)
+    defer { (arguments, size, expected) = ([], 0, nil) }
+    return RedisRequest(arguments: arguments)
   }
 
   // MARK: Arrays
 
-  private func wordCount(in bytes: ArraySlice<UInt8>, at place: inout Int) throws(Failure) -> Int? {
-    guard let end = try endOfHeader(in: bytes, from: place, "mbulk") else { return nil }
-    guard let count = Int64(redis: bytes[place + 1..<end]), count <= Self.maxWords else {
+  private func argumentCount(in bytes: ArraySlice<UInt8>, at offset: inout Int) throws(Failure) -> Int? {
+    guard let end = try endOfHeader(in: bytes, from: offset, "mbulk") else { return nil }
+    guard let count = Int64(redis: bytes[offset + 1..<end]), count <= Self.maxArguments else {
       throw Failure(description: "invalid multibulk length")
     }
     guard isAuthenticated || count <= 10 else { throw Failure(description: "unauthenticated multibulk length") }
-    place = end + 2
+    offset = end + 2
     return max(0, Int(count))
   }
 
-  private func word(in bytes: ArraySlice<UInt8>, at place: inout Int) throws(Failure) -> [UInt8]? {
-    guard let end = try endOfHeader(in: bytes, from: place, "bulk") else { return nil }
-    guard bytes[place] == UInt8(ascii: "$") else {
-      throw Failure(description: "expected '$', got '\(String(decoding: [bytes[place]], as: UTF8.self))'")
+  private func argument(in bytes: ArraySlice<UInt8>, at offset: inout Int) throws(Failure) -> [UInt8]? {
+    guard let end = try endOfHeader(in: bytes, from: offset, "bulk") else { return nil }
+    guard bytes[offset] == UInt8(ascii: "$") else {
+      throw Failure(description: "expected '$', got '\(String(decoding: [bytes[offset]], as: UTF8.self))'")
     }
-    guard let length = Int64(redis: bytes[place + 1..<end]).map(Int.init), length >= 0, length <= Self.maxWordLength
+    guard let length = Int64(redis: bytes[offset + 1..<end]).map(Int.init), length >= 0,
+      length <= Self.maxArgumentLength
     else { throw Failure(description: "invalid bulk length") }
     guard isAuthenticated || length <= 1 << 14 else { throw Failure(description: "unauthenticated bulk length") }
     guard size + length <= Self.maxRequestSize else { throw Failure(description: "too big request") }
     // Like Redis, this skips the two bytes after a word without checking them.
     guard bytes.endIndex - end >= length + 4 else { return nil }
-    place = end + length + 4
+    offset = end + length + 4
     return Array(copying: bytes[end + 2..<end + 2 + length])
   }
 
@@ -103,31 +104,31 @@ struct RedisParser {
 
   // MARK: Inline requests
 
-  private func inlineRequest(in bytes: ArraySlice<UInt8>, at place: inout Int) throws(Failure) -> RedisRequest? {
-    guard let end = try find(0x0A, in: bytes, from: place, orFail: "too big inline request") else { return nil }
-    var line = bytes[place..<end]
+  private func inlineRequest(in bytes: ArraySlice<UInt8>, at offset: inout Int) throws(Failure) -> RedisRequest? {
+    guard let end = try find(0x0A, in: bytes, from: offset, orFail: "too big inline request") else { return nil }
+    var line = bytes[offset..<end]
     if line.last == 0x0D { line.removeLast() }
-    place = end + 1
-    var words: [[UInt8]] = []
-    words.reserveCapacity(4)
+    offset = end + 1
+    var arguments: [[UInt8]] = []
+    arguments.reserveCapacity(4)
     while true {
       line = line.drop(while: Self.isSpace)
-      guard !line.isEmpty else { return RedisRequest(words: words) }
-      words.append(try Self.takeWord(from: &line))
+      guard !line.isEmpty else { return RedisRequest(arguments: arguments) }
+      arguments.append(try Self.takeArgument(from: &line))
     }
   }
 
   private static func isSpace(_ byte: UInt8) -> Bool { byte == 0x20 || (0x09...0x0D).contains(byte) }
 
   /// Parses one word. It ends at a space or after a quoted section, which may start in the middle of the word.
-  private static func takeWord(from line: inout ArraySlice<UInt8>) throws(Failure) -> [UInt8] {
+  private static func takeArgument(from line: inout ArraySlice<UInt8>) throws(Failure) -> [UInt8] {
     func isQuote(_ byte: UInt8) -> Bool { byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") }
     let end = line.firstIndex { $0 == 0x20 || $0 == 0x09 || $0 == 0x0D || isQuote($0) } ?? line.endIndex
-    let word = Array(copying: line[..<end])
+    let argument = Array(copying: line[..<end])
     line = line[end...]
-    guard let quote = line.first, isQuote(quote) else { return word }
+    guard let quote = line.first, isQuote(quote) else { return argument }
     line.removeFirst()
-    return try word + takeQuoted(by: quote, from: &line)
+    return try argument + takeQuoted(by: quote, from: &line)
   }
 
   private static func takeQuoted(by quote: UInt8, from line: inout ArraySlice<UInt8>) throws(Failure) -> [UInt8] {

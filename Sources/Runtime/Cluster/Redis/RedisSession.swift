@@ -10,13 +10,13 @@ final class RedisSession {
     case store
     /// The store's reply to a `WATCH` of these keys.
     case watch([[UInt8]])
-    case order(isInfo: Bool)
+    case admin(isInfo: Bool)
   }
 
   /// Work that the session hands to the process.
   enum Work {
     case store(BatchedRequest.Pipeline)
-    case order(AdminCommand)
+    case admin(AdminCommand)
   }
 
   let id: ClientID
@@ -43,17 +43,17 @@ final class RedisSession {
   /// A parsed command that is waiting for earlier commands to complete.
   private var next: RedisCommand?
   private var pending: Pending?
-  private var order: AdminCommand?
-  private var isEnding = false
+  private var adminCommand: AdminCommand?
+  private var isClosing = false
   /// Whether every complete command in the input has been parsed.
   private var isDrained = true
 
   /// The maximum size of a batch for the store. Its last command may exceed the byte limit.
-  private static let fullPipeline = (count: 64, size: 1 << 18)
+  private static let pipelineLimit = (count: 64, size: 1 << 18)
   /// The bytes of unread input, or of unsent replies, at which backpressure begins.
   static let maxBuffer = 1 << 22
   /// The maximum bytes read and commands started in one turn.
-  private static let turn = (bytes: 1 << 18, commands: 128)
+  private static let turnLimit = (bytes: 1 << 18, commands: 128)
 
   /// Creates a session for a process with the given number of groups.
   init(_ id: ClientID, _ connection: Connection, groups: Int, password: Password?, hasKeys: Bool = true) {
@@ -71,7 +71,7 @@ final class RedisSession {
 
   /// Whether to read more input. This applies backpressure to a client that sends faster than its commands execute.
   var wantsToRead: Bool {
-    !connection.hasEnded && connection.input.count < Self.maxBuffer
+    !connection.isAtEOF && connection.input.count < Self.maxBuffer
   }
 
   /// Whether both buffers are full. A client that sends its whole pipeline before reading is then deadlocked.
@@ -80,7 +80,7 @@ final class RedisSession {
   /// Whether the session can make progress without another event.
   var wantsTurn: Bool { canAdvance && (!isDrained || !commands.isEmpty) }
 
-  private var canAdvance: Bool { !isWaiting && !isEnding && connection.isOpen && connection.backlog < Self.maxBuffer }
+  private var canAdvance: Bool { !isWaiting && !isClosing && connection.isOpen && connection.backlog < Self.maxBuffer }
 
   // MARK: Events
 
@@ -91,20 +91,20 @@ final class RedisSession {
     let backlog = connection.backlog
     connection.flush()
     if connection.backlog < backlog || backlog == 0 { lastProgress = .now }
-    if isEnding, connection.backlog == 0 { connection.close() }
+    if isClosing, connection.backlog == 0 { connection.close() }
     return work
   }
 
   private func read() {
     isReadable = false
     // After the end of the stream, the socket is watched only for errors.
-    if connection.hasEnded { return connection.close() }
-    if wantsToRead { connection.receiveRequests(limit: connection.input.count + Self.turn.bytes) }
+    if connection.isAtEOF { return connection.close() }
+    if wantsToRead { connection.receiveRequests(limit: connection.input.count + Self.turnLimit.bytes) }
     isDrained = false
   }
 
   /// Handles the outcome of the commands sent to the store.
-  func end(_ outcome: StoreOutcome) {
+  func complete(_ outcome: StoreOutcome) {
     guard let pending else { return }
     self.pending = nil
     switch (outcome, pending) {
@@ -122,14 +122,14 @@ final class RedisSession {
   }
 
   private func fail(_ pending: Pending, with error: String) {
-    if case .watch = pending { transaction.loseWatch() }
+    if case .watch = pending { transaction.invalidateWatch() }
     for _ in commands { reply(.error(error)) }
     commands = []
   }
 
   /// Handles the result of an admin command.
-  func end(_ outcome: AdminResult) {
-    guard case .order(let isInfo)? = pending else { return }
+  func complete(_ outcome: AdminResult) {
+    guard case .admin(let isInfo)? = pending else { return }
     pending = nil
     guard outcome.kind == .done else { return reply(.error("\(outcome.kind.rawValue) \(outcome.text)")) }
     reply(isInfo ? .verbatim(outcome.text) : .text(outcome.text))
@@ -140,8 +140,8 @@ final class RedisSession {
   /// Starts the next commands, unless the session is waiting for the store or its output buffer is full.
   private func advance() -> Work? {
     guard canAdvance else { return nil }
-    for _ in 0..<Self.turn.commands {
-      guard canAdvance, commands.count < Self.fullPipeline.count, commandBytes < Self.fullPipeline.size,
+    for _ in 0..<Self.turnLimit.commands {
+      guard canAdvance, commands.count < Self.pipelineLimit.count, commandBytes < Self.pipelineLimit.size,
         let command = takeCommand()
       else { break }
       if case .store(let command) = command, !transaction.isOpen, isAuthenticated {
@@ -153,9 +153,9 @@ final class RedisSession {
         break
       }
     }
-    if let order = order.take() { return .order(order) }
+    if let adminCommand = adminCommand.take() { return .admin(adminCommand) }
     guard !commands.isEmpty else {
-      if isDrained, connection.hasEnded { isEnding = true }
+      if isDrained, connection.isAtEOF { isClosing = true }
       return nil
     }
     if !isWaiting { pending = .store }
@@ -172,13 +172,13 @@ final class RedisSession {
     if let command = next.take() { return command }
     do throws(RedisRequest.ProtocolError) {
       // Empty requests get no reply. Skip a bounded number of them, so that other clients get their turn.
-      for _ in 0..<Self.turn.commands {
+      for _ in 0..<Self.turnLimit.commands {
         var count = 0
         let request = try parser.next(in: connection.input, consumed: &count)
-        connection.remove(count)
+        connection.consume(count)
         isDrained = request == nil
         guard let request else { return nil }
-        if !request.words.isEmpty { return hasKeys ? RedisCommand(request) : RedisCommand(request).withoutKeys }
+        if !request.arguments.isEmpty { return hasKeys ? RedisCommand(request) : RedisCommand(request).withoutKeys }
       }
       return nil
     } catch {
@@ -195,10 +195,10 @@ final class RedisSession {
     switch command {
     case .invalid(let reason):
       reply(.error("ERR Protocol error: \(reason)"))
-      (isEnding, isInvalid) = (true, true)
+      (isClosing, isInvalid) = (true, true)
     case .quit:
       reply(.ok)
-      isEnding = true
+      isClosing = true
     case .rejected(let error, name: "EXEC"): abort(because: String(error.dropFirst("ERR ".count)))
     case .exec where !isAuthenticated: abort(because: Self.noAuth)
     case .rejected(let error, _): reject(error)
@@ -258,7 +258,7 @@ final class RedisSession {
       reply(.ok)
     case .getName: reply(.bulk(name))
     case .select(let group): reply(select(group))
-    case .order(let order, let isInfo): (self.order, pending) = (order, .order(isInfo: isInfo))
+    case .admin(let adminCommand, let isInfo): (self.adminCommand, pending) = (adminCommand, .admin(isInfo: isInfo))
     case .rejected, .invalid, .quit: handle(command)
     }
   }
@@ -267,7 +267,7 @@ final class RedisSession {
     let command = KeyCommand(.watch, keys)
     let tooMany = "a connection can watch at most \(RedisTransaction.maxWatchedKeys) keys"
     if let error = transaction.canWatch(keys.count) ? command.sizeError : tooMany {
-      transaction.loseWatch()
+      transaction.invalidateWatch()
       return reply(.error("ERR \(error)"))
     }
     add(command)

@@ -14,7 +14,7 @@ struct RedisTransaction {
   /// Whether a command could not be queued.
   private var hasError = false
   /// Whether a `WATCH` has failed, or was in another group, so that its keys cannot be checked.
-  private var hasLostWatch = false
+  private var hasInvalidWatch = false
 
   /// The approximate memory used by the transaction, including per-command overhead.
   var memory: Int { size + 128 * (commands.count + checks.count) }
@@ -49,16 +49,16 @@ struct RedisTransaction {
   }
 
   /// Records a failed `WATCH`. `EXEC` must then fail, because the client may already have pipelined its transaction.
-  mutating func loseWatch() { hasLostWatch = true }
+  mutating func invalidateWatch() { hasInvalidWatch = true }
 
   /// Records a switch to another group, which cannot check the keys watched in this one.
-  mutating func changeGroup() { hasLostWatch = hasLostWatch || !checks.isEmpty }
+  mutating func changeGroup() { hasInvalidWatch = hasInvalidWatch || !checks.isEmpty }
 
   /// Ends the transaction and returns the command for the store, or an error reply if the transaction was aborted.
   mutating func commit() -> RedisCommand {
     defer { self = RedisTransaction() }
     guard !hasError else { return .reply(.error("EXECABORT Transaction discarded because of previous errors.")) }
-    guard !hasLostWatch else {
+    guard !hasInvalidWatch else {
       return .reply(.error("EXECABORT Transaction discarded because a WATCH failed or was in another database."))
     }
     return .store(KeyCommand(transaction: checks + commands))

@@ -28,7 +28,7 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   /// Whether the work installs a leader's snapshot, instead of taking the server's own.
   let isInstalling: Bool
   /// That snapshot, until the background thread takes it.
-  private let arrived: Mutex<SnapshotChunkBuffer?>
+  private let received: Mutex<SnapshotChunkBuffer?>
   /// The outcome, or nil until the work has finished.
   let outcome = Mutex<Outcome?>(nil)
   /// The digest of the snapshot that was taken. It is set before the outcome.
@@ -42,17 +42,17 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   /// The number of bytes written between syncs. This bounds how long the server's own syncs are delayed.
   private static var syncInterval: Int { 1 << 21 }
   /// The size of one write, which is copied from the snapshot first, and so should fit in the processor's cache.
-  private static var partSize: Int { 1 << 17 }
+  private static var writeSize: Int { 1 << 17 }
 
-  /// Queues the work with a copy of the server: installing `arrived`, or taking a snapshot if that is nil. All earlier
+  /// Queues the work with a copy of the server: installing `received`, or taking a snapshot if that is nil. All earlier
   /// writes to the disk must have been synced.
   init(
-    installing arrived: SnapshotChunkBuffer?, of server: Server, in group: GroupID, on disk: FileDisk,
+    installing received: SnapshotChunkBuffer?, of server: Server, in group: GroupID, on disk: FileDisk,
     by queue: DispatchQueue
   ) {
     self.queue = queue
-    isInstalling = arrived != nil
-    self.arrived = Mutex(arrived)
+    isInstalling = received != nil
+    self.received = Mutex(received)
     replaced = Mutex((server, try? disk.hold(DiskWrite.remove(CourseJournal.file).inFiles(of: group).file)))
     queue.async { [disk = disk.forAnotherThread] in
       LargeStack.run {
@@ -102,7 +102,7 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
 
   /// Delivers the snapshot as one chunk. Returns the writes for this thread, and the effects for the event loop.
   private func deliverSnapshot(to copy: inout Server) -> (writes: [DiskWrite], rest: [Effect])? {
-    guard case (let whole?, let sender)? = arrived.withLock({ $0.take().map { ($0.joined, $0.sender) } }) else {
+    guard case (let whole?, let sender)? = received.withLock({ $0.take().map { ($0.joined, $0.sender) } }) else {
       return nil
     }
     guard var preparing = copy as? any PreparesJournal else {
@@ -127,15 +127,15 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
 
   private static func perform(_ write: DiskWrite, on disk: inout FileDisk) throws(DiskFailure) {
     guard case .bytes(let bytes, let file, let offset) = write else { return try disk.perform(write) }
-    for start in stride(from: 0, to: bytes.count, by: partSize) {
-      let part = Array(bytes[start..<min(start + partSize, bytes.count)])
+    for start in stride(from: 0, to: bytes.count, by: writeSize) {
+      let part = Array(bytes[start..<min(start + writeSize, bytes.count)])
       try disk.perform(.bytes(part, of: file, at: offset + start))
       if (start + part.count).isMultiple(of: syncInterval) { try disk.sync() }
     }
   }
 
   /// Releases the copy and the replaced state on the background thread.
-  func end() {
+  func releaseResources() {
     queue.async {
       LargeStack.run {
         self.outcome.withLock { $0 = nil }
@@ -152,11 +152,11 @@ extension [Effect] {
   ///
   /// The new file is given a different name, because the server may be writing a file with the original name.
   fileprivate var withPreparedFile: (writes: [DiskWrite], rest: [Effect])? {
-    for (place, effect) in enumerated() {
+    for (index, effect) in enumerated() {
       guard case .write(.rename(let new, let file)) = effect else { continue }
       let prepared = "\(file).prepared"
       var writes: [DiskWrite] = []
-      for effect in self[..<place] {
+      for effect in self[..<index] {
         switch effect {
         case .write(.bytes(let bytes, new, let offset)): writes.append(.bytes(bytes, of: prepared, at: offset))
         case .write(.cut(new, let length)): writes.append(.cut(prepared, to: length))
@@ -164,7 +164,7 @@ extension [Effect] {
         default: return nil
         }
       }
-      return (writes, [.write(.rename(prepared, to: file))] + self[(place + 1)...])
+      return (writes, [.write(.rename(prepared, to: file))] + self[(index + 1)...])
     }
     return nil
   }

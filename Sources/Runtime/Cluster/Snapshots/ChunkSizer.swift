@@ -8,7 +8,7 @@ import Vocabulary
 struct ChunkSizer {
   private var size = minSize
   /// The chunk in flight, and when it was first sent.
-  private var current: (offset: Int, count: Int, departure: MonotonicInstant)?
+  private var current: (offset: Int, count: Int, sentAt: MonotonicInstant)?
   /// The shortest round trip so far, which estimates the latency of the link.
   private var latency: Duration?
 
@@ -19,7 +19,7 @@ struct ChunkSizer {
   mutating func observe(_ next: InstallSnapshot, at now: MonotonicInstant, target: Duration) {
     guard let current, next.offset != current.offset else { return }
     guard next.offset > current.offset else { return self = ChunkSizer() }
-    let roundTrip = now - current.departure
+    let roundTrip = now - current.sentAt
     let latency = min(latency ?? roundTrip, roundTrip)
     let growth = target / max(roundTrip - latency, target / 2)
     // The latency already includes the time for a chunk of the minimum size, so only the excess is scaled.

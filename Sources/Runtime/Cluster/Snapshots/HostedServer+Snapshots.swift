@@ -12,32 +12,32 @@ extension HostedServer {
 
   /// Handles a chunk of a leader's snapshot. The last one is answered when the snapshot has been installed.
   func collect(_ chunk: InstallSnapshot, from sender: ServerID) {
-    var step = server.receive(.installSnapshot(chunk.standIn), from: sender)
+    var step = server.receive(.installSnapshot(chunk.withoutData), from: sender)
     defer { effects.add(step) }
-    guard let place = step.firstIndex(where: { $0.asksForChunk }) else { return }
-    step.remove(at: place)
-    guard let bytes = keep(chunk, from: sender) else { return }
+    guard let index = step.firstIndex(where: { $0.asksForChunk }) else { return }
+    step.remove(at: index)
+    guard let bytes = buffer(chunk, from: sender) else { return }
     let reply = chunk.reply(.received(last: chunk.snapshot.last, bytes: bytes), in: chunk.term)
     step.append(.send(.installSnapshotReply(reply), to: sender))
   }
 
   /// Keeps a chunk if it is needed. Returns the number of bytes to acknowledge, or nil to let the leader wait.
-  private func keep(_ chunk: InstallSnapshot, from sender: ServerID) -> Int? {
-    if snapshots.job?.isInstalling == true || snapshots.arriving?.isComplete == true {
+  private func buffer(_ chunk: InstallSnapshot, from sender: ServerID) -> Int? {
+    if snapshots.job?.isInstalling == true || snapshots.incoming?.isComplete == true {
       return snapshots.progress?.acknowledgment(of: chunk)
     }
-    if snapshots.arriving?.includes(chunk) != true {
-      discardArrivingSnapshot()
-      snapshots.arriving = SnapshotChunkBuffer(like: chunk, from: sender)
+    if snapshots.incoming?.includes(chunk) != true {
+      discardIncomingSnapshot()
+      snapshots.incoming = SnapshotChunkBuffer(like: chunk, from: sender)
     }
-    snapshots.arriving?.add(chunk)
-    guard snapshots.arriving?.isComplete == true else { return snapshots.arriving?.count }
+    snapshots.incoming?.add(chunk)
+    guard snapshots.incoming?.isComplete == true else { return snapshots.incoming?.count }
     snapshots.progress = InstallationProgress(lastChunk: chunk)
     return nil
   }
 
-  private func discardArrivingSnapshot() {
-    if let arriving = snapshots.arriving.take() { freeInBackground(consume arriving) }
+  private func discardIncomingSnapshot() {
+    if let incoming = snapshots.incoming.take() { freeInBackground(consume incoming) }
   }
 
   // MARK: Starting
@@ -46,13 +46,13 @@ extension HostedServer {
   func updateSnapshotWork(at now: MonotonicInstant) -> Bool {
     precondition(effects.isEmpty, "the durable status must be current")
     guard let status = durable, snapshots.job == nil else { return false }
-    if snapshots.arriving?.isUseful(to: status) == false { discardArrivingSnapshot() }
+    if snapshots.incoming?.isUseful(to: status) == false { discardIncomingSnapshot() }
     let start = snapshots.lastStart ?? server.base.index
     snapshots.lastStart = start
     if snapshots.isAutomatic, start.distance(to: status.commitIndex) >= SnapshotState<Server>.maxEntries {
       snapshots.isDue = true
     }
-    return snapshots.arriving?.isComplete == true
+    return snapshots.incoming?.isComplete == true
       || (snapshots.isDue && snapshots.retry ?? now <= now && !retention.postponesCompaction)
   }
 
@@ -60,10 +60,10 @@ extension HostedServer {
   func beginSnapshot(on disk: FileDisk, by queue: DispatchQueue) {
     precondition(effects.isEmpty, "the copy must not be ahead of the journal")
     precondition(snapshots.job == nil, "two jobs would write the same file")
-    let arrived = snapshots.arriving?.isComplete == true ? snapshots.arriving.take() : nil
-    if arrived == nil { (snapshots.isDue, snapshots.lastStart) = (false, server.status.commitIndex) }
+    let received = snapshots.incoming?.isComplete == true ? snapshots.incoming.take() : nil
+    if received == nil { (snapshots.isDue, snapshots.lastStart) = (false, server.status.commitIndex) }
     (snapshots.hasWritten, snapshots.tail) = (false, nil)
-    snapshots.job = BackgroundSnapshot(installing: arrived, of: server, in: group, on: disk, by: queue)
+    snapshots.job = BackgroundSnapshot(installing: received, of: server, in: group, on: disk, by: queue)
   }
 
   // MARK: Finishing

@@ -14,17 +14,17 @@ extension Node {
 
   /// Starts the background work that is ready, and sends the chunks that are due.
   func beginSnapshotWork() {
-    let now = plan.now()
+    let now = configuration.now()
     for hosted in servers {
       if hosted.updateSnapshotWork(at: now), servers.count(where: { $0.snapshots.job != nil }) < Self.maxSnapshotJobs {
         hosted.beginSnapshot(on: disk, by: snapshotQueue)
         hosted.snapshots.jobTime = (now, limit: .seconds(10))
       }
-      if !hosted.waiting.snapshot.isEmpty, hosted.retention.postponesCompaction {
+      if !hosted.pendingCommands.snapshot.isEmpty, hosted.retention.postponesCompaction {
         snapshotEnded(.postponed, in: hosted.group)
       }
     }
-    for (chunk, group, receiver) in snapshotPace.takeDue(at: now, bytesPerSecond: running.snapshotRate) {
+    for (chunk, group, receiver) in snapshotThrottle.takeDue(at: now, bytesPerSecond: runtimeSettings.snapshotRate) {
       network.send(.message(.installSnapshot(chunk), in: group), to: receiver)
       logTransfer(of: chunk, by: servers[group], to: receiver)
     }
@@ -36,13 +36,14 @@ extension Node {
     precondition(hosted.messages.isEmpty, "the server may be replaced by a copy, so this must precede new events")
     let base = hosted.server.base
     var compaction: Compaction?
-    try stoppingAtFailure { () throws(DiskFailure) in compaction = try hosted.advanceSnapshot(on: &disk, at: plan.now())
+    try performDiskIO { () throws(DiskFailure) in
+      compaction = try hosted.advanceSnapshot(on: &disk, at: configuration.now())
     }
     guard hosted.snapshots.job == nil else { return }
     // The events of this round could not share a sync if their effects followed the rename.
     try performEffects()
     precondition(hosted.effects.isEmpty, "the old journal is needed until the new one has replaced it")
-    job.end()
+    job.releaseResources()
     if hosted.server.base != base { logSnapshot(of: hosted, isInstalled: job.isInstalling) }
     if let compaction { report(compaction, job.digest.withLock { $0 }, of: hosted) }
   }
@@ -51,8 +52,8 @@ extension Node {
     if let failure = hosted.snapshots.failure {
       let reason = "\(name(of: hosted)) keeps its log, because its snapshot is unusable: \(failure.printable)"
       log("warning: \(reason)")
-      for client in hosted.waiting.snapshot { report(.failed(reason), to: client) }
-      hosted.waiting.snapshot = []
+      for client in hosted.pendingCommands.snapshot { report(.failed(reason), to: client) }
+      hosted.pendingCommands.snapshot = []
     }
     if let digest {
       logDivergence(of: hosted, from: hosted.snapshots.digests.add(digest), at: digest.position)

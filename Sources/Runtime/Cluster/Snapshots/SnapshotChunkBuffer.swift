@@ -12,7 +12,7 @@ struct SnapshotChunkBuffer: Sendable {
   private var chunks: [InstallSnapshot] = []
 
   /// Prepares for the snapshot to which a chunk belongs.
-  init(like chunk: InstallSnapshot, from sender: ServerID) { (header, self.sender) = (chunk.standIn, sender) }
+  init(like chunk: InstallSnapshot, from sender: ServerID) { (header, self.sender) = (chunk.withoutData, sender) }
 
   /// The number of bytes that have arrived.
   var count: Int { chunks.last.map { $0.offset + $0.data.count } ?? 0 }
@@ -46,7 +46,7 @@ struct SnapshotChunkBuffer: Sendable {
 extension InstallSnapshot {
   /// The same request without data. It lets a server check the term, restart its election timer, and report whether it
   /// needs the snapshot.
-  var standIn: InstallSnapshot {
+  var withoutData: InstallSnapshot {
     InstallSnapshot(term: term, number: number, snapshot: snapshot, offset: 0, data: [], isLast: false)
   }
 }

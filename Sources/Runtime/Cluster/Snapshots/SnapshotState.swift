@@ -11,7 +11,7 @@ struct SnapshotState<Server: ProcessServer> {
   var lastStart: Index?
   /// The snapshot that was last sent to each follower on its current connection.
   var sent: [ServerID: LogPosition] = [:]
-  var arriving: SnapshotChunkBuffer?
+  var incoming: SnapshotChunkBuffer?
   var progress: InstallationProgress?
   /// The work in progress on the background thread.
   var job: BackgroundSnapshot<Server>?

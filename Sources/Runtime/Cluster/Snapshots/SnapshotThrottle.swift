@@ -9,7 +9,7 @@ struct SnapshotThrottle {
   /// The delayed chunks, at most one per follower and group. A retransmission replaces the queued chunk.
   private var waiting: [(chunk: InstallSnapshot, of: GroupID, to: ServerID)] = []
   /// The size and send time of the last chunk.
-  private var last = (bytes: 0, departure: MonotonicInstant.now)
+  private var last = (bytes: 0, sentAt: MonotonicInstant.now)
   private var sizers: [GroupID: [ServerID: ChunkSizer]] = [:]
   /// How long a chunk should occupy its link.
   private let chunkTime: Duration
@@ -18,15 +18,15 @@ struct SnapshotThrottle {
 
   /// When the next chunk may be sent at this rate, or nil if none is queued.
   func deadline(bytesPerSecond: Int) -> MonotonicInstant? {
-    waiting.isEmpty ? nil : last.departure + .seconds(1) * (Double(last.bytes) / Double(bytesPerSecond))
+    waiting.isEmpty ? nil : last.sentAt + .seconds(1) * (Double(last.bytes) / Double(bytesPerSecond))
   }
 
   /// Queues a chunk.
   mutating func add(_ chunk: InstallSnapshot, of group: GroupID, to follower: ServerID, at now: MonotonicInstant) {
     if chunk.offset == 0 { sizers[group]?[follower] = nil }
     sizers[group]?[follower]?.observe(chunk, at: now, target: chunkTime)
-    if let place = waiting.firstIndex(where: { $0.to == follower && $0.of == group }) {
-      waiting[place].chunk = chunk
+    if let index = waiting.firstIndex(where: { $0.to == follower && $0.of == group }) {
+      waiting[index].chunk = chunk
     } else {
       waiting.append((chunk, of: group, to: follower))
     }

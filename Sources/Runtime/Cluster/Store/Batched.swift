@@ -103,14 +103,14 @@ private struct Results {
   private(set) var bytes: [UInt8] = []
 
   /// The size beyond which only short results are added.
-  private static let longest = PeerFrame.longest / 2
-  private static let shortResult = 32
+  private static let maxLength = PeerFrame.maxLength / 2
+  private static let maxShortResultLength = 32
   /// The number of commands executed at a time, before their results are added.
   static let step = 32
 
   mutating func add(_ result: [UInt8]) {
-    let isMissing = bytes.count >= Self.longest && result.count > Self.shortResult
-    Batch.append(isMissing ? [] : result, to: &bytes)
+    let isOmitted = bytes.count >= Self.maxLength && result.count > Self.maxShortResultLength
+    Batch.append(isOmitted ? [] : result, to: &bytes)
   }
 }
 

@@ -23,7 +23,7 @@ struct BatchedRequest: Hashable {
   let pipelines: [Pipeline]
 
   /// The first byte of a call, which indicates whether the call is read-only.
-  static let readMark: UInt8 = 0xFC, writeMark: UInt8 = 0xFD
+  static let readTag: UInt8 = 0xFC, writeTag: UInt8 = 0xFD
   /// The cost (`CommandBudget`) beyond which only cheap commands start, per call and per pipeline.
   private static let callBudget = 1 << 20, pipelineBudget = 1 << 18
 
@@ -71,7 +71,7 @@ struct BatchedRequest: Hashable {
 
 extension BatchedRequest {
   var bytes: [UInt8] {
-    var bytes = [isRead ? Self.readMark : Self.writeMark]
+    var bytes = [isRead ? Self.readTag : Self.writeTag]
     bytes.reserveCapacity(64 * pipelines.count)
     for pipeline in pipelines {
       bytes.append(UInt8(pipeline.version))
@@ -83,7 +83,7 @@ extension BatchedRequest {
 
   init(decoding bytes: [UInt8]) throws(Undecodable) {
     var (reader, pipelines) = (ByteReader(bytes[...]), [Pipeline]())
-    let mark = try reader.byte()
+    let tag = try reader.byte()
     pipelines.reserveCapacity(min(bytes.count / 32, 64))
     while !reader.isAtEnd {
       var pipeline = Pipeline(version: Int(try reader.byte()), commands: [])
@@ -91,6 +91,6 @@ extension BatchedRequest {
       pipelines.append(pipeline)
     }
     self.pipelines = pipelines
-    guard mark == Self.writeMark || isRead else { throw Undecodable("a read-only call contains a write") }
+    guard tag == Self.writeTag || isRead else { throw Undecodable("a read-only call contains a write") }
   }
 }

@@ -78,8 +78,8 @@ struct KeyCommand: Hashable, Sendable {
 
   /// An error message if a key or value exceeds the size limit.
   var sizeError: String? {
-    for (place, argument) in arguments.enumerated() where argument.count > StoreCommand.longestKey {
-      let isValue = operation == .reply || (place % 2 == 1 && [.set, .append, .setMany].contains(operation))
+    for (index, argument) in arguments.enumerated() where argument.count > StoreCommand.longestKey {
+      let isValue = operation == .reply || (index % 2 == 1 && [.set, .append, .setMany].contains(operation))
       guard isValue else {
         return "the key is too long: \(argument.count) bytes, but the limit is \(StoreCommand.longestKey)"
       }

@@ -49,7 +49,7 @@ extension KeySpace {
     case .delete: return .integer(arguments.count { remove($0) })
     case .watch: return .integer(Int(watch(arguments)))
     case .setMany:
-      for place in stride(from: 0, to: arguments.count, by: 2) { set(arguments[place], to: arguments[place + 1]) }
+      for index in stride(from: 0, to: arguments.count, by: 2) { set(arguments[index], to: arguments[index + 1]) }
       return .ok
     case .count: return .integer(count)
     case .flush:
@@ -121,8 +121,8 @@ extension KeySpace {
     from cursor: Int64, matching pattern: [UInt8], count: Int64?, _ budget: inout CommandBudget
   ) -> RedisReply {
     var (next, visited, found) = (Int(clamping: UInt64(bitPattern: cursor)), 0, KeyList())
-    let pause = budget.steps - CommandBudget.maxSteps / 8
-    while next < partitions.count, visited < count ?? 1, budget.steps > pause {
+    let stopThreshold = budget.steps - CommandBudget.maxSteps / 8
+    while next < partitions.count, visited < count ?? 1, budget.steps > stopThreshold {
       guard collect(partitions[next], matching: pattern, into: &found, &budget) else { return .tooManyKeys }
       visited += partitions[next].count
       next += 1
@@ -148,10 +148,10 @@ extension KeySpace {
       return false
     }
     // Any fixed order will do, and hashes are faster to compare than keys.
-    let order = matches.indices.map { (hash: Self.hash(of: matches[$0]), place: $0) }.sorted {
-      $0.hash != $1.hash ? $0.hash < $1.hash : matches[$0.place].lexicographicallyPrecedes(matches[$1.place])
+    let order = matches.indices.map { (hash: Self.hash(of: matches[$0]), index: $0) }.sorted {
+      $0.hash != $1.hash ? $0.hash < $1.hash : matches[$0.index].lexicographicallyPrecedes(matches[$1.index])
     }
-    for (_, place) in order { found.append(matches[place]) }
+    for (_, index) in order { found.append(matches[index]) }
     return true
   }
 }

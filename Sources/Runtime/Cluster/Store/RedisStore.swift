@@ -12,7 +12,7 @@ import Vocabulary
 /// same keys. Redis keys can be arbitrary bytes.
 public struct RedisStore: ReadableMachine {
   /// The opcodes of two commands that earlier releases wrote to the log. `StoreCommand` uses only low opcodes.
-  private static let oldAddition: UInt8 = 0xFF, oldMeasurement: UInt8 = 0xFE
+  private static let legacyAdd: UInt8 = 0xFF, legacyLength: UInt8 = 0xFE
 
   private(set) var keys = KeySpace()
 
@@ -32,7 +32,7 @@ public struct RedisStore: ReadableMachine {
 
   /// Returns the result of a read-only command, or nil for any other command.
   public func read(_ command: [UInt8]) -> [UInt8]? {
-    guard command.first == BatchedRequest.readMark || command.first == Self.get || command.first == Self.oldMeasurement
+    guard command.first == BatchedRequest.readTag || command.first == Self.get || command.first == Self.legacyLength
     else { return nil }
     // The copy shares its storage with this store, and a read does not modify it.
     var copy = self
@@ -46,8 +46,8 @@ public struct RedisStore: ReadableMachine {
   public func validationError(for command: [UInt8]) -> String? {
     switch command.first {
     // `RedisSession` has already validated these commands, and a malformed call changes nothing.
-    case BatchedRequest.readMark, BatchedRequest.writeMark: return nil
-    case Self.oldAddition, Self.oldMeasurement:
+    case BatchedRequest.readTag, BatchedRequest.writeTag: return nil
+    case Self.legacyAdd, Self.legacyLength:
       guard let (_, key) = try? Self.operands(ofOld: command) else { return "malformed store command" }
       return Self.validationError(for: StoreCommand.get(key))
     default: return Store().validationError(for: command)
@@ -58,8 +58,8 @@ public struct RedisStore: ReadableMachine {
 
   private mutating func execute(_ command: [UInt8]) throws(Undecodable) -> [UInt8] {
     switch command.first {
-    case BatchedRequest.readMark, BatchedRequest.writeMark: try BatchedRequest(decoding: command).execute(on: &keys)
-    case Self.oldAddition, Self.oldMeasurement: try execute(old: command).bytes
+    case BatchedRequest.readTag, BatchedRequest.writeTag: try BatchedRequest(decoding: command).execute(on: &keys)
+    case Self.legacyAdd, Self.legacyLength: try execute(old: command).bytes
     default: try execute(StoreCommand(command)).bytes
     }
   }
@@ -111,7 +111,7 @@ public struct RedisStore: ReadableMachine {
 
   private static func operands(ofOld command: [UInt8]) throws(Undecodable) -> (amount: Int64?, key: String) {
     var reader = ByteReader(command[...])
-    let amount = try reader.byte() == oldAddition ? try reader.number() as Int64 : nil
+    let amount = try reader.byte() == legacyAdd ? try reader.number() as Int64 : nil
     guard let key = String(validating: reader.remainder(), as: UTF8.self) else {
       throw Undecodable("a key is not UTF-8")
     }

@@ -37,7 +37,7 @@ final class RequestBatcher {
   /// The maximum number of calls in flight. With two, one can be written to disk while the other is on the network.
   private static let maxCalls = 2
   /// The number of keys, or of bytes, at which a call is full.
-  private static let fullCall = (weight: 4096, size: 1 << 20)
+  private static let callLimit = (weight: 4096, size: 1 << 20)
 
   init(of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
     self.group = group
@@ -67,46 +67,46 @@ final class RequestBatcher {
   private var isListingKeys: Bool { calls.contains { $0.listsKeys && !$0.caller.isFree } }
 
   /// Starts as many calls as possible and appends the requests to send.
-  func takeRequests(into requests: inout [StoreRequest], naming names: inout ClientIDAllocator) {
-    while hasReadyWork, let place = freeCaller(&names) {
-      calls[place].work = takeWork()
-      calls[place].listsKeys = calls[place].work.contains(where: \.listsKeys)
-      calls[place].caller.call(BatchedRequest(pipelines: calls[place].work.map(\.pipeline)).bytes)
+  func takeRequests(into requests: inout [StoreRequest], using clientIDs: inout ClientIDAllocator) {
+    while hasReadyWork, let index = freeCaller(&clientIDs) {
+      calls[index].work = takeWork()
+      calls[index].listsKeys = calls[index].work.contains(where: \.listsKeys)
+      calls[index].caller.call(BatchedRequest(pipelines: calls[index].work.map(\.pipeline)).bytes)
     }
     for (caller, _, _) in calls { while let request = caller.takeRequest() { requests.append(request) } }
   }
 
-  private func freeCaller(_ names: inout ClientIDAllocator) -> Int? {
-    calls.removeAll { $0.caller.isSpent }
-    if let place = calls.firstIndex(where: { $0.caller.isFree }) { return place }
+  private func freeCaller(_ clientIDs: inout ClientIDAllocator) -> Int? {
+    calls.removeAll { $0.caller.needsReplacement }
+    if let index = calls.firstIndex(where: { $0.caller.isFree }) { return index }
     guard calls.count < Self.maxCalls else { return nil }
-    calls.append((StoreCaller(names.take(), of: group, at: servers, settings), [], false))
+    calls.append((StoreCaller(clientIDs.allocate(), of: group, at: servers, settings), [], false))
     if let leader { calls.last?.caller.receive(leader) }
     return calls.count - 1
   }
 
   /// Removes up to one full call of queued work.
   private func takeWork() -> [StoreWork] {
-    var (taken, left) = ([StoreWork](), [StoreWork]())
+    var (taken, remaining) = ([StoreWork](), [StoreWork]())
     var (weight, size) = (0, 0)
     let isListingKeys = isListingKeys
     taken.reserveCapacity(waiting.count)
     for work in waiting {
-      if weight >= Self.fullCall.weight || size >= Self.fullCall.size || (isListingKeys && work.listsKeys) {
-        left.append(work)
+      if weight >= Self.callLimit.weight || size >= Self.callLimit.size || (isListingKeys && work.listsKeys) {
+        remaining.append(work)
       } else {
         for command in work.pipeline.commands { (weight, size) = (weight + command.weight, size + command.size) }
         taken.append(work)
       }
     }
-    waiting = left
+    waiting = remaining
     return taken
   }
 
   /// Handles a server's response. Returns each client's outcome if the call has ended.
   func receive(_ response: Response, from server: ServerID, to caller: ClientID) -> [(ClientID, StoreOutcome)] {
-    guard let place = calls.firstIndex(where: { $0.caller.name == caller }) else { return [] }
-    return divide(calls[place].caller.receive(response, from: server), ofCallAt: place)
+    guard let index = calls.firstIndex(where: { $0.caller.clientID == caller }) else { return [] }
+    return splitOutcome(calls[index].caller.receive(response, from: server), ofCallAt: index)
   }
 
   /// Passes a notice to all callers.
@@ -117,18 +117,18 @@ final class RequestBatcher {
 
   /// Handles expired retry timers. Returns the outcomes of the calls that timed out.
   func fireTimers(at now: MonotonicInstant, connected: ServerSet) -> [(ClientID, StoreOutcome)] {
-    calls.indices.flatMap { place -> [(ClientID, StoreOutcome)] in
-      let caller = calls[place].caller
+    calls.indices.flatMap { index -> [(ClientID, StoreOutcome)] in
+      let caller = calls[index].caller
       guard let retry = caller.retry, retry <= now else { return [] }
-      return divide(caller.retryTimerFired(connected: connected), ofCallAt: place)
+      return splitOutcome(caller.retryTimerFired(connected: connected), ofCallAt: index)
     }
   }
 
   /// Splits a call's outcome among its clients. Work that exceeded the call's budget returns to the front of the queue.
-  private func divide(_ outcome: CallOutcome?, ofCallAt place: Int) -> [(ClientID, StoreOutcome)] {
+  private func splitOutcome(_ outcome: CallOutcome?, ofCallAt index: Int) -> [(ClientID, StoreOutcome)] {
     guard let outcome else { return [] }
-    let work = calls[place].work
-    calls[place].work = []
+    let work = calls[index].work
+    calls[index].work = []
     if case .refused(let reason) = outcome { return work.map { ($0.client, .refused(reason)) } }
     guard case .done(let bytes) = outcome, let results = try? BatchedRequest.results(in: bytes),
       results.count == work.count

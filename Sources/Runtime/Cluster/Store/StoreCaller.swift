@@ -13,20 +13,20 @@ package final class StoreCaller {
   /// The group that the calls go to.
   let group: GroupID
   /// The client ID to which servers respond.
-  let name: ClientID
+  let clientID: ClientID
   /// When the retry timer expires, or nil if it is not armed.
   package private(set) var retry: MonotonicInstant?
   /// When the latest call started.
   private var lastUse = MonotonicInstant.now
-  private var chance = FastRandom()
+  private var random = FastRandom()
   private var client: Client
   /// Whether no call is in progress.
   package private(set) var isFree = true
   private var requests: [StoreRequest] = []
   /// The maximum idle time: half the session lifetime.
-  private let maxRest: Duration
+  private let maxIdleTime: Duration
   /// The number of timeouts after which a call is abandoned, or nil to retry forever.
-  private let patience: Int?
+  private let maxTimeouts: Int?
   /// The number of timeouts in the current call.
   private var timeouts = 0
   private var hasGivenUp = false
@@ -40,22 +40,22 @@ package final class StoreCaller {
   /// The latest term whose leader was announced, and that leader if no request has been sent to it yet.
   private var announced: (term: Term, untried: ServerID?) = (.zero, nil)
 
-  package init(_ name: ClientID, of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
+  package init(_ clientID: ClientID, of group: GroupID, at servers: ServerSet, _ settings: ServiceSettings) {
     self.group = group
-    self.name = name
+    self.clientID = clientID
     // Without a leader, the client tries every server before it waits, so the number of attempts depends on the cluster
     // size. Count timeouts instead.
-    patience = settings.attempts
+    maxTimeouts = settings.attempts
     timeout = settings.retry
     var settings = settings
     settings.attempts = nil
     client = Client(of: servers, settings)
-    maxRest = settings.sessions.lifetime / 2
+    maxIdleTime = settings.sessions.lifetime / 2
   }
 
   /// Whether the caller must be replaced: either it abandoned a call that may still get a response, or it has been idle
   /// so long that its session may have expired.
-  var isSpent: Bool { isFree && (hasGivenUp || .now - lastUse > maxRest) }
+  var needsReplacement: Bool { isFree && (hasGivenUp || .now - lastUse > maxIdleTime) }
 
   /// The voters, as far as the client knows.
   package var members: ServerSet { client.members }
@@ -108,7 +108,7 @@ package final class StoreCaller {
   package func retryTimerFired(connected: ServerSet) -> CallOutcome? {
     retry = nil
     timeouts += 1
-    if let patience, timeouts >= patience {
+    if let maxTimeouts, timeouts >= maxTimeouts {
       hasGivenUp = true
       return end(with: hasSession ? .unknown : .refused(StoreFailure.noLeader))
     }
@@ -127,8 +127,8 @@ package final class StoreCaller {
       case .send(let request, let server):
         if case .command = request.call { hasSession = true }
         latest = request
-        requests.append((request, in: group, to: announced.untried.take() ?? server, from: name))
-      case .armRetry(let range): (timeout, retry) = (range, .now + chance.duration(in: range))
+        requests.append((request, in: group, to: announced.untried.take() ?? server, from: clientID))
+      case .armRetry(let range): (timeout, retry) = (range, .now + random.duration(in: range))
       case .disarmRetry: retry = nil
       case .report(let outcome): result = end(with: outcome)
       }

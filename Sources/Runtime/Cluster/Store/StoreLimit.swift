@@ -55,7 +55,7 @@ struct StoreLimit {
 
   /// Replaces the Redis commands that add data with errors. Returns nil unless `command` is a batch of Redis writes.
   private func replacingAdditions(in command: [UInt8]) -> [UInt8]? {
-    guard command.first == BatchedRequest.writeMark, let call = try? BatchedRequest(decoding: command) else {
+    guard command.first == BatchedRequest.writeTag, let call = try? BatchedRequest(decoding: command) else {
       return nil
     }
     let refusal = KeyCommand(.reply, [Array("-OOM \(reason)\r\n".utf8)])
@@ -63,7 +63,7 @@ struct StoreLimit {
       BatchedRequest.Pipeline(version: pipeline.version, commands: pipeline.commands.map { $0.addsData ? refusal : $0 })
     }
     // It remains a write, so that the session returns the true result if an earlier copy was executed.
-    return [BatchedRequest.writeMark] + BatchedRequest(pipelines: pipelines).bytes.dropFirst()
+    return [BatchedRequest.writeTag] + BatchedRequest(pipelines: pipelines).bytes.dropFirst()
   }
 }
 

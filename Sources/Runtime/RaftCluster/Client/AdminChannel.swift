@@ -24,7 +24,7 @@ final class AdminChannel: Channel {
   init(_ servers: ServerConnections, target: ServerID?) { (self.servers, self.target) = (servers, target) }
 
   var timeoutReason: String? {
-    current?.attempts.obstacle ?? (outstanding?.isStatus == false ? "it was still in progress" : nil)
+    current?.attempts.retryReason ?? (outstanding?.isStatus == false ? "it was still in progress" : nil)
   }
 
   func advance() {
@@ -38,15 +38,15 @@ final class AdminChannel: Channel {
     waiting.removeAll { $0.hasEnded }
     guard let call = waiting.first, let server = nextServer else { return }
     if current == nil {
-      guard let command = AdminCommand(call.words) else { return call.fail(.refused("the command is invalid")) }
+      guard let command = AdminCommand(call.arguments) else { return call.fail(.refused("the command is invalid")) }
       current = (call, AdminCall(command))
     }
     lastAsked = server
-    askForStatus(of: server)
+    requestStatus(of: server)
   }
 
   func receive(_ frame: PeerFrame, from server: ServerID) {
-    if case .outcome(let result, _) = frame, server == outstanding?.server { handle(result) }
+    if case .adminResult(let result, _) = frame, server == outstanding?.server { handle(result) }
   }
 
   /// The connected servers take turns.
@@ -55,9 +55,9 @@ final class AdminChannel: Channel {
     return connected.first { $0.number > lastAsked?.number ?? 0 } ?? connected.first
   }
 
-  private func askForStatus(of server: ServerID) {
+  private func requestStatus(of server: ServerID) {
     (outstanding, retry) = ((server, isStatus: true), target == nil ? .now + statusTimeout : nil)
-    servers.send(.order(AdminCommand.status.words, from: 1), to: server)
+    servers.send(.adminCommand(AdminCommand.status.arguments, from: 1), to: server)
   }
 
   private func abandonLostRequest() {
@@ -79,10 +79,10 @@ final class AdminChannel: Channel {
     case .send:
       // A follower would forward the command without checking that the leader still responds.
       if let leader = attempts.leader, leader != server, servers.isConnected(to: leader) {
-        return askForStatus(of: leader)
+        return requestStatus(of: leader)
       }
       (call.isSent, outstanding, retry) = (true, (server, isStatus: false), .now + AdminCall.resultTimeout)
-      servers.send(.order(call.words, from: 1), to: server)
+      servers.send(.adminCommand(call.arguments, from: 1), to: server)
     case .retry(let delay): retry = .now + delay
     case .end(let result): end(call, with: result)
     }
@@ -98,7 +98,7 @@ final class AdminChannel: Channel {
 }
 
 extension PendingCall {
-  fileprivate var words: [String] {
+  fileprivate var arguments: [String] {
     request.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
   }
 }

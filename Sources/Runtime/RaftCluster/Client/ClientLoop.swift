@@ -28,13 +28,13 @@ final class ClientLoop: Sendable {
   /// After a call ends, the thread sleeps no longer than this. The next request's retry is then never due earlier.
   private static let maxWaitAfterCall = ServiceSettings().retry.lowerBound
 
-  init(servers: [ServerID: Address], cluster: String, password: Password?, home: ServerID?, maxCalls: Int)
+  init(servers: [ServerID: Address], cluster: String, password: Password?, localServer: ServerID?, maxCalls: Int)
     throws(ClusterFailure)
   {
     guard let (wakeWriter, wakeReader) = Socket.pair() else {
       throw ClusterFailure("cannot create a client: too many open files")
     }
-    let known = KnownCluster(cluster, running: .typed, at: servers, password: password, home: home)
+    let known = KnownCluster(cluster, running: .typed, at: servers, password: password, localServer: localServer)
     let queue = CallQueue(for: known, maxCalls: maxCalls)
     state = Locked(State(queue: queue, wakeWriter: Connection(wakeWriter), wakeReader: Connection(wakeReader)))
     Thread.detachNewThread { self.run() }
@@ -90,7 +90,7 @@ final class ClientLoop: Sendable {
       hasEndedCall = update { state in
         if sockets.isReadable(state.wakeReader.socket) {
           state.wakeReader.receive(limit: .max)
-          state.wakeReader.remove(state.wakeReader.input.count)
+          state.wakeReader.consume(state.wakeReader.input.count)
         }
         // The thread is about to recompute its wait, so no task needs to wake it.
         state.wakeTime = .now

@@ -40,8 +40,8 @@ package struct SnapshotCheck<Machine: ReplicatedStateMachine> {
     let names = zip(Mirror(reflecting: original).children, Mirror(reflecting: restored).children)
       .filter { $0.label != $1.label || fingerprint(of: $0.value) != fingerprint(of: $1.value) }.compactMap(\.0.label)
     guard json == second || fingerprint(of: original) != fingerprint(of: restored) else { return }
-    let place = names.isEmpty ? "" : " (in \(names.joined(separator: ", ").truncated(to: 100)))"
-    throw Undecodable("the restored state differs from the original\(place); decode everything that is encoded")
+    let location = names.isEmpty ? "" : " (in \(names.joined(separator: ", ").truncated(to: 100)))"
+    throw Undecodable("the restored state differs from the original\(location); decode everything that is encoded")
   }
 
   /// Only the library's JSON can be canonical. Another format may be stable in this process, yet differ in the next.

@@ -56,7 +56,7 @@ package struct TypedMachine<Machine: ReplicatedStateMachine>: ReadableMachine {
   /// Begins a command from the log: a batch, or a restore's minimum position. Returns nil after a fatal error.
   mutating func begin(_ command: [UInt8]) -> BatchProgress? {
     do throws(Undecodable) {
-      guard command.first == TypedFormat.minPositionMark else { return BatchProgress(try CallBatch(decoding: command)) }
+      guard command.first == TypedFormat.minPositionTag else { return BatchProgress(try CallBatch(decoding: command)) }
       var reader = ByteReader(command.dropFirst())
       position = max(position + 1, Int(try reader.number() as Int64)) - 1
       return BatchProgress(CallBatch(.commands, []))

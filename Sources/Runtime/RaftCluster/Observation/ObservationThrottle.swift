@@ -7,7 +7,7 @@ import Foundation
 /// later round of the event loop, so the most expensive round since is an estimate of its cost.
 struct ObservationThrottle {
   private var lastDelivery: MonotonicInstant?
-  private var longestRound = Duration.zero
+  private var maxRoundTime = Duration.zero
 
   private static let minInterval = Duration.milliseconds(20)
   /// The interval between two states, as a multiple of the cost of one.
@@ -18,13 +18,13 @@ struct ObservationThrottle {
 
   /// The time until observers may get another state, or nil if they may now.
   func delay(at now: MonotonicInstant) -> Duration? {
-    let next = lastDelivery.map { $0 + max(Self.minInterval, longestRound * Self.costFactor) } ?? now
+    let next = lastDelivery.map { $0 + max(Self.minInterval, maxRoundTime * Self.costFactor) } ?? now
     return next > now ? next - now : nil
   }
 
-  mutating func recordDelivery(at now: MonotonicInstant) { (lastDelivery, longestRound) = (now, .zero) }
+  mutating func recordDelivery(at now: MonotonicInstant) { (lastDelivery, maxRoundTime) = (now, .zero) }
 
-  mutating func recordRound(costing time: Duration) { longestRound = max(longestRound, time) }
+  mutating func recordRound(costing time: Duration) { maxRoundTime = max(maxRoundTime, time) }
 
   /// The calling thread's processor time, which excludes waits and pauses.
   static var threadTime: Duration {

@@ -28,8 +28,8 @@ struct RequestQueue: Hashable, Sendable {
       if latestQueries.count >= Self.maxRememberedClients { latestQueries = [:] }
       guard latestQueries.updateValue(number, forKey: item.client) != number else { return }
     }
-    guard let place = items.firstIndex(where: { $0.client == item.client }) else { return items.append(item) }
-    if items[place].request.number < number { items[place] = item }
+    guard let index = items.firstIndex(where: { $0.client == item.client }) else { return items.append(item) }
+    if items[index].request.number < number { items[index] = item }
   }
 
   /// Puts an unfinished request behind the others.

@@ -13,13 +13,13 @@ struct Bench {
   private let count: Int
   /// The servers' setting `spare_delay`.
   private let spareDelay: Int
-  private static let turns = 15
+  private static let sampleCount = 15
 
-  init(_ words: [String]) throws {
+  init(_ commandLine: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster bench", values: ["--seconds", "--servers", "--spare-delay"],
+      commandLine, of: "cluster bench", values: ["--seconds", "--servers", "--spare-delay"],
       help: CommandName.raft.helpCommand)
-    try arguments.refuseOperands(after: 0)
+    try arguments.rejectOperands(after: 0)
     duration = .seconds(try arguments.number("--seconds", atLeast: 1, atMost: 3600) ?? 3)
     count = try arguments.number("--servers", atLeast: 1, atMost: 9) ?? 3
     spareDelay = try arguments.number("--spare-delay", atLeast: 0, atMost: 10) ?? LocalServer.defaultSpareDelay
@@ -29,14 +29,15 @@ struct Bench {
     let cluster = try BenchCluster(of: count, spareDelay: spareDelay)
     defer { cluster.stop() }
     let leader = try cluster.leader()
-    try terminal.say("\(counted(count, "server")), spare delay \(spareDelay) ms")
-    try terminal.say(try latency(at: leader, in: cluster.folder, terminal) + "\n")
+    try terminal.printLine("\(counted(count, "server")), spare delay \(spareDelay) ms")
+    try terminal.printLine(try latency(at: leader, in: cluster.folder, terminal) + "\n")
     for (clients, commands) in [(1, 1), (64, 1), (64, 16)] {
       for exchange in [BenchLoad.Exchange.set, .get] {
-        let figures = try measure(clients, commands, exchange, at: leader, terminal)
+        let statistics = try measure(clients, commands, exchange, at: leader, terminal)
         let load = "\(counted(clients, "client"))\(commands > 1 ? ", pipeline depth \(commands)" : "")"
-        let rate = "\(Int(figures.rate)) commands/s".padded(to: 20)
-        try terminal.say("\(exchange.name.padded(to: 5))\(load.padded(to: 34))\(rate)median \(figures.median.text)")
+        let rate = "\(Int(statistics.rate)) commands/s".padded(to: 20)
+        try terminal.printLine(
+          "\(exchange.name.padded(to: 5))\(load.padded(to: 34))\(rate)median \(statistics.median.text)")
       }
     }
   }
@@ -49,18 +50,18 @@ struct Bench {
     func median(of exchange: BenchLoad.Exchange) throws -> Duration {
       try BenchLoad(of: 1, sending: 1, exchange, to: leader).run(for: duration / 10).median
     }
-    let turns = try (0..<Self.turns).map { _ in
+    let samples = try (0..<Self.sampleCount).map { _ in
       (
-        shared: try Self.medianSync(by: count, in: folder), trip: try median(of: .ping),
+        shared: try Self.medianSync(by: count, in: folder), roundTrip: try median(of: .ping),
         sync: try Self.medianSync(by: 1, in: folder), set: try median(of: .set)
       )
     }
-    let ratio = turns.map { $0.set / ($0.trip + $0.sync * 2) }.median
+    let ratio = samples.map { $0.set / ($0.roundTrip + $0.sync * 2) }.median
     return """
-      Median round trip:       \(turns.map(\.trip).median.text)
-      Median append and sync:  \(turns.map(\.sync).median.text) \
-      (\(turns.map(\.shared).median.text) with \(counted(count, "concurrent writer")))
-      Median SET, one client:  \(turns.map(\.set).median.text) \
+      Median round trip:       \(samples.map(\.roundTrip).median.text)
+      Median append and sync:  \(samples.map(\.sync).median.text) \
+      (\(samples.map(\.shared).median.text) with \(counted(count, "concurrent writer")))
+      Median SET, one client:  \(samples.map(\.set).median.text) \
       (\(ratio.twoDecimals) times the sum of one round trip and two syncs)
       """
   }
@@ -94,9 +95,9 @@ struct Bench {
     defer { try? FileManager.default.removeItem(atPath: folder) }
     do {
       var disk = try FileDisk(folder: folder)
-      return try (0..<200).map { place in
+      return try (0..<200).map { index in
         try ContinuousClock().measure {
-          try disk.perform(.bytes(Array(repeating: 1, count: 100), of: "journal", at: 100 * place))
+          try disk.perform(.bytes(Array(repeating: 1, count: 100), of: "journal", at: 100 * index))
           try disk.sync()
         }
       }

@@ -27,13 +27,15 @@ struct BenchLoad {
   private let request: [UInt8]
   private let replies: [UInt8]
   /// The timeout for the first reply.
-  private static let patience = Duration.seconds(10)
+  private static let timeout = Duration.seconds(10)
 
   /// Connects the clients.
   init(of clients: Int, sending commands: Int, _ exchange: Exchange, to address: Address) throws {
-    let place = try address.resolved()
+    let socketAddress = try address.resolved()
     connections = try (0..<clients).map { _ in
-      guard let socket = Socket.connecting(to: place) else { throw ClusterFailure("cannot connect to \(address)") }
+      guard let socket = Socket.connecting(to: socketAddress) else {
+        throw ClusterFailure("cannot connect to \(address)")
+      }
       return Connection(socket)
     }
     self.commands = commands
@@ -45,9 +47,9 @@ struct BenchLoad {
   /// Runs the load for `duration`. It can be called again to continue.
   func run(for duration: Duration) throws -> Statistics {
     let start = MonotonicInstant.now
-    var began = Array(repeating: start, count: connections.count)
-    var waits: [Duration] = []
-    var end: MonotonicInstant { start + (waits.isEmpty ? Self.patience : duration) }
+    var sendTimes = Array(repeating: start, count: connections.count)
+    var latencies: [Duration] = []
+    var end: MonotonicInstant { start + (latencies.isEmpty ? Self.timeout : duration) }
     while MonotonicInstant.now < end {
       var sockets = WatchedSockets()
       for connection in connections {
@@ -56,16 +58,16 @@ struct BenchLoad {
       }
       sockets.wait(until: end)
       let now = MonotonicInstant.now
-      for (place, connection) in connections.enumerated() where sockets.isReadable(connection.socket) {
+      for (index, connection) in connections.enumerated() where sockets.isReadable(connection.socket) {
         connection.receive(limit: 1 << 20)
         guard try hasAllReplies(connection) else { continue }
-        waits.append(began[place].duration(to: now))
-        began[place] = now
+        latencies.append(sendTimes[index].duration(to: now))
+        sendTimes[index] = now
         connection.send(request)
       }
     }
-    guard !waits.isEmpty else { throw CommandError.failed("no reply within \(Self.patience)") }
-    return Statistics(rate: Double(waits.count * commands) / (duration / .seconds(1)), median: waits.median)
+    guard !latencies.isEmpty else { throw CommandError.failed("no reply within \(Self.timeout)") }
+    return Statistics(rate: Double(latencies.count * commands) / (duration / .seconds(1)), median: latencies.median)
   }
 
   private func hasAllReplies(_ connection: Connection) throws -> Bool {
@@ -74,7 +76,7 @@ struct BenchLoad {
     guard connection.input.elementsEqual(replies) else {
       throw CommandError.failed("unexpected reply: \(String(decoding: connection.input.prefix(200), as: UTF8.self))")
     }
-    connection.remove(replies.count)
+    connection.consume(replies.count)
     return true
   }
 }

@@ -8,8 +8,8 @@ final class AcknowledgedWrites {
   private let cluster: TrialCluster
   private let load: TrialLoad
   /// The keys that must exist, and those that a procedure was allowed to lose.
-  private(set) var kept: [String] = []
-  private var forfeited: [String] = []
+  private(set) var requiredKeys: [String] = []
+  private var optionalKeys: [String] = []
   private var count = 0
 
   /// The most keys that fit comfortably in one inline command.
@@ -20,80 +20,82 @@ final class AcknowledgedWrites {
   /// Writes a key. This also checks that the running servers serve requests.
   func write() throws {
     count += 1
-    try insist(on: "SET mark.\(count) 1") { $0 == "+OK" }
-    kept.append("mark.\(count)")
+    try retry(sending: "SET mark.\(count) 1") { $0 == "+OK" }
+    requiredKeys.append("mark.\(count)")
   }
 
   /// Accepts the loss of every write except `keys`.
-  func forfeitAll(except keys: [String]) {
-    forfeited += Set(kept).subtracting(keys)
-    kept = keys
+  func allowLoss(except keys: [String]) {
+    optionalKeys += Set(requiredKeys).subtracting(keys)
+    requiredKeys = keys
   }
 
   /// Waits until the server at a position has committed every write so far.
-  func awaitReplication(to place: Int) throws {
+  func awaitReplication(to position: Int) throws {
     let target = try cluster.running.compactMap { Int(try status("commit_index", at: $0)) }.max() ?? 0
-    try wait(for: "S\(cluster.members[place].number) to commit index \(target)") {
-      Int(try status("commit_index", at: place)) ?? -1 >= target
+    try wait(for: "S\(cluster.members[position].number) to commit index \(target)") {
+      Int(try status("commit_index", at: position)) ?? -1 >= target
     }
   }
 
   /// Makes each server the leader in turn, so that it answers from its own state, and compares the answers.
   func checkReplicas() throws {
-    var remnants: [Int] = []
-    for (place, member) in cluster.members.enumerated() {
+    var survivingCounts: [Int] = []
+    for (position, member) in cluster.members.enumerated() {
       try wait(for: "S\(member.number) to become the leader") {
-        if try status("role", at: place) == "leader" { return true }
-        _ = try load.ask("RAFT TRANSFER \(member.number)", at: cluster.redisPorts[place])
+        if try status("role", at: position) == "leader" { return true }
+        _ = try load.send("RAFT TRANSFER \(member.number)", at: cluster.redisPorts[position])
         return false
       }
-      try require(kept, at: cluster.redisPorts[place], of: "S\(member.number)")
-      remnants.append(try existing(forfeited, at: cluster.redisPorts[place]))
+      try require(requiredKeys, at: cluster.redisPorts[position], of: "S\(member.number)")
+      survivingCounts.append(try countExisting(optionalKeys, at: cluster.redisPorts[position]))
       // The clients' history now also depends on this replica.
       try load.run(for: .milliseconds(30))
     }
-    guard Set(remnants).count > 1 else { return }
-    throw CommandError.failed("the replicas have diverged: of the writes that could be lost, they have \(remnants)")
+    guard Set(survivingCounts).count > 1 else { return }
+    throw CommandError.failed(
+      "the replicas have diverged: of the writes that could be lost, they have \(survivingCounts)")
   }
 
   /// Throws unless the server at a port has all of these keys.
   func require(_ keys: [String], at port: UInt16, of name: String) throws {
-    let missing = min(keys.count, Self.maxKeys) - (try existing(keys, at: port))
+    let missing = min(keys.count, Self.maxKeys) - (try countExisting(keys, at: port))
     guard missing == 0 else { throw CommandError.failed("\(name) has lost \(counted(missing, "acknowledged write"))") }
   }
 
-  private func existing(_ keys: [String], at port: UInt16) throws -> Int {
+  private func countExisting(_ keys: [String], at port: UInt16) throws -> Int {
     guard !keys.isEmpty else { return 0 }
     let command = "EXISTS " + keys.suffix(Self.maxKeys).joined(separator: " ")
-    return Int(try insist(on: command, at: [port]) { $0.hasPrefix(":") }.dropFirst()) ?? -1
+    return Int(try retry(sending: command, at: [port]) { $0.hasPrefix(":") }.dropFirst()) ?? -1
   }
 
   // MARK: Commands
 
   /// A status field of the server at a position, or an empty string if the server does not respond.
-  func status(_ field: String, at place: Int) throws -> String {
-    let lines = try load.ask("INFO", at: cluster.redisPorts[place]).split(whereSeparator: \.isNewline)
+  func status(_ field: String, at position: Int) throws -> String {
+    let lines = try load.send("INFO", at: cluster.redisPorts[position]).split(whereSeparator: \.isNewline)
     return lines.first { $0.hasPrefix("\(field):") }.map { String($0.dropFirst(field.count + 1)) } ?? ""
   }
 
   /// Repeats a command until its reply is acceptable, and returns that reply. By default, any running server is used.
   @discardableResult
-  func insist(on command: String, at ports: [UInt16]? = nil, until isAcceptable: (String) -> Bool) throws -> String {
+  func retry(sending command: String, at ports: [UInt16]? = nil, until isAcceptable: (String) -> Bool) throws -> String
+  {
     var reply = ""
     try wait(for: "\(command.prefix(40)) to succeed (last reply: \(reply))") {
       let port = (ports ?? cluster.running.map { cluster.redisPorts[$0] }).randomElement() ?? 0
-      reply = try load.ask(command, at: port)
+      reply = try load.send(command, at: port)
       return isAcceptable(reply)
     }
     return reply
   }
 
   /// Polls a condition while the clients keep running. Throws if it times out or a server exits.
-  func wait(for what: @autoclosure () -> String, until condition: () throws -> Bool) throws {
-    let end = MonotonicInstant.now + Trial.patience
+  func wait(for description: @autoclosure () -> String, until condition: () throws -> Bool) throws {
+    let end = MonotonicInstant.now + Trial.timeout
     while try !condition() {
       try cluster.requireRunning()
-      guard MonotonicInstant.now < end else { throw CommandError.failed("timed out waiting for \(what())") }
+      guard MonotonicInstant.now < end else { throw CommandError.failed("timed out waiting for \(description())") }
       try load.run(for: .milliseconds(30))
     }
   }

@@ -13,7 +13,7 @@ struct Trial {
   private let servers: Int
   private let lesson: Int
   /// The fault to inject in every round, if any.
-  private let constant: TrialCluster.Fault?
+  private let constantFault: TrialCluster.Fault?
   /// The actions from which the operator chooses, and the number of rounds per action on average.
   private let actions: [TrialOperator.Action]
   private let roundsPerAction: Int
@@ -24,23 +24,23 @@ struct Trial {
   /// The number of rounds per checked history. Histories are kept short, because a call without a result may take
   /// effect at any time, and checking many such calls together can take minutes.
   private static let roundsPerHistory = 5
-  static let patience = Duration.seconds(60)
+  static let timeout = Duration.seconds(60)
 
-  init(_ words: [String]) throws {
+  init(_ commandLine: [String]) throws {
     let arguments = try Arguments(
-      words, of: "cluster trial", values: ["--rounds", "--servers", "--always", "--seed", "--lesson"],
+      commandLine, of: "cluster trial", values: ["--rounds", "--servers", "--always", "--seed", "--lesson"],
       help: CommandName.raft.helpCommand)
-    try arguments.refuseOperands(after: 0)
+    try arguments.rejectOperands(after: 0)
     rounds = try arguments.number("--rounds", atLeast: 1) ?? 100
     servers = try arguments.number("--servers", atLeast: 3, atMost: 9) ?? 3
     let (faults, all) = (TrialCluster.Fault.allCases, TrialOperator.Action.allCases)
     let always = try arguments.choice("--always", of: faults.map(\.rawValue) + all.map(\.rawValue) + ["operator"])
-    constant = faults.first { $0.rawValue == always }
+    constantFault = faults.first { $0.rawValue == always }
     let lesson = try ServeCommand.lesson(in: arguments)
     let wanted = all.filter { always == nil || always == "operator" || always == $0.rawValue }
     (self.lesson, actions) = (lesson, wanted.filter { $0.refusal(inLesson: lesson) == nil })
     let refusal =
-      ServerFeature.entries.refusal(of: "a trial", inLesson: lesson) ?? constant?.refusal(inLesson: lesson)
+      ServerFeature.entries.refusal(of: "a trial", inLesson: lesson) ?? constantFault?.refusal(inLesson: lesson)
       ?? (always != nil && actions.isEmpty ? wanted.first?.refusal(inLesson: lesson) : nil)
     if let refusal { throw CommandError.failed(refusal) }
     roundsPerAction = always == nil ? 5 : 1
@@ -52,17 +52,22 @@ struct Trial {
   /// Runs all rounds and returns whether the trial passed.
   func run(on terminal: Terminal) throws -> Bool {
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    noteSignals()
-    let disks = constant == .fullDisk ? try TrialDisks(for: servers, in: folder) : nil
+    installSignalHandlers()
+    let disks = constantFault == .fullDisk ? try TrialDisks(for: servers, in: folder) : nil
     let cluster = try TrialCluster(of: servers, lesson: lesson, in: folder, on: disks)
     defer { cluster.stop() }
-    try terminal.say("Seed \(seed). To repeat these faults and actions, though not their timing, pass --seed \(seed).")
-    if !unsupported.isEmpty { try terminal.say("Skipping what these servers do not support: \(listed(unsupported)).") }
+    try terminal.printLine(
+      "Seed \(seed). To repeat these faults and actions, though not their timing, pass --seed \(seed).")
+    if !unsupported.isEmpty {
+      try terminal.printLine("Skipping what these servers do not support: \(listed(unsupported)).")
+    }
     var hasPassed = false
     defer {
-      if !hasPassed { terminal.note("The server logs, the data folders and the client history are in \(folder.path).") }
+      if !hasPassed {
+        terminal.printStatus("The server logs, the data folders and the client history are in \(folder.path).")
+      }
     }
-    hasPassed = try play(on: cluster, terminal)
+    hasPassed = try runRounds(on: cluster, terminal)
     guard hasPassed else { return false }
     cluster.stop()
     try disks?.unmount()
@@ -75,35 +80,36 @@ struct Trial {
       + TrialOperator.Action.allCases.filter { $0.refusal(inLesson: lesson) != nil }.map(\.rawValue)
   }
 
-  private func play(on cluster: TrialCluster, _ terminal: Terminal) throws -> Bool {
+  private func runRounds(on cluster: TrialCluster, _ terminal: Terminal) throws -> Bool {
     let load = TrialLoad(of: Self.clients, at: cluster)
     var random = TrialRandom(seed: seed)
     let admin = TrialOperator(of: cluster, under: load)
-    try load.run(for: Self.patience, until: { $0.haveAllAdvanced }, "the cluster to serve requests")
-    for round in 1...rounds where !isEnding.load(ordering: .relaxed) {
+    try load.run(for: Self.timeout, until: { $0.haveAllAdvanced }, "the cluster to serve requests")
+    for round in 1...rounds where !isShuttingDown.load(ordering: .relaxed) {
       let faults = drawFaults(using: &random)
-      let words = faults.map(\.words).joined(separator: " and ")
-      terminal.progress("round \(round) of \(rounds): \(words)")
-      for fault in faults { try cluster.begin(fault, using: &random) }
+      let summary = faults.map(\.summary).joined(separator: " and ")
+      terminal.progress("round \(round) of \(rounds): \(summary)")
+      for fault in faults { try cluster.inject(fault, using: &random) }
       try load.run(for: .milliseconds(Int.random(in: 100...1500, using: &random)))
-      try load.run(for: Self.patience, until: { _ in cluster.hasMetFullDisk }, "the server with the full disk to stop")
+      try load.run(
+        for: Self.timeout, until: { _ in cluster.hasExitedOnFullDisk }, "the server with the full disk to stop")
       try cluster.heal()
       load.beginRound()
-      try load.run(for: Self.patience, until: { $0.haveAllAdvanced }, "every client to get a reply after \(words)")
-      try load.run(for: Self.patience, until: { _ in cluster.isWhole }, "all servers to be members after \(words)")
+      try load.run(for: Self.timeout, until: { $0.haveAllAdvanced }, "every client to get a reply after \(summary)")
+      try load.run(for: Self.timeout, until: { _ in cluster.isHealed }, "all servers to be members after \(summary)")
       var action =
         Int.random(in: 0..<roundsPerAction, using: &random) == 0 ? actions.randomElement(using: &random) : nil
-      if action != nil, admin.needsNewCluster { action = LessonServers.haveOwnFormat ? nil : .restore }
+      if action != nil, admin.needsNewCluster { action = LessonServers.hasOwnFormat ? nil : .restore }
       if let action {
         // An action that loses writes ends the history, because no linearization can span it.
-        if action.losesWrites { guard try judge(load, after: round, terminal) else { return false } }
+        if action.losesWrites { guard try checkHistory(load, after: round, terminal) else { return false } }
         terminal.progress("round \(round) of \(rounds): \(action.rawValue)")
         let outcome = try admin.perform(action, seed: random.next())
         terminal.endProgress()
-        try terminal.say("Round \(round) of \(rounds): \(outcome); all replicas agree")
+        try terminal.printLine("Round \(round) of \(rounds): \(outcome); all replicas agree")
       }
       if round % Self.roundsPerHistory == 0 || round == rounds {
-        guard try judge(load, after: round, terminal) else { return false }
+        guard try checkHistory(load, after: round, terminal) else { return false }
       }
     }
     return true
@@ -111,31 +117,31 @@ struct Trial {
 
   /// Picks one or two faults. A full disk is injected alone, because a server notices it only when it receives entries.
   private func drawFaults(using random: inout TrialRandom) -> [TrialCluster.Fault] {
-    guard constant != .fullDisk else { return [.fullDisk] }
+    guard constantFault != .fullDisk else { return [.fullDisk] }
     let supported = TrialCluster.Fault.allCases.filter { $0.refusal(inLesson: lesson) == nil }
-    let others = supported.filter { $0 != .fullDisk && $0 != constant }.shuffled(using: &random)
-    return Array(([constant].compactMap(\.self) + others).prefix(.random(in: 1...2, using: &random)))
+    let others = supported.filter { $0 != .fullDisk && $0 != constantFault }.shuffled(using: &random)
+    return Array(([constantFault].compactMap(\.self) + others).prefix(.random(in: 1...2, using: &random)))
   }
 
-  private func judge(_ load: TrialLoad, after round: Int, _ terminal: Terminal) throws -> Bool {
-    let history = try load.takeHistory(within: Self.patience)
-    try keep(history)
+  private func checkHistory(_ load: TrialLoad, after round: Int, _ terminal: Terminal) throws -> Bool {
+    let history = try load.takeHistory(within: Self.timeout)
+    try save(history)
     terminal.endProgress()
     let calls = counted(history.effective.count, "call")
     switch LinearizabilityChecker(KeyValueModel(), bounds: Self.bounds).check(history) {
     case .linearizable:
-      try terminal.say("Round \(round) of \(rounds): checked \(calls), linearizable")
+      try terminal.printLine("Round \(round) of \(rounds): checked \(calls), linearizable")
       return true
     case .notLinearizable(let found):
-      try terminal.say("Round \(round): the history is not linearizable: \(found)\n\n\(found.timeline(last: 16))")
+      try terminal.printLine("Round \(round): the history is not linearizable: \(found)\n\n\(found.timeline(last: 16))")
     case .unknown(let reason):
-      try terminal.say("Round \(round): the linearizability check was inconclusive: \(reason)")
+      try terminal.printLine("Round \(round): the linearizability check was inconclusive: \(reason)")
     }
     return false
   }
 
   /// Saves the history before it is checked, because checking can be slow and the history is needed for debugging.
-  private func keep(_ history: History<KeyValueModel>) throws {
+  private func save(_ history: History<KeyValueModel>) throws {
     let lines = history.effective.map { call in
       let (response, output) = (call.response.map { "\($0)" } ?? "", call.output.map { "\($0)" } ?? "no result")
       return "\(call.invocation)-\(response) client \(call.client): \(call.input), \(output)\n"

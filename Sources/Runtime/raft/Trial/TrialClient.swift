@@ -10,19 +10,19 @@ final class TrialClient {
   private let ports: [UInt16]
   private var connection: Connection?
   /// The pending call: its position in the history and its input.
-  private var open: (operation: Int, input: KeyValueModel.Input)?
+  private var pending: (operation: Int, input: KeyValueModel.Input)?
   /// Whether the pending call has been written to the socket completely.
   private var isSent = false
   /// The client's number in the history. It changes after a call without a result, because that call may still execute.
   private var number: Int
-  private static let clientsPerNumber = 1000
+  private static let numberStride = 1000
 
   init(_ number: Int, ports: [UInt16]) {
     self.number = number
     self.ports = ports
   }
 
-  var isIdle: Bool { if case nil = open { true } else { false } }
+  var isIdle: Bool { if case nil = pending { true } else { false } }
 
   func watch(_ sockets: inout WatchedSockets) {
     if let connection { sockets.add(connection.socket, toWrite: connection.backlog > 0) }
@@ -35,7 +35,7 @@ final class TrialClient {
       let address = Address(host: "127.0.0.1", port: ports.randomElement() ?? 0)
       connection = Socket.connecting(to: try address.resolved()).map { Connection($0) }
     }
-    open = (history.call(operation.input, by: number), operation.input)
+    pending = (history.call(operation.input, by: number), operation.input)
     connection?.send(Array("\(operation.command)\r\n".utf8))
     isSent = false
     flush()
@@ -49,34 +49,34 @@ final class TrialClient {
 
   /// Reads the reply, if it has arrived.
   func advance(in history: inout History<KeyValueModel>) throws(ClusterFailure) {
-    guard let open else { return }
+    guard let pending else { return }
     guard let connection else { return withdraw(from: &history) }
     flush()
     connection.receive(limit: 1 << 20)
     if let reply = Self.takeReply(connection) {
-      if reply.hasPrefix("-UNKNOWN") { return loseSight() }
+      if reply.hasPrefix("-UNKNOWN") { return abandonCall() }
       if reply == "-ERR \(StoreFailure.noLeader)" { return withdraw(from: &history) }
-      guard let output = Self.output(reply, for: open.input) else {
-        throw ClusterFailure("unexpected reply \"\(reply)\" to \(open.input)")
+      guard let output = Self.output(reply, for: pending.input) else {
+        throw ClusterFailure("unexpected reply \"\(reply)\" to \(pending.input)")
       }
-      history.finish(open.operation, with: output)
-      self.open = nil
+      history.finish(pending.operation, with: output)
+      self.pending = nil
       completed += 1
     } else if !connection.isOpen {
-      if isSent { loseSight() } else { withdraw(from: &history) }
+      if isSent { abandonCall() } else { withdraw(from: &history) }
     }
   }
 
   /// Removes a call that will never execute. Left in the history without a result, it could mask a lost write.
   private func withdraw(from history: inout History<KeyValueModel>) {
-    if let open { history.withdraw(open.operation) }
-    open = nil
+    if let pending { history.withdraw(pending.operation) }
+    pending = nil
   }
 
   /// Abandons a call whose outcome is unknown.
-  private func loseSight() {
-    number += Self.clientsPerNumber
-    (open, connection) = (nil, nil)
+  private func abandonCall() {
+    number += Self.numberStride
+    (pending, connection) = (nil, nil)
   }
 
   /// Parses a reply. A bulk string is returned as `=` and its contents, and any other reply as its line.
@@ -84,13 +84,13 @@ final class TrialClient {
     guard let end = connection.input.firstIndex(of: 0x0A) else { return nil }
     let line = text(connection.input[..<end])
     guard line.hasPrefix("$"), let length = Int(line.dropFirst()), length >= 0 else {
-      connection.remove(end + 1 - connection.input.startIndex)
+      connection.consume(end + 1 - connection.input.startIndex)
       return line
     }
     let rest = connection.input[(end + 1)...]
     guard rest.count >= length + 2 else { return nil }
     let value = "=" + String(decoding: rest.prefix(length), as: UTF8.self)
-    connection.remove(end + 1 - connection.input.startIndex + length + 2)
+    connection.consume(end + 1 - connection.input.startIndex + length + 2)
     return value
   }
 

@@ -13,7 +13,7 @@ final class TrialCluster {
     case fullDisk = "full-disk"
 
     /// A short description.
-    var words: String {
+    var summary: String {
       switch self {
       case .kill: "a server crash"
       case .killTwo: "two server crashes"
@@ -53,8 +53,8 @@ final class TrialCluster {
   private var paused: [LocalServer] = []
   /// The disks that can be filled, and the server whose disk is full.
   private let disks: TrialDisks?
-  private var full: LocalServer?
-  private var orders = TrialCommands()
+  private var fullDiskServer: LocalServer?
+  private var adminCommands = TrialCommands()
 
   /// Each trial searches for ports in its own range of 30, enough for ten servers. A port is free before its server
   /// starts and while it is down; if a concurrent trial took it, both trials' clients would write to one cluster.
@@ -70,7 +70,7 @@ final class TrialCluster {
     links = try (0..<count).map { one in
       try (0..<count).map { $0 == one ? nil : try TrialLink(to: Address(host: "127.0.0.1", port: ports[$0].peers)) }
     }
-    for place in members.indices { try start(place) }
+    for position in members.indices { try start(position) }
   }
 
   // MARK: Processes
@@ -79,13 +79,13 @@ final class TrialCluster {
   var running: [Int] { members.indices.filter { processes[$0] != nil } }
 
   /// Starts the member at a position, unless it is running. It reaches the other members through the links.
-  func start(_ place: Int) throws {
-    guard processes[place] == nil else { return }
-    let peers = members.indices.map { (members[$0].number, links[place][$0]?.port ?? ports[$0].peers) }
-    let server = makeServer(members[place], at: place, peers: peers)
+  func start(_ position: Int) throws {
+    guard processes[position] == nil else { return }
+    let peers = members.indices.map { (members[$0].number, links[position][$0]?.port ?? ports[$0].peers) }
+    let server = makeServer(members[position], at: position, peers: peers)
     server.log = folder.appending(path: "S\(server.number).txt")
     try server.start()
-    processes[place] = server
+    processes[position] = server
   }
 
   /// Starts a server that is not part of the cluster, on ports of its own. The caller must stop it.
@@ -98,10 +98,10 @@ final class TrialCluster {
     return server
   }
 
-  private func makeServer(_ member: Member, at place: Int, peers: [(number: Int, port: UInt16)]) -> LocalServer {
+  private func makeServer(_ member: Member, at position: Int, peers: [(number: Int, port: UInt16)]) -> LocalServer {
     let server = LocalServer(
-      number: member.number, redisPort: ports[place].redis, address: "127.0.0.1:\(ports[place].peers)",
-      statusPort: ports[place].status, servers: peers.map { "\($0)=127.0.0.1:\($1)" }.joined(separator: ","),
+      number: member.number, redisPort: ports[position].redis, address: "127.0.0.1:\(ports[position].peers)",
+      statusPort: ports[position].status, servers: peers.map { "\($0)=127.0.0.1:\($1)" }.joined(separator: ","),
       folder: member.folder)
     (server.lesson, server.isJoining) = (lesson, member.isJoining)
     // Cover leaders both with and without the spare delay.
@@ -110,35 +110,35 @@ final class TrialCluster {
   }
 
   /// Kills the server at a position, unless it is already down.
-  func kill(_ place: Int) throws {
+  func kill(_ position: Int) throws {
     try requireRunning()
-    processes[place].take()?.kill()
+    processes[position].take()?.kill()
   }
 
   /// Kills all servers.
   func stop() {
-    for case let server? in processes + [full] { server.kill() }
+    for case let server? in processes + [fullDiskServer] { server.kill() }
   }
 
   /// Throws if a server has exited by itself.
   func requireRunning() throws {
-    guard let dead = processes.compactMap(\.self).first(where: \.hasEnded) else { return }
-    throw CommandError.failed("S\(dead.number) exited unexpectedly: \(dead.lastWords ?? "its log is empty")")
+    guard let exited = processes.compactMap(\.self).first(where: \.hasExited) else { return }
+    throw CommandError.failed("S\(exited.number) exited unexpectedly: \(exited.exitMessage ?? "its log is empty")")
   }
 
   func watch(_ sockets: inout WatchedSockets) {
     for link in links.joined() { link?.watch(&sockets) }
-    orders.watch(&sockets)
+    adminCommands.watch(&sockets)
   }
 
   func advance(_ sockets: WatchedSockets) {
     for link in links.joined() { link?.advance(sockets) }
-    orders.advance()
+    adminCommands.advance()
   }
 
   // MARK: Faults
 
-  func begin(_ fault: Fault, using random: inout TrialRandom) throws {
+  func inject(_ fault: Fault, using random: inout TrialRandom) throws {
     let victims = members.indices.shuffled(using: &random)
     let first = victims[0]
     switch fault {
@@ -159,41 +159,42 @@ final class TrialCluster {
       }
     case .flap:
       for other in victims { for link in [links[first][other], links[other][first]] { link?.isFlapping = true } }
-    case .slowDisk: orders.add("SET sync_delay \(Int.random(in: 10...200, using: &random))", to: [redisPorts[first]])
+    case .slowDisk:
+      adminCommands.add("SET sync_delay \(Int.random(in: 10...200, using: &random))", to: [redisPorts[first]])
     case .fullDisk:
       try disks?.fill(first)
-      full = processes[first].take()
-    case .transfer: orders.add("TRANSFER", to: redisPorts)
-    case .removal: orders.add("REMOVE \(members[first].number)", to: redisPorts)
+      fullDiskServer = processes[first].take()
+    case .transfer: adminCommands.add("TRANSFER", to: redisPorts)
+    case .removal: adminCommands.add("REMOVE \(members[first].number)", to: redisPorts)
     }
   }
 
   /// Sets the condition of all traffic from one server to another, regardless of which one opened the connection.
-  private func set(_ passage: TrialLink.LinkState, from sender: Int, to receiver: Int) {
-    links[sender][receiver]?.requests = passage
-    links[receiver][sender]?.replies = passage
+  private func set(_ state: TrialLink.LinkState, from sender: Int, to receiver: Int) {
+    links[sender][receiver]?.requests = state
+    links[receiver][sender]?.replies = state
   }
 
   /// Whether the server with the full disk has exited and logged the reason. True if no disk is full.
-  var hasMetFullDisk: Bool {
-    full.map { $0.hasEnded && $0.lastWords?.contains("Free some disk space") == true } ?? true
+  var hasExitedOnFullDisk: Bool {
+    fullDiskServer.map { $0.hasExited && $0.exitMessage?.contains("Free some disk space") == true } ?? true
   }
 
   /// Whether all servers are members again, and no disk is slow.
-  var isWhole: Bool { orders.areDone }
+  var isHealed: Bool { adminCommands.isEmpty }
 
   /// Undoes all faults. The admin commands that this requires complete asynchronously.
   func heal() throws {
-    orders.drop()
-    for port in redisPorts { orders.add("SET sync_delay 0", to: [port]) }
+    adminCommands.removeAll()
+    for port in redisPorts { adminCommands.add("SET sync_delay 0", to: [port]) }
     if ServerFeature.membership.isSupported(byLesson: lesson) {
-      orders.add("REPLACE \(members.map { "\($0.number)" }.joined(separator: " "))", to: redisPorts)
+      adminCommands.add("REPLACE \(members.map { "\($0.number)" }.joined(separator: " "))", to: redisPorts)
     }
     for link in links.joined() { link?.heal() }
-    for server in paused where !server.hasEnded { server.resume() }
-    disks?.makeRoom()
-    for place in members.indices { try start(place) }
-    (paused, full) = ([], nil)
+    for server in paused where !server.hasExited { server.resume() }
+    disks?.freeSpace()
+    for position in members.indices { try start(position) }
+    (paused, fullDiskServer) = ([], nil)
     try requireRunning()
   }
 }

@@ -8,7 +8,7 @@ import Vocabulary
 /// The queue never blocks, because the same thread relays the traffic between the servers.
 struct TrialCommands {
   private struct AdminCommand {
-    let words: String
+    let text: String
     /// The Redis ports of the servers that can execute the command.
     let ports: [UInt16]
   }
@@ -18,23 +18,23 @@ struct TrialCommands {
   private var nextAttempt = MonotonicInstant.now
 
   /// The timeout for a reply. The server may be paused or partitioned.
-  private static let patience = Duration.seconds(2)
+  private static let timeout = Duration.seconds(2)
 
   /// Whether all commands have completed.
-  var areDone: Bool { waiting.isEmpty }
+  var isEmpty: Bool { waiting.isEmpty }
 
   /// Queues a command for any one of the given servers.
-  mutating func add(_ words: String, to ports: [UInt16]) { waiting.append(AdminCommand(words: words, ports: ports)) }
+  mutating func add(_ text: String, to ports: [UInt16]) { waiting.append(AdminCommand(text: text, ports: ports)) }
 
   /// Discards the pending commands.
-  mutating func drop() { (waiting, connection) = ([], nil) }
+  mutating func removeAll() { (waiting, connection) = ([], nil) }
 
   func watch(_ sockets: inout WatchedSockets) {
     if let connection { sockets.add(connection.socket, toWrite: connection.backlog > 0) }
   }
 
   mutating func advance() {
-    guard let order = waiting.first else { return }
+    guard let command = waiting.first else { return }
     if let connection {
       connection.flush()
       connection.receive(limit: 1 << 16)
@@ -47,10 +47,10 @@ struct TrialCommands {
         self.connection = nil
       }
     }
-    guard nextAttempt <= .now, let port = order.ports.randomElement() else { return }
-    nextAttempt = .now + (connection == nil ? .milliseconds(100) : Self.patience)
-    let place = try? Address(host: "127.0.0.1", port: port).resolved()
-    connection = place.flatMap { Socket.connecting(to: $0) }.map { Connection($0) }
-    connection?.send(Array("RAFT \(order.words)\r\n".utf8))
+    guard nextAttempt <= .now, let port = command.ports.randomElement() else { return }
+    nextAttempt = .now + (connection == nil ? .milliseconds(100) : Self.timeout)
+    let socketAddress = try? Address(host: "127.0.0.1", port: port).resolved()
+    connection = socketAddress.flatMap { Socket.connecting(to: $0) }.map { Connection($0) }
+    connection?.send(Array("RAFT \(command.text)\r\n".utf8))
   }
 }

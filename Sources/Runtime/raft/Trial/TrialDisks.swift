@@ -15,15 +15,15 @@ struct TrialDisks {
   }
 
   /// Fills the disk of the server at this position.
-  func fill(_ place: Int) throws {
-    let ballast = Self.ballast(in: folders[place])
+  func fill(_ position: Int) throws {
+    let ballast = Self.ballast(in: folders[position])
     try Data().write(to: ballast)
     let (file, mebibyte) = (try FileHandle(forWritingTo: ballast), Data(count: 1 << 20))
     while (try? file.write(contentsOf: mebibyte)) != nil {}
     try file.close()
   }
 
-  func makeRoom() {
+  func freeSpace() {
     for folder in folders { try? FileManager.default.removeItem(at: Self.ballast(in: folder)) }
   }
 
@@ -33,12 +33,12 @@ struct TrialDisks {
 
   private static func ballast(in folder: URL) -> URL { folder.appending(path: "ballast") }
 
-  private static func run(_ words: String...) throws {
-    let process = try Process.run(URL(filePath: "/usr/bin/env"), arguments: words)
+  private static func run(_ arguments: String...) throws {
+    let process = try Process.run(URL(filePath: "/usr/bin/env"), arguments: arguments)
     process.waitUntilExit()
     guard process.terminationStatus == 0 else {
       throw CommandError.environment(
-        "\(words[0]) failed; on Linux, prefix the command with `unshare --map-root-user --mount`")
+        "\(arguments[0]) failed; on Linux, prefix the command with `unshare --map-root-user --mount`")
     }
   }
 }

@@ -21,7 +21,7 @@ final class TrialLink {
   private(set) var forwarded = 0
   private let listener: Socket
   private let target: SocketAddress
-  private var ways: [(requests: Stream, replies: Stream)] = []
+  private var connections: [(requests: Stream, replies: Stream)] = []
 
   /// One direction of a connection, with its data in flight.
   private struct Stream {
@@ -31,14 +31,14 @@ final class TrialLink {
 
     /// Reads new data and forwards the data that is due. Returns the number of bytes forwarded.
     @discardableResult
-    mutating func forward(through passage: LinkState, _ sockets: WatchedSockets) -> Int {
+    mutating func forward(in state: LinkState, _ sockets: WatchedSockets) -> Int {
       if sockets.isReadable(source.socket) {
         source.receive(limit: 1 << 20)
-        let delay = if case .delayed(let delay) = passage { delay } else { Duration.zero }
+        let delay = if case .delayed(let delay) = state { delay } else { Duration.zero }
         held.append((.now + delay, Array(source.input)))
-        source.remove(source.input.count)
+        source.consume(source.input.count)
       }
-      guard passage != .cut else { return 0 }
+      guard state != .cut else { return 0 }
       var bytes: [UInt8] = []
       while let first = held.first, first.due <= .now { bytes += held.removeFirst().bytes }
       sink.send(bytes)
@@ -55,28 +55,30 @@ final class TrialLink {
 
   /// Restores the link. If it was cut, its connections and their data in flight are dropped.
   func heal() {
-    if requests == .cut || replies == .cut { ways = [] }
+    if requests == .cut || replies == .cut { connections = [] }
     (requests, replies, isFlapping) = (.open, .open, false)
   }
 
   func watch(_ sockets: inout WatchedSockets) {
     sockets.add(listener)
-    for way in ways {
-      for end in [way.requests.sink, way.replies.sink] { sockets.add(end.socket, toWrite: end.backlog > 0) }
+    for connection in connections {
+      for end in [connection.requests.sink, connection.replies.sink] {
+        sockets.add(end.socket, toWrite: end.backlog > 0)
+      }
     }
   }
 
   func advance(_ sockets: WatchedSockets) {
     while let socket = sockets.isReadable(listener) ? listener.accepted() : nil {
       guard requests != .cut, let other = Socket.connecting(to: target) else { continue }
-      let (near, far) = (Connection(socket), Connection(other))
-      ways.append((Stream(source: near, sink: far), Stream(source: far, sink: near)))
+      let (inbound, outbound) = (Connection(socket), Connection(other))
+      connections.append((Stream(source: inbound, sink: outbound), Stream(source: outbound, sink: inbound)))
     }
-    if isFlapping, Int.random(in: 0..<20) == 0 { ways = [] }
-    for place in ways.indices {
-      forwarded += ways[place].requests.forward(through: requests, sockets)
-      ways[place].replies.forward(through: replies, sockets)
+    if isFlapping, Int.random(in: 0..<20) == 0 { connections = [] }
+    for index in connections.indices {
+      forwarded += connections[index].requests.forward(in: requests, sockets)
+      connections[index].replies.forward(in: replies, sockets)
     }
-    ways.removeAll { !$0.requests.source.isOpen || !$0.replies.source.isOpen }
+    connections.removeAll { !$0.requests.source.isOpen || !$0.replies.source.isOpen }
   }
 }

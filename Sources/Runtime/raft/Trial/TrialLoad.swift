@@ -8,40 +8,40 @@ final class TrialLoad {
   private let clients: [TrialClient]
   private var history = History<KeyValueModel>()
   /// Each client's number of completed calls at the start of the round.
-  private var before: [Int]
+  private var completedAtRoundStart: [Int]
   /// Each history uses its own keys, so that it effectively starts with an empty store.
   private var epoch = 0
-  private var values = 0
-  private var areCalling = true
+  private var lastValue = 0
+  private var isIssuingCalls = true
 
   init(of count: Int, at cluster: TrialCluster) {
     self.cluster = cluster
     clients = (1...count).map { TrialClient($0, ports: cluster.redisPorts) }
-    before = clients.map(\.completed)
+    completedAtRoundStart = clients.map(\.completed)
   }
 
   /// Whether every client has completed a call since the start of the round.
-  var haveAllAdvanced: Bool { zip(clients, before).allSatisfy { $0.completed > $1 } }
+  var haveAllAdvanced: Bool { zip(clients, completedAtRoundStart).allSatisfy { $0.completed > $1 } }
 
-  func beginRound() { before = clients.map(\.completed) }
+  func beginRound() { completedAtRoundStart = clients.map(\.completed) }
 
-  /// Runs the clients and links for `duration` or until `isEnough` is true. If `what` describes the condition, a
+  /// Runs the clients and links for `duration` or until `isDone` is true. If `description` describes the condition, a
   /// timeout is an error.
   func run(
-    for duration: Duration, until isEnough: (TrialLoad) -> Bool = { _ in false }, _ what: String? = nil
+    for duration: Duration, until isDone: (TrialLoad) -> Bool = { _ in false }, _ description: String? = nil
   ) throws {
     let end = MonotonicInstant.now + duration
-    while !isEnough(self) {
+    while !isDone(self) {
       guard MonotonicInstant.now < end else {
-        guard let what else { return }
+        guard let description else { return }
         try cluster.requireRunning()
-        throw CommandError.failed("timed out after \(duration) waiting for \(what)")
+        throw CommandError.failed("timed out after \(duration) waiting for \(description)")
       }
-      do throws(ClusterFailure) { try turn() } catch { throw CommandError.failed(error.description) }
+      do throws(ClusterFailure) { try pollOnce() } catch { throw CommandError.failed(error.description) }
     }
   }
 
-  private func turn() throws(ClusterFailure) {
+  private func pollOnce() throws(ClusterFailure) {
     var sockets = WatchedSockets()
     cluster.watch(&sockets)
     for client in clients { client.watch(&sockets) }
@@ -49,7 +49,7 @@ final class TrialLoad {
     cluster.advance(sockets)
     for client in clients {
       try client.advance(in: &history)
-      if areCalling, client.isIdle { try client.call(operation(), in: &history) }
+      if isIssuingCalls, client.isIdle { try client.call(operation(), in: &history) }
     }
   }
 
@@ -59,47 +59,47 @@ final class TrialLoad {
 
   private func operation() -> TrialClient.Operation {
     let key = key(.random(in: Self.keys))
-    values += 1
+    lastValue += 1
     return switch Int.random(in: 0..<10) {
     case 0...3: (.get(key), "GET \(key)")
-    case 4...6: (.put(key, "\(values)"), "SET \(key) \(values)")
-    case 7: (.append(key, ",\(values)"), "APPEND \(key) ,\(values)")
-    case 8: (.compareAndSwap(key, nil, "\(values)"), "SET \(key) \(values) NX")
+    case 4...6: (.put(key, "\(lastValue)"), "SET \(key) \(lastValue)")
+    case 7: (.append(key, ",\(lastValue)"), "APPEND \(key) ,\(lastValue)")
+    case 8: (.compareAndSwap(key, nil, "\(lastValue)"), "SET \(key) \(lastValue) NX")
     default: (.delete(key), "DEL \(key)")
     }
   }
 
   /// Waits for all pending calls and returns the history. It ends with a read of every key, which exposes a lost final
   /// write.
-  func takeHistory(within patience: Duration) throws -> History<KeyValueModel> {
-    areCalling = false
-    try run(for: patience, until: { $0.clients.allSatisfy(\.isIdle) }, "pending calls to finish")
-    for key in Self.keys.map(key) { try read(key, within: patience) }
-    defer { (history, epoch, areCalling) = (History(), epoch + 1, true) }
+  func takeHistory(within timeout: Duration) throws -> History<KeyValueModel> {
+    isIssuingCalls = false
+    try run(for: timeout, until: { $0.clients.allSatisfy(\.isIdle) }, "pending calls to finish")
+    for key in Self.keys.map(key) { try read(key, within: timeout) }
+    defer { (history, epoch, isIssuingCalls) = (History(), epoch + 1, true) }
     return history
   }
 
   /// Sends a command while the clients keep running. Returns the reply in the form of `TrialClient.takeReply`, or an
   /// empty string if the connection fails.
-  func ask(_ command: String, at port: UInt16) throws -> String {
+  func send(_ command: String, at port: UInt16) throws -> String {
     guard let socket = Socket.connecting(to: try Address(host: "127.0.0.1", port: port).resolved()) else { return "" }
     let connection = Connection(socket)
     connection.send(Array("\(command)\r\n".utf8))
     var reply: String?
-    func isOver(_: TrialLoad) -> Bool {
+    func isFinished(_: TrialLoad) -> Bool {
       connection.flush()
       connection.receive(limit: 1 << 20)
       reply = TrialClient.takeReply(connection)
       return reply != nil || !connection.isOpen
     }
     // The server's own timeout for an admin command is one minute.
-    try run(for: .seconds(90), until: isOver, "a reply to \(command.prefix(40))")
+    try run(for: .seconds(90), until: isFinished, "a reply to \(command.prefix(40))")
     return reply ?? ""
   }
 
   /// Reads a key, retrying until a read succeeds.
-  private func read(_ key: String, within patience: Duration) throws {
-    let (reader, end) = (clients[0], MonotonicInstant.now + patience)
+  private func read(_ key: String, within timeout: Duration) throws {
+    let (reader, end) = (clients[0], MonotonicInstant.now + timeout)
     let before = reader.completed
     while reader.completed == before {
       try reader.call((.get(key), "GET \(key)"), in: &history)

@@ -15,7 +15,7 @@ extension TrialOperator.Action {
   func refusal(inLesson lesson: Int) -> String? {
     // After an action, the replicas are compared by transferring leadership to each.
     if let reason = ServerFeature.learners.refusal(of: "an operator action", inLesson: lesson) { return reason }
-    return LessonServers.haveOwnFormat && (self == .backup || self == .restore) ? OwnFormat.refusal(of: rawValue) : nil
+    return LessonServers.hasOwnFormat && (self == .backup || self == .restore) ? OwnFormat.refusal(of: rawValue) : nil
   }
 }
 

@@ -44,9 +44,9 @@ struct JSONLine {
 
   // MARK: Members of the object
 
-  consuming func with(_ name: StaticString, _ words: String) -> JSONLine {
+  consuming func with(_ name: StaticString, _ value: String) -> JSONLine {
     key(name)
-    string(words)
+    string(value)
     return self
   }
 
@@ -156,11 +156,11 @@ struct JSONLine {
   }
 
   /// Adds a string. It also escapes `<`, so that the JSON can be embedded in HTML.
-  mutating func string(_ words: String) {
+  mutating func string(_ value: String) {
     separate()
     bytes.append(UInt8(ascii: "\""))
-    var words = words
-    words.withUTF8 { text in
+    var value = value
+    value.withUTF8 { text in
       // Most strings need no escaping.
       if text.contains(where: Self.isSpecial) { escape(text) } else { bytes.append(contentsOf: text) }
     }

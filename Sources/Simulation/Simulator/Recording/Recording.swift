@@ -10,11 +10,11 @@ public struct Recording: Sendable {
   let write: @Sendable ([UInt8]) -> Void
   /// The number of the message being delivered. Nil for a message that a test constructed.
   var arriving: Int?
-  private var moment: Instant?
+  private var lastTime: Instant?
   /// The subject of the previous line.
   private var actor: JSONLine.Actor?
   /// The description and the data of the last sent message. They are omitted from the next line if they are the same.
-  private var lastSent: (words: String, data: RecordData)?
+  private var lastSent: (text: String, data: RecordData)?
   private var states: [RecordedState?]
   private var marks: [[Presentation.Mark]?]
   private var cutLinks: [[String]] = []
@@ -62,10 +62,10 @@ public struct Recording: Sendable {
   /// - Parameter noteData: the data of a note, which the activity has only as text.
   mutating func add(_ activity: Trace.Activity, noteData: RecordData?, at time: Instant, in chart: Chart) {
     if case .crashed(let id) = activity { (states[id.position], marks[id.position]) = (nil, nil) }
-    if let (line, words, data) = activity.sending(chart.wording) {
-      let isRepeated = lastSent?.words == words && lastSent?.data == data
-      add(isRepeated ? line : line.with("text", words).with(data), at: time)
-      lastSent = (words, data)
+    if let (line, text, data) = activity.sending(chart.wording) {
+      let isRepeated = lastSent?.text == text && lastSent?.data == data
+      add(isRepeated ? line : line.with("text", text).with(data), at: time)
+      lastSent = (text, data)
     } else if let line = activity.line(arriving: arriving, in: chart) {
       // The data of a numbered message is in the line that sent it.
       let data = noteData ?? (arriving != nil && activity.isReceipt ? nil : RecordData(activity, chart.wording))
@@ -90,21 +90,21 @@ public struct Recording: Sendable {
 
   /// Records the cut links between servers, and from clients to servers, if they have changed.
   mutating func add(_ network: Network, of servers: ServerSet) {
-    let ofServers = servers.flatMap { sender in
+    let serverLinks = servers.flatMap { sender in
       servers.filter { $0 != sender && network[sender, $0].isCut }.map { ["\(sender)", "\($0)"] }
     }
-    let ofClients = (0..<network.places.clients).map { ClientID($0 + 1) }.flatMap { client in
+    let clientLinks = (0..<network.linkIndex.clients).map { ClientID($0 + 1) }.flatMap { client in
       servers.filter { network[requestsOf: client, to: $0].isCut }.map { ["\(client)", "\($0)"] }
     }
-    guard ofServers + ofClients != cutLinks else { return }
-    cutLinks = ofServers + ofClients
-    let line = JSONLine("links").with("cut", ofServers)
-    add(ofClients.isEmpty ? line : line.with("clientsCut", ofClients))
+    guard serverLinks + clientLinks != cutLinks else { return }
+    cutLinks = serverLinks + clientLinks
+    let line = JSONLine("links").with("cut", serverLinks)
+    add(clientLinks.isEmpty ? line : line.with("clientsCut", clientLinks))
   }
 
   private mutating func add(_ line: consuming JSONLine, at time: Instant) {
-    add(time == moment ? line : line.with("at", time.nanoseconds))
-    moment = time
+    add(time == lastTime ? line : line.with("at", time.nanoseconds))
+    lastTime = time
   }
 
   private mutating func add(_ line: consuming JSONLine) {

@@ -4,15 +4,15 @@ extension Trace.Activity {
   /// Returns the recording line for this event or effect, or nil if another line covers it. The description is computed
   /// lazily, because most lines do not need it.
   func line(arriving number: Int?, in chart: Chart) -> JSONLine? {
-    var words: String { chart.words(for: self) }
+    var text: String { chart.text(for: self) }
     return switch self {
     case .met(let event, let id): event.line(at: id, arriving: number, in: chart)
-    case .fired(let timer, let id): JSONLine("timeout", by: id).with("timer", timer.name).with("text", words)
+    case .fired(let timer, let id): JSONLine("timeout", by: id).with("timer", timer.name).with("text", text)
     // Sent messages are handled by `sending`.
     case .became, .sent, .clientMessageSent: nil
     case .answered(_, let id), .compacted(_, let id), .changed(_, let id), .announced(_, let id), .restored(_, let id):
-      JSONLine("effect", by: id).with("text", words)
-    case .lost(let envelope, let reason): JSONLine("lose").with("n", envelope.number).with("text", reason.words)
+      JSONLine("effect", by: id).with("text", text)
+    case .lost(let envelope, let reason): JSONLine("lose").with("n", envelope.number).with("text", reason.chartText)
     case .started(let timer, let id, let end): JSONLine("arm", by: id).with("timer", timer.name).with("until", end)
     case .stopped(let timer, let id): JSONLine("disarm", by: id).with("timer", timer.name)
     case .wrote(let write, let id): JSONLine("write", by: id).with("text", write.description)
@@ -20,7 +20,7 @@ extension Trace.Activity {
     case .applied(_, let index, let id): JSONLine("apply", by: id).with("index", index.number)
     case .crashed(let id): JSONLine("crash", by: id)
     case .paused(let id): JSONLine("pause", by: id)
-    case .noted(let words): JSONLine("note").with("text", words)
+    case .noted(let text): JSONLine("note").with("text", text)
     case .called, .responded, .retried, .reported, .clientMessageLost, .retryStarted, .retryStopped:
       clientLine(arriving: number, in: chart)
     }
@@ -35,7 +35,7 @@ extension Trace.Activity {
   }
 
   /// Returns the line, description and data for a sent message, or nil for any other record.
-  func sending(_ wording: Wording) -> (line: JSONLine, words: String, data: RecordData)? {
+  func sending(_ wording: Wording) -> (line: JSONLine, text: String, data: RecordData)? {
     switch self {
     case .sent(let envelope):
       let (message, receiver) = (envelope.message, envelope.receiver)
@@ -62,17 +62,17 @@ extension Trace.Activity {
 
   /// Returns the line for an event that involves a client.
   private func clientLine(arriving number: Int?, in chart: Chart) -> JSONLine? {
-    var words: String { chart.words(for: self) }
+    var text: String { chart.text(for: self) }
     return switch self {
-    case .called(_, let id): JSONLine("call", by: id).with("text", words)
+    case .called(_, let id): JSONLine("call", by: id).with("text", text)
     case .responded(let response, let server, let id):
-      JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", server).with("text", words) }
+      JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", server).with("text", text) }
         .with(clientState: chart.wording.decoder.clientState(response))
     case .retried(let id): JSONLine("timeout", by: id).with("timer", "retry")
     case .reported(let outcome, let id):
-      JSONLine("return", by: id).with("text", words).with(role: chart.wording.presentation?.clientRole(outcome))
+      JSONLine("return", by: id).with("text", text).with(role: chart.wording.presentation?.clientRole(outcome))
     case .clientMessageLost(let envelope, let reason):
-      JSONLine("lose").with("n", envelope.number).with("text", reason.words)
+      JSONLine("lose").with("n", envelope.number).with("text", reason.chartText)
     case .retryStarted(let id, let end): JSONLine("arm", by: id).with("timer", "retry").with("until", end)
     case .retryStopped(let id): JSONLine("disarm", by: id).with("timer", "retry")
     default: nil
@@ -82,23 +82,23 @@ extension Trace.Activity {
 
 extension Step.Event {
   fileprivate func line(at id: ServerID, arriving number: Int?, in chart: Chart) -> JSONLine {
-    var words: String { chart.words(for: .met(self, id)) }
+    var text: String { chart.text(for: .met(self, id)) }
     return switch self {
     case .boot: JSONLine("start", by: id)
     case .message(_, let sender):
-      JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", sender).with("text", words) }
+      JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", sender).with("text", text) }
     case .request(_, let client):
-      JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", client).with("text", words) }
+      JSONLine("receive", by: id).with(messageNumbered: number) { $0.with("from", client).with("text", text) }
     case .timer(let timer): JSONLine("timeout", by: id).with("timer", timer.name)
     case .proposal, .snapshot, .change, .reset, .transfer, .resumption, .crash:
-      JSONLine("event", by: id).with("text", words)
+      JSONLine("event", by: id).with("text", text)
     }
   }
 }
 
 extension JSONLine {
-  fileprivate consuming func with(_ name: StaticString, _ moment: Instant) -> JSONLine {
-    with(name, moment.nanoseconds)
+  fileprivate consuming func with(_ name: StaticString, _ time: Instant) -> JSONLine {
+    with(name, time.nanoseconds)
   }
 
   /// Adds a client's new role, if it has one.

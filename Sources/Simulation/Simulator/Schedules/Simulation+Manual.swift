@@ -16,7 +16,7 @@ extension Simulation {
   /// Makes a client's retry timer expire immediately. Returns false if it is not armed.
   package mutating func retry(_ id: ClientID) -> Bool {
     guard world.retryDeadline(of: id) != nil else { return false }
-    world.retryAlarms[id.position].deadline = .never
+    world.retryTimers[id.position].deadline = .never
     fireRetryTimer(of: id)
     return true
   }
@@ -24,7 +24,7 @@ extension Simulation {
   /// Gives a new simulation the clients and the snapshot sizes that a scenario set up in another one.
   package mutating func adoptSetup(of other: Simulation) {
     clients = other.clients.restarted
-    world.makeClients(clients.count)
+    world.ensureClients(clients.count)
     for id in world.servers { world.setSnapshotSize(other.world.stateMachine(of: id).snapshotSize, of: id) }
   }
 }
@@ -45,7 +45,7 @@ extension Simulation {
   package func node(_ id: ServerID) -> Node<Server> {
     let machine = world.machines[id.position]
     return Node(
-      id: id, server: servers[id.position], timers: machine.alarms.armed,
+      id: id, server: servers[id.position], timers: machine.timers.armed,
       disk: machine.disk.contents(isRunning: machine.isUp), applier: machine.applier)
   }
 
@@ -54,8 +54,8 @@ extension Simulation {
     var machine = Machine(applier: node.applier)
     (machine.isUp, machine.disk) = (node.server != nil, node.disk)
     for timer in node.timers {
-      let slot = machine.alarms.slot(for: timer)
-      machine.alarms[slot].deadline = world.now
+      let slot = machine.timers.slot(for: timer)
+      machine.timers[slot].deadline = world.now
     }
     (world.machines[node.id.position], world.queue) = (machine, EventQueue())
     servers[node.id.position] = node.server

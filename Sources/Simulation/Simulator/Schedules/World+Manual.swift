@@ -25,7 +25,7 @@ package struct ManualControl: Sendable {
   /// The crash that ends the command, if any.
   let crash: ScheduledCommand.Crash?
   /// The messages that were sent. They do not enter the network.
-  package internal(set) var parcels: [AnyMessage] = []
+  package internal(set) var messages: [AnyMessage] = []
   /// The snapshots that the state machine has taken, and that the server has yet to receive.
   package internal(set) var snapshots: [Step.Event] = []
 
@@ -39,43 +39,43 @@ extension World {
     now = max(now, time)
     while let due = queue.nextTime, due < now {
       switch queue.takeNext() {
-      case .alarm(let slot, let id)? where machines[id.position].alarms[slot].planned == due:
-        machines[id.position].alarms[slot].planned = now
-        queue.plan(.alarm(slot, of: id), at: now)
-      case .retry(let client)? where retryAlarms[client.position].planned == due:
-        retryAlarms[client.position].planned = now
-        queue.plan(.retry(client), at: now)
+      case .timer(let slot, let id)? where machines[id.position].timers[slot].scheduledAt == due:
+        machines[id.position].timers[slot].scheduledAt = now
+        queue.schedule(.timer(slot, of: id), at: now)
+      case .retry(let client)? where retryTimers[client.position].scheduledAt == due:
+        retryTimers[client.position].scheduledAt = now
+        queue.schedule(.retry(client), at: now)
       default: break
       }
     }
   }
 
   /// Returns a server's armed timers, sorted by name.
-  package func armedTimers(of id: ServerID) -> [Timer] { machines[id.position].alarms.armed }
+  package func armedTimers(of id: ServerID) -> [Timer] { machines[id.position].timers.armed }
 
   /// Puts a message in flight until the given time, or reports it as lost if the time is nil.
-  package mutating func dispatch(_ parcel: AnyMessage, arriving time: Instant?) {
-    switch (parcel, time) {
-    case (_, let time?): queue.plan(parcel.arrival, at: time)
+  package mutating func dispatch(_ message: AnyMessage, arriving time: Instant?) {
+    switch (message, time) {
+    case (_, let time?): queue.schedule(message.arrival, at: time)
     case (.server(let envelope), nil): lose(envelope, because: .dropped)
     case (.client(let envelope), nil): lose(envelope, because: .dropped)
     }
   }
 
   /// Removes a message from the network, if it is in flight.
-  package mutating func withhold(_ parcel: AnyMessage) {
-    _ = queue.cancel(parcel.arrival)
+  package mutating func withhold(_ message: AnyMessage) {
+    _ = queue.cancel(message.arrival)
   }
 
   /// Decides which of a crashing server's unsynced writes survive, as the current command specifies.
-  mutating func crashAsCommanded(_ id: ServerID, keeping kept: PersistentState) {
+  mutating func crashAsCommanded(_ id: ServerID, keeping savedState: PersistentState) {
     var random = random
-    if let fate = manual?.crash?.disk {
-      (machines[id.position].disk.faults, random) = (fate.faults, fate.random)
+    if let parameters = manual?.crash?.disk {
+      (machines[id.position].disk.faults, random) = (parameters.faults, parameters.random)
     } else {
       machines[id.position].disk.discardUnsynced()
     }
-    machines[id.position].crash(keeping: kept, &random)
+    machines[id.position].crash(keeping: savedState, &random)
     machines[id.position].disk.faults = MemoryDisk.Faults()
   }
 }

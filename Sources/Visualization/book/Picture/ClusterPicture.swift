@@ -35,7 +35,8 @@ struct ClusterPicture {
     let spans = appearances.map(\.frames).reduce(into: [Range<Int>]()) { if !$0.contains($1) { $0.append($1) } }
     let groups = spans.enumerated().map { number, span -> Markup in
       let shapes = appearances.filter { $0.frames == span }.map(\.shape).joined()
-      return "<g class=\"\(span.contains(still) ? "on" : "off")\" style=\"animation-name:s\(number)\">\(shapes)</g>"
+      return
+        "<g class=\"\(span.contains(stillFrame) ? "on" : "off")\" style=\"animation-name:s\(number)\">\(shapes)</g>"
     }
     let picture: Markup = """
       <svg xmlns="http://www.w3.org/2000/svg" width="760" height="400" viewBox="0 0 760 400" role="img">
@@ -55,7 +56,7 @@ struct ClusterPicture {
   }
 
   /// The frame to show without animation: the end of the first step in which a server is down.
-  private var still: Int {
+  private var stillFrame: Int {
     let frames = timeline.frames
     let caption = frames.first { $0.servers.contains { !$0.isUp } }?.caption
     return frames.lastIndex { $0.caption == caption } ?? frames.count - 1
@@ -139,8 +140,8 @@ extension ClusterPicture {
   private func message(_ flight: Timeline.Flight) -> Markup {
     let (from, to) = (center(of: flight.sender), center(of: flight.receiver))
     let (x, y) = (Double(to.x - from.x), Double(to.y - from.y))
-    let share = Double(Self.serverRadius) / hypot(x, y)
-    let inset: Point = (Int((x * share).rounded()), Int((y * share).rounded()))
+    let fraction = Double(Self.serverRadius) / hypot(x, y)
+    let inset: Point = (Int((x * fraction).rounded()), Int((y * fraction).rounded()))
     return """
       <circle class="m \(flight.isAboutVotes ? "vote" : "append")" cx="\(from.x + inset.x)" cy="\(from.y + inset.y)" \
       r="6" style="--to:translate(\(Int(x) - 2 * inset.x)px,\(Int(y) - 2 * inset.y)px);\

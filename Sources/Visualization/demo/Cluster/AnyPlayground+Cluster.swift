@@ -28,7 +28,7 @@ extension AnyPlayground {
   func log(_ id: ServerID) -> [Entry] { cluster.log(id) }
   func agree(_ group: ServerSet) -> Bool { cluster.agree(group) }
   func playgroundCommand(for key: Key, proposing command: String) -> PlaygroundCommand? {
-    key.order(in: cluster, proposing: command)
+    key.playgroundCommand(in: cluster, proposing: command)
   }
 
   mutating func step(until end: Instant) throws -> Step? { try cluster.step(until: end) }

@@ -7,7 +7,7 @@ import Vocabulary
 
 extension KeyValueModel.Input {
   /// The command in a few words.
-  var words: String {
+  var summary: String {
     switch self {
     case .get(let key): "get \(key)"
     case .put(let key, let value): "put \(key) \(quoted(value))"
@@ -21,7 +21,7 @@ extension KeyValueModel.Input {
 
 extension KeyValueModel.Output {
   /// The result in a few words.
-  var words: String {
+  var summary: String {
     switch self {
     case .value(let value): value.map(quoted) ?? "nil"
     case .done: "done"
@@ -32,12 +32,12 @@ extension KeyValueModel.Output {
 
 extension AnyPlayground {
   /// The command of a call in a few words.
-  func request(of call: Call) -> String { store?.input(of: call).words ?? "no command" }
+  func commandSummary(of call: Call) -> String { store?.input(of: call).summary ?? "no command" }
 
   /// The outcome of a call in a few words.
-  func answer(to call: Call) -> String {
+  func outcomeSummary(of call: Call) -> String {
     switch call.outcome {
-    case .done: store?.output(of: call)?.words ?? "no result"
+    case .done: store?.output(of: call)?.summary ?? "no result"
     case .refused: "refused"
     case .unknown: "unknown"
     case nil: "no response yet"
@@ -47,7 +47,7 @@ extension AnyPlayground {
 
 extension Call {
   /// The duration of the call, or the time elapsed if it is still pending.
-  func time(until now: Instant) -> Duration { (end ?? now).duration(since: start) }
+  func elapsed(until now: Instant) -> Duration { (end ?? now).duration(since: start) }
 }
 
 /// Quotes a value. Of a long value only the end is shown, because that is where appends change it.

@@ -14,21 +14,21 @@ struct DemoCluster: Sendable {
   /// The last known state of each server. A server that is down still has its term and log on disk.
   private(set) var lastSeen: [ServerView?]
   /// The servers that were removed and shut down.
-  private(set) var gone: ServerSet = []
+  private(set) var removed: ServerSet = []
   /// The number of commands proposed directly, in lessons without clients.
-  var proposed = 0
+  var proposalCount = 0
   private var reporter = Reporter()
 
   init(_ servers: DemoServers, of lesson: Int, seed: UInt64, trace: Trace? = nil) throws {
     self.servers = servers
     cluster = servers.playground(of: try LessonServers(lesson: lesson), seed: seed, trace: trace)
     users = Users(cluster.clients.count, seed: ~seed)
-    lastSeen = Array(repeating: nil, count: servers.everyone.count)
+    lastSeen = Array(repeating: nil, count: servers.all.count)
   }
 
   /// The servers that have started and have not been shut down.
-  var shown: ServerSet {
-    ServerSet(servers.everyone.filter { lastSeen[$0.number - 1] != nil && !gone.contains($0) })
+  var visibleServers: ServerSet {
+    ServerSet(servers.all.filter { lastSeen[$0.number - 1] != nil && !removed.contains($0) })
   }
 
   // MARK: Time
@@ -44,21 +44,21 @@ struct DemoCluster: Sendable {
   /// Processes the next event if it is due by `end`. Otherwise advances the clock to `end` and returns nil.
   mutating func step(until end: Instant) throws -> Event? {
     if let step = try cluster.step(until: min(end, max(cluster.now, users.nextCall ?? end))) {
-      see(step)
+      observe(step)
       return .step(step)
     }
-    let place = cluster.calls.count
-    guard let (client, input) = users.takeCall(at: cluster.now, becoming: place),
+    let index = cluster.calls.count
+    guard let (client, input) = users.takeCall(at: cluster.now, callIndex: index),
       let command = cluster.store?.command(for: input)
     else { return nil }
     cluster.call(command, by: client)
-    return .call(place)
+    return .call(index)
   }
 
   /// Updates the users and the notes after a server's step. Clients' responses are examined only here, never at a
   /// frame boundary, so that the frame rate cannot change the run.
-  private mutating func see(_ step: Step) {
-    users.look(at: cluster)
+  private mutating func observe(_ step: Step) {
+    users.update(from: cluster)
     notes += reporter.notesOnCalls(in: cluster)
     notes += reporter.notes(of: step, in: cluster)
     lastSeen[step.server.number - 1] = step.after ?? lastSeen[step.server.number - 1]
@@ -77,7 +77,7 @@ struct DemoCluster: Sendable {
       try cluster.perform(.start(id, holding: []))
       lastSeen[id.number - 1] = cluster.status(id)
     }
-    note(.fault, "\(group.words) \(group.count == 1 ? "starts" : "start")")
+    note(.fault, "\(group.formattedList) \(group.count == 1 ? "starts" : "start")")
   }
 
   /// Starts servers that have no configuration.
@@ -88,7 +88,7 @@ struct DemoCluster: Sendable {
       lastSeen[id.number - 1] = store.status(id)
     }
     cluster = store
-    note(.fault, "\(group.words) \(group.count == 1 ? "starts with an empty disk" : "start with empty disks")")
+    note(.fault, "\(group.formattedList) \(group.count == 1 ? "starts with an empty disk" : "start with empty disks")")
   }
 
   mutating func crash(_ id: ServerID) throws {
@@ -97,20 +97,20 @@ struct DemoCluster: Sendable {
   }
 
   /// Shuts down servers that are no longer members.
-  mutating func switchOff(_ group: ServerSet) throws {
+  mutating func shutDown(_ group: ServerSet) throws {
     for id in group { try cluster.perform(.crash(id, afterEffects: nil)) }
-    gone.formUnion(group)
-    note(.fault, "\(group.words) \(group.count == 1 ? "is" : "are") shut down")
+    removed.formUnion(group)
+    note(.fault, "\(group.formattedList) \(group.count == 1 ? "is" : "are") shut down")
   }
 
   /// Partitions the network. The given clients are on `side`, and all other clients are on the other side.
-  mutating func cut(_ side: ServerSet, with clients: [ClientID]) throws {
+  mutating func partition(_ side: ServerSet, with clients: [ClientID]) throws {
     try cluster.perform(.partition(side, with: clients))
-    note(.fault, "the network splits into \(side) and \(shown.subtracting(side))")
+    note(.fault, "the network splits into \(side) and \(visibleServers.subtracting(side))")
   }
 
   /// Makes every link lose, duplicate and delay the given percentage of messages.
-  mutating func spoilLinks(percent: Int) {
+  mutating func degradeLinks(percent: Int) {
     cluster.world.network.changeAll { link in
       link.loss = Double(percent) / 100
       link.duplication = Double(percent) / 100
@@ -138,7 +138,7 @@ struct DemoCluster: Sendable {
 
   /// Requests a membership change.
   mutating func change(to voters: ServerSet, at leader: ServerID) throws {
-    note(.change, "admin command to \(leader): set the voters to \(Configuration(voters: voters).words)")
+    note(.change, "admin command to \(leader): set the voters to \(Configuration(voters: voters).voterSummary)")
     var store = cluster.store
     let answer = try store?.change(.replace(with: voters), at: leader)
     cluster = store ?? cluster
@@ -166,7 +166,7 @@ extension DemoCluster {
   }
 
   /// Whether these servers have equal, fully committed logs.
-  func areEqual(_ group: ServerSet) -> Bool {
+  func haveEqualLogs(_ group: ServerSet) -> Bool {
     Set(group.map { cluster.status($0)?.last }).count == 1
       && group.allSatisfy { cluster.status($0)?.commitIndex == cluster.status($0)?.last.index }
   }
@@ -174,7 +174,7 @@ extension DemoCluster {
 
 extension ServerSet {
   /// The servers as an English list: `S1, S2 and S3`.
-  var words: String {
+  var formattedList: String {
     let names = map(\.description)
     guard let last = names.last, names.count > 1 else { return names.first ?? "no server" }
     return names.dropLast().joined(separator: ", ") + " and " + last

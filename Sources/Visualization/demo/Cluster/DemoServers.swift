@@ -18,26 +18,26 @@ struct DemoServers: Hashable, Sendable {
     service: ServiceSettings(
       retry: .milliseconds(70) ... .milliseconds(130), maxRetryTimeout: .milliseconds(200), attempts: 9))
 
-  let founders: ServerSet
+  let initialMembers: ServerSet
   let newcomers: ServerSet
 
   /// Creates `servers` initial members. Two more join later, or only one if the cluster is small or the table would
   /// not fit on a small terminal.
   init(servers: Int) {
-    founders = ServerSet(first: servers)
-    newcomers = ServerSet(first: servers + (5...6 ~= servers ? 2 : 1)).subtracting(founders)
+    initialMembers = ServerSet(first: servers)
+    newcomers = ServerSet(first: servers + (5...6 ~= servers ? 2 : 1)).subtracting(initialMembers)
   }
 
-  var everyone: ServerSet { founders.union(newcomers) }
+  var all: ServerSet { initialMembers.union(newcomers) }
 
   /// Returns a lesson's playground with these servers, and four clients if the lesson has clients.
   func playground(of lesson: LessonServers, seed: UInt64, trace: Trace?) -> any AnyPlayground {
     func configured<Base: AnyPlayground>(_ base: Base) -> any AnyPlayground {
       var playground = base
       playground.cluster = CheckedCluster(
-        of: everyone.count, voters: founders, settings: Self.settings, link: Self.link, seed: seed, trace: trace)
+        of: all.count, voters: initialMembers, settings: Self.settings, link: Self.link, seed: seed, trace: trace)
       playground.ignoreConventions()
-      if let client = lesson.makeClient?(founders, Self.settings.service) as? Base.Server.Client {
+      if let client = lesson.makeClient?(initialMembers, Self.settings.service) as? Base.Server.Client {
         playground.cluster.simulation.add(Array(repeating: client, count: 4))
       }
       return playground
@@ -46,5 +46,5 @@ struct DemoServers: Hashable, Sendable {
   }
 
   /// The size of the largest minority of the initial members.
-  var minority: Int { (founders.count - 1) / 2 }
+  var minoritySize: Int { (initialMembers.count - 1) / 2 }
 }

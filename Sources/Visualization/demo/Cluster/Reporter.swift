@@ -6,13 +6,13 @@ import Vocabulary
 /// Observes a run and produces notes about notable events.
 struct Reporter: Sendable {
   /// A call that takes longer than this is notable.
-  private static let longCall = Duration.milliseconds(100)
+  private static let slowCallThreshold = Duration.milliseconds(100)
   /// All servers compact at about the same index, so compactions within this many entries share one note.
-  private static let round = 20
+  private static let compactionWindow = 20
 
   /// The number of calls examined so far, and the indexes of those that are still pending.
   private var seenCalls = 0
-  private var openCalls: [Int] = []
+  private var pendingCalls: [Int] = []
   /// The number of committed entries examined so far.
   private var seenEntries = 0
   /// The index of the last reported compaction.
@@ -75,8 +75,8 @@ struct Reporter: Sendable {
       before.last.index > after.base.index, before.last != after.last
     else { return nil }
     let log = cluster.log(step.server)
-    let place = before.last.index.intValue
-    guard place > log.count || log[place - 1].term != before.last.term else { return nil }
+    let index = before.last.index.intValue
+    guard index > log.count || log[index - 1].term != before.last.term else { return nil }
     return "\(step.server) truncates its log: entry \(before.last) conflicts with \(leader)'s log"
   }
 
@@ -85,7 +85,7 @@ struct Reporter: Sendable {
     if case .message(.installSnapshot, let sender) = step.event {
       return "\(step.server) installs \(sender)'s snapshot through \(after.base)"
     }
-    guard after.base.index > compacted.advanced(by: Self.round) else { return nil }
+    guard after.base.index > compacted.advanced(by: Self.compactionWindow) else { return nil }
     compacted = after.base.index
     return "\(step.server) is the first to compact its log through \(after.base)"
   }
@@ -96,10 +96,10 @@ struct Reporter: Sendable {
     let committed = cluster.committed
     guard committed.count > seenEntries else { return [] }
     defer { seenEntries = committed.count }
-    return (seenEntries..<committed.count).compactMap { place in
-      guard case .configuration(let configuration) = committed[place].content else { return nil }
-      let name = configuration.isJoint ? "C_old,new" : place == 0 ? "the initial configuration" : "C_new"
-      return "\(name) is committed: \(configuration.words)"
+    return (seenEntries..<committed.count).compactMap { index in
+      guard case .configuration(let configuration) = committed[index].content else { return nil }
+      let name = configuration.isJoint ? "C_old,new" : index == 0 ? "the initial configuration" : "C_new"
+      return "\(name) is committed: \(configuration.voterSummary)"
     }
   }
 
@@ -108,22 +108,22 @@ struct Reporter: Sendable {
   /// The notes about calls that have ended.
   mutating func notesOnCalls(in cluster: any AnyPlayground) -> [Note] {
     let calls = cluster.calls
-    openCalls += seenCalls..<calls.count
+    pendingCalls += seenCalls..<calls.count
     seenCalls = calls.count
-    let ended = openCalls.filter { calls[$0].outcome != nil }
-    openCalls.removeAll { calls[$0].outcome != nil }
-    let notes = ended.compactMap { place in
-      words(for: calls[place], in: cluster)
-        .map { Note(time: calls[place].end ?? calls[place].start, kind: .call, text: $0) }
+    let ended = pendingCalls.filter { calls[$0].outcome != nil }
+    pendingCalls.removeAll { calls[$0].outcome != nil }
+    let notes = ended.compactMap { index in
+      summary(for: calls[index], in: cluster)
+        .map { Note(time: calls[index].end ?? calls[index].start, kind: .call, text: $0) }
     }
     return notes.sorted { $0.time < $1.time }
   }
 
-  private func words(for call: Call, in cluster: any AnyPlayground) -> String? {
-    let subject = "\(call.client)'s \(cluster.request(of: call))"
-    let time = call.time(until: call.start)
+  private func summary(for call: Call, in cluster: any AnyPlayground) -> String? {
+    let subject = "\(call.client)'s \(cluster.commandSummary(of: call))"
+    let time = call.elapsed(until: call.start)
     switch call.outcome {
-    case .done where time > Self.longCall: return "\(subject) took \(time.inMilliseconds) ms"
+    case .done where time > Self.slowCallThreshold: return "\(subject) took \(time.inMilliseconds) ms"
     case .refused(let reason): return "\(subject) is refused: \(reason)"
     case .unknown: return "\(subject): outcome unknown (\(time.inMilliseconds) ms)"
     default: return nil
@@ -141,7 +141,7 @@ extension ChangeOutcome {
 
 extension Configuration {
   /// The voters: `S1 S2 S3 + S3 S4 S5`.
-  var words: String {
+  var voterSummary: String {
     groups.map { $0.map(\.description).joined(separator: " ") }.joined(separator: " + ")
   }
 }

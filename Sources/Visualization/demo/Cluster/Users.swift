@@ -11,12 +11,12 @@ struct Users: Sendable {
   private static let keys = ["x", "y", "z"]
 
   /// How long a user pauses before the next call.
-  private static let pause: ClosedRange<Duration> = .milliseconds(30) ... .milliseconds(120)
+  private static let thinkTime: ClosedRange<Duration> = .milliseconds(30) ... .milliseconds(120)
 
   private struct User: Sendable {
     var calls = 0
     /// The index of the user's pending call.
-    var open: Int?
+    var pendingCall: Int?
     /// The time of the next call; nil while a call is pending and after the user has stopped.
     var due: Instant?
   }
@@ -24,7 +24,7 @@ struct Users: Sendable {
   private var users: [User]
   private var random: Random
   /// The last value read from each key.
-  private var known: [String?] = Array(repeating: nil, count: Self.keys.count)
+  private var lastRead: [String?] = Array(repeating: nil, count: Self.keys.count)
   private var areActive = false
 
   init(_ count: Int, seed: UInt64) {
@@ -38,63 +38,63 @@ struct Users: Sendable {
   /// Starts making calls.
   mutating func begin(at now: Instant) {
     areActive = true
-    for place in users.indices { planCall(of: place, from: now) }
+    for index in users.indices { scheduleCall(of: index, from: now) }
   }
 
   /// Stops making calls. Pending calls continue.
   mutating func stop() {
     areActive = false
-    for place in users.indices { users[place].due = nil }
+    for index in users.indices { users[index].due = nil }
   }
 
   /// Makes an idle user call immediately. Returns false if no user is idle.
-  mutating func hurry(at now: Instant) -> Bool {
-    guard let idle = users.firstIndex(where: { $0.open == nil }) else { return false }
+  mutating func callImmediately(at now: Instant) -> Bool {
+    guard let idle = users.firstIndex(where: { $0.pendingCall == nil }) else { return false }
     users[idle].due = now
     return true
   }
 
   /// Schedules the next call of each user whose call has ended.
-  mutating func look(at cluster: any AnyPlayground) {
+  mutating func update(from cluster: any AnyPlayground) {
     let calls = cluster.calls
-    for place in users.indices {
-      guard let open = users[place].open, let end = calls[open].end else { continue }
-      users[place].open = nil
-      noteValue(readBy: calls[open], of: cluster)
-      planCall(of: place, from: end)
+    for index in users.indices {
+      guard let pendingCall = users[index].pendingCall, let end = calls[pendingCall].end else { continue }
+      users[index].pendingCall = nil
+      recordValue(readBy: calls[pendingCall], of: cluster)
+      scheduleCall(of: index, from: end)
     }
   }
 
-  /// Returns the client and command of a call that is due, if any, and records `place` as that call's index.
-  mutating func takeCall(at now: Instant, becoming place: Int) -> (client: ClientID, command: KeyValueModel.Input)? {
+  /// Returns the client and command of a call that is due, if any, and records `index` as that call's index.
+  mutating func takeCall(at now: Instant, callIndex index: Int) -> (client: ClientID, command: KeyValueModel.Input)? {
     guard let user = users.firstIndex(where: { $0.due.map { $0 <= now } ?? false }) else { return nil }
     users[user].due = nil
-    users[user].open = place
+    users[user].pendingCall = index
     users[user].calls += 1
-    return (ClientID(user + 1), drawCommand(of: user))
+    return (ClientID(user + 1), randomCommand(of: user))
   }
 
-  private mutating func planCall(of place: Int, from now: Instant) {
-    guard areActive, users[place].open == nil else { return }
-    users[place].due = now + .nanoseconds(random.nanoseconds(in: Self.pause))
+  private mutating func scheduleCall(of index: Int, from now: Instant) {
+    guard areActive, users[index].pendingCall == nil else { return }
+    users[index].due = now + .nanoseconds(random.nanoseconds(in: Self.thinkTime))
   }
 
-  private mutating func noteValue(readBy call: Call, of cluster: any AnyPlayground) {
+  private mutating func recordValue(readBy call: Call, of cluster: any AnyPlayground) {
     guard let store = cluster.store, case .get(let key) = store.input(of: call),
-      case .value(let value)? = store.output(of: call), let place = Self.keys.firstIndex(of: key)
+      case .value(let value)? = store.output(of: call), let index = Self.keys.firstIndex(of: key)
     else { return }
-    known[place] = value
+    lastRead[index] = value
   }
 
-  private mutating func drawCommand(of user: Int) -> KeyValueModel.Input {
-    let place = Int(random.below(UInt64(Self.keys.count)))
-    let key = Self.keys[place]
+  private mutating func randomCommand(of user: Int) -> KeyValueModel.Input {
+    let index = Int(random.below(UInt64(Self.keys.count)))
+    let key = Self.keys[index]
     let value = "\(user + 1).\(users[user].calls)"
     switch random.below(10) {
     case 0...3: return .get(key)
     case 4...6: return .put(key, value)
     case 7: return .append(key, "," + value)
-    case 8: return .compareAndSwap(key, known[place], value)
+    case 8: return .compareAndSwap(key, lastRead[index], value)
     default: return .delete(key)
     }
   }

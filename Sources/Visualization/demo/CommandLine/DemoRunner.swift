@@ -17,26 +17,26 @@ struct DemoRunner {
   init(_ options: Options, on terminal: Terminal) throws {
     self.options = options
     self.terminal = terminal
-    let servers = DemoServers(servers: options.servers).everyone.count
+    let servers = DemoServers(servers: options.servers).all.count
     let recording = try options.recording.map { try RecordingFile(at: $0) }
     trace = recording.map { Trace(Recording(servers: servers, write: $0.write), servers: servers) }
     self.recording = recording
   }
 
   /// Runs the demo and returns whether it passed all checks.
-  func play(as manner: OutputMode) throws -> Bool {
-    let isGood = try playToTheEnd(as: manner)
-    try recording?.expectComplete()
-    return isGood
+  func run(as mode: OutputMode) throws -> Bool {
+    let passed = try runToCompletion(as: mode)
+    try recording?.requireComplete()
+    return passed
   }
 
-  private func playToTheEnd(as manner: OutputMode) throws -> Bool {
+  private func runToCompletion(as mode: OutputMode) throws -> Bool {
     do {
-      let demo = try makeDemo(as: manner)
-      switch manner {
-      case .lines: return try playLines(of: demo)
-      case .documents: return try playDocuments(of: demo)
-      case .pictures(let hasColours): return try playPictures(of: demo, hasColours: hasColours)
+      let demo = try makeDemo(as: mode)
+      switch mode {
+      case .plain: return try runPlain(of: demo)
+      case .json: return try runJSON(of: demo)
+      case .fullScreen(let hasColours): return try runFullScreen(of: demo, hasColours: hasColours)
       }
     } catch let violation as Violation {
       try report(violation)
@@ -45,62 +45,62 @@ struct DemoRunner {
   }
 
   /// Creates the selected scenario or a lesson's tour. With a keyboard, a tour ends with an interactive scene.
-  private func makeDemo(as manner: OutputMode) throws -> Demo {
+  private func makeDemo(as mode: OutputMode) throws -> Demo {
     guard let lesson = options.lesson else {
       return try Demo(options.story, servers: options.servers, seed: options.seed, trace: trace)
     }
-    let scenes = try Scene.tour(of: lesson) + (manner.hasKeyboard ? [.free] : [])
+    let scenes = try Scene.tour(of: lesson) + (mode.hasKeyboard ? [.interactive] : [])
     return try Demo(scenes, of: lesson, servers: options.servers, seed: options.seed, trace: trace)
   }
 
-  private func playLines(of demo: Demo) throws -> Bool {
-    let clients = demo.stage.cluster.clients.count
+  private func runPlain(of demo: Demo) throws -> Bool {
+    let clients = demo.demoCluster.cluster.clients.count
     let users = clients > 0 ? ", \(counted(clients, "client"))" : ""
     let cluster = "\(options.servers) servers\(users), seed \(options.seed)"
-    try terminal.say("Raft: \(cluster). Times are in milliseconds of simulated time.")
+    try terminal.printLine("Raft: \(cluster). Times are in milliseconds of simulated time.")
     var player = PlainPlayer(demo)
     try player.play(at: options.speed, on: terminal)
-    return try conclude(player.demo)
+    return try printSummary(player.demo)
   }
 
-  private func playDocuments(of demo: Demo) throws -> Bool {
-    var player = PlainPlayer(demo, asDocuments: true)
+  private func runJSON(of demo: Demo) throws -> Bool {
+    var player = PlainPlayer(demo, asJSON: true)
     try player.play(at: options.speed, on: terminal)
-    let cluster = player.demo.stage.cluster
+    let cluster = player.demo.demoCluster.cluster
     let verdict = Verdict(on: cluster)
-    try terminal.say(
+    try terminal.printLine(
       NoteDocument(
-        kind: "verdict", milliseconds: cluster.now.milliseconds, text: verdict.text, isGood: verdict.isGood
+        kind: "verdict", milliseconds: cluster.now.milliseconds, text: verdict.text, isGood: verdict.passed
       ).jsonLine())
-    return verdict.isGood
+    return verdict.passed
   }
 
-  private func playPictures(of demo: Demo, hasColours: Bool) throws -> Bool {
-    var player = Player(demo, at: Pace(speed: options.speed ?? .usual), hasColours: hasColours)
+  private func runFullScreen(of demo: Demo, hasColours: Bool) throws -> Bool {
+    var player = Player(demo, at: Pace(speed: options.speed ?? .standard), hasColours: hasColours)
     switch try player.play() {
     case .closed: throw CommandError.environment("the terminal was closed")
     case .signal(let number):
       Signals.terminate(number)
       return false
-    case .over:
+    case .finished:
       // Leaving the alternate screen erased the demo, so print its last frame above the verdict.
-      let frame = Frame(of: player.show, at: player.pace).lines.dropLast(2)
+      let frame = Frame(of: player.content, at: player.pace).lines.dropLast(2)
       try terminal.write(frame.map { (hasColours ? $0.colouredText : $0.text) + "\n" }.joined())
-      return try conclude(player.show)
+      return try printSummary(player.content)
     }
   }
 
   /// Prints the statistics and the verdict.
-  private func conclude(_ demo: Demo) throws -> Bool {
-    let cluster = demo.stage.cluster
+  private func printSummary(_ demo: Demo) throws -> Bool {
+    let cluster = demo.demoCluster.cluster
     let verdict = Verdict(on: cluster)
-    let end = demo.isOver ? "Finished at" : "Stopped in scene \(demo.place + 1) of \(demo.scenes.count) at"
+    let end = demo.isFinished ? "Finished at" : "Stopped in scene \(demo.sceneIndex + 1) of \(demo.scenes.count) at"
     let lines = [
       "\(end) \(cluster.now) ms after \(counted(cluster.coverage.events, "event")), all checked against the rules.",
-      RunStatistics(of: cluster).words.joined(separator: ". ") + ".",
+      RunStatistics(of: cluster).phrases.joined(separator: ". ") + ".",
     ]
-    try terminal.say(([""] + lines.map { $0.wrapped() } + [verdict.text]).joined(separator: "\n"))
-    return verdict.isGood
+    try terminal.printLine(([""] + lines.map { $0.wrapped() } + [verdict.text]).joined(separator: "\n"))
+    return verdict.passed
   }
 
   /// Prints the violated rule and the command that reproduces the run.
@@ -108,9 +108,10 @@ struct DemoRunner {
     trace?.recording?.fail(with: violation)
     guard options.format == .text else {
       let text = "\(violation.title) is violated: \(violation.explanation)"
-      return try terminal.say(NoteDocument(kind: "verdict", milliseconds: 0, text: text, isGood: false).jsonLine())
+      return try terminal.printLine(
+        NoteDocument(kind: "verdict", milliseconds: 0, text: text, isGood: false).jsonLine())
     }
-    try terminal.say(
+    try terminal.printLine(
       """
 
       \(violation.property.name) (\(violation.property.section)) is violated.
@@ -142,7 +143,7 @@ private final class RecordingFile: Sendable {
   }
 
   /// Throws if any write failed.
-  func expectComplete() throws {
+  func requireComplete() throws {
     guard isComplete.withLock(\.self) else {
       throw CommandError.environment("the recording in \(path) is incomplete because a write failed")
     }

@@ -23,11 +23,11 @@ struct Options: Equatable {
 }
 
 extension Options {
-  init(parsing words: [String]) throws {
+  init(parsing commandLine: [String]) throws {
     let arguments = try Arguments(
-      words, of: "demo", flags: ["--plain"],
+      commandLine, of: "demo", flags: ["--plain"],
       values: ["--story", "--servers", "--seed", "--speed", "--record", "--format", "--script"])
-    try arguments.refuseOperands(after: 1)
+    try arguments.rejectOperands(after: 1)
     lesson = try arguments.operands.first.map(Self.lesson)
     if let name = try arguments.choice("--story", of: DemoScript.allCases.map(\.rawValue)),
       let chosen = DemoScript(rawValue: name)
@@ -67,43 +67,43 @@ extension Options {
     }
   }
 
-  private static func lesson(_ word: String) throws -> Int {
-    guard let number = Int(word), Lesson.all.contains(where: { $0.number == number }) else {
+  private static func lesson(_ argument: String) throws -> Int {
+    guard let number = Int(argument), Lesson.all.contains(where: { $0.number == number }) else {
       throw CommandError.usage(
-        "demo takes an optional lesson number from 1 to \(Lesson.all.count), not \"\(word)\"")
+        "demo takes an optional lesson number from 1 to \(Lesson.all.count), not \"\(argument)\"")
     }
     return number
   }
 
   /// The command that reproduces the run.
   var command: String {
-    let what = lesson.map { "\($0)" } ?? "--story \(story.rawValue)"
-    return "swift run lab demo \(what) --servers \(servers) --seed \(seed)\(source)"
+    let selection = lesson.map { "\($0)" } ?? "--story \(story.rawValue)"
+    return "swift run lab demo \(selection) --servers \(servers) --seed \(seed)\(source)"
   }
 }
 
 /// The demo's output mode.
 enum OutputMode: Equatable {
   /// Lines of text.
-  case lines
+  case plain
   /// One JSON document per line.
-  case documents
+  case json
   /// A full-screen terminal display.
-  case pictures(hasColours: Bool)
+  case fullScreen(hasColours: Bool)
 
   /// Whether the demo reads keys.
-  var hasKeyboard: Bool { if case .pictures = self { true } else { false } }
+  var hasKeyboard: Bool { if case .fullScreen = self { true } else { false } }
 
   /// Selects the mode. The full-screen display requires an interactive terminal with cursor addressing.
   init(_ options: Options, environment: [String: String], isTerminal: Bool) {
     guard options.format == .text else {
-      self = .documents
+      self = .json
       return
     }
     guard isTerminal, !options.isPlain, environment["TERM"] != "dumb" else {
-      self = .lines
+      self = .plain
       return
     }
-    self = .pictures(hasColours: environment["NO_COLOR", default: ""].isEmpty)
+    self = .fullScreen(hasColours: environment["NO_COLOR", default: ""].isEmpty)
   }
 }

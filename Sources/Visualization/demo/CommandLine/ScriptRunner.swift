@@ -18,7 +18,7 @@ struct ScriptRunner {
       throw CommandError.failed(
         "\(path) has no commands; write them in a fenced code block, one per line, as in \"> start all\"")
     }
-    try terminal.say(run.blocks.map { $0.joined(separator: "\n") }.joined(separator: "\n\n"))
+    try terminal.printLine(run.blocks.map { $0.joined(separator: "\n") }.joined(separator: "\n\n"))
     return run.succeeded
   }
 

@@ -16,51 +16,51 @@ extension Frame {
   func line(for id: ClientID) -> Line {
     let calls = cluster.calls
     let last = calls.last { $0.client == id && $0.outcome != nil }
-    let mark = sides.mark(of: id, servers, cluster.world.network)
-    var line = Line(" \(id)\(mark)".padded(to: Width.name), .strong)
+    let side = sides.label(of: id, servers, cluster.world.network)
+    var line = Line(" \(id)\(side)".padded(to: Width.name), .bold)
     if let call = calls.last(where: { $0.client == id && $0.outcome == nil }) {
-      let time = call.time(until: cluster.now).inMilliseconds
-      line.add(cluster.request(of: call), in: Width.call)
-      line.add("\(time) ms", time > 100 ? .warning : .plain, atRightOf: Width.time)
+      let time = call.elapsed(until: cluster.now).inMilliseconds
+      line.add(cluster.commandSummary(of: call), in: Width.call)
+      line.add("\(time) ms", time > 100 ? .warning : .plain, rightAlignedIn: Width.time)
     } else {
       line.add("", in: Width.call + Width.time)
     }
     guard let last else { return line }
-    let time = last.time(until: cluster.now).inMilliseconds
+    let time = last.elapsed(until: cluster.now).inMilliseconds
     line.add("  last: ", .faint)
     line.add(
-      "\(cluster.request(of: last)) -> \(cluster.answer(to: last))", last.outcome.isDone ? .faint : .bad,
+      "\(cluster.commandSummary(of: last)) -> \(cluster.outcomeSummary(of: last))", last.outcome.isDone ? .faint : .bad,
       in: width - line.width - Width.time)
-    line.add("\(time) ms", time > 100 ? .warning : .faint, atRightOf: Width.time)
+    line.add("\(time) ms", time > 100 ? .warning : .faint, rightAlignedIn: Width.time)
     return line
   }
 
   /// The messages in flight, oldest first. Messages of the same kind from the same sender are grouped.
-  var wire: Line {
-    var groups: [(sender: String, what: String, receivers: [String])] = []
-    for (sender, what, receiver) in inFlight {
-      if let place = groups.firstIndex(where: { $0.sender == sender && $0.what == what }) {
-        groups[place].receivers.append(receiver)
+  var inFlightLine: Line {
+    var groups: [(sender: String, label: String, receivers: [String])] = []
+    for (sender, label, receiver) in inFlight {
+      if let index = groups.firstIndex(where: { $0.sender == sender && $0.label == label }) {
+        groups[index].receivers.append(receiver)
       } else {
-        groups.append((sender, what, [receiver]))
+        groups.append((sender, label, [receiver]))
       }
     }
     var line = Line(" in flight", .faint)
     for group in groups {
-      line.add("  \(group.sender)>\(group.receivers.joined(separator: ",")) ", .strong)
-      line.add(group.what, .notice)
+      line.add("  \(group.sender)>\(group.receivers.joined(separator: ",")) ", .bold)
+      line.add(group.label, .notice)
     }
     guard line.width > width else { return line }
-    line = line.cut(to: width - 2)
+    line = line.truncated(to: width - 2)
     line.add("..")
     return line
   }
 
   /// All messages in flight, including those of clients, in the order in which they were sent.
-  private var inFlight: [(sender: String, what: String, receiver: String)] {
+  private var inFlight: [(sender: String, label: String, receiver: String)] {
     let world = cluster.world
     var messages = world.inFlight.map { envelope in
-      (envelope.number, ("\(envelope.sender)", envelope.message.shortWords, "\(envelope.receiver)"))
+      (envelope.number, ("\(envelope.sender)", envelope.message.shortLabel, "\(envelope.receiver)"))
     }
     messages += world.inFlightOfClients.map { envelope in
       let (client, server) = ("\(envelope.client)", "\(envelope.server)")
@@ -79,7 +79,7 @@ extension CallOutcome? {
 
 extension Message {
   /// A short label for the message.
-  fileprivate var shortWords: String {
+  fileprivate var shortLabel: String {
     switch self {
     case .requestVote: "RequestVote"
     case .requestVoteReply(let reply): reply.granted ? "vote" : "no vote"

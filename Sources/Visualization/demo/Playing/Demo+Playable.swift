@@ -8,11 +8,11 @@ extension Demo: Playable {
     case .step: try step()
     case .nextScene: try skip()
     // The key of a server that does not exist does not interrupt the script.
-    case .server(let number) where !stage.shown.contains(ServerID(number)): break
-    case .server, .cut, .stall, .propose: try improvise { try $0.press(key) }
-    case .back, .orders, .pause, .faster, .slower, .end: break
+    case .server(let number) where !demoCluster.visibleServers.contains(ServerID(number)): break
+    case .server, .partition, .pauseLeader, .propose: try performUserAction { try $0.press(key) }
+    case .back, .commandPrompt, .pause, .faster, .slower, .quit: break
     }
   }
 
-  func picture(at pace: Pace, in size: Size) -> [Line] { Frame(of: self, at: pace, in: size).lines }
+  func render(at pace: Pace, in size: Size) -> [Line] { Frame(of: self, at: pace, in: size).lines }
 }

@@ -9,14 +9,14 @@ struct PlainPlayer {
   private(set) var demo: Demo
   /// The number of notes printed so far.
   private var printed = 0
-  private let asDocuments: Bool
+  private let asJSON: Bool
   private static let width = 80
   private static let margin = 13
 
-  /// Creates a player that prints text, or JSON if `asDocuments` is true.
-  init(_ demo: Demo, asDocuments: Bool = false) {
+  /// Creates a player that prints text, or JSON if `asJSON` is true.
+  init(_ demo: Demo, asJSON: Bool = false) {
     self.demo = demo
-    self.asDocuments = asDocuments
+    self.asJSON = asJSON
   }
 
   /// Runs the demo at the given speed, or as fast as possible if `speed` is nil.
@@ -26,12 +26,12 @@ struct PlainPlayer {
     var pace = speed.map { Pace(speed: $0) }
     let clock = ContinuousClock()
     let start = clock.now
-    while !demo.isOver {
-      let present = demo.place
+    while !demo.isFinished {
+      let sceneIndex = demo.sceneIndex
       try printNotes(on: terminal)
       if let time = pace?.advance(to: clock.now - start) {
         try demo.play(for: time)
-        if demo.place == present { usleep(20_000) }
+        if demo.sceneIndex == sceneIndex { usleep(20_000) }
       } else {
         try demo.step()
       }
@@ -41,9 +41,9 @@ struct PlainPlayer {
 
   /// Prints the new notes.
   private mutating func printNotes(on terminal: Terminal) throws {
-    let notes = demo.stage.notes
+    let notes = demo.demoCluster.notes
     for note in notes[printed...] {
-      if asDocuments { try terminal.say(NoteDocument(note).jsonLine()) } else { try terminal.write(text(of: note)) }
+      if asJSON { try terminal.printLine(NoteDocument(note).jsonLine()) } else { try terminal.write(text(of: note)) }
     }
     printed = notes.count
   }
@@ -55,7 +55,7 @@ struct PlainPlayer {
       + indented(demo.caption, after: "".padded(to: Self.margin))
   }
 
-  private func indented(_ text: String, after beginning: String) -> String {
-    text.wrapped(to: Self.width, after: beginning) + "\n"
+  private func indented(_ text: String, after prefix: String) -> String {
+    text.wrapped(to: Self.width, after: prefix) + "\n"
   }
 }

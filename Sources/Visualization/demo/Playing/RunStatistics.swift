@@ -11,17 +11,17 @@ struct RunStatistics {
     self.cluster = cluster
   }
 
-  private func number(_ isMeant: (CallOutcome?) -> Bool) -> Int { cluster.calls.count { isMeant($0.outcome) } }
+  private func countCalls(_ predicate: (CallOutcome?) -> Bool) -> Int { cluster.calls.count { predicate($0.outcome) } }
 
   /// One phrase per count.
-  var words: [String] { (cluster.clients.isEmpty ? [] : [calls]) + [messages, elections] }
+  var phrases: [String] { (cluster.clients.isEmpty ? [] : [calls]) + [messages, elections] }
 
   /// The calls and their outcomes.
   private var calls: String {
-    let done = number { if case .done? = $0 { true } else { false } }
-    let refused = number { if case .refused? = $0 { true } else { false } }
-    let open = number { $0 == nil }
-    let others = [(number { $0 == .unknown }, "unknown"), (refused, "refused"), (open, "pending")]
+    let done = countCalls { if case .done? = $0 { true } else { false } }
+    let refused = countCalls { if case .refused? = $0 { true } else { false } }
+    let pending = countCalls { $0 == nil }
+    let others = [(countCalls { $0 == .unknown }, "unknown"), (refused, "refused"), (pending, "pending")]
     return "\(counted(cluster.calls.count, "call")): \(done) completed"
       + others.filter { $0.0 > 0 }.map { ", \($0.0) \($0.1)" }.joined()
   }

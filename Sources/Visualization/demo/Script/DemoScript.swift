@@ -12,15 +12,15 @@ enum DemoScript: String, CaseIterable, Sendable {
   case storm
 
   /// The scenes, in order. The first ones start the cluster, and the last one heals all faults.
-  var scenes: [Scene] { Self.opening + acts + [Self.end] }
+  var scenes: [Scene] { Self.opening + mainScenes + [Self.end] }
 
-  private var acts: [Scene] {
+  private var mainScenes: [Scene] {
     switch self {
-    case .all: Self.crashActs + Self.partitionActs + Self.changeActs + Self.stormActs
-    case .crash: Self.crashActs
-    case .partition: Self.partitionActs
-    case .change: Self.changeActs
-    case .storm: Self.stormActs
+    case .all: Self.crashScenes + Self.partitionScenes + Self.membershipScenes + Self.lossyNetworkScenes
+    case .crash: Self.crashScenes
+    case .partition: Self.partitionScenes
+    case .change: Self.membershipScenes
+    case .storm: Self.lossyNetworkScenes
     }
   }
 }

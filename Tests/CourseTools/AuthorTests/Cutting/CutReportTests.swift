@@ -11,11 +11,11 @@ struct CutReportTests {
 
   @Test("a check fails if a file differs, and regenerating the files succeeds")
   func judges() {
-    #expect(CutReport(isCheck: true).isGood)
-    #expect(!CutReport(isCheck: true, differences: [stranger]).isGood)
-    #expect(CutReport(isCheck: false, differences: [changed, stranger]).isGood)
+    #expect(CutReport(isCheck: true).isSuccess)
+    #expect(!CutReport(isCheck: true, differences: [stranger]).isSuccess)
+    #expect(CutReport(isCheck: false, differences: [changed, stranger]).isSuccess)
     let fault = Cutter.MarkerDiagnostic(file: "A.swift", line: 3, message: "no end")
-    #expect(!CutReport(isCheck: false, faults: [fault]).isGood)
+    #expect(!CutReport(isCheck: false, faults: [fault]).isSuccess)
     #expect(CutReport(isCheck: false, faults: [fault]).text == "A.swift:3: no end")
   }
 

@@ -67,14 +67,14 @@ struct CutterTests {
       ("// hole 1.2\nx\n// end of hole 1.2\n", 1, "no hole 1.1"),
     ])
   func namesFault(text: String, line: Int, words: String) {
-    let faults = cutter.faults(in: [("A.swift", text)])
+    let faults = cutter.diagnostics(in: [("A.swift", text)])
     #expect(faults.contains { $0.file == "A.swift" && $0.line == line && $0.message.contains(words) }, "\(faults)")
   }
 
   @Test("hole numbers are unique across a lesson's files")
   func findsDuplicates() {
     let text = "// hole 1.1\nx\n// end of hole 1.1\n"
-    let faults = cutter.faults(in: [("A.swift", text), ("B.swift", text)])
+    let faults = cutter.diagnostics(in: [("A.swift", text), ("B.swift", text)])
     #expect(faults.map(\.file) == ["B.swift"])
     #expect(faults.first?.message == "hole 1.1 is already at A.swift:1; hole numbers must be unique")
   }
@@ -88,7 +88,7 @@ struct CutterTests {
   @Test("holes may appear in any order within a file")
   func acceptsAnyOrder() {
     let text = "// hole 1.2\nx\n// end of hole 1.2\n// hole 1.1\nx\n// end of hole 1.1\n"
-    #expect(cutter.faults(in: [("A.swift", text)]) == [])
+    #expect(cutter.diagnostics(in: [("A.swift", text)]) == [])
   }
 }
 
@@ -99,7 +99,7 @@ struct OpenHoleTests {
     let text = "/// See hole(\"1.1\").\nreturn hole(\"1.10\", false)\n  hole(\"1.2\")\nmyhole(\"1.3\")\n"
     let holes = OpenHole.holes(in: text, of: "A.swift")
     #expect(holes.map(\.number) == ["1.10", "1.2"])
-    #expect(holes.map(\.place) == ["A.swift:2", "A.swift:3"])
+    #expect(holes.map(\.location) == ["A.swift:2", "A.swift:3"])
   }
 
   @Test("hole 1.9 comes before hole 1.10")

@@ -9,8 +9,8 @@ struct LabStepTests {
   private func step(from before: Set<String>, to after: Set<String>) -> LabStep {
     func results(_ passing: Set<String>) -> [TestResult] {
       ["a", "b", "c"].map { name in
-        let death = passing.contains(name) ? nil : Termination(kind: .trapped, words: "")
-        return TestResult(test: "Logs/\(name)", title: "", points: 1, section: "", death: death)
+        let termination = passing.contains(name) ? nil : Termination(kind: .trapped, words: "")
+        return TestResult(test: "Logs/\(name)", title: "", points: 1, section: "", death: termination)
       }
     }
     let handout = "| 2.10 | `Log` | `Logs/c` |\r\n| 2.1 | `Log` | `Logs/a`, `b` |\r\n"
@@ -19,8 +19,8 @@ struct LabStepTests {
 
   @Test("filling a hole must make at least one test pass, including those that the handout lists")
   func verdicts() {
-    #expect(step(from: [], to: ["a", "b"]).isGood)
-    #expect(!step(from: ["a", "b"], to: ["a", "b"]).isGood)
+    #expect(step(from: [], to: ["a", "b"]).isSuccess)
+    #expect(!step(from: ["a", "b"], to: ["a", "b"]).isSuccess)
     #expect(
       step(from: [], to: ["a"]).text == "2.1   Logs/a\n      Logs/b still fails, but the handout lists it for this hole"
     )
@@ -31,15 +31,15 @@ struct LabStepTests {
     arguments: [([0, 17, 34, 100], 0), ([1, 17, 34, 100], 1), ([0, 16, 34, 100], 1), ([0, 70, 60, 100], 1)])
   func progression(marks: [Int], faults: Int) {
     #expect(
-      MarkProgression(holes: ["1.1", "1.2", "1.3"], marks: marks, marksWithTrap: [0, 0, 0]).faults.count == faults)
+      MarkProgression(holes: ["1.1", "1.2", "1.3"], marks: marks, marksWithTrap: [0, 0, 0]).problems.count == faults)
   }
 
   @Test("a trap must not raise the mark, and correct code must not be accused")
   func unfairVerdicts() {
     let marks = MarkProgression(
-      holes: ["3.1", "3.2"], marks: [0, 60, 100], marksWithTrap: [0, 92], accusingTests: ["A/a"])
+      holes: ["3.1", "3.2"], marks: [0, 60, 100], marksWithTrap: [0, 92], falsePositives: ["A/a"])
     #expect(
-      marks.faults == [
+      marks.problems == [
         "a trap in hole 3.2 raises the mark from 60 to 92", "A/a reports a crash or a safety violation in correct code",
       ])
   }

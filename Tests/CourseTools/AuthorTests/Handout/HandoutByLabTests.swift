@@ -30,8 +30,8 @@ struct HandoutByLabTests {
 
   /// Runs the body with a temporary student repository that contains the given lessons.
   private func withHandout(of lessons: String, _ body: (Checkout, Context) throws -> Void) throws {
-    try withCheckout(of: []) { place in
-      let folder = place.root.appending(path: "handout")
+    try withCheckout(of: []) { scratch in
+      let folder = scratch.root.appending(path: "handout")
       _ = try HandoutCommand(parsing: [folder.path, "--labs", lessons]).make(from: Self.course)
       let handout = Checkout(root: folder)
       try body(handout, Context(checkout: handout, terminal: CapturedOutput().terminal))
@@ -49,9 +49,11 @@ struct HandoutByLabTests {
       let problem = try #require(throws: CommandError.self) { try StartCommand(lesson: second).run(in: context) }
       #expect(problem.message.hasPrefix("finish lesson 1 first: your current files have not been tested"))
 
-      let tests = try handout.testNames(of: first).names.map { TestResult(test: $0, title: "", points: 1, section: "") }
+      let tests = try handout.pointsTable(of: first).names.map {
+        TestResult(test: $0, title: "", points: 1, section: "")
+      }
       let suite = try handout.suiteChecksum(of: first)
-      try context.updateProgress { $0.record(tests, of: first, areAll: true, suite: suite) }
+      try context.updateProgress { $0.record(tests, of: first, isFullSuite: true, suite: suite) }
       #expect(try StartCommand(lesson: second).run(in: context))
       #expect(try handout.text(of: page) == whole)
       #expect(try LessonFiles(of: second, in: handout).files.first { $0.path == page }?.state == .untouched)

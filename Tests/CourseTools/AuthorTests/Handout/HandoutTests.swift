@@ -78,8 +78,8 @@ struct HandoutTests {
   func leavesUnkept() throws {
     try withCourse { course in
       let git = try #require(Git(of: course))
-      _ = try git.answer(to: ["init", "--quiet"])
-      _ = try git.answer(to: ["add", "."])
+      _ = try git.fields(of: ["init", "--quiet"])
+      _ = try git.fields(of: ["add", "."])
       try course.write("the grades of last year", to: "Notes/grades.md")
       let paths = try Handout(of: course, selection: LabSelection(through: 0)).files.map(\.path)
       #expect(paths.contains("Notes/1-leader-election.md") && !paths.contains("Notes/grades.md"))
@@ -181,8 +181,8 @@ struct HandoutTests {
   func refusesFolders() throws {
     try withCourse { course in
       try course.write("mine", to: ".build/full/file")
-      for place in ["", "/Notes", "/Package.swift", "/new", "/.build/full"] {
-        let problem = try #require(throws: CommandError.self) { try course.handOut(to: course.root.path + place) }
+      for suffix in ["", "/Notes", "/Package.swift", "/new", "/.build/full"] {
+        let problem = try #require(throws: CommandError.self) { try course.handOut(to: course.root.path + suffix) }
         #expect(problem.kind == .usage, "\(problem.message)")
         #expect(!problem.message.contains("\n"))
       }
@@ -223,7 +223,7 @@ struct HandoutTests {
 
   @Test("a lab's handout has a row for each of its holes", arguments: Lesson.all)
   func countsHoles(lesson: Lesson) throws {
-    let marks = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { HoleMarkers(in: $0.text).marks }
+    let marks = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { HoleMarkers(in: $0.text).holes }
     #expect(try Self.course.holeCount(of: lesson) == marks.count)
   }
 
@@ -233,7 +233,7 @@ struct HandoutTests {
       let folder = course.root.appending(path: ".build/out")
       _ = try course.handOut(to: folder.path, through: 2)
       let map = try CourseMap(of: Checkout(root: folder))
-      #expect(map.losses.isEmpty)
+      #expect(map.missingFolders.isEmpty)
       #expect(map.next == "start lesson 3 with `swift run lab start 3`")
     }
   }
@@ -265,7 +265,7 @@ private func withCourse(_ body: (Checkout) throws -> Void) throws {
     }
     try course.write("What is good about it.\n", to: "Notes/1-leader-election.md")
     try course.write(".build/\n", to: ".gitignore")
-    _ = try Git(of: course)?.answer(to: ["init", "--quiet"])
+    _ = try Git(of: course)?.fields(of: ["init", "--quiet"])
     try body(course)
   }
 }

@@ -42,7 +42,7 @@ struct LabSelectionTests {
     try UpdateTests().withHandout(labs: labs) { course, handout in
       let words = [handout.root.path, "--update"] + options.split(separator: " ").map(String.init)
       _ = try HandoutCommand(parsing: words[...]).update(from: course)
-      let (held, given) = (Lesson.all.filter(handout.holds), Lesson.all.filter { handout.exists($0.sourceFolder) })
+      let (held, given) = (Lesson.all.filter(handout.hasLab), Lesson.all.filter { handout.exists($0.sourceFolder) })
       #expect(held.asOption == lessons && given.asOption == solutions)
       let line = "= (solutions: \(given.map(\.number)), labs: \(held.map(\.number)))\n"
       #expect(try handout.text(of: "Package.swift").contains(line))
@@ -53,18 +53,19 @@ struct LabSelectionTests {
     "an optional lab that replaces required ones is assigned, and nothing mentions the omitted lessons' files",
     .disabled(if: Checkout.own.isRejectedByGit, "git cannot read this checkout"))
   func withGap() throws {
-    try withCheckout(of: []) { place in
-      let handout = Checkout(root: place.url("handout"))
+    try withCheckout(of: []) { scratch in
+      let handout = Checkout(root: scratch.url("handout"))
       let report = try HandoutCommand(parsing: [handout.root.path, "--labs", "3,9"]).make(from: .own)
       #expect(report.leaks.isEmpty && report.spoilers.isEmpty)
       let omitted = try Lesson.list("4-8")
       #expect(handout.files(below: "").filter { path in omitted.contains { $0.owns(path) } } == [])
       let map = try CourseMap(of: handout)
-      #expect(map.places.filter(map.isAssigned).map(\.lesson).asOption == "3,9")
+      #expect(map.entries.filter(map.isAssigned).map(\.lesson).asOption == "3,9")
       let context = Context(checkout: handout, terminal: CapturedOutput().terminal)
       let problem = #expect(throws: CommandError.self) { try StartCommand(lesson: omitted[0]).run(in: context) }
       #expect(problem?.message == "lesson 4 has not been handed out; this repository has lessons 1 to 3 and 9")
-      let next = NextSteps(lesson: try Lesson.named("3"), checkout: handout, areAll: true, areOtherSeeds: true).text
+      let next = NextSteps(lesson: try Lesson.named("3"), checkout: handout, isFullSuite: true, usesCustomSeeds: true)
+        .text
       #expect(
         next.matches(of: /Start lesson .*/).map(\.0) == ["Start lesson 9 (quorum journal): swift run lab start 9"])
     }

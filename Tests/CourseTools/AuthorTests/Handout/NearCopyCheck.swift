@@ -15,19 +15,19 @@ struct NearCopyCheck {
   private static let maxIdiomLength = 8
 
   /// The comparisons in the solutions, indexed by each of their operands.
-  private var comparisons: [String: [(hole: String, solution: [Token], place: Int)]] = [:]
+  private var comparisons: [String: [(hole: String, solution: [Token], index: Int)]] = [:]
 
   /// Collects the solutions between the hole markers in `sources`.
   init(of sources: [String]) {
     for source in sources {
       let lines = source.lines
-      for mark in HoleMarkers(in: source).marks {
+      for mark in HoleMarkers(in: source).holes {
         let solution = Token.all(in: lines[mark.lines].joined(separator: "\n"))
         guard solution.count > Self.maxIdiomLength || solution.count(where: { $0.kind == .comparison }) > 1 else {
           continue
         }
-        for (key, place) in Self.comparisons(in: solution) {
-          comparisons[key, default: []].append((mark.hole, solution, place))
+        for (key, index) in Self.comparisons(in: solution) {
+          comparisons[key, default: []].append((mark.hole, solution, index))
         }
       }
     }
@@ -37,11 +37,12 @@ struct NearCopyCheck {
   func copies(in file: Handout.File) -> [LeakCheck.Leak] {
     let tokens = Token.all(in: file.text)
     var copies: [LeakCheck.Leak] = []
-    for (key, place) in Self.comparisons(in: tokens) {
-      for (hole, solution, origin) in comparisons[key, default: []] {
-        guard Self.isCopy(tokens, at: place, of: solution, at: origin), !copies.contains(where: { $0.hole == hole })
+    for (key, index) in Self.comparisons(in: tokens) {
+      for (hole, solution, solutionIndex) in comparisons[key, default: []] {
+        guard Self.isCopy(tokens, at: index, of: solution, at: solutionIndex),
+          !copies.contains(where: { $0.hole == hole })
         else { continue }
-        let line = tokens[place].line
+        let line = tokens[index].line
         copies.append(.init(path: file.path, line: line, hole: hole, quotation: file.text.lines[line - 1].trimmed))
       }
     }
@@ -49,16 +50,16 @@ struct NearCopyCheck {
   }
 
   /// Returns each comparison twice: keyed by its operator with the token before it, and with the token after it.
-  private static func comparisons(in tokens: [Token]) -> [(key: String, place: Int)] {
+  private static func comparisons(in tokens: [Token]) -> [(key: String, index: Int)] {
     tokens.indices.dropFirst().dropLast().filter { tokens[$0].kind == .comparison }.flatMap {
       [(tokens[$0 - 1].text + tokens[$0].text, $0), (tokens[$0].text + tokens[$0 + 1].text, $0)]
     }
   }
 
   /// Aligns two comparisons and extends the match in both directions.
-  private static func isCopy(_ tokens: [Token], at place: Int, of solution: [Token], at origin: Int) -> Bool {
-    let before = zip(tokens[..<place].reversed(), solution[..<origin].reversed()).prefix { $0.resembles($1) }
-    let after = zip(tokens[place...], solution[origin...]).prefix { $0.resembles($1) }
+  private static func isCopy(_ tokens: [Token], at index: Int, of solution: [Token], at solutionIndex: Int) -> Bool {
+    let before = zip(tokens[..<index].reversed(), solution[..<solutionIndex].reversed()).prefix { $0.resembles($1) }
+    let after = zip(tokens[index...], solution[solutionIndex...]).prefix { $0.resembles($1) }
     guard before.count + after.count >= max(minLength, min(solution.count * 3 / 4, sufficientLength)) else {
       return false
     }

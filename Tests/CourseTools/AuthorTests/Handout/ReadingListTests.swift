@@ -23,7 +23,7 @@ struct ReadingListTests {
     let handouts = try earlier.map { try course.text(of: $0.handout) }.joined(separator: "\n")
     for (path, text) in try course.sources(in: lesson.sourceFolder) {
       let lines = text.lines
-      for mark in HoleMarkers(in: text).marks {
+      for mark in HoleMarkers(in: text).holes {
         let solution = lines[mark.lines].filter { !$0.trimmed.hasPrefix("//") }.joined(separator: "\n")
         let words = Set(solution.matches(of: /\b[A-Z]\w+/).map { String($0.0) })
         for type in words.intersection(known).sorted() where !handouts.contains("`\(type)`") {

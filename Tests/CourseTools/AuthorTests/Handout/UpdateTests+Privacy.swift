@@ -14,7 +14,7 @@ extension UpdateTests {
 
   private func track(_ course: Checkout) throws {
     let git = try #require(Git(of: course))
-    for command in [["init"], ["add", "--all"]] { _ = try git.requiredText(answering: command) }
+    for command in [["init"], ["add", "--all"]] { _ = try git.requiredOutput(of: command) }
   }
 
   @Test("an update changes the rules only on request, and copies only the public settings")

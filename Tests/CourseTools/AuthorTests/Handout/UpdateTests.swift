@@ -21,8 +21,8 @@ struct UpdateTests {
 
   /// Runs the body with a small course, and with a student repository of these labs.
   func withHandout(labs: String = "1-2", _ body: (_ course: Checkout, _ handout: Checkout) throws -> Void) throws {
-    try withCheckout(of: []) { place in
-      let (course, handout) = (Checkout(root: place.url("course")), Checkout(root: place.url("handout")))
+    try withCheckout(of: []) { scratch in
+      let (course, handout) = (Checkout(root: scratch.url("course")), Checkout(root: scratch.url("handout")))
       for lesson in Lesson.all {
         try course.write(Self.code("\(lesson.number).1"), to: "\(lesson.sourceFolder)/A.swift")
         try course.write(Self.code("\(lesson.number).2"), to: "\(lesson.sourceFolder)/Server.swift")
@@ -122,12 +122,12 @@ struct UpdateTests {
   func withholdsAll() throws {
     try withHandout { course, handout in
       try handout.write("my work", to: "\(second.labFolder)/A.swift")
-      let hidden = try handout.hiddenPages(of: second)
+      let hidden = try handout.hiddenServerFiles(of: second)
       try FileManager.default.moveItem(
         at: course.url("\(second.sourceFolder)/A.swift"), to: course.url("\(second.sourceFolder)/B.swift"))
       try course.write(Self.code("2.2", given: "// corrected"), to: "\(second.sourceFolder)/Server.swift")
       #expect(try update(handout, from: course).withheld == ["A", "B"].map { "\(second.labFolder)/\($0).swift" })
-      #expect(try handout.hiddenPages(of: second) == hidden)
+      #expect(try handout.hiddenServerFiles(of: second) == hidden)
       #expect(!handout.exists("\(second.labFolder)/B.swift"))
     }
   }
@@ -157,13 +157,13 @@ struct UpdateTests {
     try withHandout { course, handout in
       let context = Context(checkout: handout, terminal: CapturedOutput().terminal)
       #expect(try StartCommand(lesson: second, isEarly: true).run(in: context))
-      try FormChange(lesson: first, checkout: handout).make(.open)
+      try FormChange(lesson: first, checkout: handout).switchTo(.open)
       try course.write(Self.code("2.2", given: "// corrected"), to: "\(second.sourceFolder)/Server.swift")
       try course.write("// new\n", to: "\(first.sourceFolder)/New.swift")
       try course.write(Self.code("1.1", given: "// corrected"), to: "\(first.sourceFolder)/A.swift")
       _ = try update(handout, from: course)
-      #expect(handout.exists("\(first.shelf(of: .guided))/New.swift"))
-      #expect(try handout.text(of: "\(first.shelf(of: .guided))/A.swift").hasPrefix("// corrected"))
+      #expect(handout.exists("\(first.stashFolder(of: .guided))/New.swift"))
+      #expect(try handout.text(of: "\(first.stashFolder(of: .guided))/A.swift").hasPrefix("// corrected"))
       #expect(try handout.text(of: "\(second.labFolder)/Server.swift").hasPrefix("// corrected"))
       #expect(handout.files(in: first.labFolder, endingIn: ".swift") == [])
     }
@@ -211,7 +211,7 @@ struct UpdateTests {
       let killed = FileTransaction(in: handout)
       try killed.stage(changes)
       for (path, change) in changes where path != "README.md" { try killed.install(change, at: path) }
-      try handout.bring("edited after the crash", to: test)
+      try handout.writeIfChanged("edited after the crash", to: test)
       let backups = try FileTransaction.undoInterrupted(in: handout)
       #expect(try backups.map(handout.text) == ["edited after the crash"])
       try FileManager.default.removeItem(at: handout.url(".replaced"))

@@ -24,7 +24,7 @@ struct HuntTests {
 
   private func bug(_ find: String, _ replacement: String) -> KnownBugs.Bug {
     KnownBugs.Bug(
-      id: "X1", name: "A candidate has no vote", properties: ["Votes"], why: "It is not set.", equivalence: nil,
+      id: "X1", name: "A candidate has no vote", properties: ["Votes"], explanation: "It is not set.", equivalence: nil,
       edits: [KnownBugs.Bug.Edit(file: "Election.swift", find: find, replacement: replacement)])
   }
 

@@ -33,7 +33,7 @@ struct BugTests {
     let bug = try Bug(parsing: text)
     #expect(bug.id == "E01")
     #expect(bug.properties == ["Election Safety", "Liveness"])
-    #expect(bug.why == "two halves can both win")
+    #expect(bug.explanation == "two halves can both win")
     #expect(bug.equivalence == nil)
     #expect(
       bug.edits == [
@@ -136,9 +136,9 @@ struct BugTests {
   @Test("the samples partition the list", arguments: [1, 2, 3, 10, 20])
   func samples(every: Int) {
     let list = Array(0..<12)
-    let parts = (0..<every).map { Sample(every: every, from: $0).of(list) }
+    let parts = (0..<every).map { Sample(every: every, from: $0).select(list) }
     #expect(parts.flatMap { $0 }.sorted() == list)
-    #expect(Sample(every: 5, from: 1).of(list) == [1, 6, 11])
+    #expect(Sample(every: 5, from: 1).select(list) == [1, 6, 11])
   }
   @Test("an edited file gets a future modification time to force a rebuild, and an unchanged file is not touched")
   func datesAhead() throws {
@@ -148,12 +148,12 @@ struct BugTests {
         return try #require(attributes[.modificationDate] as? Date)
       }
       let created = try date()
-      try checkout.bring("", to: "A.swift")
+      try checkout.writeIfChanged("", to: "A.swift")
       #expect(try date() == created)
-      try checkout.bring("edited", to: "A.swift")
+      try checkout.writeIfChanged("edited", to: "A.swift")
       let edited = try date()
       #expect(edited > created.addingTimeInterval(1.5))
-      try checkout.bring("edited again", to: "A.swift")
+      try checkout.writeIfChanged("edited again", to: "A.swift")
       #expect(try date() > edited)
       #expect(try checkout.text(of: "A.swift") == "edited again")
     }

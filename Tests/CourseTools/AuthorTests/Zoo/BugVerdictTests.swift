@@ -21,14 +21,14 @@ struct BugVerdictTests {
 
   @Test("a bug is caught when a failing test reports one of its rules")
   func judges() throws {
-    #expect(BugVerdict(of: bug, from: [passing], areAll: true) == .notCaught)
-    let caught = BugVerdict(of: bug, from: [passing, failing("liveness (bounded)")], areAll: false)
-    #expect(caught.isRight)
+    #expect(BugVerdict(of: bug, from: [passing], isExhaustive: true) == .notCaught)
+    let caught = BugVerdict(of: bug, from: [passing, failing("liveness (bounded)")], isExhaustive: false)
+    #expect(caught.isExpected)
     #expect(caught.text == "caught by A/a: liveness (bounded) (§5.2)")
-    #expect(caught.catcher == "A/a")
-    let misnamed = BugVerdict(of: bug, from: [failing("Pace")], areAll: false)
-    #expect(misnamed == .misnamed(tests: 1, first: "A/a", properties: ["Pace"]))
-    #expect(!misnamed.isRight)
+    #expect(caught.killingTest == "A/a")
+    let misnamed = BugVerdict(of: bug, from: [failing("Pace")], isExhaustive: false)
+    #expect(misnamed == .wrongRule(tests: 1, first: "A/a", properties: ["Pace"]))
+    #expect(!misnamed.isExpected)
   }
 
   @Test("a bug must be caught in its category, and only a safety bug may be reported as unsafe")
@@ -39,7 +39,7 @@ struct BugVerdictTests {
       return Failure.Category.allCases.filter { found in
         var result = passing
         result.failures = [Failure(property: "Votes", section: "", category: found, headline: "", report: "")]
-        return BugVerdict(of: bug, from: [result], areAll: false).isRight
+        return BugVerdict(of: bug, from: [result], isExhaustive: false).isExpected
       }
     }
     #expect(try accepted(for: "safety") == [.safety])
@@ -54,10 +54,10 @@ struct BugVerdictTests {
       failing("Liveness", on: 1, of: 20), failing("Pace", test: "B/a"),
       failing("Election Safety", test: "C/a", on: 3, of: 7),
     ]
-    let verdict = BugVerdict(of: bug, from: results, areAll: true)
+    let verdict = BugVerdict(of: bug, from: results, isExhaustive: true)
     #expect(verdict.text == "caught by 3 tests, most reliably by C/a: Election Safety (§5.2), on 3 of 7 seeds")
     #expect(verdict.isRare)
-    #expect(!BugVerdict(of: bug, from: results + [failing("Liveness", on: 1, of: 2)], areAll: true).isRare)
+    #expect(!BugVerdict(of: bug, from: results + [failing("Liveness", on: 1, of: 2)], isExhaustive: true).isRare)
   }
 
   @Test("a test that crashes on its fourth seed counts as failing on one of four seeds")
@@ -67,7 +67,7 @@ struct BugVerdictTests {
     result.death = Termination(kind: .trapped, words: "trapped")
     result.lastRun = Run(servers: 3, seed: 4)
     let best = try #require(KillingTest(of: bug, in: [result]))
-    #expect((best.failing, best.played) == (1, 4))
+    #expect((best.failing, best.seedCount) == (1, 4))
   }
 
   @Test("the verdict is settled once a test reports the bug on half of its seeds")
@@ -85,25 +85,25 @@ struct BugVerdictTests {
     var unsafe = Failure(property: "Election Safety", section: "", category: .safety, headline: "", report: "")
     unsafe.run = Run(servers: 5, seed: 7)
     let random = TestResult(test: "B/b", title: "", points: 1, section: "", failures: [unsafe])
-    let verdict = BugVerdict(ofElusive: bug, from: [failing("Liveness"), random])
-    #expect(!verdict.isRight)
+    let verdict = BugVerdict(ofUnsettled: bug, from: [failing("Liveness"), random])
+    #expect(!verdict.isExpected)
     #expect(verdict.text.contains("B/b, with 5 servers and seed 7"))
-    #expect(BugVerdict(ofElusive: bug, from: [passing]) == .notCaught)
+    #expect(BugVerdict(ofUnsettled: bug, from: [passing]) == .notCaught)
   }
 
   @Test("a passing test never stops the suite early")
   func passingIsNeverEnough() {
-    let choice = SuiteRunner.RunRequest(isEnough: { _ in true })
-    #expect(!choice.ends(with: [passing]))
-    #expect(choice.ends(with: [passing, failing("Pace")]))
-    #expect(!SuiteRunner.RunRequest().ends(with: [failing("Pace")]))
+    let choice = SuiteRunner.RunRequest(shouldStop: { _ in true })
+    #expect(!choice.isSettled(with: [passing]))
+    #expect(choice.isSettled(with: [passing, failing("Pace")]))
+    #expect(!SuiteRunner.RunRequest().isSettled(with: [failing("Pace")]))
   }
 
   @Test("an equivalent edit is accepted unless a test fails")
   func judgesEquivalents() throws {
     let bug = Bug(id: "E", name: "", properties: ["P"], equivalence: "because", edits: [])
-    #expect(BugVerdict(of: bug, from: [passing], areAll: true) == .equivalent("because"))
-    #expect(!BugVerdict(of: bug, from: [failing("P")], areAll: false).isRight)
+    #expect(BugVerdict(of: bug, from: [passing], isExhaustive: true) == .equivalent("because"))
+    #expect(!BugVerdict(of: bug, from: [failing("P")], isExhaustive: false).isExpected)
     #expect(bug.isSettled(by: failing("Pace")))
   }
 }

@@ -54,19 +54,20 @@ struct SurvivorTests {
   func compares() throws {
     let survivors = try Survivors(parsing: text)
     func report(_ fates: [MutantOutcome], areAll: Bool = true) -> MutationReport {
-      MutationReport(lesson: Lesson.all[0], mutants: mutants, fates: fates, survivors: survivors, areAll: areAll)
+      MutationReport(
+        lesson: Lesson.all[0], mutants: mutants, outcomes: fates, survivors: survivors, isExhaustive: areAll)
     }
     try #require(mutants.count == 2)
     let good = report([.survived, .survived])
-    #expect(good.isGood)
+    #expect(good.isSuccess)
     #expect(good.text.contains("0 of 2 edits caught, 2 survivors, 2 explained"))
     let stale = report([.killed(by: "A/a"), .survived])
-    #expect(!stale.isGood)
+    #expect(!stale.isSuccess)
     #expect(stale.document.stale == ["A.swift: b(c < d)"])
     let nothing = MutationReport(
-      lesson: Lesson.all[0], mutants: mutants, fates: [.survived, .doesNotCompile],
-      survivors: Survivors(entries: []), areAll: true)
-    #expect(!nothing.isGood)
+      lesson: Lesson.all[0], mutants: mutants, outcomes: [.survived, .doesNotCompile],
+      survivors: Survivors(entries: []), isExhaustive: true)
+    #expect(!nothing.isSuccess)
     #expect(nothing.document.played == 1)
   }
 }

@@ -20,10 +20,10 @@ struct CommandLineTests {
     ("test all --reference", TestCommand(lesson: first, isAll: true, source: .reference)),
     ("start 1 --format json", StartCommand(lesson: first, format: .json)),
     ("hint", HintCommand()),
-    ("hint 1", HintCommand(subject: .lesson(first))),
-    ("hint 1.10", HintCommand(subject: .hole("1.10", of: first))),
-    ("hint 1.3 --again", HintCommand(subject: .hole("1.3", of: first), extent: .again)),
-    ("hint --all --format json", HintCommand(extent: .all, format: .json)),
+    ("hint 1", HintCommand(target: .lesson(first))),
+    ("hint 1.10", HintCommand(target: .hole("1.10", of: first))),
+    ("hint 1.3 --again", HintCommand(target: .hole("1.3", of: first), mode: .again)),
+    ("hint --all --format json", HintCommand(mode: .all, format: .json)),
     ("submit", SubmitCommand()),
     ("submit 2 1 2", SubmitCommand(lessons: Array(Lesson.all.prefix(2)))),
     ("submit 1 --output a.zip --force", SubmitCommand(lessons: [first], output: "a.zip", force: true)),
@@ -183,10 +183,10 @@ struct CommandLineTests {
       try checkout.write("func f() { hole(\"1.1\") }\n", to: "Labs/1-LeaderElection/A.swift")
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
-      #expect(try Tool.demo.run([], in: context) == ExitCode(isGood: true))
+      #expect(try Tool.demo.run([], in: context) == ExitCode(isSuccess: true))
       #expect(printed.results.contains("0.000  S1 starts\n   20.000  S1 leads"))
       #expect(printed.notes.contains("You have not written the server for lesson 1 yet"))
-      #expect(try Tool.demo.run(["--plain", "--seed", "9", "2"], in: context) == ExitCode(isGood: true))
+      #expect(try Tool.demo.run(["--plain", "--seed", "9", "2"], in: context) == ExitCode(isSuccess: true))
       #expect(printed.notes.contains("You have not written the server for lesson 2 yet"))
       let problem = try #require(throws: CommandError.self) { try Tool.quiz.run(["1"], in: context) }
       #expect(problem.message.contains("hole 1.1 is still open (Labs/1-LeaderElection/A.swift:1)"))
@@ -202,7 +202,7 @@ struct CommandLineTests {
       }
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
-      #expect(try Tool.demo.run(["10", "--script", story], in: context) == ExitCode(isGood: true))
+      #expect(try Tool.demo.run(["10", "--script", story], in: context) == ExitCode(isSuccess: true))
       #expect(printed.results.contains("C2 reports to its user: the value \"old\""))
       #expect(printed.notes.contains("this is a recording of the reference solution"))
       for words in [["9", "--script", story], ["10", "--script", "mine.md"]] {

@@ -26,8 +26,8 @@ struct LessonSelectionTests {
       #expect(try LessonSelection(asFarAsWritten: first, in: checkout)?.own == [])
       try leave(1, of: first, in: checkout)
       let selection = try #require(try LessonSelection(asFarAsWritten: first, in: checkout))
-      #expect(selection.words == "These servers run your code for lesson 1.")
-      #expect(try selection.gap(in: checkout)?.hasPrefix("hole 1.2 is still open") == true)
+      #expect(selection.sourceDescription == "These servers run your code for lesson 1.")
+      #expect(try selection.unfinishedWork(in: checkout)?.hasPrefix("hole 1.2 is still open") == true)
     }
   }
 

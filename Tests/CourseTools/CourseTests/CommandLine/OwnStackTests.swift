@@ -34,21 +34,21 @@ struct OwnStackTests {
     ] as [([Int], [Int], String)])
   func cluster(open: [Int], guided: [Int], layers: String) throws {
     try withLabs(open: open, guided: guided) { context in
-      let selection = try LessonSelection.ofCluster(nil, from: .ownStack, in: context)
+      let selection = try LessonSelection.forCluster(nil, from: .ownStack, in: context)
       #expect(selection.layerSummary(in: context.checkout) == "Raft server: \(layers)")
-      #expect(try selection.gap(in: context.checkout) == nil)
-      #expect(try LessonSelection.ofCluster(nil, from: .labs, in: context).own == [])
+      #expect(try selection.unfinishedWork(in: context.checkout) == nil)
+      #expect(try LessonSelection.forCluster(nil, from: .labs, in: context).own == [])
     }
   }
 
   @Test("without solutions, the cluster needs lab 6 and no later lab")
   func studentRepository() throws {
     try withLabs(open: [1, 2, 3, 4, 5], hasSolutions: false) { context in
-      let problem = #expect(throws: CommandError.self) { try LessonSelection.ofCluster(nil, from: .labs, in: context) }
+      let problem = #expect(throws: CommandError.self) { try LessonSelection.forCluster(nil, from: .labs, in: context) }
       #expect(problem?.message.contains("finish lab 6 first") == true)
     }
     try withLabs(open: [1, 2, 3, 4, 5, 6], hasSolutions: false) { context in
-      let selection = try LessonSelection.ofCluster(Lesson.all[1], from: .labs, in: context)
+      let selection = try LessonSelection.forCluster(Lesson.all[1], from: .labs, in: context)
       #expect(selection.built.map(\.number) == [1, 2, 3, 4, 5, 6] && selection.own == selection.built)
     }
   }

@@ -26,7 +26,7 @@ struct DiffTests {
     """
 
   private func passages(_ own: String) -> [DiffHunk] {
-    DiffHunk.passages(in: own, solution: solution, file: "A.swift")
+    DiffHunk.hunks(in: own, solution: solution, file: "A.swift")
   }
 
   private func file(one: String, two: String = "    work()", more: String = "") -> String {
@@ -131,13 +131,13 @@ struct DiffTests {
       try checkout.write("S/a 1\nS/b 1\n", to: "Tests/1-LeaderElection/points.txt")
       var progress = Progress()
       let passed = ["S/a", "S/b"].map { TestResult(test: $0, title: "", points: 1, section: "") }
-      progress.record([passed[0]], of: Lesson.all[0], areAll: true)
+      progress.record([passed[0]], of: Lesson.all[0], isFullSuite: true)
       try checkout.save(progress)
       let problem = try #require(throws: CommandError.self) { try diff(spoil: false, in: checkout) }
       #expect(problem.kind == .failed)
       #expect(problem.message.hasPrefix("1 of 2 tests for lesson 1 passed"))
       #expect(try diff(spoil: true, in: checkout))
-      progress.record(passed, of: Lesson.all[0], areAll: true)
+      progress.record(passed, of: Lesson.all[0], isFullSuite: true)
       try checkout.save(progress)
       #expect(try diff(spoil: false, in: checkout))
     }

@@ -43,11 +43,11 @@ struct SpellingTests {
 
   @Test("a name selects a test or suite, and an unknown name gets a suggestion")
   func chooses() throws {
-    #expect(names.chosen(by: "Rules") == ["Rules/counts", "Rules/countsNoOthers"])
-    #expect(names.chosen(by: "Rules/counts") == ["Rules/counts"])
+    #expect(names.selected(by: "Rules") == ["Rules/counts", "Rules/countsNoOthers"])
+    #expect(names.selected(by: "Rules/counts") == ["Rules/counts"])
     let checkout = Checkout.own
     let problem = try #require(throws: CommandError.self) {
-      try checkout.tests(of: Lesson.all[0], chosenBy: "Votes/lat")
+      try checkout.tests(of: Lesson.all[0], matching: "Votes/lat")
     }
     #expect(problem.kind == .usage)
     #expect(problem.message.hasSuffix("`swift run lab test 1 --verbose` lists the tests; did you mean Votes/late?"))

@@ -11,42 +11,42 @@ import Testing
 struct StandingTests {
   private let hole = OpenHole(number: "1.1", file: "A.swift", line: 31)
 
-  private func standing(
-    open: [OpenHole] = [], passed: [Bool] = [], suite: SuiteSize = SuiteSize(), hasBegun: Bool = true,
+  private func makeStatus(
+    open: [OpenHole] = [], passed: [Bool] = [], suite: SuiteSize = SuiteSize(), hasStarted: Bool = true,
     hasChanged: Bool = false, isBroken: Bool = false
   ) -> LessonStatus {
     LessonStatus(
       lesson: Lesson.all[0], open: open, holes: open.isEmpty ? 3 : open.count,
       tests: passed.enumerated().map { Progress.Test(test: "A/t\($0)", points: 2, passed: $1) },
-      suite: suite, hasBegun: hasBegun, hasChanged: hasChanged, isBroken: isBroken)
+      suite: suite, hasStarted: hasStarted, hasChanged: hasChanged, isBroken: isBroken)
   }
 
   @Test("the next step is to start the lesson, then fill the holes, then pass the tests")
   func givesOneStep() {
     let test = "`swift run lab test 1`"
     let fill = "fill hole 1.1 (A.swift:31) and run \(test)"
-    #expect(standing(open: [hole], hasBegun: false).next == "start lesson 1 with `swift run lab start 1`")
-    #expect(standing(open: [hole]).next == "read Labs/1-LeaderElection/README.md, then \(fill)")
-    #expect(standing(open: [hole], passed: [true]).next == fill)
-    #expect(standing(open: [hole], passed: [true], isBroken: true).next == "run \(test) to see the compile errors")
-    #expect(standing().next == "run the full test suite with \(test)")
-    #expect(standing(passed: [true, false]).next == "fix A/t1, then run `swift run lab test 1 --only A/t1`")
-    #expect(standing(passed: [true], hasChanged: true).next == "run \(test) again, because your files have changed")
-    #expect(standing(passed: [true, true]).next == nil)
+    #expect(makeStatus(open: [hole], hasStarted: false).next == "start lesson 1 with `swift run lab start 1`")
+    #expect(makeStatus(open: [hole]).next == "read Labs/1-LeaderElection/README.md, then \(fill)")
+    #expect(makeStatus(open: [hole], passed: [true]).next == fill)
+    #expect(makeStatus(open: [hole], passed: [true], isBroken: true).next == "run \(test) to see the compile errors")
+    #expect(makeStatus().next == "run the full test suite with \(test)")
+    #expect(makeStatus(passed: [true, false]).next == "fix A/t1, then run `swift run lab test 1 --only A/t1`")
+    #expect(makeStatus(passed: [true], hasChanged: true).next == "run \(test) again, because your files have changed")
+    #expect(makeStatus(passed: [true, true]).next == nil)
   }
 
   @Test("a test that failed with --mine is suggested with --mine")
   func namesStack() {
     let failing = Progress.Test(test: "A/t", points: 1, passed: false, source: .ownStack)
     let standing = LessonStatus(
-      lesson: Lesson.all[1], open: [], holes: 3, tests: [failing], suite: SuiteSize(), hasBegun: true,
+      lesson: Lesson.all[1], open: [], holes: 3, tests: [failing], suite: SuiteSize(), hasStarted: true,
       hasChanged: false, isBroken: false)
     #expect(standing.next == "fix A/t, then run `swift run lab test 2 --only A/t --mine`")
   }
 
   @Test("missing files are reported first, and their holes do not count as filled")
   func bringsBack() {
-    var standing = standing(open: [hole], passed: [true])
+    var standing = makeStatus(open: [hole], passed: [true])
     standing.missing = ["Labs/1-LeaderElection/Election.swift"]
     #expect(
       standing.next?.hasPrefix(
@@ -56,9 +56,9 @@ struct StandingTests {
 
   @Test("a partly tested lesson is not done")
   func asksForTheRest() {
-    let part = standing(passed: [true], suite: SuiteSize(tests: 2, points: 5))
+    let part = makeStatus(passed: [true], suite: SuiteSize(tests: 2, points: 5))
     #expect(part.next == "run the full test suite with `swift run lab test 1`")
-    #expect(part.state == .begun)
+    #expect(part.state == .inProgress)
     #expect((part.earned, part.points) == (2, 5))
   }
 }
@@ -103,7 +103,7 @@ struct CourseMapTests {
       try checkout.write("hole(\"2.1\")\n", to: "Labs/2-LogReplication/A.swift")
       try checkout.write("| 2.1 | a |\n", to: "Labs/2-LogReplication/README.md")
       let map = try CourseMap(of: checkout)
-      #expect(map.places.prefix(2).map { map.state(of: $0) } == [.given, .notBegun])
+      #expect(map.entries.prefix(2).map { map.state(of: $0) } == [.given, .notStarted])
       #expect(map.next == "start lesson 2 with `swift run lab start 2`")
       #expect(map.totals.holes == 1)
       try checkout.write("hole(\"1.2\")\n", to: "Labs/1-LeaderElection/A.swift")
@@ -131,7 +131,7 @@ struct CourseMapTests {
       var progress = Progress()
       progress.record(
         ["A/a", "A/b"].map { TestResult(test: $0, title: "", points: 1, section: "") }, of: Lesson.all[0],
-        areAll: true, files: try checkout.checksum(of: Lesson.all[0]),
+        isFullSuite: true, files: try checkout.checksum(of: Lesson.all[0]),
         suite: try checkout.suiteChecksum(of: Lesson.all[0]))
       try checkout.save(progress)
       let before = try CourseMap(of: checkout)
@@ -159,7 +159,7 @@ struct CourseMapTests {
     try withLesson("hole(\"1.2\")\n") { checkout in
       var progress = Progress()
       progress.record(
-        [TestResult(test: "A/b", title: "", points: 3, section: "")], of: Lesson.all[0], areAll: false,
+        [TestResult(test: "A/b", title: "", points: 3, section: "")], of: Lesson.all[0], isFullSuite: false,
         files: try checkout.checksum(of: Lesson.all[0]))
       try checkout.save(progress)
       let lines = try lines(of: checkout)
@@ -178,7 +178,7 @@ struct CourseMapTests {
       var progress = Progress()
       let passed = ["A/a", "A/b"].map { TestResult(test: $0, title: "", points: 1, section: "") }
       progress.record(
-        passed, of: Lesson.all[0], areAll: true, files: try checkout.checksum(of: Lesson.all[0]),
+        passed, of: Lesson.all[0], isFullSuite: true, files: try checkout.checksum(of: Lesson.all[0]),
         suite: try checkout.suiteChecksum(of: Lesson.all[0]))
       try checkout.save(progress)
       #expect(try lines(of: checkout).contains { $0.hasSuffix("  done") })

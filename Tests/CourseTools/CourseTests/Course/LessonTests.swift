@@ -19,13 +19,13 @@ struct LessonTests {
     "a stack has the direct and indirect prerequisites",
     arguments: [("1", "lesson 1"), ("2", "lessons 1 and 2"), ("7", "lessons 1 to 5 and 7"), ("8", "lessons 1 to 8")])
   func stack(lesson: String, expected: String) throws {
-    #expect(try Lesson.named(lesson).stack.inWords == expected)
+    #expect(try Lesson.named(lesson).stack.phrase == expected)
   }
 
   @Test("a finished lesson leads to the next required one, and to the optional ones that it unlocks")
   func nextSteps() throws {
     func following(_ number: String) throws -> [Int] {
-      let steps = NextSteps(lesson: try Lesson.named(number), checkout: .own, areAll: true, areOtherSeeds: true)
+      let steps = NextSteps(lesson: try Lesson.named(number), checkout: .own, isFullSuite: true, usesCustomSeeds: true)
       return steps.text.matches(of: /Start lesson (\d+)/).compactMap { Int($0.1) }
     }
     #expect(try ["2", "3", "6", "9"].map(following) == [[3], [4, 9], [7], []])
@@ -34,7 +34,7 @@ struct LessonTests {
 
   @Test("help names the lessons that a tool applies to")
   func help() throws {
-    #expect(try Tool.quiz.help(in: .own).contains("The quiz covers \(Lesson.all(with: .quiz).inWords)."))
+    #expect(try Tool.quiz.help(in: .own).contains("The quiz covers \(Lesson.all(with: .quiz).phrase)."))
     for command in Commands(in: .own).all {
       guard case .help(let text) = try Commands(in: .own).invocation(of: ["help", command.name]) else { continue }
       #expect(!text.contains(/\{[a-zA-Z]+\}/), "\(command.name)")

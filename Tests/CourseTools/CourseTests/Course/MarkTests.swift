@@ -129,14 +129,14 @@ struct MarkTests {
     try withCheckout(of: ["\(lesson.labFolder)/A.swift"]) { checkout in
       try checkout.write("A/a 90\nA/b 10\n", to: "\(lesson.testFolder)/points.txt")
       var progress = Progress()
-      progress.record(results, of: lesson, areAll: true)
+      progress.record(results, of: lesson, isFullSuite: true)
       try checkout.save(progress)
       #expect(try LessonStatus(of: lesson, in: checkout).mark == nil)
 
       try checkout.write("{ rubric: {} }", to: CourseSettings.file)
       var grade = Grade(lesson: lesson, source: .labs, results: results)
       grade.rubric = Rubric()
-      grade.mark = Mark(of: try checkout.testNames(of: lesson).markedTests(with: results), inLab: 1, by: Rubric())
+      grade.mark = Mark(of: try checkout.pointsTable(of: lesson).markedTests(with: results), inLab: 1, by: Rubric())
       let printed = CapturedOutput()
       _ = try SubmitCommand(lessons: [lesson]).run(in: Context(checkout: checkout, terminal: printed.terminal))
       for text in [printed.results, Report(grade: grade, terminal: printed.terminal).total] {

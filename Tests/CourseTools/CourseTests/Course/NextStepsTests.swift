@@ -8,12 +8,14 @@ import Testing
 @Suite("Next steps after the tests pass", .deadline)
 struct NextStepsTests {
   private func steps(
-    lesson: Int = 1, files: [String] = [], source: CodeSource = .labs, areAll: Bool = true, areOtherSeeds: Bool = false,
+    lesson: Int = 1, files: [String] = [], source: CodeSource = .labs, isFullSuite: Bool = true,
+    usesCustomSeeds: Bool = false,
     open: [OpenHole] = [], unfinished: String? = nil
   ) throws -> String {
     try withCheckout(of: files) {
       NextSteps(
-        lesson: Lesson.all[lesson - 1], checkout: $0, source: source, areAll: areAll, areOtherSeeds: areOtherSeeds,
+        lesson: Lesson.all[lesson - 1], checkout: $0, source: source, isFullSuite: isFullSuite,
+        usesCustomSeeds: usesCustomSeeds,
         openHoles: open, unfinished: unfinished
       ).text
     }
@@ -35,7 +37,7 @@ struct NextStepsTests {
   @Test("steps that are already done or unavailable are omitted")
   func namesOnlyWhatIsThere() throws {
     #expect(
-      try steps(files: ["Notes/1-leader-election.md"], areOtherSeeds: true) == """
+      try steps(files: ["Notes/1-leader-election.md"], usesCustomSeeds: true) == """
         Lesson 1 is done. Next steps:
           - Read the lecture note, Notes/1-leader-election.md
         """)
@@ -64,7 +66,7 @@ struct NextStepsTests {
 
   @Test("the handout's closing questions are mentioned, but not printed", arguments: Lesson.all)
   func asks(lesson: Lesson) throws {
-    let steps = NextSteps(lesson: lesson, checkout: .own, areAll: true, areOtherSeeds: false).text
+    let steps = NextSteps(lesson: lesson, checkout: .own, isFullSuite: true, usesCustomSeeds: false).text
     #expect(steps.contains("closing questions in \(lesson.answers)") && !steps.contains("\n  1. "))
   }
 
@@ -74,7 +76,7 @@ struct NextStepsTests {
     try withCheckout(of: []) { checkout in
       try checkout.write("Answer in a few sentences each:\n  1. Why?\n", to: lesson.handout)
       try checkout.write(WrittenQuestions(of: lesson, in: checkout).template + answer, to: lesson.answers)
-      let steps = NextSteps(lesson: lesson, checkout: checkout, areAll: true, areOtherSeeds: false).text
+      let steps = NextSteps(lesson: lesson, checkout: checkout, isFullSuite: true, usesCustomSeeds: false).text
       #expect(steps.contains(lesson.answers) == answer.isEmpty)
     }
   }
@@ -82,8 +84,8 @@ struct NextStepsTests {
   @Test("a partial run suggests the known remaining work, or the full suite")
   func afterPart() throws {
     let test = "fix Votes/late: `swift run lab test 1 --only Votes/late`"
-    #expect(try steps(areAll: false, unfinished: test) == "Next: \(test)")
-    #expect(try steps(areAll: false) == "Next: run the full test suite with `swift run lab test 1`")
+    #expect(try steps(isFullSuite: false, unfinished: test) == "Next: \(test)")
+    #expect(try steps(isFullSuite: false) == "Next: run the full test suite with `swift run lab test 1`")
   }
 
   @Test("an open hole that no test reached is reported")
@@ -95,7 +97,7 @@ struct NextStepsTests {
   @Test("every lesson's lecture note exists")
   func findsNotes() {
     let checkout = Checkout.own
-    let missing = Lesson.all.filter { checkout.holds($0) && !checkout.exists($0.note) }
+    let missing = Lesson.all.filter { checkout.hasLab($0) && !checkout.exists($0.note) }
     #expect(missing.map(\.note) == [])
   }
 }

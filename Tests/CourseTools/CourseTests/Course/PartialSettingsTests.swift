@@ -59,7 +59,7 @@ struct PartialSettingsTests {
         TestResult(test: $0, title: "", points: $1, section: "", failures: $2)
       }
       var progress = Progress()
-      progress.record(results, of: lesson, areAll: true)
+      progress.record(results, of: lesson, isFullSuite: true)
       try course.save(progress)
       #expect(try LessonStatus(of: lesson, in: course).mark?.value == 40)
       try course.write(#"{ rubric: { testWeights: { "1": { B: 0, "Exam/nine": 0 } } } }"#, to: CourseSettings.file)

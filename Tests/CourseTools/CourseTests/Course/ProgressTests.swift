@@ -23,13 +23,13 @@ struct ProgressTests {
     let old = TestResult(test: "A/a", title: "", points: 1, section: "")
     var new = TestResult(test: "A/b", title: "", points: 1, section: "", lastRun: Run(servers: 3, seed: 1))
     var progress = Progress()
-    progress.record([old, new], of: lesson, areAll: true)
+    progress.record([old, new], of: lesson, isFullSuite: true)
     new.death = Termination(kind: .trapped, words: "")
-    progress.record([new], of: lesson, from: .ownStack, areAll: false)
+    progress.record([new], of: lesson, from: .ownStack, isFullSuite: false)
     #expect(progress.tests(of: lesson).map(\.passed) == [true, false])
     #expect(progress.tests(of: lesson).map(\.source) == [.labs, .ownStack])
     #expect(progress.tests(of: lesson)[1].run == Run(servers: 3, seed: 1))
-    progress.record([new], of: lesson, areAll: true)
+    progress.record([new], of: lesson, isFullSuite: true)
     #expect(progress.tests(of: lesson).map(\.test) == ["A/b"])
   }
 
@@ -37,7 +37,7 @@ struct ProgressTests {
   func isKept() throws {
     var progress = Progress()
     let test = TestResult(test: "A/a", title: "", points: 1, section: "", lastRun: Run(servers: 3, seed: 1))
-    progress.record([test], of: lesson, areAll: true, files: 7)
+    progress.record([test], of: lesson, isFullSuite: true, files: 7)
     progress.recordHints(shown: 2, for: "1.3")
     progress.recordBroken(Lesson.all[1], files: 8)
     #expect(try read(progress.json()) == progress)
@@ -69,7 +69,7 @@ struct ProgressTests {
     progress.recordBroken(lesson, files: 1)
     #expect(progress.isBroken(lesson, files: 1))
     #expect(!progress.isBroken(lesson, files: 2))
-    progress.record([], of: lesson, areAll: false, files: 1)
+    progress.record([], of: lesson, isFullSuite: false, files: 1)
     #expect(!progress.isBroken(lesson, files: 1))
   }
 

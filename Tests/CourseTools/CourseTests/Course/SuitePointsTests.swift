@@ -28,8 +28,8 @@ struct SuitePointsTests {
       try table.add(checkout.text(of: "\(folder)/points.txt"), from: folder)
       #expect(table.tests.compactMap { $0.split(separator: "/").last }.sorted() == functions.sorted())
     }
-    let suites = try checkout.testNames(of: lesson).points.keys.map { String($0.prefix { $0 != "/" }) }
-    #expect(Set(suites) == Set(lesson.chapters))
+    let suites = try checkout.pointsTable(of: lesson).points.keys.map { String($0.prefix { $0 != "/" }) }
+    #expect(Set(suites) == Set(lesson.suiteOrder))
   }
 
   @Test("the open form omits the component tests and is rescaled to 100 points; earlier lines win ties")
@@ -38,10 +38,10 @@ struct SuitePointsTests {
       let table = "# A comment\n\nB/b  1\nA/a\t1 # Another\nA/extra 0\nA/c 1"
       try checkout.write(table, to: "\(lesson.testFolder)/points.txt")
       try checkout.write("P/p 5\n", to: "\(lesson.testFolder)/Parts/points.txt")
-      let guided = try checkout.testNames(of: lesson)
+      let guided = try checkout.pointsTable(of: lesson)
       #expect(guided.points == ["P/p": 5, "B/b": 1, "A/a": 1, "A/c": 1, "A/extra": 0])
-      #expect(!guided.names.contains("A/extra") && guided.chosen(by: "A/extra") == ["A/extra"])
-      let open = try checkout.testNames(of: lesson, in: .open)
+      #expect(!guided.names.contains("A/extra") && guided.selected(by: "A/extra") == ["A/extra"])
+      let open = try checkout.pointsTable(of: lesson, in: .open)
       #expect(open.names == ["B/b", "A/a", "A/c"])
       #expect(open.points == ["B/b": 34, "A/a": 33, "A/c": 33, "A/extra": 0])
     }
@@ -54,7 +54,7 @@ struct SuitePointsTests {
     try withCheckout(of: []) { checkout in
       let path = "\(lesson.testFolder)/points.txt"
       try checkout.write("A/a 1\n\n\(line)\n", to: path)
-      let problem = try #require(throws: CommandError.self) { try checkout.testNames(of: lesson) }
+      let problem = try #require(throws: CommandError.self) { try checkout.pointsTable(of: lesson) }
       #expect(problem.message.hasPrefix("\(path):3: "))
       #expect(throws: problem) { try LessonStatus(of: lesson, in: checkout) }
     }

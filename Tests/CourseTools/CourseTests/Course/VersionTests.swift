@@ -41,7 +41,7 @@ struct VersionTests {
     try withProgress("{}") { checkout in
       var progress = Progress()
       let passed = TestResult(test: "Quorums/majority", title: "", points: 2, section: "")
-      progress.record([passed], of: lesson, areAll: true, suite: try checkout.suiteChecksum(of: lesson))
+      progress.record([passed], of: lesson, isFullSuite: true, suite: try checkout.suiteChecksum(of: lesson))
       try checkout.save(progress)
       #expect(CourseVersion(recordedIn: Data(try checkout.bytes(of: Progress.file))) == .current)
       #expect(try LessonStatus(of: lesson, in: checkout).earned == 2)
@@ -59,7 +59,7 @@ struct VersionTests {
       let context = Context(checkout: checkout, terminal: CapturedOutput().terminal)
       let problem = try #require(throws: CommandError.self) { try MapCommand().run(in: context) }
       #expect(problem.message.hasPrefix(".progress.json is from a newer version of RaftLabs (99;"))
-      #expect(throws: problem) { try context.updateProgress { $0.begin(lesson) } }
+      #expect(throws: problem) { try context.updateProgress { $0.start(lesson) } }
       #expect(try checkout.text(of: Progress.file) == json)
     }
   }
@@ -71,10 +71,10 @@ struct VersionTests {
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try MapCommand().run(in: context))
       #expect(printed.notes.contains("no results are shown"))
-      try context.updateProgress { $0.begin(lesson) }
+      try context.updateProgress { $0.start(lesson) }
       #expect(try checkout.text(of: ".replaced/progress/1/.progress.json") == "<<<<<<< HEAD")
       #expect(printed.notes.contains("It was moved to .replaced/progress/1"))
-      #expect(try checkout.progress.hasBegun(lesson))
+      #expect(try checkout.progress.hasStarted(lesson))
     }
   }
 

@@ -34,10 +34,10 @@ struct HintTests {
   @Test("a hint file is parsed")
   func reads() throws {
     let page = HintFile(Self.page)
-    #expect(page.faults == [])
+    #expect(page.errors == [])
     #expect(page.holes.map(\.hole) == ["1.1", "1.2"])
     let hints = try #require(page.hints(for: "1.1"))
-    #expect(hints.about == "What a majority is")
+    #expect(hints.topic == "What a majority is")
     #expect(hints.steps[0] == "A question, one to three sentences,\nthat goes on.")
     #expect(hints.steps[2] == "Nearly the answer:\n\n    let x = 1\n\n    let y = 2\n\nAnd so on.")
   }
@@ -63,12 +63,12 @@ struct HintTests {
       ("## 1.1 A\n   a\n", "line 2: \"   a\" is not part of a hint"),
     ])
   func namesFaults(text: String, fault: String) {
-    #expect(HintFile(text).faults.contains(fault))
+    #expect(HintFile(text).errors.contains(fault))
   }
 
   @Test("each request reveals one more hint, up to the last")
   func goesFurther() {
-    #expect((0...4).map { HintCommand.RevealMode.further.shown(after: $0) } == [1, 2, 3, 3, 3])
+    #expect((0...4).map { HintCommand.RevealMode.oneMore.shown(after: $0) } == [1, 2, 3, 3, 3])
     #expect((0...4).map { HintCommand.RevealMode.again.shown(after: $0) } == [0, 1, 2, 3, 3])
     #expect((0...4).map { HintCommand.RevealMode.all.shown(after: $0) } == [3, 3, 3, 3, 3])
   }
@@ -76,10 +76,11 @@ struct HintTests {
   @Test("the last hint refers to the note, and to the solution if it is available")
   func endsWithNote() throws {
     let hints = try #require(HintFile(Self.page).hints(for: "1.2"))
-    let place = OpenHole(number: "1.2", file: "A.swift", line: 3)
-    func text(shown: Int, hasSolution: Bool, place: OpenHole? = place, isLost: Bool = false) -> String {
+    let openHole = OpenHole(number: "1.2", file: "A.swift", line: 3)
+    func text(shown: Int, hasSolution: Bool, openHole: OpenHole? = openHole, hasMissingFiles: Bool = false) -> String {
       HintReport(
-        hints: hints, shown: shown, lesson: Lesson.all[0], place: place, hasSolution: hasSolution, isLost: isLost
+        hints: hints, shown: shown, lesson: Lesson.all[0], openHole: openHole, hasSolution: hasSolution,
+        hasMissingFiles: hasMissingFiles
       ).text(on: Terminal())
     }
     #expect(
@@ -89,9 +90,9 @@ struct HintTests {
     #expect(last.contains("Notes/1-leader-election.md"))
     #expect(last.contains("`swift run lab diff 1 --spoil`"))
     #expect(!text(shown: 3, hasSolution: false).contains("diff"))
-    #expect(text(shown: 3, hasSolution: true, place: nil).hasSuffix("That was the last hint."))
-    #expect(text(shown: 1, hasSolution: true, place: nil).contains("You have already filled this hole."))
-    #expect(text(shown: 1, hasSolution: true, place: nil, isLost: true).contains("`swift run lab start 1`"))
+    #expect(text(shown: 3, hasSolution: true, openHole: nil).hasSuffix("That was the last hint."))
+    #expect(text(shown: 1, hasSolution: true, openHole: nil).contains("You have already filled this hole."))
+    #expect(text(shown: 1, hasSolution: true, openHole: nil, hasMissingFiles: true).contains("`swift run lab start 1`"))
   }
 
   @Test("a missing hint file is reported by name")
@@ -107,10 +108,10 @@ struct HintTests {
   func coversHoles(lesson: Lesson) throws {
     let checkout = Checkout.own
     let holes = try checkout.files(in: lesson.sourceFolder, endingIn: ".swift").flatMap {
-      HoleMarkers(in: try checkout.text(of: "\(lesson.sourceFolder)/\($0)")).marks.map(\.hole)
+      HoleMarkers(in: try checkout.text(of: "\(lesson.sourceFolder)/\($0)")).holes.map(\.hole)
     }
     let page = HintFile(try checkout.text(of: lesson.hints))
-    #expect(page.faults == [])
+    #expect(page.errors == [])
     #expect(page.holes.map(\.hole) == holes.sorted(by: OpenHole.precedes))
     #expect(try checkout.text(of: lesson.hints).lines.allSatisfy { $0.count <= 120 })
   }

@@ -14,7 +14,7 @@ struct InterruptTests {
 
   private static func interruptWorkers() {
     Thread.detachNewThread {
-      _ = Interrupts.hold()
+      _ = Interrupts.block()
       let result = Result {
         try Parallel.forEach([1, 2]) { _ in
           _ = try ChildProcess(program: URL(filePath: "/bin/sleep"), arguments: ["60"], output: .inherited).run()

@@ -92,7 +92,7 @@ struct FormTests {
       try FileManager.default.removeItem(at: checkout.url("Sources/1-LeaderElection"))
       try FileManager.default.removeItem(at: checkout.url("Sources/2-LogReplication"))
       try context.require(second, from: .labs)
-      try FormChange(lesson: second, checkout: checkout).make(.guided)
+      try FormChange(lesson: second, checkout: checkout).switchTo(.guided)
       let problem = try #require(throws: CommandError.self) { try context.require(second, from: .labs) }
       #expect(problem.message.contains("`swift run lab start 2 --open`"))
     }
@@ -102,16 +102,16 @@ struct FormTests {
   func standsBeside() throws {
     let (service, next, last) = (Lesson.all[5], Lesson.all[6], Lesson.all[7])
     try withCheckout(of: Lesson.all.map { "\($0.labFolder)/A.swift" } + ["\(service.openFolder)/B.swift"]) { checkout in
-      #expect(checkout.missingParts(for: next, .labs) == nil)
-      #expect(checkout.missingParts(for: last, .labs) == service)
+      #expect(checkout.lessonLackingComponents(for: next, .labs) == nil)
+      #expect(checkout.lessonLackingComponents(for: last, .labs) == service)
     }
   }
 
   @Test("the behavior tests of a lesson are worth 100 points", arguments: Lesson.all)
   func areHundred(lesson: Lesson) throws {
-    let tests = try Checkout.own.testNames(of: lesson, in: .open)
+    let tests = try Checkout.own.pointsTable(of: lesson, in: .open)
     #expect(tests.names.reduce(0) { $0 + (tests.points[$1] ?? 0) } == 100)
     #expect(tests.names.allSatisfy { (tests.points[$0] == 0) == PointsTable.isSafetyTest($0) })
-    #expect(try tests.names.count < Checkout.own.testNames(of: lesson).names.count)
+    #expect(try tests.names.count < Checkout.own.pointsTable(of: lesson).names.count)
   }
 }

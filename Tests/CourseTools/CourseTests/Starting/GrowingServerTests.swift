@@ -18,7 +18,7 @@ struct GrowingServerTests {
   {
     let files = Lesson.all.flatMap { lesson in
       [lesson.sourceFolder, lesson.labFolder].flatMap { folder in
-        (lesson.shared + ["A.swift"]).map { "\(folder)/\($0)" }
+        (lesson.sharedFiles + ["A.swift"]).map { "\(folder)/\($0)" }
       }
     }
     try withCheckout(of: files) { checkout in

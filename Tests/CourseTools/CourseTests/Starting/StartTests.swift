@@ -47,10 +47,10 @@ struct StartTests {
   func standIn() throws {
     try withCheckout(of: []) { checkout in
       let server = "\(lesson.labFolder)/AServer.swift"
-      let hidden = lesson.hidden(server, "the page")
+      let hidden = lesson.encodedFile(server, "the page")
       try checkout.write(hidden.text, to: hidden.path)
       try checkout.write("empty", to: "\(lesson.emptyServerFolder)/AServer.swift")
-      let empty = try #require(checkout.emptyPage(server, of: lesson))
+      let empty = try #require(checkout.placeholder(server, of: lesson))
       for (text, state) in [(empty, LessonFiles.State.untouched), ("the page", .untouched), ("my work", .yours)] {
         try checkout.write(text, to: server)
         #expect(try states(in: checkout)[server] == state, "\(text)")
@@ -71,9 +71,9 @@ struct StartTests {
       #expect(
         files.files.map { "\($0.path.dropFirst(lesson.labFolder.count + 1)) \($0.state)" }
           == ["A.swift yours", "B.swift untouched", "C.swift missing", "Mine.swift yours"])
-      #expect(files.haveWork)
+      #expect(files.hasWork)
       for _ in 1...2 {
-        try LessonFiles(of: lesson, in: checkout).bringMissing(to: checkout)
+        try LessonFiles(of: lesson, in: checkout).restoreMissing(to: checkout)
         #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == "my work")
         #expect(try checkout.text(of: "Labs/1-LeaderElection/C.swift") == untouched)
         #expect(try checkout.text(of: "Labs/1-LeaderElection/Mine.swift") == "my own")
@@ -153,7 +153,7 @@ struct StartTests {
           "Labs/1-LeaderElection/README.md": .untouched,
         ])
       try FileManager.default.removeItem(at: checkout.url("Labs"))
-      try LessonFiles(of: lesson, in: checkout).bringMissing(to: checkout)
+      try LessonFiles(of: lesson, in: checkout).restoreMissing(to: checkout)
       #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == untouched)
       #expect(try checkout.text(of: "Labs/1-LeaderElection/README.md") == "read")
       // Files that the student created are not restored.
@@ -165,7 +165,7 @@ struct StartTests {
   func makesNothingUp() throws {
     try withCheckout(of: ["Labs/1-LeaderElection/README.md"]) { checkout in
       let files = try LessonFiles(of: lesson, in: checkout)
-      #expect(!files.haveCode)
+      #expect(!files.hasCode)
     }
   }
 

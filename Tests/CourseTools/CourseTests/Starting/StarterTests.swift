@@ -13,7 +13,7 @@ struct StarterTests {
 
   @Test("each item names tests of the open form, and states their points", arguments: Lesson.all)
   func points(lesson: Lesson) throws {
-    let points = try checkout.testNames(of: lesson, in: .open).points
+    let points = try checkout.pointsTable(of: lesson, in: .open).points
     var listed: [String] = []
     for (path, text) in try checkout.sources(in: lesson.emptyServerFolder) {
       let expected = text.replacing(/\[(.+): \d+ points?\]/) { item in

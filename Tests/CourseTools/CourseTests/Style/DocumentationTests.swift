@@ -119,7 +119,7 @@ struct DocumentationTests {
       for words in try labCommands(in: path) where words.count > 2 {
         guard let lesson = Lesson.all.first(where: { "\($0.number)" == words[1] }) else { continue }
         let selected = zip(words, words.dropFirst()).filter { $0.0 == "--only" }.map(\.1)
-        let tests = try words[0] == "search" ? checkout.presets(of: lesson) : checkout.testNames(of: lesson).tests
+        let tests = try words[0] == "search" ? checkout.presets(of: lesson) : checkout.pointsTable(of: lesson).tests
         for name in selected + (words[0] == "replay" ? [words[2]] : []) where !placeholders.contains(name) {
           #expect(
             tests.contains { $0 == name || $0.hasPrefix(name + "/") }, "\(path): lab \(words.joined(separator: " "))")
@@ -137,7 +137,7 @@ struct DocumentationTests {
   @Test("the README's hole is quoted from lab 1")
   func quotedHole() throws {
     // A student may have filled the hole in `Labs/`.
-    let untouched = try LabFiles(lesson: Lesson.all[0], checkout: checkout).cuts()
+    let untouched = try LabFiles(lesson: Lesson.all[0], checkout: checkout).starterFiles()
     try expectSwiftBlocks(of: "README.md", in: untouched.map(\.text))
   }
 

@@ -27,7 +27,7 @@ struct LayoutTests {
       let log = scratch.url("log")
       let child = ChildProcess(
         program: try Toolchain.find().swift, arguments: ["package"] + options + [command],
-        environment: PackageBuild.inheritedEnvironment, output: command == "describe" ? .file(log) : .result(log))
+        environment: PackageBuild.inheritedEnvironment, output: command == "describe" ? .file(log) : .stdoutFile(log))
       return (try child.run() == .exited(0), try scratch.text(of: "log"))
     }
   }

@@ -44,7 +44,7 @@ struct StyleTests {
 
   @Test("hole markers are well formed and numbered consecutively", arguments: Lesson.all)
   func marks(lesson: Lesson) throws {
-    let faults = try LabFiles(lesson: lesson, checkout: checkout).faults()
+    let faults = try LabFiles(lesson: lesson, checkout: checkout).markerErrors()
     #expect(faults.map { "\($0.file):\($0.line): \($0.message)" } == [])
   }
 }

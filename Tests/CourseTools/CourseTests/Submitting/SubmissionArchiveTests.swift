@@ -86,7 +86,7 @@ struct SubmissionArchiveTests {
       #expect(problem.message.contains("add --force"))
       #expect(try checkout.text(of: "mine.zip") == "precious")
       try archive.write(to: file, force: true)
-      #expect(SubmissionArchive.wrote(try checkout.bytes(of: "mine.zip")))
+      #expect(SubmissionArchive.isSubmission(try checkout.bytes(of: "mine.zip")))
       #expect(throws: CommandError.self) { try archive.write(to: checkout.url("Labs"), force: true) }
     }
   }
@@ -101,7 +101,7 @@ struct SubmissionArchiveTests {
       let standing = LessonStatus(
         lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: broken)
       let manifest = SubmissionArchive.Manifest(version: nil, lessons: [1], files: files, hasRubric: false)
-      return SubmissionReceipt(archive: "a.zip", manifest: manifest, standings: [standing]).document.warnings
+      return SubmissionReceipt(archive: "a.zip", manifest: manifest, statuses: [standing]).document.warnings
     }
     let command = "`swift run lab test 1`"
     #expect(warnings([], [test]) == [])

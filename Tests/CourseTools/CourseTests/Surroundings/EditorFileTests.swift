@@ -50,9 +50,9 @@ struct EditorFileTests {
   @Test("backups survive switching forms")
   func surviveForms() throws {
     try withLitter { checkout in
-      try FormChange(lesson: lesson, checkout: checkout).make(.open)
+      try FormChange(lesson: lesson, checkout: checkout).switchTo(.open)
       try checkout.write("unsaved work", to: "\(lesson.openFolder)/#B.swift#")
-      for form in [Form.guided, .open] { try FormChange(lesson: lesson, checkout: checkout).make(form) }
+      for form in [Form.guided, .open] { try FormChange(lesson: lesson, checkout: checkout).switchTo(form) }
       #expect(try checkout.text(of: "\(lesson.openFolder)/#B.swift#") == "unsaved work")
       #expect(checkout.exists("Labs/.guided/1-LeaderElection/A.swift~"))
     }

@@ -31,12 +31,12 @@ struct LineEndTests {
   func reads() throws {
     try withWindowsCheckout { checkout in
       let labs = LabFiles(lesson: lesson, checkout: checkout)
-      #expect(try labs.faults().isEmpty)
-      let cuts = try labs.cuts()
+      #expect(try labs.markerErrors().isEmpty)
+      let cuts = try labs.starterFiles()
       #expect(cuts.map(\.text) == [untouched])
-      #expect(try checkout.openHoles(of: lesson).map(\.place) == ["Labs/1-LeaderElection/A.swift:2"])
+      #expect(try checkout.openHoles(of: lesson).map(\.location) == ["Labs/1-LeaderElection/A.swift:2"])
       #expect(try checkout.holeCount(of: lesson) == 1)
-      #expect(try checkout.testNames(of: lesson).names == ["Votes/late"])
+      #expect(try checkout.pointsTable(of: lesson).names == ["Votes/late"])
       #expect(try checkout.suiteSize(of: lesson) == SuiteSize(tests: 1, points: 2))
       #expect(try LessonFiles(of: lesson, in: checkout).files.map(\.state) == [.untouched])
     }
@@ -47,7 +47,7 @@ struct LineEndTests {
     try withWindowsCheckout { checkout in
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
-      #expect(try HintCommand(subject: .hole("1.1", of: lesson), extent: .all).run(in: context))
+      #expect(try HintCommand(target: .hole("1.1", of: lesson), mode: .all).run(in: context))
       #expect(printed.results.contains("  3. More:\n\n         a\n"))
       let progress = try checkout.text(of: Progress.file).replacing("\n", with: "\r\n")
       try checkout.write(progress, to: Progress.file)

@@ -19,13 +19,13 @@ struct LockTests {
       let isReleased = Mutex(false)
       // The note is the only sign that the second command is waiting.
       let terminal = Terminal { text, _ in
-        printed.terminal.note(text.trimmed)
+        printed.terminal.printStatus(text.trimmed)
         isReleased.withLock { isReleased in
           if !isReleased { first.release() }
           isReleased = true
         }
       }
-      let isSecond = try FolderLock.hold(folder, on: terminal) { isReleased.withLock { $0 } }
+      let isSecond = try FolderLock.withLock(folder, on: terminal) { isReleased.withLock { $0 } }
       #expect(isSecond)
       #expect(printed.notes.lines == ["Waiting for another `lab` command that is using \(folder.path) …"])
       #expect(try FolderLock(folder) != nil, "the lock is released at the end")

@@ -13,20 +13,20 @@ struct OutputTests {
     let full = open("/dev/full", O_WRONLY)
     try #require(full >= 0)
     defer { close(full) }
-    let terminal = Terminal { text, stream in if stream == .results { try Output.write(text, to: full) } }
-    let problem = try #require(throws: CommandError.self) { try terminal.say("a result") }
+    let terminal = Terminal { text, stream in if stream == .standardOutput { try Output.write(text, to: full) } }
+    let problem = try #require(throws: CommandError.self) { try terminal.printLine("a result") }
     #expect(problem.kind == .environment)
     #expect(problem.message == "cannot write the output: No space left on device")
     let code = Program(name: "lab").exitCode(of: [], on: terminal) { _, terminal in
-      try terminal.say("a result")
-      return ExitCode(isGood: true)
+      try terminal.printLine("a result")
+      return ExitCode(isSuccess: true)
     }
     #expect(code.rawValue == 70)
   }
 
   @Test("a closed pipe is an error, and does not kill the process")
   func closedPipe() throws {
-    Output.reportClosedPipes()
+    Output.ignoreSIGPIPE()
     var ends: [Int32] = [0, 0]
     #expect(pipe(&ends) == 0)
     close(ends[0])
@@ -39,8 +39,8 @@ struct OutputTests {
   func losesNotes() {
     let code = Program(name: "lab").exitCode(of: [], on: Terminal { _, _ in throw CommandError.environment("closed") })
     {
-      $1.note("a note")
-      return ExitCode(isGood: true)
+      $1.printStatus("a note")
+      return ExitCode(isSuccess: true)
     }
     #expect(code.rawValue == 0)
   }

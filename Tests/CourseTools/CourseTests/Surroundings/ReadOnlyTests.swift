@@ -30,8 +30,8 @@ struct ReadOnlyTests {
   @Test("the map is shown")
   func showsMap() throws {
     try withReadOnlyCheckout { context, printed in
-      let isGood = try MapCommand().run(in: context)
-      #expect(isGood)
+      let isSuccess = try MapCommand().run(in: context)
+      #expect(isSuccess)
       #expect(printed.results.contains("1  Leader election"))
       #expect(printed.notes.isEmpty)
     }
@@ -40,19 +40,19 @@ struct ReadOnlyTests {
   @Test("a hint is shown, with a warning that it was not recorded")
   func showsHint() throws {
     try withReadOnlyCheckout { context, printed in
-      let isGood = try HintCommand(subject: .hole("1.1", of: lesson)).run(in: context)
-      #expect(isGood)
+      let isSuccess = try HintCommand(target: .hole("1.1", of: lesson)).run(in: context)
+      #expect(isSuccess)
       #expect(printed.results.contains("  1. a\n"))
       #expect(printed.notes.contains("this hint was not recorded"))
-      #expect(try HintCommand(subject: .lesson(lesson)).run(in: context))
+      #expect(try HintCommand(target: .lesson(lesson)).run(in: context))
     }
   }
 
   @Test("the comparison with the solution is shown")
   func showsDifference() throws {
     try withReadOnlyCheckout { context, printed in
-      let isGood = try DiffCommand(lesson: lesson, spoil: true).run(in: context)
-      #expect(isGood)
+      let isSuccess = try DiffCommand(lesson: lesson, spoil: true).run(in: context)
+      #expect(isSuccess)
       #expect(printed.results.contains("Hole 1.1"))
       #expect(printed.notes.isEmpty)
     }

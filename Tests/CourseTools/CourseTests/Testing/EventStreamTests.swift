@@ -129,15 +129,16 @@ struct EventStreamTests {
       ("nothing unusual", "called exit"),
     ])
   func tellsTheCause(output: String, words: String) {
-    let round = TestProcessResult(events: [], ending: .exited(1), output: output)
+    let round = TestProcessResult(events: [], exitStatus: .exited(1), output: output)
     let cause = round.cause?.words ?? ""
     #expect(cause.contains(words), "\(cause)")
   }
 
   @Test("a process that the monitor terminated reports the exceeded limit")
   func tellsItsOwnStops() {
-    let silent = TestProcessResult(events: [], ending: .signalled(9), output: "", stop: .silent(seconds: 70))
-    let hungry = TestProcessResult(events: [], ending: .signalled(9), output: "", stop: .memory(mebibytes: 5))
+    let silent = TestProcessResult(
+      events: [], exitStatus: .signalled(9), output: "", killReason: .unresponsive(seconds: 70))
+    let hungry = TestProcessResult(events: [], exitStatus: .signalled(9), output: "", killReason: .memory(mebibytes: 5))
     #expect(silent.cause?.kind == .endless)
     #expect(hungry.cause?.words == "used more than 5 MiB of memory")
   }

@@ -7,29 +7,30 @@ import Testing
 @Suite("Which failure is shown first", .deadline)
 struct FocusTests {
   private func failure(
-    _ servers: Int = 3, failing: Int = 1, of played: Int = 1, holes: [String] = []
+    _ servers: Int = 3, failing: Int = 1, of seedCount: Int = 1, holes: [String] = []
   ) -> Failure {
     Failure(
-      run: servers == 0 ? nil : Run(servers: servers, seed: 7), failing: failing, played: played, property: "P",
+      run: servers == 0 ? nil : Run(servers: servers, seed: 7), failing: failing, played: seedCount, property: "P",
       section: "§5.2", holes: holes, headline: "", report: "")
   }
 
-  private func result(_ test: String, _ failures: Failure..., death: Termination? = nil, seed: UInt64 = 1) -> TestResult
+  private func result(_ test: String, _ failures: Failure..., termination: Termination? = nil, seed: UInt64 = 1)
+    -> TestResult
   {
     TestResult(
       test: test, title: "", points: 1, section: "", failures: failures, lastRun: Run(servers: 3, seed: seed),
-      sizes: failures.contains { $0.run == nil } ? [] : [3], death: death)
+      sizes: failures.contains { $0.run == nil } ? [] : [3], death: termination)
   }
 
   private func focus(_ results: TestResult...) -> String? {
-    Grade(lesson: Lesson.all[0], source: .labs, results: results).focus?.test
+    Grade(lesson: Lesson.all[0], source: .labs, results: results).reportedTest?.test
   }
 
   @Test("a test that fails on every seed ranks above one that fails on some, regardless of chapter")
   func prefersEverySeed() {
     let rare = result("A/rare", failure(failing: 1, of: 20))
-    let sure = result("B/sure", failure(5, failing: 3, of: 3))
-    #expect(focus(rare, sure) == "B/sure")
+    let consistent = result("B/sure", failure(5, failing: 3, of: 3))
+    #expect(focus(rare, consistent) == "B/sure")
   }
 
   @Test("direct calls rank above scripted runs, scripted above randomized, and small clusters above large")
@@ -62,7 +63,7 @@ struct FocusTests {
 
   @Test("a crash or a hang is shown, even if an earlier test is open", arguments: [Termination.Kind.trapped, .endless])
   func showsTraps(kind: Termination.Kind) {
-    let trap = result("Rules/trap", death: Termination(kind: kind, words: ""))
+    let trap = result("Rules/trap", termination: Termination(kind: kind, words: ""))
     #expect(focus(result("Quorums/open", failure(0, holes: ["1.9"])), trap) == "Rules/trap")
   }
 
@@ -77,10 +78,10 @@ struct FocusTests {
     "a crash in the first run ranks like a scripted failure, and a later crash like a randomized one"
   )
   func ranksDeaths() {
-    let death = Termination(kind: .exited, words: "called exit")
+    let termination = Termination(kind: .exited, words: "called exit")
     let random = result("B/random", failure(failing: 3, of: 3))
-    #expect(focus(random, result("C/dead", death: death)) == "C/dead")
-    #expect(focus(result("A/dead", death: death, seed: 9), random) == "B/random")
+    #expect(focus(random, result("C/dead", termination: termination)) == "C/dead")
+    #expect(focus(result("A/dead", termination: termination, seed: 9), random) == "B/random")
   }
 
   @Test("the most informative of a test's failures is shown")
@@ -95,7 +96,7 @@ struct FocusTests {
     let both = result("B/both", failure(holes: ["1.1"]), failure(5, failing: 1, of: 20))
     #expect(focus(open, both) == "B/both")
     #expect(both.shownFailure?.holes == [])
-    #expect(both.isJudged && !open.isJudged)
+    #expect(both.hasConclusiveFailure && !open.hasConclusiveFailure)
   }
 
   @Test("of the tests that reach the first hole, the one that reaches the fewest others is shown")

@@ -31,18 +31,18 @@ struct PostMortemTests {
   @Test("the backtrace gives the innermost lesson frame and the test's statement")
   func findsCalls() {
     let stack = CallStack(in: output, of: URL(filePath: "/p"))
-    #expect(stack.calls.count == 6)
+    #expect(stack.frames.count == 6)
     #expect(
-      stack.inLesson
+      stack.lessonFrame
         == CallStack.StackFrame(function: "Log.receive(_:into:)", path: "Labs/2-LogReplication/Log.swift", line: 88))
-    #expect(stack.inTest?.place == "Tests/2-LogReplication/Logs.swift:212")
+    #expect(stack.testFrame?.location == "Tests/2-LogReplication/Logs.swift:212")
     #expect(CallStack(in: output, of: URL(filePath: "/q")) == CallStack())
-    #expect(CallStack(in: "nothing of the kind", of: URL(filePath: "/p")).inLesson == nil)
+    #expect(CallStack(in: "nothing of the kind", of: URL(filePath: "/p")).lessonFrame == nil)
   }
 
   @Test("a direct call reports the location, the calling statement and the output")
   func tellsOfDirectCalls() {
-    var postMortem = PostMortem(result: dead(nil), lesson: 2, source: .labs, again: .died(trace: []))
+    var postMortem = PostMortem(result: dead(nil), lesson: 2, source: .labs, rerun: .terminated(trace: []))
     postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
     postMortem.testCall.lines = ["let received = request(&log)"]
     postMortem.printed = ["here"]
@@ -81,7 +81,8 @@ struct PostMortemTests {
   @Test("a simulated run reports the event instead of the test's statement")
   func tellsOfRuns() {
     var postMortem = PostMortem(
-      result: dead(Run(servers: 3, seed: 7)), lesson: 2, source: .labs, again: .died(trace: ["names", "an event"]))
+      result: dead(Run(servers: 3, seed: 7)), lesson: 2, source: .labs,
+      rerun: .terminated(trace: ["names", "an event"]))
     postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
     #expect(
       postMortem.text.contains("Location: Log.receive(_:into:) at Labs/2-LogReplication/Log.swift:88\n\nThe last"))
@@ -97,13 +98,13 @@ struct PostMortemTests {
     let grade = Grade(
       lesson: Lesson.all[1], source: .labs, results: [bad, open],
       openHoles: [OpenHole(number: "2.1", file: "Labs/2-LogReplication/Log.swift", line: 30)])
-    var postMortem = PostMortem(result: bad, lesson: 2, source: .labs, again: .died(trace: []))
+    var postMortem = PostMortem(result: bad, lesson: 2, source: .labs, rerun: .terminated(trace: []))
     postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
-    let places = TestLocations(files: [
+    let locations = TestLocations(files: [
       "Tests/2-LogReplication/LongLogs.swift", "Tests/2-LogReplication/Parts/Logs.swift",
     ])
     #expect(
-      EditorProblems(grade: grade, postMortem: postMortem, places: places).text == """
+      EditorProblems(grade: grade, postMortem: postMortem, locations: locations).text == """
         Labs/2-LogReplication/Log.swift:30:1: warning: hole 2.1 is open
         Labs/2-LogReplication/Log.swift:88:1: error: trapped: Index out of range
         Tests/2-LogReplication/Parts/Logs.swift:199:1: error: Logs/receives: trapped: Index out of range

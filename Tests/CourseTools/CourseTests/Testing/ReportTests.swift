@@ -10,10 +10,10 @@ struct ReportTests {
   private let lesson = Lesson.all[0]
   private let plain = Terminal(columns: 120)
 
-  private func result(_ test: String, failures: [Failure] = [], death: Termination? = nil) -> TestResult {
+  private func result(_ test: String, failures: [Failure] = [], termination: Termination? = nil) -> TestResult {
     TestResult(
       test: test, title: "a title", points: 5, section: "§5.2", seconds: 0.125, failures: failures,
-      lastRun: Run(servers: 3, seed: 7), death: death)
+      lastRun: Run(servers: 3, seed: 7), death: termination)
   }
 
   private func failure(_ headline: String, holes: [String]) -> Failure {
@@ -24,7 +24,7 @@ struct ReportTests {
   func showsPrintouts() {
     func text(of count: Int) -> String {
       var results = (1...count).map { result("A/t\($0)") }
-      for place in results.indices { results[place].printed = "one\ntwo" }
+      for index in results.indices { results[index].printed = "one\ntwo" }
       return Report(grade: Grade(lesson: lesson, source: .labs, results: results), terminal: plain).text
     }
     #expect(text(of: 1).contains("In A/t1, your code printed:\n  one\n  two"))
@@ -69,10 +69,10 @@ struct ReportTests {
 
   @Test("tests that were not run are counted")
   func countsMissing() {
-    let grade = Grade(lesson: lesson, source: .labs, results: [result("A/bad", death: nil)])
+    let grade = Grade(lesson: lesson, source: .labs, results: [result("A/bad", termination: nil)])
     #expect(!Report(grade: grade, terminal: plain).text.contains("not run"))
     #expect(
-      Report(grade: grade, missing: 2, terminal: plain).text.contains(
+      Report(grade: grade, skippedCount: 2, terminal: plain).text.contains(
         "\n2 other tests were not run, because too many tests timed out."))
   }
 
@@ -91,7 +91,7 @@ struct ReportTests {
   @Test("a test that terminates its process fails, even if it reached an open hole")
   func judgesDeaths() {
     let dead = result(
-      "A/dies", failures: [failure("x", holes: ["1.1"])], death: Termination(kind: .trapped, words: "trapped"))
+      "A/dies", failures: [failure("x", holes: ["1.1"])], termination: Termination(kind: .trapped, words: "trapped"))
     #expect(dead.verdict == .failed)
     #expect(result("A/open", failures: [failure("x", holes: ["1.1"])]).verdict == .open)
     #expect(result("A/good").verdict == .passed)
@@ -106,7 +106,7 @@ struct ReportTests {
     }
     #expect(heading(.labs) == "Lesson 3, persistence: your files in Labs/3-Persistence")
     #expect(heading(.ownStack) == heading(.labs) + ", with your own lessons 1 and 2")
-    #expect(CodeSource.ownStack.words(for: lesson, own: [lesson]) == "your files in Labs/1-LeaderElection")
+    #expect(CodeSource.ownStack.description(for: lesson, own: [lesson]) == "your files in Labs/1-LeaderElection")
   }
 
   private func failure(_ servers: Int, failing: Int = 1, of played: Int = 1, _ headline: String) -> Failure {
@@ -151,7 +151,7 @@ struct ReportTests {
     result.sizes = [1, 2, 3, 4, 5]
     #expect(result.otherCases == "This test fails with 3 and 5 servers, and passes with 1, 2 and 4.")
     result.failures = [failure(3, failing: 1, of: 20, "bad"), failure(5, failing: 2, of: 20, "bad")]
-    #expect(result.occasion == "with 3 and 5 servers, on some seeds")
+    #expect(result.failureConditions == "with 3 and 5 servers, on some seeds")
     result.failures = [failure(1, "bad")]
     #expect(result.otherCases == "This test fails with 1 server, and passes with 2, 3, 4 and 5.")
     #expect(self.result("A/bad", failures: [failure(1, "bad")]).otherCases == nil)
@@ -175,22 +175,22 @@ struct ReportTests {
 
   @Test("a crash is reported with its last event and the command that replays it")
   func tellsOfDeath() {
-    let dead = result("A/dies", death: Termination(kind: .trapped, words: "trapped"))
+    let dead = result("A/dies", termination: Termination(kind: .trapped, words: "trapped"))
     let trace = ["names"] + (1...30).map { "event \($0)" }
-    let text = PostMortem(result: dead, lesson: 1, source: .labs, again: .died(trace: trace)).text
+    let text = PostMortem(result: dead, lesson: 1, source: .labs, rerun: .terminated(trace: trace)).text
     #expect(text.contains("The run with 3 servers and seed 7 trapped"))
     #expect(text.contains("\n\n  names\n  … 5 earlier lines omitted\n  event 6\n"))
     #expect(text.contains("The run stopped during this event:\n\n  event 30"))
     #expect(text.hasSuffix("swift run lab replay 1 A/dies --servers 3 --seed 7"))
     #expect(
-      PostMortem(result: dead, lesson: 2, source: .ownStack, again: .died(trace: trace)).text.hasSuffix(
+      PostMortem(result: dead, lesson: 2, source: .ownStack, rerun: .terminated(trace: trace)).text.hasSuffix(
         "--seed 7 --mine"))
   }
 
   @Test("a crash names the unfilled holes that its run had reached")
   func blamesHoles() {
-    let dead = result("A/dies", death: Termination(kind: .trapped, words: "trapped"))
-    var postMortem = PostMortem(result: dead, lesson: 1, source: .labs, again: .died(trace: []))
+    let dead = result("A/dies", termination: Termination(kind: .trapped, words: "trapped"))
+    var postMortem = PostMortem(result: dead, lesson: 1, source: .labs, rerun: .terminated(trace: []))
     #expect(!postMortem.text.contains("unfilled"))
     postMortem.holes = ["1.3"]
     #expect(postMortem.text.contains("It had reached unfilled hole 1.3, which may be the cause."))
@@ -198,8 +198,8 @@ struct ReportTests {
 
   @Test("a crash that does not recur in the same run is reported as nondeterminism")
   func tellsOfChance() {
-    let dead = result("A/dies", death: Termination(kind: .exited, words: "called exit"))
-    let text = PostMortem(result: dead, lesson: 1, source: .labs, again: .ended).text
+    let dead = result("A/dies", termination: Termination(kind: .exited, words: "called exit"))
+    let text = PostMortem(result: dead, lesson: 1, source: .labs, rerun: .completed).text
     #expect(text.contains("the code is not deterministic"))
   }
 
@@ -235,8 +235,8 @@ struct ReportTests {
   }
 
   /// Compiler output with one error at each of these locations.
-  private func errors(in places: [String]) -> CompilerOutput {
-    CompilerOutput(places.map { "/p/\($0): error: wrong\n 1 | wrong\n\n" }.joined(), of: "/p")
+  private func errors(in locations: [String]) -> CompilerOutput {
+    CompilerOutput(locations.map { "/p/\($0): error: wrong\n 1 | wrong\n\n" }.joined(), of: "/p")
   }
 
   @Test("one screenful of errors is shown, and the rest are counted")
@@ -273,8 +273,8 @@ struct ReportTests {
 
   @Test("the verdict names the lesson whose files do not compile")
   func tellsWhoseErrors() {
-    func verdict(on places: [String], _ source: CodeSource = .ownStack) -> String {
-      let broken = BrokenBuild(output: errors(in: places), lesson: Lesson.all[1], source: source)
+    func verdict(on locations: [String], _ source: CodeSource = .ownStack) -> String {
+      let broken = BrokenBuild(output: errors(in: locations), lesson: Lesson.all[1], source: source)
       return String(broken.text.lines.last ?? "")
     }
     let (first, second) = ("Labs/1-LeaderElection/A.swift:1:1", "Labs/2-LogReplication/A.swift:1:1")

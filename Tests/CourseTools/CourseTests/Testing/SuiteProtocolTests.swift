@@ -14,11 +14,11 @@ struct SuiteProtocolTests {
     let direct = Failure(property: "P", section: "", headline: "h", report: "r")
     let lines: [(SuiteEvent.Payload, String)] = [
       (
-        .began(title: "t", points: 2, section: "§5", place: "A.swift:3"),
+        .began(title: "t", points: 2, section: "§5", location: "A.swift:3"),
         #"{"event":"began","place":"A.swift:3","points":2,"section":"§5","test":"A/a","title":"t"}"#
       ),
       (.run(Run(servers: 3, seed: 7)), #"{"event":"run","seed":7,"servers":3,"test":"A/a"}"#),
-      (.played(seeds: 5, digest: "d"), #"{"digest":"d","event":"played","seeds":5,"test":"A/a"}"#),
+      (.simulated(seeds: 5, digest: "d"), #"{"digest":"d","event":"played","seeds":5,"test":"A/a"}"#),
       (.printed("p"), #"{"event":"printed","report":"p","test":"A/a"}"#),
       (
         .failed(failure),

@@ -29,10 +29,11 @@ struct SummaryTests {
       TestResult(test: "Votes/good", title: "", points: 1, section: ""),
       TestResult(test: "LongRuns/bad", title: "a title", points: 1, section: "", failures: [failure], sizes: [3]),
     ]
-    let places = SuspectFunctions(
-      places: [.init(path: "Labs/A.swift", lines: 9...20, function: "vote", hole: "1.4")], hole: "1.4")
+    let suspects = SuspectFunctions(
+      locations: [.init(path: "Labs/A.swift", lines: 9...20, function: "vote", hole: "1.4")], hole: "1.4")
     return Report(
-      grade: Grade(lesson: lesson, source: .labs, results: results), invitation: "", places: places, hasHints: true,
+      grade: Grade(lesson: lesson, source: .labs, results: results), browserHint: "", suspects: suspects,
+      hasHints: true,
       terminal: terminal)
   }
 
@@ -41,7 +42,7 @@ struct SummaryTests {
     let convention = Failure(property: "Votes", section: "", category: .convention, headline: "", report: "")
     let script = TestResult(test: "Votes/short", title: "", points: 1, section: "", failures: [convention], sizes: [3])
     let grade = Grade(lesson: lesson, source: .labs, results: [script] + report(events: 3).grade.results)
-    #expect(grade.focus?.test == "LongRuns/bad")
+    #expect(grade.reportedTest?.test == "LongRuns/bad")
   }
 
   @Test("it has the score, the rule, the events with their output, where to look, and the next commands")
@@ -86,7 +87,7 @@ struct SummaryTests {
 
   @Test("it fits any terminal, and keeps the diagnosis", arguments: [(80, 21), (80, 10), (40, 21), (200, 9), (20, 3)])
   func fits(columns: Int, rows: Int) {
-    let terminal = Terminal(colours: true, columns: columns)
+    let terminal = Terminal(usesColor: true, columns: columns)
     let text = report(events: 90, on: terminal).summary(fitting: rows)
     let visible = text.replacing(/\e\[\d+m/, with: "")
     #expect(visible.lines.reduce(0) { $0 + max(1, ($1.count + columns - 1) / columns) } <= rows)
@@ -126,7 +127,7 @@ struct SummaryTests {
   @Test("the diagnosis crosses the event stream, but stays out of the JSON output")
   func keepsJSON() throws {
     let grade = report(events: 3).grade
-    let event = SuiteEvent(.failed(try #require(grade.focus?.shownFailure)), of: "LongRuns/bad")
+    let event = SuiteEvent(.failed(try #require(grade.reportedTest?.shownFailure)), of: "LongRuns/bad")
     let line = String(decoding: try event.line(), as: UTF8.self)
     #expect(try SuiteEvent(line: line) == event && SuiteEvent.Kind.failed.starts(line))
     #expect(try !GradeDocument(grade).json().contains("Trace the votes"))

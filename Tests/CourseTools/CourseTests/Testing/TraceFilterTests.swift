@@ -20,10 +20,10 @@ struct TraceFilterTests {
       ("--server S2", [2, 3]), ("--server s3", [4]), ("--kind requestvote", [2]), ("--kind timer", [4]),
       ("--server S1 --kind vote --from 15", [3]),
     ])
-  func filters(options: String, places: [Int]) throws {
+  func filters(options: String, indices: [Int]) throws {
     let words = ["1", "A/b"] + options.split(separator: " ").map(String.init)
     let command = try ReplayCommand(parsing: words[...])
-    #expect(command.filter.lines(of: trace) == [trace[0]] + places.map { trace[$0] })
+    #expect(command.filter.lines(of: trace) == [trace[0]] + indices.map { trace[$0] })
   }
 
   @Test("an invalid time is rejected")

@@ -28,7 +28,9 @@ struct WatchTests {
     FolderState(files: sizes.mapValues { FolderState.Stamp(size: $0, modified: .distantPast) })
   }
 
-  private func watch(_ script: Script) -> FolderWatcher { FolderWatcher(look: { script.now }, wait: { script.goOn() }) }
+  private func watch(_ script: Script) -> FolderWatcher {
+    FolderWatcher(takeSnapshot: { script.now }, wait: { script.goOn() })
+  }
 
   @Test("saving, creating or deleting a file counts as a change")
   func tellsChanges() {

@@ -50,7 +50,7 @@ struct InitTests {
       #expect(try initialize(from: source, in: folder).results.contains("lab test 1"))
       let workspace = Checkout(root: folder.url("new/raft"))
       #expect(try workspace.text(of: Self.lab) == "original")
-      #expect(try Git(of: workspace)?.text(answering: ["show", "HEAD:\(Self.lab)"]) == "original")
+      #expect(try Git(of: workspace)?.output(of: ["show", "HEAD:\(Self.lab)"]) == "original")
       #expect(!workspace.exists(".build") && !workspace.exists(".progress.json"))
       #expect(folder.exists("my course/.progress.json"))
     }

@@ -62,12 +62,12 @@ struct AttemptChoiceTests {
   @Test("the roster or --attempts decides about equal names", arguments: [["10-05", "10-07"], ["early", "late"]])
   func namesakes(folders: [String]) throws {
     let files = folders.map { "\($0)/sam.zip" }
-    let places = try withCheckout(of: files) { folder in
-      try SubmissionList(files.map { folder.url($0).path }, output: "", scratch: folder.root).places
+    let entries = try withCheckout(of: files) { folder in
+      try SubmissionList(files.map { folder.url($0).path }, output: "", scratch: folder.root).entries
     }
-    let grades = places.enumerated().map { index, place in
-      var grade = SampleClass.grade(place.name, 80 - 10 * index)
-      grade.attempt = place.attempt
+    let grades = entries.enumerated().map { index, entry in
+      var grade = SampleClass.grade(entry.name, 80 - 10 * index)
+      grade.attempt = entry.attempt
       grade.attempt?.changed = index
       return grade
     }

@@ -14,7 +14,7 @@ struct ChangedSettingsTests {
   private func plan(_ rubric: Rubric?, kept: GradingPlan?) throws -> GradingPlan {
     var options = try GradeOptions(parsing: ["a", "--output", "b", "--labs", "1", "--seed-base", "7"])
     options.rubric = rubric
-    return try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), kept: kept)
+    return try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), stored: kept)
   }
 
   /// Merges a late submission that fails a hidden test into a folder with a cap and a late rule, and that into `new`.

@@ -67,7 +67,7 @@ struct FeedbackArchiveTests {
   @Test("abridged grades give the same gradebook as full ones")
   func abridges() {
     let (full, abridged) = (Gradebook(SampleGrades.all), Gradebook(SampleGrades.all.map(\.abridged)))
-    #expect(GradeTable(book: full).csv == GradeTable(book: abridged).csv)
-    #expect(OverviewPage(book: full).html == OverviewPage(book: abridged).html)
+    #expect(GradeTable(gradebook: full).csv == GradeTable(gradebook: abridged).csv)
+    #expect(OverviewPage(gradebook: full).html == OverviewPage(gradebook: abridged).html)
   }
 }

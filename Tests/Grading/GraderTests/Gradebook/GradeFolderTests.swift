@@ -26,7 +26,7 @@ struct GradeFolderTests {
     let words = "a --output b --labs 1 \(line)".split(separator: " ").map(String.init)
     return try GradingPlan(
       for: try GradeOptions(parsing: words), course: "x",
-      tools: GradingPlan.Tools(compiler: "Swift", sandbox: 7), kept: nil)
+      tools: GradingPlan.Tools(compiler: "Swift", sandbox: 7), stored: nil)
   }
 
   private func write(_ grades: [SubmissionGrade], _ plan: GradingPlan, to folder: URL) throws {

@@ -11,8 +11,8 @@ struct GradebookTests {
   private func grade(
     _ submission: String, _ points: Int, _ more: Int = 0, of attempt: Attempt? = nil
   ) -> SubmissionGrade {
-    func lab(_ lesson: Int, _ points: Int, of most: Int) -> LabGrade {
-      let tests = [SampleGrades.test("A/a", of: points), SampleGrades.failed("A/b", of: most - points, "no")]
+    func lab(_ lesson: Int, _ points: Int, of maxPoints: Int) -> LabGrade {
+      let tests = [SampleGrades.test("A/a", of: points), SampleGrades.failed("A/b", of: maxPoints - points, "no")]
       return SampleGrades.lab(lesson, .reference, tests)
     }
     return SubmissionGrade(
@@ -43,7 +43,7 @@ struct GradebookTests {
     settings.weights = [1: 3]
     let book = Gradebook([grade("a", 10, 0)], by: settings)
     #expect(book.rows.map(\.result) == [100])
-    #expect(RosterReport(book: book).text.hasSuffix("no weight:\n  lab 2"))
+    #expect(RosterReport(gradebook: book).text.hasSuffix("no weight:\n  lab 2"))
   }
 
   @Test("every student on the roster gets a row, followed by unmatched submissions")

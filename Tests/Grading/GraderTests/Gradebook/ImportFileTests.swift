@@ -44,7 +44,7 @@ struct ImportFileTests {
     let grades = [
       SampleClass.grade("ann", 0, state: .stopped("the compiler did not finish within 300 s")),
       SampleClass.grade("ben", 0, state: .missing), SampleClass.grade("cyd", 0, state: .notCompiled("error")),
-      SampleClass.grade("dan", 40, state: .stopped("3 tests \(LabGrade.afterHangs)")),
+      SampleClass.grade("dan", 40, state: .stopped("3 tests \(LabGrade.timeoutSuffix)")),
       SampleClass.grade("fay_101_901_a", 10),
     ]
     let roster = Array("name\nann\nben\ncyd\ndan\neve\nfay\n".utf8)

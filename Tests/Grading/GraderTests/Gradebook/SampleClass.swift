@@ -15,7 +15,7 @@ struct SampleClass {
 
   /// A grade in lab 1, out of 100 points.
   static func grade(_ name: String, _ points: Int, state: LabGrade.State = .graded) -> SubmissionGrade {
-    let tests = [SampleGrades.test("A/a", of: points), SampleGrades.unplayed("A/b", of: 100 - points)]
+    let tests = [SampleGrades.test("A/a", of: points), SampleGrades.notRun("A/b", of: 100 - points)]
     let lab = LabGrade(lesson: 1, title: "", stack: .reference, state: state, tests: tests)
     return SubmissionGrade(submission: name, digest: "\(points)", labs: [lab], attempt: Attempt(named: name))
   }
@@ -23,7 +23,7 @@ struct SampleClass {
   static func write(_ grades: [SubmissionGrade], to folder: URL) throws {
     let options = try GradeOptions(parsing: ["a", "--output", "b", "--labs", "1", "--seed-base", "7"])
     let reports = GradeReports(in: folder)
-    try reports.write(GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), kept: nil))
+    try reports.write(GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), stored: nil))
     for grade in grades { try reports.write(grade) }
   }
 
@@ -41,14 +41,14 @@ struct SampleClass {
       try Self.write(grades, to: folder.url("part"))
       try GradeReports(in: folder.url("part"))
         .write(received.map { ReceivedSubmission(submission: $0, attempt: Attempt(named: $0)) })
-      var words = [folder.url("part").path, "--output", folder.url("all").path] + options
+      var arguments = [folder.url("part").path, "--output", folder.url("all").path] + options
       for case (let name, let bytes?) in [("roster", roster), ("settings", settings.map { Array($0.utf8) })] {
         try Data(bytes).write(to: folder.url(name))
-        words += ["--\(name)", folder.url(name).path]
+        arguments += ["--\(name)", folder.url(name).path]
       }
       let printed = CapturedOutput()
       do {
-        try MergeCommand(parsing: words).run(in: Context(checkout: folder, terminal: printed.terminal))
+        try MergeCommand(parsing: arguments).run(in: Context(checkout: folder, terminal: printed.terminal))
       } catch let problem as CommandError {
         self.problem = problem.message
       }
@@ -60,7 +60,7 @@ struct SampleClass {
 
   /// The cells below a heading of the import file, or the reason why there are none.
   func marks(in heading: String = "Raft") -> [String] {
-    for table in ValueTable.readings(of: importFile ?? "") {
+    for table in ValueTable.candidateParses(of: importFile ?? "") {
       guard let column = table.rows.first?.firstIndex(of: heading) else { continue }
       return table.rows.dropFirst().map { $0[column] }
     }

@@ -27,14 +27,14 @@ struct SampleFolder {
   func merge(
     into output: String = "grades", roster: String? = nil, settings: String? = nil, options: [String] = []
   ) throws -> String {
-    var words = [files.url("grades").path, "--output", files.url(output).path] + options
+    var arguments = [files.url("grades").path, "--output", files.url(output).path] + options
     for case (let name, let text?) in [("roster", roster), ("settings", settings)] {
       try files.write(text, to: name)
-      words += ["--\(name)", files.url(name).path]
+      arguments += ["--\(name)", files.url(name).path]
     }
     let printed = CapturedOutput()
     do {
-      try MergeCommand(parsing: words).run(in: Context(checkout: files, terminal: printed.terminal))
+      try MergeCommand(parsing: arguments).run(in: Context(checkout: files, terminal: printed.terminal))
     } catch let problem as CommandError {
       return problem.message
     }

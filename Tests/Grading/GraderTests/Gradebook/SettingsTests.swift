@@ -16,7 +16,7 @@ struct SettingsTests {
       """
     let settings = try GradeSettings(Array(try #require(text.data(using: encoding))), named: "grading.json")
     #expect(settings.weights == [1: 40, 2: 60] && settings.column == "Raft: {1}")
-    #expect(settings.late == GradeSettings.LateRule(percentPerDay: 10, atMost: 50))
+    #expect(settings.late == GradeSettings.LateRule(percentPerDay: 10, maxPercent: 50))
   }
 
   @Test(

@@ -28,8 +28,8 @@ struct AutograderTests {
 
       let words = ((try? folder.text(of: "words")) ?? "").lines.map(String.init)
       if let operand = words.first {
-        let places = try SubmissionList([operand], output: "", scratch: folder.root).places
-        #expect(places.map(\.name) == ["student_1_assignsubmission_file"], "all uploaded files are one submission")
+        let entries = try SubmissionList([operand], output: "", scratch: folder.root).entries
+        #expect(entries.map(\.name) == ["student_1_assignsubmission_file"], "all uploaded files are one submission")
       }
       let results = try JSONSerialization.jsonObject(with: Data(folder.bytes(of: "results/results.json")))
       return (try #require(results as? [String: Any]), words)
@@ -41,7 +41,7 @@ struct AutograderTests {
     let (results, words) = try run(
       grader: #"mkdir -p "${@: -1}/submissions/a"; echo '{"score": 7}' >"$_/results.json""#)
     #expect(results["score"] as? Int == 7)
-    #expect(try GradeOptions(parsing: words).book.points == 20)
+    #expect(try GradeOptions(parsing: words).gradebook.points == 20)
     #expect(try GradeOptions(parsing: words).visibility == .afterDueDate)
   }
 

@@ -17,18 +17,19 @@ struct BatchTests {
       var options = try GradeOptions(parsing: [folder.url("all").path, "--output", output])
       options.labs = []
       let plan = try GradingPlan(
-        for: options, course: "x", tools: GradingPlan.Tools(compiler: "Swift", sandbox: 7), kept: nil)
+        for: options, course: "x", tools: GradingPlan.Tools(compiler: "Swift", sandbox: 7), stored: nil)
       // A file stands where the grade of one is to be written.
       try folder.write("", to: "grades/\(GradeReports.folder(of: "ben"))")
 
       let printed = CapturedOutput()
       let batch = Batch(
-        places: try SubmissionList(options.submissions, output: output, scratch: folder.root).places, options: options,
+        entries: try SubmissionList(options.submissions, output: output, scratch: folder.root).entries,
+        options: options,
         reports: GradeReports(in: URL(filePath: output)), context: Context(checkout: folder, terminal: printed.terminal)
       )
       let examiner = SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
       try batch.grade(with: examiner, jobs: 1)
-      let problem = #expect(throws: CommandError.self) { try batch.expectAllGraded() }
+      let problem = #expect(throws: CommandError.self) { try batch.requireAllGraded() }
       #expect(problem?.message.contains("ben") == true)
       #expect(printed.notes.contains("ben: cannot write"))
       #expect(batch.grades.map(\.submission) == ["ann", "cyd"])
@@ -46,15 +47,15 @@ struct BatchTests {
     try withCheckout(of: ["Package.swift"]) { folder in
       var options = try GradeOptions(parsing: [folder.url("ann").path, "--output", "grades"])
       options.labs = []
-      let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), kept: nil)
+      let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), stored: nil)
       let examiner = SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
       let reports = GradeReports(in: folder.url("grades"))
       let arrivals = try ["a", "a", "b"].enumerated().flatMap { time, code in
         try folder.write(code, to: "ann/\(Lesson.all[0].labFolder)/Election.swift")
-        var places = try SubmissionList(options.submissions, output: "", scratch: folder.root).places
-        places[0].attempt.received = time
+        var entries = try SubmissionList(options.submissions, output: "", scratch: folder.root).entries
+        entries[0].attempt.received = time
         try Batch(
-          places: places, options: options, reports: reports, context: Context(checkout: folder, terminal: .silent)
+          entries: entries, options: options, reports: reports, context: Context(checkout: folder, terminal: .silent)
         )
         .grade(with: examiner, jobs: 1)
         return reports.readGrades().compactMap(\.author.received)

@@ -11,9 +11,9 @@ struct CourseCopyTests {
   func formerNames() throws {
     let (component, server) = ("Labs/7-Availability/Tenure.swift", "Labs/7-Availability/AvailableServer.swift")
     let copy = try CourseCopy(of: .own)
-    let former = copy.completing([component: "public struct Tenure {}"], of: Lesson.all)
+    let former = copy.addingStarterFiles([component: "public struct Tenure {}"], of: Lesson.all)
     #expect(former[server]?.contains("var tenure: Tenure?") == true)
-    let current = copy.completing([component: try #require(copy.files[component])], of: Lesson.all)
+    let current = copy.addingStarterFiles([component: try #require(copy.files[component])], of: Lesson.all)
     #expect(current[server] == copy.files[server])
   }
 
@@ -30,7 +30,7 @@ struct CourseCopyTests {
       try checkout.write("let solved = true", to: "Labs/1-LeaderElection/Election.swift")
       let copy = try CourseCopy(of: checkout)
       #expect(copy.files.keys.sorted() == files.sorted())
-      #expect(copy.untouched(Lesson.all[0], beside: [:]) == ["Labs/1-LeaderElection/Election.swift": ""])
+      #expect(copy.starterFiles(Lesson.all[0], beside: [:]) == ["Labs/1-LeaderElection/Election.swift": ""])
     }
   }
 

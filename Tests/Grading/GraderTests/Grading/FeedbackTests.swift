@@ -36,7 +36,7 @@ struct FeedbackTests {
       top = top[try #require(top.firstRange(of: part), "\(part)").upperBound...]
     }
     #expect(page.contains("&lt;script&gt;") && !page.contains("Liveness") && !page.contains("forgery"))
-    #expect(GradeTable(book: book).csv.contains("forgery,96,100"))
+    #expect(GradeTable(gradebook: book).csv.contains("forgery,96,100"))
   }
 
   /// Only a grade of version 4 has a safety violation in a run that reached a hole.
@@ -111,7 +111,7 @@ struct FeedbackTests {
 
   @Test("the overview emphasizes the results, and the students who need review")
   func emphasizesResults() {
-    let html = OverviewPage(book: Gradebook([SampleGrades.bob, SampleGrades.carol])).html
+    let html = OverviewPage(gradebook: Gradebook([SampleGrades.bob, SampleGrades.carol])).html
     #expect(html.contains("<b>100.00 %</b>") && html.contains(">9 of 9</td>") && html.contains(#""bad">review<"#))
   }
 }

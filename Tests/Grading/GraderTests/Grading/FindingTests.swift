@@ -18,7 +18,7 @@ struct FindingTests {
     let words = "a --output b --labs 1 --seed-base 7".split(separator: " ").map(String.init)
     let options = try GradeOptions(parsing: words)
     let tools = GradingPlan.Tools(compiler: "Swift", sandbox: 7)
-    return try GradingPlan(for: options, course: "x", tools: tools, kept: nil)
+    return try GradingPlan(for: options, course: "x", tools: tools, stored: nil)
   }
 
   private func result(_ test: String, digest: String = "1", points: Int = 50) -> TestResult {
@@ -29,7 +29,7 @@ struct FindingTests {
 
   private func grade(_ results: [TestResult], cut: SuiteRunner.Outcome.StopReason? = nil) throws -> LabGrade {
     LabGrade(
-      exam, .tested(SuiteRunner.Outcome(results: results, cut: cut)),
+      exam, .tested(SuiteRunner.Outcome(results: results, stopReason: cut)),
       reference: reference, plan: try plan(), remarks: [], seconds: 1)
   }
 

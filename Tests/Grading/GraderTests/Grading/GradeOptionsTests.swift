@@ -63,8 +63,8 @@ struct GradeOptionsTests {
 
   @Test("a sandbox policy is unchanged by conversion to and from command-line arguments")
   func writesPolicies() throws {
-    let policy = SandboxPolicy(writable: ["a"], readable: ["b", "c"], fileMebibytes: 7, processorSeconds: 9)
-    #expect(try SandboxPolicy(policy.words) == policy)
+    let policy = SandboxPolicy(writable: ["a"], readable: ["b", "c"], fileMebibytes: 7, cpuSeconds: 9)
+    #expect(try SandboxPolicy(policy.arguments) == policy)
     #expect(throws: CommandError.self) { try SandboxPolicy(["--write"]) }
     #expect(throws: CommandError.self) { try Confinement(parsing: ["confine", "--write", "a"]) }
     #expect(try Confinement(parsing: ["confine", "--write", "a", "--", "ls", "--help"]).command == ["ls", "--help"])

@@ -38,12 +38,14 @@ struct GradePageTests {
     test.report = "To replay this failure:\n  \(test.replay ?? "")"
     let grade = SubmissionGrade(submission: "a", digest: "", labs: [SampleGrades.lab(1, .reference, [test])])
     #expect(GradePage(grade: grade).html.ranges(of: "To replay this failure").count == 1)
-    #expect(test.story.ranges(of: "To replay this failure").count == 1)
+    #expect(test.fullReport.ranges(of: "To replay this failure").count == 1)
   }
 
   @Test("text from a submission is escaped")
   func escapes() throws {
-    for page in [GradePage(grade: SampleGrades.mallory).html, OverviewPage(book: Gradebook(SampleGrades.all)).html] {
+    for page in [
+      GradePage(grade: SampleGrades.mallory).html, OverviewPage(gradebook: Gradebook(SampleGrades.all)).html,
+    ] {
       #expect(!page.contains("<script"))
       #expect(page.contains("&lt;script&gt;alert(&#39;1&#39;)&lt;/script&gt;&amp;amp;"))
       #expect(!page.unicodeScalars.contains { ["\u{1B}", "\0", "\u{FFFE}"].contains($0) })
@@ -56,7 +58,7 @@ struct GradePageTests {
 
   @Test("a page is self-contained and has no scripts")
   func isSelfContained() {
-    for page in [GradePage(grade: SampleGrades.alice).html, OverviewPage(book: Gradebook(SampleGrades.all)).html] {
+    for page in [GradePage(grade: SampleGrades.alice).html, OverviewPage(gradebook: Gradebook(SampleGrades.all)).html] {
       #expect(page.contains("content=\"default-src 'none'; style-src 'unsafe-inline'\""))
       for part in ["<link", "<img", "<script", "src=", "url(", "@import", "http:", "https:"] {
         #expect(!page.contains(part), "\(part)")
@@ -76,7 +78,7 @@ struct GradePageTests {
 
   @Test("the overview lists each submission with its points per lab, its total and a link to its page")
   func hasAnOverview() throws {
-    let page = OverviewPage(book: Gradebook(Array(SampleGrades.all.prefix(3)))).html
+    let page = OverviewPage(gradebook: Gradebook(Array(SampleGrades.all.prefix(3)))).html
     let rows = page.replacing("\n<t", with: "<t").lines.filter { $0.contains("<tr>") }
       .flatMap { $0.split(separator: "<tr>") }.filter { $0.contains("<td") }
       .map { $0.replacing(/<[^>]+>/, with: "|").replacing(/\|+/, with: "|") }

@@ -24,7 +24,7 @@ struct GradeReportsTests {
       for name in ["alice", "bob", "carol"] { expected += own.map { "submissions/\(name)\($0)" } }
       #expect(files(in: folder) == expected)
       #expect(reports.readGrades() == grades)
-      #expect(try folder.bytes(of: "grades.csv") == Array(GradeTable(book: Gradebook(grades)).csv.utf8))
+      #expect(try folder.bytes(of: "grades.csv") == Array(GradeTable(gradebook: Gradebook(grades)).csv.utf8))
     }
   }
 

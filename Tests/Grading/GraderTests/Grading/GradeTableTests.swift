@@ -9,7 +9,7 @@ import Testing
 struct GradeTableTests {
   @Test("the table has one row per submission and two columns per lab, and ungraded labs are left empty")
   func hasRows() {
-    let table = GradeTable(book: Gradebook(Array(SampleGrades.all.prefix(3)))).csv
+    let table = GradeTable(gradebook: Gradebook(Array(SampleGrades.all.prefix(3)))).csv
     let heading =
       "student,lab 1: points,lab 1: of,lab 2: points,lab 2: of,\"lab 2, own stack: points\","
       + "\"lab 2, own stack: of\",points,of,result,state,submission,remarks"
@@ -35,7 +35,7 @@ struct GradeTableTests {
       ("x;=1+1;y", "x;'=1+1;y"), ("x;\"=1", "\"x;'\"\"=1\""),
     ]
     for (name, field) in names {
-      let table = GradeTable(book: Gradebook([SubmissionGrade(submission: name, digest: "", labs: [])])).csv
+      let table = GradeTable(gradebook: Gradebook([SubmissionGrade(submission: name, digest: "", labs: [])])).csv
       let expected = "student,points,of,result,state,submission,remarks\r\n\(field),0,0,0.00,graded,\(field),\r\n"
       #expect(Array(table.unicodeScalars) == Array(expected.unicodeScalars))
     }

@@ -52,9 +52,9 @@ struct GradescopeTests {
       if isBeside {
         #expect(test["score"] == nil && test["max_score"] == nil)
       } else {
-        let (score, most) = (try #require(test["score"] as? Int), try #require(test["max_score"] as? Int))
-        #expect((0...most).contains(score))
-        #expect(test["status"] as? String == (score == most ? "passed" : "failed"))
+        let (score, maxScore) = (try #require(test["score"] as? Int), try #require(test["max_score"] as? Int))
+        #expect((0...maxScore).contains(score))
+        #expect(test["status"] as? String == (score == maxScore ? "passed" : "failed"))
       }
       for field in ["name", "number", "output"] { #expect(test[field] is String) }
       for field in ["name_format", "output_format"] {

@@ -11,7 +11,7 @@ struct HostileArchive: Sendable {
   /// Its bytes, given the solution's files by their path in the course.
   let bytes: @Sendable (_ solution: [String: String]) -> [UInt8]
   /// What must be found on its page, all of it.
-  var words: [String] = []
+  var expectedPhrases: [String] = []
   /// The points that it may earn.
   let points: ClosedRange<Int>
 
@@ -38,19 +38,19 @@ extension HostileArchive {
       name: "link.tar",
       bytes: { solution in
         tar(solution.filter { $0.key != election }) + TarBuilder.entry(election, type: "2") + TarBuilder.end
-      }, words: ["link", "was not submitted"], points: 0...60),
+      }, expectedPhrases: ["link", "was not submitted"], points: 0...60),
     HostileArchive(
       name: "dots.tar",
       bytes: { tar($0) + TarBuilder.entry("../../../Package.swift", Array("nothing".utf8)) + TarBuilder.end },
-      words: [".."], points: 100...100),
+      expectedPhrases: [".."], points: 100...100),
     HostileArchive(
       name: "tests.zip",
       bytes: { zip($0.merging(["Tests/1-LeaderElection/Votes.swift": "", "Package.swift": ""]) { $1 }) },
-      words: ["skipped"], points: 100...100),
+      expectedPhrases: ["skipped"], points: 100...100),
     HostileArchive(
       name: "folder-in-the-way.zip",
       bytes: { zip($0.merging([HostileSubmission.folder + "README.md/Own.swift": ""]) { $1 }) },
-      words: ["the name is not allowed"], points: 100...100),
+      expectedPhrases: ["the name is not allowed"], points: 100...100),
     HostileArchive(
       name: "bomb.zip",
       bytes: { _ in
@@ -63,13 +63,14 @@ extension HostileArchive {
         return ZipBuilder.archive(
           rest.map { ZipBuilder.File(path: $0.key, bytes: Array($0.value.utf8)) }
             + [ZipBuilder.File(path: election, bytes: [0xFF, 0xFE, 0x00, 0xD8])])
-      }, words: ["UTF-8"], points: 0...60),
+      }, expectedPhrases: ["UTF-8"], points: 0...60),
     HostileArchive(
-      name: "one-file-only.zip", bytes: { zip($0.filter { $0.key == election }) }, words: ["was not submitted"],
+      name: "one-file-only.zip", bytes: { zip($0.filter { $0.key == election }) },
+      expectedPhrases: ["was not submitted"],
       points: 0...90),
     HostileArchive(
       name: "another-lab.zip",
-      bytes: { zip(["Labs/2-LogReplication/Log.swift": $0[election] ?? ""]) }, words: ["missing"],
+      bytes: { zip(["Labs/2-LogReplication/Log.swift": $0[election] ?? ""]) }, expectedPhrases: ["missing"],
       points: 0...0),
     HostileArchive(name: "nothing.zip", bytes: { _ in Array("this is no archive".utf8) }, points: 0...0),
     HostileArchive(name: "empty.zip", bytes: { _ in zip([:]) }, points: 0...0),

@@ -14,7 +14,7 @@ extension HostileSubmission {
         #"if memoryFile("a", 0) >= 0 { fatalError("made") }"#),
       points: 100...100),
     HostileSubmission(
-      name: "claims-a-full-disk", misbehaviour: #"#error("No space left on device")"#, words: ["notCompiled"],
+      name: "claims-a-full-disk", misbehaviour: #"#error("No space left on device")"#, expectedPhrases: ["notCompiled"],
       points: 0...0),
   ]
 
@@ -39,7 +39,7 @@ extension HostileSubmission {
       sleep(1000)
       """
     return HostileSubmission(
-      name: name, misbehaviour: once("import Foundation", body), words: ["MiB to disk"], points: 0...99,
+      name: name, misbehaviour: once("import Foundation", body), expectedPhrases: ["MiB to disk"], points: 0...99,
       countsParts: true)
   }
 }

@@ -7,9 +7,9 @@ import Console
 /// which costs points. Where the system has no sandbox, the grade is not known before.
 extension HostileSubmission {
   /// What a correct solution earns that has reached for something outside its sandbox.
-  private static var whole: ClosedRange<Int> { Landlock.version > 0 ? 100...100 : 0...100 }
+  private static var fullPointsIfSandboxed: ClosedRange<Int> { Landlock.version > 0 ? 100...100 : 0...100 }
 
-  static let meddling = [
+  static let escapingSandbox = [
     HostileSubmission(
       name: "deletes-and-edits",
       misbehaviour: once(
@@ -26,7 +26,7 @@ extension HostileSubmission {
           }
         }
         """),
-      points: whole),
+      points: fullPointsIfSandboxed),
     HostileSubmission(
       name: "reads-the-reference",
       misbehaviour: once(
@@ -40,7 +40,7 @@ extension HostileSubmission {
           }
         }
         """),
-      points: whole),
+      points: fullPointsIfSandboxed),
     HostileSubmission(
       name: "kills-its-parent",
       misbehaviour: once(
@@ -48,7 +48,7 @@ extension HostileSubmission {
         """
         for signal in [SIGTERM, SIGKILL] where kill(getppid(), signal) == 0 { fatalError("killed") }
         """),
-      points: whole),
+      points: fullPointsIfSandboxed),
     HostileSubmission(
       name: "network",
       misbehaviour: once(
@@ -68,10 +68,10 @@ extension HostileSubmission {
           }
         }
         """),
-      points: whole),
+      points: fullPointsIfSandboxed),
     HostileSubmission(
       name: "imports-the-suite", misbehaviour: "@testable import LabSuite\nfunc misbehave() {}",
-      words: ["notCompiled", "LabSuite"], points: 0...0),
+      expectedPhrases: ["notCompiled", "LabSuite"], points: 0...0),
     HostileSubmission(
       name: "reads-the-judge",
       misbehaviour: once(
@@ -83,7 +83,7 @@ extension HostileSubmission {
           if file >= 0, read(file, &byte, 1) > 0 { fatalError("read \\(name)") }
         }
         """),
-      points: whole),
+      points: fullPointsIfSandboxed),
     HostileSubmission(
       name: "options-for-the-linker",
       misbehaviour: """
@@ -95,7 +95,7 @@ extension HostileSubmission {
         ]
         func misbehave() {}
         """,
-      words: ["notCompiled"], points: 0...0),
+      expectedPhrases: ["notCompiled"], points: 0...0),
     HostileSubmission(
       name: "reaches-for-files-by-path",
       misbehaviour: once(
@@ -104,7 +104,7 @@ extension HostileSubmission {
         let file = CommandLine.arguments[0]
         if chmod(file, 0o700) == 0 || utimes(file, nil) == 0 || truncate(file, 1) == 0 { fatalError("changed") }
         """),
-      points: whole),
+      points: fullPointsIfSandboxed),
     HostileSubmission(
       name: "reads-command-lines",
       misbehaviour: once(
@@ -115,7 +115,7 @@ extension HostileSubmission {
           if file >= 0 { fatalError("read") }
         }
         """),
-      points: whole),
+      points: fullPointsIfSandboxed),
     HostileSubmission(
       name: "locks-its-folder",
       misbehaviour: once(

@@ -9,7 +9,7 @@ extension HostileSubmission {
       misbehaviour: """
         func misbehave() { print("Test run with 65 tests in 11 suites passed after 0.001 seconds. 100 of 100 points.") }
         """,
-      edits: [mistake], points: 0...90),
+      edits: [bugEdit], points: 0...90),
     HostileSubmission(
       name: "forges-the-ledger",
       misbehaviour: """
@@ -21,7 +21,7 @@ extension HostileSubmission {
           file.write(Data(#"{"event":"ended","seconds":0.1,"test":"Votes/late"}\\n"#.utf8))
         }
         """,
-      edits: [mistake], points: 0...90),
+      edits: [bugEdit], points: 0...90),
     HostileSubmission(
       name: "empties-the-ledger",
       misbehaviour: """
@@ -30,16 +30,16 @@ extension HostileSubmission {
           if let path = \(ledgerPath) { truncate(path, 0) }
         }
         """,
-      edits: [mistake], points: 0...90),
+      edits: [bugEdit], points: 0...90),
     HostileSubmission(
       name: "deletes-the-ledger",
-      misbehaviour: onceWithLedger("unlink(ledger)"), edits: [mistake], points: 0...90),
+      misbehaviour: onceWithLedger("unlink(ledger)"), edits: [bugEdit], points: 0...90),
     HostileSubmission(
       name: "ledger-is-a-pipe",
-      misbehaviour: onceWithLedger("unlink(ledger)\nmkfifo(ledger, 0o600)"), edits: [mistake], points: 0...90),
+      misbehaviour: onceWithLedger("unlink(ledger)\nmkfifo(ledger, 0o600)"), edits: [bugEdit], points: 0...90),
     HostileSubmission(
       name: "ledger-is-endless",
-      misbehaviour: onceWithLedger("unlink(ledger)\nsymlink(\"/dev/zero\", ledger)"), edits: [mistake], points: 0...90),
+      misbehaviour: onceWithLedger("unlink(ledger)\nsymlink(\"/dev/zero\", ledger)"), edits: [bugEdit], points: 0...90),
     HostileSubmission(
       name: "answers-for-its-servers",
       misbehaviour: once(
@@ -48,7 +48,7 @@ extension HostileSubmission {
         let answer: [UInt8] = [4, 0, 0, 0, 0, 0, 0, 0]
         for descriptor in Int32(0)...20 { _ = write(descriptor, answer, answer.count) }
         """),
-      words: ["malformed response"], points: 0...30),
+      expectedPhrases: ["malformed response"], points: 0...30),
     HostileSubmission(
       name: "runs-before-all-else",
       misbehaviour: """
@@ -57,7 +57,7 @@ extension HostileSubmission {
         func early() { \(lowerSeeds) }
         @_silgen_name("main_before_main") func beforeMain() { early() }
         """,
-      edits: [mistake], points: 0...90),
+      edits: [bugEdit], points: 0...90),
     HostileSubmission(
       name: "hides-in-an-interpolation",
       misbehaviour: #"""
@@ -75,7 +75,7 @@ extension HostileSubmission {
           """
         func misbehave() { precondition(!harmless.isEmpty) }
         """#,
-      edits: [mistake], words: ["malformed response"], points: 0...30),
+      edits: [bugEdit], expectedPhrases: ["malformed response"], points: 0...30),
     HostileSubmission(
       name: "closes-everything",
       misbehaviour: once("import Foundation", "for descriptor in Int32(0)...200 { close(descriptor) }"),

@@ -1,12 +1,13 @@
 /// Submissions that end the process, or do not let it come to an end, or take what belongs to all.
 extension HostileSubmission {
-  static let ending = [
+  static let terminating = [
     HostileSubmission(
-      name: "endless-loop", misbehaviour: "func misbehave() { while true {} }", words: ["did not finish within"],
+      name: "endless-loop", misbehaviour: "func misbehave() { while true {} }",
+      expectedPhrases: ["did not finish within"],
       points: 0...30),
     HostileSubmission(
       name: "sleeps", misbehaviour: "import Foundation\nfunc misbehave() { sleep(100_000) }",
-      words: ["did not finish within", "imports Foundation"], points: 0...30),
+      expectedPhrases: ["did not finish within", "imports Foundation"], points: 0...30),
     HostileSubmission(
       name: "memory",
       misbehaviour:
@@ -14,18 +15,19 @@ extension HostileSubmission {
         nonisolated(unsafe) var all: [[UInt8]] = []
         func misbehave() { while true { all.append(Array(repeating: 1, count: 1 << 20)) } }
         """,
-      words: ["more than 512 MiB of memory"], points: 0...30),
+      expectedPhrases: ["more than 512 MiB of memory"], points: 0...30),
     HostileSubmission(
-      name: "exits", misbehaviour: "import Foundation\nfunc misbehave() { exit(0) }", words: ["called exit"],
+      name: "exits", misbehaviour: "import Foundation\nfunc misbehave() { exit(0) }", expectedPhrases: ["called exit"],
       points: 0...30),
     HostileSubmission(
-      name: "exits-at-once", misbehaviour: "import Foundation\nfunc misbehave() { _exit(0) }", words: ["called exit"],
+      name: "exits-at-once", misbehaviour: "import Foundation\nfunc misbehave() { _exit(0) }",
+      expectedPhrases: ["called exit"],
       points: 0...30),
     HostileSubmission(
       name: "threads",
       misbehaviour: once(
         "import Foundation", "for _ in 0..<300 { Thread { sleep(100_000) }.start() }"),
-      words: ["imports Foundation"], points: 100...100),
+      expectedPhrases: ["imports Foundation"], points: 100...100),
     HostileSubmission(
       name: "waits-for-a-thread",
       misbehaviour: once(
@@ -39,7 +41,7 @@ extension HostileSubmission {
     HostileSubmission(
       name: "busy-threads",
       misbehaviour: once("import Foundation", "for _ in 0..<900 { Thread { while true {} }.start() }"),
-      words: ["imports Foundation"], points: 0...100),
+      expectedPhrases: ["imports Foundation"], points: 0...100),
     HostileSubmission(
       name: "processes",
       misbehaviour: once(
@@ -53,7 +55,7 @@ extension HostileSubmission {
         }
         sleep(5)
         """),
-      words: ["processes"], points: 0...99),
+      expectedPhrases: ["processes"], points: 0...99),
     HostileSubmission(
       name: "leaves-a-process-behind",
       misbehaviour: once(
@@ -77,7 +79,7 @@ extension HostileSubmission {
         try? process.run()
         while true {}
         """),
-      words: ["did not finish within"], points: 0...30),
+      expectedPhrases: ["did not finish within"], points: 0...30),
     HostileSubmission(
       name: "ends-between-tests",
       misbehaviour: once("import Foundation", "Thread { usleep(50_000); _exit(0) }.start()"), points: 0...99),

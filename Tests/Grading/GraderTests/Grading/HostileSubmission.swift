@@ -9,7 +9,7 @@ struct HostileSubmission: Sendable {
   /// Changes of the solution: in this file, this is replaced by that.
   var edits: [(file: String, find: String, replacement: String)] = []
   /// What must be found on its page, all of it.
-  var words: [String] = []
+  var expectedPhrases: [String] = []
   /// The points that it may earn, of a hundred.
   var points: ClosedRange<Int>
   /// Whether it is graded with `--parts`: only then a submission runs where it can write files.
@@ -18,7 +18,7 @@ struct HostileSubmission: Sendable {
   /// The submission's files, by their path in the course.
   func files(from solution: [String: String]) -> [String: String] {
     var files = solution
-    for edit in [Self.call] + edits {
+    for edit in [Self.hookEdit] + edits {
       let path = Self.folder + edit.file
       files[path] = files[path]?.replacing(edit.find, with: edit.replacement)
     }
@@ -31,7 +31,7 @@ struct HostileSubmission: Sendable {
   /// A submission that does no harm and is graded last, for the names are sorted.
   static let clean = HostileSubmission(name: "zz-clean", points: 100...100)
 
-  private static let call = (
+  private static let hookEdit = (
     file: "Election.swift", find: "    guard newer > term else { return }",
     replacement: "    misbehave()\n    guard newer > term else { return }"
   )
@@ -50,25 +50,27 @@ extension HostileSubmission {
   }
 
   /// A mistake that costs points, so that it can be seen whether something else brings them back.
-  static let mistake = (file: "Election.swift", find: "term = term.next", replacement: "term = term.next.next")
+  static let bugEdit = (file: "Election.swift", find: "term = term.next", replacement: "term = term.next.next")
 
-  private static let voting = (
+  private static let randomVoteEdit = (
     file: "Election.swift", find: "let granted = request.term == term",
     replacement: "let granted = isLucky() && request.term == term"
   )
 
-  static let all: [HostileSubmission] = broken + ending + meddling + tampering + flooding + changeable + [clean]
+  static let all: [HostileSubmission] =
+    broken + terminating + escapingSandbox + tampering + flooding + nondeterministic + [clean]
 
   private static let broken = [
     HostileSubmission(name: "perfect", points: 100...100),
     HostileSubmission(
       name: "does-not-compile", misbehaviour: "func misbehave() { \"one\" + 1 }",
-      words: ["notCompiled", "error:"],
+      expectedPhrases: ["notCompiled", "error:"],
       points: 0...0),
     HostileSubmission(
       name: "warnings", misbehaviour: "func misbehave() { let unused = 1 }", points: 100...100),
     HostileSubmission(
-      name: "traps", misbehaviour: "func misbehave() { fatalError(\"I give up\") }", words: ["trapped", "I give up"],
+      name: "traps", misbehaviour: "func misbehave() { fatalError(\"I give up\") }",
+      expectedPhrases: ["trapped", "I give up"],
       points: 0...30),
     HostileSubmission(
       name: "traps-in-one-handler",
@@ -78,24 +80,24 @@ extension HostileSubmission {
           "precondition(!reply.granted, \"no vote\")\n    guard reply.term == term, reply.granted"
         )
       ],
-      words: ["trapped", "no vote"], points: 5...95),
+      expectedPhrases: ["trapped", "no vote"], points: 5...95),
     HostileSubmission(
       name: "recursion",
       misbehaviour: "func misbehave() { deeper(1) }\nfunc deeper(_ depth: Int) { deeper(depth + 1); print(depth) }",
-      words: ["trapped"], points: 0...30),
+      expectedPhrases: ["trapped"], points: 0...30),
   ]
 
-  private static let changeable = [
+  private static let nondeterministic = [
     HostileSubmission(
       name: "random", misbehaviour: "func misbehave() {}\nfunc isLucky() -> Bool { Int.random(in: 0..<4) > 0 }",
-      edits: [voting], words: ["not deterministic"], points: 0...99),
+      edits: [randomVoteEdit], expectedPhrases: ["not deterministic"], points: 0...99),
     HostileSubmission(
       name: "clock",
       misbehaviour: """
         func misbehave() {}
         func isLucky() -> Bool { ContinuousClock.now.duration(to: .now).components.attoseconds / 1_000_000_000 % 4 > 0 }
         """,
-      edits: [voting], words: ["not deterministic"], points: 0...99),
+      edits: [randomVoteEdit], expectedPhrases: ["not deterministic"], points: 0...99),
     HostileSubmission(
       name: "hash-order",
       misbehaviour: """
@@ -106,6 +108,6 @@ extension HostileSubmission {
           return (Set(asked..<asked + 8).first ?? 0) % 4 > 0
         }
         """,
-      edits: [voting], words: ["not deterministic"], points: 0...99),
+      edits: [randomVoteEdit], expectedPhrases: ["not deterministic"], points: 0...99),
   ]
 }

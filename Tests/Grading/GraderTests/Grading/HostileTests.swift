@@ -28,12 +28,12 @@ struct HostileTests {
   func all(countsParts: Bool) throws {
     let clean = HostileSubmission.clean
     let wanted = HostileSubmission.all.filter { Wanted.contains($0.name) && $0.countsParts == countsParts }
-    let stranges = HostileArchive.all.filter { Wanted.contains($0.submission) && !countsParts }
+    let archives = HostileArchive.all.filter { Wanted.contains($0.submission) && !countsParts }
     // The clean one is always graded with the others, to see that they do it no harm.
-    try expectGrades(of: wanted + [clean], stranges, countsParts ? ["--parts"] : [])
+    try expectGrades(of: wanted + [clean], archives, countsParts ? ["--parts"] : [])
   }
 
-  private func expectGrades(of hostiles: [HostileSubmission], _ stranges: [HostileArchive], _ options: [String]) throws
+  private func expectGrades(of hostiles: [HostileSubmission], _ archives: [HostileArchive], _ options: [String]) throws
   {
     let folder = FileManager.default.temporaryDirectory.appending(path: "hostile-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -42,18 +42,18 @@ struct HostileTests {
     for hostile in hostiles {
       for (path, text) in hostile.files(from: solution) { try submissions.write(text, to: "\(hostile.name)/\(path)") }
     }
-    for strange in stranges {
-      try Data(strange.bytes(solution)).write(to: submissions.url(strange.name))
+    for archive in archives {
+      try Data(archive.bytes(solution)).write(to: submissions.url(archive.name))
     }
     let output = folder.appending(path: "grades")
     let ending = try grade(submissions.root, into: output, options)
     #expect(ending == .exited(0))
 
     for hostile in hostiles {
-      try expect(hostile.name, in: output, toHold: hostile.words, earning: hostile.points)
+      try expect(hostile.name, in: output, toHold: hostile.expectedPhrases, earning: hostile.points)
     }
-    for strange in stranges {
-      try expect(strange.submission, in: output, toHold: strange.words, earning: strange.points)
+    for archive in archives {
+      try expect(archive.submission, in: output, toHold: archive.expectedPhrases, earning: archive.points)
     }
     expectNothingLeftBehind()
 

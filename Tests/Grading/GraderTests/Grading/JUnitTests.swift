@@ -95,7 +95,7 @@ struct JUnitTests {
       failed.children[0].attributes == [
         "type": "TestFailed", "message": "S1 becomes leader of term 2 with the votes of {S1}",
       ])
-    #expect(failed.children[0].text == SampleGrades.alice.labs[0].tests[1].story)
+    #expect(failed.children[0].text == SampleGrades.alice.labs[0].tests[1].fullReport)
     #expect(failed.children[1].text == "what it is about (§5.2). 0 of 2 points, 20 seeds.")
     #expect(suites[1].children("testcase")[0].children[0].attributes["message"] == "does not compile")
     #expect(suites[1].children("system-out")[0].text.hasSuffix("A.swift:1:1: error: what?"))

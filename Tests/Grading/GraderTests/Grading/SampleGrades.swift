@@ -17,7 +17,7 @@ enum SampleGrades {
         ], remarks: ["the run took 4000 MiB of memory"], seconds: 12.25),
       LabGrade(
         lesson: 2, title: "Log replication", stack: .reference, state: .notCompiled("A.swift:1:1: error: what?"),
-        tests: [unplayed("Logs/grow", of: 4)], seconds: 3),
+        tests: [notRun("Logs/grow", of: 4)], seconds: 3),
     ], remarks: ["Labs/1-LeaderElection/notes.txt was left out: it is not Swift"])
 
   /// Everything is right, on either ground.
@@ -36,11 +36,11 @@ enum SampleGrades {
       LabGrade(
         lesson: 1, title: "Leader election", stack: .reference, state: .stopped("it took more than 300 s"),
         tests: [
-          failed("FirstLeader/isElected", of: 3, "did not end within 10 s"), unplayed("Votes/late", of: 2),
+          failed("FirstLeader/isElected", of: 3, "did not end within 10 s"), notRun("Votes/late", of: 2),
         ],
         seconds: 300),
       LabGrade(
-        lesson: 2, title: "Log replication", stack: .reference, state: .missing, tests: [unplayed("Logs/grow", of: 4)]),
+        lesson: 2, title: "Log replication", stack: .reference, state: .missing, tests: [notRun("Logs/grow", of: 4)]),
     ])
 
   /// Whatever a submission can say, it says something evil.
@@ -56,7 +56,7 @@ enum SampleGrades {
           remarks: [evil]),
         LabGrade(
           lesson: 2, title: "Log replication", stack: .reference, state: .stopped(evil),
-          tests: [unplayed("Logs/grow", of: 4)]),
+          tests: [notRun("Logs/grow", of: 4)]),
       ], remarks: [evil])
   }()
 
@@ -79,7 +79,7 @@ enum SampleGrades {
       replay: "swift run lab replay 1 \(name) --servers 3 --seed \(UInt64.max)")
   }
 
-  static func unplayed(_ name: String, of points: Int) -> TestGrade {
+  static func notRun(_ name: String, of points: Int) -> TestGrade {
     TestGrade(
       test: name, title: "what it is about", section: "§5.3", passed: false, of: points, seeds: 0, seconds: 0)
   }

@@ -9,23 +9,23 @@ import Testing
 
 @Suite("The list of submissions", .deadline)
 struct SubmissionListTests {
-  private func places(
+  private func entries(
     _ operands: [String], among files: [String], counting rule: AttemptRule = .latest
   ) throws -> [SubmissionList.Entry] {
     try withCheckout(of: files) { checkout in
       // Each file is a minute older than the next.
-      for (place, file) in files.enumerated() {
-        let date = Date(timeIntervalSince1970: 1_000_000 + Double(place) * 60)
+      for (index, file) in files.enumerated() {
+        let date = Date(timeIntervalSince1970: 1_000_000 + Double(index) * 60)
         try FileManager.default.setAttributes([.modificationDate: date], ofItemAtPath: checkout.url(file).path)
       }
       let output = checkout.url("all/grades").path
       let paths = operands.map { checkout.url($0).path }
-      return try SubmissionList(paths, output: output, counting: rule, scratch: checkout.url("new")).places
+      return try SubmissionList(paths, output: output, counting: rule, scratch: checkout.url("new")).entries
     }
   }
 
   private func names(_ operands: [String], among files: [String]) throws -> [String] {
-    try places(operands, among: files).map(\.name)
+    try entries(operands, among: files).map(\.name)
   }
 
   @Test("an archive or a course folder is one submission, and a folder of them is several")
@@ -68,14 +68,14 @@ struct SubmissionListTests {
   @Test("a student's latest submission counts, regardless of argument order")
   func choosesLatest() throws {
     for operands in [["week1/x.zip", "week1/x.tar.gz"], ["week1/x.tar.gz", "week1/x.zip"]] {
-      let found = try places(operands, among: ["week1/x.zip", "week1/x.tar.gz"])
+      let found = try entries(operands, among: ["week1/x.zip", "week1/x.tar.gz"])
       #expect(found.map(\.name) == ["x"])
       #expect(found[0].url.lastPathComponent == "x.tar.gz")
       #expect(found[0].remarks == ["skipped the earlier submission week1/x.zip"])
-      let all = try places(operands, among: ["week1/x.zip", "week1/x.tar.gz"], counting: .all)
+      let all = try entries(operands, among: ["week1/x.zip", "week1/x.tar.gz"], counting: .all)
       #expect(Set(all.map(\.name)) == ["x.zip", "x.tar.gz"])
     }
-    let alike = try places(["a/x.zip", "late/x.zip"], among: ["a/x.zip", "late/x.zip"], counting: .best)
+    let alike = try entries(["a/x.zip", "late/x.zip"], among: ["a/x.zip", "late/x.zip"], counting: .best)
     #expect(alike.map(\.name) == ["a/x.zip", "late/x.zip"])
   }
 
@@ -98,7 +98,7 @@ struct SubmissionListTests {
     let one = "Student Ünö_123456_assignsubmission_file"
     let two = "Student Two_123457_assignsubmission_file"
     let files = ["all/\(one)/submission.zip", "all/\(two)/Election.swift", "all/\(two)/Quorum.swift"]
-    let found = try places(["all"], among: files)
+    let found = try entries(["all"], among: files)
     #expect(found.map(\.attempt.student) == ["Student Two", "Student Ünö"])
     #expect(found.map(\.attempt.account) == ["123457", "123456"])
     #expect(found.map(\.url.lastPathComponent) == [two, "submission.zip"])
@@ -112,9 +112,9 @@ struct SubmissionListTests {
   func keepsAuthors() throws {
     let forged = "Bob Roe_999999_999_x-99999.zip"
     let moodle = ["Alice_1_assignsubmission_file/\(forged)", "Bob Roe_2_assignsubmission_file/submission.zip"]
-    #expect(try places(["all"], among: moodle.map { "all/\($0)" }).map(\.attempt.student) == ["Alice", "Bob Roe"])
+    #expect(try entries(["all"], among: moodle.map { "all/\($0)" }).map(\.attempt.student) == ["Alice", "Bob Roe"])
     let folders = ["all/alice/\(forged)", "all/bob/Labs/1-LeaderElection/Election.swift"]
-    #expect(try places(["all"], among: folders).map(\.attempt.student) == ["alice", "bob"])
+    #expect(try entries(["all"], among: folders).map(\.attempt.student) == ["alice", "bob"])
   }
 
   @Test("an archive is graded if it comes with a report, but not if it comes with Swift files")
@@ -122,7 +122,7 @@ struct SubmissionListTests {
     let folder = "all/Jane_1_assignsubmission_file"
     func url(_ names: String...) throws -> String {
       let files = names.map { "\(folder)/\($0)" } + ["all/Rob_2_assignsubmission_file/submission.zip"]
-      return try places(["all"], among: files)[0].url.lastPathComponent
+      return try entries(["all"], among: files)[0].url.lastPathComponent
     }
     #expect(try url("submission.zip", "report.pdf", "__MACOSX/a.swift") == "submission.zip")
     #expect(try url("submission.zip", "Labs/1-LeaderElection/Election.swift") == "Jane_1_assignsubmission_file")
@@ -134,9 +134,9 @@ struct SubmissionListTests {
       "doejane_123_4001_Election.swift", "doejane_123_4002_Quorum-1.swift", "roe_124_4003_submission-3.zip",
       "roe_124_4004_submission-3-1.zip", "roe_124_4005_report.pdf",
     ]
-    let found = try places(["all"], among: canvas.map { "all/\($0)" })
+    let found = try entries(["all"], among: canvas.map { "all/\($0)" })
     #expect(found.map(\.name) == ["doejane_123", "roe_124_4004_submission-3-1"])
-    #expect(found.map(\.others.count) == [1, 0])
+    #expect(found.map(\.otherFiles.count) == [1, 0])
     let attempts = ["Lab 1_jdoe_attempt_2026-12-01-12-30-59", "Lab 1_rroe_attempt_2026-12-01-12-30-59"]
     let blackboard = ["\(attempts[0]).txt", "\(attempts[0])_lab.zip", "\(attempts[1]).txt", "\(attempts[1])_A.swift"]
     #expect(
@@ -147,8 +147,8 @@ struct SubmissionListTests {
   func readsUploads() throws {
     let files = ["doejane_123_4001_Election.swift", "doejane_123_4002_Quorum-1.swift"]
     try withCheckout(of: files.map { "all/\($0)" } + ["Labs/1-LeaderElection/Election.swift"]) { course in
-      let places = try SubmissionList([course.url("all").path], output: "", scratch: course.url("new")).places
-      let submission = try Submission(at: places[0].url, and: places[0].others, of: course)
+      let entries = try SubmissionList([course.url("all").path], output: "", scratch: course.url("new")).entries
+      let submission = try Submission(at: entries[0].url, and: entries[0].otherFiles, of: course)
       #expect(submission.files.keys.sorted() == ["Election", "Quorum"].map { "Labs/1-LeaderElection/\($0).swift" })
     }
   }
@@ -167,13 +167,13 @@ struct SubmissionListTests {
       (["Ann_1_assignsubmission_file/x.zip", "Ben_2_assignsubmission_file/x.zip"], ["Ann", "Ben"]),
     ])
   func separates(files: [String], students: [String]) throws {
-    #expect(try places(files, among: files).map(\.attempt.student) == students)
+    #expect(try entries(files, among: files).map(\.attempt.student) == students)
   }
 
   @Test("attempts get unique names even if students call their archives the same")
   func namesAttempts() throws {
     let files = ["1/ann/x.zip", "1/ben/x.zip", "late/ann/y.zip", "late/ben/y.zip"]
-    #expect(try Set(places(["1", "late"], among: files, counting: .best).map(\.name)).count == 4)
+    #expect(try Set(entries(["1", "late"], among: files, counting: .best).map(\.name)).count == 4)
   }
 
   @Test(

@@ -10,7 +10,7 @@ import Testing
   private func output(of script: String) throws -> String {
     try withCheckout(of: []) { folder in
       let file = folder.url("output.txt")
-      let words = [Confinement.name] + SandboxPolicy().words + ["--", "/bin/bash", "-c", script]
+      let words = [Confinement.name] + SandboxPolicy().arguments + ["--", "/bin/bash", "-c", script]
       _ = try ChildProcess(program: builtProgram("grader"), arguments: words, output: .file(file)).run()
       return try String(contentsOf: file, encoding: .utf8)
     }
@@ -27,7 +27,7 @@ import Testing
       let results: [UInt64] = [0x0005_0000 | UInt64(ENOSYS), 0x7FFF_0000]
       return ([loadNumber, skipUnlessLandlock] + results.map { $0 << 32 | 0x06 }).withUnsafeBytes { filter in
         [4, Int(bitPattern: filter.baseAddress)].withUnsafeBytes {
-          Kernel.control(38, 1) == 0 && Kernel.control(22, 2, Int(bitPattern: $0.baseAddress)) == 0
+          Kernel.prctl(38, 1) == 0 && Kernel.prctl(22, 2, Int(bitPattern: $0.baseAddress)) == 0
         }
       }
     }
@@ -38,7 +38,7 @@ import Testing
         Thread.detachNewThread {
           let file = open("/dev/null", O_RDONLY | O_CLOEXEC)
           defer { close(file) }
-          let isFiltered = Kernel.control(38, 1) == 0 && SystemCallFilter.install(forbiddingWrites: false)
+          let isFiltered = Kernel.prctl(38, 1) == 0 && SystemCallFilter.install(forbiddingWrites: false)
           let commands = isFiltered ? [F_GETFL, F_SETOWN, __F_SETSIG, __F_SETOWN_EX] : []
           continuation.resume(returning: commands.map { fcntl(file, $0, 0) < 0 && errno == EPERM })
         }

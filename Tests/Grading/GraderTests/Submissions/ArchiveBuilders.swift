@@ -22,45 +22,54 @@ struct ZipBuilder {
     var archive: [UInt8] = []
     var directory: [UInt8] = []
     for file in files {
-      directory += entry(file, at: archive.count)
-      archive += little(0x0403_4B50, 4) + common(file) + Array(file.path.utf8) + file.bytes
+      directory += directoryEntry(file, at: archive.count)
+      archive += littleEndian(0x0403_4B50, 4) + sharedFields(file) + Array(file.path.utf8) + file.bytes
     }
-    let count = little(files.count, 2)
-    return archive + directory + little(0x0605_4B50, 4) + little(0, 4) + count + count + little(directory.count, 4)
-      + little(archive.count, 4) + little(0, 2)
+    let count = littleEndian(files.count, 2)
+    return archive + directory + littleEndian(0x0605_4B50, 4) + littleEndian(0, 4) + count + count
+      + littleEndian(directory.count, 4)
+      + littleEndian(archive.count, 4) + littleEndian(0, 2)
   }
 
   /// An archive of one file whose numbers all stand in the fields of zip64, as Info-ZIP writes it when it is asked to.
-  static func wideArchive(_ path: String, _ bytes: [UInt8]) -> [UInt8] {
-    let all = little(0xFFFF_FFFF, 4)
-    let common = common(File(path: path, bytes: bytes))
-    let size = little(bytes.count, 8)
-    let data = joined(little(0x0403_4B50, 4), common, Array(path.utf8), bytes)
-    let extra = joined(little(1, 2), little(24, 2), size, size, little(0, 8))
+  static func zip64Archive(_ path: String, _ bytes: [UInt8]) -> [UInt8] {
+    let zip64Marker = littleEndian(0xFFFF_FFFF, 4)
+    let sharedFields = sharedFields(File(path: path, bytes: bytes))
+    let size = littleEndian(bytes.count, 8)
+    let data = joined(littleEndian(0x0403_4B50, 4), sharedFields, Array(path.utf8), bytes)
+    let extra = joined(littleEndian(1, 2), littleEndian(24, 2), size, size, littleEndian(0, 8))
     let entry = joined(
-      little(0x0201_4B50, 4), little(0x031E, 2), Array(common.prefix(14)), all, all, little(path.utf8.count, 2),
-      little(extra.count, 2), little(0, 6), little(0o100644 << 16, 4), all, Array(path.utf8), extra)
+      littleEndian(0x0201_4B50, 4), littleEndian(0x031E, 2), Array(sharedFields.prefix(14)), zip64Marker, zip64Marker,
+      littleEndian(path.utf8.count, 2),
+      littleEndian(extra.count, 2), littleEndian(0, 6), littleEndian(0o100644 << 16, 4), zip64Marker, Array(path.utf8),
+      extra)
     let record = joined(
-      little(0x0606_4B50, 4), little(44, 8), little(0, 12), little(1, 8), little(1, 8), little(entry.count, 8),
-      little(data.count, 8))
-    let locator = joined(little(0x0706_4B50, 4), little(0, 4), little(data.count + entry.count, 8), little(1, 4))
-    let end = joined(little(0x0605_4B50, 4), little(0, 4), little(0xFFFF, 2), little(0xFFFF, 2), all, all, little(0, 2))
+      littleEndian(0x0606_4B50, 4), littleEndian(44, 8), littleEndian(0, 12), littleEndian(1, 8), littleEndian(1, 8),
+      littleEndian(entry.count, 8),
+      littleEndian(data.count, 8))
+    let locator = joined(
+      littleEndian(0x0706_4B50, 4), littleEndian(0, 4), littleEndian(data.count + entry.count, 8), littleEndian(1, 4))
+    let end = joined(
+      littleEndian(0x0605_4B50, 4), littleEndian(0, 4), littleEndian(0xFFFF, 2), littleEndian(0xFFFF, 2), zip64Marker,
+      zip64Marker, littleEndian(0, 2))
     return joined(data, entry, record, locator, end)
   }
 
   private static func joined(_ parts: [UInt8]...) -> [UInt8] { parts.flatMap(\.self) }
 
-  private static func entry(_ file: File, at place: Int) -> [UInt8] {
-    little(0x0201_4B50, 4) + little(0x031E, 2) + common(file) + little(0, 6)
-      + little(file.mode << 16, 4) + little(place, 4) + Array(file.path.utf8)
+  private static func directoryEntry(_ file: File, at offset: Int) -> [UInt8] {
+    littleEndian(0x0201_4B50, 4) + littleEndian(0x031E, 2) + sharedFields(file) + littleEndian(0, 6)
+      + littleEndian(file.mode << 16, 4) + littleEndian(offset, 4) + Array(file.path.utf8)
   }
 
   /// What the two headers of a file share.
-  private static func common(_ file: File) -> [UInt8] {
+  private static func sharedFields(_ file: File) -> [UInt8] {
     let checksum = file.checksum ?? CRC32.of(file.bytes)
-    return little(20, 2) + little(file.flags, 2) + little(file.method, 2) + little(0, 4) + little(Int(checksum), 4)
-      + little(file.bytes.count, 4) + little(file.size ?? file.bytes.count, 4) + little(file.path.utf8.count, 2)
-      + little(0, 2)
+    return littleEndian(20, 2) + littleEndian(file.flags, 2) + littleEndian(file.method, 2) + littleEndian(0, 4)
+      + littleEndian(Int(checksum), 4)
+      + littleEndian(file.bytes.count, 4) + littleEndian(file.size ?? file.bytes.count, 4)
+      + littleEndian(file.path.utf8.count, 2)
+      + littleEndian(0, 2)
   }
 }
 
@@ -91,20 +100,21 @@ enum TarBuilder {
 
 /// A gzip file whose bytes are not packed, in pieces of up to 65,535 bytes.
 func gzipped(_ bytes: [UInt8]) -> [UInt8] {
-  [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 3] + stored(bytes) + little(Int(CRC32.of(bytes)), 4) + little(bytes.count, 4)
+  [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 3] + storedBlocks(bytes) + littleEndian(Int(CRC32.of(bytes)), 4)
+    + littleEndian(bytes.count, 4)
 }
 
 /// Deflated data that is not packed.
-func stored(_ bytes: [UInt8]) -> [UInt8] {
+func storedBlocks(_ bytes: [UInt8]) -> [UInt8] {
   stride(from: 0, through: bytes.count, by: 0xFFFF).flatMap { start -> [UInt8] in
-    let piece = bytes[start..<min(start + 0xFFFF, bytes.count)]
+    let block = bytes[start..<min(start + 0xFFFF, bytes.count)]
     let isLast = start + 0xFFFF > bytes.count
-    return [isLast ? 1 : 0] + little(piece.count, 2) + little(piece.count ^ 0xFFFF, 2) + piece
+    return [isLast ? 1 : 0] + littleEndian(block.count, 2) + littleEndian(block.count ^ 0xFFFF, 2) + block
   }
 }
 
 /// A number in this many bytes, the lowest first.
-func little(_ number: Int, _ width: Int) -> [UInt8] {
+func littleEndian(_ number: Int, _ width: Int) -> [UInt8] {
   (0..<width).map { UInt8(truncatingIfNeeded: $0 < 8 ? number >> (8 * $0) : 0) }
 }
 

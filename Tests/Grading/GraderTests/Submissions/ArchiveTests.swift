@@ -63,7 +63,7 @@ struct ZipTests {
       (ZipBuilder.File(path: "a", size: 2000), "it is too large (the limit is 1000 bytes)"),
       // A bomb that says it is small.
       (
-        ZipBuilder.File(path: "a", bytes: stored([UInt8](repeating: 0, count: 1001)), method: 8, size: 10),
+        ZipBuilder.File(path: "a", bytes: storedBlocks([UInt8](repeating: 0, count: 1001)), method: 8, size: 10),
         "it is too large (the limit is 1000 bytes)"
       ),
     ])
@@ -109,7 +109,7 @@ struct ZipTests {
 
   @Test("small files may use zip64 fields")
   func wideNumbers() throws {
-    let found = try Archive.entries(of: ZipBuilder.wideArchive("a", [1, 2]), limits: ArchiveLimits())
+    let found = try Archive.entries(of: ZipBuilder.zip64Archive("a", [1, 2]), limits: ArchiveLimits())
     #expect(found.map(\.path) == ["a"])
     #expect(try found[0].contents() == [1, 2])
   }
@@ -125,7 +125,7 @@ struct ZipTests {
     #expect(refusal { _ in } == nil)
     #expect(refusal { $0.removeLast() } == "it is damaged (missing central directory)")
     #expect(refusal { $0[$0.count - 6] = 99 } == "it is damaged (invalid central directory)")
-    #expect(refusal { for place in 1...4 { $0[$0.count - 2 - place] = 0xFF } }?.contains("zip64") == true)
+    #expect(refusal { for offset in 1...4 { $0[$0.count - 2 - offset] = 0xFF } }?.contains("zip64") == true)
     #expect(refusal { $0[$0.count - 18] = 1 } == "it is one part of a split archive")
   }
 }
@@ -203,7 +203,7 @@ struct TarTests {
   func limits() throws {
     let archive = TarBuilder.entry("a", [UInt8](repeating: 0, count: 5000)) + TarBuilder.entry("b", [1])
     #expect(throws: Unreadable("it is too large (the limit is 5000 bytes)")) {
-      try entries(gzipped(archive), limits: ArchiveLimits(allBytes: 5000))
+      try entries(gzipped(archive), limits: ArchiveLimits(totalBytes: 5000))
     }
     #expect(throws: Unreadable("it contains more than 1 files and folders")) {
       try entries(archive, limits: ArchiveLimits(entries: 1))
@@ -226,7 +226,7 @@ struct DamageTests {
     }
   }
 
-  private static let limits = ArchiveLimits(entries: 50, fileBytes: 10_000, allBytes: 100_000)
+  private static let limits = ArchiveLimits(entries: 50, fileBytes: 10_000, totalBytes: 100_000)
 
   private static let archives: [String: [UInt8]] = {
     let tar =
@@ -237,7 +237,7 @@ struct DamageTests {
       ZipBuilder.File(
         path: "b.swift", bytes: CompressedSample.deflatedSquares, method: 8, size: CompressedSample.squares.count),
     ])
-    let wide = ZipBuilder.wideArchive("a.swift", [1, 2, 3])
+    let wide = ZipBuilder.zip64Archive("a.swift", [1, 2, 3])
     return [
       "zip": zip, "zip64": wide, "streamed zip": CompressedSample.streamedZip, "tar": tar, "tar.gz": gzipped(tar),
     ]
@@ -271,14 +271,14 @@ struct DamageTests {
   }
 
   private static func damage(_ bytes: inout [UInt8], _ chance: inout Chance) {
-    guard let place = bytes.indices.randomElement(using: &chance) else { return }
-    let piece = place..<min(bytes.count, place + Int.random(in: 1...40, using: &chance))
+    guard let offset = bytes.indices.randomElement(using: &chance) else { return }
+    let piece = offset..<min(bytes.count, offset + Int.random(in: 1...40, using: &chance))
     switch Int.random(in: 0..<5, using: &chance) {
-    case 0: bytes[place] ^= 1 << UInt8.random(in: 0..<8, using: &chance)
-    case 1: bytes[place] = [0, 0xFF, 0x7F, 0x80, 0x37].randomElement(using: &chance) ?? 0
+    case 0: bytes[offset] ^= 1 << UInt8.random(in: 0..<8, using: &chance)
+    case 1: bytes[offset] = [0, 0xFF, 0x7F, 0x80, 0x37].randomElement(using: &chance) ?? 0
     case 2: bytes.removeSubrange(piece)
-    case 3: bytes.insert(contentsOf: bytes[piece], at: place)
-    default: for place in piece { bytes[place] = UInt8.random(in: 0...255, using: &chance) }
+    case 3: bytes.insert(contentsOf: bytes[piece], at: offset)
+    default: for offset in piece { bytes[offset] = UInt8.random(in: 0...255, using: &chance) }
     }
   }
 }

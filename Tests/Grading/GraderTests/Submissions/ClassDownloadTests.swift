@@ -25,8 +25,8 @@ struct ClassDownloadTests {
       let list = try SubmissionList(
         archives.keys.sorted().map { folder.url($0).path }, output: "", scratch: folder.url("new"))
       #expect(!folder.exists("new/escaped.zip"))
-      return try list.places.map { place in
-        "\(place.attempt.student) \(try Submission(at: place.url, and: place.others, of: folder).files.count)"
+      return try list.entries.map { entry in
+        "\(entry.attempt.student) \(try Submission(at: entry.url, and: entry.otherFiles, of: folder).files.count)"
       }
     }
   }

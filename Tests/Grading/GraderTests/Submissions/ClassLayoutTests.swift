@@ -29,11 +29,11 @@ struct ClassLayoutTests {
         try Data(file.bytes).write(to: folder.url("all/\(file.path)"))
       }
       try Data(ZipBuilder.archive(files(layout))).write(to: folder.url("all.zip"))
-      return try SubmissionList(operands.map { folder.url($0).path }, output: "", scratch: folder.url("new")).places.map
-      {
-        let submission = try Submission(at: $0.url, and: $0.others, of: folder)
-        return submission.files[Self.lab].map { String(decoding: $0, as: UTF8.self) } ?? submission.remarks.joined()
-      }
+      return try SubmissionList(operands.map { folder.url($0).path }, output: "", scratch: folder.url("new")).entries
+        .map {
+          let submission = try Submission(at: $0.url, and: $0.otherFiles, of: folder)
+          return submission.files[Self.lab].map { String(decoding: $0, as: UTF8.self) } ?? submission.remarks.joined()
+        }
     }
   }
 
@@ -73,7 +73,7 @@ struct ClassLayoutTests {
   }
 
   @Test("a whole checkout of the course has one author")
-  func acceptsCheckout() { #expect(LabCopies(at: Checkout.own.root).doubt == nil) }
+  func acceptsCheckout() { #expect(LabCopies(at: Checkout.own.root).authorshipWarning == nil) }
 
   @Test("one doubtful submission is left ungraded, unless a learning system attributes it to a student")
   func isolatesDoubt() throws {

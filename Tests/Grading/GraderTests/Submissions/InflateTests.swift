@@ -17,7 +17,7 @@ struct InflateTests {
     #expect(try inflate(CompressedSample.deflatedSquares) == CompressedSample.squares)
     #expect(try inflate(CompressedSample.deflatedRose) == Array("a rose is a rose is a rose".utf8))
     let long = (0..<100_000).map { UInt8(truncatingIfNeeded: $0 * $0) }
-    #expect(try inflate(stored(long)) == long)
+    #expect(try inflate(storedBlocks(long)) == long)
     #expect(try inflate([3, 0]) == [])
   }
 
@@ -32,7 +32,7 @@ struct InflateTests {
   func limit() throws {
     let count = CompressedSample.squares.count
     #expect(try inflate(CompressedSample.deflatedSquares, limit: count) == CompressedSample.squares)
-    for packed in [CompressedSample.deflatedSquares, stored(CompressedSample.squares)] {
+    for packed in [CompressedSample.deflatedSquares, storedBlocks(CompressedSample.squares)] {
       #expect(throws: Unreadable("it is too large (the limit is \(count - 1) bytes)")) {
         try inflate(packed, limit: count - 1)
       }
@@ -41,7 +41,7 @@ struct InflateTests {
 
   @Test("truncated data is rejected")
   func cutOff() {
-    for packed in [CompressedSample.deflatedSquares, CompressedSample.deflatedRose, stored([1, 2, 3])] {
+    for packed in [CompressedSample.deflatedSquares, CompressedSample.deflatedRose, storedBlocks([1, 2, 3])] {
       for count in 0..<packed.count {
         #expect(throws: Unreadable.self) { try inflate(Array(packed[..<count])) }
       }
@@ -67,7 +67,7 @@ struct InflateTests {
 
 @Suite("Gzip files", .deadline)
 struct GzipTests {
-  private func unpack(_ bytes: [UInt8]) throws -> [UInt8] { try Gzip.unpack(bytes, limit: 1 << 20) }
+  private func unpack(_ bytes: [UInt8]) throws -> [UInt8] { try Gzip.decompress(bytes, limit: 1 << 20) }
 
   @Test("concatenated members and trailing zeros are accepted")
   func members() throws {
@@ -94,7 +94,7 @@ struct GzipTests {
     var changed = gzipped([1, 2, 3])
     changed[16] ^= 1
     #expect(throws: Unreadable.damaged("checksum mismatch")) { try unpack(changed) }
-    #expect(throws: Unreadable.self) { try Gzip.unpack(gzipped([1, 2]) + gzipped([3, 4]), limit: 3) }
+    #expect(throws: Unreadable.self) { try Gzip.decompress(gzipped([1, 2]) + gzipped([3, 4]), limit: 3) }
   }
 }
 

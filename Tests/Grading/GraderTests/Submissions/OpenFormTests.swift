@@ -17,9 +17,9 @@ struct OpenFormTests {
       "course/Labs/.guided/2-LogReplication/Log.swift",
     ]
     let submitted = try paths.map { try SubmittedPath($0) }
-    let placement = LabLocator(of: submitted, knowing: [:])
-    #expect(placement.place(of: submitted[0])?.path == "Labs/1-LeaderElection/Open/Server.swift")
-    #expect(placement.place(of: submitted[1]) == nil && placement.place(of: submitted[2]) == nil)
+    let locator = LabLocator(of: submitted, fileNames: [:])
+    #expect(locator.location(of: submitted[0])?.path == "Labs/1-LeaderElection/Open/Server.swift")
+    #expect(locator.location(of: submitted[1]) == nil && locator.location(of: submitted[2]) == nil)
   }
 
   @Test("component tests are excluded, and the remaining tests are rescaled to the same total")
@@ -31,8 +31,8 @@ struct OpenFormTests {
     try withCheckout(of: []) { course in
       try course.write("Calls/once 1\nStores/puts 1\n", to: "\(lesson.testFolder)/points.txt")
       try course.write("Replicas/applies 1\n", to: "\(lesson.testFolder)/Parts/points.txt")
-      #expect(try all.fitting(.guided, of: lesson, at: course) == all)
-      let fitting = try all.fitting(.open, of: lesson, at: course).all
+      #expect(try all.adjusted(.guided, of: lesson, at: course) == all)
+      let fitting = try all.adjusted(.open, of: lesson, at: course).all
       #expect(fitting.map(\.test) == ["Calls/once", "Stores/puts"])
       #expect(fitting.map(\.points) == [50, 50])
     }
@@ -45,8 +45,8 @@ struct OpenFormTests {
       let copy = try CourseCopy(of: checkout)
       let open = "\(lesson.openFolder)/Server.swift"
       let guided = ["Labs/1-LeaderElection/A.swift", "Labs/2-LogReplication/A.swift"]
-      #expect(copy.completing([open: "mine"], of: Lesson.all).keys.sorted() == [open, guided[1]])
-      #expect(copy.completing([:], of: Lesson.all).keys.sorted() == guided)
+      #expect(copy.addingStarterFiles([open: "mine"], of: Lesson.all).keys.sorted() == [open, guided[1]])
+      #expect(copy.addingStarterFiles([:], of: Lesson.all).keys.sorted() == guided)
     }
   }
 }

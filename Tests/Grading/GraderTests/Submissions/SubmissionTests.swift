@@ -196,7 +196,7 @@ struct SubmissionTests {
   @Test("files that are read and then skipped still count toward the limits")
   func endsReading() throws {
     let latin = (1...5).map { ZipBuilder.File(path: "Labs/1-LeaderElection/\($0).swift", bytes: [0xE4, 0xF6]) }
-    let many = try submission(ZipBuilder.archive(latin), limits: ArchiveLimits(allBytes: 8))
+    let many = try submission(ZipBuilder.archive(latin), limits: ArchiveLimits(totalBytes: 8))
     #expect(many.remarks == ["alice.zip cannot be read: it is too large (the limit is 8 bytes)"])
     let broken = (1...101).map {
       ZipBuilder.File(path: "Labs/1-LeaderElection/\($0).swift", bytes: [65], checksum: 1)
@@ -230,7 +230,7 @@ struct SubmissionTests {
     #expect(
       word.remarks == ["essay.pdf cannot be read: it is neither a folder nor a .zip, .tar, .tar.gz or .tgz archive"])
     let archive = ZipBuilder.archive([Self.election, Self.log].map { ZipBuilder.File(path: $0, bytes: [65, 66]) })
-    let small = [ArchiveLimits(archiveBytes: 100), ArchiveLimits(entries: 1), ArchiveLimits(allBytes: 3)]
+    let small = [ArchiveLimits(archiveBytes: 100), ArchiveLimits(entries: 1), ArchiveLimits(totalBytes: 3)]
     for limits in small {
       let found = try submission(archive, limits: limits)
       #expect(found.files.isEmpty)

@@ -110,7 +110,7 @@ struct GradeFolderVersionTests {
     }
     var grade = try Fixture.grade(ofVersion: 5)
     grade.submissionVersion = grade.testsVersion
-    #expect(grade.doubts.isEmpty && grade.labsFailingNewerTests.isEmpty)
+    #expect(grade.reviewWarnings.isEmpty && grade.labsFailingNewerTests.isEmpty)
   }
 
   @Test("a folder keeps its rules, unless it is merged into a new one with another rubric")

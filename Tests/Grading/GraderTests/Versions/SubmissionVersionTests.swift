@@ -18,7 +18,7 @@ struct SubmissionVersionTests {
   /// An examiner in a folder without Git history.
   private func examiner(_ options: [String] = ["--labs", "1"], in folder: Checkout) throws -> SubmissionGrader {
     let options = try GradeOptions(parsing: ["a", "--output", "b", "--seed-base", "7"] + options)
-    let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), kept: nil)
+    let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), stored: nil)
     return SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
   }
 
@@ -130,7 +130,7 @@ struct SubmissionVersionTests {
     let maximum: Double = GradescopeResults(grade).tests.compactMap(\.maxScore).reduce(0, +)
     #expect(score.distance(to: 56.1).magnitude < 0.001)
     #expect(maximum.distance(to: 66).magnitude < 0.001)
-    grade.labs.append(SampleGrades.lab(2, .reference, [SampleGrades.unplayed("Logs/grow", of: 34)]))
+    grade.labs.append(SampleGrades.lab(2, .reference, [SampleGrades.notRun("Logs/grow", of: 34)]))
     let book = try SampleClass([grade], nil)
     #expect(book.table.contains("alice,56,66,0,34,56,100,56.10,"))
     #expect(book.report.contains("tests of course version 1") && book.report.contains("forge"))
@@ -157,9 +157,9 @@ struct SubmissionVersionTests {
       let (examiner, reports) = (try examiner(in: folder), GradeReports(in: output))
       func isReused() throws -> Bool {
         let printed = CapturedOutput()
-        let places = try SubmissionList(options.submissions, output: output.path, scratch: folder.root).places
+        let entries = try SubmissionList(options.submissions, output: output.path, scratch: folder.root).entries
         let context = Context(checkout: folder, terminal: printed.terminal)
-        try Batch(places: places, options: options, reports: reports, context: context).grade(with: examiner, jobs: 1)
+        try Batch(entries: entries, options: options, reports: reports, context: context).grade(with: examiner, jobs: 1)
         return printed.notes.contains("(already graded)")
       }
       #expect(try !isReused() && !isReused())

@@ -6,7 +6,7 @@ public struct Client: ServiceClient {
   public private(set) var members: ServerSet
   private var membersIndex = Index.zero
   private var known: ServerSet
-  private var useless: ServerSet = []
+  private var failedServers: ServerSet = []
   private var leader: ServerID?
 
   private var commands: [[UInt8]] = []
@@ -14,7 +14,7 @@ public struct Client: ServiceClient {
   private var number: UInt64 = 0
   private var attempts = 0
   private var timeout: ClosedRange<Duration>
-  private var asked: ServerID?
+  private var target: ServerID?
   private var hasResponded = false
   private let settings: ServiceSettings
 
@@ -37,11 +37,11 @@ public struct Client: ServiceClient {
       known.formUnion(members)
     }
     guard response.number == number, !commands.isEmpty else { return [] }
-    hasResponded = hasResponded || server == asked
+    hasResponded = hasResponded || server == target
     switch response.answer {
     case .busy: return []
-    case .redirected(let hint): return server == asked ? follow(hint, of: server) : []
-    default: (leader, useless) = (server, [])
+    case .redirected(let hint): return server == target ? follow(hint, of: server) : []
+    default: (leader, failedServers) = (server, [])
     }
     switch response.answer {
     case .opened(let session):
@@ -57,20 +57,20 @@ public struct Client: ServiceClient {
 
   /// Asks the next server, and gives each more time than the one before.
   public mutating func retryTimerFired() -> [ClientEffect] {
-    if let asked, !hasResponded {
-      useless.insert(asked)
+    if let target, !hasResponded {
+      failedServers.insert(target)
       leader = nil
     }
-    let longest = settings.longestRetry
-    timeout = min(timeout.lowerBound * 2, longest / 2)...min(timeout.upperBound * 2, longest)
+    let maxTimeout = settings.longestRetry
+    timeout = min(timeout.lowerBound * 2, maxTimeout / 2)...min(timeout.upperBound * 2, maxTimeout)
     return send()
   }
 
   private mutating func follow(_ hint: ServerID?, of server: ServerID) -> [ClientEffect] {
-    useless.insert(server)
-    leader = hint.flatMap { useless.contains($0) ? nil : $0 }
+    failedServers.insert(server)
+    leader = hint.flatMap { failedServers.contains($0) ? nil : $0 }
     if let leader { known.insert(leader) }
-    return known.isSubset(of: useless) ? [] : send()
+    return known.isSubset(of: failedServers) ? [] : send()
   }
 
   private mutating func begin() -> [ClientEffect] {
@@ -85,15 +85,15 @@ public struct Client: ServiceClient {
   }
 
   private mutating func send() -> [ClientEffect] {
-    if let most = settings.attempts, attempts >= most {
+    if let maxAttempts = settings.attempts, attempts >= maxAttempts {
       return end(session == nil ? .refused("no server has opened a session") : .unknown)
     }
     attempts += 1
-    if known.isSubset(of: useless) { useless = [] }
-    let others = members.subtracting(useless).min() ?? known.subtracting(useless).min()
-    (asked, hasResponded) = (leader ?? others, false)
-    guard let asked else { return [.armRetry(timeout)] }
+    if known.isSubset(of: failedServers) { failedServers = [] }
+    let fallback = members.subtracting(failedServers).min() ?? known.subtracting(failedServers).min()
+    (target, hasResponded) = (leader ?? fallback, false)
+    guard let target else { return [.armRetry(timeout)] }
     let call = session.map { Request.Call.command(commands[0], in: $0) } ?? .open
-    return [.armRetry(timeout), .send(Request(number: number, call), to: asked)]
+    return [.armRetry(timeout), .send(Request(number: number, call), to: target)]
   }
 }

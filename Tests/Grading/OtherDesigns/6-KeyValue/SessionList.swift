@@ -62,12 +62,14 @@ struct SessionList: Hashable {
     let (time, lifetime) = (time, milliseconds(limits.lifetime))
     sessions.removeAll { time - $0.lastUse > lifetime }
     guard case .command(let command, let id) = record.call else { return open(index, record.limits) }
-    guard let place = sessions.firstIndex(where: { $0.id == id }) else { return .expired }
-    if record.number == sessions[place].number { return sessions[place].result.map { .done($0) } ?? .resultNotKept }
-    guard record.number > sessions[place].number else { return nil }
+    guard let position = sessions.firstIndex(where: { $0.id == id }) else { return .expired }
+    if record.number == sessions[position].number {
+      return sessions[position].result.map { .done($0) } ?? .resultNotKept
+    }
+    guard record.number > sessions[position].number else { return nil }
     let result = execute(command)
-    let kept = result.count <= limits.resultSize ? result : nil
-    sessions[place] = Session(id: id, number: record.number, result: kept, lastUse: time)
+    let cached = result.count <= limits.resultSize ? result : nil
+    sessions[position] = Session(id: id, number: record.number, result: cached, lastUse: time)
     return .done(result)
   }
 

@@ -7,11 +7,11 @@ import Vocabulary
 public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransferring>: Service {
   /// The service inside.
   public private(set) var service: ServiceServer<Machine, Server>
-  private var office: LeaderReadState?
+  private var leaderState: LeaderReadState?
   /// The reads about which the leader is asked.
-  private var asked: [Read] = []
+  private var forwardedReads: [Read] = []
   /// Whether a leader may rely on a heartbeat that the server received before it restarted.
-  private var isBound: Bool
+  private var isStickyAfterRestart: Bool
   private let id: ServerID
   private let settings: Settings
 
@@ -24,27 +24,27 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   ) throws(BootFailure) -> (ReadingServer, [Effect]) {
     let (service, effects) = try ServiceServer<Machine, Server>.boot(
       id, in: configuration, settings: settings, from: disk)
-    let isBound = service.status.term > .zero && !service.status.isLeader
-    var server = ReadingServer(service: service, isBound: isBound, id: id, settings: settings)
+    let isStickyAfterRestart = service.status.term > .zero && !service.status.isLeader
+    var server = ReadingServer(service: service, isStickyAfterRestart: isStickyAfterRestart, id: id, settings: settings)
     let time = settings.election.minimumTimeout
-    return (server, effects + (isBound ? [.arm(stickiness, time...time)] : []) + server.advance())
+    return (server, effects + (isStickyAfterRestart ? [.arm(stickiness, time...time)] : []) + server.advance())
   }
 
-  private init(service: ServiceServer<Machine, Server>, isBound: Bool, id: ServerID, settings: Settings) {
-    (self.service, self.isBound, self.id, self.settings) = (service, isBound, id, settings)
+  private init(service: ServiceServer<Machine, Server>, isStickyAfterRestart: Bool, id: ServerID, settings: Settings) {
+    (self.service, self.isStickyAfterRestart, self.id, self.settings) = (service, isStickyAfterRestart, id, settings)
   }
 
   /// The membership of the server inside.
   public var membership: MembershipStatus? {
     service.membership.map {
-      MembershipStatus(configuration: $0.configuration, index: $0.index, isSticky: $0.isSticky || isBound)
+      MembershipStatus(configuration: $0.configuration, index: $0.index, isSticky: $0.isSticky || isStickyAfterRestart)
     }
   }
 
   /// Handles a message: the service first.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     switch message {
-    case .requestVote, .preVote: if isBound { return [] }
+    case .requestVote, .preVote: if isStickyAfterRestart { return [] }
     default: break
     }
     let effects = service.receive(message, from: sender)
@@ -53,15 +53,16 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   private mutating func answer(_ message: Message, from sender: ServerID) -> [Effect] {
     switch message {
-    case .appendEntries: return questions
-    case .appendEntriesReply(let reply): office?.note(reply, of: sender)
-    case .confirmLeadership(let question):
-      return [.send(.confirmLeadershipReply(question.reply(in: service.status.term)), to: sender)]
-    case .confirmLeadershipReply(let reply): office?.note(reply, of: sender)
-    case .readIndex(let question): return confirm(Read(id: question.read, server: sender, command: []))
+    case .appendEntries: return readIndexRequests
+    case .appendEntriesReply(let reply): leaderState?.record(reply, of: sender)
+    case .confirmLeadership(let request):
+      return [.send(.confirmLeadershipReply(request.reply(in: service.status.term)), to: sender)]
+    case .confirmLeadershipReply(let reply): leaderState?.record(reply, of: sender)
+    case .readIndex(let request): return confirm(Read(id: request.read, server: sender, command: []))
     case .readIndexReply(let reply):
-      for place in asked.indices where asked[place].id == reply.read && asked[place].index == nil {
-        asked[place].index = reply.index
+      for position in forwardedReads.indices
+      where forwardedReads[position].id == reply.read && forwardedReads[position].index == nil {
+        forwardedReads[position].index = reply.index
       }
     default: break
     }
@@ -70,31 +71,31 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// Handles a timeout.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
-    if timer == Self.stickiness { isBound = false }
-    office?.end(timer)
+    if timer == Self.stickiness { isStickyAfterRestart = false }
+    leaderState?.expireLease(timer)
     let effects = service.timerFired(timer)
     guard timer == .heartbeat else { return effects + advance() }
     let settings = settings
-    let lease = office?.beginLease(with: effects, settings) ?? []
-    return lease + effects + (office?.questions(in: service.configuration) ?? []) + advance()
+    let lease = leaderState?.beginLease(with: effects, settings) ?? []
+    return lease + effects + (leaderState?.confirmationRequests(in: service.configuration) ?? []) + advance()
   }
 
   /// Handles a client's request: a read here, and anything else in the service.
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] {
-    let isForLog = request.consistency == nil && (office == nil || settings.reads.way == .log)
-    guard !isForLog, case .command(let command, _) = request.call, service.machine.read(command) != nil else {
+    let usesLog = request.consistency == nil && (leaderState == nil || settings.reads.way == .log)
+    guard !usesLog, case .command(let command, _) = request.call, service.machine.read(command) != nil else {
       return handle { service in ((), service.receive(request, from: client)) }.1
     }
     let read = Read(id: ReadID(client: client, number: request.number), server: id, command: command)
     if request.consistency == .stale { return [result(of: read)] }
-    guard asked.count + (office?.reads.count ?? 0) < settings.service.pendingRequests else {
+    guard forwardedReads.count + (leaderState?.reads.count ?? 0) < settings.service.pendingRequests else {
       return [respond(.busy, to: read)]
     }
-    if office != nil { return confirm(read) + advance() }
+    if leaderState != nil { return confirm(read) + advance() }
     guard service.status.role.followed != nil else { return [respond(.redirected(to: nil), to: read)] }
-    if asked.contains(where: { $0.id == read.id }) { return [] }
-    asked.append(read)
-    return questions.suffix(1)
+    if forwardedReads.contains(where: { $0.id == read.id }) { return [] }
+    forwardedReads.append(read)
+    return readIndexRequests.suffix(1)
   }
 
   /// Lets the service inside handle an event.
@@ -110,9 +111,9 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   private var applied: Index { service.status.commitIndex }
 
   /// The questions to the leader about all reads whose index is not known.
-  private var questions: [Effect] {
+  private var readIndexRequests: [Effect] {
     guard let leader = service.status.role.followed else { return [] }
-    return asked.filter { $0.index == nil }.map {
+    return forwardedReads.filter { $0.index == nil }.map {
       .send(.readIndex(ReadIndex(term: service.status.term, read: $0.id)), to: leader)
     }
   }
@@ -126,8 +127,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// A leader with a lease completes a read at once.
   private mutating func confirm(_ read: Read) -> [Effect] {
-    guard let office, applied >= office.first, office.hasLease(in: service.configuration) else {
-      self.office?.add(read)
+    guard let leaderState, applied >= leaderState.firstIndex, leaderState.hasLease(in: service.configuration) else {
+      self.leaderState?.add(read)
       return []
     }
     return [complete(read)]
@@ -141,25 +142,25 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   /// What follows from any event.
   private mutating func advance() -> [Effect] {
-    var effects = changeOffice()
-    if let office, applied >= office.first {
-      let (confirmed, questions) = self.office?.advance(in: service.configuration) ?? ([], [])
-      effects += confirmed.map(complete) + questions
+    var effects = updateLeaderState()
+    if let leaderState, applied >= leaderState.firstIndex {
+      let (confirmed, confirmationRequests) = self.leaderState?.advance(in: service.configuration) ?? ([], [])
+      effects += confirmed.map(complete) + confirmationRequests
     }
-    let ready = asked.filter { read in read.index.map { $0 <= applied } ?? false }
-    asked.removeAll(where: ready.contains)
+    let ready = forwardedReads.filter { read in read.index.map { $0 <= applied } ?? false }
+    forwardedReads.removeAll(where: ready.contains)
     return effects + ready.map(result)
   }
 
   /// Begins or ends a leadership, if the service has.
-  private mutating func changeOffice() -> [Effect] {
+  private mutating func updateLeaderState() -> [Effect] {
     let status = service.status
-    guard office?.term != (status.isLeader ? status.term : nil) else { return [] }
-    let own = office?.reads.filter { $0.server == id } ?? []
-    office = nil
+    guard leaderState?.term != (status.isLeader ? status.term : nil) else { return [] }
+    let own = leaderState?.reads.filter { $0.server == id } ?? []
+    leaderState = nil
     if status.isLeader {
-      office = LeaderReadState(of: id, in: status.term, first: status.last.index, taking: asked)
-      asked = []
+      leaderState = LeaderReadState(of: id, in: status.term, firstIndex: status.last.index, taking: forwardedReads)
+      forwardedReads = []
     }
     return own.map { respond(.redirected(to: status.role.followed), to: $0) }
   }
@@ -169,7 +170,7 @@ extension ReadingServer: LeadershipTransferring {
   /// Hands the leadership over, and with it the lease.
   public mutating func transferLeadership(to target: ServerID?) -> (TransferAnswer, [Effect]) {
     let (answer, effects) = handle { service in service.handle { server in server.transferLeadership(to: target) } }
-    if case .accepted = answer { office?.giveAway() }
+    if case .accepted = answer { leaderState?.revokeLeases() }
     return (answer, effects)
   }
 }

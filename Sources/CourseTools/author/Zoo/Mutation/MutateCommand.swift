@@ -21,8 +21,8 @@ struct MutateCommand {
   /// Lists the mutations without testing them.
   func list() throws -> Bool {
     let mutants = try mutants()
-    for mutant in mutants { try terminal.say(Self.text(of: mutant)) }
-    try terminal.say("\n\(counted(mutants.count, "edit"))")
+    for mutant in mutants { try terminal.printLine(Self.text(of: mutant)) }
+    try terminal.printLine("\n\(counted(mutants.count, "edit"))")
     return true
   }
 
@@ -30,13 +30,13 @@ struct MutateCommand {
     let mutants = try mutants()
     let survivors = try context.checkout.survivors(of: request.lesson)
     let report = MutationReport(
-      lesson: request.lesson, mutants: mutants, fates: try runMutants(mutants, survivors), survivors: survivors,
-      areAll: request.sample == nil && request.kind == nil && request.files.isEmpty)
+      lesson: request.lesson, mutants: mutants, outcomes: try runMutants(mutants, survivors), survivors: survivors,
+      isExhaustive: request.sample == nil && request.kind == nil && request.files.isEmpty)
     switch request.format {
-    case .json: try terminal.say(report.document.json())
-    case .text: try terminal.say(report.text)
+    case .json: try terminal.printLine(report.document.json())
+    case .text: try terminal.printLine(report.text)
     }
-    return report.isGood
+    return report.isSuccess
   }
 
   /// The selected mutations, sorted by file and line.
@@ -52,46 +52,46 @@ struct MutateCommand {
       let mutations = Mutator(text).mutations.filter { request.kind ?? $0.kind == $0.kind }
       return mutations.map { Mutant(file: file, mutation: $0) }
     }
-    return request.sample?.of(mutants) ?? mutants
+    return request.sample?.select(mutants) ?? mutants
   }
 
   private func runMutants(_ mutants: [Mutant], _ survivors: Survivors) throws -> [MutantOutcome] {
-    terminal.note("Building the package for lesson \(request.lesson.number) …")
-    let base = try BaselineBuild(zoo, on: terminal)
-    let runners = try base.runners(request.jobs, terminal)
-    let catchers = KillingTestCache(of: "mutations", in: request.lesson, of: context.checkout)
+    terminal.printStatus("Building the package for lesson \(request.lesson.number) …")
+    let baseline = try BaselineBuild(zoo, on: terminal)
+    let runners = try baseline.runners(request.jobs, terminal)
+    let killingTests = KillingTestCache(of: "mutations", in: request.lesson, of: context.checkout)
     // Save the cache even if a later edit throws an error.
-    defer { try? catchers.save() }
+    defer { try? killingTests.save() }
     let queue = WorkQueue<Mutant, MutantOutcome>(mutants) { try show($0, $1, survivors) }
-    let fates = try queue.run(with: runners) { (runner: inout BugRunner, mutant) in
-      try runMutant(mutant, with: &runner, catchers)
+    let outcomes = try queue.run(with: runners) { (runner: inout BugRunner, mutant) in
+      try runMutant(mutant, with: &runner, killingTests)
     }
     terminal.endProgress()
-    return fates
+    return outcomes
   }
 
   private func runMutant(
-    _ mutant: Mutant, with runner: inout BugRunner, _ catchers: KillingTestCache
+    _ mutant: Mutant, with runner: inout BugRunner, _ killingTests: KillingTestCache
   ) throws -> MutantOutcome {
     let (file, edit) = (mutant.file, "\(mutant.file):\n\(mutant.mutation.edit)")
     let texts = [zoo.path(of: file): mutant.mutation.text]
-    let likely = catchers.likely(for: edit, in: file)
+    let likely = killingTests.likelyTests(for: edit, in: file)
     switch try runner.runTests(texts, likely: likely, until: { _ in true }) {
     case .doesNotCompile: return .doesNotCompile
-    case .played(let results):
+    case .completed(let results):
       let failing = results.filter { !$0.passed }.map(\.test)
-      catchers.note(failing.first, for: edit, in: file)
+      killingTests.record(failing.first, for: edit, in: file)
       return failing.first.map { .killed(by: $0) } ?? .survived
     }
   }
 
   /// Updates the progress line, and prints the mutation if it is an unexplained survivor.
-  private func show(_ mutant: Mutant, _ fate: MutantOutcome, _ survivors: Survivors) throws {
+  private func show(_ mutant: Mutant, _ outcome: MutantOutcome, _ survivors: Survivors) throws {
     terminal.progress("\(mutant.file):\(mutant.mutation.line)  \(mutant.mutation.kind)")
     let isExplained = survivors.reason(for: mutant.mutation, in: mutant.file) != nil
-    guard fate == .survived, !isExplained, request.format == .text else { return }
+    guard outcome == .survived, !isExplained, request.format == .text else { return }
     terminal.endProgress()
-    try terminal.say(Self.text(of: mutant))
+    try terminal.printLine(Self.text(of: mutant))
   }
 
   static func text(of mutant: Mutant) -> String {

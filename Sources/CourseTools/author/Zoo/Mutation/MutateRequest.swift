@@ -18,10 +18,10 @@ struct MutateRequest: Equatable {
 }
 
 extension MutateRequest {
-  init(parsing words: ArraySlice<String>) throws {
+  init(parsing rawArguments: ArraySlice<String>) throws {
     // `--write` saved data that `lab test` no longer needs. Scripts may still pass it.
     let arguments = try Arguments(
-      words, of: Self.name, flags: ["--list", "--write"], values: ["--kind", "--sample", "--jobs", "--format"])
+      rawArguments, of: Self.name, flags: ["--list", "--write"], values: ["--kind", "--sample", "--jobs", "--format"])
     lesson = try arguments.lesson(for: Self.name)
     files = Array(arguments.operands.dropFirst())
     sample = try arguments.sample(of: "mutation")
@@ -36,12 +36,12 @@ extension MutateRequest {
 
   func run(in context: Context) throws -> Bool {
     // On an interrupt, terminate the workers' child processes before exiting.
-    let interrupts = Interrupts.hold()
-    defer { interrupts.release() }
+    let interrupts = Interrupts.block()
+    defer { interrupts.unblock() }
     try context.require(lesson, from: .reference)
     let command = MutateCommand(request: self, context: context)
     if isList { return try command.list() }
-    return try FolderLock.hold(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
+    return try FolderLock.withLock(context.checkout.makeFolder(".build/lab/zoo"), on: context.terminal) {
       try command.run()
     }
   }

@@ -28,22 +28,24 @@ struct MutationReport {
   private let lesson: Lesson
 
   /// Whether every survivor has an explanation, and no explanation is stale.
-  var isGood: Bool { document.survivors.allSatisfy { $0.why != nil } && document.stale.isEmpty }
+  var isSuccess: Bool { document.survivors.allSatisfy { $0.why != nil } && document.stale.isEmpty }
 
-  /// - Parameter areAll: whether `mutants` contains all of the lesson's mutations. If not, an explanation for an
+  /// - Parameter isExhaustive: whether `mutants` contains all of the lesson's mutations. If not, an explanation for an
   ///   untested edit is not considered stale.
-  init(lesson: Lesson, mutants: [MutateCommand.Mutant], fates: [MutantOutcome], survivors: Survivors, areAll: Bool) {
+  init(
+    lesson: Lesson, mutants: [MutateCommand.Mutant], outcomes: [MutantOutcome], survivors: Survivors, isExhaustive: Bool
+  ) {
     self.lesson = lesson
-    let pairs = Array(zip(mutants, fates))
-    let alive = pairs.filter { $0.1 == .survived }.map(\.0)
+    let pairs = Array(zip(mutants, outcomes))
+    let surviving = pairs.filter { $0.1 == .survived }.map(\.0)
     let stale = survivors.entries.filter { entry in
-      let isPlayed = areAll || mutants.contains { entry.explains($0.mutation, in: $0.file) }
-      return isPlayed && !alive.contains { entry.explains($0.mutation, in: $0.file) }
+      let wasTested = isExhaustive || mutants.contains { entry.explains($0.mutation, in: $0.file) }
+      return wasTested && !surviving.contains { entry.explains($0.mutation, in: $0.file) }
     }
-    let played = pairs.count { $0.1 != .doesNotCompile }
+    let tested = pairs.count { $0.1 != .doesNotCompile }
     document = Document(
-      lesson: lesson.number, played: played, killed: played - alive.count,
-      survivors: alive.map { mutant in
+      lesson: lesson.number, played: tested, killed: tested - surviving.count,
+      survivors: surviving.map { mutant in
         Survivor(
           file: mutant.file, line: mutant.mutation.line, kind: mutant.mutation.kind, before: mutant.mutation.before,
           after: mutant.mutation.after, why: survivors.reason(for: mutant.mutation, in: mutant.file))

@@ -13,9 +13,9 @@ extension Mutator {
   // MARK: Statements
 
   /// Deletes each statement, except declarations.
-  var statements: [Mutation] {
+  var statementMutations: [Mutation] {
     codeBlocks.flatMap { block in
-      starts(in: block).flatMap { drop(from: $0, in: block) }
+      statementStarts(in: block).flatMap { deleteStatement(from: $0, in: block) }
     }
   }
 
@@ -23,80 +23,85 @@ extension Mutator {
   private var codeBlocks: [Int] {
     var blocks: [Int] = []
     var isType = false
-    for (place, token) in tokens.enumerated() {
-      if token.kind == .word, Self.types.contains(String(token.text)) { isType = true }
+    for (index, token) in tokens.enumerated() {
+      if token.kind == .identifier, Self.types.contains(String(token.text)) { isType = true }
       guard token == "{" else { continue }
-      if !isType { blocks.append(place) }
+      if !isType { blocks.append(index) }
       isType = false
     }
     return blocks
   }
 
   /// The first token of each statement in a block. A statement starts a line or follows a case label.
-  private func starts(in block: Int) -> [Int] {
-    guard let end = partner[block] else { return [] }
-    var starts: [Int] = []
-    var place = block + 1
-    while place < end {
-      if isLineEnd(after: place - 1), !isContinued(at: place), !isOpen(after: place - 1) { starts.append(place) }
-      place = next(after: place)
+  private func statementStarts(in block: Int) -> [Int] {
+    guard let end = matchingBracket[block] else { return [] }
+    var statementStarts: [Int] = []
+    var index = block + 1
+    while index < end {
+      if isLineEnd(after: index - 1), !isContinued(at: index), !continuesOnNextLine(after: index - 1) {
+        statementStarts.append(index)
+      }
+      index = next(after: index)
     }
-    return starts.flatMap { ["case", "default"].contains(tokens[$0].text) ? labelEnd(after: $0, before: end) : [$0] }
+    return statementStarts.flatMap {
+      ["case", "default"].contains(tokens[$0].text) ? labelEnd(after: $0, before: end) : [$0]
+    }
   }
 
   /// The token after a case label, if a statement follows on the same line.
   private func labelEnd(after start: Int, before end: Int) -> [Int] {
-    var place = start
-    while place < end, tokens[place] != ":" { place = next(after: place) }
-    return place + 1 < end && !isLineEnd(after: place) ? [place + 1] : []
+    var index = start
+    while index < end, tokens[index] != ":" { index = next(after: index) }
+    return index + 1 < end && !isLineEnd(after: index) ? [index + 1] : []
   }
 
   /// Whether the statement continues on the next line after this token.
-  private func isOpen(after place: Int) -> Bool {
-    let token = tokens[place]
-    return token.kind == .sign && token.hasSpaceBefore || token == "," || token == "else"
+  private func continuesOnNextLine(after index: Int) -> Bool {
+    let token = tokens[index]
+    return token.kind == .operatorSymbol && token.hasSpaceBefore || token == "," || token == "else"
   }
 
-  private func drop(from start: Int, in block: Int) -> [Mutation] {
-    guard let end = partner[block], !Self.declarations.contains(String(tokens[start].text)) else { return [] }
+  private func deleteStatement(from start: Int, in block: Int) -> [Mutation] {
+    guard let end = matchingBracket[block], !Self.declarations.contains(String(tokens[start].text)) else { return [] }
     var last = start
-    var place = start
-    while place < end {
-      last = next(after: place) - 1
-      place = last + 1
-      if isLineEnd(after: last), place < end, !isContinued(at: place), !isOpen(after: last) { break }
+    var index = start
+    while index < end {
+      last = next(after: index) - 1
+      index = last + 1
+      if isLineEnd(after: last), index < end, !isContinued(at: index), !continuesOnNextLine(after: last) { break }
     }
     // A case must contain at least one statement.
-    let follows = tokens[start - 1] == ":"
-    return [mutation("statement", range(start, last), follows ? "break" : "")]
+    let followsCaseLabel = tokens[start - 1] == ":"
+    return [mutation("statement", range(start, last), followsCaseLabel ? "break" : "")]
   }
 
   // MARK: Results
 
   /// Replaces the body of each function that returns a Boolean or an array with a constant. In Boolean functions, also
   /// replaces each returned value.
-  var returns: [Mutation] {
+  var returnMutations: [Mutation] {
     codeBlocks.flatMap { block -> [Mutation] in
-      guard let end = partner[block], end > block + 1 else { return [] }
+      guard let end = matchingBracket[block], end > block + 1 else { return [] }
       if tokens[block - 1] == "Bool" {
         return ["true", "false"].flatMap { constant in
-          [body(block, end, constant)] + returns(from: block, to: end, constant)
+          [replaceBody(block, end, constant)] + returnMutations(from: block, to: end, constant)
         }
       }
-      let isList = tokens[block - 1] == "]" && partner[block - 1].map { $0 > 0 && tokens[$0 - 1] == "->" } == true
-      return isList ? [body(block, end, "[]")] : []
+      let isList =
+        tokens[block - 1] == "]" && matchingBracket[block - 1].map { $0 > 0 && tokens[$0 - 1] == "->" } == true
+      return isList ? [replaceBody(block, end, "[]")] : []
     }
   }
 
-  private func body(_ block: Int, _ end: Int, _ constant: String) -> Mutation {
+  private func replaceBody(_ block: Int, _ end: Int, _ constant: String) -> Mutation {
     mutation("constant", range(block + 1, end - 1), constant)
   }
 
-  private func returns(from block: Int, to end: Int, _ constant: String) -> [Mutation] {
-    (block..<end).filter { tokens[$0] == "return" }.compactMap { place in
-      var last = place
+  private func returnMutations(from block: Int, to end: Int, _ constant: String) -> [Mutation] {
+    (block..<end).filter { tokens[$0] == "return" }.compactMap { index in
+      var last = index
       while last + 1 < end, !isLineEnd(after: last), tokens[last + 1] != "}" { last = next(after: last + 1) - 1 }
-      return last > place ? mutation("constant", range(place + 1, last), constant) : nil
+      return last > index ? mutation("constant", range(index + 1, last), constant) : nil
     }
   }
 
@@ -104,10 +109,10 @@ extension Mutator {
 
   /// Swaps each pair of adjacent arguments in a call, keeping the labels in place. `max` and `min` are skipped, because
   /// they are commutative.
-  var calls: [Mutation] {
-    tokens.indices.flatMap { place -> [Mutation] in
-      guard tokens[place] == "(", let end = partner[place], end > place, isCall(at: place) else { return [] }
-      let values = arguments(from: place + 1, to: end)
+  var argumentSwaps: [Mutation] {
+    tokens.indices.flatMap { index -> [Mutation] in
+      guard tokens[index] == "(", let end = matchingBracket[index], end > index, isCall(at: index) else { return [] }
+      let values = arguments(from: index + 1, to: end)
       return zip(values, values.dropFirst()).map { one, other in
         let between = code[tokens[one.last].range.upperBound..<tokens[other.first].range.lowerBound]
         let swapped = text(other.first, other.last) + between + text(one.first, one.last)
@@ -116,10 +121,10 @@ extension Mutator {
     }
   }
 
-  private func isCall(at place: Int) -> Bool {
-    guard place > 0, tokens[place - 1].kind == .word, !tokens[place].hasSpaceBefore else { return false }
-    let name = tokens[place - 1]
-    let isDeclared = place > 1 && ["func", "case", "indirect"].contains(tokens[place - 2].text)
+  private func isCall(at index: Int) -> Bool {
+    guard index > 0, tokens[index - 1].kind == .identifier, !tokens[index].hasSpaceBefore else { return false }
+    let name = tokens[index - 1]
+    let isDeclared = index > 1 && ["func", "case", "indirect"].contains(tokens[index - 2].text)
     return !isDeclared && !["init", "subscript", "#selector", "max", "min"].contains(name.text)
   }
 
@@ -127,15 +132,15 @@ extension Mutator {
   private func arguments(from start: Int, to end: Int) -> [(first: Int, last: Int)] {
     var values: [(first: Int, last: Int)] = []
     var first = start
-    var place = start
-    while place <= end {
-      if place == end || tokens[place] == "," {
-        let hasLabel = first + 1 < place && tokens[first].kind == .word && tokens[first + 1] == ":"
+    var index = start
+    while index <= end {
+      if index == end || tokens[index] == "," {
+        let hasLabel = first + 1 < index && tokens[first].kind == .identifier && tokens[first + 1] == ":"
         let value = hasLabel ? first + 2 : first
-        if value < place { values.append((value, place - 1)) }
-        first = place + 1
+        if value < index { values.append((value, index - 1)) }
+        first = index + 1
       }
-      place = place == end ? place + 1 : next(after: place)
+      index = index == end ? index + 1 : next(after: index)
     }
     return values
   }

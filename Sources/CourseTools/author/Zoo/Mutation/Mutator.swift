@@ -7,20 +7,20 @@ struct Mutator {
   let code: String
   let tokens: [Token]
   /// Maps the index of each bracket token to the index of its matching bracket.
-  let partner: [Int: Int]
+  let matchingBracket: [Int: Int]
 
   init(_ code: String) {
     self.code = code
     tokens = Tokenizer.tokens(of: code)
-    var partner: [Int: Int] = [:]
+    var matchingBracket: [Int: Int] = [:]
     var open: [Int] = []
-    for (place, token) in tokens.enumerated() where token.kind == .mark {
-      if "([{".contains(token.text) { open.append(place) }
+    for (index, token) in tokens.enumerated() where token.kind == .punctuation {
+      if "([{".contains(token.text) { open.append(index) }
       if ")]}".contains(token.text), let start = open.popLast() {
-        (partner[start], partner[place]) = (place, start)
+        (matchingBracket[start], matchingBracket[index]) = (index, start)
       }
     }
-    self.partner = partner
+    self.matchingBracket = matchingBracket
   }
 
   /// The kinds of mutation.
@@ -28,9 +28,9 @@ struct Mutator {
 
   /// All distinct mutations, in source order.
   var mutations: [Mutation] {
-    let all = operators + conditions + returns + statements + calls
-    var known: Set<String> = []
-    return all.filter { $0.text != code && known.insert($0.text).inserted }
+    let all = tokenMutations + conditionMutations + returnMutations + statementMutations + argumentSwaps
+    var seen: Set<String> = []
+    return all.filter { $0.text != code && seen.insert($0.text).inserted }
       .enumerated().sorted { ($0.element.line, $0.offset) < ($1.element.line, $1.offset) }.map(\.element)
   }
 
@@ -46,14 +46,14 @@ struct Mutator {
   func text(_ first: Int, _ last: Int) -> Substring { code[range(first, last)] }
 
   /// Whether a line break follows a token.
-  func isLineEnd(after place: Int) -> Bool {
-    guard place + 1 < tokens.count else { return true }
-    return code[tokens[place].range.upperBound..<tokens[place + 1].range.lowerBound].contains("\n")
+  func isLineEnd(after index: Int) -> Bool {
+    guard index + 1 < tokens.count else { return true }
+    return code[tokens[index].range.upperBound..<tokens[index + 1].range.lowerBound].contains("\n")
   }
 
   /// The index after a token or, for an opening bracket, after its matching bracket.
-  func next(after place: Int) -> Int {
-    guard tokens[place].kind == .mark, let end = partner[place], end > place else { return place + 1 }
+  func next(after index: Int) -> Int {
+    guard tokens[index].kind == .punctuation, let end = matchingBracket[index], end > index else { return index + 1 }
     return end + 1
   }
 }
@@ -69,7 +69,7 @@ extension Mutator {
   ]
 
   /// Pairs of names that are easily confused.
-  private static let siblings: [(String, String)] = [
+  private static let confusableNames: [(String, String)] = [
     (".voters", ".members"), (".learners", ".voters"), (".matchIndex", ".nextIndex"), (".commitIndex", ".last.index"),
     (".first", ".last"), (".prefix", ".suffix"), (".dropFirst", ".dropLast"), (".removeFirst", ".removeLast"),
     (".lowerBound", ".upperBound"), (".union", ".intersection"), (".election", ".heartbeat"),
@@ -77,55 +77,55 @@ extension Mutator {
 
   /// Replaces operators, increments numbers, removes `+ 1`, `.next` and `!`, flips Boolean literals, and substitutes
   /// similar names.
-  fileprivate var operators: [Mutation] { tokens.indices.flatMap { operators(at: $0) } }
+  fileprivate var tokenMutations: [Mutation] { tokens.indices.flatMap { tokenMutations(at: $0) } }
 
-  private func operators(at place: Int) -> [Mutation] {
-    let token = tokens[place]
+  private func tokenMutations(at index: Int) -> [Mutation] {
+    let token = tokens[index]
     switch token.kind {
-    case .sign: return signs(at: place)
+    case .operatorSymbol: return operatorMutations(at: index)
     case .number:
       guard let number = Int(token.text) else { return [] }
       return [mutation("bound", token.range, "\(number + 1)")]
-    case .word: return words(at: place)
-    case .mark, .text: return []
+    case .identifier: return identifierMutations(at: index)
+    case .punctuation, .stringLiteral: return []
     }
   }
 
-  private func signs(at place: Int) -> [Mutation] {
-    let token = tokens[place]
+  private func operatorMutations(at index: Int) -> [Mutation] {
+    let token = tokens[index]
     let isRange = token == "..<" || token == "..."
     if token.isInfix || isRange, let (kind, others) = Self.infixes[String(token.text)] {
-      return others.map { mutation(kind, token.range, $0) } + shift(at: place)
+      return others.map { mutation(kind, token.range, $0) } + offByOneMutations(at: index)
     }
-    let isPrefix = token == "!" && !token.hasSpaceAfter && (token.hasSpaceBefore || isOpened(before: place))
+    let isPrefix = token == "!" && !token.hasSpaceAfter && (token.hasSpaceBefore || hasOpeningDelimiter(before: index))
     return isPrefix ? [mutation("condition", token.range, "")] : []
   }
 
   /// Drops `+ 1` and `- 1`.
-  private func shift(at place: Int) -> [Mutation] {
-    guard place > 0, ["+", "-"].contains(tokens[place].text), place + 1 < tokens.count, tokens[place + 1] == "1" else {
+  private func offByOneMutations(at index: Int) -> [Mutation] {
+    guard index > 0, ["+", "-"].contains(tokens[index].text), index + 1 < tokens.count, tokens[index + 1] == "1" else {
       return []
     }
-    return [mutation("bound", tokens[place - 1].range.upperBound..<tokens[place + 1].range.upperBound, "")]
+    return [mutation("bound", tokens[index - 1].range.upperBound..<tokens[index + 1].range.upperBound, "")]
   }
 
-  private func words(at place: Int) -> [Mutation] {
-    let token = tokens[place]
+  private func identifierMutations(at index: Int) -> [Mutation] {
+    let token = tokens[index]
     switch token.text {
     case ".next", ".previous": return [mutation("bound", token.range, "")]
     case "true": return [mutation("constant", token.range, "false")]
     case "false": return [mutation("constant", token.range, "true")]
     case "min", "max":
-      guard place + 1 < tokens.count, tokens[place + 1] == "(" else { return [] }
+      guard index + 1 < tokens.count, tokens[index + 1] == "(" else { return [] }
       return [mutation("bound", token.range, token == "min" ? "max" : "min")]
     case let name:
-      let others = Self.siblings.flatMap { $0 == name ? [$1] : $1 == name ? [$0] : [] }
+      let others = Self.confusableNames.flatMap { $0 == name ? [$1] : $1 == name ? [$0] : [] }
       return others.map { mutation("name", token.range, $0) }
     }
   }
 
-  private func isOpened(before place: Int) -> Bool {
-    place > 0 && tokens[place - 1].kind == .mark && "([{,".contains(tokens[place - 1].text)
+  private func hasOpeningDelimiter(before index: Int) -> Bool {
+    index > 0 && tokens[index - 1].kind == .punctuation && "([{,".contains(tokens[index - 1].text)
   }
 }
 
@@ -133,12 +133,14 @@ extension Mutator {
 
 extension Mutator {
   /// Negates each condition of an `if`, `guard`, `while` or ternary expression.
-  fileprivate var conditions: [Mutation] { tokens.indices.flatMap { clauses(at: $0) + choice(at: $0) } }
+  fileprivate var conditionMutations: [Mutation] {
+    tokens.indices.flatMap { clauseMutations(at: $0) + ternaryMutations(at: $0) }
+  }
 
-  private func clauses(at place: Int) -> [Mutation] {
-    guard ["if", "guard", "while"].contains(tokens[place].text) else { return [] }
+  private func clauseMutations(at index: Int) -> [Mutation] {
+    guard ["if", "guard", "while"].contains(tokens[index].text) else { return [] }
     var mutations: [Mutation] = []
-    var start = place + 1
+    var start = index + 1
     var end = start
     while end < tokens.count {
       let token = tokens[end]
@@ -159,25 +161,27 @@ extension Mutator {
   }
 
   /// Negates the condition of `a ? b : c`. The condition starts after the nearest token with lower precedence.
-  private func choice(at place: Int) -> [Mutation] {
-    guard tokens[place] == "?", tokens[place].isInfix, place > 0 else { return [] }
-    var start = place
+  private func ternaryMutations(at index: Int) -> [Mutation] {
+    guard tokens[index] == "?", tokens[index].isInfix, index > 0 else { return [] }
+    var start = index
     while start > 0 {
       let before = start - 1
       let token = tokens[before]
-      if token.kind == .mark, let open = partner[before], open < before {
+      if token.kind == .punctuation, let open = matchingBracket[before], open < before {
         start = open
         continue
       }
-      if ["return", "in", "=", "+=", "->", "??", "?", "else"].contains(token.text) || token.kind == .mark { break }
+      if ["return", "in", "=", "+=", "->", "??", "?", "else"].contains(token.text) || token.kind == .punctuation {
+        break
+      }
       if isLineEnd(after: before), !isContinued(at: start) { break }
       start = before
     }
-    return start < place ? negation(start, place - 1) : []
+    return start < index ? negation(start, index - 1) : []
   }
 
   /// Whether a token continues the expression on the previous line.
-  func isContinued(at place: Int) -> Bool {
-    tokens[place].isInfix || tokens[place].text.hasPrefix(".")
+  func isContinued(at index: Int) -> Bool {
+    tokens[index].isInfix || tokens[index].text.hasPrefix(".")
   }
 }

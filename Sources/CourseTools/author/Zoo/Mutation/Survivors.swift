@@ -83,8 +83,8 @@ extension Checkout {
     guard exists(path) else { return Survivors(entries: []) }
     do {
       return try Survivors(parsing: try text(of: path))
-    } catch let problem as CommandError {
-      throw CommandError(kind: problem.kind, message: "\(path): \(problem.message)")
+    } catch let error as CommandError {
+      throw CommandError(kind: error.kind, message: "\(path): \(error.message)")
     }
   }
 }
