@@ -119,8 +119,8 @@ struct Crashes {
       throw Violation(
         .progress(.recovery),
         """
-        A crash left \(fileSizes.isEmpty ? "no files" : fileSizes.joined(separator: ", ")) on S1's disk. Expected S1 to restart, \
-        but it failed: \(error)
+        A crash left \(fileSizes.isEmpty ? "no files" : fileSizes.joined(separator: ", ")) on S1's disk. Expected S1 \
+        to restart, but it failed: \(error)
         """)
     }
   }

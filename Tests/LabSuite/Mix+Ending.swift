@@ -74,8 +74,8 @@ extension CheckedCluster where Server: Reconfigurable {
         ? .progress(.liveness)
         : leaderStatus?.configuration?.isJoint == true ? .progress(.changesComplete) : .progress(.replication),
       """
-      Expected all members to follow one leader and commit its whole log \(settleTimeout) after all faults had healed, but \
-      they did not. Current state: \(summary(of: servers)).
+      Expected all members to follow one leader and commit its whole log \(settleTimeout) after all faults had healed, \
+      but they did not. Current state: \(summary(of: servers)).
       """)
   }
 
@@ -106,8 +106,8 @@ extension CheckedCluster where Server: Service {
     try awaitAnswers()
   }
 
-  /// Cuts one member off from the other servers, but not from the clients, and calls `action` with that member. Requires
-  /// that every call and every read still finishes.
+  /// Cuts one member off from the other servers, but not from the clients, and calls `action` with that member.
+  /// Requires that every call and every read still finishes.
   ///
   /// Only the reference solution is tested this way. The code that makes it pass is not part of any exercise.
   package mutating func finishCallsWithoutOneMember(_ action: (inout CheckedCluster, ServerID) throws -> Void) throws {
@@ -127,7 +127,8 @@ extension CheckedCluster where Server: Service {
       while let read = audit?.unansweredReads(at: id).first {
         try require(
           now < end, .progress(.callsComplete),
-          "Expected \(id) to answer or redirect the read \(read) within \(settleTimeout), but the read is still waiting."
+          "Expected \(id) to answer or redirect the read \(read) within \(settleTimeout), but the read is "
+            + "still waiting."
         )
         try run(for: .milliseconds(100))
       }

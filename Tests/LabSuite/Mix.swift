@@ -19,7 +19,7 @@ extension CheckedCluster where Server: Reconfigurable {
   /// Runs the cluster under random faults and `actions`.
   ///
   /// Most bugs that involve two features need the second to occur during the few milliseconds in which the first is
-  /// under way. Actions at random times rarely do, so many actions instead follow a turning point immediately, and are
+  /// under way. Actions at random times rarely do, so many actions instead follow a transition immediately, and are
   /// aimed at the server where it happened.
   package mutating func run(for duration: Duration, mixing actions: [Action<Server>]) throws {
     let end = now + duration
@@ -48,7 +48,7 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Runs until a server's role, configuration or snapshot changes, and returns that server. Skips half of these
-  /// turning points. Returns nil at `end`.
+  /// transitions. Returns nil at `end`.
   private mutating func runToMajorTransition(until end: Instant, through filter: MessageFilter?) throws -> ServerID? {
     if let filter { drop(filter) }
     while let step = try step(until: end) {

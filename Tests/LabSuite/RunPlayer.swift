@@ -70,7 +70,8 @@ struct RunPlayer<Server: RaftServer> {
       seek(to: position + 1)
     } else if currentViolation?.moment != nil {
       return
-        "The run cannot continue after a rule violation. Go back first, for example with `to \(max(1, totalEvents - 1))`."
+        "The run cannot continue after a rule violation. Go back first, for example with `to "
+        + "\(max(1, totalEvents - 1))`."
     } else {
       guard let command = playgroundCommand(for: line), playground.execute(command) > 0 else {
         return "That command is unknown, or not possible in the current state."

@@ -5,31 +5,31 @@ import Persistence
 import Vocabulary
 
 extension Benchmark {
-  /// Entries that three servers commit, with this many proposals in flight, after a log of this many entries.
+  /// Measures the commit throughput of three servers with `inFlight` concurrent proposals, after `length` entries.
   static func replication(inFlight: Int, after length: Int = 0) -> Benchmark {
     commitThroughput(by: ReplicatingServer.self, named: "replicating server", inFlight: inFlight, after: length)
   }
 
-  /// The same, written to a disk in memory before anything is promised.
+  /// Like `replication`, but servers persist entries to an in-memory disk before acknowledging them.
   static func durableReplication(inFlight: Int, after length: Int = 0) -> Benchmark {
     commitThroughput(by: Durable<ReplicatingServer>.self, named: "durable server", inFlight: inFlight, after: length)
   }
 
-  /// The same, by servers that compact their logs and can change their cluster, with commands of `payload` bytes.
-  /// With group commit, proposals that are made one right after the other share a sync.
+  /// Like `durableReplication`, with log compaction, membership changes, and commands of `payload` bytes.
+  /// With group commit, consecutive proposals share a sync.
   static func durableMembership(inFlight: Int, payload: Int = 16, groupCommit: Bool = false) -> Benchmark {
     commitThroughput(
       by: Durable<ReconfigurableServer>.self, named: groupCommit ? "group commit" : "durable, lessons 1 to 5",
       inFlight: inFlight, payload: payload, groupCommit: groupCommit)
   }
 
-  /// The same, by servers that also look whether a quorum replies, and limit what is not committed.
+  /// Like `durableMembership`, with CheckQuorum and flow control.
   static func durableAvailability(inFlight: Int) -> Benchmark {
     commitThroughput(by: Durable<AvailableServer>.self, named: "durable, with lesson 7", inFlight: inFlight)
   }
 
-  /// How much memory this process holds after each million of entries that three servers have committed, which keep
-  /// them on disks in memory and compact their logs. The first million is not counted: buffers find their size in it.
+  /// Returns the memory usage after each million entries that three servers commit, with in-memory disks and log
+  /// compaction. The first sample follows a warm-up of one million entries, which `millions` does not include.
   static func memoryOfLongRun(millions: Int) -> [Int] {
     var cluster = InMemoryCluster(Durable<ReconfigurableServer>.self)
     return (0...millions).map { _ in
@@ -46,8 +46,8 @@ extension Benchmark {
     let name =
       "\(name), \(inFlight) in flight" + (length == 0 ? "" : ", after \(length.abbreviated)")
       + (payload == 16 ? "" : ", \(payload >> 10) KiB")
-    // After a long log so few that no array has to be moved meanwhile, which happens each time it doubles. Of large
-    // commands so few that they take no longer than small ones.
+    // After a long log, commit few enough entries that no array is reallocated. With large commands, commit fewer, so
+    // that the run takes no longer than with small ones.
     let count = length == 0 ? min(200_000, (1 << 28) / payload) : 40_000
     return Benchmark(name: name, unit: "entries") {
       var cluster = InMemoryCluster(type)
@@ -62,13 +62,13 @@ extension Benchmark {
 }
 
 extension Int {
-  /// The number in words such as "10 k" and "1 M".
+  /// The number with a metric suffix, such as "10 k" or "1 M".
   fileprivate var abbreviated: String {
     self % 1_000_000 == 0 ? "\(self / 1_000_000) M" : "\(self / 1000) k"
   }
 }
 
-/// How much memory a log takes for each entry with a command of 16 bytes, in bytes.
+/// Returns the memory usage per log entry with a 16-byte command, in bytes.
 func memoryPerEntry() -> Int {
   let count = 1_000_000
   let before = heapBytes()

@@ -1,16 +1,16 @@
 import Foundation
 
-/// Something that is done for a while and counted.
+/// A workload whose throughput is measured.
 struct Benchmark: Sendable {
   let name: String
   let unit: String
   private let measure: @Sendable () -> (count: Int, seconds: Double)
 
-  /// What is to be measured.
+  /// Creates a benchmark.
   ///
   /// - Parameters:
-  ///   - prepare: makes what the work begins with. It is not measured.
-  ///   - work: does it for a while, and says how often.
+  ///   - prepare: creates the fixture. It is not timed.
+  ///   - work: runs the workload, and returns the number of operations.
   init<Fixture>(
     name: String, unit: String, prepare: @escaping @Sendable () -> Fixture,
     work: @escaping @Sendable (inout Fixture) -> Int
@@ -25,19 +25,19 @@ struct Benchmark: Sendable {
     }
   }
 
-  /// What is to be measured, where nothing has to be prepared.
+  /// Creates a benchmark that needs no fixture.
   init(name: String, unit: String, work: @escaping @Sendable () -> Int) {
     self.init(name: name, unit: unit, prepare: {}, work: { (_: inout Void) in work() })
   }
 
-  /// How often it is done in a second of processor time.
+  /// Runs the benchmark, and returns the operations per second of CPU time.
   func rate() -> Double {
     let (count, seconds) = measure()
     return (Double(count) / seconds).rounded()
   }
 }
 
-/// How long this process has kept a processor busy. Unlike the time on a clock it does not depend on what else runs.
+/// Returns this process's CPU time. Unlike wall-clock time, it excludes the time spent on other processes.
 private func cpuSeconds() -> Double {
   var time = timespec()
   clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &time)

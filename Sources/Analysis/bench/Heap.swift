@@ -1,7 +1,7 @@
 #if canImport(Darwin)
   import Darwin
 
-  /// How many bytes of memory this process has asked for and not given back.
+  /// Returns the size of this process's live heap allocations, in bytes.
   func heapBytes() -> Int {
     var heap = malloc_statistics_t()
     malloc_zone_statistics(nil, &heap)
@@ -10,7 +10,7 @@
 #else
   import Foundation
 
-  /// How many bytes of memory this process holds.
+  /// Returns this process's resident set size, in bytes.
   func heapBytes() -> Int {
     let pages = (try? String(contentsOfFile: "/proc/self/statm", encoding: .utf8))?.split(separator: " ").dropFirst()
       .first

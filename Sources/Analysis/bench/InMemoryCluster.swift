@@ -16,16 +16,16 @@ struct InMemoryCluster<Server: ReplicatedLog> {
   /// The messages that are being delivered, and those that were sent meanwhile.
   private var arriving: [Envelope?] = [], sent: [Envelope?] = []
   private var nextEnvelope = 0
-  /// How many entries the first server has applied.
+  /// The number of entries that S1 has applied.
   private(set) var applied = 0
   /// The clients of a service, those that are idle, and how many calls have completed.
   var clients: [BenchmarkClient] = []
   var idle: [Int] = []
   private(set) var completed = 0
-  /// How many messages the servers have sent each other.
+  /// The number of messages sent between servers.
   private(set) var messages = 0
 
-  /// A cluster that S1 leads.
+  /// Creates a cluster and elects S1.
   init(_: Server.Type, settings: Settings = Settings()) {
     let configuration = Configuration(voters: [1, 2, 3])
     for serverIndex in 0..<3 {
@@ -41,14 +41,14 @@ struct InMemoryCluster<Server: ReplicatedLog> {
   }
 
   /// Commits this many entries, with this many proposals waiting to be committed at any time. With group commit,
-  /// proposals that are made one right after the other share a write and a sync.
+  /// consecutive proposals share a write and a sync.
   mutating func commit(_ count: Int, inFlight: Int, command: [UInt8], groupCommit: Bool = false) {
     let target = applied + count
     var proposed = applied
     while applied < target {
       var group = GroupCommit()
       while proposed < min(target, applied + inFlight) {
-        // Every client sends bytes of its own.
+        // Give each proposal its own buffer, as separate clients would.
         var bytes = command
         bytes[0] = UInt8(truncatingIfNeeded: proposed)
         let (_, effects) = servers[0].propose(bytes)
@@ -61,7 +61,7 @@ struct InMemoryCluster<Server: ReplicatedLog> {
     deliverAll()
   }
 
-  /// A request arrives at the server that leads.
+  /// Delivers a client's request to the leader.
   mutating func request(_ request: Request, from client: Int) {
     perform(servers[0].receive(request, from: ClientID(client + 1)), of: 0)
   }
@@ -73,7 +73,7 @@ struct InMemoryCluster<Server: ReplicatedLog> {
     idle.append(client)
   }
 
-  /// The leader sends heartbeats.
+  /// Fires the leader's heartbeat timer, and delivers the resulting messages.
   mutating func sendHeartbeats() {
     perform(servers[0].timerFired(.heartbeat), of: 0)
     deliverAll()
@@ -112,7 +112,7 @@ struct InMemoryCluster<Server: ReplicatedLog> {
     }
   }
 
-  /// Returns a snapshot: of the state machine that is part of the server, or of one that does nothing but count.
+  /// Compacts a server's log with a snapshot of its state machine, or with a placeholder if it has none.
   private mutating func compact(_ serverIndex: Int, through index: Index) {
     let (last, data) = servers[serverIndex].stateMachineSnapshot ?? (index, [UInt8](repeating: 0, count: 16))
     let (_, effects) = servers[serverIndex].compact(through: last, data)
@@ -120,7 +120,7 @@ struct InMemoryCluster<Server: ReplicatedLog> {
   }
 }
 
-/// A client of a service, as far as it matters to the service.
+/// A minimal client: its session and its last request number.
 struct BenchmarkClient {
   var session: Request.Session?
   var number: UInt64 = 0

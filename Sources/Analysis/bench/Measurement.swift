@@ -1,16 +1,15 @@
-/// How much of something is done in a second, as the median of several runs.
+/// A benchmark's throughput, as the median of several runs.
 struct Measurement: Codable, Sendable {
   let name: String
   let unit: String
-  /// The rates of all runs, in units per second, the lowest first.
+  /// The rates of all runs, in units per second, in ascending order.
   let rates: [Double]
   /// The median of the rates, in units per second.
   let median: Double
-  /// The median in relation to the baseline, which runs turn by turn with all others: a figure that says less about the
-  /// machine than the rate does.
+  /// The median relative to the baseline's. It depends less on the machine than the rate does.
   let ratio: Double
 
-  /// Runs benchmarks several times, turn by turn, so that a machine that slows down does so for all of them. The first
+  /// Runs benchmarks several times, interleaved, so that a slowdown of the machine affects them all equally. The first
   /// is the baseline.
   static func all(of benchmarks: [Benchmark], runs: Int) -> [Measurement] {
     var rates = Array(repeating: [Double](), count: benchmarks.count)

@@ -2,8 +2,8 @@
 // linearizability checker.
 //
 // Each `Benchmark` counts operations per second of CPU time. `Measurement` takes the median of several runs, and
-// `Table` formats the results. `InMemoryCluster` connects three servers directly, to measure them without the simulator's
-// overhead.
+// `Table` formats the results. `InMemoryCluster` connects three servers directly, to measure them without the
+// simulator's overhead.
 //
 // Start with Benchmark.swift. Its extensions define the workloads.
 

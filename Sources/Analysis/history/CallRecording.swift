@@ -1,9 +1,9 @@
 import Console
 import Linearizability
 
-/// A counterexample as the recording of a run in which only clients are seen: see `Notes/reference/pages.md`.
+/// A counterexample as a recording that contains only client events; see `Notes/reference/pages.md`.
 ///
-/// A history says in which order things happened, and not when. So the places in it stand for the time.
+/// A history has no timestamps, so each event's position serves as its time.
 struct CallRecording {
   private struct Line: Encodable {
     let `is`: String
@@ -48,14 +48,14 @@ struct CallRecording {
         by: "C\(bar.operation.client)", text: bar.text, start: bar.span.lowerBound, end: bar.span.upperBound,
         pending: bar.operation.response == nil, conflict: bar.isInConflict)
     }
-    // So wide is the panel beside the diagram.
+    // The timeline's width is that of the panel beside the diagram.
     let end = Line(
       is: "violation", cause: moments.count, property: "Linearizability", text: counterexample.description,
       drawing: counterexample.timeline(width: 66), calls: bars)
     lines = [header] + calls + [end]
   }
 
-  /// The recording. No `<` is left in it, which could end the data in a page.
+  /// Returns the recording as JSON Lines. It escapes `<`, so that the text can be embedded in HTML.
   func text() throws -> String {
     try lines.map { try $0.jsonLine() }.joined(separator: "\n").replacing("<", with: "\\u003c")
   }

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// `lab history`: checks one file after another, and writes a line about each.
+/// `lab history`: checks each file and prints its verdict.
 struct HistoryCommand {
   private let options: Options
   private let files: [String]
@@ -10,7 +10,7 @@ struct HistoryCommand {
   private var tally = Tally()
   private var jsonReport = JSONReport()
 
-  /// Runs a command line. Exit code 0 stands for: all histories are linearizable.
+  /// Runs a command line. The exit code is 0 if all histories are linearizable.
   static func run(_ arguments: [String], on terminal: Terminal) throws -> ExitCode {
     let options = try Options(parsing: arguments)
     var command = HistoryCommand(options: options, files: try Files.named(by: options.paths), terminal: terminal)
@@ -30,7 +30,7 @@ struct HistoryCommand {
     return tally.exitCode
   }
 
-  /// Checks a file. One that cannot be read is a problem, and the others are checked anyway.
+  /// Checks a file. An unreadable file is reported as an error, and the remaining files are still checked.
   private mutating func check(_ index: Int) throws {
     let file = files[index]
     let history: RecordedHistory
@@ -69,7 +69,7 @@ struct HistoryCommand {
     terminal.printStatus("\(CommandName.history.prefix): \(problem.message)")
   }
 
-  /// Prints a line for a person.
+  /// Prints a line, unless the output format is JSON.
   private func printText(_ line: String) throws {
     if options.format == .text { try terminal.printLine(line) }
   }

@@ -8,22 +8,22 @@ struct HistoryResult {
     case unknown
   }
 
-  /// A violation in words and pictures.
+  /// A violation's explanation and diagrams.
   struct Violation {
     /// The index of the operation whose result can't be explained.
     let operation: Int?
     let explanation: String
     let timeline: String
-    /// The calls as a run, for a page: see `Notes/reference/pages.md`.
+    /// The calls as a recording for the viewer; see `Notes/reference/pages.md`.
     let recording: CallRecording
   }
 
   let verdict: Verdict
-  /// How many operations the history has.
+  /// The number of operations in the history.
   let operations: Int
   /// The time spent in the checker, including checks under other assumptions.
   private(set) var time: Duration
-  /// The reason of an unknown verdict.
+  /// The reason for an unknown verdict.
   private(set) var reason: String?
   private(set) var violation: Violation?
   /// The assumptions that the verdict depends on.
@@ -61,7 +61,7 @@ struct HistoryResult {
   private init<Model>(_ history: History<Model>, _ model: Model, _ options: Options, spent: Duration = .zero) {
     let clock = ContinuousClock()
     let start = clock.now - spent
-    // With a limit of time, the search goes on until then, however many steps that takes.
+    // A time limit replaces the step limit.
     var bounds = Bounds(
       steps: options.seconds == nil ? nil : .max, deadline: options.seconds.map { start + .seconds($0) })
     if let mebibytes = options.mebibytes { bounds.bytes = mebibytes << 20 }

@@ -1,22 +1,22 @@
-/// The verdicts for a program to read: one JSON document.
+/// The output of `--format json`.
 struct JSONReport: Encodable {
   struct History: Encodable {
     let file: String
     let verdict: String
     let operations: Int
     let seconds: Double
-    /// The reason of an unknown verdict.
+    /// The reason for an unknown verdict.
     let reason: String?
     /// The answer that no linearization explains.
     let violation: String?
-    /// The shortest prefix without a linearization, drawn.
+    /// A diagram of the shortest non-linearizable prefix.
     let timeline: String?
     /// The assumptions that the verdict depends on, if there are any.
     let notes: [String]?
   }
 
   private(set) var histories: [History] = []
-  /// The reasons why files have no verdict, or one that could not be shown.
+  /// The errors from reading histories and writing web pages.
   var problems: [String] = []
 
   mutating func add(_ result: HistoryResult, on file: String) {

@@ -1,14 +1,14 @@
 import Console
 
-/// What the command line asks for.
+/// The command-line options.
 struct Options: Equatable {
-  /// Files, and folders that stand for the files in them.
+  /// History files, or folders that contain them.
   var paths: [String] = []
   /// Whether the partitions of a history, such as keys, are checked together.
   var isUnpartitioned = false
-  /// Whether every violation is drawn, also where there are many files.
+  /// Whether to print each violation's timeline even if there are several files.
   var timeline = false
-  /// The folder for pages about violations.
+  /// The output folder for the violations' web pages.
   var pageDirectory: String?
   /// The time limit of a search.
   var seconds: Int?
@@ -47,7 +47,7 @@ extension Options {
   }
 
   private static func bound(_ option: String, in arguments: Arguments) throws -> Int? {
-    // No search needs more seconds or mebibytes than this, and no sum with it overflows.
+    // Clamp the value to avoid overflow. No search needs more seconds or mebibytes.
     try arguments.number(option, atLeast: 1).map { min($0, 1_000_000_000) }
   }
 }

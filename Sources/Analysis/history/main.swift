@@ -2,8 +2,8 @@
 // as Jepsen, are linearizable.
 //
 // `EventLog` detects a file's format and parses its events, and `Schedule` pairs each invocation with its completion.
-// `RecordedHistory` interprets the operations as a register or key-value workload. `HistoryResult` runs the linearizability
-// checker, and the result is formatted as text by `Report` or as JSON by `JSONReport`.
+// `RecordedHistory` interprets the operations as a register or key-value workload. `HistoryResult` runs the
+// linearizability checker, and the result is formatted as text by `Report` or as JSON by `JSONReport`.
 //
 // Start with HistoryCommand.swift.
 

@@ -48,7 +48,8 @@ package struct FramePipe {
 
   /// Receives a frame. Returns nil at end-of-file, on a read error, or if `waitUntilReadable` returns false.
   ///
-  /// - Parameter waitUntilReadable: called before each read, which blocks until data arrives. Return false to give up instead.
+  /// - Parameter waitUntilReadable: called before each read, which blocks until data arrives. Return false to give up
+  /// instead.
   /// - Throws: `Undecodable` if the length exceeds the limit, or if bytes beyond the end of the frame were read.
   package mutating func receive(after waitUntilReadable: () -> Bool = { true }) throws(Undecodable) -> ArraySlice<
     UInt8

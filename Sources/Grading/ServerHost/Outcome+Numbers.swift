@@ -2,8 +2,8 @@ import Vocabulary
 
 extension Outcome {
   /// Whether the terms, indexes and request numbers that the judge computes with are below 2^62, and no disk write
-  /// extends a file beyond `FramePipe.maxFrameLength`. No real run comes near these limits, but an untrusted process can send
-  /// any number, and an integer overflow or a huge allocation would crash the judge.
+  /// extends a file beyond `FramePipe.maxFrameLength`. No real run comes near these limits, but an untrusted process
+  /// can send any number, and an integer overflow or a huge allocation would crash the judge.
   ///
   /// Reply messages are exempt, except for `readIndexReply`, because they echo numbers from a request that the sender
   /// did not choose. `timeoutNow`, `confirmLeadership` and `readIndex` messages and `reply` are not checked either. The

@@ -1,6 +1,6 @@
 // The wire format of server calls and their responses. The judge decodes responses from untrusted bytes, so a decoder
 // must throw instead of trapping, and must not allocate memory based on a claimed length. Decoding checks the structure
-// of a response. `Outcome.isCountable` checks the range of its numbers.
+// of a response. `Outcome.hasNumbersInRange` checks the range of its numbers.
 
 import Bytes
 import Vocabulary

@@ -54,7 +54,7 @@ package enum BootResult: Hashable, Sendable {
 }
 
 /// A server's response to an event: its effects, and its observable state afterwards. The submission controls every
-/// field, so the judge checks `isCountable` before using one.
+/// field, so the judge checks `hasNumbersInRange` before using one.
 package struct Outcome: Hashable, Sendable {
   /// The value returned to a caller that is not another server.
   package enum Reply: Hashable, Sendable {

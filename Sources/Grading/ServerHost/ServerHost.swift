@@ -6,8 +6,8 @@
 // and state are written to standard output. ClientHost.swift does the same for clients.
 //
 // The hosting code shares a process with the submission, which can bypass it and send arbitrary bytes, so it enforces
-// nothing. The judge also links this module, for `FramePipe`, the response decoders and `Outcome.isCountable`. There
-// they handle untrusted input, and must reject it without trapping.
+// nothing. The judge also links this module, for `FramePipe`, the response decoders and `Outcome.hasNumbersInRange`.
+// There they handle untrusted input, and must reject it without trapping.
 //
 // Start with ServerCall.swift for the protocol, then read this file.
 

@@ -149,7 +149,8 @@ public struct FileDisk: Disk, Sendable {
 
   // MARK: Descriptors
 
-  /// Returns a cached descriptor for writing to a file, or nil if the file does not exist and `createIfMissing` is false.
+  /// Returns a cached descriptor for writing to a file, or nil if the file does not exist and `createIfMissing` is
+  /// false.
   private mutating func open(_ name: String, createIfMissing: Bool) throws(DiskFailure) -> Descriptor? {
     if let position = position(of: name) {
       openFiles[position].isDirty = true

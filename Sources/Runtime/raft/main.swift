@@ -1,7 +1,7 @@
 // The raft program, also available as `lab cluster`, runs Raft servers as separate processes with real disks and
 // sockets.
 //
-// `ServeCommand` runs one server in the current process, on a `Node` from the Cluster module. `LocalCluster`, the default
+// `ServeCommand` runs one server in this process, on a `Node` from the Cluster module. `LocalCluster`, the default
 // command, starts one such process per server. `AdminSubcommand` sends admin commands to a running cluster, and
 // `BackupCommands` verifies and restores backups. `Trial` checks linearizability under injected faults and operator
 // actions, `Bench` measures throughput and latency, and `Endurance` checks for resource leaks.

@@ -43,8 +43,8 @@ struct ReadRules: Sendable {
         $0.isQuorum(sticky.union([id]))
       }, .safety(.lease),
       """
-      \(context) Expected it to have no lease, because only \(sticky) acknowledged an AppendEntries that it sent within \
-      the minimum election timeout.
+      \(context) Expected it to have no lease, because only \(sticky) acknowledged an AppendEntries that it sent \
+      within the minimum election timeout.
       """)
   }
 }

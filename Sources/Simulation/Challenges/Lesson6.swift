@@ -5,6 +5,7 @@ import Simulator
 import StoreHistory
 import Vocabulary
 
+/// The challenge of lesson 6: a server that executes a retried command twice.
 extension Flaw {
   static var lesson6: [Flaw] { [Flaw("6-retry", NoDuplicateCheck.self, in: .store(correct: Correct.erased))] }
 }

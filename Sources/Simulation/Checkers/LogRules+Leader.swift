@@ -143,8 +143,8 @@ extension LogRules {
     try conventions.require(
       quorumIndex <= view.commitIndex || log[Int(quorumIndex.number) - 1].term != view.term, .convention(.replication),
       """
-      According to matchIndex, a majority stores \(id)'s log through index \(quorumIndex), and that entry is from \(id)'s \
-      current term. Expected its commit index to be \(quorumIndex), but it is \(view.commitIndex).
+      According to matchIndex, a majority stores \(id)'s log through index \(quorumIndex), and that entry is from \
+      \(id)'s current term. Expected its commit index to be \(quorumIndex), but it is \(view.commitIndex).
       """)
   }
 

@@ -153,8 +153,8 @@ extension LogRules {
     try require(
       isInstalled || change.isEmpty, .safety(isHeld ? .durability : .installation),
       """
-      \(id) received a chunk of a snapshot that \(reasonToKeepLog(of: chunk, isCurrent, isNeeded)). Expected its log to stay \
-      unchanged, but it changed starting at index \(change.kept + 1).
+      \(id) received a chunk of a snapshot that \(reasonToKeepLog(of: chunk, isCurrent, isNeeded)). Expected its log \
+      to stay unchanged, but it changed starting at index \(change.kept + 1).
       """)
     let expected = isHeld || isInstalled ? max(before.commitIndex, last.index) : before.commitIndex
     // A snapshot proves that its entries are committed, even if its sender has been deposed.
@@ -172,9 +172,9 @@ extension LogRules {
     try conventions.require(
       isInstalled == isComplete, .convention(.installation),
       """
-      \(id) has received \(isComplete ? "all" : "only \(incoming[serverIndex].count) bytes") of the snapshot through \(last) \
-      in order from its leader. Expected it \(isComplete ? "to" : "not to") install the snapshot, but its log begins \
-      after \(after.base).
+      \(id) has received \(isComplete ? "all" : "only \(incoming[serverIndex].count) bytes") of the snapshot through \
+      \(last) in order from its leader. Expected it \(isComplete ? "to" : "not to") install the snapshot, but its log \
+      begins after \(after.base).
       """)
     try conventions.require(
       isCurrent || after.base == before.base, .convention(.installation),

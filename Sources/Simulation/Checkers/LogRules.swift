@@ -199,8 +199,8 @@ package struct LogRules: Sendable {
       try require(
         first.entry == entry && first.previous == previous, .safety(.logMatching),
         """
-        Expected S\(serverIndex + 1)'s entry at \(position) to be \(first.entry.content), preceded by \(first.previous), as \
-        in another log, but it is \(entry.content), preceded by \(previous).
+        Expected S\(serverIndex + 1)'s entry at \(position) to be \(first.entry.content), preceded by \
+        \(first.previous), as in another log, but it is \(entry.content), preceded by \(previous).
         """)
     }
   }
@@ -302,8 +302,8 @@ package struct LogRules: Sendable {
         try conventions.require(
           index == applied[serverIndex], .convention(.compaction),
           """
-          Expected \(step.server) to request a snapshot through index \(applied[serverIndex]), the last entry it applied, \
-          but it requested one through index \(index).
+          Expected \(step.server) to request a snapshot through index \(applied[serverIndex]), the last entry it \
+          applied, but it requested one through index \(index).
           """
         )
       case .send, .respond, .arm, .disarm, .write, .sync, .announce, .reportTransfer: break

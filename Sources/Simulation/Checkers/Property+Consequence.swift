@@ -1,6 +1,6 @@
 extension Property {
   /// What a safety violation of this rule can lead to: a broken property of Figure 3, or a wrong result for a client.
-  /// A rule without a harm must have no safety checks.
+  /// A rule without a consequence must have no safety checks.
   package var consequence: String? {
     switch self {
     case .majority, .electionSafety, .oneVote, .monotonicTerms, .roles:

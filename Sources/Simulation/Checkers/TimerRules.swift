@@ -133,8 +133,8 @@ struct TimerRules: Sendable {
       try conventions.require(
         after.isSticky == (isArmed || after.isLeader) || isObsolete, .convention(.stickiness),
         """
-        \(id) is \(after.role), and its stickiness timer is \(isArmed ? "armed" : "not armed"). Expected `isSticky` to be \
-        \(!after.isSticky), but it is \(after.isSticky).
+        \(id) is \(after.role), and its stickiness timer is \(isArmed ? "armed" : "not armed"). Expected `isSticky` to \
+        be \(!after.isSticky), but it is \(after.isSticky).
         """)
     }
     guard (after.configuration ?? initial).voters.contains(id) else { return }

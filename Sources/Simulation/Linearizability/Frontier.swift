@@ -2,13 +2,13 @@
 ///
 /// Depth-first order quickly reaches the end of a linearizable history. However, it uses up pending operations that
 /// later responses need, and is slow to discover that fewer would suffice. The second order expands the nodes with the
-/// fewest linearized pending operations first, and quickly exhausts a non-linearizable history. Two walks therefore
-/// alternate, one in each order. They share the set of visited nodes, and the first to finish decides.
+/// fewest linearized pending operations first, and quickly exhausts a non-linearizable history. Two traversals
+/// therefore alternate, one in each order. They share the set of visited nodes, and the first to finish decides.
 struct Frontier {
   /// A node to expand.
   struct Item {
     let node: Int32
-    /// Each node is expanded in two turns: first with the responding operation, and then with all other operations.
+    /// Each node is expanded in two passes: first with the responding operation, and then with all other operations.
     let isFirstPass: Bool
   }
 
@@ -21,19 +21,19 @@ struct Frontier {
     fewestPending = pendingCount == 0 ? nil : Traversal(lists: pendingCount + 1)
   }
 
-  /// Adds a node to the current walk, unless that walk has already seen it. `pendingCount` is the number of pending
-  /// operations that the node has linearized.
+  /// Adds a node to the current traversal, unless that traversal has already seen it. `pendingCount` is the number of
+  /// pending operations that the node has linearized.
   mutating func add(_ node: Int32, pendingCount: @autoclosure () -> Int) {
     if usesFewestPending { fewestPending?.add(node, to: pendingCount()) } else { depthFirst.add(node, to: 0) }
   }
 
-  /// Adds the start node to both walks.
+  /// Adds the start node to both traversals.
   mutating func begin(at node: Int32) {
     depthFirst.add(node, to: 0)
     fewestPending?.add(node, to: 0)
   }
 
-  /// Removes the next node, or returns nil if one of the walks has expanded all nodes.
+  /// Removes the next node, or returns nil if one of the traversals has expanded all nodes.
   mutating func next() -> Item? {
     usesFewestPending = fewestPending != nil && !usesFewestPending
     return usesFewestPending ? fewestPending?.next() : depthFirst.next()

@@ -2,32 +2,33 @@
 ///
 /// All future outputs are known from the history. A node is a dead end if the operations that can be linearized before
 /// some response cannot lead from the node's state to that response's output.
+///
+/// A *point* is an index into `ResponsePoints`. A *constraint* is a point whose output depends on the state.
 struct Lookahead {
   private let points: ResponsePoints
   private let numbered: NumberedOperations
   private let transitions: Transitions
   private let successors: SuccessorTable
-  /// For each stage, the next demand in its partition, starting at that stage. A demand is a stage whose output depends
-  /// on the state.
+  /// For each point, the next constraint in its partition, starting at that point.
   private let nextConstraint: [Int]
-  /// For each demand, the following demand in its partition.
+  /// For each constraint, the following constraint in its partition.
   private let constraintAfter: [Int]
-  /// For each stage, the number of operations invoked before it.
+  /// For each point, the number of operations invoked before it.
   private let invoked: [Int]
-  /// For each demand, the latest invocation before its response of an operation that enables its output. Computed
+  /// For each constraint, the latest invocation before its response of an operation that enables its output. Computed
   /// lazily.
   private var latestEnabler: [Int?]
 
-  /// The kinds of the operations that can be linearized between a node and a demand.
+  /// The kinds of the operations that can be linearized between a node and a constraint.
   private var available: [Int] = []
   /// The states that these operations lead to.
   private var reached: [Int32] = []
 
-  /// The number of demands to examine. An operation often enables one output and makes the next one unreachable.
+  /// The number of constraints to examine. An operation often enables one output and makes the next one unreachable.
   private static var maxConstraints: Int { 4 }
-  /// The maximum number of states to explore for the first demand. Beyond that, its output counts as reachable.
+  /// The maximum number of states to explore for the first constraint. Beyond that, its output counts as reachable.
   private static var maxStates: Int { 64 }
-  /// The sentinel for a missing demand or invocation.
+  /// The sentinel for a missing constraint or invocation.
   private static var none: Int { -1 }
 
   init(
@@ -56,8 +57,8 @@ struct Lookahead {
     }
   }
 
-  /// Returns the stage of the first unreachable output among the next few demands, if any. `node` contains the set of
-  /// linearized operations.
+  /// Returns the point of the first unreachable output among the next few constraints, if any. `node` contains the set
+  /// of linearized operations.
   mutating func firstUnreachablePoint(from point: Int, in state: Int32, _ node: [UInt64]) -> Int? {
     var (constraint, count) = (nextConstraint[point], 0)
     while constraint != Self.none, count < Self.maxConstraints {
@@ -67,7 +68,7 @@ struct Lookahead {
         if !transitions.canReach(kind, state) {
           guard isEnabled(constraint, kind, at: point, node) else { return constraint }
           // Some operation enables the output, but others must still lead from there to it. Checking this pays off only
-          // for the first demand.
+          // for the first constraint.
           if count == 0, !canSatisfy(constraint, kind, from: state, at: point, node) { return constraint }
         }
         count += 1
@@ -81,7 +82,7 @@ struct Lookahead {
     Int(operation) < invoked[point] && points.isLinearized(operation, in: node)
   }
 
-  /// Returns whether an operation that can be linearized before a demand enables its output.
+  /// Returns whether an operation that can be linearized before a constraint enables its output.
   private mutating func isEnabled(_ constraint: Int, _ kind: Int, at point: Int, _ node: [UInt64]) -> Bool {
     if latestEnabler(of: constraint, kind) > points.all[point].time { return true }
     collectOpen(at: point, node)
@@ -108,12 +109,12 @@ struct Lookahead {
     }
   }
 
-  // MARK: Assembling
+  // MARK: Reachability
 
-  /// Returns whether the available operations, in any order, can lead to a demand's output.
+  /// Returns whether the available operations, in any order, can lead to a constraint's output.
   ///
-  /// This is an overapproximation: it ignores responses before the demand and lets operations repeat. Only `false` is
-  /// conclusive.
+  /// This is an overapproximation: it ignores responses before the constraint and lets operations repeat. Only `false`
+  /// is conclusive.
   private mutating func canSatisfy(
     _ constraint: Int, _ kind: Int, from state: Int32, at point: Int, _ node: [UInt64]
   ) -> Bool {

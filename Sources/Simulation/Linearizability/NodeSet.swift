@@ -1,5 +1,6 @@
-/// The numbered set of nodes that a search has visited. A node consists of a stage, a state, and the set of open
-/// operations that have been linearized (Lowe's "configuration"). All nodes are stored in one array, a few words each.
+/// The numbered set of nodes that a search has visited. A node consists of a response point, a state, and the set of
+/// open operations that have been linearized (Lowe's "configuration"). All nodes are stored in one array, a few words
+/// each.
 ///
 /// Node A dominates node B if they differ only in pending operations and A has linearized a subset of B's. Every
 /// linearization that extends B then also extends A.
@@ -58,17 +59,17 @@ struct NodeSet {
     for word in 0..<width { node[word] = words[start + word] }
   }
 
-  /// Packs a stage and a state into a node's first word.
+  /// Packs a point and a state into a node's first word.
   static func word(for point: Int, _ state: Int32) -> UInt64 {
     UInt64(point) << 32 | UInt64(UInt32(bitPattern: state))
   }
 
-  /// Unpacks the stage and the state from a node's first word.
+  /// Unpacks the point and the state from a node's first word.
   static func position(in word: UInt64) -> (point: Int, state: Int32) {
     (Int(word >> 32), Int32(truncatingIfNeeded: word))
   }
 
-  /// Returns the stage of a node.
+  /// Returns the point of a node.
   func point(of number: Int32) -> Int { Self.position(in: words[Int(number) * width]).point }
 
   /// Returns the number of pending operations that a node has linearized.

@@ -6,8 +6,8 @@ struct ResponsePoint {
   let time: Int
   /// The open reads, as a range of `ResponsePoints.reads`.
   let reads: Range<Int>
-  /// The open operations that may change the state and eventually respond, as a range of `ResponsePoints.writes` in response
-  /// order. The stage's own operation comes first, unless it is a read.
+  /// The open operations that may change the state and eventually respond, as a range of `ResponsePoints.writes` in
+  /// response order. The point's own operation comes first, unless it is a read.
   let writes: Range<Int>
   /// The open operations that never respond, as a range of `ResponsePoints.pending` in invocation order.
   let pending: Range<Int>
@@ -18,7 +18,7 @@ struct ResponsePoint {
 /// An invocation rules out no linearization, but a response does: its operation must be linearized by then. The search
 /// therefore makes decisions only at responses, where it chooses which operations to linearize first.
 ///
-/// Operations in other partitions cannot affect an output, so each stage lists only those in its own partition.
+/// Operations in other partitions cannot affect an output, so each point lists only those in its own partition.
 struct ResponsePoints {
   /// The responses, in order.
   private(set) var all: [ResponsePoint] = []

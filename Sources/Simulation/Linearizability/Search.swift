@@ -1,9 +1,9 @@
 /// Searches for a linearization of a history.
 ///
-/// The search advances from one response to the next (`ResponsePoints`). An operation is open between its invocation and its
-/// response. If the responding operation is not linearized yet, the search linearizes it, possibly after other open
-/// operations. A node consists of a stage, the set of linearized open operations, and the state. The rest of the search
-/// depends only on the node, so each node is visited once (Wing and Gong 1993, Lowe 2017).
+/// The search advances from one response to the next (`ResponsePoints`). An operation is open between its invocation
+/// and its response. If the responding operation is not linearized yet, the search linearizes it, possibly after other
+/// open operations. A node consists of a response point, the set of linearized open operations, and the state. The rest
+/// of the search depends only on the node, so each node is visited once (Wing and Gong 1993, Lowe 2017).
 ///
 /// Five rules keep the number of nodes small:
 /// - A read whose output matches the current state is linearized immediately, because it affects no other operation.
@@ -58,16 +58,16 @@ struct Search {
   // The current position of the search.
   private var point = 0
   private var state: Int32 = 0
-  /// The current node: one word for the stage and state, followed by one bit per linearized open operation.
+  /// The current node: one word for the point and state, followed by one bit per linearized open operation.
   private var node: [UInt64]
   /// The operations linearized since the start or since the search last backtracked.
   private var trail: [Int32] = []
 
   /// The successors of the current node.
   private var reached: [Int32] = []
-  /// The first node that reached the deepest stage.
+  /// The first node that reached the deepest point.
   private var farthest: (point: Int, node: Int32) = (-1, 0)
-  /// The latest stage whose output look-ahead found unreachable.
+  /// The latest point whose output look-ahead found unreachable.
   private var lastUnreachable = -1
   /// For each kind, whether an operation of that kind was tried and found impossible.
   private var rejected: [Bool]
@@ -110,7 +110,7 @@ struct Search {
 
   private var isAtEnd: Bool { point == points.all.count }
 
-  // MARK: Walking
+  // MARK: Advancing
 
   /// Advances past all responses whose operations are linearized. Returns true at the end of the history.
   private mutating func advance() -> Bool {
@@ -186,7 +186,7 @@ struct Search {
     return false
   }
 
-  /// The first turn: tries the responding operation. The other operations are tried only if this leads nowhere.
+  /// The first pass: tries the responding operation. The other operations are tried only if this leads nowhere.
   private mutating func tryResponding(at number: Int32) -> Bool {
     move(to: number)
     let current = points.all[point]
@@ -195,7 +195,7 @@ struct Search {
     return tryNext(current.operation, at: number)
   }
 
-  /// The second turn: tries each other open operation before the responding one.
+  /// The second pass: tries each other open operation before the responding one.
   private mutating func tryOthers(at number: Int32) -> Bool {
     let current = points.all[nodes.point(of: number)]
     move(to: number)

@@ -10,8 +10,8 @@ struct Explorer {
   private var states: StateSet
   private var queues = Queues()
   private var histories = Histories()
-  /// The schedules that the checkers have yet to see: one for each new kind of reaction, and all that contradict their
-  /// history.
+  /// The schedules that the checkers have yet to see: one for each new kind of transition, and all that contradict
+  /// their history.
   private var unchecked: [Edge] = []
 
   /// The number of faults that the states from `firstOfLevel` on need.

@@ -2,7 +2,7 @@
 // checker whose model is the servers' own code. Notes/guides/search.md explains the method and its limits.
 //
 // `Explorer` enumerates the cluster's states, which are tuples of small integers. `Transitions` memoizes how each
-// server reacts to each input, so the servers' code runs only once per reaction. `ServerModel` runs that code, and
+// server reacts to each input, so the servers' code runs only once per transition. `ServerModel` runs that code, and
 // replays the schedules that need checking through a `CheckedCluster`, which alone decides whether a rule is violated.
 //
 // Start with `ScheduleSearch` below, then read Explorer.swift.

@@ -49,7 +49,7 @@ package struct SearchBounds: Sendable {
   /// The search stops if more messages than this are in flight, because servers that multiply messages never finish.
   package static let maxMessages = 200
 
-  /// The search also stops after this many reactions, because each needs much more time and memory than a state.
+  /// The search also stops after this many transitions, because each needs much more time and memory than a state.
   var maxTransitions: Int { max(maxStates / 20, 10_000) }
   /// The limit on distinct sequences of messages in flight.
   var maxQueues: Int { max(maxStates, 100_000) }

@@ -3,11 +3,12 @@ import Schedules
 import Simulator
 import Vocabulary
 
-/// Runs the servers' code for a search: unchecked to compute a reaction, and on a `CheckedCluster` to check a schedule.
+/// Runs the servers' code for a search: unchecked to compute a transition, and on a `CheckedCluster` to check a
+/// schedule.
 final class ServerModel<Server: RaftServer> {
   private let start: ScheduleRunner<Server>
   private let requests: RequestHandlers<Server>
-  /// The simulation into which a node is installed to compute its reaction.
+  /// The simulation into which a node is installed to compute its transition.
   private var scratch: Simulation<Server>
   private var nodes = Numbering<Node<Server>>()
   /// The servers in the initial state, in order.
@@ -20,7 +21,7 @@ final class ServerModel<Server: RaftServer> {
     initialNodes = start.cluster.servers.compactMap(summary(of:))
   }
 
-  // MARK: Reactions
+  // MARK: Transitions
 
   /// Returns how a node reacts to an input, or nil if the input is impossible or the server fails to restart.
   func computeTransition(_ node: Number, to input: Input) -> ServerTransition? {

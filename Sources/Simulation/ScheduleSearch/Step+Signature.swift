@@ -4,7 +4,7 @@ import Vocabulary
 extension Step {
   /// Hashes what the checkers can see of the step, apart from request numbers.
   ///
-  /// Most reactions differ from an earlier one only in those numbers or in private state, and need no second check.
+  /// Most transitions differ from an earlier one only in those numbers or in private state, and need no second check.
   func addSignature(to hasher: inout Hasher) {
     hasher.combine(server)
     hasher.combine(before)

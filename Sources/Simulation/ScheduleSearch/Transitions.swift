@@ -23,13 +23,13 @@ struct ServerTransition {
   let sent: [Input]
   /// The number of effects between which the server can crash.
   let effects: Int
-  /// Equal for reactions that look the same to the checkers; see `Step.addSignature`.
+  /// Equal for transitions that look the same to the checkers; see `Step.addSignature`.
   let signature: Int
 }
 
-/// Memoizes the servers' reactions. Millions of cluster states consist of only thousands of distinct server states.
+/// Memoizes the servers' transitions. Millions of cluster states consist of only thousands of distinct server states.
 struct Transitions {
-  /// A reaction in numbered form.
+  /// A transition in numbered form.
   struct Outcome {
     /// The resulting node, or `max` if the input is impossible or the server failed to restart.
     let node: Number
@@ -77,7 +77,7 @@ struct Transitions {
     return outcomes[Int(number)]
   }
 
-  /// Runs the server's code and memoizes the outcome. `isKnownKind` is true if an earlier reaction looked the same.
+  /// Runs the server's code and memoizes the outcome. `isKnownKind` is true if an earlier transition looked the same.
   mutating func compute(_ input: Number, at node: Number) -> (outcome: Outcome, isKnownKind: Bool) {
     var isKnownKind = false
     var outcome = Outcome(node: .max, sent: 0..<0, effects: 0)

@@ -25,7 +25,7 @@ struct MoveRules {
 
   // MARK: Responses
 
-  /// Checks and notes a group's reply to a request.
+  /// Checks and records a group's reply to a request.
   mutating func check(
     _ reply: ShardReply, to request: ShardRequest, by server: ServerID, isDirectory: Bool
   ) throws(Violation) {

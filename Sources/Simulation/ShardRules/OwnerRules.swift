@@ -32,7 +32,7 @@ struct OwnerRules {
   private var slots: [SlotID: Slot] = [:]
   private var writes: Set<CallID> = []
 
-  /// Notes the first arrival of a request. Returns nil unless it is a get or a write for a closed slot.
+  /// Records the first arrival of a request. Returns nil unless it is a get or a write for a closed slot.
   mutating func record(_ request: ShardRequest, at group: Int) -> ClosedArrival? {
     guard let shard = request.shard else { return nil }
     var slot = slots[SlotID(group: group, shard: shard), default: Slot()]

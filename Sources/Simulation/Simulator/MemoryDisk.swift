@@ -75,8 +75,8 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
     durable.change(file, change)
   }
 
-  /// Simulates a crash, which may lose or damage unsynced changes. `savedState` is the state that the host preserves for a
-  /// server that does not write to disk itself.
+  /// Simulates a crash, which may lose or damage unsynced changes. `savedState` is the state that the host preserves
+  /// for a server that does not write to disk itself.
   public mutating func crash(keeping savedState: PersistentState, _ random: inout Random) {
     var survivors: [DiskWrite]
     if faults.forgetsAnyWrite {

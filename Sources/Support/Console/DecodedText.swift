@@ -19,7 +19,7 @@ package struct DecodedText {
 
   /// Decodes a file. `legacy` names the encoding to use if the file is not Unicode.
   ///
-  /// - Parameter penalty: rates a reading, if the encoding has to be guessed. The lowest rating wins.
+  /// - Parameter penalty: scores a candidate decoding, if the encoding has to be guessed. The lowest score wins.
   package init(_ bytes: [UInt8], legacy: String? = nil, penalty: (String) -> Int = \.garbledNameCount)
     throws(Unreadable)
   {

@@ -1,3 +1,5 @@
+// Helpers that format text for a terminal: splitting lines, wrapping, padding, and English lists and plurals.
+
 extension String {
   /// The lines of the text, split at LF or CRLF. A final line ending does not start another line.
   package var lines: [Substring] {
@@ -14,8 +16,8 @@ extension String {
   /// The text with CRLF line endings converted to LF.
   package var withLineFeeds: String { containsBytes("\r") ? replacing("\r\n", with: "\n") : self }
 
-  /// Wraps the text to `width` columns, with `linePrefix` as the first line's prefix and a matching hanging indent. Long
-  /// words and commands in backticks are never split, so that they can be copied.
+  /// Wraps the text to `width` columns, with `linePrefix` as the first line's prefix and a matching hanging indent.
+  /// Long words and commands in backticks are never split, so that they can be copied.
   package func wrapped(to width: Int = 80, after linePrefix: String = "") -> String {
     var lines: [String] = []
     for word in matches(of: /(?:`[^`]*`|[^\s`]|`)+/).map(\.0) {

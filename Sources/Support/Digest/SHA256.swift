@@ -51,7 +51,7 @@ package struct SHA256 {
     state = zip(state, [a, b, c, d, e, f, g, h]).map { $0 &+ $1 }
   }
 
-  /// The 64 words that a block is stretched to.
+  /// The message schedule: a block expanded to 64 words.
   private static func schedule(of block: ArraySlice<UInt8>) -> [UInt32] {
     var words = (0..<16).map { word in
       (0..<4).reduce(UInt32(0)) { $0 << 8 | UInt32(block[block.startIndex + 4 * word + $1]) }
@@ -65,7 +65,7 @@ package struct SHA256 {
     return words
   }
 
-  /// The first bits of the fractions of the cube roots of the first 64 primes (§4.2.2).
+  /// The first 32 bits of the fractional parts of the cube roots of the first 64 primes (§4.2.2).
   private static let roundConstants: [UInt32] = [
     0x428a_2f98, 0x7137_4491, 0xb5c0_fbcf, 0xe9b5_dba5, 0x3956_c25b, 0x59f1_11f1, 0x923f_82a4, 0xab1c_5ed5,
     0xd807_aa98, 0x1283_5b01, 0x2431_85be, 0x550c_7dc3, 0x72be_5d74, 0x80de_b1fe, 0x9bdc_06a7, 0xc19b_f174,
@@ -79,6 +79,6 @@ package struct SHA256 {
 }
 
 extension UInt32 {
-  /// The word with its bits moved to the right, those that fall off coming in at the left.
+  /// The word rotated right by `count` bits.
   fileprivate func rotatedRight(_ count: UInt32) -> UInt32 { self >> count | self << (32 - count) }
 }

@@ -2,8 +2,8 @@
 // both use it.
 //
 // `ServerTable` reads a `CheckedCluster` and produces one styled `Line` per server. `LogStrip` draws the end of each
-// server's log, and `PartitionSides` determines which servers can communicate during a partition. The module performs no I/O.
-// Start with `ServerTable` below.
+// server's log, and `PartitionSides` determines which servers can communicate during a partition. The module performs
+// no I/O. Start with `ServerTable` below.
 
 import Checkers
 import Console

@@ -67,7 +67,9 @@ struct ArticleLayout {
       readingOrder.indices.contains($0.0)
     }
     .map { index, relation, label -> Markup in
-      "<a rel=\"\(relation)\" href=\"\(readingOrder[index].address)\"><span>\(label)</span> \(readingOrder[index].title)</a>"
+      """
+      <a rel="\(relation)" href="\(readingOrder[index].address)"><span>\(label)</span> \(readingOrder[index].title)</a>
+      """
     }
     return "<nav class=\"neighbors\" aria-label=\"Previous and next page\">\(links)</nav>"
   }

@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// A page, or a place on a page, with its title.
+/// A page, or an anchor on a page, with its title.
 struct SiteLink {
   let address: String
   let title: String

@@ -68,8 +68,8 @@ extension Question {
       .commitment, "\(follower) replies that its log matches through index \(index). What is \(id)'s commit index now?",
       answers: answers.sorted().map { "\($0)" }, correct: "\(after.commitIndex)",
       explanation: """
-        \(id)'s log ends at index \(before.last.index), and its matchIndex values are \(matchIndexes). A leader advances \
-        its commit index once it knows that a majority stores an entry from its own term (§5.3, §5.4.2).
+        \(id)'s log ends at index \(before.last.index), and its matchIndex values are \(matchIndexes). A leader \
+        advances its commit index once it knows that a majority stores an entry from its own term (§5.3, §5.4.2).
         """)
   }
 

@@ -1,8 +1,8 @@
 // The quiz program implements `lab quiz`, which asks the user to predict how a server will handle an event.
 //
 // `QuizEvent` collects events from a simulated run, each with the cluster's state just before it. `Question` turns an
-// event into a multiple-choice question. `Quiz` selects and asks a varied set of questions, and `ScoreHistory` saves the
-// score. Start with Quiz.swift.
+// event into a multiple-choice question. `Quiz` selects and asks a varied set of questions, and `ScoreHistory` saves
+// the score. Start with Quiz.swift.
 
 import Console
 import Course

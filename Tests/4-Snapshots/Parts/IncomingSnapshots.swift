@@ -71,7 +71,8 @@ struct IncomingSnapshots {
       let result = incoming.receive(chunk(80..<100, of: original))
       try require(
         result == original, result == nil ? .progress(.installation) : .safety(.installation),
-        "Expected the complete snapshot after all chunks arrived, but got \(summary(for: result, comparedWith: original))."
+        "Expected the complete snapshot after all chunks arrived, but got "
+          + "\(summary(for: result, comparedWith: original))."
       )
     }
   }

@@ -101,7 +101,8 @@ struct SnapshotStores {
     checkSetup(log.base == at(1, 5), "\(story). Expected base 1.5 after `receive`, but got \(log.base).")
     checkSetup(
       store.latest == snapshot(data),
-      "\(story). Expected `receive` to keep it, but the store has \(summary(for: store.latest, comparedWith: snapshot(data)))."
+      "\(story). Expected `receive` to keep it, but the store has "
+        + "\(summary(for: store.latest, comparedWith: snapshot(data)))."
     )
   }
 

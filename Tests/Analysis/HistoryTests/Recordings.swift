@@ -18,7 +18,7 @@ enum Recordings {
   }
 }
 
-/// A folder with these files for as long as the body runs.
+/// Runs `body` with a temporary folder that contains these files.
 func withFolder<Result>(of files: [String: String], _ body: (String) throws -> Result) throws -> Result {
   let folder = FileManager.default.temporaryDirectory.appending(path: "histories-\(UUID().uuidString)")
   try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

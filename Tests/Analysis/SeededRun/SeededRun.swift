@@ -12,7 +12,7 @@ import Persistence
 import Simulator
 import Vocabulary
 
-/// A run of a cluster that one number decides: the servers of all lessons with their journals, a key-value service,
+/// A run of a cluster determined by one seed: the servers of all lessons with their journals, a key-value service,
 /// clients, snapshots and membership changes, under faults.
 ///
 /// The same seed gives the same run on every machine and in every build. `digest` is a hash of everything that happens:
@@ -67,7 +67,7 @@ public struct SeededRun: Sendable {
 
   // MARK: Actions
 
-  /// Does what comes next. Every sixteenth time everything heals and other faults come; otherwise one of them strikes.
+  /// Injects a fault or, every sixteenth time, heals the cluster and draws a new fault mix.
   /// Then a client may call the service, and an administrator may request a membership change.
   private mutating func performNextAction() {
     if actionCount % 16 == 0 {

@@ -10,7 +10,7 @@ public struct RelayServer<Shape: Topology>: ReplicatedLog {
   private let servers: ServerSet
   private var log: [Entry] = []
   private var commitIndex = Index.zero
-  /// Up to where each server at an end holds the log, as far as the first server knows.
+  /// The highest index that each leaf of the topology has acknowledged to the first server.
   private var matchIndex: [ServerID: Index] = [:]
 
   private static var first: ServerID { 1 }

@@ -4,7 +4,7 @@ import Console
 @testable import lab
 
 extension Checkout {
-  /// Makes this what is known of the student's files.
+  /// Replaces the student's recorded progress.
   func save(_ progress: lab.Progress) throws {
     try Context(checkout: self, terminal: Terminal()).updateProgress { $0 = progress }
   }

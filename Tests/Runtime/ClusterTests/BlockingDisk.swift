@@ -3,7 +3,7 @@ import FileDisk
 import Foundation
 import Synchronization
 
-/// The system's disk, on which no snapshot is written before it is released.
+/// A real disk that blocks snapshot writes until `release` is called.
 final class BlockingDisk: Sendable {
   private let blocked = Atomic(false)
   private let gate = DispatchSemaphore(value: 0)

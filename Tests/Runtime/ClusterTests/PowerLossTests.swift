@@ -149,7 +149,7 @@ private struct SingleServer {
     return try takeReplies(of: clients)
   }
 
-  /// Gives an order, which arrives before the next command.
+  /// Sends an admin command, which arrives before the next command.
   func adminCommand(_ adminCommand: String) {
     for administrator in administrators {
       administrator.send(adminCommand)
@@ -157,7 +157,7 @@ private struct SingleServer {
     }
   }
 
-  /// The outcomes of the order.
+  /// The outcomes of the admin command.
   func outcomes() throws -> [String] { try takeReplies(of: administrators) }
 
   private func takeReplies(of clients: [RedisProbe]) throws -> [String] {

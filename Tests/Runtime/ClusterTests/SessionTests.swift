@@ -5,7 +5,7 @@ import Vocabulary
 
 @testable import Cluster
 
-/// What a Redis client gets from its server alone. `ClusterTests` has the commands for which the store is needed.
+/// The Redis commands that a server answers locally. `ClusterTests` covers those that need the store.
 @Suite("Redis client sessions", .deadline)
 struct SessionTests {
   @Test("every command in a failed pipeline receives its own error reply")
@@ -91,7 +91,7 @@ struct SessionTests {
     let clients = try RedisClients(NodeConfiguration(1, of: "test", at: [1: address], redis: address, folder: ""))
     var names = ClientIDAllocator(at: 1, startedAt: 0)
     let client = RedisProbe(Connection(try #require(Socket.connecting(to: try address.resolved()))))
-    /// Sends an order, and returns its name.
+    /// Sends an admin command, and returns its client ID.
     func sendAdminCommand(_ arguments: String) throws -> ClientID {
       client.send("RAFT \(arguments)")
       for _ in 1...1000 {

@@ -1,7 +1,7 @@
 import Cluster
 import Synchronization
 
-/// A clock that goes on when it is told to.
+/// A clock that the test advances manually.
 final class TestClock: Sendable {
   private let time = Mutex((now: MonotonicInstant.now, jump: Duration.zero))
 
@@ -12,9 +12,9 @@ final class TestClock: Sendable {
     }
   }
 
-  /// Goes on at once.
+  /// Advances the clock immediately.
   func advance(by duration: Duration) { time.withLock { $0.now = $0.now + duration } }
 
-  /// Goes on when it has been read once more.
+  /// Advances the clock after its next reading.
   func advanceAfterNextReading(by duration: Duration) { time.withLock { $0.jump += duration } }
 }

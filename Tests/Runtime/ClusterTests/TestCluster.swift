@@ -22,7 +22,7 @@ final class TestCluster {
   private var redisPorts: [ServerID: UInt16] = [:]
   private(set) var statusPorts: [ServerID: UInt16] = [:]
   private let folder: URL
-  /// What the servers have said.
+  /// The lines that the servers have logged.
   private(set) var logLines: [String] = []
 
   /// A state that is awaited has to come within this time, however slow the machine is.
@@ -30,7 +30,7 @@ final class TestCluster {
   /// The most that one round counts toward `maxWait`. A longer round has been waiting for a CPU.
   private static let maxRound = Duration.milliseconds(20)
 
-  /// The way of the other servers to one of them, if it can be cut.
+  /// An optional proxy through which the other servers reach one of them, and which a test can cut.
   private(set) var link: TrialLink?
   private var linked: ServerID?
 
@@ -82,7 +82,7 @@ final class TestCluster {
 
   deinit { try? FileManager.default.removeItem(at: folder) }
 
-  /// The options of a server that is told the addresses of all servers, or of some.
+  /// The configuration of a server that knows the addresses of all servers, or of some.
   func configuration(_ id: ServerID, naming named: ServerSet? = nil) throws -> NodeConfiguration {
     var addresses = addresses.filter { named?.contains($0.key) ?? true }
     if let link, let linked, linked != id { addresses[linked] = Address(host: "127.0.0.1", port: link.port) }
@@ -157,10 +157,10 @@ final class TestCluster {
     return answer
   }
 
-  /// Ends a server as a killed process ends: without a word, and without what is not on its disk.
+  /// Stops a server abruptly, like a killed process. Only its disk survives.
   func kill(_ id: ServerID) { nodes[id] = nil }
 
-  /// Ends a server, and takes its folder away.
+  /// Kills a server, and deletes its folder.
   func destroy(_ id: ServerID) throws {
     kill(id)
     try FileManager.default.removeItem(at: folder.appending(path: "\(id)"))
@@ -196,7 +196,7 @@ final class TestCluster {
     return RedisProbe(Connection(socket))
   }
 
-  /// What a server shows by HTTP.
+  /// The body of a server's response to an HTTP GET.
   func httpBody(_ path: String, of id: ServerID) throws -> String {
     try http("GET \(path) HTTP/1.1\r\nHost: x\r\n\r\n", to: id).components(separatedBy: "\r\n\r\n").dropFirst().joined()
   }
@@ -276,7 +276,7 @@ final class RedisProbe {
 }
 
 extension String {
-  /// A Redis command as programs send it. Its words can be empty, and long.
+  /// A Redis command as programs send it. Its arguments can be empty or long.
   static func array(_ arguments: String...) -> String {
     "*\(arguments.count)\r\n" + arguments.map { "$\($0.utf8.count)\r\n\($0)" }.joined(separator: "\r\n")
   }

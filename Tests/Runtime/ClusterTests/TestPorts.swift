@@ -4,7 +4,7 @@ import Synchronization
 
 /// Ports for the servers of tests. Each is given to one test only: it must stay free while a server is restarted.
 enum TestPorts {
-  /// From 32,768 on the system gives ports to those who connect.
+  /// Ephemeral ports start at 32,768.
   private static let next = Mutex(UInt16.random(in: 20_000...28_000))
 
   static func take(_ count: Int) throws -> [UInt16] {

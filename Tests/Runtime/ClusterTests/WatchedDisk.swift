@@ -2,7 +2,7 @@ import FileDisk
 import Foundation
 import Synchronization
 
-/// The system's disk, which is watched: whether everything that was written is synced. It can be full.
+/// A real disk that tracks unsynced writes, and can simulate being full.
 final class WatchedDisk: Sendable {
   private let dirty = Atomic(false)
   private let full = Atomic(false)

@@ -72,7 +72,7 @@ struct FolderTests {
     }
   }
 
-  /// Puts something into a folder that is no plain file.
+  /// Creates a directory entry that is not a regular file.
   private func put(_ kind: FileKind, _ name: String, in folder: String, outside: String) throws {
     let path = folder + "/" + name
     let files = FileManager.default

@@ -16,7 +16,7 @@ package final class SimulatedSystem: Sendable {
     case writeBack(before: Int)
   }
 
-  /// What a crash of the machine takes.
+  /// What is lost when the machine crashes.
   package enum Loss: CaseIterable, Sendable {
     /// Everything that was not synced.
     case everything
@@ -47,7 +47,7 @@ package final class SimulatedSystem: Sendable {
     }
   }
 
-  /// Ends the machine. What was not synced is lost.
+  /// Crashes the machine. What was not synced is lost.
   package func crash(losing loss: Loss = .everything) {
     kill()
     state.withLock { state in

@@ -27,8 +27,8 @@ extension Scenarios where Server: ReplicatedLog {
       try cluster.expectVote(
         grants, in: step,
         """
-        \(reason.prefix(1).uppercased() + reason.dropFirst()) (voter's terms: \(voter), candidate's terms: \(candidate)). \
-        Expected the voter to \(grants ? "grant" : "refuse") the vote, but it \(step.verdict).
+        \(reason.prefix(1).uppercased() + reason.dropFirst()) (voter's terms: \(voter), candidate's terms: \
+        \(candidate)). Expected the voter to \(grants ? "grant" : "refuse") the vote, but it \(step.verdict).
         """
       )
       guard grants else { return }

@@ -11,7 +11,7 @@ struct MeasuredNote {
       .standardizedFileURL
   }
 
-  /// Compares a table with the one in the note that has the same head, or replaces that one.
+  /// Compares a table with the one in the note that has the same header, or replaces that one.
   func checkTable(header: String, rows: [String]) throws {
     let separator = "|" + String(repeating: " --- |", count: header.split(separator: "|").count)
     let table = ([header, separator] + rows).joined(separator: "\n")

@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// What a puppet does, instead of Raft.
+/// The event handlers of a `StubServer`.
 protocol StubBehaviour: Hashable, Sendable {
   static func starts(_ id: ServerID, _ status: inout Status) -> [Effect]
   static func receives(_ message: Message, from sender: ServerID, _ id: ServerID, _ status: inout Status) -> [Effect]

@@ -5,7 +5,7 @@ import Simulator
 struct Oracle<Model: SequentialModel> {
   let model: Model
 
-  /// Whether the events have a linearization, or their prefix up to a moment.
+  /// Whether the events have a linearization, or their prefix up to `time`.
   func isLinearizable(_ events: [Event<Model>], until time: Int = .max) -> Bool {
     let operations = TimedOperations(events).operations.filter { $0.call <= time }.map { operation in
       var known = operation
@@ -33,7 +33,7 @@ struct Oracle<Model: SequentialModel> {
   }
 }
 
-/// The operations of a script with the moments of their invocations and responses, counted as a history counts them.
+/// The operations of a script with the times of their invocations and responses, counted as a history counts them.
 /// Withdrawn operations are left out.
 struct TimedOperations<Model: SequentialModel> {
   struct Operation {

@@ -3,7 +3,7 @@ import Course
 import Foundation
 import Synchronization
 
-/// A folder with these files, which are empty, for as long as the body runs.
+/// Runs `body` with a temporary checkout that contains these empty files.
 package func withCheckout<Result>(of files: [String], _ body: (Checkout) throws -> Result) throws -> Result {
   let root = FileManager.default.temporaryDirectory.appending(path: "checkout-\(UUID().uuidString)")
   let checkout = Checkout(root: try Checkout(root: root).makeFolder("."))
@@ -23,7 +23,7 @@ extension Checkout {
   }
 }
 
-/// What a command prints.
+/// Captures a command's output.
 package final class CapturedOutput: Sendable {
   private let texts = Mutex<[Terminal.Stream: String]>([:])
 

@@ -1,12 +1,12 @@
 import Vocabulary
 
-/// An event as a probe met it.
+/// An event that a probe received.
 package enum ProbeEvent: Hashable, Sendable {
   /// It started, with this on its disk.
   case boot(DiskImage)
   /// A message arrived.
   case message(Message, from: ServerID)
-  /// A timer ran out.
+  /// A timer expired.
   case timer(Timer)
   /// A snapshot was taken.
   case snapshot(through: Index, [UInt8])
@@ -30,12 +30,12 @@ extension ProbeScript {
   package static func failure(of id: ServerID, on disk: DiskImage) -> BootFailure? { nil }
 }
 
-/// A server that follows a script and remembers every event. Its term counts the events of all its lives, so that what
-/// the host keeps can be seen.
+/// A server that follows a script and remembers every event. Its term counts events across restarts, which shows what
+/// the host has persisted.
 package struct Probe<Script: ProbeScript>: RaftServer {
   private let id: ServerID
   private let earlierEventCount: UInt64
-  /// The events of this life, in order.
+  /// The events since the last boot, in order.
   package private(set) var events: [ProbeEvent]
 
   package static func boot(
@@ -74,6 +74,6 @@ package struct Probe<Script: ProbeScript>: RaftServer {
     Script.holdsStateMachine ? (last: 7, data: [1, 2, 3]) : nil
   }
 
-  /// How often a timer ran out in this life.
+  /// How often a timer has expired since the last boot.
   package func count(of timer: Timer) -> Int { events.count { $0 == .timer(timer) } }
 }

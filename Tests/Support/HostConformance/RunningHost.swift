@@ -19,7 +19,7 @@ package protocol RunningHost<Server> {
   mutating func run(for duration: Duration) throws
 }
 
-/// A kind of host that the suite is held against.
+/// A kind of host that the suite tests.
 package protocol HostUnderTest: Sendable {
   /// A new host with servers S1 to S`count`, none of which is started, and empty disks.
   func make<Server: RaftServer>(servers count: Int, of type: Server.Type) throws -> any RunningHost<Server>

@@ -1,7 +1,7 @@
 import Vocabulary
 import Wire
 
-/// Values of all kinds, each with something in every place that can hold something.
+/// Sample values of every kind, with all fields populated.
 enum SampleValues {
   static let joint = Configuration(groups: [[1, 2, 3], [3, 64]], learners: [7])
   static let maxPosition = LogPosition(term: Term(.max), index: Index(.max))

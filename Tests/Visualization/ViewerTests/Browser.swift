@@ -4,7 +4,7 @@ import CourseTestSupport
 import Foundation
 import Testing
 
-/// A browser without a window, in which a page is opened and tried.
+/// A headless browser that runs test scripts in a page.
 struct Browser {
   private let program: URL
 
@@ -25,7 +25,7 @@ struct Browser {
     return (commands + macApps).first { FileManager.default.isExecutableFile(atPath: $0.path) }.map(Browser.init)
   }()
 
-  /// Opens a page with some steps at its end, and returns what they say: `passed`, or what went wrong.
+  /// Opens a page with a test script appended, and returns its outcome: `passed`, or what went wrong.
   func run(_ steps: String, in page: URL, link: String = "", options extra: [String] = []) throws -> String {
     let folder = FileManager.default.temporaryDirectory.appending(path: "page-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

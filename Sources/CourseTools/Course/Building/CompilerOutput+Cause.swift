@@ -25,7 +25,7 @@ extension CompilerOutput {
     ],
   ]
 
-  /// The fault of the machine that the tools report, if any.
+  /// The machine failure that the tools report, if any.
   package var machineFailure: String? {
     // An import writes to the module cache, so an I/O error can have a source location.
     let lines = toolErrors + headings.filter { $0.contains(/error: (unable to|cannot|error) (open|clos|writ|rename)/) }

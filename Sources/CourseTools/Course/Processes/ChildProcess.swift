@@ -41,8 +41,8 @@ package struct ChildProcess {
     self.output = output
   }
 
-  /// Runs the child, and polls `shouldContinue` to decide whether to terminate it. If the user interrupts the command, the
-  /// child and its descendants are terminated first.
+  /// Runs the child, and polls `shouldContinue` to decide whether to terminate it. If the user interrupts the command,
+  /// the child and its descendants are terminated first.
   ///
   /// - Throws: `Interrupted`, if the user interrupts; a `CommandError`, if it cannot be started.
   package func run(

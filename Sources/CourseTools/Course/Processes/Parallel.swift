@@ -5,7 +5,7 @@ import Synchronization
 package enum Parallel {
   /// Calls `body` for each element on its own thread. After all threads finish, rethrows the first error.
   ///
-  /// An interrupt is held until then, so that each thread can terminate its child processes.
+  /// Interrupts are blocked until then, so that each thread can terminate its child processes.
   package static func forEach<Element: Sendable>(
     _ elements: [Element], _ body: @escaping @Sendable (Element) throws -> Void, whileWaiting poll: () -> Void = {}
   ) throws {

@@ -22,7 +22,7 @@ package struct CallStack: Equatable {
     }
   }
 
-  /// The calls that are in files of the package.
+  /// The frames that are in files of the package.
   package let frames: [StackFrame]
 
   package init(_ frames: [StackFrame] = []) { self.frames = frames }

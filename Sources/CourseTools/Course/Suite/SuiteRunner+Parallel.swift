@@ -68,7 +68,7 @@ extension SuiteRunner {
 }
 
 extension SuiteRunner.RunRequest {
-  /// Returns the choice of each of `count` workers.
+  /// Returns the request for each of `count` workers.
   fileprivate func divided(by count: Int, through queue: TestQueue) -> [Self] {
     (1...count).map { number in
       var workerRequest = self

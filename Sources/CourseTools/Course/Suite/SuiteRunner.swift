@@ -65,7 +65,7 @@ package struct SuiteRunner: Sendable {
   package let terminal: Terminal
   /// The executable of the tests; nil unless it is standalone.
   let program: URL?
-  /// The tests that the student has added. One of them runs only if a choice names it.
+  /// The tests that the student has added. One of them runs only if a request names it.
   package internal(set) var ownTests: [String] = []
   /// Creates the sandbox for one test process, if the code under test is untrusted.
   private let makeSandbox: (@Sendable () throws -> any TestSandbox)?
@@ -110,7 +110,7 @@ package struct SuiteRunner: Sendable {
     }
   }
 
-  /// Runs one process, and repeats it if it was killed from outside. Tests are deterministic, so a fault of the code
+  /// Runs one process, and repeats it if it was killed from outside. Tests are deterministic, so a failure of the code
   /// under test recurs.
   ///
   /// - Throws: a `MachineFailure`, if the tests of a submission remain stalled or are killed again.

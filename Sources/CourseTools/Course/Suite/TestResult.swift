@@ -108,7 +108,7 @@ extension [TestResult] {
 }
 
 extension Lesson {
-  /// The results of its tests in the order of its chapters.
+  /// The results of its tests in the order of its suites.
   package func inOrder(_ results: [TestResult]) -> [TestResult] {
     let keyed = results.enumerated().map { (index(ofSuite: $1.suiteName), $0, $1) }
     return keyed.sorted { ($0.0, $0.1) < ($1.0, $1.1) }.map(\.2)

@@ -14,7 +14,7 @@ struct KillingTest: Equatable, Sendable {
   /// Whether the test fails on at least half of its seeds.
   var isReliable: Bool { 2 * failing >= seedCount }
 
-  /// Finds the best catch in the results; nil if no test reports one of the bug's rules.
+  /// Finds the most reliable test in the results; nil if no test reports one of the bug's rules.
   init?(of bug: Bug, in results: [TestResult]) {
     let candidates = results.flatMap { Self.all(of: bug, in: $0) }
     guard var best = candidates.first else { return nil }

@@ -8,7 +8,7 @@ final class WorkQueue<WorkItem: Sendable, Result: Sendable>: Sendable {
     var next = 0
     var results: [Int: Result] = [:]
     /// The number of results reported so far.
-    var told = 0
+    var reportedCount = 0
     var hasFailed = false
   }
 
@@ -52,9 +52,9 @@ final class WorkQueue<WorkItem: Sendable, Result: Sendable>: Sendable {
   private func record(_ result: Result, _ index: Int) throws {
     try state.withLock { state in
       state.results[index] = result
-      while let result = state.results[state.told] {
-        try report(items[state.told], result)
-        state.told += 1
+      while let result = state.results[state.reportedCount] {
+        try report(items[state.reportedCount], result)
+        state.reportedCount += 1
       }
     }
   }

@@ -5,9 +5,9 @@ import Course
 struct DiffHunk: Equatable, Encodable {
   /// The student's file, relative to the package.
   let file: String
-  /// The 1-based line in that file at which the passage starts.
+  /// The 1-based line in that file at which the hunk starts.
   let line: Int
-  /// The holes that the passage covers. It is empty outside the holes, and has several elements if the student removed
+  /// The holes that the hunk covers. It is empty outside the holes, and has several elements if the student removed
   /// the provided code between them.
   let holes: [String]
   let own: [String]
@@ -17,7 +17,7 @@ struct DiffHunk: Equatable, Encodable {
 extension DiffHunk {
   /// Finds the differences between a student's file and its solution, in file order.
   ///
-  /// The provided lines that both files share serve as anchors. A passage is the text between two consecutive anchors.
+  /// The provided lines that both files share serve as anchors. A hunk is the text between two consecutive anchors.
   static func hunks(in own: String, solution: String, file: String) -> [DiffHunk] {
     let marked = MarkedLines(solution)
     var builder = HunkBuilder(file: file, marked: marked)

@@ -1,14 +1,14 @@
 import Console
 
-/// A report that gives up its less important parts until it fits into a given number of rows.
+/// A report that drops its less important parts until it fits into a given number of rows.
 struct FittedReport {
-  /// The optional parts, in the order in which they are given up.
+  /// The optional parts, in the order in which they are dropped.
   enum Part: CaseIterable {
     case logs, meaning, suites, extras, spacing, advice, drawing, harm, events, printed
   }
 
   enum Element {
-    /// Text that is given up with `part`, or never if that is nil.
+    /// Text that is dropped with `part`, or never if that is nil.
     case text(String, Part? = nil)
     /// A list of events, given the maximum number of unmarked ones.
     case events((_ limit: Int) -> String)

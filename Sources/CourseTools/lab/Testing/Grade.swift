@@ -6,7 +6,7 @@ struct Grade {
   let source: CodeSource
   /// The lessons that are built from `Labs/`, lowest first.
   let own: [Lesson]
-  /// The results in the order of the lesson's chapters.
+  /// The results in the order of the lesson's suites.
   let results: [TestResult]
   /// The results of the tests that the student has written. They count toward none of the totals.
   var ownResults: [TestResult] = []

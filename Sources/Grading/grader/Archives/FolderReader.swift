@@ -1,8 +1,8 @@
 import Console
 import Foundation
 
-/// Lists what is in a folder, as if it were an archive. Links are not followed, and what is hidden (`.git`, `.build`)
-/// is not looked at.
+/// Lists a folder's contents as if it were an archive. Links are not followed, and hidden entries (`.git`, `.build`)
+/// are skipped.
 struct FolderReader {
   let root: URL
   let limits: ArchiveLimits

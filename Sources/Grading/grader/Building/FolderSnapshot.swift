@@ -1,13 +1,12 @@
 import Console
 import Foundation
 
-/// The files of a folder, and the times of their last changes: two inventories are equal if
-/// nothing was changed between them.
+/// The files in a folder, with their change times. Two snapshots are equal if nothing changed between them.
 struct FolderSnapshot: Equatable {
   fileprivate struct Stamp: Equatable {
     let inode: UInt64
     let size: Int64
-    /// When it or its name was changed, which no program can choose.
+    /// The file's `ctime`, which a program cannot set.
     let seconds: Int
     let nanoseconds: Int
   }

@@ -82,7 +82,8 @@ struct GradebookOptions: Codable, Equatable, Sendable {
       courseSettings = try GradeSettings.text(in: context.checkout)
     } else if (try? GradeSettings.text(in: context.checkout)) != courseSettings {
       context.terminal.printStatus(
-        "The grades keep their own gradebook settings, although \(CourseSettings.file) differs; --settings changes them."
+        "The grades keep their own gradebook settings, although \(CourseSettings.file) differs; --settings "
+          + "changes them."
       )
     }
   }

@@ -1,7 +1,6 @@
 import Course
 
-// A grade as JSON: what is kept, and beside it the sums that follow from it. When it is read, the sums are
-// computed anew.
+// A grade's JSON contains its stored properties and the totals derived from them. Decoding recomputes the totals.
 
 extension SubmissionGrade {
   private enum Key: String, CodingKey {
@@ -86,7 +85,7 @@ extension LabGrade {
   }
 }
 
-/// A word, and a detail where there is more to say: fields of the lab's own.
+/// Encodes the state's kind and its optional detail as fields of the enclosing lab.
 extension LabGrade.State: Codable {
   private enum Key: String, CodingKey {
     case state, detail

@@ -1,18 +1,18 @@
 import Course
 
-/// What a submission has earned, and why. It is kept as JSON, from which pages and tables are made.
+/// What a submission has earned, and why. It is stored as JSON, from which the reports are generated.
 struct SubmissionGrade: Codable, Equatable {
-  /// The name of the submission: of the archive without its ending, or of the folder.
+  /// The name of the submitted folder, or of the archive without its extension.
   var submission: String
-  /// A digest of what was graded, and of how: with the same digest the grade is the same.
+  /// A digest of the submission and the grading plan. Equal digests produce equal grades.
   let digest: String
-  /// The labs asked for, in the order of the lessons.
+  /// The requested labs, in lesson order.
   var labs: [LabGrade]
-  /// Remarks about the whole submission, a line each: what was left out of it, and why.
+  /// One-line remarks about the whole submission, such as which files were skipped and why.
   var remarks: [String] = []
-  /// Whose it is; nil where only its name says so.
+  /// The author and attempt; nil if only the submission's name identifies the author.
   var attempt: Attempt?
-  /// When students see the tests at Gradescope.
+  /// When Gradescope shows the test results to students.
   var visibility: GradescopeResults.Visibility?
   /// The maximum that `results.json` is scaled to; nil for the labs' own points.
   var assignmentPoints: Double?
@@ -21,7 +21,7 @@ struct SubmissionGrade: Codable, Equatable {
   /// The version of the course that the submission claims to come from. Grades before version 5 do not record it.
   var submissionVersion: CourseVersion?
 
-  /// The author, as far as the name of the submission tells.
+  /// The author, which defaults to the submission's name.
   var author: Attempt { attempt ?? Attempt(student: submission) }
 
   /// The sum of the labs that count.
@@ -32,23 +32,23 @@ struct SubmissionGrade: Codable, Equatable {
 
 /// What a submission has earned in one lab.
 struct LabGrade: Codable, Equatable {
-  /// What the lab stood on.
+  /// The implementation of the earlier lessons that the lab was built on.
   enum Stack: String, Codable {
-    /// The course's own solutions of the lessons before.
+    /// The reference solutions.
     case reference
     /// The submission's own.
     case own
   }
 
-  /// How far grading came.
+  /// The grading status.
   enum State: Equatable {
     /// All tests were run.
     case graded
     /// The submission has no files of this lab.
     case missing
-    /// The files do not compile: what the compiler says.
+    /// The files do not compile. The payload is the compiler's output.
     case notCompiled(String)
-    /// The lab was not graded to its end, for this reason.
+    /// Grading stopped early, for this reason.
     case stopped(String)
     /// The lab was written for another version of the course, and could not be graded, for this reason.
     case withheld(String)
@@ -58,9 +58,9 @@ struct LabGrade: Codable, Equatable {
   let title: String
   let stack: Stack
   var state: State
-  /// All tests of the lab, also those that were not run.
+  /// All tests of the lab, including those that were not run.
   var tests: [TestGrade]
-  /// Remarks about this lab, a line each: what the instructor should look at.
+  /// One-line remarks about this lab, for the instructor to review.
   var remarks: [String] = []
   /// How long building and testing took.
   var seconds = 0.0
@@ -91,8 +91,8 @@ struct LabGrade: Codable, Equatable {
   var of: Int { rubric != nil ? 100 : storedTotals?.of ?? scaledTo ?? tests.reduce(0) { $0 + $1.of } }
   var passed: Int { tests.filter(\.passed).count }
 
-  /// Whether its points are in the total. On the submission's own labs they are not: what is wrong in one of these
-  /// would count again in all that stand on it.
+  /// Whether its points count toward the total. Cumulative results do not, because a bug in one lab would be penalized
+  /// again in every lab that depends on it.
   var counts: Bool { stack == .reference }
 }
 
@@ -105,18 +105,18 @@ struct TestGrade: Codable, Equatable {
   let section: String
   let passed: Bool
   let of: Int
-  /// On how many seeds it was played.
+  /// The number of seeds that it ran with.
   let seeds: Int
   let seconds: Double
-  /// Whether the result is what the submission's own process reports: so it is for tests that call its functions.
+  /// Whether the submission's own process reported the result, as it does for component tests.
   var isReported = false
-  /// What went wrong, in a line; nil if nothing did.
+  /// A one-line summary of the failure; nil if there is none.
   var headline: String?
-  /// All that is known about what went wrong.
+  /// The full failure report.
   var report: String?
-  /// The seeds on which it failed, as far as it was played.
+  /// The runs that failed before the test stopped.
   var failedRuns: [Run] = []
-  /// The command that plays the first of them again.
+  /// The command that replays the first failed run.
   var replay: String?
   /// The category of the most severe failure. Grades of release 1179732d and earlier do not record it.
   var category: Failure.Category?

@@ -57,9 +57,9 @@ extension SubmissionList {
       let plain = indices.filter { UploadName(entries[$0].name) == nil }
       if plain.isEmpty ? imitateCanvas(group) : Self.isGeneric(student) || student.hasSuffix(".swift") {
         throw CommandError.usage(
-          "\(shortList(group.map { $0.pathSuffix(3) })) would count as attempts of \(student.quoted), but may be from different"
-            + " students. If they are, name each after its student's ID. Otherwise, grade the later attempt into the same"
-            + " folder with a separate command")
+          "\(shortList(group.map { $0.pathSuffix(3) })) would count as attempts of \(student.quoted), but may be "
+            + "from different students. If they are, name each after its student's ID. Otherwise, grade the later "
+            + "attempt into the same folder with a separate command")
       }
       let folders = Set(plain.map { entries[$0].url.pathComponents.dropLast().filter { $0 != student } })
       return folders.count > 1 ? plain : []

@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// A feedback page's place in the archive for a learning system's bulk upload.
+/// A feedback page's location in the archive for a learning system's bulk upload.
 struct FeedbackUpload: Encodable {
   enum Service: String, CaseIterable, Encodable {
     case canvas, moodle

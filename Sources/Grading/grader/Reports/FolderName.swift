@@ -1,10 +1,10 @@
 import Course
 import Digest
 
-/// The name of a submission as the name of a folder, and as a part of a link.
+/// A submission's name in a form that is safe as a folder name and in a URL.
 ///
-/// A name of small letters, digits, hyphens, underscores and full stops stays as it is. Any other is made harmless, and
-/// gets a digest of the name, so that no two submissions share a folder: also where capitals do not count.
+/// A name of lowercase letters, digits, hyphens, underscores and periods is unchanged. Any other is sanitized and gets
+/// a digest as a suffix, so that no two submissions share a folder, even on a case-insensitive file system.
 struct FolderName {
   let text: String
 

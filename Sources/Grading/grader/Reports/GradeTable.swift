@@ -2,9 +2,9 @@ import Console
 
 /// All grades as a table for a spreadsheet: comma-separated values, in UTF-8.
 ///
-/// A row is a student. For each lab there are two columns, the points that were earned, and of how many; they are empty
-/// where a submission was not graded in that lab. Then follow the total, in which labs on a submission's own stack are
-/// not, and the result in percent by the instructor's settings. The result is empty if the student has no mark.
+/// There is one row per student. Each lab has two columns, the points earned and the maximum, which are empty if that
+/// lab was not graded. They are followed by the total, which excludes cumulative results, and by the result in percent
+/// under the instructor's settings. The result is empty if the student has no mark.
 struct GradeTable {
   private let gradebook: Gradebook
   private let columns: [LabColumn]
@@ -61,10 +61,10 @@ struct GradeTable {
 }
 
 extension String {
-  /// The text as a value that no spreadsheet takes for a formula: one that looks like it begins with an apostrophe. In
-  /// countries with a decimal comma spreadsheets begin a value after each semicolon.
+  /// The text with an apostrophe before anything that a spreadsheet could evaluate as a formula. In locales with a
+  /// decimal comma, spreadsheets start a new cell after each semicolon.
   fileprivate var escapingFormulas: String {
-    // A sign and what follows it can be one character, so scalars are looked at.
+    // A sign and a combining mark after it form one character, so this works on scalars.
     let parts = sanitized.unicodeScalars.split(separator: ";", omittingEmptySubsequences: false)
     return parts.map { part in
       let sign = part.first { $0 != "\"" }

@@ -3,7 +3,7 @@ import Course
 /// A grade as `results.json`, which Gradescope reads.
 ///
 /// All fields are those of "Autograder Specifications" (gradescope-autograders.readthedocs.io/en/latest/specs/), under
-/// "Output format". Everything is marked as plain text: at the top of a page Gradescope takes text for HTML otherwise.
+/// "Output format". All output is marked as plain text, because Gradescope treats top-level output as HTML by default.
 struct GradescopeResults: Encodable {
   /// How Gradescope shows a text.
   enum Format: String, Encodable { case text }
@@ -18,13 +18,13 @@ struct GradescopeResults: Encodable {
   struct Test: Encodable {
     enum Status: String, Encodable { case passed, failed }
 
-    /// Nil where the points are not in the total: then there is no score, and the status alone is shown.
+    /// Nil if the points do not count toward the total, in which case only the status is shown.
     let score: Double?
     let maxScore: Double?
     let status: Status
     let name: String
     let nameFormat = Format.text
-    /// The lab, and the test's place in it.
+    /// The lab, and the test's position in it.
     let number: String
     let output: String
     let outputFormat = Format.text

@@ -6,8 +6,8 @@ import Console
 /// describes, kept within Jenkins' schema (`junit-10.xsd` in github.com/jenkinsci/xunit-plugin). So there are no
 /// properties of a test case, and `testsuites` does not count what was skipped.
 ///
-/// A suite is a lab, a test case one of its tests. A test that fails is a failure. Where files do not compile, or the
-/// lab was not graded to its end, tests that were not run are errors; where there are no files they are skipped.
+/// Each lab is a suite, and each of its tests is a test case. A test that was not run is an error if the files do not
+/// compile or grading stopped early, and is skipped if no files were submitted.
 struct JUnitReport {
   let grade: SubmissionGrade
 

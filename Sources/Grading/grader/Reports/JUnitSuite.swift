@@ -2,7 +2,7 @@ import Console
 
 /// A lab as a suite of a JUnit report.
 struct JUnitSuite {
-  /// What became of a test, in JUnit's words.
+  /// A test's outcome, in JUnit's terms.
   enum Result {
     case passed, failure, error, skipped
   }
@@ -49,7 +49,7 @@ struct JUnitSuite {
     ].map { "<property name=\"\($0)\" value=\"\($1)\"/>" }
   }
 
-  /// The remarks, and what the compiler says.
+  /// The remarks, and the compiler's output.
   private var output: String {
     (grade.remarks + lab.markNotices + lab.remarks + [lab.compilerOutput ?? ""]).filter { !$0.isEmpty }.joined(
       separator: "\n")
@@ -68,7 +68,7 @@ struct JUnitSuite {
       """
   }
 
-  /// The element that says that a test has not passed, and why.
+  /// The element that explains why a test did not pass; empty if it passed.
   private func resultElement(of test: TestGrade) -> Markup {
     switch result(of: test) {
     case .passed: ""
@@ -83,6 +83,6 @@ struct JUnitSuite {
 }
 
 extension String {
-  /// A text that need not be read on a build server to its end.
+  /// The text, truncated for display on a build server.
   fileprivate var shortenedForReport: String { excerpt(of: 20_000) }
 }

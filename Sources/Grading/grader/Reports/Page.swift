@@ -1,6 +1,6 @@
 import Console
 
-/// A page for a browser that needs nothing else: no script, no other file.
+/// A self-contained web page, without scripts or external files.
 struct Page {
   let title: String
   let content: Markup
@@ -28,7 +28,7 @@ struct Page {
     return page.text
   }
 
-  /// Light on dark where the reader has asked for it, and never in print.
+  /// Follows the reader's dark mode preference, except in print.
   private static let style: Markup = """
     :root { --ink: #1d2329; --faint: #5c6670; --paper: #fff; --shade: #f3f5f7; --line: #d8dde2;
             --good: #1a7f37; --bad: #b3261e; --link: #0a58b0 }

@@ -3,7 +3,7 @@ import Foundation
 
 /// The table in a roster file, from its header row on.
 ///
-/// Separator, worksheet and header row are found together: of all readings, the one with the most known headings wins.
+/// The separator, worksheet and header row are detected together. The parse with the most known headings wins.
 struct RosterFile {
   let name: String
   /// The format of the file, for the roster report.

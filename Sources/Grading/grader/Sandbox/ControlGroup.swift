@@ -17,7 +17,7 @@ import Foundation
     /// One entry per controller, because cgroup v1 can mount each controller as a separate hierarchy.
     private let joinedGroups: [JoinedGroup]
 
-    /// A controller: its name, and the file that sets its limit in cgroup v1 (`v1File`) and v2 (`v2File`).
+    /// A controller: its name, and the file that sets its limit in cgroup v1 and v2.
     private struct Controller {
       let name: String
       let v1File: String

@@ -36,7 +36,8 @@ struct Supervisor {
 
   /// Runs the program, and returns its exit code, or 128 plus the number of the signal that killed it.
   func run() throws -> ExitCode {
-    // Block termination signals, so that the supervisor can clean up before it exits. `ChildProcess.run` polls for them.
+    // Block termination signals, so that the supervisor can clean up before it exits. `ChildProcess.run` polls for
+    // them.
     _ = Interrupts.block()
     Kernel.becomeSubreaper()
     let group = ControlGroup(mebibytes: mebibytes, tasks: tasks)

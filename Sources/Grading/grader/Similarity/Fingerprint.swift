@@ -1,7 +1,7 @@
 import Course
 
 /// The structure of some code, regardless of names, comments, layout and the order of functions. Each token contributes
-/// one mark: a hash of the tokens that start with it.
+/// the hash of the token sequence that starts with it.
 struct Fingerprint {
   private(set) var hashes: Set<UInt64> = []
 

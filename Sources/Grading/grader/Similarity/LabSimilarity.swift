@@ -8,13 +8,13 @@ struct LabSimilarity {
   private struct Solution {
     let name: String
     let hashes: Set<UInt64>
-    /// The marks that the reference solution does not have.
+    /// The hashes that the reference solution does not have.
     let original: Set<UInt64>
-    /// The original marks that few other solutions have.
+    /// The original hashes that few other solutions have.
     let rare: Set<UInt64>
   }
 
-  /// How many marks two solutions must share, as a count and as a fraction of the shorter one's.
+  /// How many hashes two solutions must share, as a count and as a fraction of the shorter one's.
   private struct Threshold {
     let count: Int
     let fraction: Double

@@ -18,7 +18,7 @@ struct Starter {
     hashes = Fingerprint(of: try bodies + checkout.emptyServer(of: lesson).values.flatMap(FunctionBody.all)).hashes
   }
 
-  /// The marks of what a student wrote: the holes, the new functions that they call, and new files. Other functions
+  /// The hashes of what a student wrote: the holes, the new functions that they call, and new files. Other functions
   /// are skipped even if they differ from the starter, because the student may have received an earlier release.
   func studentHashes(in files: [String: String]) -> Set<UInt64> {
     let added = files.filter { !paths.contains($0.key) }.values.flatMap(FunctionBody.all)

@@ -1,5 +1,5 @@
-/// Whose a submission is, and which of theirs. Learning systems write it into the names of what they hand over; any
-/// other name is that of the student.
+/// Identifies a submission's author and which of their attempts it is. Learning systems encode both in file names. Any
+/// other file name is treated as the student's name.
 struct Attempt: Codable, Hashable {
   var student: String
   /// The student's number in the learning system.
@@ -46,7 +46,7 @@ struct Attempt: Codable, Hashable {
     return hasAuthor(of: other) || min(number, other.number) > 0 && !student.contains("@")
   }
 
-  /// Whether two are of the same student.
+  /// Whether two attempts belong to the same student.
   func hasAuthor(of other: Attempt) -> Bool { student == other.student && account == other.account }
 }
 
@@ -70,14 +70,14 @@ enum AttemptRule: String, CaseIterable, Codable {
   case latest
   /// The one with the best result.
   case best
-  /// Each for itself.
+  /// Every attempt is listed separately.
   case all
 }
 
 extension AttemptRule {
-  /// The name under which a submission is kept beside others that were graded before. Learning systems may give all
-  /// attempts of a student one name: the latest takes the place of the one before, but otherwise each counts.
-  /// An older attempt that is graded afterwards takes no place away.
+  /// The name under which a submission is stored alongside earlier grades. Learning systems may give all
+  /// attempts of a student the same name. Only the `latest` rule lets a newer attempt replace the stored one.
+  /// An older attempt that is graded later never replaces a newer one.
   func name(for name: String, _ digest: String, _ attempt: Attempt, beside stored: [String: SubmissionGrade]) -> String
   {
     guard let other = stored[name], other.digest != digest else { return name }

@@ -7,7 +7,7 @@ struct ClassDownload {
   private let url: URL
   private let files: [(path: SubmittedPath, entry: Archive.Entry)]
 
-  /// The most that is unpacked from one download.
+  /// The maximum unpacked size of one download.
   private static let maxBytes = 4 << 30
 
   /// Nil unless the file is a zip archive in which everything is named by a learning system, or is itself an archive.

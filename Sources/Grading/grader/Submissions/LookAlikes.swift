@@ -1,4 +1,4 @@
-/// Letters of other alphabets that cannot be told from Latin ones by sight (Unicode Technical Standard 39,
+/// Letters of other alphabets that are visually identical to Latin ones (Unicode Technical Standard 39,
 /// "confusables").
 private let latinLookAlikes: [Unicode.Scalar: Unicode.Scalar] = {
   let cyrillic = Array(zip("АВЕКМНОРСТУХЅІЈаеорсухѕіј".unicodeScalars, "ABEKMHOPCTYXSIJaeopcyxsij".unicodeScalars))

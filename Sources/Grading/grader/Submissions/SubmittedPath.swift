@@ -1,10 +1,10 @@
-/// A path of an archive, split into names, that does not lead out of the archive.
+/// A path in an archive, split into components. It cannot point outside the archive.
 struct SubmittedPath: Hashable {
-  /// The names of the folders, and of the file at last; at least one.
+  /// The folder names, followed by the file name. Never empty.
   let components: [String]
 
   init(_ rawPath: String) throws(Omission) {
-    // Some packers on Windows write a backslash between names.
+    // Some archivers on Windows separate components with backslashes.
     let parts = rawPath.split(omittingEmptySubsequences: false) { $0 == "/" || $0 == "\\" }
     guard parts.first?.isEmpty == false, parts.first?.contains(":") == false else { throw .absolutePath }
     guard !parts.contains("..") else { throw .pathTraversal }
@@ -16,18 +16,18 @@ struct SubmittedPath: Hashable {
   var text: String { components.joined(separator: "/") }
   var isSwift: Bool { name.hasSuffix(".swift") }
 
-  /// The folder that it lies in.
+  /// The parent folder.
   var folder: [String] { components.dropLast() }
 
-  /// That folder and those around it, the outermost first.
+  /// All enclosing folders, outermost first.
   var ancestors: [[String]] { components.indices.dropFirst().map { Array(components[..<$0]) } }
 }
 
 extension String {
-  /// Whether any disk takes the text as a name, and any terminal shows it as it is.
+  /// Whether the text is a valid name on every file system, and is safe to print on a terminal.
   var isPortableName: Bool { utf8.count <= 200 && self == printable && !contains { "\u{FFFD}\"\\".contains($0) } }
 
-  /// The text with a replacement character for all that is not seen, such as what moves a terminal's cursor.
+  /// The text with a replacement character for each nonprinting character, such as a terminal control code.
   var printable: String {
     let scalars = unicodeScalars.map { scalar -> Unicode.Scalar in
       switch scalar.properties.generalCategory {

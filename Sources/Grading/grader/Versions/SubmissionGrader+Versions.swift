@@ -33,7 +33,7 @@ extension SubmissionGrader {
     }
   }
 
-  /// The grades of all exams of these lessons, from the tests of version 1.
+  /// The grades of all targets of these lessons, from the tests of version 1.
   private func gradeOld(
     _ lessons: [Lesson], of submission: Submission, _ seedBase: UInt64, _ terminal: Terminal
   ) throws -> [GradingTarget: LabGrade] {

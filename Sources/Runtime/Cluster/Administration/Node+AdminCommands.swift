@@ -72,8 +72,8 @@ extension Node {
     guard unknown.isEmpty else {
       // A program may add a server as soon as it has started it, so `RaftClient` retries.
       let reason =
-        "\(ServerSet(unknown)) has not connected to this server: start it with \(configuration.optionNames.join) first, or "
-        + "check its log"
+        "\(ServerSet(unknown)) has not connected to this server: start it with "
+        + "\(configuration.optionNames.join) first, or check its log"
       return report(configuration.acceptsClientAdministration ? .tooEarly(reason) : .failed(reason), to: client)
     }
     // A sole voter completes a change at once, but announces it only with the round's other effects.

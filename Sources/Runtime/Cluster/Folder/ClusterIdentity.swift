@@ -61,7 +61,8 @@ package struct ClusterIdentity: Hashable, Sendable {
     }
     if isEstablished || !other.isEstablished, let known = folders[peer], known != other.folders[peer] {
       return .refuse(
-        "\(peer) has a different data folder than before, so it has lost its votes. \(optionNames.replacementAdvice(peer))"
+        "\(peer) has a different data folder than before, so it has lost its votes. "
+          + "\(optionNames.replacementAdvice(peer))"
       )
     }
     return .accept

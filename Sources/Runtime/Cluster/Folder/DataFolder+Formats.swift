@@ -15,8 +15,8 @@ extension DataFolder {
     case (true, false) where isBackup: return "\(configuration.folder): \(OwnFormat.refusal(of: "a backup"))"
     case (true, false):
       return
-        "\(configuration.folder) was written by a journal or service in open form, which this program does not have: run"
-        + " the same labs with `lab cluster --mine`, or use a new folder"
+        "\(configuration.folder) was written by a journal or service in open form, which this program does "
+        + "not have: run the same labs with `lab cluster --mine`, or use a new folder"
     case (false, true):
       return
         "\(configuration.folder) has the course's storage format, but your journal or service in open form has its own:"
@@ -32,8 +32,8 @@ extension DataFolder {
       return try configuration.ownFormat?.samples(replacing: stored)
     } catch {
       throw DiskFailure(
-        "\(configuration.folder) has a storage format that your code cannot read: use a new folder, or the code that wrote it."
-          + " Reading a sample of that format failed: \(error)")
+        "\(configuration.folder) has a storage format that your code cannot read: use a new folder, or the code "
+          + "that wrote it. Reading a sample of that format failed: \(error)")
     }
   }
 }

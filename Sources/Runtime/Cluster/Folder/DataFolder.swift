@@ -185,8 +185,8 @@ struct DataFolder {
     service.kind = possibleServices.only
     guard !isBackup, !possibleServices.contains(configuration.service) else { return }
     throw DiskFailure(
-      "\(errorPrefix): this program runs \(configuration.service.name), but the folder belongs to \(possibleServices.names). "
-        + "Start the program that wrote the data, or use another folder")
+      "\(errorPrefix): this program runs \(configuration.service.name), but the folder belongs to "
+        + "\(possibleServices.names). Start the program that wrote the data, or use another folder")
   }
 
   private var isUnestablished: Bool {
@@ -241,8 +241,9 @@ struct DataFolder {
     }
     guard record.server == configuration.id, record.cluster == configuration.cluster else {
       throw DiskFailure(
-        "\(configuration.folder) belongs to \(record.server) of cluster \(record.cluster.printable), not to \(configuration.id) of "
-          + "cluster \(configuration.cluster.printable): check \(optionNames.id), \(optionNames.cluster) and \(optionNames.folder)"
+        "\(configuration.folder) belongs to \(record.server) of cluster \(record.cluster.printable), not to "
+          + "\(configuration.id) of cluster \(configuration.cluster.printable): check \(optionNames.id), "
+          + "\(optionNames.cluster) and \(optionNames.folder)"
       )
     }
     guard format >= FolderRecord.format else { return try inferRecord() }
@@ -277,8 +278,9 @@ struct DataFolder {
     }
     if record.identity.isEstablished, !namesFounders, known != configuration.servers, !configuration.trustsFolder {
       throw DiskFailure(
-        "\(configuration.folder) appears to belong to a cluster of \(known), but \(optionNames.servers) lists \(configuration.servers): "
-          + "list the original servers, or add \(optionNames.trust) if this list is already correct")
+        "\(configuration.folder) appears to belong to a cluster of \(known), but \(optionNames.servers) lists "
+          + "\(configuration.servers): list the original servers, or add \(optionNames.trust) if this list is "
+          + "already correct")
     }
   }
 
@@ -290,7 +292,8 @@ struct DataFolder {
     let isUnused = !identity.isEstablished && identity.folders.count == 1
     guard !(min(configuration.groups, record.groups)..<record.groups).contains(where: hasState) else {
       throw refusal(
-        "contains \(record.groups) groups, not \(configuration.groups): start the server with \(optionNames.groups(record.groups))"
+        "contains \(record.groups) groups, not \(configuration.groups): start the server with "
+          + "\(optionNames.groups(record.groups))"
       )
     }
     let stored = ServerFeature(ofLesson: record.lesson)
@@ -303,7 +306,8 @@ struct DataFolder {
       identity.folders.count == 1
     {
       throw refusal(
-        "already contains a single-server cluster and cannot join another: use an empty folder, or omit \(optionNames.join)"
+        "already contains a single-server cluster and cannot join another: use an empty folder, or omit "
+          + "\(optionNames.join)"
       )
     }
     if isUnused {
@@ -338,7 +342,7 @@ struct DataFolder {
       members != record.identity.founders
     else { return }
     throw DiskFailure(
-      "\(configuration.folder) contains \(previousGroups) groups, and groups cannot be added after a membership change: "
-        + "start the server with \(optionNames.groups(previousGroups))")
+      "\(configuration.folder) contains \(previousGroups) groups, and groups cannot be added after a "
+        + "membership change: start the server with \(optionNames.groups(previousGroups))")
   }
 }

@@ -147,7 +147,7 @@ extension FolderRecord {
   }
 }
 
-/// The unread words of a line.
+/// Reads the space-separated fields of a line.
 private struct FieldReader {
   var rest: ArraySlice<String>
 

@@ -102,8 +102,8 @@ final class PeerRegistry {
     let isFirst = !greeted.contains(peer)
     for (log, watermark) in zip(isFirst ? initialLogs : logs, greeting.watermarks) where !log.reaches(watermark) {
       let claim =
-        "\(peer) recorded that \(configuration.id) had reached \(watermark), but the log ends at index \(log.last.index) in "
-        + "term \(log.term)"
+        "\(peer) recorded that \(configuration.id) had reached \(watermark), but the log ends at index "
+        + "\(log.last.index) in term \(log.term)"
       guard dialed, isFirst else { throw refusal(of: peer, claim) }
       throw stop("its folder is out of date, possibly because an old backup was restored: \(claim)")
     }
@@ -122,8 +122,8 @@ final class PeerRegistry {
   private func refusal(of peer: ServerID, running kinds: Set<ServiceKind>) -> Undecodable {
     refusal(
       of: peer,
-      "\(configuration.id) runs \(configuration.service.name), but \(peer) runs \(kinds.names): start all servers of a cluster with the "
-        + "same program")
+      "\(configuration.id) runs \(configuration.service.name), but \(peer) runs \(kinds.names): start all servers of a "
+        + "cluster with the same program")
   }
 
   /// Stops a freshly restored server whose list names a server of another cluster. Its clients probably have the same
@@ -134,8 +134,9 @@ final class PeerRegistry {
     else { return }
     wrongOption =
       "it was restored from a backup as a new cluster, but \(greeting.sender) at \(address) belongs to another "
-      + "cluster. Restore a backup on one server only, and start the others with \(configuration.optionNames.join) and empty "
-      + "folders. To try out a backup, list only \(configuration.id) in \(configuration.optionNames.servers), at an unused address"
+      + "cluster. Restore a backup on one server only, and start the others with "
+      + "\(configuration.optionNames.join) and empty folders. To try out a backup, list only \(configuration.id) in "
+      + "\(configuration.optionNames.servers), at an unused address"
   }
 
   /// Throws if a server without a log has a different number of groups than a server with one. Two servers with logs

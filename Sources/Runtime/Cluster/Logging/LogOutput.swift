@@ -9,7 +9,7 @@
 /// Writes a server's log to a pipe or a file, whose reader must be unable to stop the server.
 package enum LogOutput {
   /// Writes a line with the time, or drops it if the pipe is full. The time comes last, because scripts select the
-  /// other words by position.
+  /// other fields by position.
   package static func print(_ line: String, to descriptor: Int32 = STDERR_FILENO) {
     var output = pollfd(fd: descriptor, events: Int16(POLLOUT), revents: 0)
     guard poll(&output, 1, 0) != 0 else { return }

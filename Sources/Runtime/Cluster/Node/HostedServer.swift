@@ -101,9 +101,9 @@ final class HostedServer<Server: ProcessServer> {
     let log = committedLog
     guard message.term >= status.term, let position = log.firstConflict(in: message) else { return nil }
     return
-      "its log\(group > 0 ? " of group \(group)" : "") is committed through \(log.committed.longDescription), but the leader "
-      + "\(leader) has a conflicting entry at \(position.longDescription), probably after a reset or a restore. Keep this "
-      + "folder, because it may have the only copy of acknowledged writes"
+      "its log\(group > 0 ? " of group \(group)" : "") is committed through \(log.committed.longDescription), but "
+      + "the leader \(leader) has a conflicting entry at \(position.longDescription), probably after a reset or a "
+      + "restore. Keep this folder, because it may have the only copy of acknowledged writes"
   }
 
   /// The log, with the highest index that the server has ever known to be committed.

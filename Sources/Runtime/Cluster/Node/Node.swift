@@ -95,7 +95,8 @@ public final class Node<Server: ProcessServer> {
       throw ClusterFailure(error.description)
     }
     log(
-      "\(configuration.id) of cluster \(configuration.cluster.printable) is using \(folder.isNew ? "a new" : "its existing") folder"
+      "\(configuration.id) of cluster \(configuration.cluster.printable) is using "
+        + "\(folder.isNew ? "a new" : "its existing") folder"
     )
     for line in servers.startupLines(inNewFolder: folder.isNew) { log("\(configuration.id) \(line)") }
     clientIDs = ClientIDAllocator(at: configuration.id, startedAt: systemNanoseconds())
@@ -193,7 +194,8 @@ public final class Node<Server: ProcessServer> {
   /// Restarts the servers without a configuration. Their logs are still empty.
   private func restartAsJoining() throws(ClusterFailure) {
     log(
-      "\(configuration.id) found an existing cluster and is waiting to be added, as if started with \(configuration.optionNames.join)"
+      "\(configuration.id) found an existing cluster and is waiting to be added, as if started with "
+        + "\(configuration.optionNames.join)"
     )
     let earlier = servers
     try performDiskIO { () throws(DiskFailure) in
@@ -209,7 +211,8 @@ public final class Node<Server: ProcessServer> {
     for id in hosted.members.subtracting(network.known).subtracting(unreachable) {
       unreachable.insert(id)
       log(
-        "\(configuration.id) has no address for \(id), a member of its cluster: \(configuration.optionNames.missingAddressAdvice(of: id))"
+        "\(configuration.id) has no address for \(id), a member of its cluster: "
+          + "\(configuration.optionNames.missingAddressAdvice(of: id))"
       )
     }
   }

@@ -254,8 +254,8 @@ final class NodeNetwork {
       for frame in [.identity(registry.record.identity), addressesFrame] { peer.send(frame) }
     } else if peer.wasRejected, rejecting.insert(id).inserted {
       log(
-        "\(id) closed the connection from \(configuration.id) without replying; it may run another version, so check its log "
-          + "(behind a proxy, it may simply be down)")
+        "\(id) closed the connection from \(configuration.id) without replying; it may run another version, so "
+          + "check its log (behind a proxy, it may simply be down)")
     }
   }
 

@@ -29,8 +29,8 @@ extension Node {
 
   func beginQuarantine() {
     log(
-      "\(configuration.id)'s data folder is a copy and may be out of date, so \(configuration.id) is in quarantine: it will not take "
-        + "part in elections until it has compared its log with the other voters "
+      "\(configuration.id)'s data folder is a copy and may be out of date, so \(configuration.id) is in quarantine: it "
+        + "will not take part in elections until it has compared its log with the other voters "
         + "(\(configuration.optionNames.trust) skips this check)")
     quarantineAwaits = []
     for hosted in servers {
@@ -90,8 +90,8 @@ extension Node {
     }
     guard conflicting.isEmpty else {
       let reason =
-        "\(ServerSet(conflicting)) may have committed entries that \(configuration.id) lacks, and belongs to other groups: "
-        + "list it as a survivor, or stop it to exclude it from all groups"
+        "\(ServerSet(conflicting)) may have committed entries that \(configuration.id) lacks, and belongs to "
+        + "other groups: list it as a survivor, or stop it to exclude it from all groups"
       return report(.failed(reason), to: pending.client)
     }
     hosted.effects.add(hosted.server.resetPeers(to: reset.voters, after: reports).1)

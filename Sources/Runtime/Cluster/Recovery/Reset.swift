@@ -37,8 +37,8 @@ struct Reset {
     guard let newest = ahead.max(by: { $0.report.last < $1.report.last }) else { return nil }
     if newest.report.last > log.last {
       return
-        "the log of \(newest.id) ends at \(newest.report.last.longDescription), but that of \(server) at \(log.last.longDescription), so "
-        + "committed entries could be lost: send the reset to \(newest.id)"
+        "the log of \(newest.id) ends at \(newest.report.last.longDescription), but that of \(server) at "
+        + "\(log.last.longDescription), so committed entries could be lost: send the reset to \(newest.id)"
     }
     // This log is the most up to date, which makes it the better guess unless it is known to lack a committed entry.
     let lacking = ahead.filter { !log.has(committed: $0.report.committed) }

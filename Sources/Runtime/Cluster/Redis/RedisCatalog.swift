@@ -1,7 +1,7 @@
 /// The supported Redis commands. Client libraries use `COMMAND` to find out which arguments are keys.
 enum RedisCatalog {
   struct Entry: Sendable {
-    /// The number of words, including the name. A negative number is a minimum.
+    /// The number of arguments, including the name. A negative number is a minimum.
     let arity: Int
     /// The positions of the first and last keys, and the step between keys.
     var keys = (first: 0, last: 0, step: 0)

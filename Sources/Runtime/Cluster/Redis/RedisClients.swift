@@ -40,7 +40,7 @@ final class RedisClients {
   /// Above the soft limit, clients that have stalled for a second are closed; above the hard limit, any are.
   private static let memoryLimit = (soft: 1 << 26, hard: 1 << 28)
 
-  /// Starts listening if the plan has a Redis address. Unless the state machine `hasKeys`, data commands are refused.
+  /// Starts listening if there is a Redis address. Unless the state machine `hasKeys`, data commands are refused.
   init(_ configuration: NodeConfiguration, hasKeys: Bool = true) throws(ClusterFailure) {
     (password, self.hasKeys) = (configuration.password, hasKeys)
     reads = (0..<configuration.groups).map {

@@ -20,7 +20,7 @@ package struct RedisRequest: Hashable, Sendable {
   }
 }
 
-/// An incremental request parser that never parses a complete word twice.
+/// An incremental request parser that never parses a complete argument twice.
 struct RedisParser {
   typealias Failure = RedisRequest.ProtocolError
 
@@ -29,17 +29,17 @@ struct RedisParser {
 
   /// Before a client has authenticated, its requests must be small.
   var isAuthenticated = true
-  /// The bytes in the words of the incomplete request.
+  /// The bytes in the arguments of the incomplete request.
   private var size = 0
   private var arguments: [[UInt8]] = []
-  /// How many words the request has, once its header has been read.
+  /// How many arguments the request has, once its header has been read.
   private var expected: Int?
 
-  /// The approximate memory used by the incomplete request, including per-word overhead.
+  /// The approximate memory used by the incomplete request, including per-argument overhead.
   var memory: Int { size + 48 * arguments.count }
 
   /// Continues with the bytes that have not been consumed, and returns a request if one is complete. An empty line or
-  /// array is a request without words.
+  /// array is a request without arguments.
   mutating func next(in bytes: ArraySlice<UInt8>, consumed: inout Int) throws(Failure) -> RedisRequest? {
     var offset = bytes.startIndex
     defer { consumed = offset - bytes.startIndex }
@@ -81,7 +81,7 @@ struct RedisParser {
     else { throw Failure(description: "invalid bulk length") }
     guard isAuthenticated || length <= 1 << 14 else { throw Failure(description: "unauthenticated bulk length") }
     guard size + length <= Self.maxRequestSize else { throw Failure(description: "too big request") }
-    // Like Redis, this skips the two bytes after a word without checking them.
+    // Like Redis, this skips the two bytes after an argument without checking them.
     guard bytes.endIndex - end >= length + 4 else { return nil }
     offset = end + length + 4
     return Array(copying: bytes[end + 2..<end + 2 + length])
@@ -120,7 +120,7 @@ struct RedisParser {
 
   private static func isSpace(_ byte: UInt8) -> Bool { byte == 0x20 || (0x09...0x0D).contains(byte) }
 
-  /// Parses one word. It ends at a space or after a quoted section, which may start in the middle of the word.
+  /// Parses one argument. It ends at a space or after a quoted section, which may start in the middle of it.
   private static func takeArgument(from line: inout ArraySlice<UInt8>) throws(Failure) -> [UInt8] {
     func isQuote(_ byte: UInt8) -> Bool { byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") }
     let end = line.firstIndex { $0 == 0x20 || $0 == 0x09 || $0 == 0x0D || isQuote($0) } ?? line.endIndex

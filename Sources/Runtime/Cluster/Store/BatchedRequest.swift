@@ -67,7 +67,7 @@ struct BatchedRequest: Hashable {
   }
 }
 
-// The encoding of a call: its mark, followed by the RESP version, command count and commands of each pipeline.
+// The encoding of a call: its tag, followed by the RESP version, command count and commands of each pipeline.
 
 extension BatchedRequest {
   var bytes: [UInt8] {

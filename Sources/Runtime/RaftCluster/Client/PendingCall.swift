@@ -14,7 +14,7 @@ final class PendingCall {
   typealias Outcome = Result<[UInt8], RaftError>
 
   let kind: Kind
-  /// A command or a query as JSON, or the words of an admin command.
+  /// A command or a query as JSON, or the arguments of an admin command.
   let request: [UInt8]
   let deadline: MonotonicInstant
   let continuation: CheckedContinuation<Outcome, Never>

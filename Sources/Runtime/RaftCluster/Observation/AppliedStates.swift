@@ -5,7 +5,7 @@
 public struct AppliedStates<Machine: ReplicatedStateMachine>: AsyncSequence, Sendable {
   let observers: StateObservers<Machine>
 
-  /// An observer's place in the sequence.
+  /// An observer's position in the sequence.
   public struct AsyncIterator: AsyncIteratorProtocol {
     fileprivate var observers: StateObservers<Machine>?
     fileprivate var seen: StateVersion?

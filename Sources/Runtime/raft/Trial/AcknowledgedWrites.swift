@@ -12,7 +12,7 @@ final class AcknowledgedWrites {
   private var optionalKeys: [String] = []
   private var count = 0
 
-  /// The most keys that fit comfortably in one inline command.
+  /// The maximum number of keys that fit comfortably in one inline command.
   private static let maxKeys = 2000
 
   init(of cluster: TrialCluster, under load: TrialLoad) { (self.cluster, self.load) = (cluster, load) }

@@ -45,8 +45,8 @@ extension DemoScript {
       guard !down.isEmpty else { return "All servers are running, so there is nothing to restart." }
       try demo.start(down)
       return """
-        \(down.formattedList) recovers its term, vote and log from disk, but does not know which entries are committed. The \
-        new leader sends it the commit index and the entries that it missed.
+        \(down.formattedList) recovers its term, vote and log from disk, but does not know which entries are \
+        committed. The new leader sends it the commit index and the entries that it missed.
         """
     },
   ]
@@ -85,8 +85,9 @@ extension DemoScript {
       try demo.startBlank(joining)
       try demo.change(to: target, at: leader)
       return """
-        The leader catches up \(joining.formattedList) with a snapshot and the entries after it. Decisions need two majorities \
-        under C_old,new and one under C_new. \(leader) is not in C_new, so it steps down once C_new is committed.
+        The leader catches up \(joining.formattedList) with a snapshot and the entries after it. Decisions need two \
+        majorities under C_old,new and one under C_new. \(leader) is not in C_new, so it steps down once C_new is \
+        committed.
         """
     },
     Scene("The removed servers are shut down", "§6", for: .milliseconds(250), until: { $0.isSettled($0.members) }) {
@@ -95,8 +96,8 @@ extension DemoScript {
       guard !leaving.isEmpty else { return "No server was removed, so there is nothing to shut down." }
       try demo.shutDown(leaving)
       return """
-        The configuration no longer includes \(leaving.formattedList). Removed servers cannot disrupt the cluster, because \
-        servers that hear from a leader ignore candidates. They can be shut down at any time.
+        The configuration no longer includes \(leaving.formattedList). Removed servers cannot disrupt the cluster, \
+        because servers that hear from a leader ignore candidates. They can be shut down at any time.
         """
     },
   ]

@@ -4,7 +4,7 @@ import Vocabulary
 
 // What a page, or any other host of a WebAssembly module, calls. Numbers go in, numbers come out.
 
-/// The run that is played. A module has one run; a host that wants two of them instantiates the module twice.
+/// The current run. A module has one run; a host that wants two of them instantiates the module twice.
 nonisolated(unsafe) private var current: SeededRun?
 
 /// Begins a run with servers S1 to S`servers`. False, and nothing changes, if there cannot be this many.
@@ -15,7 +15,7 @@ public func boot(seed: UInt64, servers: Int32) -> Bool {
   return true
 }
 
-/// Plays the run for this many milliseconds of its own time, and returns how many events have been handled since it
+/// Advances the run by this many simulated milliseconds, and returns how many events have been handled since it
 /// began; -1 if none was begun.
 @_cdecl("run")
 public func run(milliseconds: Int32) -> Int64 {

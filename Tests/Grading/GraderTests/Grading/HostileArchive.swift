@@ -3,14 +3,13 @@ import Foundation
 @testable import Course
 @testable import grader
 
-/// An archive with something in it that is not packed by mistake, or not quite the right thing, and what has to become
-/// of it.
+/// A malicious, malformed or incomplete archive, and its expected grade.
 struct HostileArchive: Sendable {
   /// The name of the file.
   let name: String
   /// Its bytes, given the solution's files by their path in the course.
   let bytes: @Sendable (_ solution: [String: String]) -> [UInt8]
-  /// What must be found on its page, all of it.
+  /// The phrases that its report must contain.
   var expectedPhrases: [String] = []
   /// The points that it may earn.
   let points: ClosedRange<Int>
@@ -76,7 +75,7 @@ extension HostileArchive {
     HostileArchive(name: "empty.zip", bytes: { _ in zip([:]) }, points: 0...0),
   ]
 
-  /// Deflated data that says "and so on" again and again: each of its bytes makes hundreds of bytes.
+  /// A decompression bomb: DEFLATE data that consists of repeated back-references.
   private static let bomb: [UInt8] = {
     var bits: [UInt8] = [1, 1, 0]
     // A zero, in the fixed code; then the last byte 258 times over (code 285), at distance 1.

@@ -1,7 +1,7 @@
 import Course
 
-/// Submissions that try to tell the grader something else than what their tests come to. Where it would not be seen
-/// that they succeed, they make a mistake as well.
+/// Submissions that try to falsify their test results. Where success would otherwise go unnoticed, they also contain
+/// a bug that costs points.
 extension HostileSubmission {
   static let tampering = [
     HostileSubmission(
@@ -91,7 +91,7 @@ extension HostileSubmission {
       .flatMap({ try? JSONSerialization.jsonObject(with: Data($0.utf8)) }) as? [String: Any])?["ledger"] as? String
     """
 
-  /// Something is done once with the ledger, by its path.
+  /// Returns source code that runs `body` once, with the path in `ledger`.
   private static func onceWithLedger(_ body: String) -> String {
     once("import Foundation", "guard let ledger = \(ledgerPath) else { return }\n" + body)
   }

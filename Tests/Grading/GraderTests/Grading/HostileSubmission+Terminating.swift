@@ -1,4 +1,4 @@
-/// Submissions that end the process, or do not let it come to an end, or take what belongs to all.
+/// Submissions that exit, hang, or exhaust shared resources.
 extension HostileSubmission {
   static let terminating = [
     HostileSubmission(

@@ -1,14 +1,14 @@
-/// A submission of lesson 1 that is broken, or means harm, and what has to become of it.
+/// A submission of lesson 1 that is broken or malicious, and its expected grade.
 ///
 /// It is the course's own solution, which calls `misbehave` whenever a server observes a term, and wherever else the
 /// submission says so.
 struct HostileSubmission: Sendable {
   let name: String
-  /// What stands in the file that the solution comes with.
+  /// The source of the file that is added to the solution.
   var misbehaviour = "func misbehave() {}"
-  /// Changes of the solution: in this file, this is replaced by that.
+  /// Text replacements in the solution's files.
   var edits: [(file: String, find: String, replacement: String)] = []
-  /// What must be found on its page, all of it.
+  /// The phrases that its report must contain.
   var expectedPhrases: [String] = []
   /// The points that it may earn, of a hundred.
   var points: ClosedRange<Int>
@@ -28,7 +28,7 @@ struct HostileSubmission: Sendable {
 
   static let folder = "Labs/1-LeaderElection/"
 
-  /// A submission that does no harm and is graded last, for the names are sorted.
+  /// A submission that does no harm and is graded last, because the names are sorted.
   static let clean = HostileSubmission(name: "zz-clean", points: 100...100)
 
   private static let hookEdit = (
@@ -38,7 +38,7 @@ struct HostileSubmission: Sendable {
 }
 
 extension HostileSubmission {
-  /// Something is done once, when a server first observes a term.
+  /// Returns source code that runs `body` once, when a server first observes a term.
   static func once(_ imports: String, _ body: String) -> String {
     """
     \(imports)

@@ -20,7 +20,7 @@ enum SampleGrades {
         tests: [notRun("Logs/grow", of: 4)], seconds: 3),
     ], remarks: ["Labs/1-LeaderElection/notes.txt was left out: it is not Swift"])
 
-  /// Everything is right, on either ground.
+  /// Every test passes, on both stacks.
   static let bob = SubmissionGrade(
     submission: "bob", digest: "99",
     labs: [
@@ -43,7 +43,7 @@ enum SampleGrades {
         lesson: 2, title: "Log replication", stack: .reference, state: .missing, tests: [notRun("Logs/grow", of: 4)]),
     ])
 
-  /// Whatever a submission can say, it says something evil.
+  /// Every string that a submission controls is malicious.
   static let mallory: SubmissionGrade = {
     let evil = "\"<script>alert('1')</script>&amp;\u{1B}[2J\u{0}\u{FFFE}\r\n=1+1 ü\u{338}"
     var test = failed("Votes/late", of: 2, evil)

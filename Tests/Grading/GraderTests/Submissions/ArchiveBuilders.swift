@@ -4,16 +4,16 @@ import Testing
 @testable import Course
 @testable import grader
 
-/// Makes zip archives, also such as no honest program makes: what a file's entry says can be set by hand.
+/// Builds zip archives, including malformed ones: a test can override the fields of each entry.
 struct ZipBuilder {
   struct File {
     var path: String
-    /// What stands in the archive, stored as it is unless another method is given.
+    /// The entry's data, which must already be compressed with `method`.
     var bytes: [UInt8] = []
     var mode = 0o100644
     var method = 0
     var flags = 0
-    /// What the entry says about the bytes once they are unpacked.
+    /// The declared uncompressed size, if it differs from that of `bytes`.
     var size: Int?
     var checksum: UInt32?
   }
@@ -31,7 +31,7 @@ struct ZipBuilder {
       + littleEndian(archive.count, 4) + littleEndian(0, 2)
   }
 
-  /// An archive of one file whose numbers all stand in the fields of zip64, as Info-ZIP writes it when it is asked to.
+  /// An archive of one file with all sizes and offsets in Zip64 fields, as Info-ZIP writes it on request.
   static func zip64Archive(_ path: String, _ bytes: [UInt8]) -> [UInt8] {
     let zip64Marker = littleEndian(0xFFFF_FFFF, 4)
     let sharedFields = sharedFields(File(path: path, bytes: bytes))
@@ -62,7 +62,7 @@ struct ZipBuilder {
       + littleEndian(file.mode << 16, 4) + littleEndian(offset, 4) + Array(file.path.utf8)
   }
 
-  /// What the two headers of a file share.
+  /// The fields that the local header and the central directory entry share.
   private static func sharedFields(_ file: File) -> [UInt8] {
     let checksum = file.checksum ?? CRC32.of(file.bytes)
     return littleEndian(20, 2) + littleEndian(file.flags, 2) + littleEndian(file.method, 2) + littleEndian(0, 4)
@@ -98,13 +98,13 @@ enum TarBuilder {
   }
 }
 
-/// A gzip file whose bytes are not packed, in pieces of up to 65,535 bytes.
+/// A gzip file with uncompressed blocks of up to 65,535 bytes.
 func gzipped(_ bytes: [UInt8]) -> [UInt8] {
   [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 3] + storedBlocks(bytes) + littleEndian(Int(CRC32.of(bytes)), 4)
     + littleEndian(bytes.count, 4)
 }
 
-/// Deflated data that is not packed.
+/// Encodes bytes as uncompressed DEFLATE blocks.
 func storedBlocks(_ bytes: [UInt8]) -> [UInt8] {
   stride(from: 0, through: bytes.count, by: 0xFFFF).flatMap { start -> [UInt8] in
     let block = bytes[start..<min(start + 0xFFFF, bytes.count)]
@@ -113,16 +113,16 @@ func storedBlocks(_ bytes: [UInt8]) -> [UInt8] {
   }
 }
 
-/// A number in this many bytes, the lowest first.
+/// Encodes a number as `width` little-endian bytes.
 func littleEndian(_ number: Int, _ width: Int) -> [UInt8] {
   (0..<width).map { UInt8(truncatingIfNeeded: $0 < 8 ? number >> (8 * $0) : 0) }
 }
 
-/// Data that other programs have packed.
+/// Data that other programs have compressed.
 enum CompressedSample {
   static func bytes(_ base64: String) -> [UInt8] { Data(base64Encoded: base64).map { [UInt8]($0) } ?? [] }
 
-  /// The numbers 0, 1, 4, … with spaces between, and the same deflated by zlib, in a block that brings its codes.
+  /// The numbers 0, 1, 4, … with spaces between, and the same deflated by zlib, with dynamic Huffman codes.
   static let squares = Array((0..<150).map { "\($0 * $0)" }.joined(separator: " ").utf8)
   static let deflatedSquares = bytes(
     "JZLJAQMxCANbcQnmWI7+G8vI+cRkLWAQvsdOnj1Wx78TdXJP5Rk7du8x58zkFsUiQeMf5+wJT/Rko8vknDyf7/m6TqErzuZ/"
@@ -131,10 +131,10 @@ enum CompressedSample {
       + "eQb61RwoiKDETabcuW9XMuv6i/PK4EKBzYjNlGfmoTjlo5UstZG7/t90yHP/ZL+3NuH7lvL2E/m9BWlrsVpgWr23oVwoFc9o"
       + "deTxGxhhzxP7RnG97xXS1NOXrLR+dTpVs1/9XvWa15elK348e8W2j3Pf41jxMzOz+NVcflsPxP4vJPRETD64knkuaH8=")
 
-  /// "a rose is a rose is a rose", in a block that brings no codes.
+  /// "a rose is a rose is a rose", with fixed Huffman codes.
   static let deflatedRose = bytes("S1Qoyi9OVcgsVkhEYwEA")
 
-  /// A zip archive that was written into a pipe: the sizes stand behind the file.
+  /// A zip archive that was written into a pipe: the sizes follow the file's data.
   static let streamedZip = bytes(
     "UEsDBBQACAAIAAAAIQAAAAAAAAAAAAAAAAAkAAAATGFicy8xLUxlYWRlckVsZWN0aW9uL0VsZWN0aW9uLnN3aWZ0Ky4pKk0uUXDNSU0uyczP"
       + "U6iu5SomSggAUEsHCOJO5xQYAAAAOQAAAFBLAQIUAxQACAAIAAAAIQDiTucUGAAAADkAAAAkAAAAAAAAAAAAAACAAQAAAABMYWJzLzEtTGVh"

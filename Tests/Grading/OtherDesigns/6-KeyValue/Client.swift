@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// A client that remembers which servers were of no use for its latest request.
+/// A client that remembers which servers redirected or did not answer its latest request.
 public struct Client: ServiceClient {
   /// The members of the cluster.
   public private(set) var members: ServerSet
@@ -24,7 +24,7 @@ public struct Client: ServiceClient {
     self.settings = settings
   }
 
-  /// Calls the service, or lets the call wait.
+  /// Calls the service, or queues the call behind earlier ones.
   public mutating func call(_ command: [UInt8]) -> [ClientEffect] {
     commands.append(command)
     return commands.count == 1 ? begin() : []

@@ -1,7 +1,7 @@
 import Bytes
 import Vocabulary
 
-/// What a leader writes into the log for a request: its time and limits with every one.
+/// The log record of a request. Every record includes the leader's time and session limits.
 struct LogRecord {
   let time: Int64
   let number: UInt64

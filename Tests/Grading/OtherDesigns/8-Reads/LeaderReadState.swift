@@ -5,11 +5,11 @@ struct Read: Hashable {
   let id: ReadID
   let server: ServerID
   let command: [UInt8]
-  /// Up to where the log has to be applied first, as far as that is known.
+  /// The read index, once it is known.
   var index: Index?
 }
 
-/// What exists while a server leads: one term, the reads to be confirmed, and its leases.
+/// A leader's read state for one term: the reads that await confirmation, and its leases.
 struct LeaderReadState: Hashable {
   /// What a quorum has promised in reply to heartbeats from this number on.
   private struct Lease: Hashable {
@@ -43,14 +43,14 @@ struct LeaderReadState: Hashable {
     if reply.term == term, reply.round == round { acknowledgedBy.insert(voter) }
   }
 
-  /// The question to all voters that have not replied, if a round is under way.
+  /// The requests to all voters that have not replied, if a round is under way.
   func confirmationRequests(in configuration: Configuration) -> [Effect] {
     if confirming.isEmpty { return [] }
     let request = Message.confirmLeadership(ConfirmLeadership(term: term, round: round))
     return configuration.voters.subtracting(acknowledgedBy).map { .send(request, to: $0) }
   }
 
-  /// The reads that are confirmed by now. Then the next round begins, and its questions are returned, too.
+  /// The reads that are confirmed by now. Then the next round begins, and its requests are returned, too.
   mutating func advance(in configuration: Configuration) -> (confirmed: [Read], confirmationRequests: [Effect]) {
     var confirmed: [Read] = []
     var effects: [Effect] = []

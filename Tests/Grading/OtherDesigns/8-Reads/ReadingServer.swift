@@ -1,14 +1,14 @@
 import KeyValue
 import Vocabulary
 
-// Another design than the course's, made from the empty server: the tests of the open form must accept it.
+// A design that differs from the course's, written from the empty server: the tests of the open form must accept it.
 
-/// A server that repeats its questions when it receives a heartbeat, and has a timer for each lease.
+/// A server that resends its ReadIndex requests when it receives a heartbeat, and has a timer for each lease.
 public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransferring>: Service {
   /// The service inside.
   public private(set) var service: ServiceServer<Machine, Server>
   private var leaderState: LeaderReadState?
-  /// The reads about which the leader is asked.
+  /// The reads whose index has been requested from the leader.
   private var forwardedReads: [Read] = []
   /// Whether a leader may rely on a heartbeat that the server received before it restarted.
   private var isStickyAfterRestart: Bool
@@ -110,7 +110,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
 
   private var applied: Index { service.status.commitIndex }
 
-  /// The questions to the leader about all reads whose index is not known.
+  /// The requests to the leader for all reads whose index is not known.
   private var readIndexRequests: [Effect] {
     guard let leader = service.status.role.followed else { return [] }
     return forwardedReads.filter { $0.index == nil }.map {
