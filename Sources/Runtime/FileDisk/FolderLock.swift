@@ -18,7 +18,8 @@ final class FolderLock: Sendable {
   /// - Throws: `DiskFailure` if another process has the lock or locking fails.
   init(of folder: Folder, _ calls: SystemCalls) throws(DiskFailure) {
     self.calls = calls
-    let (name, path) = (DiskWrite.lockFile, folder.path)
+    let name = DiskWrite.lockFile
+    let path = folder.path
     _ = try folder.hasFile(name)
     let file = try folder.open(name, O_RDWR | O_CREAT)
     self.file = file

@@ -18,7 +18,10 @@ extension SystemCalls {
       var error: SystemError?
       let bytes = [UInt8](unsafeUninitializedCapacity: count) { buffer, filled in
         filled = pread(number, buffer.baseAddress, count, off_t(offset))
-        if filled < 0 { (error, filled) = (SystemError(errno), 0) }
+        if filled < 0 {
+          error = SystemError(errno)
+          filled = 0
+        }
       }
       if let error { throw error }
       return bytes

@@ -68,7 +68,8 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
   }
 
   private func run(_ node: TypedNode, _ id: ServerID, log: (String) -> Void) throws(ClusterFailure) {
-    var (throttle, hasLoggedInitialState) = (ObservationThrottle(), false)
+    var throttle = ObservationThrottle()
+    var hasLoggedInitialState = false
     while !state.withLock({ $0.isStopping }) {
       let start = throttle.isObserved ? ObservationThrottle.threadTime : nil
       try node.turn(waitingAtMost: min(Self.pollInterval, throttle.delay(at: .now) ?? Self.pollInterval))
@@ -121,7 +122,10 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
     publish(status.stopped)
     stateObservers.finish()
     let (handlers, observers) = state.withLock { state in
-      defer { (state.end, state.endHandlers) = (end, []) }
+      defer {
+        state.end = end
+        state.endHandlers = []
+      }
       return (state.endHandlers, state.observers.values)
     }
     for observer in observers { observer.finish() }

@@ -29,10 +29,13 @@ public struct RaftStatus: Hashable, Sendable {
     leadership = Leadership(
       term: Int(clamping: status.term.number), leader: status.isLeader ? id : status.role.followed,
       isLeader: status.isLeader)
-    (voters, learners) = (configuration.voters, configuration.learners)
-    (lastIndex, commitIndex) = (status.last.index.intValue, status.commitIndex.intValue)
+    voters = configuration.voters
+    learners = configuration.learners
+    lastIndex = status.last.index.intValue
+    commitIndex = status.commitIndex.intValue
     snapshotIndex = base.index.intValue
-    (snapshotFailure, divergentPeers) = (node.snapshotFailure, node.divergentPeers)
+    snapshotFailure = node.snapshotFailure
+    divergentPeers = node.divergentPeers
   }
 
   /// The status after the node has stopped.
@@ -50,10 +53,13 @@ public struct RaftStatus: Hashable, Sendable {
       let snapshot = Int(fields["snapshot_index"])
     else { return nil }
     let leader = fields.servers("leader").min()
-    (self.id, leadership) = (id, Leadership(term: term, leader: leader, isLeader: leader == id))
+    self.id = id
+    leadership = Leadership(term: term, leader: leader, isLeader: leader == id)
     voters = fields.votingConfiguration.voters
     learners = fields.servers("learners")
-    (lastIndex, commitIndex, snapshotIndex) = (last, commit, snapshot)
+    lastIndex = last
+    commitIndex = commit
+    snapshotIndex = snapshot
     snapshotFailure = fields["snapshot_failed"] == "1" ? String(fields["snapshot_failure"]) : nil
     divergentPeers = fields.servers("divergent_peers")
   }

@@ -45,9 +45,12 @@ struct ClusterRun<Machine: ReadableMachine> {
 
   private mutating func run(_ calls: [[UInt8]]) throws(Violation) {
     var faults = FaultMix()
-    (faults.loss, faults.duplication, faults.delay) = (0.03, 0.1, 0.02)
+    faults.loss = 0.03
+    faults.duplication = 0.1
+    faults.delay = 0.02
     faults.disturbances = [.crash, .restart, .restart, .restart, .partition, .isolation, .pause, .mending, .mending]
-    var (remaining, latest) = (calls[...], [ClientID: Int]())
+    var remaining = calls[...]
+    var latest: [ClientID: Int] = [:]
     try cluster.startAll()
     for round in 1... {
       for client in cluster.clients where latest[client].map({ cluster.calls[$0].outcome != nil }) ?? true {
@@ -84,9 +87,11 @@ struct ClusterRun<Machine: ReadableMachine> {
 
   /// Replays the executed commands one at a time, and compares each result and each server's state with the replay.
   private func compareWithReplay() throws(CheckFailure) {
-    let (commands, replicas) = (executedCommands, replicas)
+    let commands = executedCommands
+    let replicas = replicas
     let calls = Dictionary(grouping: cluster.calls) { outcome(of: $0)?.position }
-    var (model, latest) = (Machine(), [UInt8]())
+    var model = Machine()
+    var latest: [UInt8] = []
     for position in 0...commands.count {
       if position > 0 { latest = model.apply([commands[position - 1]]).first ?? [] }
       for call in calls[position] ?? [] {
@@ -116,13 +121,17 @@ struct ClusterRun<Machine: ReadableMachine> {
 
   /// Checks that each command was executed once, and that each call took effect after all that ended before it began.
   private func checkRealTimeOrder() throws(CheckFailure) {
-    let (commands, initial) = (executedCommands, Machine())
-    var (unclaimed, minPositions, minPosition) = (Set(commands.indices.map { $0 + 1 }), [Int: Int](), 0)
+    let commands = executedCommands
+    let initial = Machine()
+    var unclaimed = Set(commands.indices.map { $0 + 1 })
+    var minPositions: [Int: Int] = [:]
+    var minPosition = 0
     for event in cluster.simulation.clients.moments {
       switch event {
       case .began(let index): minPositions[index] = minPosition
       case .ended(let index):
-        let (call, earliest) = (cluster.calls[index], minPositions[index] ?? 0)
+        let call = cluster.calls[index]
+        let earliest = minPositions[index] ?? 0
         let position = outcome(of: call)?.position ?? -1
         let respectsRealTime =
           initial.read(call.command) != nil

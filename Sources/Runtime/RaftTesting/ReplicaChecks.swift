@@ -12,7 +12,8 @@ struct ReplicaChecks<Machine: ReadableMachine> {
 
   /// Checks determinism first, because the other checks would blame its absence on a snapshot or a query.
   func check(_ calls: [[UInt8]]) throws(CheckFailure) {
-    var (machine, others) = (Machine(), (0..<Self.otherReplicas).map { _ in Machine() })
+    var machine = Machine()
+    var others = (0..<Self.otherReplicas).map { _ in Machine() }
     for other in others { try requireSameState(machine, other, after: "`init()`") }
     for (index, call) in calls.enumerated() {
       let name = name(of: call, at: index)
@@ -68,7 +69,8 @@ struct ReplicaChecks<Machine: ReadableMachine> {
   }
 
   private func requireSameState(_ one: Machine, _ other: Machine, after name: String) throws(CheckFailure) {
-    let (snapshots, labels) = ((one.serialized, other.serialized), ("replica 1", "replica 2"))
+    let snapshots = (one.serialized, other.serialized)
+    let labels = ("replica 1", "replica 2")
     guard snapshots.0 != snapshots.1 else { return }
     guard formatter.haveEqualProperties(one, other) else {
       throw CheckFailure(
@@ -103,7 +105,8 @@ struct ReplicaChecks<Machine: ReadableMachine> {
   private func checkSnapshot(of machine: inout Machine, executing call: [UInt8], named name: String)
     throws(CheckFailure)
   {
-    let (original, snapshot) = (machine, machine.serialized)
+    let original = machine
+    let snapshot = machine.serialized
     let restored: Machine
     do { restored = try Machine(serialized: snapshot) } catch {
       throw CheckFailure(.snapshot, "A snapshot cannot be restored before \(name).", [("error", "\(error)")])

@@ -33,7 +33,8 @@ extension ReplicatedStateMachine {
     queries: ((Self, inout SeededRandom) -> Query)? = nil, queriesAreConstant: Bool = false,
     postcondition: (Command, Output, Self) -> Bool = { _, _, _ in true }
   ) throws(SimulationFailure) -> SimulationReport {
-    var (report, workload) = (SimulationReport(), TypedWorkload<Self>())
+    var report = SimulationReport()
+    var workload = TypedWorkload<Self>()
     for seed in seeds {
       try SimulationFailure.attribute(to: seed) { () throws(CheckFailure) in
         let list = try workload.generate(calls, seed: seed, commands, queries, postcondition)
@@ -59,7 +60,9 @@ extension ReadableMachine {
   ) throws(SimulationFailure) -> SimulationReport {
     var report = SimulationReport()
     for seed in seeds {
-      var (machine, random, list) = (Self(), SeededRandom(seed: seed), [[UInt8]]())
+      var machine = Self()
+      var random = SeededRandom(seed: seed)
+      var list: [[UInt8]] = []
       for _ in 0..<max(0, calls) where machine.fatalErrorMessage == nil {
         let command = commands(machine, &random)
         guard machine.validationError(for: command) == nil else { continue }

@@ -22,7 +22,10 @@ struct TypedWorkload<Machine: ReplicatedStateMachine> {
     _ postcondition: (Machine.Command, Machine.Output, Machine) -> Bool
   ) throws(CheckFailure) -> [[UInt8]] {
     guard !(Machine.self is AnyClass) else { throw CheckFailure(.snapshot, "\(Machine.self) must not be a class.") }
-    var (machine, random, position, calls) = (Machine(), SeededRandom(seed: seed), 0, [[UInt8]]())
+    var machine = Machine()
+    var random = SeededRandom(seed: seed)
+    var position = 0
+    var calls: [[UInt8]] = []
     try checkSnapshot(of: machine)
     while calls.count < count {
       if let queries, random.next() % 3 == 0 {

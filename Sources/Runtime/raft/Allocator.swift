@@ -8,7 +8,9 @@ func configureAllocator() {
     // Swift does not import malloc.h.
     guard let symbol = dlsym(nil, "mallopt") else { return }
     let mallopt = unsafeBitCast(symbol, to: (@convention(c) (Int32, Int32) -> Int32).self)
-    let (trimThreshold, mmapThreshold, maxArenas): (Int32, Int32, Int32) = (-1, -3, -8)
+    let trimThreshold: Int32 = -1
+    let mmapThreshold: Int32 = -3
+    let maxArenas: Int32 = -8
     // By default, the buffers of a large batch go back to the kernel, and the next batch faults them in again.
     _ = mallopt(mmapThreshold, 32 << 20)
     _ = mallopt(trimThreshold, 64 << 20)

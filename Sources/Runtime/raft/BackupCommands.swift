@@ -51,7 +51,8 @@ enum BackupCommands {
     guard
       !URL(filePath: folder).deletingLastPathComponent().resolvingSymlinksInPath().pathComponents.starts(with: source)
     else { throw CommandError.failed("\(folder) is inside the backup: choose a folder elsewhere") }
-    let (id, cluster) = (number.map { ServerID($0) } ?? backup.server, arguments.text("--cluster") ?? backup.cluster)
+    let id = number.map { ServerID($0) } ?? backup.server
+    let cluster = arguments.text("--cluster") ?? backup.cluster
     try backup.restore(to: folder, as: id, of: cluster)
 
     try terminal.printLine("Created a new cluster in \(folder), with \(id) as its only server")
@@ -118,7 +119,8 @@ enum BackupCommands {
 
   /// The files that a server would read from a folder.
   private static func files(in folder: URL) throws -> [String: [UInt8]] {
-    var (files, current) = ([String: [UInt8]](), folder)
+    var files: [String: [UInt8]] = [:]
+    var current = folder
     do {
       for name in try FileManager.default.contentsOfDirectory(atPath: folder.path) where DiskWrite.isNameOfFile(name) {
         current = folder.appending(path: name).resolvingSymlinksInPath()

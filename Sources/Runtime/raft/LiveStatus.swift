@@ -12,7 +12,10 @@ struct LiveStatus {
   fileprivate static let timeout = Duration.milliseconds(200)
 
   /// Creates the display. It prints nothing unless the output is a terminal (`isSupported`).
-  init(of servers: [LocalServer], on terminal: Terminal) { (self.servers, self.terminal) = (servers, terminal) }
+  init(of servers: [LocalServer], on terminal: Terminal) {
+    self.servers = servers
+    self.terminal = terminal
+  }
 
   /// Whether the output is a terminal, in which lines can be replaced.
   static func isSupported(on terminal: Terminal) -> Bool { terminal.showsProgress }

@@ -14,7 +14,8 @@ struct LocalFolders {
 
   init(in root: URL) {
     self.root = root
-    var (known, hasData) = (Set<Int>(), false)
+    var known = Set<Int>()
+    var hasData = false
     for number in 1...Self.maxServers {
       let folder = root.appending(path: "S\(number)")
       guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder.path) else { continue }
@@ -23,7 +24,8 @@ struct LocalFolders {
       known.formUnion([number] + (summary?.knownServers.map(\.number) ?? []))
       hasData = hasData || (summary?.hasLog ?? names.contains { $0 == "journal" || $0 == "shared" })
     }
-    (self.known, self.hasData) = (known.filter { $0 <= Self.maxServers }, hasData)
+    self.known = known.filter { $0 <= Self.maxServers }
+    self.hasData = hasData
   }
 
   /// The number of servers. It can grow but not shrink, because fewer servers might not form a majority.

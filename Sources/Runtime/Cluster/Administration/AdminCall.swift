@@ -39,7 +39,8 @@ package struct AdminCall {
 
   /// Starts a call. Set `mayHaveEffect` if it continues an earlier call whose outcome is unknown.
   package init(_ command: AdminCommand, mayHaveEffect: Bool = false) {
-    (self.command, self.mayHaveEffect) = (command, mayHaveEffect)
+    self.command = command
+    self.mayHaveEffect = mayHaveEffect
   }
 
   /// The leader according to the latest status.
@@ -104,7 +105,10 @@ package struct AdminCall {
 
   private func transferred(to leader: ServerID) -> Step { .end(.done("\(TransferOutcome.steppedDown(for: leader))")) }
 
-  private mutating func recordPossibleEffect() { (mayHaveEffect, firstView) = (true, firstView ?? view) }
+  private mutating func recordPossibleEffect() {
+    mayHaveEffect = true
+    firstView = firstView ?? view
+  }
 
   private mutating func retry(because reason: String, after delay: Duration = retryInterval) -> Step {
     retryReason = reason

@@ -17,7 +17,9 @@ public struct Administrator {
   ///
   /// - Throws: `ClusterFailure` if the address cannot be resolved or the connection cannot be opened.
   public init(at address: Address, password: Password?, timeout: Duration = .seconds(90)) throws(ClusterFailure) {
-    (self.address, self.password, self.timeout) = (address, password, timeout)
+    self.address = address
+    self.password = password
+    self.timeout = timeout
     guard let socket = Socket.connecting(to: try address.resolved()) else {
       throw ClusterFailure("cannot open a connection to \(address)")
     }

@@ -12,7 +12,9 @@ struct ClusterView {
   init?(status text: String) {
     let fields = StatusFields(text)
     guard let report = PeerReport(status: text), let leader = fields.servers("leader").min() else { return nil }
-    (self.leader, self.report, learners) = (leader, report, fields.servers("learners"))
+    self.leader = leader
+    self.report = report
+    learners = fields.servers("learners")
     supportsTransfers =
       Int(fields["lesson"]).map(ServerFeature.learners.isSupported)
       ?? ["stickiness", "quorum check"].contains { fields["timers"].contains($0) }
@@ -34,6 +36,6 @@ struct ClusterView {
 
   /// Whether the leader could start a transfer to `target` or, if nil, to any voter.
   func allowsTransfer(to target: ServerID?) -> Bool {
-    supportsTransfers && voters.contains { $0 != leader && $0 == target ?? $0 }
+    supportsTransfers && voters.contains { $0 != leader && (target == nil || $0 == target) }
   }
 }

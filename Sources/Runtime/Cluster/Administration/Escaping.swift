@@ -30,7 +30,8 @@ extension String {
 
   /// The text with each `%` and two hexadecimal digits replaced by that byte.
   var percentDecoded: String {
-    var (rest, bytes) = (Array(utf8)[...], [UInt8]())
+    var rest = Array(utf8)[...]
+    var bytes: [UInt8] = []
     while let byte = rest.popFirst() {
       if byte == 0x25, let decoded = UInt8(hexDigits: rest.prefix(2)) {
         bytes.append(decoded)

@@ -31,10 +31,14 @@ struct NodeStatus: Sendable {
     _ hosted: HostedServer<some ProcessServer>, of nodeConfiguration: NodeConfiguration, process: [Field],
     settings: [Field]
   ) {
-    (self.process, self.settings) = (process, settings)
-    let (server, quarantine, committed) = (hosted.server, hosted.quarantine, hosted.committedLog.committed)
+    self.process = process
+    self.settings = settings
+    let server = hosted.server
+    let quarantine = hosted.quarantine
+    let committed = hosted.committedLog.committed
     let status = server.status
-    let (configuration, divergent) = (server.configuration, hosted.divergentPeers)
+    let configuration = server.configuration
+    let divergent = hosted.divergentPeers
     let leader = status.isLeader ? nodeConfiguration.id : status.role.followed
     fields = [
       .text("cluster", "Cluster name", nodeConfiguration.cluster), .text("server", "Server ID", nodeConfiguration.id),

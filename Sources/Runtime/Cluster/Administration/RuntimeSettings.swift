@@ -49,7 +49,9 @@ struct RuntimeSettings {
   /// All settings of a server, both changeable and fixed.
   func fields(with fixed: Settings) -> [NodeStatus.Field] {
     func milliseconds(_ duration: Duration) -> Int { Int(duration / .milliseconds(1)) }
-    let (election, replication, snapshots) = (fixed.election, fixed.replication, fixed.snapshots)
+    let election = fixed.election
+    let replication = fixed.replication
+    let snapshots = fixed.snapshots
     return [
       .number("snapshot_rate", "Maximum snapshot transfer rate, in bytes per second (changeable)", snapshotRate),
       .number("most_clients", "Maximum number of Redis connections (changeable)", maxClients),

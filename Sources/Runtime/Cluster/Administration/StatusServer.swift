@@ -53,12 +53,12 @@ struct StatusServer {
   }
 
   private mutating func serve(_ sockets: WatchedSockets, _ status: Source) {
-    let (end, hadWork) = (MonotonicInstant.now + Self.timeSlice, hasWork)
+    let end = MonotonicInstant.now + Self.timeSlice
+    let hadWork = hasWork
     hasWork = false
     for index in exchanges.indices {
-      let (connection, isReadable) = (
-        exchanges[index].connection, sockets.isReadable(exchanges[index].connection.socket)
-      )
+      let connection = exchanges[index].connection
+      let isReadable = sockets.isReadable(exchanges[index].connection.socket)
       if isReadable { connection.receiveRequests(limit: Self.maxRequestLength) }
       if exchanges[index].phase == .reading, isReadable || hadWork {
         guard MonotonicInstant.now < end else {

@@ -87,7 +87,8 @@ struct LogRetention {
   }
 
   private mutating func isTooLong(_ log: PersistentState) -> Bool {
-    let (base, end) = (log.base.index, log.last.index)
+    let base = log.base.index
+    let end = log.last.index
     let known = logSize?.base == base ? logSize : nil
     let bytes = (known?.bytes ?? 0) + log.size(after: known?.through ?? base, through: end)
     logSize = (bytes, base, end)

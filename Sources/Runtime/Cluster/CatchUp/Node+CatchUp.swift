@@ -32,7 +32,8 @@ extension Node {
     guard let expiry = hosted.timers[.election], expiry <= now, let leader = hosted.durable?.role.followed else {
       return
     }
-    let (election, delay) = (configuration.settings.election, hosted.electionDelay)
+    let election = configuration.settings.election
+    let delay = hosted.electionDelay
     let isReceiving = network.partialFrames[leader].map { now - $0 < election.minimumTimeout / 2 } ?? false
     let isBusy = hosted.backlog.busyServers(at: now).contains(configuration.id)
     guard (isReceiving && delay < Peer.maxSilence) || (isBusy && delay < election.timeout.upperBound * 2) else {

@@ -58,7 +58,8 @@ public final class ClusterClient {
     // A request on a connection that closed while the client was idle would leave the outcome needlessly unknown.
     if .now - lastCall > Self.maxUncheckedIdleTime { _ = receive(until: .now) }
     defer { lastCall = .now }
-    (hasSent, unsent) = (false, nil)
+    hasSent = false
+    unsent = nil
     caller.call(command, isBatched: isBatched)
     var mayRetry = true
     while true {
@@ -69,7 +70,8 @@ public final class ClusterClient {
       case .refused(let reason)?: throw .refused(hasSent ? reason : servers.refusal ?? reason)
       // The session had expired before the command arrived, so it is safe to repeat it in a new one.
       case .unknown? where mayRetry && !caller.hasSession && servers.isRejectionConclusive:
-        (mayRetry, unsent) = (false, nil)
+        mayRetry = false
+        unsent = nil
         caller.call(command, isBatched: isBatched)
       case .unknown?: throw hasSent ? .unknown : .refused(servers.refusal ?? StoreFailure.noLeader)
       case nil:
@@ -94,7 +96,8 @@ public final class ClusterClient {
     while let request = caller.takeRequest() { unsent = request }
     if let (request, group, id, client) = unsent, servers.isConnected(to: id) {
       servers.send(.request(request, in: group, from: client), to: id)
-      (unsent, hasSent) = (nil, true)
+      unsent = nil
+      hasSent = true
     }
     for case (.response(let response, _), let id) in receive(until: caller.retry) {
       if let outcome = caller.receive(response, from: id) { return outcome }

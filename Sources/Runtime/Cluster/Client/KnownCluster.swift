@@ -23,8 +23,12 @@ package final class KnownCluster {
     _ name: String, running service: ServiceKind, at addresses: [ServerID: Address], password: Password?,
     localServer: ServerID? = nil
   ) {
-    (self.name, self.service, self.password, self.localServer) = (name, service, password, localServer)
-    (configured, ids) = (addresses, ServerSet(addresses.keys))
+    self.name = name
+    self.service = service
+    self.password = password
+    self.localServer = localServer
+    configured = addresses
+    ids = ServerSet(addresses.keys)
   }
 
   // MARK: Identity

@@ -46,8 +46,12 @@ package final class ServerConnections {
   /// Replaces all connections, so that no response to an earlier request can arrive.
   package func reset() {
     for (id, server) in servers { add(id, at: server.address) }
-    (refusals, latest, introductions, undecided) = ([:], nil, [:], [:])
-    (choiceDeadline, isChoiceDue) = (nil, false)
+    refusals = [:]
+    latest = nil
+    introductions = [:]
+    undecided = [:]
+    choiceDeadline = nil
+    isChoiceDue = false
   }
 
   /// The servers whose addresses are known.
@@ -78,7 +82,10 @@ package final class ServerConnections {
   /// Sends a frame to a connected server, without blocking.
   package func send(_ frame: PeerFrame, to id: ServerID) {
     if case .request(let request, _, _) = frame {
-      if request.number != latest?.request.number { (latest, isRejectionConclusive) = ((request, id), true) }
+      if request.number != latest?.request.number {
+        latest = (request, id)
+        isRejectionConclusive = true
+      }
       if request != latest?.request || id != latest?.server { isRejectionConclusive = false }
     }
     servers[id]?.send(frame)
@@ -114,7 +121,10 @@ package final class ServerConnections {
         refusals[id] = "the connection to \(server.address) failed: \(error)"
       }
       if let rejectionReason { reject(id, because: rejectionReason, at: now) }
-      if !server.hasAnswered { (introductions[id], undecided[id]) = (nil, nil) }
+      if !server.hasAnswered {
+        introductions[id] = nil
+        undecided[id] = nil
+      }
     }
     chooseCluster(at: now)
     for (id, other) in introductions where other.server != id {
@@ -174,7 +184,8 @@ package final class ServerConnections {
         cluster.learn(addresses, from: id)
       }
     }
-    (undecided, choiceDeadline) = ([:], nil)
+    undecided = [:]
+    choiceDeadline = nil
   }
 
   private func reportTie() {
@@ -190,7 +201,8 @@ package final class ServerConnections {
   private func reject(_ id: ServerID, because reason: String, at now: MonotonicInstant) {
     guard let server = servers[id] else { return }
     refusals[id] = "the connection to \(server.address) failed: \(reason)"
-    (introductions[id], undecided[id]) = (nil, nil)
+    introductions[id] = nil
+    undecided[id] = nil
     server.reject(at: now)
   }
 }

@@ -9,7 +9,9 @@ package struct CheckedSnapshot: Sendable {
   let digest: StateDigest?
 
   package init(last: Index, data: [UInt8], digest: StateDigest?) {
-    (self.last, self.data, self.digest) = (last, data, digest)
+    self.last = last
+    self.data = data
+    self.digest = digest
   }
 }
 

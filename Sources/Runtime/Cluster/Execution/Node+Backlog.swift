@@ -26,7 +26,8 @@ extension Node {
   func readySuccessor(of hosted: HostedServer<Server>, at now: MonotonicInstant) -> Status.Follower? {
     let voters = hosted.server.configuration.voters.intersection(network.connected).subtracting(network.silent)
     let ready = voters.subtracting(hosted.backlog.busyServers(at: now))
-    let (log, maxLag) = (hosted.server.persistent, 4 << 20)
+    let log = hosted.server.persistent
+    let maxLag = 4 << 20
     return hosted.server.status.followers
       .filter { ready.contains($0.id) && $0.matchIndex >= log.base.index }
       .filter { log.size(after: $0.matchIndex, through: log.last.index, limit: maxLag) <= maxLag }

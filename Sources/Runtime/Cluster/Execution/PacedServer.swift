@@ -81,7 +81,8 @@ package struct PacedServer<Executor: EntryExecutor, Inner: LeadershipTransferrin
     guard var effect = backlog.first else { return [] }
     if case .apply(let entry, let index) = effect {
       guard let executed = executor.step(entry, at: index, log: { inner.persistent }) else { return [.requestWork] }
-      (effect, applied) = (.apply(executed, at: index), LogPosition(term: entry.term, index: index))
+      effect = .apply(executed, at: index)
+      applied = LogPosition(term: entry.term, index: index)
     }
     backlog.removeFirst()
     if hasBacklog { return [effect, .requestWork] }
@@ -102,7 +103,9 @@ package struct PacedServer<Executor: EntryExecutor, Inner: LeadershipTransferrin
       case .takeSnapshot: backlog.append(effect)
       case .restore(let snapshot):
         // This is a step of its own, so that the host can first free the journal's bytes, or write them in parallel.
-        (backlog, applied, commitIndex) = ([effect], snapshot.last, snapshot.last.index)
+        backlog = [effect]
+        applied = snapshot.last
+        commitIndex = snapshot.last.index
         executor.restore(snapshot)
         isWorkRequested = false
       default: effects.append(effect)

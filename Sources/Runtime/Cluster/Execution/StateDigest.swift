@@ -11,7 +11,8 @@ extension StateDigest {
   package init(of snapshot: [UInt8], at position: Int) {
     var checksum = Checksum()
     checksum.add(snapshot[...])
-    (self.position, self.checksum) = (position, checksum.value)
+    self.position = position
+    self.checksum = checksum.value
   }
 }
 

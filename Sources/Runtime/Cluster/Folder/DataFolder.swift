@@ -31,7 +31,8 @@ struct DataFolder {
 
   /// Reads and validates the files of a folder.
   init(_ found: [String: [UInt8]], for configuration: NodeConfiguration, isBackup: Bool = false) throws(DiskFailure) {
-    (self.configuration, self.isBackup) = (configuration, isBackup)
+    self.configuration = configuration
+    self.isBackup = isBackup
     files = found
     record = FolderRecord(for: configuration)
     isNew = found[FolderRecord.file] == nil && !found.contains { Self.holdsHistory($0.key) && !$0.value.isEmpty }
@@ -46,7 +47,9 @@ struct DataFolder {
     try checkOptions()
     detectCopy()
     if configuration.trustsFolder {
-      (record.watermarks[configuration.id], record.fingerprints, record.reasonToStop) = (nil, [:], nil)
+      record.watermarks[configuration.id] = nil
+      record.fingerprints = [:]
+      record.reasonToStop = nil
     }
     // Release 1179732d stopped a server that a reset had excluded, even if a stray copy had made the reset.
     if record.reasonToStop?.hasPrefix("\(configuration.id) was excluded when") == true { record.reasonToStop = nil }
@@ -69,7 +72,7 @@ struct DataFolder {
 
   private mutating func detectCopy() {
     let created = Self.lockTime(in: configuration.folder)
-    let wasCopied = created ?? .min > record.lockTime ?? .max
+    let wasCopied = if let created, let recorded = record.lockTime { created > recorded } else { false }
     // A copy at a new address may be running alongside the original, so it contacts only the servers that it is given.
     if wasCopied, record.addresses[configuration.id] != configuration.addresses[configuration.id] {
       record.addresses = [:]
@@ -312,9 +315,8 @@ struct DataFolder {
     }
     if isUnused {
       // The server has no log and has never connected to a peer, so nothing depends on its earlier options.
-      (record.isJoining, record.identity.founders) = (
-        configuration.isJoining, configuration.isJoining ? [] : configuration.servers
-      )
+      record.isJoining = configuration.isJoining
+      record.identity.founders = configuration.isJoining ? [] : configuration.servers
     } else if !identity.isEstablished, !identity.founders.isEmpty {
       record.isJoining = configuration.isJoining
     }
@@ -326,7 +328,8 @@ struct DataFolder {
           + "list exactly these servers in \(optionNames.servers)")
     }
     previousGroups = record.groups
-    (record.groups, record.lesson) = (configuration.groups, configuration.lesson)
+    record.groups = configuration.groups
+    record.lesson = configuration.lesson
   }
 
   /// Whether the server has stored anything that its peers may rely on in a group.

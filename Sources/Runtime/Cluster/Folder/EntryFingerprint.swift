@@ -6,7 +6,10 @@ struct EntryFingerprint: Equatable {
   let index: Index
   let checksum: UInt32
 
-  init(index: Index, checksum: UInt32) { (self.index, self.checksum) = (index, checksum) }
+  init(index: Index, checksum: UInt32) {
+    self.index = index
+    self.checksum = checksum
+  }
 
   /// The fingerprint of an entry, or nil if the entry is not in the log, for example after compaction.
   init?(at index: Index, in state: PersistentState) {

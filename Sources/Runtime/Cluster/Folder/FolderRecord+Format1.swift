@@ -51,7 +51,8 @@ extension PersistentState {
 
   /// The last feature that a server needs to understand this state.
   fileprivate func lastFeature(startedWith voters: ServerSet) -> ServerFeature {
-    let (logged, compacted) = (configurations, snapshot?.metadata.configuration)
+    let logged = configurations
+    let compacted = snapshot?.metadata.configuration
     if logged.contains(where: { !$0.learners.isEmpty }) || compacted?.learners.isEmpty == false { return .learners }
     if !logged.isEmpty { return .membership }
     if let compacted { return compacted.voters == voters ? .snapshots : .membership }

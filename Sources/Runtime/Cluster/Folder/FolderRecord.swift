@@ -37,9 +37,11 @@ struct FolderRecord: Equatable {
 
   /// The record of a new folder.
   init(for configuration: NodeConfiguration, number: UInt64 = .random(in: .min ... .max)) {
-    (server, cluster, groups, lesson, isJoining) = (
-      configuration.id, configuration.cluster, configuration.groups, configuration.lesson, configuration.isJoining
-    )
+    server = configuration.id
+    cluster = configuration.cluster
+    groups = configuration.groups
+    lesson = configuration.lesson
+    isJoining = configuration.isJoining
     hasOwnFormat = configuration.ownFormat != nil
     identity = ClusterIdentity(
       founders: configuration.isJoining ? [] : configuration.servers, folders: [configuration.id: number])
@@ -109,7 +111,9 @@ extension FolderRecord {
     guard bytes[end...].elementsEqual(Self.checksumLine(of: bytes[..<end])) else {
       throw Undecodable("its checksum is wrong")
     }
-    (server, cluster, identity) = (1, "", ClusterIdentity(folders: [:]))
+    server = 1
+    cluster = ""
+    identity = ClusterIdentity(folders: [:])
     hasOwnFormat = Self.format(of: bytes) == Self.openFormFormat
     for line in bytes[..<end].split(separator: 0x0A).dropFirst() {
       var fields = FieldReader(rest: line.split(separator: 0x20).map { String(decoding: $0, as: UTF8.self) }[...])
@@ -137,7 +141,8 @@ extension FolderRecord {
       let id = try fields.server()
       addresses[id] = try? Address(fields.text())
     case "watermark":
-      let (id, group): (ServerID, GroupID) = (try fields.server(), try fields.next())
+      let id: ServerID = try fields.server()
+      let group: GroupID = try fields.next()
       watermarks[id, default: [:]][group] = Watermark(term: Term(try fields.next()), index: Index(try fields.next()))
     case "entry":
       let group: GroupID = try fields.next()

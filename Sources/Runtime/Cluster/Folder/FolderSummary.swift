@@ -10,9 +10,11 @@ package struct FolderSummary {
   /// Reads the files `owner` and `others`. Nil if they are damaged; starting the server reports the details.
   package init?(owner: [UInt8], others: [UInt8]) {
     if let identity = try? FolderRecord(decoding: owner).identity {
-      (knownServers, hasLog) = (ServerSet(identity.folders.keys), identity.isEstablished)
+      knownServers = ServerSet(identity.folders.keys)
+      hasLog = identity.isEstablished
     } else if let folders = try? FolderRecord.format1(owner: owner, others: others).folders {
-      (knownServers, hasLog) = (ServerSet(folders.keys), nil)
+      knownServers = ServerSet(folders.keys)
+      hasLog = nil
     } else {
       return nil
     }

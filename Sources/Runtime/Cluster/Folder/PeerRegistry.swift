@@ -25,8 +25,10 @@ final class PeerRegistry {
   private var newTermIndexes: [GroupID: Index] = [:]
   private var identities: [ServerID: ClusterIdentity] = [:]
   private var services: ServiceFilter
-  /// Whether the record has changes that must be saved immediately, and changes that can be saved later.
-  private var (mustSave, shouldSave) = (false, false)
+  /// Whether the record has changes that must be saved immediately.
+  private var mustSave = false
+  /// Whether it has changes that can be saved later.
+  private var shouldSave = false
   private var nextSave: MonotonicInstant
 
   /// Watermarks are saved at most this often.
@@ -34,8 +36,12 @@ final class PeerRegistry {
 
   /// Creates a registry from a folder's record. Addresses in the startup options override the recorded ones.
   init(_ record: FolderRecord, for configuration: NodeConfiguration, logs: [LogEnd], isRestored: Bool = false) {
-    (self.record, self.configuration, self.logs, initialLogs) = (record, configuration, logs, logs)
-    (services, self.isRestored) = (ServiceFilter(for: configuration.service), isRestored)
+    self.record = record
+    self.configuration = configuration
+    self.logs = logs
+    initialLogs = logs
+    services = ServiceFilter(for: configuration.service)
+    self.isRestored = isRestored
     nextSave = configuration.now() + Self.saveInterval
     let configured = Set(configuration.addresses.values)
     self.record.addresses = record.addresses.filter { !configured.contains($0.value) }.merging(configuration.addresses)
@@ -60,7 +66,9 @@ final class PeerRegistry {
       cluster: nameForPeers, sender: configuration.id, receiver: peer,
       address: configuration.addresses[configuration.id]?.description ?? "",
       identity: record.identity)
-    (greeting.lesson, greeting.logs, greeting.service) = (configuration.lesson, logs, configuration.service)
+    greeting.lesson = configuration.lesson
+    greeting.logs = logs
+    greeting.service = configuration.service
     greeting.watermarks = logs.indices.map { record.watermarks[peer]?[$0] ?? .zero }
     return greeting
   }
@@ -156,7 +164,8 @@ final class PeerRegistry {
   /// Records a peer's current identity, or throws the reason for rejecting the peer from now on.
   func update(_ peer: ServerID, to other: ClusterIdentity) throws(Undecodable) {
     try checkIdentity(peer, with: other, mayStop: false)
-    (identities[peer], refusals[peer]) = (other, nil)
+    identities[peer] = other
+    refusals[peer] = nil
     expelled.remove(peer)
     let before = record.identity
     // A new server that was started without --join must not bootstrap a second cluster next to an existing one.
@@ -188,7 +197,8 @@ final class PeerRegistry {
     let before = record.identity
     change(&record.identity)
     guard record.identity != before else { return }
-    (mustSave, hasNewIdentity) = (true, true)
+    mustSave = true
+    hasNewIdentity = true
     for (peer, other) in identities
     where record.identity.verdict(of: configuration.id, on: peer, with: other) != .accept {
       expelled.insert(peer)
@@ -198,7 +208,10 @@ final class PeerRegistry {
   // MARK: Other changes
 
   /// Records that the server must stop and must not start again.
-  func stop(because reason: String) { (record.reasonToStop, mustSave) = (reason, true) }
+  func stop(because reason: String) {
+    record.reasonToStop = reason
+    mustSave = true
+  }
 
   /// Records a server's address, or removes it if `address` is nil.
   func setAddress(_ address: Address?, of server: ServerID) {
@@ -218,7 +231,8 @@ final class PeerRegistry {
     // Also save a term's first commit immediately. It tells a reset that a deposed leader's entries can be discarded.
     if status.last.term != logs[group].last.term { newTermIndexes[group] = status.last.index }
     if let index = newTermIndexes[group], index <= status.commitIndex {
-      (newTermIndexes[group], mustSave) = (nil, true)
+      newTermIndexes[group] = nil
+      mustSave = true
     }
     logs[group] = LogEnd(term: status.term, last: status.last)
     // The commit index starts over after a restart, but the entries remain committed.
@@ -261,6 +275,7 @@ final class PeerRegistry {
     try record.save(on: &disk)
     // Save less often on a slow disk, so that saving takes at most 2 % of the time.
     nextSave = now + max(Self.saveInterval, (.now - start) * 50)
-    (mustSave, shouldSave) = (false, false)
+    mustSave = false
+    shouldSave = false
   }
 }

@@ -36,7 +36,8 @@ public struct WithoutChanges<Inner: ReplicatedLog>: ServerExtension, Reconfigura
 
   /// Wraps a server.
   public init(_ inner: Inner, in configuration: Configuration) {
-    (self.inner, self.configuration) = (inner, configuration)
+    self.inner = inner
+    self.configuration = configuration
   }
 
   /// Whether the wrapped server compacts its log.

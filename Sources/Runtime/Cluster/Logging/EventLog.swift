@@ -31,7 +31,8 @@ final class EventLog {
     for (topic, period) in periods.filter({ all || $0.value.end <= now() }).sorted(by: { $0.value.time < $1.value.time }
     ) {
       periods[topic] = nil
-      let (omitted, age) = (period.count - Self.maxLinesPerMinute, (now() - period.time).components.seconds)
+      let omitted = period.count - Self.maxLinesPerMinute
+      let age = (now() - period.time).components.seconds
       if omitted > 0 { write("\(period.latest) (\(age) s ago; the last of \(omitted) omitted)") }
     }
   }

@@ -12,7 +12,8 @@ extension Node {
     func report(_ event: String, _ peers: ServerSet) {
       for id in peers { log("\(configuration.id) \(event) \(id)", topic: .connection(id)) }
     }
-    let (connected, silent) = (network.connected, network.silent)
+    let connected = network.connected
+    let silent = network.silent
     report("is getting no replies from", silent.subtracting(loggedPeers.silent))
     report("is getting replies again from", loggedPeers.silent.subtracting(silent).intersection(connected))
     report("lost its connection to", loggedPeers.connected.subtracting(connected))

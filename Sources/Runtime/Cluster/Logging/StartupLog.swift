@@ -6,7 +6,8 @@ extension Array {
   /// Describes the state that the servers recovered.
   func startupLines<Server>(inNewFolder isNew: Bool) -> [String] where Element == HostedServer<Server> {
     guard count == 1 else { return ["started servers for \(count) groups"] }
-    let (server, status) = (self[0].server, self[0].server.status)
+    let server = self[0].server
+    let status = self[0].server.status
     let snapshot = server.base == .origin ? "no snapshot" : "a snapshot through \(server.base)"
     return [
       "started in term \(status.term) with \(snapshot) and a log that ends at \(status.last)",

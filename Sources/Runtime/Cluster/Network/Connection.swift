@@ -18,7 +18,10 @@ package final class Connection {
 
   /// Keeps large buffers between frames, so that they need not grow again for each. That suits the few connections
   /// between servers.
-  func retainBuffers() { (received.retainedCapacity, output.retainedCapacity) = (1 << 23, 1 << 23) }
+  func retainBuffers() {
+    received.retainedCapacity = 1 << 23
+    output.retainedCapacity = 1 << 23
+  }
 
   /// The received bytes that have not been consumed.
   package var input: ArraySlice<UInt8> { received.bytes }

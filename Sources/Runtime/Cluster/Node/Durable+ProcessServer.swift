@@ -24,7 +24,8 @@ import Vocabulary
       guard let snapshot = copy.persistent.snapshot else { return (.outdated(by: base), []) }
       let (answer, effects) = server.compact(through: snapshot.last.index, snapshot.data)
       guard case .done = answer else { return (answer, effects) }
-      (journal, saved) = (copy.journal, copy.saved)
+      journal = copy.journal
+      saved = copy.saved
       var replacement: [Effect] = []
       if let write = journal.prepare(saved.records(for: server.persistent)) { replacement = [.write(write), .sync] }
       replacement += [.write(.rename(Journal.preparedFile, to: Journal.file)), .sync]
@@ -54,7 +55,8 @@ import Vocabulary
     private mutating func prepareJournal() -> [DiskWrite] {
       var state = server.persistent
       state.entries = []
-      (journal, saved) = (Journal(), SavedState(state))
+      journal = Journal()
+      saved = SavedState(state)
       var writes = [journal.prepare([.term(state.term, vote: state.vote)])].compactMap(\.self)
       if let snapshot = state.snapshot { writes += journal.prepare(snapshot) }
       // Truncate first: a crash during an earlier attempt may have left a longer file.

@@ -116,7 +116,8 @@ final class HostedServer<Server: ProcessServer> {
   func handleRequests() {
     guard !requests.isEmpty else { return }
     let end = MonotonicInstant.now + .milliseconds(5)
-    var (handled, bytes) = (0, 0)
+    var handled = 0
+    var bytes = 0
     repeat {
       let (request, client) = requests[handled]
       effects.add(storeLimit.deliver(request, from: client, to: &server))
@@ -137,7 +138,8 @@ final class HostedServer<Server: ProcessServer> {
   ///
   /// A request for a snapshot ends the work early, so that the snapshot is of exactly the requested state.
   func work(until deadline: MonotonicInstant) {
-    let (start, applied) = (MonotonicInstant.now, server.statusWithoutCopy().commitIndex)
+    let start = MonotonicInstant.now
+    let applied = server.statusWithoutCopy().commitIndex
     var needsSnapshot = false
     repeat {
       var step = server.timerFired(.work)

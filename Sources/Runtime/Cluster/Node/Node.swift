@@ -203,7 +203,10 @@ public final class Node<Server: ProcessServer> {
       var folder = try DataFolder(on: disk, for: configuration)
       servers = try Self.boot(from: &folder, configuration)
     }
-    for (hosted, old) in zip(servers, earlier) { (hosted.quarantine, hosted.survey) = (old.quarantine, old.survey) }
+    for (hosted, old) in zip(servers, earlier) {
+      hosted.quarantine = old.quarantine
+      hosted.survey = old.survey
+    }
   }
 
   /// Logs each member of a group whose address is unknown, once.
@@ -228,9 +231,8 @@ public final class Node<Server: ProcessServer> {
 
   /// The status of each group in a range.
   func status(of groups: Range<GroupID>) -> [NodeStatus] {
-    let (process, settings) = (
-      NodeStatus.process(network, clients, registry), runtimeSettings.fields(with: configuration.settings)
-    )
+    let process = NodeStatus.process(network, clients, registry)
+    let settings = runtimeSettings.fields(with: configuration.settings)
     return servers[groups].map { NodeStatus($0, of: configuration, process: process, settings: settings) }
   }
 

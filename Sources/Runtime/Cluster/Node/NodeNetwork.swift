@@ -60,7 +60,8 @@ final class NodeNetwork {
   /// The servers whose addresses are known, including this one.
   private(set) var known: ServerSet
   /// The servers for which a failure to connect has been logged.
-  private var (unknownHosts, rejecting) = (ServerSet(), ServerSet())
+  private var unknownHosts = ServerSet()
+  private var rejecting = ServerSet()
   /// When part of a frame last arrived from each server.
   private(set) var partialFrames: [ServerID: MonotonicInstant] = [:]
   /// The number of connections closed because of invalid or rejected input.
@@ -78,7 +79,10 @@ final class NodeNetwork {
     log: @escaping (String) -> Void
   ) throws(ClusterFailure) {
     self.takesBatches = takesBatches
-    (self.configuration, self.registry, self.log, known) = (configuration, registry, log, [configuration.id])
+    self.configuration = configuration
+    self.registry = registry
+    self.log = log
+    known = [configuration.id]
     guard let address = configuration.listeningAddress else {
       throw ClusterFailure("\(configuration.id) has no address")
     }
@@ -272,7 +276,8 @@ final class NodeNetwork {
 
   private func refuse(_ connection: String, _ error: Undecodable) {
     refusals += 1
-    let (line, now) = ("\(configuration.id) closed \(connection): \(error)", configuration.now())
+    let line = "\(configuration.id) closed \(connection): \(error)"
+    let now = configuration.now()
     loggedRefusals = loggedRefusals.filter { now - $0.value < .seconds(60) }
     let isStopping = registry.record.reasonToStop != nil || registry.wrongOption != nil
     guard !isStopping, loggedRefusals.count < 64, loggedRefusals[line] == nil else { return }
@@ -345,7 +350,8 @@ final class NodeNetwork {
   }
 
   private func admit(_ greeting: Greeting, at index: Int) throws(Undecodable) {
-    let (connection, sender) = (inbound[index].connection, greeting.sender)
+    let connection = inbound[index].connection
+    let sender = greeting.sender
     // Send the greeting even to a rejected server, which may learn from it that its own folder is at fault.
     connection.send(PeerFrame.greeting(registry.greeting(for: sender)).bytes)
     try registry.checkReceiver(of: greeting)
@@ -359,7 +365,8 @@ final class NodeNetwork {
     advertised.inbound[sender] = greeting.address
     // The peer has reconnected, so its old connection is dead even if no error has been reported yet.
     servers[sender]?.close()
-    (inbound[index].sender, servers[sender]) = (.server(sender), connection)
+    inbound[index].sender = .server(sender)
+    servers[sender] = connection
     connection.retainBuffers()
     connection.socket.setUserTimeout(to: Peer.maxSilence)
   }
@@ -368,7 +375,8 @@ final class NodeNetwork {
     try registry.check(cluster: greeting.cluster)
     // Half of the inbound connections are reserved for servers.
     guard clients.count < Self.maxInboundConnections / 2 else { throw Undecodable("too many clients are connected") }
-    (inbound[index].sender, clients[clientID]) = (.client(clientID), inbound[index].connection)
+    inbound[index].sender = .client(clientID)
+    clients[clientID] = inbound[index].connection
     introduceSelf(to: inbound[index].connection)
     inbound[index].connection.send(addressesFrame.bytes)
   }

@@ -37,7 +37,9 @@ func httpDate() -> String { utcTime(systemNanoseconds(), format: "%a, %d %b %Y %
 
 /// Formats nanoseconds since 1970 with `strftime`.
 func utcTime(_ nanoseconds: Int, format: String) -> String {
-  var (now, parts, text) = (time_t(nanoseconds / 1_000_000_000), tm(), [CChar](repeating: 0, count: 40))
+  var now = time_t(nanoseconds / 1_000_000_000)
+  var parts = tm()
+  var text = [CChar](repeating: 0, count: 40)
   gmtime_r(&now, &parts)
   let count = strftime(&text, 40, format, &parts)
   return String(decoding: text.prefix(count).map { UInt8(bitPattern: $0) }, as: UTF8.self)

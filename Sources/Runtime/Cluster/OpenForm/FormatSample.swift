@@ -33,7 +33,8 @@ struct FormatSample<Server: RaftServer> {
   private init(from files: [String: [UInt8]]) throws(BootFailure) {
     let configuration = Configuration(voters: [2], learners: [5, 7])
     let (server, effects) = try Server.boot(2, in: configuration, settings: Settings(), from: DiskImage(files: files))
-    (self.server, self.files) = (server, files)
+    self.server = server
+    self.files = files
     perform(effects)
   }
 

@@ -10,7 +10,10 @@ struct SampleLog: Reconfigurable {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (SampleLog, [Effect]) {
     var state = disk.savedState
-    if state == PersistentState() { (state.term, state.vote) = (3, id) }
+    if state == PersistentState() {
+      state.term = 3
+      state.vote = id
+    }
     let restore = state.snapshot.map { [Effect.restore($0)] } ?? []
     let applies = zip(state.entries, state.base.index.next...).map { Effect.apply($0, at: $1) }
     return (SampleLog(persistent: state, configuration: configuration), restore + applies)

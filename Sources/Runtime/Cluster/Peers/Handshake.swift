@@ -23,7 +23,10 @@ struct Handshake {
   private var otherChallenge: [UInt8]?
 
   init(as role: Role, acceptor: ServerID, password: Password?) {
-    (self.role, self.acceptor, self.password, isComplete) = (role, acceptor, password, password == nil)
+    self.role = role
+    self.acceptor = acceptor
+    self.password = password
+    isComplete = password == nil
     challenge = password == nil ? [] : (0..<32).map { _ in .random(in: .min ... .max) }
   }
 

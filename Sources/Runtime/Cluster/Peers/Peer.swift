@@ -75,8 +75,12 @@ final class Peer {
     _ id: ServerID, at address: Address, password: Password?, from now: MonotonicInstant,
     greeting: @escaping () -> PeerFrame
   ) {
-    (self.id, self.address, self.password, self.greeting) = (id, address, password, greeting)
-    (nextAttempt, latestAttempt) = (now, now)
+    self.id = id
+    self.address = address
+    self.password = password
+    self.greeting = greeting
+    nextAttempt = now
+    latestAttempt = now
   }
 
   /// Whether nothing has arrived for a whole interval after a probe.
@@ -101,13 +105,18 @@ final class Peer {
   @discardableResult
   func connect(at now: MonotonicInstant) -> Attempt? {
     guard connection == nil, nextAttempt <= now else { return nil }
-    if isAddressSuspect { (address, isAddressSuspect) = (nextAddress(address), false) }
+    if isAddressSuspect {
+      address = nextAddress(address)
+      isAddressSuspect = false
+    }
     let lookup = lookup ?? HostLookup(address)
     guard let outcome = lookup.outcome else {
-      (self.lookup, nextAttempt) = (lookup, now + Self.lookupPollInterval)
+      self.lookup = lookup
+      nextAttempt = now + Self.lookupPollInterval
       return nil
     }
-    (self.lookup, latestAttempt) = (nil, now)
+    self.lookup = nil
+    latestAttempt = now
     guard case .found(let socketAddress) = outcome else {
       fail(at: now)
       return .unknownHost
@@ -151,7 +160,9 @@ final class Peer {
         if !hasAnswered {
           try admit(frame)
           connection.send(held)
-          (hasAnswered, wasTried, held) = (true, true, [])
+          hasAnswered = true
+          wasTried = true
+          held = []
         }
         switch Notice(frame) {
         case .alive(let tolerance)?: startProbing(tolerance, at: now)
@@ -219,9 +230,13 @@ final class Peer {
 
   /// Drops the connection and schedules the next attempt.
   private func fail(at now: MonotonicInstant) {
-    (connection, isAddressSuspect) = (nil, !hasAnswered)
-    (isConnected, hasAnswered, flushDeadline) = (false, false, nil)
-    (wasTried, held) = (true, [])
+    connection = nil
+    isAddressSuspect = !hasAnswered
+    isConnected = false
+    hasAnswered = false
+    flushDeadline = nil
+    wasTried = true
+    held = []
     nextProbe = nil
     electionTimeout = nil
     if now - latestAttempt > Self.maxBackoff { backoff = Self.minBackoff }

@@ -78,7 +78,8 @@ extension PeerFrame {
 
   /// Appends a frame. The header is filled in last, so that the payload can be encoded in place.
   private static func frame(into bytes: inout [UInt8], _ addContents: (inout [UInt8]) -> Void) {
-    let (header, contents) = (bytes.count, bytes.count + headerLength)
+    let header = bytes.count
+    let contents = bytes.count + headerLength
     bytes += repeatElement(0, count: headerLength)
     addContents(&bytes)
     bytes.replace(number: UInt32(bytes.count - contents), at: header)
@@ -94,7 +95,8 @@ extension PeerFrame {
   )? {
     guard bytes.count >= headerLength else { return nil }
     var header = ByteReader(bytes.prefix(headerLength))
-    let (length, expected): (UInt32, UInt32) = (try header.number(), try header.number())
+    let length: UInt32 = try header.number()
+    let expected: UInt32 = try header.number()
     guard checksum(of: bytes.prefix(headerLength - 4)) == (try header.number() as UInt32) else {
       throw Undecodable("checksum mismatch in a frame header")
     }
@@ -184,13 +186,15 @@ extension PeerFrame: WireValue {
       let group = GroupID(try reader.number() as UInt32)
       self = .message(try reader.value(), in: group)
     case 2:
-      let (client, group): (ClientID, UInt32) = (try reader.value(), try reader.number())
+      let client: ClientID = try reader.value()
+      let group: UInt32 = try reader.number()
       self = .request(try reader.value(), in: GroupID(group), from: client)
     case 3:
       let client: ClientID = try reader.value()
       self = .response(try reader.value(), to: client)
     case 4:
-      let (client, group): (ClientID, UInt32) = (try reader.value(), try reader.number())
+      let client: ClientID = try reader.value()
+      let group: UInt32 = try reader.number()
       var arguments: [String] = []
       for _ in 0..<(try reader.size()) { arguments.append(try reader.text()) }
       self = .adminCommand(arguments, in: GroupID(group), from: client)

@@ -22,7 +22,10 @@ struct SpareFollowers {
 
   /// Sends the entries after `last` to all followers without delay, until one of them is committed. This gives a spare
   /// follower the chance to show that it is now faster.
-  mutating func reconsider(after last: Index) { (spares, awaited) = ([], last) }
+  mutating func reconsider(after last: Index) {
+    spares = []
+    awaited = last
+  }
 
   /// If the commit index has advanced, picks the quorum from the voters with the highest match indexes. Ties favor the
   /// current members of the quorum.

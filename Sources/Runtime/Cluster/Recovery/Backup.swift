@@ -24,7 +24,9 @@ package struct Backup {
         try data.check(state, endingAt: LogEnd(term: state.term, last: state.last), of: group)
         states.append(state)
       }
-      (record, self.states, services) = (data.record, states, data.possibleServices)
+      record = data.record
+      self.states = states
+      services = data.possibleServices
     } catch {
       throw ClusterFailure(error.description)
     }
@@ -44,9 +46,8 @@ package struct Backup {
       id, of: record?.cluster ?? old?.cluster ?? "raft", at: addresses, redis: nil, folder: folder)
     let written = Array(files.keys) + ((try? SharedJournal.writes(in: files, of: folder)) ?? []).map(\.file)
     nodeConfiguration.groups = record?.groups ?? (written.compactMap(DataFolder.group(ofJournal:)).max() ?? 0) + 1
-    (nodeConfiguration.lesson, nodeConfiguration.isJoining) = (
-      record?.lesson ?? nodeConfiguration.lesson, record?.isJoining ?? false
-    )
+    nodeConfiguration.lesson = record?.lesson ?? nodeConfiguration.lesson
+    nodeConfiguration.isJoining = record?.isJoining ?? false
     nodeConfiguration.trustsFolder = trusting
     return nodeConfiguration
   }
@@ -89,7 +90,8 @@ package struct Backup {
   package func restore(to folder: String, as id: ServerID, of cluster: String) throws(ClusterFailure) {
     var nodeConfiguration = try NodeConfiguration(
       id, of: cluster, at: [id: Address(host: "", port: 0)], redis: nil, folder: folder)
-    (nodeConfiguration.groups, nodeConfiguration.lesson) = (groups, lesson)
+    nodeConfiguration.groups = groups
+    nodeConfiguration.lesson = lesson
     var record = FolderRecord(for: nodeConfiguration)
     record.identity.isEstablished = true
     do throws(DiskFailure) {

@@ -34,9 +34,8 @@ extension Node {
         + "(\(configuration.optionNames.trust) skips this check)")
     quarantineAwaits = []
     for hosted in servers {
-      (hosted.quarantine, hosted.survey) = (
-        Quarantine(configuration.settings), PeerSurvey(clientIDs.allocate(), at: configuration.now())
-      )
+      hosted.quarantine = Quarantine(configuration.settings)
+      hosted.survey = PeerSurvey(clientIDs.allocate(), at: configuration.now())
     }
     advanceRecovery()
   }
@@ -74,7 +73,8 @@ extension Node {
 
   private func advanceReset(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
     guard let pending = hosted.reset, let reports = hosted.survey?.reports else { return }
-    let (reset, log) = (pending.reset, hosted.committedLog)
+    let reset = pending.reset
+    let log = hosted.committedLog
     let silent = reset.voters.union(network.connected).subtracting([configuration.id]).subtracting(
       ServerSet(reports.keys))
     guard silent.isEmpty || pending.deadline <= now else { return }
@@ -131,7 +131,8 @@ extension HostedServer {
   /// Updates the quarantine with the peers' reports, and ends it once the server has caught up.
   fileprivate func advanceQuarantine(of id: ServerID) {
     guard quarantine != nil else { return }
-    let (reports, last) = (survey?.reports ?? [:], server.status.last)
+    let reports = survey?.reports ?? [:]
+    let last = server.status.last
     if let term = quarantine?.setFloor(from: reports, for: id, last: last, configuration: server.configuration),
       let peer = reports.keys.min(), term.number < .max
     {

@@ -44,11 +44,17 @@ struct PeerSurvey {
 
   private static let interval = Duration.seconds(1)
 
-  init(_ clientID: ClientID, at now: MonotonicInstant) { (self.clientID, nextPoll) = (clientID, now) }
+  init(_ clientID: ClientID, at now: MonotonicInstant) {
+    self.clientID = clientID
+    nextPoll = now
+  }
 
   /// Returns the connected peers that have not been asked in the current interval, and marks them as asked.
   mutating func takeDue(among connected: ServerSet, at now: MonotonicInstant) -> ServerSet {
-    if nextPoll <= now { (asked, nextPoll) = ([], now + Self.interval) }
+    if nextPoll <= now {
+      asked = []
+      nextPoll = now + Self.interval
+    }
     defer { asked.formUnion(connected) }
     return connected.subtracting(asked)
   }

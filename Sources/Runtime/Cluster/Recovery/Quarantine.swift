@@ -14,7 +14,10 @@ struct Quarantine {
   let timeout: ClosedRange<Duration>
   private let method: MembershipSettings.Method
 
-  init(_ settings: Settings) { (timeout, method) = (settings.election.timeout, settings.membership.method) }
+  init(_ settings: Settings) {
+    timeout = settings.election.timeout
+    method = settings.membership.method
+  }
 
   /// Whether the server may handle a message.
   func admits(_ message: Message) -> Bool {

@@ -22,8 +22,10 @@ final class RedisClients {
   private(set) var evictions = 0
   /// The clients waiting for a turn.
   private var queue: [Client] = []
-  /// The total memory of all clients, and the time of the next check for stalled clients.
-  private var (memory, nextMemoryCheck) = (0, MonotonicInstant.now)
+  /// The total memory of all clients.
+  private var memory = 0
+  /// The time of the next check for stalled clients.
+  private var nextMemoryCheck = MonotonicInstant.now
   /// The batchers of each group. Reads bypass the log, so they are batched separately and do not wait for writes.
   private let reads: [RequestBatcher]
   private let writes: [RequestBatcher]
@@ -42,7 +44,8 @@ final class RedisClients {
 
   /// Starts listening if there is a Redis address. Unless the state machine `hasKeys`, data commands are refused.
   init(_ configuration: NodeConfiguration, hasKeys: Bool = true) throws(ClusterFailure) {
-    (password, self.hasKeys) = (configuration.password, hasKeys)
+    password = configuration.password
+    self.hasKeys = hasKeys
     reads = (0..<configuration.groups).map {
       RequestBatcher(of: $0, at: configuration.servers, configuration.settings.service)
     }
@@ -123,7 +126,8 @@ final class RedisClients {
   /// Gives the waiting clients one turn each, or as many of them as a time slice allows.
   func serve() {
     guard !queue.isEmpty else { return }
-    let (end, waiting) = (MonotonicInstant.now + Self.timeSlice, queue.count)
+    let end = MonotonicInstant.now + Self.timeSlice
+    let waiting = queue.count
     var served = 0
     repeat {
       serve(queue[served])

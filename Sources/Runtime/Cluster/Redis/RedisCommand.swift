@@ -95,7 +95,9 @@ extension RedisCommand {
     guard let cursor = text.isEmpty ? 0 : Int64(text) ?? UInt64(text).map(Int64.init(bitPattern:)) else {
       return .reply(.error("ERR invalid cursor"))
     }
-    var (pattern, count, wantsStrings) = (Array("*".utf8), Array("10".utf8), true)
+    var pattern = Array("*".utf8)
+    var count = Array("10".utf8)
+    var wantsStrings = true
     for index in stride(from: 1, to: arguments.count, by: 2) {
       guard index + 1 < arguments.count else { return .reply(.syntaxError) }
       let value = arguments[index + 1]
@@ -137,7 +139,8 @@ extension RedisCommand {
       return .invalidLogin(.error("ERR Protocol version is not an integer or out of range"))
     }
     guard version == 2 || version == 3 else { return .invalidLogin(.error("NOPROTO unsupported protocol version")) }
-    var (credentials, name): (Credentials?, [UInt8]?) = (nil, nil)
+    var credentials: Credentials?
+    var name: [UInt8]?
     while let option = rest.popFirst() {
       if option.keyword == "AUTH", rest.count >= 2 {
         credentials = Credentials(user: rest.removeFirst(), password: rest.removeFirst())

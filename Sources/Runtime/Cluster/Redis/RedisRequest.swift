@@ -15,7 +15,8 @@ package struct RedisRequest: Hashable, Sendable {
   package static func first(
     in bytes: ArraySlice<UInt8>
   ) throws(ProtocolError) -> (request: RedisRequest, count: Int)? {
-    var (parser, count) = (RedisParser(), 0)
+    var parser = RedisParser()
+    var count = 0
     return try parser.next(in: bytes, consumed: &count).map { ($0, count) }
   }
 }
@@ -55,7 +56,11 @@ struct RedisParser {
       arguments.append(argument)
       size += argument.count
     }
-    defer { (arguments, size, expected) = ([], 0, nil) }
+    defer {
+      arguments = []
+      size = 0
+      expected = nil
+    }
     return RedisRequest(arguments: arguments)
   }
 

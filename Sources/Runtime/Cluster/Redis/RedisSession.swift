@@ -38,8 +38,9 @@ final class RedisSession {
   private var transaction = RedisTransaction()
   private var version = 2
   private var name: [UInt8]?
-  /// The key commands that have been parsed but not executed, and their size in bytes.
-  private var (commands, commandBytes) = ([KeyCommand](), 0)
+  /// The key commands that have been parsed but not executed.
+  private var commands: [KeyCommand] = []
+  private var commandBytes = 0
   /// A parsed command that is waiting for earlier commands to complete.
   private var next: RedisCommand?
   private var pending: Pending?
@@ -57,7 +58,11 @@ final class RedisSession {
 
   /// Creates a session for a process with the given number of groups.
   init(_ id: ClientID, _ connection: Connection, groups: Int, password: Password?, hasKeys: Bool = true) {
-    (self.id, self.connection, self.groups, self.password, self.hasKeys) = (id, connection, groups, password, hasKeys)
+    self.id = id
+    self.connection = connection
+    self.groups = groups
+    self.password = password
+    self.hasKeys = hasKeys
     parser.isAuthenticated = password == nil
   }
 
@@ -195,7 +200,8 @@ final class RedisSession {
     switch command {
     case .invalid(let reason):
       reply(.error("ERR Protocol error: \(reason)"))
-      (isClosing, isInvalid) = (true, true)
+      isClosing = true
+      isInvalid = true
     case .quit:
       reply(.ok)
       isClosing = true
@@ -258,7 +264,9 @@ final class RedisSession {
       reply(.ok)
     case .getName: reply(.bulk(name))
     case .select(let group): reply(select(group))
-    case .admin(let adminCommand, let isInfo): (self.adminCommand, pending) = (adminCommand, .admin(isInfo: isInfo))
+    case .admin(let adminCommand, let isInfo):
+      self.adminCommand = adminCommand
+      pending = .admin(isInfo: isInfo)
     case .rejected, .invalid, .quit: handle(command)
     }
   }

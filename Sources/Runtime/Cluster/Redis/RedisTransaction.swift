@@ -22,7 +22,8 @@ struct RedisTransaction {
   /// Queues a command and returns the reply.
   mutating func queue(_ command: KeyCommand) -> RedisReply {
     guard !hasError else { return .simple("QUEUED") }
-    (size, weight) = (size + command.size, weight + command.weight)
+    size += command.size
+    weight += command.weight
     guard size <= Self.maxSize, weight <= Self.maxWeight else {
       fail()
       return .error("ERR a transaction is limited to \(Self.maxWeight) commands or keys and \(Self.maxSize) bytes")
@@ -34,7 +35,10 @@ struct RedisTransaction {
   /// Makes `EXEC` fail, if the transaction is open.
   mutating func fail() {
     guard isOpen else { return }
-    (hasError, commands, checks, size) = (true, [], [], 0)
+    hasError = true
+    commands = []
+    checks = []
+    size = 0
   }
 
   /// Whether this many more keys can be watched.

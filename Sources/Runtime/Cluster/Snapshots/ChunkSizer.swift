@@ -24,7 +24,9 @@ struct ChunkSizer {
     let growth = target / max(roundTrip - latency, target / 2)
     // The latency already includes the time for a chunk of the minimum size, so only the excess is scaled.
     let excess = max(current.count - Self.minSize, Self.minSize / 2)
-    (size, self.latency, self.current) = (Self.minSize + Int(Double(excess) * growth), latency, nil)
+    size = Self.minSize + Int(Double(excess) * growth)
+    self.latency = latency
+    self.current = nil
   }
 
   /// Returns the part of a chunk to send now, which has at most `limit` bytes unless that is below the minimum.

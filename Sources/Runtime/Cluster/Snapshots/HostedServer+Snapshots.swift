@@ -61,8 +61,12 @@ extension HostedServer {
     precondition(effects.isEmpty, "the copy must not be ahead of the journal")
     precondition(snapshots.job == nil, "two jobs would write the same file")
     let received = snapshots.incoming?.isComplete == true ? snapshots.incoming.take() : nil
-    if received == nil { (snapshots.isDue, snapshots.lastStart) = (false, server.status.commitIndex) }
-    (snapshots.hasWritten, snapshots.tail) = (false, nil)
+    if received == nil {
+      snapshots.isDue = false
+      snapshots.lastStart = server.status.commitIndex
+    }
+    snapshots.hasWritten = false
+    snapshots.tail = nil
     snapshots.job = BackgroundSnapshot(installing: received, of: server, in: group, on: disk, by: queue)
   }
 
@@ -85,7 +89,8 @@ extension HostedServer {
       snapshots.failure = reason
     } else if answer == .postponed {
       // The server would ask again only after another whole interval, which would double its log.
-      (snapshots.isDue, snapshots.retry) = (true, now + .seconds(1))
+      snapshots.isDue = true
+      snapshots.retry = now + .seconds(1)
     } else {
       snapshots.failure = nil
     }
@@ -130,7 +135,9 @@ extension HostedServer {
     snapshots.job = nil
     if case .unusable(let reason) = outcome { snapshots.installationFailure = reason }
     guard case .installed(let copy, let remaining) = outcome, !snapshots.hasWritten else { return }
-    (server, snapshots.failure, snapshots.lastStart) = (copy, nil, copy.base.index)
+    server = copy
+    snapshots.failure = nil
+    snapshots.lastStart = copy.base.index
     effects.add(remaining)
   }
 }

@@ -16,7 +16,8 @@ struct InstallationProgress {
 
   init(lastChunk chunk: InstallSnapshot) {
     let size = chunk.offset + chunk.data.count
-    (snapshot, offset) = (chunk.snapshot.last, chunk.offset)
+    snapshot = chunk.snapshot.last
+    offset = chunk.offset
     limit = min(size - 1, chunk.offset + size / Self.bytesPerAcknowledgment)
   }
 

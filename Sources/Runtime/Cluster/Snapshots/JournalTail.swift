@@ -19,7 +19,8 @@ struct JournalTail {
   mutating func nextStep(in log: PersistentState) -> Index? {
     let end = log.last.index
     var budget = Self.gain + log.size(after: previousEnd ?? end, through: end)
-    (previousEnd, copied) = (end, min(copied, end))
+    previousEnd = end
+    copied = min(copied, end)
     let count = log.entries(after: copied, through: end).prefix { entry in
       defer { budget -= entry.size }
       return budget > 0

@@ -12,7 +12,10 @@ struct SnapshotChunkBuffer: Sendable {
   private var chunks: [InstallSnapshot] = []
 
   /// Prepares for the snapshot to which a chunk belongs.
-  init(like chunk: InstallSnapshot, from sender: ServerID) { (header, self.sender) = (chunk.withoutData, sender) }
+  init(like chunk: InstallSnapshot, from sender: ServerID) {
+    header = chunk.withoutData
+    self.sender = sender
+  }
 
   /// The number of bytes that have arrived.
   var count: Int { chunks.last.map { $0.offset + $0.data.count } ?? 0 }

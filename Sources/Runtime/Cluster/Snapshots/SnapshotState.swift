@@ -36,6 +36,9 @@ struct SnapshotState<Server: ProcessServer> {
 
   /// Requests a snapshot, unless one is already being taken.
   mutating func request() {
-    if job?.isInstalling ?? true { (isDue, retry) = (true, nil) }
+    if job?.isInstalling ?? true {
+      isDue = true
+      retry = nil
+    }
   }
 }

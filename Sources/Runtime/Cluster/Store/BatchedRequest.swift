@@ -31,11 +31,13 @@ struct BatchedRequest: Hashable {
 
   /// Executes the call. For each pipeline, it returns the number of executed commands and a `Batch` item of replies.
   func execute(on keys: inout KeySpace) -> [UInt8] {
-    var (bytes, callCost) = ([UInt8](), 0)
+    var bytes: [UInt8] = []
+    var callCost = 0
     for pipeline in pipelines {
       let start = bytes.count
       bytes.append(number: 0 as UInt64)
-      var (executed, cost): (UInt32, Int) = (0, 0)
+      var executed: UInt32 = 0
+      var cost = 0
       for command in pipeline.commands {
         guard (callCost + cost < Self.callBudget && cost < Self.pipelineBudget) || keys.isCheap(command) else { break }
         var budget = CommandBudget()
@@ -47,7 +49,8 @@ struct BatchedRequest: Hashable {
           bytes.reserveCapacity(bytes.count + expected + expected / 8)
         }
         reply.encode(version: pipeline.version, into: &bytes)
-        (executed, cost) = (executed + 1, cost + budget.cost)
+        executed += 1
+        cost += budget.cost
       }
       callCost += cost
       bytes.replace(number: executed, at: start)
@@ -58,9 +61,11 @@ struct BatchedRequest: Hashable {
 
   /// Decodes the output of `execute`.
   static func results(in bytes: [UInt8]) throws(Undecodable) -> [Result] {
-    var (reader, results) = (ByteReader(bytes[...]), [Result]())
+    var reader = ByteReader(bytes[...])
+    var results: [Result] = []
     while !reader.isAtEnd {
-      let (executed, length): (UInt32, UInt32) = (try reader.number(), try reader.number())
+      let executed: UInt32 = try reader.number()
+      let length: UInt32 = try reader.number()
       results.append(Result(executed: Int(executed), replies: try reader.slice(Int(length))))
     }
     return results
@@ -82,7 +87,8 @@ extension BatchedRequest {
   }
 
   init(decoding bytes: [UInt8]) throws(Undecodable) {
-    var (reader, pipelines) = (ByteReader(bytes[...]), [Pipeline]())
+    var reader = ByteReader(bytes[...])
+    var pipelines: [Pipeline] = []
     let tag = try reader.byte()
     pipelines.reserveCapacity(min(bytes.count / 32, 64))
     while !reader.isAtEnd {

@@ -46,7 +46,8 @@ struct Glob {
   /// A class that is never closed ends with the pattern.
   private func characterClass(at start: Int, matches byte: UInt8) -> (isMatch: Bool, end: Int) {
     let isNegated = start < pattern.count && pattern[start] == UInt8(ascii: "^")
-    var (index, isMember) = (isNegated ? start + 1 : start, false)
+    var index = isNegated ? start + 1 : start
+    var isMember = false
     while index < pattern.count, pattern[index] != UInt8(ascii: "]") {
       var (low, high, length) = (pattern[index], pattern[index], 1)
       if low == Self.backslash, index + 1 < pattern.count {

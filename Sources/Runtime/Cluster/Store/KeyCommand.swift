@@ -44,7 +44,9 @@ struct KeyCommand: Hashable, Sendable {
   private(set) var commands: [KeyCommand] = []
 
   init(_ operation: Operation, _ arguments: [[UInt8]] = [], number: Int64 = 0) {
-    (self.operation, self.arguments, self.number) = (operation, arguments, number)
+    self.operation = operation
+    self.arguments = arguments
+    self.number = number
   }
 
   init(transaction commands: [KeyCommand]) {
@@ -104,11 +106,13 @@ extension KeyCommand {
 
   init(from reader: inout ByteReader, inTransaction: Bool = false) throws(Undecodable) {
     guard let operation = Operation(rawValue: try reader.byte()) else { throw Undecodable("unknown operation") }
-    let (number, count): (Int64, UInt32) = (try reader.number(), try reader.number())
+    let number: Int64 = try reader.number()
+    let count: UInt32 = try reader.number()
     guard operation.takes(Int(count)), operation != (inTransaction ? .transaction : .checkWatch) else {
       throw Undecodable("malformed command")
     }
-    var (arguments, commands): ([[UInt8]], [KeyCommand]) = ([], [])
+    var arguments: [[UInt8]] = []
+    var commands: [KeyCommand] = []
     if operation != .transaction { arguments.reserveCapacity(min(Int(count), 16)) }
     for _ in 0..<count {
       if operation == .transaction {

@@ -120,7 +120,9 @@ extension KeySpace {
   private func scan(
     from cursor: Int64, matching pattern: [UInt8], count: Int64?, _ budget: inout CommandBudget
   ) -> RedisReply {
-    var (next, visited, found) = (Int(clamping: UInt64(bitPattern: cursor)), 0, KeyList())
+    var next = Int(clamping: UInt64(bitPattern: cursor))
+    var visited = 0
+    var found = KeyList()
     let stopThreshold = budget.steps - CommandBudget.maxSteps / 8
     while next < partitions.count, visited < count ?? 1, budget.steps > stopThreshold {
       guard collect(partitions[next], matching: pattern, into: &found, &budget) else { return .tooManyKeys }
@@ -158,7 +160,8 @@ extension KeySpace {
 
 /// An array reply that encodes each key as it is appended, while the key is still in the CPU cache.
 private struct KeyList {
-  private var (count, bytes) = (0, [UInt8]())
+  private var count = 0
+  private var bytes: [UInt8] = []
 
   mutating func append(_ key: [UInt8]) {
     count += 1

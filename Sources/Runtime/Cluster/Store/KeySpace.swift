@@ -34,7 +34,8 @@ struct KeySpace: Hashable, Sendable {
     if let old = partitions[Self.partition(of: key)].updateValue(value, forKey: key) {
       size += value.count - old.count
     } else {
-      (count, size) = (count + 1, size + 8 + key.count + value.count)
+      count += 1
+      size += 8 + key.count + value.count
     }
     touch(key)
   }
@@ -51,7 +52,8 @@ struct KeySpace: Hashable, Sendable {
   @discardableResult
   mutating func remove(_ key: Key) -> Bool {
     guard let old = partitions[Self.partition(of: key)].removeValue(forKey: key) else { return false }
-    (count, size) = (count - 1, size - 8 - key.count - old.count)
+    count -= 1
+    size -= 8 + key.count + old.count
     touch(key)
     return true
   }
@@ -63,7 +65,8 @@ struct KeySpace: Hashable, Sendable {
     var removed = [KeyPartition](repeating: KeyPartition(), count: Self.partitionCount)
     swap(&removed, &partitions)
     if count > 1000 || size > 1 << 24 { freeInBackground(consume removed) }
-    (count, size) = (0, 0)
+    count = 0
+    size = 0
   }
 
   // MARK: Watches

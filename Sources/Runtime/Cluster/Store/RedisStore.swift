@@ -65,7 +65,8 @@ public struct RedisStore: ReadableMachine {
   }
 
   private mutating func execute(_ command: StoreCommand) throws(Undecodable) -> StoreResult {
-    let (key, value) = (Array(command.key.utf8), command.value ?? [])
+    let key = Array(command.key.utf8)
+    let value = command.value ?? []
     switch command {
     case .get: return .value(keys[key])
     case .delete: keys.remove(key)

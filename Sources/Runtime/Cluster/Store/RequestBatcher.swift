@@ -87,15 +87,20 @@ final class RequestBatcher {
 
   /// Removes up to one full call of queued work.
   private func takeWork() -> [StoreWork] {
-    var (taken, remaining) = ([StoreWork](), [StoreWork]())
-    var (weight, size) = (0, 0)
+    var taken: [StoreWork] = []
+    var remaining: [StoreWork] = []
+    var weight = 0
+    var size = 0
     let isListingKeys = isListingKeys
     taken.reserveCapacity(waiting.count)
     for work in waiting {
       if weight >= Self.callLimit.weight || size >= Self.callLimit.size || (isListingKeys && work.listsKeys) {
         remaining.append(work)
       } else {
-        for command in work.pipeline.commands { (weight, size) = (weight + command.weight, size + command.size) }
+        for command in work.pipeline.commands {
+          weight += command.weight
+          size += command.size
+        }
         taken.append(work)
       }
     }

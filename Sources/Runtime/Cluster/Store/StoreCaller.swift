@@ -66,7 +66,9 @@ package final class StoreCaller {
   /// Starts a call. If `isBatched`, the command is sent as a batch of one, and the result is unwrapped.
   package func call(_ command: [UInt8], isBatched: Bool = true) {
     precondition(isFree, "a session has one call at a time")
-    (isFree, lastUse, timeouts) = (false, .now, 0)
+    isFree = false
+    lastUse = .now
+    timeouts = 0
     self.isBatched = isBatched
     var batch: [UInt8] = []
     if isBatched { Batch.append(command, to: &batch) }
@@ -128,7 +130,9 @@ package final class StoreCaller {
         if case .command = request.call { hasSession = true }
         latest = request
         requests.append((request, in: group, to: announced.untried.take() ?? server, from: clientID))
-      case .armRetry(let range): (timeout, retry) = (range, .now + random.duration(in: range))
+      case .armRetry(let range):
+        timeout = range
+        retry = .now + random.duration(in: range)
       case .disarmRetry: retry = nil
       case .report(let outcome): result = end(with: outcome)
       }
@@ -137,7 +141,9 @@ package final class StoreCaller {
   }
 
   private func end(with outcome: CallOutcome) -> CallOutcome {
-    (isFree, latest, requests) = (true, nil, [])
+    isFree = true
+    latest = nil
+    requests = []
     guard isBatched, case .done(let bytes) = outcome else { return outcome }
     return (try? Batch(decoding: bytes))?.items.first.map { .done($0) } ?? .unknown
   }

@@ -49,7 +49,8 @@ struct StoreLimit {
   }
 
   private func refusal(of request: Request, from client: ClientID, by server: some ProcessServer) -> Effect {
-    let (voters, index) = (server.configuration.voters, server.configurationIndex)
+    let voters = server.configuration.voters
+    let index = server.configurationIndex
     return .respond(Response(to: request.number, .refused(reason), members: voters, asOf: index), to: client)
   }
 

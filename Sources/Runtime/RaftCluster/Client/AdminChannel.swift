@@ -21,7 +21,10 @@ final class AdminChannel: Channel {
 
   private static let minStatusTimeout = Duration.seconds(1)
 
-  init(_ servers: ServerConnections, target: ServerID?) { (self.servers, self.target) = (servers, target) }
+  init(_ servers: ServerConnections, target: ServerID?) {
+    self.servers = servers
+    self.target = target
+  }
 
   var timeoutReason: String? {
     current?.attempts.retryReason ?? (outstanding?.isStatus == false ? "it was still in progress" : nil)
@@ -30,7 +33,10 @@ final class AdminChannel: Channel {
   func advance() {
     if current?.call.hasEnded == true {
       if outstanding != nil { servers.reset() }
-      (current, outstanding, retry, statusTimeout) = (nil, nil, nil, Self.minStatusTimeout)
+      current = nil
+      outstanding = nil
+      retry = nil
+      statusTimeout = Self.minStatusTimeout
     }
     abandonLostRequest()
     guard outstanding == nil, retry.map({ $0 <= .now }) ?? true else { return }
@@ -51,12 +57,13 @@ final class AdminChannel: Channel {
 
   /// The connected servers take turns.
   private var nextServer: ServerID? {
-    let connected = servers.ids.filter { servers.isConnected(to: $0) && $0 == target ?? $0 }
+    let connected = servers.ids.filter { servers.isConnected(to: $0) && (target == nil || $0 == target) }
     return connected.first { $0.number > lastAsked?.number ?? 0 } ?? connected.first
   }
 
   private func requestStatus(of server: ServerID) {
-    (outstanding, retry) = ((server, isStatus: true), target == nil ? .now + statusTimeout : nil)
+    outstanding = (server, isStatus: true)
+    retry = target == nil ? .now + statusTimeout : nil
     servers.send(.adminCommand(AdminCommand.status.arguments, from: 1), to: server)
   }
 
@@ -71,17 +78,21 @@ final class AdminChannel: Channel {
 
   private func handle(_ reply: AdminResult) {
     guard let (server, isStatus) = outstanding, case (let call, var attempts)? = current, !call.hasEnded else { return }
-    (outstanding, retry) = (nil, nil)
+    outstanding = nil
+    retry = nil
     if target != nil, reply.kind == .done { return end(call, with: reply) }
     let step = isStatus ? attempts.receive(status: reply) : attempts.receive(result: reply)
-    (current, call.isSent) = ((call, attempts), attempts.mayHaveEffect)
+    current = (call, attempts)
+    call.isSent = attempts.mayHaveEffect
     switch step {
     case .send:
       // A follower would forward the command without checking that the leader still responds.
       if let leader = attempts.leader, leader != server, servers.isConnected(to: leader) {
         return requestStatus(of: leader)
       }
-      (call.isSent, outstanding, retry) = (true, (server, isStatus: false), .now + AdminCall.resultTimeout)
+      call.isSent = true
+      outstanding = (server, isStatus: false)
+      retry = .now + AdminCall.resultTimeout
       servers.send(.adminCommand(call.arguments, from: 1), to: server)
     case .retry(let delay): retry = .now + delay
     case .end(let result): end(call, with: result)

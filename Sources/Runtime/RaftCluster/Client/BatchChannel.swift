@@ -28,7 +28,8 @@ final class BatchChannel: Channel {
   static let maxIdleTime = Duration.seconds(1)
 
   init(_ kind: CallBatch.Kind, _ servers: ServerConnections) {
-    (self.kind, self.servers) = (kind, servers)
+    self.kind = kind
+    self.servers = servers
     // Each call has its own deadline, so the requests are retried without limit.
     caller = StoreCaller(1, of: 0, at: servers.ids, ServiceSettings(attempts: nil))
   }
@@ -79,11 +80,13 @@ final class BatchChannel: Channel {
 
   private func takeBatch() -> [PendingCall] {
     waiting.removeAll { $0.hasEnded }
-    var (count, size) = (0, 0)
+    var count = 0
+    var size = 0
     for call in waiting.prefix(waiting.first?.needsOwnBatch == true ? 1 : limit.count) {
       guard size < CallBatch.fullSize else { break }
       call.isSent = true
-      (count, size) = (count + 1, size + call.request.count)
+      count += 1
+      size += call.request.count
     }
     defer { waiting.removeFirst(count) }
     return Array(waiting.prefix(count))
@@ -97,7 +100,8 @@ final class BatchChannel: Channel {
     if case .opened = response.answer { lastConfirmation = .now }
     guard let outcome = caller.receive(response, from: server) else { return }
     let batch = batch ?? []
-    (self.batch, unsent) = (nil, nil)
+    self.batch = nil
+    unsent = nil
     switch outcome {
     case .done(let bytes): deliver(bytes, to: batch)
     case .refused(let reason): handleRefusal(of: batch, reason)

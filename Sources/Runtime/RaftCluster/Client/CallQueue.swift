@@ -14,7 +14,10 @@ final class CallQueue {
   private var nextExpiry: MonotonicInstant?
   private(set) var isStopped = false
 
-  init(for cluster: KnownCluster, maxCalls: Int) { (self.cluster, self.maxCalls) = (cluster, maxCalls) }
+  init(for cluster: KnownCluster, maxCalls: Int) {
+    self.cluster = cluster
+    self.maxCalls = maxCalls
+  }
 
   // MARK: Calls
 
@@ -32,7 +35,8 @@ final class CallQueue {
     guard !Task.isCancelled else { return call.fail(.cancelled) }
     guard .now < deadline else { return call.fail(.timedOut("its deadline had already passed")) }
     guard calls.count < maxCalls else { return call.fail(.queueFull) }
-    (calls[id], nextExpiry) = (call, earlier(nextExpiry, deadline))
+    calls[id] = call
+    nextExpiry = earlier(nextExpiry, deadline)
     let channel = channel(for: kind)
     // Without a leader, nothing else removes the calls that have timed out or been cancelled.
     if channel.waiting.count / 2 > calls.count { channel.waiting.removeAll { $0.hasEnded } }

@@ -41,7 +41,8 @@ final class ClientLoop: Sendable {
   }
 
   func call(_ kind: PendingCall.Kind, _ request: [UInt8], timeout: Duration) async throws(RaftError) -> [UInt8] {
-    let (id, deadline) = (lastID.add(1, ordering: .relaxed).newValue, MonotonicInstant.now + timeout)
+    let id = lastID.add(1, ordering: .relaxed).newValue
+    let deadline = MonotonicInstant.now + timeout
     return try await withTaskCancellationHandler {
       await withCheckedContinuation { continuation in
         update { state in

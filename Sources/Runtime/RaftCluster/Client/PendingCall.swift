@@ -30,8 +30,11 @@ final class PendingCall {
     _ kind: Kind, _ request: [UInt8], deadline: MonotonicInstant, continuation: CheckedContinuation<Outcome, Never>,
     onEnd: @escaping (PendingCall) -> Void
   ) {
-    (self.kind, self.request, self.deadline) = (kind, request, deadline)
-    (self.continuation, self.onEnd) = (continuation, onEnd)
+    self.kind = kind
+    self.request = request
+    self.deadline = deadline
+    self.continuation = continuation
+    self.onEnd = onEnd
   }
 
   var hasEnded: Bool { outcome != nil }

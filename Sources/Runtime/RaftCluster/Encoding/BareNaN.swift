@@ -9,7 +9,9 @@ enum BareNaN {
 
   /// Returns JSON that `Restored` can decode, or nil if there is no `NaN` outside of strings.
   static func replacingAll(in bytes: [UInt8]) -> [UInt8]? {
-    var (json, index, isInString) = ([UInt8](), 0, false)
+    var json: [UInt8] = []
+    var index = 0
+    var isInString = false
     var copied = 0
     while index < bytes.count {
       switch bytes[index] {

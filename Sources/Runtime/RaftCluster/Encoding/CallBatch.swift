@@ -17,7 +17,10 @@ package struct CallBatch: Hashable, Sendable {
   /// The maximum size of one call or one result, and the size at which a batch is full.
   package static let maxCallSize = 1 << 20, maxResultSize = 1 << 24, fullSize = 1 << 20
 
-  package init(_ kind: Kind, _ calls: [[UInt8]]) { (self.kind, self.calls) = (kind, calls) }
+  package init(_ kind: Kind, _ calls: [[UInt8]]) {
+    self.kind = kind
+    self.calls = calls
+  }
 
   init(decoding bytes: [UInt8]) throws(Undecodable) {
     guard let kind = bytes.first.flatMap(Kind.init) else {

@@ -25,7 +25,8 @@ struct EncodingContext {
   func nested(at path: @autoclosure () -> [any CodingKey]) -> Self {
     if containers == Self.maxContainers, audit.nestingError == nil { audit.nestingError = Self.tooDeep(at: path()) }
     var context = self
-    (context.containers, context.isInsideOptional) = (containers + 1, false)
+    context.containers = containers + 1
+    context.isInsideOptional = false
     return context
   }
 

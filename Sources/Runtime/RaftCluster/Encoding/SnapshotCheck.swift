@@ -96,8 +96,10 @@ private func histogram(of bytes: [UInt8]) -> [Int] {
 
 /// Removes trailing zeros from the fractions in JSON, because a `Decimal` written as 1.50 is restored as 1.5.
 private func trimmingZeros(_ bytes: [UInt8]) -> [UInt8] {
-  let (zero, point) = (UInt8(ascii: "0"), UInt8(ascii: "."))
-  var (result, isInFraction) = ([UInt8](), false)
+  let zero = UInt8(ascii: "0")
+  let point = UInt8(ascii: ".")
+  var result: [UInt8] = []
+  var isInFraction = false
   for byte in bytes + [0] {
     if byte < zero || byte > zero + 9 {
       while isInFraction, result.last == zero { result.removeLast() }

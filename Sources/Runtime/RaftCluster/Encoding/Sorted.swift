@@ -8,7 +8,10 @@ struct Sorted<Value: Encodable>: Encodable {
   private let value: Value
   private let context: EncodingContext
 
-  init(_ value: Value, in context: EncodingContext) { (self.value, self.context) = (value, context) }
+  init(_ value: Value, in context: EncodingContext) {
+    self.value = value
+    self.context = context
+  }
 
   func encode(to encoder: any Encoder) throws {
     let context = try context.enteringValue(at: encoder.codingPath)

@@ -22,7 +22,10 @@ struct ObservationThrottle {
     return next > now ? next - now : nil
   }
 
-  mutating func recordDelivery(at now: MonotonicInstant) { (lastDelivery, maxRoundTime) = (now, .zero) }
+  mutating func recordDelivery(at now: MonotonicInstant) {
+    lastDelivery = now
+    maxRoundTime = .zero
+  }
 
   mutating func recordRound(costing time: Duration) { maxRoundTime = max(maxRoundTime, time) }
 

@@ -87,7 +87,9 @@ struct TypedExecutor<Machine: ReplicatedStateMachine>: EntryExecutor {
     guard state != initialState, log.snapshot == nil else { return }
     do { machine = try Self.machine(startingFrom: state) } catch { return failure = error.description }
     unrestoredProperty = (try? machine.machine.snapshot()).flatMap { PropertyChange.all(from: state, to: $0).first }
-    (sessions, replay, hasReplacedInitialState) = (Sessions(), log.entries.prefix(index.intValue - 1), true)
+    sessions = Sessions()
+    replay = log.entries.prefix(index.intValue - 1)
+    hasReplacedInitialState = true
   }
 
   /// Checks that this version can start from the initial state in a log, even before that is known to be committed.
@@ -111,8 +113,11 @@ struct TypedExecutor<Machine: ReplicatedStateMachine>: EntryExecutor {
     do { try replica.restore(snapshot) } catch {
       return failure = "the snapshot through \(snapshot.last) cannot be read: \(error). \(decodingAdvice)"
     }
-    (machine, sessions) = (replica.machine, replica.sessions)
-    (progress, replay, isInitialStateRecorded) = (nil, [], true)
+    machine = replica.machine
+    sessions = replica.sessions
+    progress = nil
+    replay = []
+    isInitialStateRecorded = true
   }
 }
 

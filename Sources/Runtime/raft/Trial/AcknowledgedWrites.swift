@@ -15,7 +15,10 @@ final class AcknowledgedWrites {
   /// The maximum number of keys that fit comfortably in one inline command.
   private static let maxKeys = 2000
 
-  init(of cluster: TrialCluster, under load: TrialLoad) { (self.cluster, self.load) = (cluster, load) }
+  init(of cluster: TrialCluster, under load: TrialLoad) {
+    self.cluster = cluster
+    self.load = load
+  }
 
   /// Writes a key. This also checks that the running servers serve requests.
   func write() throws {

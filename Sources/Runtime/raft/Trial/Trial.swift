@@ -33,12 +33,14 @@ struct Trial {
     try arguments.rejectOperands(after: 0)
     rounds = try arguments.number("--rounds", atLeast: 1) ?? 100
     servers = try arguments.number("--servers", atLeast: 3, atMost: 9) ?? 3
-    let (faults, all) = (TrialCluster.Fault.allCases, TrialOperator.Action.allCases)
+    let faults = TrialCluster.Fault.allCases
+    let all = TrialOperator.Action.allCases
     let always = try arguments.choice("--always", of: faults.map(\.rawValue) + all.map(\.rawValue) + ["operator"])
     constantFault = faults.first { $0.rawValue == always }
     let lesson = try ServeCommand.lesson(in: arguments)
     let wanted = all.filter { always == nil || always == "operator" || always == $0.rawValue }
-    (self.lesson, actions) = (lesson, wanted.filter { $0.refusal(inLesson: lesson) == nil })
+    self.lesson = lesson
+    actions = wanted.filter { $0.refusal(inLesson: lesson) == nil }
     let refusal =
       ServerFeature.entries.refusal(of: "a trial", inLesson: lesson) ?? constantFault?.refusal(inLesson: lesson)
       ?? (always != nil && actions.isEmpty ? wanted.first?.refusal(inLesson: lesson) : nil)
@@ -143,7 +145,8 @@ struct Trial {
   /// Saves the history before it is checked, because checking can be slow and the history is needed for debugging.
   private func save(_ history: History<KeyValueModel>) throws {
     let lines = history.effective.map { call in
-      let (response, output) = (call.response.map { "\($0)" } ?? "", call.output.map { "\($0)" } ?? "no result")
+      let response = call.response.map { "\($0)" } ?? ""
+      let output = call.output.map { "\($0)" } ?? "no result"
       return "\(call.invocation)-\(response) client \(call.client): \(call.input), \(output)\n"
     }
     try Data(lines.joined().utf8).write(to: folder.appending(path: "calls.txt"))

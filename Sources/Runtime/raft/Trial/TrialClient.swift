@@ -76,7 +76,8 @@ final class TrialClient {
   /// Abandons a call whose outcome is unknown.
   private func abandonCall() {
     number += Self.numberStride
-    (pending, connection) = (nil, nil)
+    pending = nil
+    connection = nil
   }
 
   /// Parses a reply. A bulk string is returned as `=` and its contents, and any other reply as its line.

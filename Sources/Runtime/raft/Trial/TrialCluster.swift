@@ -61,12 +61,15 @@ final class TrialCluster {
   private static let firstPort = UInt16(10_000 + ProcessInfo.processInfo.processIdentifier % 333 * 30)
 
   init(of count: Int, lesson: Int, in folder: URL, on disks: TrialDisks?) throws {
-    (self.lesson, self.folder, self.disks) = (lesson, folder, disks)
+    self.lesson = lesson
+    self.folder = folder
+    self.disks = disks
     members = (1...count).map { Member(number: $0, folder: folder.appending(path: "S\($0)")) }
     processes = members.map { _ in nil }
     let free = try Address.freePorts(3 * (count + 1), from: Self.firstPort)
     let ports: [Ports] = stride(from: 0, to: free.count, by: 3).map { (free[$0], free[$0 + 1], free[$0 + 2]) }
-    (self.ports, redisPorts) = (ports, ports.prefix(count).map(\.redis))
+    self.ports = ports
+    redisPorts = ports.prefix(count).map(\.redis)
     links = try (0..<count).map { one in
       try (0..<count).map { $0 == one ? nil : try TrialLink(to: Address(host: "127.0.0.1", port: ports[$0].peers)) }
     }
@@ -103,7 +106,8 @@ final class TrialCluster {
       number: member.number, redisPort: ports[position].redis, address: "127.0.0.1:\(ports[position].peers)",
       statusPort: ports[position].status, servers: peers.map { "\($0)=127.0.0.1:\($1)" }.joined(separator: ","),
       folder: member.folder)
-    (server.lesson, server.isJoining) = (lesson, member.isJoining)
+    server.lesson = lesson
+    server.isJoining = member.isJoining
     // Cover leaders both with and without the spare delay.
     if server.number % 2 == 0 { server.spareDelay = 0 }
     return server
@@ -194,7 +198,8 @@ final class TrialCluster {
     for server in paused where !server.hasExited { server.resume() }
     disks?.freeSpace()
     for position in members.indices { try start(position) }
-    (paused, fullDiskServer) = ([], nil)
+    paused = []
+    fullDiskServer = nil
     try requireRunning()
   }
 }

@@ -27,7 +27,10 @@ struct TrialCommands {
   mutating func add(_ text: String, to ports: [UInt16]) { waiting.append(AdminCommand(text: text, ports: ports)) }
 
   /// Discards the pending commands.
-  mutating func removeAll() { (waiting, connection) = ([], nil) }
+  mutating func removeAll() {
+    waiting = []
+    connection = nil
+  }
 
   func watch(_ sockets: inout WatchedSockets) {
     if let connection { sockets.add(connection.socket, toWrite: connection.backlog > 0) }

@@ -18,7 +18,8 @@ struct TrialDisks {
   func fill(_ position: Int) throws {
     let ballast = Self.ballast(in: folders[position])
     try Data().write(to: ballast)
-    let (file, mebibyte) = (try FileHandle(forWritingTo: ballast), Data(count: 1 << 20))
+    let file = try FileHandle(forWritingTo: ballast)
+    let mebibyte = Data(count: 1 << 20)
     while (try? file.write(contentsOf: mebibyte)) != nil {}
     try file.close()
   }

@@ -56,7 +56,9 @@ final class TrialLink {
   /// Restores the link. If it was cut, its connections and their data in flight are dropped.
   func heal() {
     if requests == .cut || replies == .cut { connections = [] }
-    (requests, replies, isFlapping) = (.open, .open, false)
+    requests = .open
+    replies = .open
+    isFlapping = false
   }
 
   func watch(_ sockets: inout WatchedSockets) {

@@ -75,7 +75,11 @@ final class TrialLoad {
     isIssuingCalls = false
     try run(for: timeout, until: { $0.clients.allSatisfy(\.isIdle) }, "pending calls to finish")
     for key in Self.keys.map(key) { try read(key, within: timeout) }
-    defer { (history, epoch, isIssuingCalls) = (History(), epoch + 1, true) }
+    defer {
+      history = History()
+      epoch += 1
+      isIssuingCalls = true
+    }
     return history
   }
 
@@ -99,7 +103,8 @@ final class TrialLoad {
 
   /// Reads a key, retrying until a read succeeds.
   private func read(_ key: String, within timeout: Duration) throws {
-    let (reader, end) = (clients[0], MonotonicInstant.now + timeout)
+    let reader = clients[0]
+    let end = MonotonicInstant.now + timeout
     let before = reader.completed
     while reader.completed == before {
       try reader.call((.get(key), "GET \(key)"), in: &history)

@@ -25,7 +25,9 @@ final class TrialOperator {
   private var folderCount = 0
 
   init(of cluster: TrialCluster, under load: TrialLoad) {
-    (self.cluster, self.load, writes) = (cluster, load, AcknowledgedWrites(of: cluster, under: load))
+    self.cluster = cluster
+    self.load = load
+    writes = AcknowledgedWrites(of: cluster, under: load)
     nextID = cluster.members.count + 1
   }
 
@@ -64,7 +66,8 @@ final class TrialOperator {
   /// Backs up a server. Returns the backup and the writes that it must contain.
   private func backUp(_ position: Int) throws -> (copy: TrialCluster.Member, keys: [String]) {
     try writes.awaitReplication(to: position)
-    var (copy, keys) = (cluster.members[position], writes.requiredKeys)
+    var copy = cluster.members[position]
+    let keys = writes.requiredKeys
     try cluster.kill(position)
     copy.folder = try self.copy(copy.folder)
     try writes.write()
@@ -76,7 +79,8 @@ final class TrialOperator {
   /// Starts a backup next to the live cluster, either as the guide says or by starting and resetting the copy itself.
   private func tryOutBackup() throws -> String {
     let (copy, keys) = try backUp(positions[0])
-    let (isRestored, knowsMembers) = (Bool.random(using: &random), Bool.random(using: &random))
+    let isRestored = Bool.random(using: &random)
+    let knowsMembers = Bool.random(using: &random)
     let member = isRestored ? try restored(copy, as: copy.number) : copy
     let outsider = try cluster.startOutsider(member, knowingMembers: knowsMembers)
     defer { outsider.kill() }
@@ -157,7 +161,9 @@ final class TrialOperator {
   /// Sends a reset to the survivor with the shortest log, and follows the advice in each refusal. Returns the number of
   /// times that it was sent elsewhere.
   private func forceReset(_ survivors: inout [Int]) throws -> Int {
-    var (target, redirections, reply) = (survivors[0], 0, "")
+    var target = survivors[0]
+    var redirections = 0
+    var reply = ""
     try writes.wait(for: "a reset to succeed (last reply: \(reply))") {
       let numbers = survivors.map { "\(cluster.members[$0].number)" }.joined(separator: " ")
       reply = try load.send("RAFT RESET \(numbers)", at: cluster.redisPorts[target])
@@ -168,7 +174,8 @@ final class TrialOperator {
         for position in survivors where position != named { try destroy(position) }
         survivors = [named]
       }
-      (target, redirections) = (named, redirections + 1)
+      target = named
+      redirections += 1
       return false
     }
     return redirections
@@ -178,7 +185,8 @@ final class TrialOperator {
 
   /// Moves a folder by renaming or copying it. If the cluster can spare two servers, another is replaced meanwhile.
   private func move() throws -> String {
-    let (position, old) = (positions[0], cluster.members[positions[0]])
+    let position = positions[0]
+    let old = cluster.members[positions[0]]
     let isCopied = Bool.random(using: &random)
     try cluster.kill(position)
     cluster.members[position].folder = isCopied ? try copy(old.folder) : newFolder()
@@ -252,7 +260,8 @@ final class TrialOperator {
   /// Runs this program with other arguments, and throws unless it succeeds.
   private func raft(_ arguments: String...) throws {
     let process = Process()
-    (process.executableURL, process.arguments) = (Bundle.main.executableURL, arguments)
+    process.executableURL = Bundle.main.executableURL
+    process.arguments = arguments
     process.standardOutput = FileHandle.nullDevice
     try process.run()
     try writes.wait(for: "raft \(arguments[0])") { !process.isRunning }
