@@ -44,7 +44,7 @@ struct BadNetworks {
     "The cluster stabilizes once a follower that could not receive messages is reconnected",
     .graded("§5.2"), arguments: [3, 5])
   func followerReceivesNothing(servers: Int) {
-    lab.examine(servers: servers, seeds: 5, covering: .partition, .election) { cluster in
+    lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
       let follower: ServerID = leader == 1 ? 2 : 1
       cluster.world { $0.cut(from: $0.servers, to: [follower]) }

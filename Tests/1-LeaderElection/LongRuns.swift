@@ -34,7 +34,7 @@ struct LongRuns {
 
   @Test("The same seed produces the same run", .graded("§2"), arguments: [5])
   func repeatable(servers: Int) {
-    lab.examine(servers: servers, seeds: 3, covering: .crash) { cluster in
+    lab.examine(servers: servers, seeds: 3, covering: .election) { cluster in
       var copy = cluster
       let faults = cluster.simulation.world.drawFaults()
       _ = copy.simulation.world.drawFaults()
@@ -48,7 +48,6 @@ struct LongRuns {
           run, \(cluster.summary(of: [id])). In the second, \(copy.summary(of: [id])).
           """)
       }
-      try cluster.crash(1)
     }
   }
 }

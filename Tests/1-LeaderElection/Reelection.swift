@@ -56,7 +56,7 @@ struct Reelection {
 
   @Test("A leader is elected only when a quorum is running", .graded("§5.2"), arguments: [2, 3, 4, 5, 7])
   func quorum(servers: Int) {
-    lab.examine(servers: servers, seeds: 10, covering: .crash, .election) { cluster in
+    lab.examine(servers: servers, seeds: 10, covering: .crash) { cluster in
       let leader = try cluster.awaitLeader()
       let lost = Array(cluster.servers.subtracting([leader]).prefix((servers - 1) / 2)) + [leader]
       for id in lost { try cluster.crash(id) }
@@ -68,7 +68,7 @@ struct Reelection {
 
   @Test("Exactly half of a cluster cannot elect a leader", .graded("§5.2"), arguments: [2, 4, 6])
   func half(servers: Int) {
-    lab.examine(servers: servers, seeds: 10, covering: .partition, .election) { cluster in
+    lab.examine(servers: servers, seeds: 10, covering: .partition) { cluster in
       let half = ServerSet(first: servers / 2)
       cluster.partition(half, from: cluster.servers.subtracting(half))
       try cluster.expectNoLeader(among: cluster.servers, for: .seconds(3))

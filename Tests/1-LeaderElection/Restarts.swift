@@ -37,7 +37,7 @@ struct Restarts {
     }
   }
 
-  @Test("A crash between any two effects is safe", .graded("§5.2"), arguments: [3])
+  @Test("A leader is elected after crashes in the middle of an event", .graded("§5.2"), arguments: [3])
   func anyEffect(servers: Int) {
     lab.examine(servers: servers, seeds: 20, covering: .crash) { cluster in
       let victim = ServerID(Int(cluster.simulation.world.random.below(UInt64(servers))) + 1)

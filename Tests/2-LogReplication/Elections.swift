@@ -51,17 +51,12 @@ struct Elections {
   func successors(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .crash, .restart) { cluster in
       for round in 1...5 {
-        let position = try cluster.commit(command(round), by: nil)
+        try cluster.commit(command(round))
         let leader = try cluster.awaitLeader()
         try cluster.accept(command("uncommitted \(round)"), by: leader)
         try cluster.crash(leader)
+        // The checker compares the new leader's log with every committed entry.
         try cluster.awaitLeader()
-        try require(
-          cluster.committed[Int(position.index.number) - 1].content == .command(command(round)),
-          .safety(.leaderCompleteness),
-          """
-          Expected command \(round) to remain committed at \(position), but a different entry is now committed there.
-          """)
         try cluster.start(leader)
         try cluster.run(for: .milliseconds(300))
       }

@@ -89,7 +89,7 @@ struct Failures {
     }
   }
 
-  @Test("Acknowledged entries survive a crash between any two effects", .graded("§5.3"), arguments: [3])
+  @Test("Logs converge after crashes in the middle of an event", .graded("§5.3"), arguments: [3])
   func anyEffect(servers: Int) {
     lab.examine(servers: servers, seeds: 20, covering: .crash, .restart) { cluster in
       try cluster.commit(command("first"))
@@ -107,7 +107,7 @@ struct Failures {
     }
   }
 
-  @Test("A slow state machine does not delay replication", .graded("§5.3"), arguments: [1, 3])
+  @Test("All servers commit a burst of 50 commands within 300 ms", .graded("§5.3"), arguments: [1, 3])
   func slowApplier(servers: Int) {
     lab.excusingSoleVoter.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
@@ -120,7 +120,7 @@ struct Failures {
           cluster.commitIndex(id) == last.index, .convention(.replication),
           """
           Expected \(id)'s commit index to reach \(last.index) within 300 ms of 50 proposals, but it is \
-          \(cluster.commitIndex(id)). Committing must not wait for the state machine.
+          \(cluster.commitIndex(id)).
           """
         )
       }

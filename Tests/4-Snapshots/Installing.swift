@@ -62,7 +62,7 @@ struct Installing {
   @Test("Chunks of different snapshots are never combined", .graded("Figure 13"))
   func two() { scenarios.chunksOfTwoSnapshots() }
 
-  @Test("A slow state machine applies pending entries before it restores a snapshot", .graded("§7"))
+  @Test("A follower installs a snapshot while its state machine is behind", .graded("§7"))
   func slow() { scenarios.slowStateMachine() }
 
   @Test("A partial snapshot is dropped when a new term begins", .graded("Figure 13"))

@@ -32,14 +32,11 @@ struct Sending {
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.run(for: .milliseconds(200))
       try cluster.compactAll()
-      for number in 6...9 { try cluster.commit(command(number)) }
-      try cluster.run(for: .seconds(1))
+      let isSent = try cluster.run(until: { !$0.inFlight(.installSnapshot).isEmpty }, within: .seconds(1))
       try require(
-        cluster.coverage[.installedSnapshot] == 0, .convention(.snapshotSending),
-        """
-        Expected no snapshot to be installed, because every server already has the entries, but the servers installed \
-        \(cluster.coverage[.installedSnapshot]).
-        """)
+        !isSent, .convention(.snapshotSending),
+        "Expected no InstallSnapshot, because every server already has the entries, but the leader sent one.")
+      for number in 6...9 { try cluster.commit(command(number)) }
       try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
@@ -217,15 +214,15 @@ struct Sending {
   @Test("A lost chunk or reply does not stop a transfer", .graded("§5.1, §7"), arguments: [0, 1, 2])
   func lost(number: Int) {
     for kind in [Message.Kind.installSnapshot, .installSnapshotReply] {
-      lab.examine(servers: 3, settings: manualSnapshots, link: inOrder, covering: .lostMessage, .installedSnapshot) {
-        cluster in
+      lab.examine(servers: 3, settings: manualSnapshots, link: inOrder, covering: .installedSnapshot) { cluster in
         let leader = try cluster.awaitLeader()
         let last = ServerID(leader.number % 3 + 1)
         try cluster.leaveBehind(last)
         cluster.reconnect()
-        for _ in 0...number {
-          _ = try cluster.run(until: { !$0.inFlight(kind).isEmpty }, within: .seconds(3))
-          if number > 0, cluster.inFlight(kind).count == 1 { try cluster.run(for: .milliseconds(3)) }
+        for delivered in 0...number {
+          let isSent = try cluster.run(until: { !$0.inFlight(kind).isEmpty }, within: .seconds(3))
+          guard try cluster.reached(isSent, "a chunk or reply to be in flight") else { break }
+          if delivered < number { try cluster.deliverAll(kind) }
         }
         if number == 1, kind == .installSnapshot {
           try cluster.branch { cluster in

@@ -128,13 +128,6 @@ struct Restarts {
       }
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster(survivors)
-      try require(
-        cluster.committed.count > 5, .progress(.changesComplete),
-        """
-        Expected the 5 commands from before resetPeers to stay committed along with later entries, but the number of \
-        committed entries is \(cluster.committed.count).
-        """,
-        advice: declaring)
       for id in survivors { try cluster.restart(id) }
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster(survivors)

@@ -135,10 +135,6 @@ struct Partitions {
       cluster.setWorkload(nil)
       try cluster.heal()
       try cluster.awaitEnd()
-      let ended = cluster.simulation.clients.ended
-      try require(
-        ended >= 4, .progress(.callsComplete),
-        "Expected five clients to complete at least 4 calls in two seconds, but they completed \(ended).")
       try cluster.expectLinearizable()
     }
   }

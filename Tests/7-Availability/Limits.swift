@@ -102,7 +102,7 @@ struct Limits {
       try cluster.awaitReadiness()
       for round in 1...30 {
         let leader = try cluster.awaitReadiness()
-        let follower = ServerID((leader.number + round) % 3 + 1)
+        let follower = ServerID((leader.number + round / 2 % 2) % 3 + 1)
         cluster.world {
           $0.cut(from: round % 2 == 0 ? [leader] : [follower], to: round % 2 == 0 ? [follower] : [leader])
         }

@@ -267,7 +267,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
 extension Coverage {
   /// Counts the notable events in a step.
   fileprivate mutating func record(_ step: Step) {
-    if case .boot = step.event { self[.restart] += 1 }
+    if case .boot = step.event, self[.crash] > 0 { self[.restart] += 1 }
     var (sendsPreVote, sendsConfirmation) = (false, false)
     for effect in step.effects {
       switch effect {

@@ -23,7 +23,7 @@ public struct Coverage: Hashable, Sendable {
     case reorderedMessage
     /// A server crashed.
     case crash
-    /// A server started.
+    /// A server started after the run's first crash.
     case restart
     /// A server was paused.
     case pause

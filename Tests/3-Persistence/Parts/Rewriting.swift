@@ -44,7 +44,7 @@ struct Rewriting {
   func crashes() {
     lab.inspect {
       let before = state(after: sample.count)
-      for seed in noted(UInt64(0)..<60) {
+      for seed in noted(UInt64(0)..<360) {
         var random = Random(seed: seed)
         var (disk, journal) = try disk(holding: before)
         disk.faults.tearsWrites = seed % 2 == 0
@@ -53,7 +53,8 @@ struct Rewriting {
         try disk.perform(.bytes(Array(repeating: 9, count: 5000), of: Journal.newFile, at: 0))
         try disk.sync()
         let effects = journal.replace(with: SavedState.allRecords(of: compacted))
-        let performed = Int(seed) % (effects.count + 1)
+        // Six consecutive seeds cover every combination of faults at one crash point.
+        let performed = Int(seed / 6) % (effects.count + 1)
         for effect in effects.prefix(performed) { try disk.perform(effect) }
         disk.crash(keeping: PersistentState(), &random)
         let found = try disk.recovered()

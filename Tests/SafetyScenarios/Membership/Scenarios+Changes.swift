@@ -98,7 +98,10 @@ extension Scenarios where Server: Reconfigurable {
       try cluster.replicate(from: 1, to: [5])
       cluster.partition([1, 5], from: [2, 3, 4])
       cluster.dropAll()
-      // A second leader removes S1, using a majority of {S1, S2, S3, S4}.
+      // A second leader removes S1, using a majority of {S1, S2, S3, S4}. The first request arrives before that leader
+      // has committed an entry from its term.
+      _ = try cluster.run(until: { $0.leader != nil && $0.leader != 1 }, within: .seconds(5))
+      if let leader = cluster.leader { try cluster.change(.remove(1), at: leader) }
       try cluster.run(for: .milliseconds(600))
       let second = try cluster.awaitLeader(of: [2, 3, 4])
       try cluster.make(.remove(1), of: [2, 3, 4])

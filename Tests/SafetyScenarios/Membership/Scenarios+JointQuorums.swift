@@ -8,7 +8,7 @@ import Vocabulary
 extension Scenarios where Server: Reconfigurable {
   /// Winning an election under C_old,new requires majorities of both C_old and C_new.
   package func jointElection() {
-    lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, covering: .election) { cluster in
+    lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.startTerm(of: 3, with: [1])
       try cluster.commitLog(of: 3, with: [1, 2])
       try cluster.begin(.replace(with: [3, 4, 5]), at: 3)

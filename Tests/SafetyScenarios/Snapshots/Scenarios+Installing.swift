@@ -209,7 +209,7 @@ extension Scenarios where Server: CompactedLog {
     }
   }
 
-  /// A slow state machine applies pending entries before it restores a snapshot.
+  /// A follower installs a snapshot while its state machine is behind.
   package func slowStateMachine() {
     examineInstallation { cluster, _ in
       cluster.world { $0.setApplyTime(.milliseconds(30) ... .milliseconds(30), of: 2) }
