@@ -38,7 +38,7 @@ package struct Hunt: Equatable {
   /// Evaluates a guess such as `Election.swift:45`; nil if it is malformed.
   package func judge(_ answer: String) -> Judgement? {
     let parts = answer.split(separator: ":").map { $0.trimmed }
-    guard parts.count == 2, let line = Int(parts[1]) else { return nil }
+    guard parts.count == 2, let line = Int(parts[1]), line >= 0 else { return nil }
     guard parts[0] == file || parts[0] + ".swift" == file || parts[0].hasSuffix("/\(file)") else { return .elsewhere }
     // If lines are missing, accept either side of the gap.
     if (lines.lowerBound - 1...lines.upperBound + 1).contains(line) { return .found }

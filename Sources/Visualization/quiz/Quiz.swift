@@ -83,7 +83,7 @@ struct ScoreHistory {
   }
 
   /// The seed of the next round.
-  var nextSeed: UInt64 { (rounds.map(\.seed).max() ?? 0) + 1 }
+  var nextSeed: UInt64 { (rounds.map(\.seed).filter { $0 < .max }.max() ?? 0) + 1 }
 
   var summary: String {
     guard !rounds.isEmpty else { return "Enter the number of your answer." }

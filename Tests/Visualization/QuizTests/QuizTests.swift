@@ -8,6 +8,14 @@ import Testing
 
 @Suite("The quiz", .deadline)
 struct QuizTests {
+  @Test("a round with the largest seed has a successor")
+  func largestSeed() throws {
+    try withCheckout(of: []) { checkout in
+      try ScoreHistory(of: Lesson.all[0], in: checkout).add(.init(seed: .max, score: 1, of: 8))
+      #expect(ScoreHistory(of: Lesson.all[0], in: checkout).nextSeed == 1)
+    }
+  }
+
   @Test("each round asks eight different questions, and some are about the lesson", arguments: Lesson.all(with: .quiz))
   func questions(lesson: Lesson) throws {
     for seed in 1...TestSize.choose(quick: 1, full: 3) as ClosedRange<UInt64> {

@@ -46,6 +46,7 @@ struct HuntTests {
     #expect(hunt.judge("Election.swift:8") == .found)
     #expect(hunt.judge(" .hunt/LeaderElection/Election.swift : 9") == .found)
     #expect(hunt.judge("Election:3") == .rightFile)
+    #expect(hunt.judge("Election:-1") == nil)
     #expect(hunt.judge("Quorum.swift:8") == .elsewhere)
     #expect(hunt.judge("8") == nil && hunt.judge("Election.swift:x") == nil && hunt.judge("") == nil)
   }
