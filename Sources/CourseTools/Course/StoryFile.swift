@@ -38,21 +38,25 @@ package struct StoryFile: Encodable {
     recording = isCurrent ? recorded : nil
   }
 
-  /// Reads the course's stories or the tour's, sorted by name. `skip` receives a message about any other Markdown file.
+  /// Reads the course's stories or the tour's, in teaching order. Those that their lesson does not list follow its
+  /// others, by name. `skip` receives a message about any other Markdown file.
   package static func all(
     in folder: String = folder, of checkout: Checkout, skip: (String) -> Void = { _ in }
   ) throws -> [StoryFile] {
-    // Without the extension, a story sorts before its variants.
-    func sortKey(_ name: String) -> (Int, Substring) { (Int(name.prefix(while: \.isNumber)) ?? .max, name.dropLast(3)) }
-    return try checkout.files(in: folder, endingIn: ".md").sorted { sortKey($0) < sortKey($1) }.map {
-      "\(folder)/\($0)"
-    }
-    .filter { folder == tourFolder || !$0.hasPrefix(tourFolder + "/") }
-    .compactMap { path in
-      if let story = try StoryFile(at: path, in: checkout) { return story }
-      skip("Skipping \(path): a scenario needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
-      return nil
-    }
+    try checkout.files(in: folder, endingIn: ".md").map { "\(folder)/\($0)" }
+      .filter { folder == tourFolder || !$0.hasPrefix(tourFolder + "/") }
+      .compactMap { path in
+        if let story = try StoryFile(at: path, in: checkout) { return story }
+        skip("Skipping \(path): a scenario needs a \"# \" title and a line such as \"Lesson 1, 3 servers, seed 1.\"")
+        return nil
+      }
+      .sorted { $0.sortKey < $1.sortKey }
+  }
+
+  private var sortKey: (topic: Int, position: Int, name: Substring) {
+    let name = path.dropFirst(Self.folder.count + 1).dropLast(".md".count)
+    let position = Lesson.all.first { $0.number == topic }?.storyOrder.firstIndex(of: String(name))
+    return (topic, position ?? .max, name)
   }
 
   /// The text without the comments that direct the viewer, such as `<!-- setup -->`.

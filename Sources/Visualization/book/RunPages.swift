@@ -7,8 +7,6 @@ struct RunPages {
   struct StoryPage {
     /// The lesson on whose page the story appears.
     let lesson: Int
-    /// Whether it runs on an earlier lesson's servers, to show the problem that the lesson solves.
-    let isMotivation: Bool
     let path: String
     let text: String
     let page: SitePage
@@ -34,7 +32,7 @@ struct RunPages {
       let html = try page(note.runPage, note.title, scenario.content)
       let lesson = lessons.contains { $0.number == story.topic } ? story.topic : story.lesson
       return StoryPage(
-        lesson: lesson, isMotivation: lesson != story.lesson, path: note.path, text: note.text, page: html)
+        lesson: lesson, path: note.path, text: note.text, page: html)
     }
     let bugPages = try bugIndexes.flatMap { lesson in
       try lesson.runs.compactMap { bug, recording in
@@ -58,16 +56,12 @@ struct RunPages {
       ] + bugPages + ViewerPage.files(in: checkout).map { SitePage(name: $0.name, html: $0.text) }
   }
 
-  /// Reads the stories in `Notes/stories`, sorted by path.
+  /// Reads the stories in `Notes/stories`, in teaching order.
   static func readStories(in checkout: Checkout) throws -> [(note: Note, story: StoryFile)] {
     try StoryFile.all(of: checkout).map { (Note(path: $0.path, text: $0.readableText), $0) }
   }
 
   var pages: [SitePage] { stories.map(\.page) + others }
 
-  /// Returns a lesson's stories, starting with those that motivate it.
-  func stories(of lesson: Lesson) -> [StoryPage] {
-    let own = stories.filter { $0.lesson == lesson.number }
-    return own.filter(\.isMotivation) + own.filter { !$0.isMotivation }
-  }
+  func stories(of lesson: Lesson) -> [StoryPage] { stories.filter { $0.lesson == lesson.number } }
 }

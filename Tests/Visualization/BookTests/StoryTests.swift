@@ -97,6 +97,18 @@ struct StoryTests {
     }
   }
 
+  @Test("stories are in teaching order, and an instructor's own follow those of their lesson")
+  func teachingOrder() throws {
+    let names = { (stories: [StoryFile]) in stories.map { String($0.path.split(separator: "/")[2].dropLast(3)) } }
+    let listed = Lesson.all.flatMap(\.storyOrder)
+    #expect(try names(StoryFile.all(of: .own)).filter(listed.contains) == listed)
+    let expected = ["8-stale-read", "8-lease", "8-a", "10-move", "10-interrupted-move"]
+    try withCheckout(of: expected.filter { $0 != "8-a" }.map { "\(StoryFile.folder)/\($0).md" }) { checkout in
+      try checkout.write("# Mine\n\nLesson 8, 3 servers, seed 1.\n", to: "\(StoryFile.folder)/8-a.md")
+      #expect(try names(StoryFile.all(of: checkout)) == expected)
+    }
+  }
+
   @Test("each lesson has a story, and each recording has a story")
   func lessons() throws {
     #expect(Set(try StoryFile.all(of: .own).map(\.lesson)) == Set(Lesson.all.map(\.number)))
