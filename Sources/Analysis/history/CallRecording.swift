@@ -1,7 +1,7 @@
 import Console
 import Linearizability
 
-/// A counterexample as a recording that contains only client events; see `Notes/reference/pages.md`.
+/// A counterexample as a recording that contains only client events; see `Notes/development/recording-format.md`.
 ///
 /// A history has no timestamps, so each event's position serves as its time.
 struct CallRecording {

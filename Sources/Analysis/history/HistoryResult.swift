@@ -14,7 +14,7 @@ struct HistoryResult {
     let operation: Int?
     let explanation: String
     let timeline: String
-    /// The calls as a recording for the viewer; see `Notes/reference/pages.md`.
+    /// The calls as a recording for the viewer; see `Notes/development/recording-format.md`.
     let recording: CallRecording
   }
 

@@ -4,7 +4,7 @@ import Foundation
 /// The version of the course, as recorded in student repositories, submissions, progress files and grade folders.
 ///
 /// It increases with each release in which the same code can earn another mark, `lab` and the manifest expect something
-/// new of each other, or a stored format changes: see `Notes/reference/formats.md`.
+/// new of each other, or a stored format changes: see `Notes/reference/upgrading.md`.
 package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, Sendable, CustomStringConvertible {
   package let rawValue: Int
 

@@ -10,7 +10,8 @@ package struct StoryRun {
   package fileprivate(set) var text = ""
   /// The code blocks alone: each command and its events, and the servers' states at the end of each block.
   package fileprivate(set) var blocks: [[String]] = []
-  /// The run in the format of `Notes/reference/pages.md`, with each command on a line before the lines that it caused.
+  /// The run in the format of `Notes/development/recording-format.md`, with each command on a line before the lines
+  /// that it caused.
   package fileprivate(set) var recording = ""
   /// Whether every command could be executed and no rule was violated.
   package fileprivate(set) var succeeded = true

@@ -1,5 +1,6 @@
 // The ScheduleSearch module explores every schedule of a small cluster within given bounds. It is a bounded model
-// checker whose model is the servers' own code. Notes/guides/search.md explains the method and its limits.
+// checker whose model is the servers' own code. Notes/reference/testing.md explains the method, and
+// Notes/guides/search.md its limits.
 //
 // `Explorer` enumerates the cluster's states, which are tuples of small integers. `Transitions` memoizes how each
 // server reacts to each input, so the servers' code runs only once per transition. `ServerModel` runs that code, and

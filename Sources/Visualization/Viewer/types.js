@@ -8,7 +8,7 @@
  */
 
 /**
- * A line of a recording. `Notes/reference/pages.md` lists the fields of each type.
+ * A line of a recording. `Notes/development/recording-format.md` lists the fields of each type.
  * @typedef {object} Line
  * @property {string} is
  * @property {string} [by]

@@ -49,7 +49,7 @@ extension ViewCommand {
     swift run lab view FILE [--output PAGE]
 
     Generates a web page from a recorded run, such as one from `lab demo --record FILE`. The page works offline.
-    `Notes/reference/pages.md` describes the page and the recording format.
+    `Notes/reference/pages.md` describes the page, and `Notes/development/recording-format.md` the format.
 
       --output PAGE    where to write the page (default: .build/lab/run.html)
 

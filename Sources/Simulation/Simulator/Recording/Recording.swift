@@ -4,7 +4,7 @@ import Vocabulary
 ///
 /// In each line, `is` is the kind of record, `by` is the server or client, and `at` is the simulated time in
 /// nanoseconds. If `at` or `by` is missing, it is the same as in the previous line. A state line contains only the
-/// fields that changed. `Notes/reference/pages.md` documents the format.
+/// fields that changed. `Notes/development/recording-format.md` documents the format.
 public struct Recording: Sendable {
   /// Called with each line as it is written. An event's line is written before the event is handled.
   let write: @Sendable ([UInt8]) -> Void

@@ -114,7 +114,7 @@ struct Timeline {
   private static func position(of server: String) -> Int? { Int(server.trimmingPrefix("S")).map { $0 - 1 } }
 }
 
-/// The fields of a record that the picture uses. `Notes/reference/pages.md` describes the format.
+/// The fields of a record that the picture uses. `Notes/development/recording-format.md` describes the format.
 private struct Record: Decodable {
   let `is`: String
   let by, to, kind, role: String?
