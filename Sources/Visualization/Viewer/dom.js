@@ -57,7 +57,9 @@ export function svg(tag, attributes = {}, ...children) {
  * @returns {boolean}
  */
 export function isDisplayed(element) {
-  return !element || (getComputedStyle(element).display !== "none" && isDisplayed(element.parentElement));
+  // The viewer as a whole is hidden while the page loads.
+  if (!element || element.matches(".viewer")) return true;
+  return getComputedStyle(element).display !== "none" && isDisplayed(element.parentElement);
 }
 
 /** @returns {boolean} */

@@ -151,6 +151,19 @@ struct ScenarioPageTests {
     try play(steps, .story, stories("2-figure-8"), link: "#scenario=2-figure-8&step=5")
   }
 
+  @Test("every step of the tour fits on a laptop's screen, below the site's bar")
+  func tourSize() throws {
+    let steps = """
+      document.body.insertAdjacentHTML("afterbegin", "<div style='flex: 0 0 48px'></div>");
+      for (; !isOver(); await wait(1)) {
+        expect(document.documentElement.scrollHeight, innerHeight, text(".count"));
+        press("ArrowRight");
+      }
+      """
+    let options = ["--window-size=1366,860", "--force-prefers-reduced-motion"]
+    try play(steps, .tour, stories("tour/1-one-server", "tour/2-cluster"), options: options)
+  }
+
   @Test("the tour shows only commands, and with reduced motion it jumps to the end of each step")
   func tour() throws {
     let steps = """

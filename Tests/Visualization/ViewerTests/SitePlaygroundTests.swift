@@ -45,6 +45,19 @@ struct SitePlaygroundTests {
       """)
   }
 
+  @Test(
+    "a link to a run opens with a legend, and the caption says why a PreVote is ignored",
+    arguments: [("S1", "it is the leader"), ("S2", "it may still have a leader")])
+  func ignoredPreVote(receiver: String, reason: String) throws {
+    let run = "7.3.1;start all;fire S1 election;deliver all;fire S3 election;deliver S3 \(receiver)"
+    try GeneratedSite.run(
+      """
+      await ready(() => !count(".loading"));
+      expect(text(".legend").includes("sticky"), true, "the legend");
+      expect(text(".caption").includes("\(receiver) ignores the PreVote, because \(reason)"), true, text(".caption"));
+      """, link: "#run=" + run.replacing(" ", with: "%20"))
+  }
+
   @Test("free play in lesson 5 replaces a crashed server with a spare, and makes partitions")
   func freePlay() throws {
     let steps = """

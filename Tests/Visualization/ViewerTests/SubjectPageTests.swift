@@ -141,7 +141,7 @@ struct SubjectPageTests {
       """
       await at("5-disruptive-server", 3);
       expect(shown(".sticky .name"), "S2", "sticky followers");
-      expect(/S2 ignores it.*stickiness/.test(text(".caption")), true, text(".caption"));
+      expect(/S2 ignores the RequestVote.*stickiness/.test(text(".caption")), true, text(".caption"));
       await at("8-unequal-clocks", 2);
       expect(count(".sticky"), 0, "sticky followers after their timers have expired");
       """)

@@ -15,21 +15,25 @@ export function captionOf(moment) {
   const types = ["effect", "return", ...(run.presentation.shows("disks") ? ["write", "sync"] : [])];
   const effects = event.lines.slice(1).filter(line => types.includes(line.is)).map(({ is, by, text }) =>
     is === "sync" ? `${by} syncs` : is === "write" ? `${by} ${text}` : text);
-  return [new Words(run).event(event), ...effects, ...stickinessIn(event, moment)].join("; ");
+  return [new Words(run).event(event), ...effects, ...reasonToIgnore(event, moment)].join("; ");
 }
 
 /**
  * @param {RunEvent} event
  * @param {Moment} moment
- * @returns {string[]} The reason, if a sticky server has turned a candidate of a later term away.
+ * @returns {string[]} The reason, if a server has turned away a pre-candidate, or a candidate of a later term.
  */
-function stickinessIn({ by = "", lines }, { run, state }) {
+export function reasonToIgnore({ by = "", lines }, { run, state }) {
   /** @type {Message | undefined} */
   const message = lines[0].is === "receive" ? run.messages.get(lines[0].n) : undefined;
   const server = state.servers.get(by);
-  if (!message || !server?.sticky) return [];
-  const isIgnored = message.kind === "RequestVote" && (message.term ?? 0) > server.term;
-  if (!isIgnored && !(message.kind === "PreVote" && lines.some(line => line.refusal))) return [];
-  const reason = server.role === "leader" ? "it is the leader" : "it may still have a leader";
-  return [`${by} ${isIgnored ? "ignores" : "refuses"} it, because ${reason} (stickiness)`];
+  if (!message || !server) return [];
+  const isPreVote = message.kind === "PreVote";
+  const isIgnored = isPreVote
+    ? !lines.some(line => line.is === "send") : message.kind === "RequestVote" && (message.term ?? 0) > server.term;
+  if (!isIgnored && !(isPreVote && lines.some(line => line.refusal))) return [];
+  const because = `${by} ${isIgnored ? "ignores" : "refuses"} the ${message.kind}, because`;
+  if (server.voters?.length === 0 && server.lastIndex === 0) return [`${because} it belongs to no cluster yet`];
+  if (!server.sticky) return [];
+  return [`${because} ${server.role === "leader" ? "it is the leader" : "it may still have a leader"} (stickiness)`];
 }
