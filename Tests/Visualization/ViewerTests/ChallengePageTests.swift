@@ -50,6 +50,10 @@ struct ChallengePageTests {
       """
       for (const command of solution.commands) {
         expect(isShown(".win"), false, `won before ${command}`);
+        const feedback = text(".board") + text(".progress") + text(".near-miss");
+        expect(/stuck|undo|start over|impossible|is now lost|is gone/i.test(feedback), false, feedback);
+        const label = document.querySelector(".server .term");
+        expect(parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a >= 9, true, "legible labels");
         await tap(`[data-move="${command}"]`);
         expect(document.activeElement.matches(".board button, .win h2"), true, "the focus is kept");
         expect(document.documentElement.scrollWidth <= innerWidth, true, "the page fits");
@@ -77,6 +81,32 @@ struct ChallengePageTests {
       expect(isShown(".win"), true, "redone");
       expect(stored(), null, "the stored link");
       """)
+  }
+
+  @Test(
+    "a near miss is explained",
+    arguments: [
+      ("2-truncation", "copy-12.deliver-14.deliver-12.lose-all.fire-S2-election.deliver-all", "No server applied it"),
+      ("2-figure-8", "lose-all.fire-S2-election.deliver-all", "never committed"),
+      (
+        "3-early-reply", "deliver-12.deliver-14.crash-S2.start-S2.lose-all.fire-S2-election.deliver-16.deliver-17",
+        "still on S1"
+      ),
+      ("1-old-vote", "deliver-0.deliver-2.fire-S2-election.deliver-S2-S3.deliver-S3-S2", "different terms"),
+      (
+        "8-local-read", "isolate-S1.fire-S2-election.deliver-all.put-C1-x2.read-S1.fire-C1-retry.deliver-all",
+        "read began before"
+      ),
+      ("8-local-read", "fire-S2-election.deliver-S2-S1", "S1 ignores the PreVote, because it is the leader"),
+    ])
+  func nearMiss(name: String, moves: String, reason: String) throws {
+    try play(
+      """
+      expect(text(".near-miss"), "", "the start");
+      await follow("v=1&moves=\(moves)");
+      const feedback = text(".notice") + text(".progress") + text(".near-miss");
+      expect(feedback.startsWith("Not solved") && feedback.includes("\(reason)"), true, feedback);
+      """, name)
   }
 
   @Test("dropping several messages in a row is not a difference")

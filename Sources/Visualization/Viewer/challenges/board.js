@@ -11,7 +11,7 @@ import { isClientWaiting, waitingMessages } from "./moves.js";
  * @param {HTMLElement} element
  * @param {Attempt} attempt
  */
-export function drawBoard(element, { run, offered, challenge, commands }) {
+export function drawBoard(element, { run, offered, challenge }) {
   const row = (/** @type {string} */ subject, /** @type {string} */ title, details = "") =>
     html("div", { class: "move-row", role: "group", "aria-label": `${title}, ${details}`, "data-subject": subject },
       html("div", {}, html("b", {}, title), " ", html("small", {}, details)),
@@ -29,10 +29,9 @@ export function drawBoard(element, { run, offered, challenge, commands }) {
     return row(String(message.n), `${message.by} → ${message.to}: ${name}`, details);
   });
   const remark = challenge.controls.includes("all") ? "Deliver all includes the messages that follow from these." : "";
-  const advice = html("p", {}, "Stuck? Some moves make a win impossible, so you may need Undo or Start over.");
   const focused = [...element.querySelectorAll("button")].findIndex(button => button === document.activeElement);
   element.replaceChildren(...servers, ...clients, row("all", `Messages in flight: ${messages.length}`, remark),
-    html("div", { class: "waiting-messages" }, ...(messages.length || !commands.length ? messages : [advice])));
+    html("div", { class: "waiting-messages" }, ...messages));
   const buttons = element.querySelectorAll("button");
   buttons[Math.min(focused, buttons.length - 1)]?.focus({ preventScroll: true });
 }

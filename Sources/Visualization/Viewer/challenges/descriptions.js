@@ -1,8 +1,9 @@
 // A challenge's messages, moves and servers in words.
 
+import { reasonToIgnore } from "../cluster/caption.js";
 import { messageFields, messageName } from "../cluster/inspector.js";
 
-/** @import { Line, Message, Violation } from "../types.js" */
+/** @import { Line, Message, RunEvent, Violation } from "../types.js" */
 
 /**
  * @param {Message} message
@@ -82,10 +83,12 @@ export function phrasesNotIn(phrases, others) {
 /**
  * @param {Run} run
  * @param {number} first The first event of the last move.
- * @returns {string} How the move changed a server, if it had only one event.
+ * @returns {string} How the move changed a server, if it had only one event, or why servers ignored a candidate.
  */
 export function describeEffect(run, first) {
-  if (first !== run.events.length - 1) return "";
+  const reasons = run.events.slice(first).flatMap((/** @type {RunEvent} */ event) =>
+    reasonToIgnore(event, { run, event: event.number, state: run.worldAfter(event.number) }));
+  if (reasons.length || first !== run.events.length - 1) return [...new Set(reasons)].map(text => `${text}.`).join(" ");
   const { by } = run.events[first];
   const changes = phrasesNotIn(describeState(run, first, by), describeState(run, first - 1, by));
   return changes && `Now ${by} ${changes}.`;

@@ -24,6 +24,7 @@ export function challengeLayout(element, { challenge: { title, sections }, comma
         any message shows it a later term.
       <li>AppendEntries carries log entries that belong after <code>prevLogIndex</code>. A log cell shows its entry’s
         term and command, and is filled once its server knows that the entry is committed.
+      <li>Some moves make a win impossible. Undo and Start over take them back.
       <li>The <a href="note-glossary.html">glossary</a> explains other terms, and
         <a href="note-challenges.html">the rules</a> say exactly what wins.
     </ul></details>
@@ -39,6 +40,7 @@ export function challengeLayout(element, { challenge: { title, sections }, comma
       <button data-action="restart">Start over</button><span class="progress" role="status"></span>
     </div>
     <p class="notice" role="status"></p>
+    <p class="near-miss" role="status"></p>
     <div class="board"></div>
     <section class="win" hidden>
       <h2 tabindex="-1"></h2><p class="harm"></p>

@@ -6,6 +6,7 @@ import { Attempt } from "./attempt.js";
 import { drawBoard } from "./board.js";
 import { describeEffect, describeHarm, describeMove } from "./descriptions.js";
 import { challengeLayout } from "./layout.js";
+import { describeNearMiss } from "./near-miss.js";
 import { replayCorrectly } from "./replay.js";
 
 /** @import { Actions } from "../cluster/inspector.js" */
@@ -32,7 +33,7 @@ export async function openChallenge({ challenges, module: encoded }, viewer) {
     const { module } = await Servers.load(encoded);
     const solution = await Attempt.start(module, challenge);
     for (const command of challenge.solution) solution.make(command);
-    // The legend lists only what is visible, and the viewer is hidden while the page loads.
+    // A winning link moves the focus to its verdict, which must be visible by then.
     document.querySelector(".loading")?.remove();
     await new ChallengePage(viewer, module, solution, challenges[challenges.indexOf(challenge) + 1]).followAddress();
   } catch (error) {
@@ -109,8 +110,13 @@ class ChallengePage {
    */
   async ownMove(command) {
     await this.move(command);
+    if (!this.attempt.isWon) return;
+    // Firefox gives each local file its own storage, so the list of challenges has to store the solution itself.
+    if (location.protocol === "file:") {
+      document.body.append(html("iframe", { src: `challenges.html${location.hash}`, hidden: "" }));
+    }
     try {
-      if (this.attempt.isWon) localStorage.setItem(`raftlabs.challenge.${this.challenge.name}`, location.hash.slice(1));
+      localStorage.setItem(`raftlabs.challenge.${this.challenge.name}`, location.hash.slice(1));
     } catch {
       this.report("This browser blocks storage, so it will not remember your solution. Keep the link instead.");
     }
@@ -177,6 +183,7 @@ class ChallengePage {
     if (isWon) await this.describeWin();
     this.showRun(run);
     this.report(isWon ? "" : run.violation?.text ?? "");
+    find(panel, ".near-miss").textContent = describeNearMiss(run);
     drawBoard(find(panel, ".board"), attempt);
     const moves = commands.map(command => describeMove(command, run));
     find(panel, ".own-moves").replaceChildren(...moves.map(text => html("li", {}, text)));

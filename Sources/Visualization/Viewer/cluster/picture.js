@@ -6,7 +6,7 @@ import { GroupLayout } from "./groups.js";
 import { clientLabel, serverLabel, transferAt } from "./labels.js";
 import { MessageLayer, proposalIn } from "./messages.js";
 import { networkShapes } from "./network.js";
-import { Columns, Ring, translation } from "./ring.js";
+import { Columns, Ring, Triangle, translation } from "./ring.js";
 import { lockShape } from "./symbols.js";
 import { clamped } from "./timeline.js";
 
@@ -18,9 +18,11 @@ import { clamped } from "./timeline.js";
 /**
  * @param {Run} run
  * @param {string[]} clients
+ * @param {boolean} isLow Whether the picture shares its height with the logs.
  * @returns {Ring}
  */
-function layoutOf({ servers, presentation }, clients) {
+function layoutOf({ servers, presentation }, clients, isLow) {
+  if (isLow && servers.length === 3 && clients.length <= 2) return new Triangle(servers, clients);
   // Places are reserved for the clients that have not appeared yet, so that the others do not move.
   const seats = [...new Set([...presentation.clients, ...clients])];
   if (presentation.groups.length > 1) return new GroupLayout(presentation.groups, seats);
@@ -44,7 +46,8 @@ export class ClusterPicture {
     this.clientCount = run.clients.length;
     /** @type {string[]} */
     const clients = [...(hasProposals ? [proposer] : []), ...run.clients].slice(0, 8);
-    this.ring = layoutOf(run, clients);
+    this.ring = layoutOf(run, clients, element.closest(".challenge") !== null);
+    element.setAttribute("viewBox", `0 0 520 ${this.ring.height}`);
     this.network = svg("g");
     const flights = svg("g");
     this.messages = new MessageLayer(flights, this.ring, timeline, isSimple);

@@ -1,4 +1,4 @@
-// Where the servers and clients are in the picture, which is 520 units wide and 480 high.
+// Where the servers and clients are in the picture, which is 520 units wide.
 
 /** @import { Point } from "../types.js" */
 
@@ -11,6 +11,7 @@ export class Ring {
    * @param {string[]} clients At most eight.
    */
   constructor(servers, clients) {
+    this.height = 480;
     /** The size of a server relative to the usual one. Large clusters have smaller servers. */
     this.scale = servers.length === 1 ? 1.6 : Math.min(1, 9 / servers.length);
     /** @type {Map<string, Point>} */
@@ -65,6 +66,23 @@ export class Ring {
     const distance = margin + (length - 2 * margin) * fraction;
     return { x: start.x + dx * distance - dy * lane, y: start.y + dy * distance + dx * lane };
   }
+}
+
+/** A low layout for three servers and two clients, which stays legible when tables take most of the height. */
+export class Triangle extends Ring {
+  /**
+   * @param {string[]} servers
+   * @param {string[]} clients
+   */
+  constructor(servers, clients) {
+    super([], clients);
+    this.height = 280;
+    const corners = [{ x: 260, y: 72 }, { x: 440, y: 208 }, { x: 80, y: 208 }];
+    servers.forEach((name, index) => this.points.set(name, corners[index]));
+  }
+
+  /** @param {string} name */
+  isLabelAbove(name) { return this.point(name).y < this.height / 2; }
 }
 
 /** The layout for servers that talk only to clients: the clients are on the left, and the servers on the right. */
