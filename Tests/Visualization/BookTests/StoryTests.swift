@@ -103,8 +103,11 @@ struct StoryTests {
     let listed = Lesson.all.flatMap(\.storyOrder)
     #expect(try names(StoryFile.all(of: .own)).filter(listed.contains) == listed)
     let expected = ["8-stale-read", "8-lease", "8-a", "10-move", "10-interrupted-move"]
-    try withCheckout(of: expected.filter { $0 != "8-a" }.map { "\(StoryFile.folder)/\($0).md" }) { checkout in
-      try checkout.write("# Mine\n\nLesson 8, 3 servers, seed 1.\n", to: "\(StoryFile.folder)/8-a.md")
+    try withCheckout(of: []) { checkout in
+      for name in expected {
+        let text = "# A story\n\nLesson \(name.prefix(while: \.isNumber)), 3 servers, seed 1.\n"
+        try checkout.write(text, to: "\(StoryFile.folder)/\(name).md")
+      }
       #expect(try names(StoryFile.all(of: checkout)) == expected)
     }
   }
