@@ -7,6 +7,9 @@ release=$1 course=$PWD
 handout=$CI_WORK/student/package old_lab=$CI_WORK/lab
 mkdir "$CI_WORK/student"
 
+# The latest release has this checkout's version until a change raises it.
+is_older_version() { ! grep -qxF "$(grep '^let courseVersion' "$course/Package.swift")" "$release/Package.swift"; }
+
 step "With release ${CI_WORK##*/}, a student solves and submits a lab, and the instructor grades it"
 (cd "$release" && swift run lab handout "$handout" --labs 1-3)
 install "$release/.build/debug/lab" "$old_lab"
@@ -14,7 +17,7 @@ cp "$release"/Sources/1-LeaderElection/*.swift "$handout/Labs/1-LeaderElection"
 cd "$handout"
 echo "Any two majorities overlap." >Labs/1-LeaderElection/answers.md
 expect 0 "Mark: 100 of 100" lab test 1
-shows "is forwarded"
+if is_older_version; then shows "is forwarded"; fi
 lab submit 1 --output "$CI_WORK/student.zip"
 sha256sum Labs/1-*/{*.swift,answers.md} Labs/settings.json .progress.json >"$CI_WORK/work.sha256"
 options=(--labs 1 --seeds 1 --seed-base 5)
@@ -24,7 +27,7 @@ cd "$course"
 
 step "That handout is updated, and keeps the student's work, progress and rubric"
 expect 0 "^Updated .*, with lesson 4" lab handout "$handout" --update
-shows "^  Lab 3: .* changed"
+if is_older_version; then shows "^  Lab 3: .* changed"; fi
 if sed -n '/^Kept/,/^$/{/^ /p}' "$CI_WORK/output.txt" | grep -vF Labs/1-LeaderElection/answers.md; then
   fail "untouched files were taken for edited ones"
 fi
@@ -36,7 +39,7 @@ sha256sum --check --quiet "$CI_WORK/work.sha256"
 step "The release's installed lab forwards to the updated one"
 expect 0 "holes are open" "$old_lab" start 2
 expect 0 "Mark: 100 of 100" "$old_lab" test 1
-shows "is forwarded"
+if is_older_version; then shows "is forwarded"; fi
 cd "$course"
 
 step "The grade folder opens, and the submission gets the same grade again"
@@ -47,6 +50,7 @@ for grades in merged regraded; do
 done
 expect 0 "^No grade has changed" lab grade compare "$CI_WORK/grades" "$CI_WORK/merged"
 
+is_older_version || exit 0
 step "The release finishes the assignment, even after this checkout has rewritten its gradebook"
 cp "$CI_WORK"/{student,late}.zip
 late=(grade "$CI_WORK/late.zip" "${options[@]}" --output "$CI_WORK/grades")
