@@ -1,4 +1,5 @@
-// What servers are, as far as a recording says it. A line of a recording changes it: see Notes/reference/pages.md.
+// What servers are, as far as a recording says it. A line of a recording changes it: see
+// Notes/development/recording-format.md.
 
 /** A server: Figure 2's state, its timers, and its disk. */
 class ServerState {
