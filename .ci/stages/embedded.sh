@@ -7,6 +7,6 @@ swift run lab play --output "$CI_WORK/play.html"
 
 step "The seeded run that is compared with a native one"
 compile=(swiftc -target wasm32-unknown-none-wasm -enable-experimental-feature Embedded -wmo -parse-as-library
-  -swift-version 6 -package-name RaftLabs -I .build/lab/web -I "$CI_WORK" -emit-module)
+  -swift-version 6 -package-name RaftLabs -I "$CI_WORK" -I .build/lab/web -emit-module)
 "${compile[@]}" -o "$CI_WORK/SeededRun.swiftmodule" -module-name SeededRun Tests/Analysis/SeededRun/*.swift
 "${compile[@]}" -o "$CI_WORK/Exports.swiftmodule" -module-name Exports Tests/Analysis/SeededRun/WebAssembly/*.swift
