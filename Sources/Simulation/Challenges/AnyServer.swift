@@ -9,12 +9,16 @@ package struct AnyServer: ReplicatedLog {
 
   package let persistent: PersistentState
   package let status: Status
+  package let membership: MembershipStatus?
   let marks: [Presentation.Mark]
   /// Returns the server after an event, with its answer if the event is a proposal.
   private let next: @Sendable (Step.Event) -> (server: AnyServer, answer: Proposal, effects: [Effect])
 
   init(_ server: some ServerWrapper) {
-    (persistent, status, marks) = (server.persistent, server.status, server.marks)
+    persistent = server.persistent
+    status = server.status
+    membership = server.membership
+    marks = server.marks
     next = { event in
       var (server, answer, effects) = (server, Proposal.refused(leader: nil), [Effect]())
       switch event {

@@ -20,6 +20,7 @@ protocol ServerWrapper: ReplicatedLog {
 extension ServerWrapper {
   var persistent: PersistentState { server.persistent }
   var status: Status { server.status }
+  var membership: MembershipStatus? { server.membership }
   var marks: [Presentation.Mark] { [] }
 
   static func altering(_ disk: DiskImage) -> DiskImage { disk }
