@@ -156,9 +156,10 @@ struct Crashes {
         var copy = cluster
         copy.setDisk(of: 1) { $0.operationsBeforeFailure = operations }
         try runScenario(&copy)
-        // The host has stopped S1, and restarts it with a working disk.
-        try copy.recover()
         cluster.simulation.world.coverage = copy.coverage
+        // Whether or not the failure has stopped it, S1 restarts from what is on its disk, which works again.
+        try copy.crash(1)
+        try copy.recover()
         // Whatever the failure left in the journal must not hide what S1 has saved since.
         try copy.restart(1)
       }
