@@ -31,12 +31,15 @@ extension SuiteRunner {
       let json = try ChildProcess.output(of: symbolizer, options + ["--functions=none"] + addresses.map { "\($0)" }),
       let symbols = try? JSONDecoder().decode([Symbol].self, from: Data(json.utf8))
     else { return [:] }
-    let (frames, root) = (Dictionary(uniqueKeysWithValues: zip(addresses, symbols)), build.package.path + "/")
+    let symbolsByAddress = Dictionary(uniqueKeysWithValues: zip(addresses, symbols))
+    let root = build.package.path + "/"
     return stacks.reduce(into: [:]) { statements, stack in
-      let packageFrames = stack.addresses.flatMap { frames[$0]?.frames ?? [] }.filter {
-        $0.file.hasPrefix(root) && $0.line > 0
+      // As one expression, this takes the type checker seconds of a student's first build.
+      let frames: [Symbol.Frame] = stack.addresses.flatMap { symbolsByAddress[$0]?.frames ?? [] }
+      let packageFrames = frames.compactMap { frame -> CallStack.StackFrame? in
+        guard frame.file.hasPrefix(root), frame.line > 0 else { return nil }
+        return CallStack.StackFrame(function: "", path: String(frame.file.dropFirst(root.count)), line: frame.line)
       }
-      .map { CallStack.StackFrame(function: "", path: String($0.file.dropFirst(root.count)), line: $0.line) }
       statements[stack.test] = CallStack(packageFrames).testFrame?.location
     }
   }
