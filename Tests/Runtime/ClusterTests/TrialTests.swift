@@ -1,4 +1,5 @@
 import Console
+import Foundation
 import Linearizability
 import TestTraits
 import Testing
@@ -70,5 +71,28 @@ struct TrialTests {
       return reached.input.dropFirst(10).first
     }
     #expect(cutOff.input.isEmpty)
+  }
+
+  @Test("an admin command whose reply arrives when a retry is due does not replace the next command")
+  func lateReply() throws {
+    let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
+    var commands = TrialCommands()
+    for text in ["REMOVE 3", "TRANSFER 2"] { commands.add(text, to: [listener.port]) }
+    var server: Connection?
+    var received: Set<String> = []
+    let end = MonotonicInstant.now + .seconds(60)
+    while !commands.isEmpty, .now < end {
+      commands.advance()
+      server = listener.accepted().map { Connection($0) } ?? server
+      guard let server else { continue }
+      server.receive(limit: 100)
+      guard server.input.contains(0x0A) else { continue }
+      received.insert(String(decoding: server.input, as: UTF8.self))
+      server.consume(server.input.count)
+      server.send(Array("+OK\r\n".utf8))
+      server.flush()
+      Thread.sleep(forTimeInterval: 0.15)  // Longer than the pause between attempts.
+    }
+    #expect(commands.isEmpty && received == ["RAFT REMOVE 3\r\n", "RAFT TRANSFER 2\r\n"])
   }
 }

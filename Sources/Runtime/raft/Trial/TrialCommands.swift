@@ -37,7 +37,6 @@ struct TrialCommands {
   }
 
   mutating func advance() {
-    guard let command = waiting.first else { return }
     if let connection {
       connection.flush()
       connection.receive(limit: 1 << 16)
@@ -50,7 +49,7 @@ struct TrialCommands {
         self.connection = nil
       }
     }
-    guard nextAttempt <= .now, let port = command.ports.randomElement() else { return }
+    guard nextAttempt <= .now, let command = waiting.first, let port = command.ports.randomElement() else { return }
     nextAttempt = .now + (connection == nil ? .milliseconds(100) : Self.timeout)
     let socketAddress = try? Address(host: "127.0.0.1", port: port).resolved()
     connection = socketAddress.flatMap { Socket.connecting(to: $0) }.map { Connection($0) }
