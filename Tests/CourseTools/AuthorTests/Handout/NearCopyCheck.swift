@@ -51,8 +51,10 @@ struct NearCopyCheck {
 
   /// Returns each comparison twice: keyed by its operator with the token before it, and with the token after it.
   private static func comparisons(in tokens: [Token]) -> [(key: String, index: Int)] {
-    tokens.indices.dropFirst().dropLast().filter { tokens[$0].kind == .comparison }.flatMap {
-      [(tokens[$0 - 1].text + tokens[$0].text, $0), (tokens[$0].text + tokens[$0 + 1].text, $0)]
+    tokens.indices.dropFirst().dropLast().filter { tokens[$0].kind == .comparison }.flatMap { index in
+      let before: String = tokens[index - 1].text + tokens[index].text
+      let after: String = tokens[index].text + tokens[index + 1].text
+      return [(key: before, index: index), (key: after, index: index)]
     }
   }
 
