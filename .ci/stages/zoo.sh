@@ -8,5 +8,10 @@ case $1 in
   sample)
     for lesson in $CI_LESSONS; do swift run lab bugs "$lesson" --sample "6:$((CI_SAMPLE / last_lesson % 6))"; done
     ;;
-  *) swift run lab bugs "$1" ;;
+  cluster) swift run lab bugs cluster ;;
+  *)
+    swift run lab bugs "$1"
+    # That stops at the first test that catches a bug, but another may report a harmless bug as unsafe.
+    swift run lab bugs "$1" --all
+    ;;
 esac
