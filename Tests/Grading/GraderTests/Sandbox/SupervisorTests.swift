@@ -33,10 +33,12 @@ struct SupervisorTests {
       "the kernel limits the number of processes",
       .enabled(if: FileManager.default.isWritableFile(atPath: "/sys/fs/cgroup/pids"), "no control groups to be made"))
     func limitsProcesses() throws {
-      let text = try output(of: "for i in $(seq 60); do sleep 4243 & done; echo started", tasks: 30)
+      let script = "cat /proc/self/cgroup; for i in $(seq 60); do sleep 4243 & done; echo started"
+      let text = try output(of: script, tasks: 30)
       #expect(text.contains("fork") && !text.contains("started"), "\(text)")
-      let left = (try? FileManager.default.contentsOfDirectory(atPath: "/sys/fs/cgroup/pids")) ?? []
-      #expect(!left.contains { $0.hasPrefix("raftlabs-") })
+      // Other graders on this machine have cgroups too, so check only that this one was removed.
+      let group = try #require(text.firstMatch(of: /:pids:(.*raftlabs-\d+)/)?.1, "\(text)")
+      #expect(!FileManager.default.fileExists(atPath: "/sys/fs/cgroup/pids\(group)"))
     }
   #endif
 }
