@@ -69,7 +69,11 @@ need_browser() {
 # Runs `swift test`, fails if no test ran, and records what was skipped. Tests that other stages enable are not listed.
 swift_test() {
   local log=$CI_WORK/tests.txt
-  swift test "$@" 2>&1 | tee "$log" | grep -v '^◇'
+  if ! swift test "$@" 2>&1 | tee "$log" | grep -v '^◇'; then
+    # The tests run in parallel, so thousands of passing ones can follow a failure.
+    if grep -q '^✘' "$log"; then step "The tests that failed" && grep '^✘' "$log"; fi
+    fail "swift test $*"
+  fi
   grep -q 'Test run with [1-9]' "$log" || fail "no test ran: swift test $*"
   # That total includes skipped tests.
   grep -qE 'Test ("|\w+\().* passed after' "$log" || fail "every test was skipped: swift test $*"

@@ -92,6 +92,11 @@ class Runner(unittest.TestCase):
         output = self.ci("broken", "partial", status=1)
         self.assertRegex(output, r"broken +FAILED.*\n +partial +passed.*\n +not checked: full disks")
 
+    def test_failed_tests_are_repeated_at_the_end(self):
+        swift = "swift() { echo '✘ Test one() failed'; seq 1000; return 1; }"
+        self.write(".ci/stages/first.sh", f"source .ci/common.sh\n{swift}\nswift_test\n")
+        self.assertRegex(self.ci("first", status=1), r"✘ Test one\(\) failed\n\n==== Summary.*\n +first +FAILED")
+
     def test_unknown_stage_is_refused(self):
         self.assertEqual(self.ci("first", "frist", status=64), "")
 
