@@ -24,6 +24,7 @@ class AffectedStages(unittest.TestCase):
             "Sources/Support/Digest/SHA256.swift": "grade cluster upgrade",
             "Tests/LabSuite/Submitted.swift": "grade teaching marks compatibility upgrade",
             "Sources/Runtime/RaftCluster/RaftNode.swift": "install compatibility upgrade",
+            "Sources/Runtime/Cluster/Network/Connection.swift": "cluster redis zoo-cluster",
             "Sources/Visualization/Viewer/run.js": "wasm",
             "Notes/guides/teaching.md": "teaching",
             "Notes/guides/grading.md": "marks",
