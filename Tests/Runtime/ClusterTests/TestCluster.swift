@@ -1,6 +1,7 @@
 import Availability
 import FileDisk
 import Foundation
+import KeyValue
 import Persistence
 import Reads
 import Testing
@@ -250,8 +251,11 @@ final class RedisProbe {
 
   /// Reads what has arrived, and returns how many replies wait.
   func receive() -> Int {
+    let bufferedBytes = connection.input.count
     connection.flush()
-    connection.receive(limit: 1 << 20)
+    connection.receive(limit: 2 * StoreCommand.maxValueLength)
+    // Scanning an incomplete reply again takes so long that a wait for it would barely approach its timeout.
+    guard connection.input.count > bufferedBytes else { return replies.count }
     while let end = connection.input.firstIndex(of: 0x0A) {
       let line = String(decoding: connection.input[..<end], as: UTF8.self).replacing("\r", with: "")
       if line.hasPrefix("$"), line != "$-1" {
