@@ -77,7 +77,7 @@ struct LoggingTests {
     #expect(abs(date.timeIntervalSinceNow) < 1800)
   }
 
-  @Test("a process that runs a server survives a closed pipe")
+  @Test("a process that runs a server survives a closed pipe", .exitTest)
   func closedPipe() async {
     await #expect(processExitsWith: .success) {
       signal(SIGPIPE, SIG_DFL)

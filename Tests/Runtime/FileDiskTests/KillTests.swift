@@ -90,7 +90,7 @@ struct KillTests {
     return count
   }
 
-  @Test("all acknowledged records survive, no matter when the process is killed")
+  @Test("all acknowledged records survive, no matter when the process is killed", .exitTest)
   func killed() async throws {
     // Each call in turn, until the record after the first rewrite is acknowledged.
     var limit = 1

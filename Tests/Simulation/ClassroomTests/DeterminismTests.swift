@@ -45,7 +45,9 @@ struct DeterminismTests {
     }
   }
 
-  @Test("a seed produces the same run in another process", .disabled(if: isUpdating, "the digests are being rewritten"))
+  @Test(
+    "a seed produces the same run in another process", .exitTest,
+    .disabled(if: isUpdating, "the digests are being rewritten"))
   func likeInAnotherProcess() async {
     await #expect(processExitsWith: .success) {
       for seed in DeterminismTests.recorded.keys.sorted() {

@@ -80,7 +80,7 @@ struct VocabularyTests {
   }
 
   // In a process of its own: the lab suites of this one must not take these holes for theirs.
-  @Test("a hole returns its placeholder value and is recorded until Holes.forget is called")
+  @Test("a hole returns its placeholder value and is recorded until Holes.forget is called", .exitTest)
   func holes() async {
     await #expect(processExitsWith: .success) {
       hole("9.10")

@@ -23,7 +23,7 @@ struct DeadlineTests {
     }
   }
 
-  @Test("a test that is blocked on a child process ends the run, and is named")
+  @Test("a test that is blocked on a child process ends the run, and is named", .exitTest)
   func hang() async throws {
     let result = try await #require(processExitsWith: .exitCode(124), observing: [\.standardErrorContent]) {
       try await HangDetector.shared.watch("Sleepy/forever", seconds: 1) {
