@@ -5,9 +5,9 @@ set -euo pipefail
 labs=(Labs/[0-9]*)
 # shellcheck disable=SC2034 # The stages use it.
 last_lesson=${#labs[@]}
-# The releases, in order. The fourth and the fifth are both course version 4.
+# The releases, in order. The fourth and the fifth are both course version 4, and the sixth is version 5.
 # shellcheck disable=SC2034
-releases=([1]=a69725d2 [2]=cd285d9e [3]=1179732d [4]=b0e6d3c9 [5]=b586658f)
+releases=([1]=a69725d2 [2]=cd285d9e [3]=1179732d [4]=b0e6d3c9 [5]=b586658f [6]=b0e9d380)
 skipped_status=77
 
 step() { printf '\n== %s\n' "$*"; }

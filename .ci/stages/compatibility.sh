@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks that programs and solutions written for versions 2 to 4 still work.
+# Checks that programs and solutions written for version 2 or later still work.
 source .ci/common.sh
 
 second=${releases[2]}
