@@ -16,7 +16,7 @@ let mine: Set<Int> = []
 let handout: (solutions: [Int], labs: [Int])? = nil
 
 /// Must equal `CourseVersion.current`. An installed `lab` reads it to detect a version mismatch.
-let courseVersion = 5
+let courseVersion = 6
 
 // MARK: Lessons
 

@@ -7,7 +7,7 @@ labs=(Labs/[0-9]*)
 last_lesson=${#labs[@]}
 # The releases, in order. The fourth and the fifth are both course version 4, and the sixth is version 5.
 # shellcheck disable=SC2034
-releases=([1]=a69725d2 [2]=cd285d9e [3]=1179732d [4]=b0e6d3c9 [5]=b586658f [6]=b0e9d380)
+releases=([1]=a69725d2 [2]=cd285d9e [3]=1179732d [4]=b0e6d3c9 [5]=b586658f [6]=aca2b70d)
 skipped_status=77
 
 step() { printf '\n== %s\n' "$*"; }

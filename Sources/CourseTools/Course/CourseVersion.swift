@@ -16,7 +16,7 @@ package struct CourseVersion: RawRepresentable, Codable, Comparable, Hashable, S
   package static let second = CourseVersion(rawValue: 2)
   /// Releases b0e6d3c9 and b586658f.
   package static let firstWithRubrics = CourseVersion(rawValue: 4)
-  package static let current = CourseVersion(rawValue: 5)
+  package static let current = CourseVersion(rawValue: 6)
 
   package var description: String { "\(rawValue)" }
 

@@ -42,6 +42,11 @@ struct GradeFolderVersionTests {
       for version in 1...5 {
         try FileManager.default.copyContents(at: Fixture.url("grades-\(version)"), to: folder.url("\(version)"))
       }
+      // Version 6 has the format of version 5.
+      for file in ["plan.json", "class.json", Fixture.gradeFile] {
+        let text = try folder.text(of: "5/\(file)").replacing(#"Version" : 5"#, with: #"Version" : 6"#)
+        try folder.write(text, to: "6/\(file)")
+      }
       try body(folder)
     }
   }
@@ -64,7 +69,7 @@ struct GradeFolderVersionTests {
       let report = try run("merge @once --output @twice", in: folder)
       #expect(try folder.text(of: "twice/roster.csv").hasSuffix("4101,\(mark).00\n"))
       let files = try ["grades.csv", "index.html"].map { try folder.text(of: "twice/\($0)") }
-      for text in files + [report] { #expect(text.contains("tests of course version \(version)") == (version < 5)) }
+      for text in files + [report] { #expect(text.contains("tests of course version \(version)")) }
 
       let merged = GradeReports(in: folder.url("twice"))
       #expect(try merged.readGrades() == [Fixture.grade(ofVersion: version)])
@@ -76,10 +81,17 @@ struct GradeFolderVersionTests {
     }
   }
 
-  @Test("older grades are never mixed with current ones", arguments: 1...4)
+  @Test("current grades have no label")
+  func mergesCurrent() throws {
+    try withFolders { folder throws in
+      #expect(try !run("merge @6 --output @new", in: folder).contains("tests of course"))
+    }
+  }
+
+  @Test("older grades are never mixed with current ones", arguments: 1...5)
   func refusesToMix(version: Int) throws {
     try withFolders { folder in
-      #expect(refusal(of: "merge @5 @\(version) --output @all", in: folder).contains("(\(version), not 5)"))
+      #expect(refusal(of: "merge @6 @\(version) --output @all", in: folder).contains("(\(version), not 6)"))
       #expect(
         refusal(of: "@bob --output @\(version)", in: folder).contains(
           "To finish the assignment with its original tests"))
