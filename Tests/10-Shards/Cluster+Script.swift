@@ -139,7 +139,8 @@ extension Cluster {
   mutating func beginMap(_ version: Int, owner: Int) throws {
     let owners = ShardMap.shards.map { $0 == 1 ? owner : shardGroups.count }
     let map = ShardMap(version: version, groups: shardGroups.filter { owners.contains($0.id) }, owners: owners)
-    try expect(.begin(map, .init(caller: 999, sequence: version)), at: 0, .version(version))
+    let call = CallID(caller: try register(), sequence: 1)
+    try expect(.begin(map, call), at: 0, .version(version))
   }
 
   /// Returns a new caller number.

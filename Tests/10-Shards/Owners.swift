@@ -84,6 +84,7 @@ struct Owners {
         (.get(shard: 1, command: put), "a get that carries a put"),
         (.freeze(shard: 12, version: 2), "a request for shard 12"),
       ]
+      useForeignInput("invalid requests")
       for (request, description) in requests {
         let answer = try cluster.answers(to: [request.bytes], at: 1)[0]
         try cluster.expect(.getA, at: 1, .value(nil), .convention(.shardReplies), "The group received \(description)")

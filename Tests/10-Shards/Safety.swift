@@ -62,6 +62,7 @@ struct Safety {
       var begun: [(map: ShardMap, call: CallID)] = []
       try cluster.install(version: 1, at: 1)
       _ = try cluster.answers(to: writes.map(\.bytes), at: 1)
+      for _ in calls { _ = try cluster.register() }
       for call in calls {
         let next = map(begun.count + 1, "111111111111")
         guard try cluster.ask(.begin(next, call), at: 0) == .version(next.version) else { continue }

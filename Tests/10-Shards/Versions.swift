@@ -110,6 +110,7 @@ struct Versions {
       // The rows are an earlier, the same and a later version. Other tests cover the steps that are nil here.
       let stale: [ShardReply?] = [.stale, .stale, .stale]
       try cluster.install(version: 2, at: 1)
+      useForeignInput("steps of a move that are out of place")
       try expect(SlotStatus(.serving, version: 2), [stale, [.ok, .rejected, .rejected], [.rejected, nil, .rejected]])
       try cluster.freeze(version: 4, at: 1)
       try expect(SlotStatus(.frozen, version: 4), [stale, [.rejected, nil, nil], [.rejected, .rejected, .rejected]])
@@ -128,7 +129,7 @@ struct Versions {
         let maps = ShardReply.maps(DirectoryMaps(current: current, pending: pending))
         try cluster.expect(.query, at: 0, maps, .safety(.oneMap), situation)
       }
-      let callers = [try cluster.register(), try cluster.register()]
+      let callers = try (1...4).map { _ in try cluster.register() }
       try require(
         callers[0] != callers[1], .safety(.exactlyOnce), "Two clients were given the same caller number.",
         advice: "Each Register must return a higher number than all earlier ones.")
@@ -151,11 +152,12 @@ struct Versions {
       try expect(second, nil, "Version 2 was proposed again, and call 2.1 has already created a map")
       // No mover skips a version. These requests come last, so that accepting one hides no unsafe behavior.
       let (third, fourth) = (map(3, "222222222222"), map(4, "111111111111"))
+      useForeignInput("a map that skips a version")
       try cluster.expect(.begin(fourth, call(4, 1)), at: 0, .conflict, .convention(.oneMap), "Version 3 does not exist")
       try cluster.expect(.begin(third, call(4, 1)), at: 0, .version(3))
       try cluster.expect(.finish(version: 4), at: 0, .rejected, .convention(.shardReplies))
       let unchanged = ShardReply.maps(DirectoryMaps(current: second, pending: third))
-      try cluster.expect(.query, at: 0, unchanged, .progress(.oneMap), "Nobody has finished map 3")
+      try cluster.expect(.query, at: 0, unchanged, .convention(.oneMap), "Nobody has finished map 3")
     }
   }
 }

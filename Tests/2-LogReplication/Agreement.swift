@@ -24,13 +24,13 @@ struct Agreement {
       try cluster.awaitApplied(position, within: .seconds(1))
     }
     guard servers == 1 else { return }
-    lab.excusingSoleVoter.enforcing(.replication).examine(servers: 2, voters: [1], absent: [2]) { cluster in
+    lab.excusingSoleVoter.enforcing(.replication).examine(servers: 1) { cluster in
       try cluster.awaitLeader()
-      try cluster.inject(cluster.reply(.refused, of: 9), from: 2, to: 1)
-      try cluster.fire(.election, of: 1)
+      try cluster.restart(1)
+      try cluster.awaitLeader()
       try require(
-        cluster.terms(1) == [1, 10], .convention(.replication),
-        "S1 is the only voter. Expected no-ops from terms [1, 10], but its log has terms \(cluster.terms(1)).",
+        cluster.terms(1) == [1, 2], .convention(.replication),
+        "S1 is the only voter, and restarted. Expected no-ops from terms [1, 2], but got terms \(cluster.terms(1)).",
         advice: "Check what a server appends when it becomes leader (§8).")
     }
   }
@@ -116,8 +116,14 @@ struct Agreement {
     }
   }
 
-  @Test("A deposed sole voter is reelected and commits an entry from its new term", .graded("§5.2, §8"))
+  @Test("A sole voter is reelected and commits an entry from its new term", .graded("§5.2, §8"))
   func leadsAgain() {
+    lab.examine(servers: 1, covering: .electedLeader) { cluster in
+      try cluster.commit(command("a"))
+      try cluster.restart(1)
+      try cluster.commit(command("b"))
+    }
+    // From lab 5 on, a removed server can depose a sole voter.
     lab.examine(servers: 2, voters: [1], absent: [2], covering: .electedLeader) { cluster in
       try cluster.awaitLeader()
       try cluster.ensureEntryInTerm()
@@ -222,6 +228,9 @@ struct Agreement {
       }
     }
   }
+
+  @Test("Commands are committed under steady load", .graded("§5.3"))
+  func steadyLoad() { scenarios.steadyLoad() }
 
   @Test(
     "All servers apply the last command even if no further command arrives", .graded("§5.3"), arguments: [2, 3, 5])

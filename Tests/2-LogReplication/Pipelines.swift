@@ -148,11 +148,9 @@ struct Pipelines {
     }
   }
 
-  @Test("An idle leader sends only heartbeats, and timers work as in lesson 1", .graded("§5.2"), arguments: [3, 5])
+  @Test("An idle leader sends only heartbeats, and lab 1's conventions still hold", .graded("§5.2"), arguments: [3, 5])
   func idle(servers: Int) {
-    if servers == 3 {
-      lab.enforcing(.electionTimer, .stability).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
-    }
+    if servers == 3 { scenarios.earlierConventions(Property.ofElections) }
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))
       try cluster.run(for: .milliseconds(300))

@@ -17,6 +17,9 @@ struct Safety {
     scenarios.everyOriginOfOldEntries()
   }
 
+  @Test("A follower handles every request that its leader sends safely, early or late", .graded("§5.3"))
+  func followers() { scenarios.everyLateRequest() }
+
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() { scenarios.oldMessages() }
 }

@@ -81,7 +81,7 @@ struct Restarts {
   func vote(knowsTerm: Bool) {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       // If the server already knows the term, the vote is the only state that changes.
-      if knowsTerm { try cluster.inject(cluster.reply(.refused, of: 1), from: 3, to: 2) }
+      if knowsTerm { try cluster.depose(2) }
       try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try cluster.restart(2)
       let step = try cluster.inject(cluster.request(of: 1, last: .origin), from: 3, to: 2)
@@ -104,11 +104,9 @@ struct Restarts {
       try require(
         cluster.term(2) == 5, .convention(.monotonicTerms),
         "Expected S2 to restart in term 5, as before its crash, but it is in term \(cluster.term(2)).")
-      let step = try cluster.inject(cluster.append([], after: at(1, 1), of: 4), from: 1, to: 2)
-      let check: Check =
-        if case .matched? = step.answer?.outcome { .safety(.staleTerm) } else { .convention(.staleTerm) }
+      let step = try cluster.inject(cluster.append(entries([4], after: 1), after: at(1, 1), of: 4), from: 1, to: 2)
       try cluster.conventions.require(
-        step.answer?.outcome == .refused, check,
+        step.answer?.outcome == .refused, .convention(.staleTerm),
         "S2 crashed in term 5 and restarted. Expected it to refuse AppendEntries from term 4, but it did not.")
     }
   }
@@ -116,7 +114,7 @@ struct Restarts {
   @Test("Acknowledged entries survive a crash, and overwritten entries do not reappear", .graded("Figure 2, §5.3"))
   func truncation() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
-      try cluster.inject(cluster.append(entries([1, 1, 1, 1]), after: .origin, of: 1), from: 1, to: 2)
+      try cluster.send(entries([1, 1, 1, 1]), to: 2)
       try cluster.inject(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 3, to: 2)
       for _ in 1...2 {
         try cluster.restart(2)

@@ -66,6 +66,13 @@ struct Writes {
   @Test("Entries are synced before they are acknowledged", .graded("Figure 2"))
   func entriesFirst() {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
+      for (previous, term): (LogPosition, Term) in [(.origin, 1), (at(1, 1), 1), (at(1, 1), 2)] {
+        let request = cluster.append(entries([term], after: previous.index), after: previous, of: term)
+        try expectWrittenFirst(
+          try cluster.inject(request, from: 1, to: 2), "S2 receives an entry from term \(term)", records: true)
+      }
+    }
+    lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let two = cluster.append(entries([1, 1]), after: .origin, of: 1)
       try expectWrittenFirst(
         try cluster.inject(two, from: 1, to: 2), "S2 receives two entries from a new term", records: true)

@@ -51,6 +51,12 @@ struct CatchingUp {
     }
   }
 
+  @Test("A follower that compacts while its replies are lost still stores new entries", .graded("§7"))
+  func lostReplies() { scenarios.compactionWithLostReplies() }
+
+  @Test("Commands are committed under steady load", .graded("§5.3"))
+  func steadyLoad() { scenarios.steadyLoad() }
+
   @Test("A follower that crashes during a transfer does not block compaction", .graded("§7"))
   func goesDown() {
     lab.examine(servers: 3, seeds: 2, settings: manualSnapshots, link: link) { cluster in

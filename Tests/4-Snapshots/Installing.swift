@@ -7,7 +7,7 @@ import Testing
 import Vocabulary
 
 /// Behavior tests: a follower receives a snapshot from the leader (Figure 13, receiver implementation). The test acts
-/// as the leader, S1. It uses S3 to produce a snapshot through 1.5, which it sends in three chunks.
+/// as the leader, S1. It uses S3 to produce a snapshot through 1.5, which it sends whole or in three chunks.
 @Suite("Installing")
 struct Installing {
   @Test("A follower with an empty log installs the snapshot", .graded("§7, Figure 13"))
@@ -22,7 +22,7 @@ struct Installing {
   @Test("A follower adopts a higher term from a snapshot chunk", .graded("§5.1"))
   func newTerm() {
     scenarios.examineInstallation { cluster, _ in
-      try cluster.inject(try cluster.chunks(of: 3, in: 4)[0], from: 1, to: 2)
+      try cluster.inject(try cluster.chunks(of: 3, in: 4, size: .max)[0], from: 1, to: 2)
       try require(
         cluster.term(2) == 4 && cluster.role(2) == .follower(of: 1), .progress(.termRule),
         """
@@ -34,10 +34,10 @@ struct Installing {
 
   @Test("Every chunk from the current leader restarts the election timer", .graded("§5.2; Figure 13, caption"))
   func patience() {
-    lab.enforcing(.electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: frequentSnapshots) {
-      try $0.proposeUnderFaults()
-    }
-    scenarios.examineInstallation { cluster, chunks in
+    scenarios.earlierConventions(
+      Property.ofElections + Property.ofReplication, settings: frequentSnapshots,
+      work: { replay, cluster in try replay.sendSnapshot(in: &cluster) })
+    scenarios.examineInstallation(chunkSize: 16) { cluster, chunks in
       for chunk in [chunks[0], chunks[0], chunks[2], chunks[1], chunks[2], chunks[2]] {
         let step = try cluster.inject(chunk, from: 1, to: 2)
         try require(
@@ -67,8 +67,9 @@ struct Installing {
 
   @Test("A partial snapshot is dropped when a new term begins", .graded("Figure 13"))
   func leaderIsGone() {
-    scenarios.examineInstallation { cluster, chunks in
+    scenarios.examineInstallation(chunkSize: 16) { cluster, chunks in
       guard let fresh = cluster.simulation.server(2) else { return }
+      useForeignInput("a snapshot in several chunks")
       // The two copies receive the same messages with different data, so they differ only if they retain that data.
       let servers = [UInt8(1), 2].map { byte in
         var server = fresh

@@ -61,7 +61,7 @@ struct Restarts {
   func vote() {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, covering: .restart) { cluster in
       try cluster.start(2)
-      try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 2), from: 1, to: 2)
+      try cluster.send(entries([1, 1]), committed: 2, to: 2)
       try cluster.endStickiness()
       let first = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
       try cluster.expectVote(
@@ -159,15 +159,14 @@ struct Restarts {
     }
   }
 
-  /// Starts S2 with an empty log, and returns the chunks of a snapshot through 1.5 that S3 produced. The test acts as
+  /// Starts S2 with an empty log, and returns a whole snapshot through 1.5 that S3 produced. The test acts as
   /// the leader, S1.
-  private func chunksForS2(_ cluster: inout DurableCluster) throws -> [Message] {
+  private func snapshotForS2(_ cluster: inout DurableCluster) throws -> Message {
     try cluster.start(3)
-    let all = cluster.append(entries([1, 1, 1, 1, 1]), after: .origin, of: 1, committed: 5)
-    try cluster.inject(all, from: 1, to: 3)
+    try cluster.send(entries([1, 1, 1, 1, 1]), committed: 5, to: 3)
     try cluster.compact(3)
     try cluster.start(2)
-    return try cluster.chunks(of: 3, in: 1)
+    return try cluster.chunks(of: 3, in: 1, size: .max)[0]
   }
 
   @Test(
@@ -176,12 +175,11 @@ struct Restarts {
   func installation() {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, covering: .crash, .restart) {
       cluster in
-      let chunks = try chunksForS2(&cluster)
+      let snapshot = try snapshotForS2(&cluster)
       for effects in 0...10 {
         var copy = cluster
-        for chunk in chunks.dropLast() { try copy.inject(chunk, from: 1, to: 2) }
         copy.world { $0.crash(2, afterEffects: effects) }
-        let step = try copy.inject(chunks[chunks.count - 1], from: 1, to: 2)
+        let step = try copy.inject(snapshot, from: 1, to: 2)
         try copy.crash(2)
         try copy.start(2)
         try require(

@@ -23,8 +23,8 @@ struct Safety {
   @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))
   func followers() {
     scenarios.everyFollowerState(withConfigurations: false)
+    scenarios.everyLateRequestAfterCompaction()
     scenarios.everyInterruptedTransfer()
-    scenarios.everyMixOfSnapshots()
     scenarios.emptySnapshot()
     scenarios.everyDelayedRepairReply()
   }

@@ -84,9 +84,7 @@ struct Interruptions {
       }
       let both = joint([1, 2, 3], [2, 3])
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .configuration(both))]
-      for id: ServerID in [2, 3] {
-        try cluster.inject(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: id)
-      }
+      for id: ServerID in [2, 3] { try cluster.send(log, committed: 2, to: id) }
       try cluster.run(for: .milliseconds(150))
       cluster.dropAll()
       try cluster.startTerm(of: 2, with: [3])

@@ -19,6 +19,8 @@ struct LongRuns {
 
   @Test("The cluster survives repeated leader changes during membership changes", .graded("§6"), arguments: [5])
   func churn(servers: Int) {
+    scenarios.steadyLoad()
+    scenarios.compactionWithLostReplies()
     durableLab.excusingSoleVoter.examine(
       servers: servers, voters: [1, 2, 3], seeds: 10, settings: compacting, covering: .committedConfiguration,
       .partition

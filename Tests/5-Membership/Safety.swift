@@ -27,8 +27,8 @@ struct Safety {
   @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))
   func followers() {
     scenarios.everyFollowerState(withConfigurations: true)
-    scenarios.everyInterruptedTransfer()
-    scenarios.everyMixOfSnapshots()
+    scenarios.everyLateRequestAfterCompaction()
+    scenarios.everyInterruptedTransferOrChange()
     scenarios.emptySnapshot()
     scenarios.everyDelayedRepairReply()
   }

@@ -101,8 +101,12 @@ struct Stickiness {
 
   @Test("A leader ignores RequestVote but steps down for a newer leader", .graded("§6, §5.1"))
   func leader() {
-    lab.enforcing(.stickiness, .electionTimer, .stability, .roles).examine(servers: 3, seeds: 8, settings: compacting) {
-      try $0.proposeUnderFaults()
+    scenarios.earlierConventions(
+      [.stickiness, .followerProgress, .requestNumbers] + Property.ofElections + Property.ofReplication,
+      settings: compacting
+    ) { replay, cluster in
+      try replay.sendSnapshot(in: &cluster)
+      try replay.removeAndAdd(in: &cluster)
     }
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .ignoredCandidate) { cluster in
       try cluster.startTerm(of: 1, with: [2])

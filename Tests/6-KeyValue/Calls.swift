@@ -73,8 +73,10 @@ struct Calls {
     try require(
       first.request.call == .open, .progress(.clientRequests),
       "Expected a client without a session to request one, but it sent \(first.request).")
-    if first.server != 1 { _ = client.receive(response(first.request.number, .redirected(to: 1)), from: first.server) }
-    let second = request(in: client.receive(response(first.request.number, .opened(7)), from: 1))
+    if first.server != 1 {
+      _ = endPause(client.receive(response(first.request.number, .redirected(to: 1)), from: first.server), &client)
+    }
+    let second = request(in: endPause(client.receive(response(first.request.number, .opened(7)), from: 1), &client))
     try require(
       second?.request.call == .command([1], in: 7), .progress(.clientRequests),
       "Expected the client to send its command in the newly opened session 7, but it sent \(words(second?.request)).")
@@ -91,9 +93,18 @@ struct Calls {
     return (client, second.request)
   }
 
-  /// Fires the retry timer of a client that has attempts left.
+  /// Returns an event's effects. If the client has armed its timer instead of sending a request, it is pausing, and
+  /// the effects at the end of that pause are included.
+  private func endPause(_ effects: [ClientEffect], _ client: inout Client) -> [ClientEffect] {
+    request(in: effects) == nil && timeout(in: effects) != nil ? effects + client.retryTimerFired() : effects
+  }
+
+  /// Fires the retry timer, and lets the client finish any pause before its next attempt.
+  private func retry(_ client: inout Client) -> [ClientEffect] { endPause(client.retryTimerFired(), &client) }
+
+  /// Like `retry`, for a client that has attempts left.
   private func timeOut(_ client: inout Client) -> [ClientEffect] {
-    let effects = client.retryTimerFired()
+    let effects = retry(&client)
     checkSetup(
       request(in: effects) != nil,
       "Expected `retryTimerFired` to resend a request that has attempts left, but the client sent nothing.")
@@ -106,7 +117,7 @@ struct Calls {
       var (client, first) = try openCall()
       var servers: Set<ServerID> = []
       for _ in 1...30 {
-        guard let (again, server) = request(in: client.retryTimerFired()) else {
+        guard let (again, server) = request(in: retry(&client)) else {
           throw Violation(
             .progress(.callsComplete),
             "Expected the client to resend its request when the retry timer expired, but it did not.")
@@ -119,7 +130,7 @@ struct Calls {
         "Expected the client to try all 3 servers when none responds, but it tried only \(servers.sorted()).")
       var other = self.client()
       let opening = request(in: other.call([1]))?.request
-      let again = request(in: other.retryTimerFired())?.request
+      let again = request(in: retry(&other))?.request
       try require(
         again == opening, .convention(.clientRequests),
         "Expected the client to resend its session request, \(words(opening)), but it sent \(words(again)).")
@@ -136,7 +147,7 @@ struct Calls {
         request(in: early) == nil, .convention(.clientRequests),
         "Expected the client to queue a call while another is in progress, but it started the call.")
       var waiting = client
-      let again = request(in: waiting.retryTimerFired())?.request
+      let again = request(in: retry(&waiting))?.request
       try require(
         again == first, again == nil ? .progress(.clientRequests) : .safety(.clientRequests),
         "Expected the client to retry \(first) while the next call is queued, but it sent \(words(again)).")
@@ -148,7 +159,7 @@ struct Calls {
         Expected the client to report that the call is done with result 9, but it reported \
         \(words(outcome(in: effects))).
         """)
-      let second = request(in: effects)?.request
+      let second = request(in: endPause(effects, &client))?.request
       try require(
         second?.call == .command([2], in: 7) && (second?.number ?? 0) > first.number,
         second == nil
@@ -233,7 +244,7 @@ struct Calls {
     lab.inspect {
       var client = client(ServiceSettings(attempts: 1))
       _ = client.call([1])
-      let outcome = outcome(in: client.retryTimerFired())
+      let outcome = outcome(in: retry(&client))
       guard case .refused? = outcome else {
         throw Violation(
           .convention(.clientRequests),
@@ -251,7 +262,7 @@ struct Calls {
       try expectNewSession()
       var (client, first) = try openCall(ServiceSettings(attempts: 3))
       let earlier = timeOut(&client) + timeOut(&client)
-      let effects = client.retryTimerFired()
+      let effects = retry(&client)
       try expectNextCall(by: client, after: outcome(in: earlier + effects))
       try expectNoSecondExecution(of: first, by: request(in: effects)?.request)
       try expectUnknown(
@@ -273,7 +284,7 @@ struct Calls {
       var (patient, only) = try openCall(ServiceSettings(attempts: 2))
       _ = timeOut(&patient)
       let busy = patient.receive(response(only.number, .busy), from: 2)
-      let last = outcome(in: busy + patient.retryTimerFired())
+      let last = outcome(in: busy + retry(&patient))
       try expectUnknown(
         last, ifPending: .convention(.clientRequests),
         """
@@ -286,7 +297,7 @@ struct Calls {
   /// Checks that a client can make another call after its attempts at the first one are used up.
   private func expectNextCall(by client: Client, after previous: CallOutcome?) throws {
     var client = client
-    let next = request(in: client.call([2]))?.request
+    let next = request(in: endPause(client.call([2]), &client))?.request
     guard previous != nil else { return try expectNoOvertaking(by: next, in: client) }
     try require(
       next != nil, .progress(.callsComplete),
@@ -309,7 +320,7 @@ struct Calls {
     var other = opened
     _ = other.call([5])
     let expired = other.receive(response(request.number, .expired), from: 1)
-    let next = self.request(in: expired)?.request
+    let next = self.request(in: endPause(expired, &other))?.request
     var waiting = other
     let reopened = other.receive(response(next?.number ?? 0, .opened(8)), from: 1)
     try expectNoSecondExecution(of: request, by: self.request(in: reopened)?.request)
@@ -368,7 +379,7 @@ struct Calls {
         Expected the client to wait for its retry timer after a \"busy\" response, but it sent a request \
         immediately.
         """)
-      let again = request(in: client.retryTimerFired())
+      let again = request(in: retry(&client))
       try expectNoSecondExecution(of: first, by: again?.request)
       try require(
         again?.request == first, .convention(.limits),
@@ -413,7 +424,7 @@ struct Calls {
           Expected the client to try each server once in round \(number), but it tried \(asked). S1 redirects to S3, \
           S3 to S1, and S2 to itself.
           """)
-        effects = client.retryTimerFired()
+        effects = retry(&client)
       }
       var (other, first) = try openCall()
       _ = other.receive(response(first.number, .redirected(to: 2)), from: 1)
@@ -460,13 +471,13 @@ struct Calls {
       try require(
         request(in: end) == nil, .convention(.routes),
         "Expected the client to wait for its retry timer after trying every server, but it sent another request.")
-      let next = request(in: client.retryTimerFired())?.request
+      let next = request(in: retry(&client))?.request
       try require(
         next == first, .convention(.routes),
         "Expected the client to send \(first) when the retry timer expired, but it sent \(words(next)).")
       var (patient, only) = try openCall(ServiceSettings(attempts: 2))
       let redirect = patient.receive(response(only.number, .redirected(to: 2)), from: 1)
-      let third = request(in: redirect) == nil ? nil : request(in: patient.retryTimerFired())
+      let third = request(in: redirect) == nil ? nil : request(in: retry(&patient))
       try require(
         third == nil, .convention(.callsComplete),
         "Expected following a redirect to count as the second of two attempts, but the client then sent \(sent(third))."
@@ -481,14 +492,14 @@ struct Calls {
       for answer in noted(answers) {
         var (client, current) = try openNumberedCall()
         let effects = client.receive(response(current.number - 1, answer), from: 1)
-        let retry = request(in: client.retryTimerFired())?.request
-        let isHarmless = outcome(in: effects) == .unknown || outcome(in: effects) == nil && retry == nil
+        let again = request(in: retry(&client))?.request
+        let isHarmless = outcome(in: effects) == .unknown || outcome(in: effects) == nil && again == nil
         try require(
-          outcome(in: effects) == nil && retry == current,
+          outcome(in: effects) == nil && again == current,
           isHarmless ? .progress(.clientRequests) : .safety(.clientRequests),
           """
           A late response to an earlier request arrived: \(response(current.number - 1, answer)). Expected the client \
-          to keep retrying \(current), but it reported \(words(outcome(in: effects))) and sent \(words(retry)).
+          to keep retrying \(current), but it reported \(words(outcome(in: effects))) and sent \(words(again)).
           """)
       }
       var (client, first) = try openCall()
@@ -516,7 +527,7 @@ struct Calls {
       var newcomer = Client(of: [1])
       _ = newcomer.receive(response(request(in: newcomer.call([1]))?.request.number ?? 0, .opened(7)), from: 1)
       // A client that never tries another server is stranded once S1 is gone.
-      let isStranded = (1...30).allSatisfy { _ in request(in: newcomer.retryTimerFired())?.server == 1 }
+      let isStranded = (1...30).allSatisfy { _ in request(in: retry(&newcomer))?.server == 1 }
       try require(
         newcomer.members == [1, 2, 3], isStranded ? .progress(.routes) : .convention(.routes),
         """
@@ -540,7 +551,7 @@ struct Calls {
           """)
       }
       let effects = client.receive(response(call.number, .redirected(to: nil)), from: 1)
-      let attempts = [effects] + (1...3).map { _ in client.retryTimerFired() }
+      let attempts = [effects] + (1...3).map { _ in retry(&client) }
       let servers = Array(attempts.compactMap { request(in: $0)?.server }.prefix(3))
       try require(
         Set(servers) == [4, 5, 6], .convention(.routes),
@@ -558,7 +569,7 @@ struct Calls {
       checkSetup(
         client.members == [6],
         "Expected the members {S6} after `receive` with that list at index 9, but the client has \(client.members).")
-      let servers = (1...60).compactMap { _ in request(in: client.retryTimerFired())?.server }
+      let servers = (1...60).compactMap { _ in request(in: retry(&client))?.server }
       try require(
         servers.prefix(5).sorted() == [2, 3, 4, 5, 6],
         Set(servers).isSuperset(of: [2, 3, 4, 5, 6]) ? .convention(.routes) : .progress(.routes),

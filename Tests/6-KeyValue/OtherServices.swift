@@ -307,6 +307,7 @@ struct OtherServices {
       let metadata = SnapshotMetadata(last: last, configuration: Configuration(voters: [1, 2]))
       let data = try ScriptedService.snapshot(of: Register.unreadable)
       let chunk = InstallSnapshot(term: 2, snapshot: metadata, offset: 0, data: data, isLast: true)
+      useForeignInput("a snapshot that the state machine cannot decode")
       _ = server.receive(.installSnapshot(chunk), from: 2)
       guard case .failed? = server.machine.events.first else {
         throw Violation(

@@ -131,6 +131,7 @@ struct Requests {
         StoreCommand.get(key + "k").bytes, StoreCommand.put("a", value + [1]).bytes, [], [99, 1, 2],
         StoreCommand.get(String(repeating: "ü", count: key.count / 2 + 1)).bytes,
       ]
+      useForeignInput("bytes that are not a command")
       for (place, command) in invalid.enumerated() {
         let number = UInt64(place + 2)
         try cluster.send(.command(command, in: session), number: number, to: leader)
@@ -256,19 +257,50 @@ struct Requests {
 
   @Test("A command in an unknown session gets an \"expired\" response and is not executed", .graded("thesis §6.3"))
   func noSession() {
+    let limits = SessionLimits(lifetime: .milliseconds(300), count: 2)
+    lab.examine(servers: 1, settings: Settings(service: ServiceSettings(sessions: limits))) { cluster in
+      let leader = try cluster.awaitLeader()
+      let session = try cluster.openSession(at: leader)
+      try cluster.expect(done(.done), to: .append("a", [1]), number: 2, in: session, of: leader, .exactlyOnce)
+      // A design that never expires or evicts sessions still has this one, and recognizes the retry.
+      for (idle, others) in [(limits.lifetime * 2, 0), (.zero, limits.count)] {
+        try cluster.branch { cluster in
+          try cluster.run(for: idle)
+          for number in 0..<others { _ = try cluster.openSession(at: leader, number: UInt64(number + 1), by: 2) }
+          try expectRetryHasNoEffect(in: session, at: leader, &cluster)
+        }
+      }
+    }
     lab.examine(servers: 3) { cluster in
       let leader = try cluster.awaitLeader()
-      // Entries that the service did not write have no effect.
+      useForeignInput("entries that the service did not write, and a session that was never opened")
       for _ in 1...8 { try cluster.commit(command("x")) }
-      // The session may have expired after it executed this very command.
       let answer = try cluster.answer(to: .put("a", [1]), number: 2, in: 77, of: leader)
       try require(
-        answer == .expired, answer.isConclusive ? .safety(.sessions) : .progress(.sessions),
+        answer == .expired, .convention(.sessions),
         "Expected the answer \(words(.expired)) to a command in an unknown session, but got \(words(answer))."
       )
       let session = try cluster.openSession(at: leader, number: 3)
       try cluster.expect(done(.value(nil)), to: .get("a"), number: 4, in: session, of: leader, .sessions)
     }
+  }
+
+  /// Retries C1's append of [1] to the key "a", which the server has executed in a session that it may have dropped.
+  private func expectRetryHasNoEffect(
+    in session: Request.Session, at leader: ServerID, _ cluster: inout CheckedCluster<Submitted<StoreServer>>
+  ) throws {
+    let retry = try cluster.answer(to: .append("a", [1]), number: 2, in: session, of: leader)
+    let observer = try cluster.openSession(at: leader, by: 3)
+    let found = try cluster.answer(to: .get("a"), number: 2, in: observer, of: leader, by: 3)
+    try require(
+      found == done(.value([1])), .answer(found, insteadOf: done(.value([1])), .sessions),
+      """
+      C1 appended [1] to "a", and retried that request after its session had expired or been evicted. Expected a get \
+      to return \(words(done(.value([1])))), but it returned \(words(found)).
+      """, advice: "A session that no longer exists may have executed this very command.")
+    try require(
+      retry == done(.done) || !retry.isConclusive, .safety(.sessions),
+      "C1's append was executed. Expected its retry to get that result or \(words(.expired)), but got \(words(retry)).")
   }
 
   @Test("All servers use the session limits recorded in the log by the leader", .graded("thesis §6.3"))

@@ -207,11 +207,14 @@ struct Restarts {
       let snapshot = Snapshot(
         SnapshotMetadata(last: LogPosition(term: 1, index: 4), configuration: Configuration(voters: [1])), data: [1, 2])
       let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: snapshot))
-      do throws(BootFailure) {
-        _ = try StoreServer.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: disk)
-      } catch {
+      // A trap also keeps the server from starting with the wrong state.
+      let result = withIsolatedInput {
+        useForeignInput("a malformed snapshot")
+        return Result { try StoreServer.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: disk) }
+      }
+      if case .failure(let error) = result {
         return try require(
-          error.description.contains("1.4"), .convention(.serviceSnapshot),
+          "\(error)".contains("1.4"), .convention(.serviceSnapshot),
           "Expected the error to mention the snapshot's position, 1.4, but it is: \(error).",
           advice: "Include the snapshot's last position in the `BootFailure` that `boot` throws.")
       }

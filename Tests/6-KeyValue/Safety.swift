@@ -16,7 +16,14 @@ struct Safety {
   func elections() { scenarios.inheritedElections() }
 
   @Test("Lab 2's replication is still safe", .graded("§5.3, §5.4"))
-  func replication() { scenarios.inheritedReplication() }
+  func replication() {
+    // Those scenarios fill the log directly. A service that traps on such entries stops here, and is not capped.
+    scenarios.lab.examine(servers: 1) { cluster in
+      useForeignInput("entries that the service did not write")
+      for text in ["", "a", "c1", "1.1", "first"] { try cluster.commit(command(text)) }
+    }
+    scenarios.inheritedReplication()
+  }
 
   @Test("Every command has the right effect on every value, twice, and after a snapshot", .graded("lesson 6"))
   func commands() {

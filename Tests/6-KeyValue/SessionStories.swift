@@ -55,12 +55,13 @@ struct SessionStories {
       let leader = try cluster.awaitLeader()
       try cluster.run(for: .milliseconds(2020))
       try expectUsableSession(at: leader, in: cluster)
+      let busy = try cluster.openSession(at: leader, by: 2)
       var used = cluster.now
       let session = try cluster.openSession(at: leader)
       for number in 2...4 as ClosedRange<UInt64> {
         // Requests must not advance the log time, however many there are.
         for copy in 10...40 as ClosedRange<UInt64> {
-          try cluster.send(.get("a"), number: copy * number, in: session.next, to: leader, by: 2)
+          try cluster.send(.get("a"), number: 100 * number + copy, in: busy, to: leader, by: 2)
         }
         try cluster.run(for: (used + lifetime).duration(since: cluster.now))
         used = cluster.now

@@ -1,6 +1,7 @@
 import Availability
 import Checkers
 import LabSuite
+import SafetyScenarios
 import Simulator
 import Testing
 import Vocabulary
@@ -64,6 +65,23 @@ struct EarlierLessons {
         "Expected \(leader) to append a no-op when it was elected, but its log has no entry from its term.",
         advice: "In lesson 8, a leader cannot serve reads until it has committed an entry from its own term.")
     }
+  }
+
+  @Test("The conventions of the earlier labs still hold", .graded("§5.1, §5.3"))
+  func conventions() {
+    let rules = [.followerProgress, .compaction] + Property.ofElections + Property.ofReplication
+    Scenarios(lab).earlierConventions(rules, settings: compacting) { replay, cluster in
+      try replay.sendSnapshot(in: &cluster)
+      try replay.removeAndAdd(in: &cluster)
+      try cluster.transferLeadership(to: 2, at: 1)
+      try replay.run(&cluster, for: electionTimeout + .milliseconds(10))
+    }
+  }
+
+  @Test("A connected majority keeps committing, under steady load and after lost replies", .graded("§5.3, §7"))
+  func progress() {
+    Scenarios(lab).steadyLoad()
+    Scenarios(lab).compactionWithLostReplies()
   }
 
   @Test("A leader that steps down during a change reports the outcome as undecided", .graded("§6"))

@@ -36,8 +36,8 @@ struct Safety {
   @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))
   func followers() {
     scenarios.everyFollowerState(withConfigurations: true)
-    scenarios.everyInterruptedTransfer()
-    scenarios.everyMixOfSnapshots()
+    scenarios.everyLateRequestAfterCompaction()
+    scenarios.everyInterruptedTransferOrChange()
     scenarios.emptySnapshot()
     scenarios.everyDelayedRepairReply()
   }
@@ -65,7 +65,10 @@ struct Safety {
   }
 
   @Test("A follower keeps the promise on which lab 8's leases depend", .graded("Thesis §6.4.1"))
-  func stickiness() { scenarios.everyAcknowledgment() }
+  func stickiness() {
+    scenarios.everyAcknowledgment()
+    scenarios.acknowledgedChunk()
+  }
 
   @Test("No request or failed transfer lets a server bypass lab 8's leases", .graded("Thesis §3.10, §6.4.1"))
   func transfers() {

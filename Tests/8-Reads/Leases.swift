@@ -209,6 +209,7 @@ struct Leases {
     arguments: [false, true])
   func otherTerms(isRefusal: Bool) {
     lab.examine(servers: 3, seeds: 2, settings: withLeases, covering: .partition) { cluster in
+      for id in cluster.servers { try cluster.depose(id, in: 1) }
       let leader = try cluster.begin()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.delayQuorumCheck(of: leader)
@@ -220,8 +221,9 @@ struct Leases {
       let reply =
         isRefusal
         ? cluster.reply(.refused, of: cluster.term(leader), number: 1000)
-        : cluster.reply(.matched(through: .zero), of: .zero, number: 1000)
-      try cluster.inject(reply, from: follower, to: leader)
+        : cluster.reply(.matched(through: .zero), of: 1, number: 1000)
+      // The wrapped server of lab 7 sends both replies, whatever the design of this lab.
+      try cluster.deliver(copyOf: reply, from: follower, to: leader)
       let step = try cluster.read(as: 1, at: leader)
       let what = isRefusal ? "a rejection of a request" : "a reply"
       try require(

@@ -41,7 +41,8 @@ struct Acceptors {
   func closed() {
     lab.examine(servers: 1) { cluster in
       try cluster.ask(.segment(1, .accept(edits("a")), in: 2), expecting: .done)
-      try cluster.ask(.segment(1, .append(edits("b"), at: 2), in: 2), expecting: .outOfSync, .segmentRecovery)
+      let append = JournalRequest.segment(1, .append(edits("b"), at: 2), in: 2)
+      try cluster.branch { try $0.ask(append, expecting: .outOfSync, .segmentRecovery) }
       try cluster.ask(.segment(1, .finalize(end: 2), in: 2), expecting: .done)
       try cluster.ask(.segment(1, .accept(edits("a")), in: 3), expecting: .done)
       try cluster.expectSegments(segment(1, "a", .finalized, in: 2), or: .finalizedSegments)

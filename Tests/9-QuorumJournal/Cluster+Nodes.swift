@@ -1,6 +1,7 @@
 import Checkers
 import JournalProtocol
 import JournalRules
+import LabSuite
 import Simulator
 import Vocabulary
 
@@ -9,10 +10,29 @@ extension Cluster {
   /// Delivers a request, and returns the reply. Returns nil if the node crashes first.
   @discardableResult
   mutating func ask(_ request: JournalRequest, from client: ClientID = 1) throws -> JournalReply? {
+    if try isForeign(request) { useForeignInput("\"\(request)\" on a copy that no writer would send it to") }
     let step = try send(Request(number: UInt64(coverage.events), journal: request), from: client, to: 1)
     // Deliver the response, so that it appears next to its request in a failure report.
     try run(for: .milliseconds(10))
     return step.responses.first.flatMap { JournalReply($0.response) }
+  }
+
+  /// Returns whether the node's copy proves that no correct writer sends this request.
+  func isForeign(_ request: JournalRequest) throws -> Bool {
+    guard case .segment(let first, let operation, let epoch) = request, epoch >= term(1) else { return false }
+    if operation == .finalize(end: first) { return true }
+    guard let copy = try segments(of: 1)?.first(where: { $0.first == first }) else { return false }
+    // A finalized copy binds every later writer. Any other copy says only what its own writer has sent.
+    guard copy.isFinalized || copy.epoch == epoch else { return false }
+    switch operation {
+    case .prepare: return false
+    case .start: return copy.state == .accepted || copy.epoch != epoch
+    case .append(let edits, let index):
+      let end = index.advanced(by: edits.count)
+      return copy.state == .accepted || copy.epoch != epoch || end > copy.end && (copy.isFinalized || index < copy.end)
+    case .finalize(let end): return copy.state == .open ? end < copy.end : end != copy.end
+    case .accept(let edits): return copy.state == .open || edits != copy.edits
+    }
   }
 
   /// Delivers a request, and checks the reply.
@@ -20,13 +40,11 @@ extension Cluster {
     _ request: JournalRequest, from client: ClientID = 1, expecting expected: JournalReply,
     _ property: Property = .nodeReplies
   ) throws {
-    var before: [Segment] = []
-    if expected == .outOfSync { before = try segments(of: 1) ?? [] }
     let reply = try ask(request, from: client)
     guard reply != expected else { return }
     // Another way of refusing does not affect the rest of the script.
     let conventions = expected.isRefusal && reply?.isRefusal != false ? conventions : .all
-    let check = try check(for: reply, to: request, insteadOf: expected, given: before, property)
+    let check = try check(for: reply, to: request, insteadOf: expected, property)
     try conventions.require(
       false, check,
       "Expected S1 to answer \"\(request)\" with \"\(expected)\", but it answered \"\(reply?.description ?? "nothing")\"."
@@ -35,8 +53,7 @@ extension Cluster {
 
   /// Categorizes an unexpected reply. The cluster's rules have already rejected one that breaks a promise.
   private func check(
-    for reply: JournalReply?, to request: JournalRequest, insteadOf expected: JournalReply, given before: [Segment],
-    _ property: Property
+    for reply: JournalReply?, to request: JournalRequest, insteadOf expected: JournalReply, _ property: Property
   ) throws -> Check {
     guard let reply, !reply.isRefusal else { return expected.isRefusal ? .convention(property) : .progress(property) }
     let isUnsafe: Bool
@@ -47,12 +64,9 @@ extension Cluster {
       isUnsafe = named ?? .zero < last
     case (_, .prepared(let copy?), .prepared(let found)): isUnsafe = found.map { [$0].preserves([copy]) } != true
     case (_, .prepared(nil), .prepared(let found?)): isUnsafe = !found.edits.isEmpty
-    case (.segment(let first, .finalize(let end), _), .outOfSync, .done):
-      // No writer asks for another end once a node has finalized the segment.
-      isUnsafe = end > first && !before.contains { $0.first == first && $0.isFinalized }
+    case (.segment(_, .finalize, _), .outOfSync, .done): isUnsafe = true
     case (.segment(let first, .append(let edits, let index), let epoch), .outOfSync, .done):
-      // No writer appends to a copy that it has recovered, so a node that allows it does no harm. Neither does
-      // confirming a late duplicate.
+      // Confirming a late duplicate does no harm.
       let copy = try segments(of: 1)?.first { $0.first == first }
       isUnsafe = copy?.epoch != epoch || (copy?.end ?? first) < index.advanced(by: edits.count)
     default: isUnsafe = false

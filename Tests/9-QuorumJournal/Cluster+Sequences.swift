@@ -92,21 +92,9 @@ private struct Node: Hashable {
     return reply
   }
 
-  /// Whether the protocol determines the result, no other test charges for it, and it breaks none of the rules.
+  /// Whether a writer can send the request, no other test charges for it, and it breaks none of the rules.
   func allows(_ request: JournalRequest) -> Bool {
-    if request == .newEpoch(promise) { return false }
-    if case .segment(let first, let operation, let epoch) = request,
-      let copy = copies.first(where: { $0.first == first })
-    {
-      switch operation {
-      // No writer sends a batch that overlaps the end of its own, or changes its choice in a recovery.
-      case .append(let edits, let index) where copy.epoch == epoch:
-        if index < copy.end, index.advanced(by: edits.count) > copy.end { return false }
-      case .accept(let edits) where copy.isFinalized || copy.epoch == epoch:
-        if copy.state == .open || edits != copy.edits { return false }
-      default: break
-      }
-    }
+    if request == .newEpoch(promise) || (try? cluster.isForeign(request)) == true { return false }
     var node = self
     return (try? node.ask(request)) != nil
   }

@@ -59,9 +59,9 @@ struct Segments {
       try cluster.fill(1, with: "a b", in: 1)
       try cluster.ask(.segment(1, .finalize(end: 3), in: 1), expecting: .done)
       try cluster.restart(1)
+      try cluster.branch { try $0.ask(.segment(1, .finalize(end: 3), in: 2), expecting: .done) }
       try cluster.ask(.segment(1, .append(edits("c"), at: 3), in: 1), expecting: .outOfSync, .finalizedSegments)
       try cluster.ask(.segment(1, .start, in: 2), expecting: .outOfSync, .finalizedSegments)
-      try cluster.ask(.segment(1, .finalize(end: 3), in: 2), expecting: .done)
       try cluster.ask(.segment(1, .finalize(end: 4), in: 2), expecting: .outOfSync, .finalizedSegments)
       try cluster.expectSegments(segment(1, "a b", .finalized, in: 1), or: .finalizedSegments)
     }
@@ -74,12 +74,14 @@ struct Segments {
     lab.examine(servers: 1) { cluster in
       try cluster.ask(.segment(1, .finalize(end: 3), in: 1), expecting: .outOfSync)
       try cluster.fill(1, with: "", in: 1)
-      try cluster.ask(.segment(1, .finalize(end: 1), in: 1), expecting: .outOfSync)
+      try cluster.branch { try $0.ask(.segment(1, .finalize(end: 1), in: 1), expecting: .outOfSync) }
       try cluster.fill(1, with: "a b", in: 1)
-      for (end, epoch) in [(2, 1), (4, 1), (3, 2)] as [(Index, Epoch)] {
-        try cluster.ask(.segment(1, .finalize(end: end), in: epoch), expecting: .outOfSync, .finalizedSegments)
+      for (end, epoch) in [(4, 1), (3, 2), (2, 1)] as [(Index, Epoch)] {
+        try cluster.branch { cluster in
+          try cluster.ask(.segment(1, .finalize(end: end), in: epoch), expecting: .outOfSync, .finalizedSegments)
+          try cluster.expectSegments(segment(1, "a b", .open, in: 1), or: .finalizedSegments)
+        }
       }
-      try cluster.expectSegments(segment(1, "a b", .open, in: 1), or: .finalizedSegments)
     }
   }
 

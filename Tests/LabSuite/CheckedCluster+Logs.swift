@@ -84,6 +84,34 @@ extension CheckedCluster {
       AppendEntries(term: term, number: number, previous: previous, entries: entries, commitIndex: commitIndex))
   }
 
+  /// Sends a follower entries as any leader could: one per request, in the term of that entry.
+  package mutating func send(
+    _ entries: [Entry], after previous: LogPosition = .origin, committed: Index = .zero, from leader: ServerID = 1,
+    to follower: ServerID
+  ) throws {
+    var previous = previous
+    for entry in entries {
+      let index = previous.index.next
+      try inject(
+        append([entry], after: previous, of: entry.term, committed: min(committed, index)), from: leader, to: follower)
+      previous = at(entry.term, index)
+    }
+  }
+
+  /// Creates a new leader's first request. It conflicts with any log, so its receiver only learns who leads the term.
+  package func firstRequest(of term: Term, number: RequestNumber = .zero) -> Message {
+    append([Entry(term: term, .noop)], after: at(Term(term.number - 1), 999), of: term, number: number)
+  }
+
+  /// Makes a server adopt a newer term, by default the next one, without a vote.
+  package mutating func depose(_ id: ServerID, in newTerm: Term? = nil) throws {
+    let (term, rival): (Term, ServerID) = (newTerm ?? term(id).next, id == 3 ? 2 : 3)
+    let refusal = reply(.refused, of: term)
+    guard isForeign(refusal, from: rival, to: id) else { return _ = try inject(refusal, from: rival, to: id) }
+    try inject(firstRequest(of: term), from: rival, to: id)
+    drop(.appendEntriesReply, of: [id])
+  }
+
   /// Creates a RequestVote request.
   public func request(of term: Term, last: LogPosition) -> Message { .requestVote(RequestVote(term: term, last: last)) }
 

@@ -8,12 +8,10 @@ extension CheckedCluster {
   package mutating func branch(_ continuation: (inout CheckedCluster) throws -> Void) throws {
     var copy = tracing(nil)
     copy.end = nil
-    do {
-      try withoutCoverage { try continuation(&copy) }
-    } catch {
-      try continuation(&self)
-      throw error
-    }
+    let result = withIsolatedInput { Result { try withoutCoverage { try continuation(&copy) } } }
+    guard case .failure(let error) = result else { return }
+    try continuation(&self)
+    throw error
   }
 
   /// Runs code on copies of the cluster. A report does not show that code, so it must not yield suspects either.

@@ -15,8 +15,6 @@ struct Evidence {
   var events = 0
   /// The last events, and those that caused the violation.
   var timeline: [Diagnosis.Event] = []
-  /// The last message that the test wrote itself.
-  var scriptedMessage: ScriptedMessage?
   var isFromSearch = false
   var canShrink = false
   var shrinking: Shrinking?
@@ -49,13 +47,13 @@ struct FailureReport {
   }
 
   private var inconclusive: Failure.Inconclusive? {
-    if violation.isCrash { return .crash }
+    if violation.isCrash { return violation.capsMark ? .crash : nil }
     return violation.category == .safety && !holes.isEmpty ? .hole : nil
   }
 
   private var harm: String? { category == .safety ? violation.property.consequence.map { "Harm: \($0)" } : nil }
 
-  private var scriptedPeer: String? { category == .safety ? evidence.scriptedMessage?.explanation : nil }
+  private var scriptedPeer: String? { category == .progress ? nil : violation.scriptedInput }
 
   /// The failure as it is written to the event stream.
   var failure: Failure {

@@ -36,15 +36,17 @@ extension Lab {
 
   private func outcome(of checks: () throws -> Void, in test: String) -> (violation: Violation?, evidence: Evidence) {
     let history = ExecutionHistory()
-    let setup = SetupCheck()
+    let (setup, input) = (SetupCheck(), InputRecorder(test: test))
     let (violation, printed) = OutputCapture.collect { () -> Violation? in
       do {
         try history.followingChecks {
-          try Watchdog.shared.watch(test) { try setup.run { try throwingFailedExpectations(checks) } }
+          try Watchdog.shared.watch(test) {
+            try input.run { try setup.run { try throwingFailedExpectations(checks) } }
+          }
         }
         return openHoleViolation
       } catch {
-        return Violation(error)
+        return input.attribute(Violation(error))
       }
     }
     let steps = violation == nil ? [] : setup.mismatch?.steps ?? history.steps

@@ -35,8 +35,10 @@ public struct Lab<Server: RaftServer>: Sendable {
   private var fixedSeeds: [UInt64] = [1]
   /// The advice that replaces a rule's own.
   private var ruleAdvice: [Property: String] = [:]
+  private var title: String?
   private var hasLearners = false
-  private var checksOnlySafety = false
+  /// Whether only a safety violation fails a scenario. It then has no use for foreign input.
+  package private(set) var checksOnlySafety = false
   private var excusesSoleVoter = false
   /// The scope of the `Audit` in mixed runs and searches. A search without one is not audited.
   package private(set) var audit: Audit.Scope?
@@ -108,6 +110,13 @@ public struct Lab<Server: RaftServer>: Sendable {
     violation.advice(replacingDefault: ruleAdvice[violation.property] ?? violation.property.advice)
   }
 
+  /// Returns a harness for a scenario that its test's title does not describe. A failure has this title instead.
+  package func titled(_ title: String) -> Lab {
+    var lab = self
+    lab.title = title
+    return lab
+  }
+
   /// Returns a harness for servers that implement membership changes and these further features.
   package func auditing(_ scope: Audit.Scope) -> Lab {
     var lab = self
@@ -149,9 +158,12 @@ public struct Lab<Server: RaftServer>: Sendable {
   ) -> CheckedCluster<Server> {
     let initial = voters.map { Configuration(voters: $0, learners: hasLearners ? ServerSet(first: run.servers) : []) }
     let group = RaftGroup(ServerSet(first: run.servers), configuration: initial)
-    return makeCluster?(run.servers, settings, link, run.seed, trace)
+    var cluster =
+      makeCluster?(run.servers, settings, link, run.seed, trace)
       ?? CheckedCluster(
         groups: [group], wording: formatter, settings: settings, link: link, seed: run.seed, trace: trace)
+    cluster.recordInjections(allowingForeign: !checksOnlySafety)
+    return cluster
   }
 
   /// Runs a scenario once for each seed.
@@ -249,7 +261,9 @@ public struct Lab<Server: RaftServer>: Sendable {
     for run in options.extraRuns(after: runs) where failed.isEmpty && coverageGap != nil { execute(run) }
     EventStream.write(.simulated(seeds: runCount, digest: "\(digest)"), of: scenario.test)
     reportOutput(printed, of: scenario.test)
-    if failed.contains(where: \.violation.isCrash) { failed.removeAll { !$0.violation.capsMark } }
+    if failed.contains(where: { $0.violation.isCrash && $0.violation.capsMark }) {
+      failed.removeAll { !$0.violation.capsMark }
+    }
     if let (run, found, _) = failed.min(by: { ($0.violation.category, $0.events) < ($1.violation.category, $1.events) })
     {
       let (violation, evidence) = explain(found, in: run, of: scenario, isRandom: seeds > 1)
@@ -355,6 +369,8 @@ public struct Lab<Server: RaftServer>: Sendable {
     _ test: String, _ run: Run, _ violation: Violation, _ failing: [UInt64], of count: Int,
     with evidence: Evidence = Evidence(), at location: SourceLocation
   ) {
+    var violation = violation
+    violation.checkTitle = violation.checkTitle ?? title
     // A rule's advice refers to the events of a run, which a component test does not have.
     let advice = run.isSimulated ? advice(for: violation) : violation.advice(replacingDefault: "")
     let check =

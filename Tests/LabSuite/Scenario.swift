@@ -54,15 +54,16 @@ struct Scenario<Server: RaftServer> {
       var cluster = makeCluster(run, trace)
       cluster.end = end
       var violation: Violation?
+      let input = InputRecorder(test: test)
       let failure = TestedCode.execute(isRepetition: isRepetition) {
         do {
           try cluster.startAll(except: absent)
-          try throwingFailedExpectations { try story(&cluster) }
+          try input.run { try throwingFailedExpectations { try story(&cluster) } }
         } catch {
           violation = Violation(error)
         }
       }
-      let found = failure ?? violation
+      let found = (failure ?? violation).map(input.attribute)
       cluster.world { $0.trace?.addOutput(before: nil) }
       if let found { cluster.trace?.recording?.fail(with: found.reported(after: Holes.reached)) }
       return (cluster, found)
@@ -88,7 +89,6 @@ struct Scenario<Server: RaftServer> {
     evidence.executed = history.steps
     evidence.timeline = recordedTrace.map { violation.timeline(in: $0, isShrunk: shrinking != nil) } ?? []
     evidence.shrinking = shrinking
-    evidence.scriptedMessage = cluster.scriptedMessage
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }
     guard repeatedViolation != violation, !violation.isCrash else { return (violation, evidence) }
     let difference = repeatedViolation.map { "it failed differently: \($0.explanation)" } ?? "it passed."

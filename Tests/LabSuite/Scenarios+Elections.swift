@@ -98,9 +98,10 @@ extension Scenarios {
       try cluster.elect(1, with: [2, 3])
       try cluster.deliverAll(.appendEntries)
       // Nor does a refusal from the same term, which a delayed request from an earlier term would get.
-      for id: ServerID in [1, 2, 4] {
-        try cluster.inject(cluster.reply(.refused, of: 1), from: 5, to: id)
-        try cluster.inject(.requestVoteReply(RequestVote.Reply(term: 1, granted: false)), from: 5, to: id)
+      for refusal in [cluster.reply(.refused, of: 1), .requestVoteReply(RequestVote.Reply(term: 1, granted: false))] {
+        for id: ServerID in [1, 2, 4] where !cluster.isForeign(refusal, from: 5, to: id) {
+          try cluster.inject(refusal, from: 5, to: id)
+        }
       }
       for request in late {
         let step = try cluster.deliver(request)

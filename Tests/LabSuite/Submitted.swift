@@ -34,6 +34,9 @@ enum TestedCode {
         .progress(.termination), "This run was skipped, because earlier runs ran out of time or memory.")
     }
 
+    /// Whether a server's process has failed in the current run.
+    static var hasCrashed: Bool { Submission.hasFailed }
+
     /// Executes a run and returns a violation if the servers' process failed. A repetition uses a different process.
     static func execute(isRepetition: Bool, _ run: () -> Void) -> Violation? {
       var limits = ServerProcess.Limits()
@@ -48,6 +51,7 @@ enum TestedCode {
     }
   #else
     static let isRemote = false
+    static let hasCrashed = false
     static func isReachable<Server: RaftServer>(through kind: Server.Type) -> Bool { true }
     static var skipReason: Violation? { nil }
 
@@ -66,7 +70,7 @@ extension Violation {
   var isCrash: Bool { property == .termination || property == .process }
 
   /// Whether the violation keeps the mark at or below the cap.
-  var capsMark: Bool { category == .safety || isCrash }
+  var capsMark: Bool { category == .safety || isCrash && category != .convention }
 
   /// Whether the violation is conclusive enough to skip the test's remaining runs.
   var endsTest: Bool { isCrash || property == .determinism }

@@ -20,9 +20,4 @@ extension CheckedCluster {
       }
     }
   }
-
-  /// Makes a server adopt the next term, without a vote or a leader.
-  package mutating func depose(_ id: ServerID) throws {
-    try inject(reply(.refused, of: term(id).next), from: id == 3 ? 2 : 3, to: id)
-  }
 }

@@ -55,7 +55,7 @@ package struct MessageReplay<Server: ReplicatedLog> {
       .filter { $0.first.receiver == id || $0.first.sender == id && $0.first.message.isRequest }
       .flatMap { $0.first.number == $0.latest.number ? [$0.first] : [$0.first, $0.latest] }
       .sorted { $0.number < $1.number }
-    try cluster.explore { cluster in
+    try cluster.branch { cluster in
       for envelope in envelopes where cluster.isResponsive(envelope.receiver) {
         for (reply, receiver) in try cluster.deliver(envelope).sent where receiver == id {
           try cluster.deliver(copyOf: reply, from: envelope.receiver, to: id)
@@ -64,7 +64,8 @@ package struct MessageReplay<Server: ReplicatedLog> {
     }
   }
 
-  fileprivate mutating func elect(_ id: ServerID, in cluster: inout CheckedCluster<Server>) throws {
+  /// Elects a server, and lets it replicate two commands.
+  mutating func elect(_ id: ServerID, in cluster: inout CheckedCluster<Server>) throws {
     candidate = id
     try run(&cluster, for: cluster.simulation.settings.election.minimumTimeout + .milliseconds(5))
     for _ in 1...10 where !cluster.leads(id) {

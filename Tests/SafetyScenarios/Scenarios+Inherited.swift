@@ -2,7 +2,8 @@
 //
 // A lab is graded alone, and its server may be written from scratch, so it must be checked for the mistakes of all
 // earlier labs too. The lesson that introduces a rule runs its scripted scenarios for points. Each lab's `Safety` suite
-// repeats them with `Lab.checkingOnlySafety`, together with generated cases.
+// repeats them with `Lab.checkingOnlySafety`, together with generated cases. Those suites use no foreign input (see
+// `ScriptedInput`). They provoke such messages from the servers under test instead, as in `everyLateRequest`.
 //
 // Start with the lists below, then read MessageReplay.swift.
 
@@ -31,7 +32,7 @@ extension Scenarios {
     lab.examine(servers: 3) { cluster in
       var messages: [Message] = [
         .requestVoteReply(RequestVote.Reply(term: 5, granted: false)), cluster.reply(.refused, of: 5),
-        cluster.append([], after: .origin, of: 5),
+        cluster.firstRequest(of: 5),
       ]
       if Server.compactsLog {
         messages.append(.installSnapshotReply(InstallSnapshot.Reply(term: 5, outcome: .refused)))
@@ -63,7 +64,6 @@ extension Scenarios where Server: ReplicatedLog {
     conflictingEntry()
     delayedRequest()
     staleLeader()
-    followerCommitIndex()
   }
 }
 
@@ -72,18 +72,14 @@ extension Scenarios where Server: CompactedLog {
   package func inheritedSnapshots() {
     outdatedCompactions()
     entriesBeforeBase()
-    commitBeforeBase()
     entriesAcrossBase()
     voteAfterCompaction()
     startFromSnapshot()
     wholeSnapshot()
-    reorderedChunks()
     staleChunks()
     entriesAfterSnapshot()
     for committed in 5...7 { outdatedSnapshot(committed: committed) }
     snapshotOverConflict()
-    chunksOfTwoLeaders()
-    chunksOfTwoSnapshots()
     slowStateMachine()
     oneCompactedEntry()
     compactionDuringTransfer()

@@ -65,6 +65,9 @@ package enum Submission {
     }
   }
 
+  /// Whether a process has failed since the run began.
+  package static var hasFailed: Bool { state.withLock { $0.processes.values.contains { $0.failure != nil } } }
+
   /// Ends a run, and records the holes that it reached as if they had been reached in this process. Their names are
   /// untrusted, so only those of the form `1.3` are accepted, and nothing verifies that they were reached.
   ///

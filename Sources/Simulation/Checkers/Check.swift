@@ -5,11 +5,12 @@
 public struct Check: Hashable, Sendable {
   /// What a failed check means, from the most severe to the least.
   public enum Category: Hashable, Comparable, Sendable, CaseIterable {
-    /// Some legal schedule can now break a property of Figure 3 or give a client a wrong result, here or in a later lab.
+    /// A cluster of these servers can break a property of Figure 3 or give a client a wrong result, here or in a later
+    /// lab.
     case safety
     /// A healthy cluster does not finish its work, or a test's script cannot proceed.
     case progress
-    /// Anything else that this course asks for, including efficiency.
+    /// Anything else that this course asks for, including efficiency and working with other designs.
     case convention
   }
 

@@ -89,7 +89,7 @@ extension CheckedCluster {
   public mutating func inject(_ message: Message, from sender: ServerID, to receiver: ServerID) throws(Violation)
     -> Step
   {
-    scriptedMessage = ScriptedMessage(message: message, sender: sender)
+    try willInject?(self, message, sender, receiver)
     return try deliver(copyOf: message, from: sender, to: receiver)
   }
 

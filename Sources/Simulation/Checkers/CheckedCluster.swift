@@ -38,8 +38,8 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// Stops the run after this many events, so that a user can inspect the cluster at that point. If nil, the scenario
   /// runs to completion.
   public var end: Int?
-  /// The last message that was injected, or nil if the servers have sent all messages themselves.
-  package internal(set) var scriptedMessage: ScriptedMessage?
+  /// Called before `inject` delivers a message, with its sender and its receiver.
+  package var willInject: (@Sendable (CheckedCluster, Message, ServerID, ServerID) throws(Violation) -> Void)?
   /// The start of the current second of simulated time, and the number of events in it.
   private var rateWindow = (began: Instant.start, events: 0)
 

@@ -40,7 +40,9 @@ extension LogRules {
   }
 
   private mutating func acknowledge(_ index: Index, by id: ServerID) {
-    acknowledged[id.number - 1] = max(acknowledged[id.number - 1], index)
+    // A crash cannot lose entries that the server never had.
+    let stored = min(index, logs[id.number - 1].lastPosition.index)
+    acknowledged[id.number - 1] = max(acknowledged[id.number - 1], stored)
   }
 
   /// Records a step that a crash interrupted. Only the effects performed before the crash are known.

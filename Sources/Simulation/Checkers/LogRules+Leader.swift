@@ -111,12 +111,19 @@ extension LogRules {
     guard match > .zero, terms[id.number - 1] == view.term, !isOutdated(id, at: leader) else { return }
     let log = logs[leader.number - 1]
     let position = LogPosition(term: log[Int(match.number) - 1].term, index: match)
-    try conventions.require(
-      logs[id.number - 1].holds(position), check(forUnproven: match, in: step),
+    guard !logs[id.number - 1].holds(position), case let check = check(forUnproven: match, in: step),
+      conventions.enforces(check)
+    else { return }
+    var violation = Violation(
+      check,
       """
       \(leader)'s matchIndex for \(id) is \(match). Expected \(id)'s log to contain entry \(position), but it does \
       not. That log ends at \(logs[id.number - 1].lastPosition).
       """)
+    if case .message(let reply, id) = step.event, reply.term == view.term, reply.acknowledgedIndex == match {
+      violation.origin = "why \(id) acknowledged index \(match) in its \(reply.kind)"
+    }
+    throw violation
   }
 
   /// A matchIndex that covers only committed entries cannot commit another one.
@@ -185,6 +192,17 @@ extension LogRules {
       return matches.sorted()[(matches.count - 1) / 2]
     }
     return perGroup.min() ?? .zero
+  }
+}
+
+extension Message {
+  /// The index through which a reply says that its sender's log matches the leader's.
+  fileprivate var acknowledgedIndex: Index? {
+    switch self {
+    case .appendEntriesReply(let reply): if case .matched(let index) = reply.outcome { index } else { nil }
+    case .installSnapshotReply(let reply): if case .installed(let index) = reply.outcome { index } else { nil }
+    default: nil
+    }
   }
 }
 

@@ -2,6 +2,9 @@ import Simulator
 import Vocabulary
 
 /// Checks how a follower handles AppendEntries (Figure 2, AppendEntries RPC, Receiver implementation).
+///
+/// A follower may rely on what its own leader sends, and on how that leader reads a reply. A departure from Figure 2 is
+/// therefore unsafe only if it does harm in this run, and otherwise breaks a convention.
 extension LogRules {
   /// Checks the follower's log, its reply, and its commit index.
   func checkReceiver(of request: AppendEntries, _ change: LogChange, in step: Step) throws(Violation) {
@@ -28,7 +31,7 @@ extension LogRules {
     }
     let verified = verifiedIndex(after: request, isStored, change, in: step)
     try checkReply(to: request, isStored, verified, in: step)
-    try checkCommitted(by: request, isStored, verified, in: step)
+    try checkCommitted(by: request, isStored, verified, change, in: step)
   }
 
   /// Returns the index through which the follower can know that its log matches the sender's. It is safe to acknowledge
@@ -55,16 +58,20 @@ extension LogRules {
     let matching = zip(log[start...], request.entries).prefix { $0.term == $1.term }.count
     let isComplete = matching == request.entries.count
     let removed = isComplete ? 0 : log.count - start - matching
-    try require(
-      change.removed.isEmpty || !isComplete, .safety(.durability),
+    try conventions.require(
+      change.removed.isEmpty || !isComplete,
+      isObsolete(change, in: request.term) ? .convention(.durability) : .safety(.durability),
       """
       \(id) already has every entry in the request, which may be stale. Expected its log to stay unchanged, but it \
       removed the entries starting at index \(change.kept + 1), which it may have acknowledged.
       """)
     let expected = request.entries[matching...]
     let hasSameCounts = change.removed.count == removed && change.added.count == expected.count
-    // A follower may safely store less than it was sent, provided that it does not acknowledge the rest.
-    var isPartial: Bool { change.isEmpty || change.removed.count == removed && expected.starts(with: change.added) }
+    // A follower may safely do only a part of the work, provided that it does not acknowledge the rest.
+    var isPartial: Bool {
+      guard !change.added.isEmpty else { return change.kept >= start + matching }
+      return change.removed.count == removed && expected.starts(with: change.added)
+    }
     try conventions.require(
       change.removed.count == removed && change.added.elementsEqual(expected),
       isPartial ? .convention(.logMatching) : .safety(.logMatching),
@@ -74,6 +81,12 @@ extension LogRules {
       \(change.kept), removed \(change.removed.count) and appended \
       \(change.added.count)\(hasSameCounts ? " with different contents" : "").
       """)
+  }
+
+  /// Returns whether the removed entries are from earlier terms, and lie beyond the log that this term's leader had when
+  /// it was elected. None of them can be committed.
+  private func isObsolete(_ change: LogChange, in term: Term) -> Bool {
+    change.kept >= inheritedCounts[term] ?? .max && change.removed.allSatisfy { $0.term < term }
   }
 
   private func checkReply(to request: AppendEntries, _ isStored: Bool, _ verified: Index, in step: Step)
@@ -118,25 +131,29 @@ extension LogRules {
   ) throws(Violation) {
     let id = step.server
     try conventions.require(
-      request.term >= term, index > .zero ? .safety(.staleTerm) : .convention(.staleTerm),
+      request.term >= term, .convention(.staleTerm),
       """
       \(id) is in term \(term). Expected it to refuse a request from the leader of term \(request.term), but it \
       accepted the request.
       """)
+    // Every leader counts an acknowledgment of the entries that it sent. It may ignore any other claim, so
+    // `checkLeader` judges those.
+    let isFalseCopy =
+      request.term == term && min(index, request.lastIndex) > max(verified, request.previous.index, request.commitIndex)
+    let check: Check = isFalseCopy ? .safety(.logMatching) : .convention(.logMatching)
     try conventions.require(
-      isStored, index > verified ? .safety(.logMatching) : .convention(.logMatching),
+      isStored, check,
       """
       \(id) has no entry at the request's previous position, \(request.previous), but replied that its log matches \
       through index \(index).
       """)
     guard isStored else { return }
-    try require(
-      index <= verified || index > request.lastIndex, .safety(.logMatching),
+    try conventions.require(
+      min(index, request.lastIndex) <= verified, check,
       "\(id) reported a match through index \(index), but stores the leader's entries only through index \(verified).")
     try conventions.require(
       // Committed entries match every leader's log.
-      index <= max(request.lastIndex, step.before?.commitIndex ?? .zero),
-      index > verified ? .safety(.followerProgress) : .convention(.followerProgress),
+      index <= max(request.lastIndex, step.before?.commitIndex ?? .zero), .convention(.followerProgress),
       """
       Expected \(id) to report a match through index \(request.lastIndex), where the request ends, but it reported \
       index \(index).\(index > verified ? " Entries beyond the request may come from another leader." : "")
@@ -155,15 +172,17 @@ extension LogRules {
 
   /// Step 5 in Figure 2: the commit index advances to the minimum of leaderCommit and the request's last index.
   private func checkCommitted(
-    by request: AppendEntries, _ isStored: Bool, _ verified: Index, in step: Step
+    by request: AppendEntries, _ isStored: Bool, _ verified: Index, _ change: LogChange, in step: Step
   ) throws(Violation) {
     guard let before = step.before?.commitIndex, let after = step.after?.commitIndex else { return }
     let id = step.server
     let expected = isStored ? max(before, min(request.commitIndex, request.lastIndex, verified)) : before
+    var isCommitted: Bool {
+      after <= max(knownCommitIndex(before: step), min(request.commitIndex, verified))
+        || after.intValue <= change.kept && committed.starts(with: logs[id.number - 1].prefix(after.intValue))
+    }
     try conventions.require(
-      after == expected,
-      after > max(knownCommitIndex(before: step), min(request.commitIndex, verified))
-        ? .safety(.stateMachineSafety) : .convention(.replication),
+      after == expected, isCommitted ? .convention(.replication) : .safety(.stateMachineSafety),
       """
       \(id) had commit index \(before) and received a request that ends at index \(request.lastIndex), with \
       leaderCommit \(request.commitIndex).\(isStored ? "" : " The request must be rejected.") Expected its commit \

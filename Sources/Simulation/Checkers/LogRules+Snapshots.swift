@@ -144,12 +144,7 @@ extension LogRules {
     let isHeld = isCurrent && !isNeeded
     // `checkBase` has verified the contents of a new snapshot, whoever sent it and however the follower assembled it.
     let isInstalled = after.base == last && !logs[serverIndex].holds(last)
-    try require(
-      !isInstalled || after.last == last, .safety(.logMatching),
-      """
-      \(id) installed a snapshot through \(last), an entry that its log did not contain. Expected it to discard its \
-      log (Figure 13), but the log ends at \(after.last). In other logs, those entries follow a different prefix.
-      """, advice: "Keep the entries after a snapshot only if the log has its last index with the same term.")
+    if isInstalled { try checkDiscarded(by: id, change, installing: last) }
     try require(
       isInstalled || change.isEmpty, .safety(isHeld ? .durability : .installation),
       """
@@ -168,7 +163,7 @@ extension LogRules {
       its commit index was \(before.commitIndex). Expected its commit index to be \(expected), but it is \
       \(after.commitIndex).
       """)
-    try checkReply(to: chunk, isDone: isHeld || isInstalled, verified, in: step)
+    try checkReply(to: chunk, isDone: isHeld || isInstalled, in: step)
     try conventions.require(
       isInstalled == isComplete, .convention(.installation),
       """
@@ -182,12 +177,27 @@ extension LogRules {
     if isComplete || isInstalled { incoming[serverIndex] = IncomingSnapshot() }
   }
 
+  /// Step 7 in Figure 13. Keeping the conflicting entries after the snapshot does no harm, unless they move.
+  private func checkDiscarded(by id: ServerID, _ change: LogChange, installing last: LogPosition) throws(Violation) {
+    let remaining = change.added.dropFirst(last.index.intValue - change.kept)
+    try conventions.require(
+      remaining.isEmpty,
+      logs[id.number - 1].dropFirst(last.index.intValue).starts(with: remaining)
+        ? .convention(.logMatching) : .safety(.logMatching),
+      """
+      \(id) installed a snapshot through \(last), an entry that its log did not contain. Expected it to discard its \
+      log (Figure 13), but it has \(count(remaining.count)) after the snapshot. In other logs, those entries follow a \
+      different prefix.
+      """, advice: "Keep the entries after a snapshot only if the log has its last index with the same term.")
+  }
+
   private func reasonToKeepLog(of chunk: InstallSnapshot, _ isCurrent: Bool, _ isNeeded: Bool) -> String {
     guard isCurrent else { return "was sent in an older term" }
     return isNeeded ? "it has not installed" : "ends at \(chunk.snapshot.last), an entry that it already has"
   }
 
-  private func checkReply(to chunk: InstallSnapshot, isDone: Bool, _ verified: Index, in step: Step) throws(Violation) {
+  /// A snapshot has only committed entries, so `checkLeader` judges whether a wrong reply does harm.
+  private func checkReply(to chunk: InstallSnapshot, isDone: Bool, in step: Step) throws(Violation) {
     let (id, last) = (step.server, chunk.snapshot.last)
     let count = incoming[id.number - 1].count
     for case .send(.installSnapshotReply(let reply), _) in step.effects {
@@ -198,8 +208,7 @@ extension LogRules {
           "Expected \(id) to accept a request from the leader of its own term, \(reply.term), but it refused.")
       case .installed(let index):
         try conventions.require(
-          isDone && index == last.index,
-          index > verified ? .safety(.installation) : .convention(.installation),
+          isDone && index == last.index, .convention(.installation),
           """
           \(id) received a chunk of the snapshot through \(last)\(isDone ? "" : ", which is still incomplete"). \
           Expected it to reply \

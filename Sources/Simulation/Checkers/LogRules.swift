@@ -49,6 +49,8 @@ package struct LogRules: Sendable {
   var transferTerms: [Term]
   /// The term in which each element of `committed` was committed.
   private var commitTerms: [Term] = []
+  /// The number of entries from earlier terms in the log of each term's leader.
+  private(set) var inheritedCounts: [Term: Int] = [:]
   let configuration: Configuration
   private let compactsLog: Bool
   /// The servers that lost their disks and start without a configuration.
@@ -104,7 +106,7 @@ package struct LogRules: Sendable {
       try checkBase(of: state, in: step)
       let change = change(to: state, in: step)
       try checkChange(change, in: step)
-      try adopt(change, of: serverIndex)
+      try adopt(change, of: serverIndex, base: state.base)
       try checkConfiguration(of: step, change)
     }
     unknown.remove(step.server)
@@ -184,7 +186,10 @@ package struct LogRules: Sendable {
   }
 
   /// Rule 1. Compares each entry with the first entry ever seen at its position.
-  private mutating func adopt(_ change: LogChange, of serverIndex: Int) throws(Violation) {
+  ///
+  /// A follower may keep conflicting entries after a snapshot, so their predecessor can be the log's base. They never
+  /// pass a consistency check, and the checks on votes and commits judge any use of them.
+  private mutating func adopt(_ change: LogChange, of serverIndex: Int, base: LogPosition) throws(Violation) {
     guard !change.isEmpty else { return }
     logs[serverIndex].removeLast(change.removed.count)
     acknowledged[serverIndex] = min(acknowledged[serverIndex], Index(UInt64(change.kept)))
@@ -197,7 +202,7 @@ package struct LogRules: Sendable {
         continue
       }
       try require(
-        first.entry == entry && first.previous == previous, .safety(.logMatching),
+        first.entry == entry && (first.previous == previous || previous == base), .safety(.logMatching),
         """
         Expected S\(serverIndex + 1)'s entry at \(position) to be \(first.entry.content), preceded by \
         \(first.previous), as in another log, but it is \(entry.content), preceded by \(previous).
@@ -214,10 +219,11 @@ package struct LogRules: Sendable {
   }
 
   /// Rule 4.
-  private func checkNewLeader(_ step: Step) throws(Violation) {
+  private mutating func checkNewLeader(_ step: Step) throws(Violation) {
     guard let after = step.after, after.isLeader, step.before?.isLeader != true || step.before?.term != after.term
     else { return }
     let log = logs[step.server.number - 1]
+    inheritedCounts[after.term] = log.count - log.reversed().prefix { $0.term == after.term }.count
     // A server may win an election late, after its term is over. It need not have entries committed in later terms.
     guard let offset = commitTerms.lastIndex(where: { $0 < after.term }) else { return }
     let last = LogPosition(term: committed[offset].term, index: Index(UInt64(offset + 1)))
@@ -350,7 +356,7 @@ extension [Entry] {
   }
 
   /// Returns whether the log contains an entry at this position. Every log contains the origin.
-  func holds(_ position: LogPosition) -> Bool {
+  package func holds(_ position: LogPosition) -> Bool {
     guard position != .origin else { return true }
     let offset = position.index.intValue - 1
     return indices.contains(offset) && self[offset].term == position.term

@@ -26,6 +26,8 @@ public struct Violation: Error, Hashable {
   package var site: CheckSite
   /// What the check covers, if the title of its test does not describe it.
   package var checkTitle: String?
+  /// The input that the test wrote itself, if that matters for the category.
+  package var scriptedInput: String?
 
   /// Creates a violation whose category is inferred from the property.
   public init(

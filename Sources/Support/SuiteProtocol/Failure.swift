@@ -42,7 +42,7 @@ package struct Failure: Codable, Equatable, Sendable {
   /// What the failed check covers, if the test's title does not describe it.
   package var title: String?
   package var inconclusive: Inconclusive?
-  /// If the test wrote a message of an unsafe run, this says which correct peer would send it.
+  /// The input that the test wrote itself, if the run was unsafe, or if that input makes the failure a convention.
   package var scriptedPeer: String?
   /// The parts of the report. They are passed in the event stream, but are not part of this type's encoding.
   package var diagnosis: Diagnosis?

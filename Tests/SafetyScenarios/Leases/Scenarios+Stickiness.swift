@@ -26,11 +26,11 @@ extension Scenarios where Server: LeadershipTransferring {
           try prepare(&cluster)
           // Without a leader, S2 starts elections, none of which may claim to be a transfer.
           if !restarts { try cluster.explore { try $0.run(for: .milliseconds(600)) } }
-          let all = try requests + cluster.newerSnapshot()
+          let all = try (requests + cluster.snapshots()).filter { !cluster.isForeign($0, from: 1, to: 2) }
           let cases = all.map { ($0, nil) } + disturbances(in: cluster).map { (requests[0], Optional($0)) }
           for (request, disturb) in cases {
             try cluster.explore { cluster in
-              try cluster.obtainAcknowledgment(of: request)
+              try cluster.expectAcknowledgment(in: cluster.inject(request, from: 1, to: 2))
               if restarts { try cluster.restart(2) }
               try disturb?(&cluster)
               try cluster.expectPromiseKept()
@@ -41,14 +41,33 @@ extension Scenarios where Server: LeadershipTransferring {
     }
   }
 
+  /// S2 acknowledges the first chunk of a snapshot, shortly before its earlier promise ends.
+  package func acknowledgedChunk() {
+    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+      for _ in 1...2 { try cluster.campaign(1) }
+      cluster.dropAll()
+      try cluster.startTerm(of: 1, with: [3])
+      try cluster.commitLog(of: 1, with: [3])
+      try cluster.compact(1)
+      cluster.dropAll()
+      try cluster.beginTransfer(from: 1, to: 2)
+      let chunk = try cluster.intercept(.installSnapshot, from: 1, to: 2)
+      for id: ServerID in [1, 3] { try cluster.crash(id) }
+      cluster.dropAll()
+      try cluster.run(for: .milliseconds(140))
+      try cluster.expectAcknowledgment(in: cluster.deliver(chunk))
+      try cluster.expectPromiseKept()
+    }
+  }
+
   /// What S2 may have done before the request arrives.
   private var states: [Script] {
     let all = voters([1, 2, 3])
     func following(in term: Term, _ last: Configuration? = nil, then next: @escaping Script = { _ in }) -> Script {
       { cluster in
         let log = [Entry(term: 1, .configuration(all)), Entry(term: 1, last.map { .configuration($0) } ?? .noop)]
-        let request = cluster.append(log, after: .origin, of: term, committed: 2, number: term == 3 ? 1 : 90)
-        try cluster.inject(request, from: 1, to: 2)
+        try cluster.send(log, committed: 2, to: 2)
+        if term > 1 { try cluster.inject(cluster.firstRequest(of: term, number: term == 3 ? 1 : 90), from: 1, to: 2) }
         // The earlier promise is almost over, so it cannot stand in for the new one.
         try cluster.run(for: .milliseconds(140))
         try next(&cluster)
@@ -59,6 +78,10 @@ extension Scenarios where Server: LeadershipTransferring {
       { _ in }, following(in: 3), following(in: 2),
       following(in: 3, Configuration(voters: [1, 3], learners: [2])), following(in: 3, voters([1, 3])),
       following(in: 3, voters([2, 3])),
+      following(in: 3) { cluster in
+        try cluster.send(entries([3], after: 2), after: at(1, 2), to: 2)
+        try cluster.run(for: .milliseconds(140))
+      },
       following(in: 3) { cluster in
         try cluster.run(for: .milliseconds(11))
         try cluster.inject(.preVote(PreVote(term: 4, number: 1, last: at(3, 99))), from: 3, to: 2)
@@ -83,11 +106,10 @@ extension Scenarios where Server: LeadershipTransferring {
     ]
   }
 
-  /// A heartbeat, new entries, a conflict, and chunks of a new and an outdated snapshot.
+  /// A new entry, a heartbeat and a conflict.
   private var requests: [Message] {
-    let appends: [(LogPosition, [Entry])] = [(.origin, []), (at(1, 2), entries([1], after: 2)), (at(2, 9), [])]
+    let appends = [(at(1, 2), entries([3], after: 2)), (at(3, 3), []), (at(2, 9), entries([3], after: 9))]
     return appends.map { .appendEntries(AppendEntries(term: 3, number: 2, previous: $0, entries: $1, commitIndex: 0)) }
-      + [at(2, 9), at(1, 1)].map { .installSnapshot(chunk(0..<1, of: snapshot([1, 2], through: $0))) }
   }
 
   /// Events that do not prove that S1's lease is over.
@@ -103,29 +125,32 @@ extension Scenarios where Server: LeadershipTransferring {
     ]
     let fromLeader: [Message] = [
       .requestVoteInTransfer(RequestVote(term: 3, last: at(2, 9))), .timeoutNow(TimeoutNow(term: 2)),
-      cluster.append([], after: .origin, of: 2),
+      cluster.firstRequest(of: 2),
     ]
-    return (grants + fromRival).map { message in { try $0.inject(message, from: 3, to: 2) } }
+    let possible = (grants + fromRival).filter { !cluster.isForeign($0, from: 3, to: 2) }
+    return possible.map { message in { try $0.inject(message, from: 3, to: 2) } }
       + fromLeader.map { message in { try $0.inject(message, from: 1, to: 2) } } + [{ try $0.compact(2) }]
   }
 }
 
 extension CheckedCluster where Server: CompactedLog {
-  /// Uses S3 to produce a snapshot beyond S2's commit index, in a single chunk.
-  fileprivate mutating func newerSnapshot() throws -> [Message] {
-    let log = committed + entries([1, 3], after: commitIndex(2))
+  /// Uses S3 to produce a snapshot of what S2 has committed, if anything, and a newer one. Each has a single chunk.
+  fileprivate mutating func snapshots() throws -> [Message] {
     try start(3)
-    try inject(append(log, after: .origin, of: 3, committed: Index(UInt64(log.count))), from: 1, to: 3)
-    try compact(3)
-    let chunks = try chunks(of: 3, in: 3, size: 1 << 20)
+    var snapshots: [Message] = []
+    for log in [committed, committed + entries([3, 3], after: commitIndex(2))] where !log.isEmpty {
+      try send(log, committed: Index(UInt64(log.count)), to: 3)
+      try compact(3)
+      snapshots += try chunks(of: 3, in: 3, size: .max)
+    }
     try crash(3)
-    return chunks
+    return snapshots
   }
 
   fileprivate var isCampaigning: Bool { !inFlight(.preVote).isEmpty || !inFlight(.requestVote).isEmpty }
 
-  fileprivate mutating func obtainAcknowledgment(of request: Message) throws {
-    let step = try inject(request, from: 1, to: 2)
+  /// Requires that S2 has acknowledged a request, and drops its reply.
+  fileprivate mutating func expectAcknowledgment(in step: Step) throws {
     let isAcknowledged = step.answer?.outcome ?? .refused != .refused || step.installation ?? .refused != .refused
     try require(isAcknowledged, .progress(.roles), "Expected S2 to acknowledge its leader's request, but it did not.")
     dropAll()

@@ -11,9 +11,7 @@ extension Scenarios where Server: Reconfigurable {
     lab.examine(servers: 3, absent: [1], link: inOrder) { cluster in
       let both = joint([1, 2, 3], [2, 3])
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .configuration(both))]
-      for id: ServerID in [2, 3] {
-        try cluster.inject(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: id)
-      }
+      for id: ServerID in [2, 3] { try cluster.send(log, committed: 2, to: id) }
       // Wait until S2 and S3 are no longer sticky.
       try cluster.run(for: .milliseconds(150))
       cluster.dropAll()
@@ -78,7 +76,7 @@ extension Scenarios where Server: Reconfigurable {
   ) {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let change = [joint([1, 2, 3], [2, 3]), voters([2, 3])].map { Entry(term: 1, .configuration($0)) }
-      try cluster.inject(cluster.append(change, after: .origin, of: 1), from: 1, to: 2)
+      try cluster.send(change, to: 2)
       try cluster.expect(2, inForce: voters([2, 3]), "S2 received C_old,new and C_new")
       try cluster.inject(try message(&cluster), from: 3, to: 2)
       try cluster.expect(2, inForce: voters([1, 2, 3]), "C_old,new and C_new were replaced by \(replacement)")

@@ -64,7 +64,7 @@ extension Scenarios where Server: Reconfigurable {
   package func voterOutsideConfiguration() {
     lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
       let change = [Entry(term: 1, .noop), Entry(term: 1, .configuration(voters([1, 3])))]
-      try cluster.inject(cluster.append(change, after: .origin, of: 1, committed: 1), from: 1, to: 2)
+      try cluster.send(change, committed: 1, to: 2)
       try require(
         cluster.log(2) == change, .progress(.replication), "Expected S2 to store two entries, but it did not.")
       try require(
@@ -89,7 +89,7 @@ extension Scenarios where Server: Reconfigurable {
   package func foreignCandidate() {
     lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 3, 4], link: inOrder) { cluster in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .command([1]))]
-      try cluster.inject(cluster.append(log, after: .origin, of: 1, committed: 2), from: 1, to: 2)
+      try cluster.send(log, committed: 2, to: 2)
       try cluster.run(for: .milliseconds(150))
       for (last, isGranted) in [(at(1, 1), false), (at(1, 3), true)] {
         let step = try cluster.inject(cluster.request(of: cluster.term(2).next, last: last), from: 4, to: 2)

@@ -76,7 +76,7 @@ extension Scenarios where Server: ReplicatedLog {
       try cluster.replicate(from: 1, to: [2])
       cluster.dropAll()
       // A higher term deposes S1, which then wins another election.
-      try cluster.inject(cluster.reply(.refused, of: 5), from: 3, to: 1)
+      try cluster.depose(1, in: 5)
       try cluster.startTerm(of: 1, with: [2])
       let known = cluster.progress(of: 2, at: 1)
       try require(
@@ -100,7 +100,7 @@ extension Scenarios where Server: ReplicatedLog {
       // S2 acknowledges three entries from term 1, and copies of its replies are delayed.
       let late = try record(.appendEntriesReply, ["a", "b"], in: &cluster)
       cluster.dropAll()
-      try cluster.inject(cluster.reply(.refused, of: 4), from: 5, to: 1)
+      try cluster.depose(1, in: 4)
       try cluster.startTerm(of: 1, with: [2, 3])
       for reply in late { try cluster.deliver(reply) }
       try require(

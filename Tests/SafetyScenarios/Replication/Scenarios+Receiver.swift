@@ -28,7 +28,7 @@ extension Scenarios where Server: ReplicatedLog {
     for previous in [at(1, 3), at(2, 2), at(1, 9), at(2, 1)] {
       examineFollower([1, 1]) { cluster in
         let step = try cluster.inject(
-          cluster.append(entries([2], after: previous.index), after: previous, of: 2), from: 1, to: 2)
+          cluster.append(entries([3], after: previous.index), after: previous, of: 3), from: 1, to: 2)
         guard case .conflict(at: previous, _)? = step.answer?.outcome else {
           throw Violation(
             .convention(.logMatching),
@@ -37,7 +37,6 @@ extension Scenarios where Server: ReplicatedLog {
             that position, but it did not.
             """)
         }
-
       }
     }
   }
@@ -47,6 +46,7 @@ extension Scenarios where Server: ReplicatedLog {
     examineFollower([1, 1, 1, 1]) { cluster in
       try cluster.inject(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 1, to: 2)
       try expectTerms([1, 1, 2], cluster, "S2 received an entry from term 2 after position 1.2")
+      guard !lab.checksOnlySafety else { return }
       try cluster.inject(cluster.append(entries([1, 3], after: 1), after: at(1, 1), of: 3), from: 1, to: 2)
       try expectTerms([1, 1, 3], cluster, "S2 received a matching entry followed by a conflicting one")
     }
@@ -55,13 +55,21 @@ extension Scenarios where Server: ReplicatedLog {
   /// A delayed request does not truncate the log.
   package func delayedRequest() {
     examineFollower([1]) { cluster in
-      let first = cluster.append(entries([2], after: 1), after: at(1, 1), of: 2)
-      let both = cluster.append(entries([2, 2], after: 1), after: at(1, 1), of: 2)
-      try cluster.inject(both, from: 1, to: 2)
-      for old in [first, both, cluster.append([], after: at(1, 1), of: 2), cluster.append([], after: .origin, of: 2)] {
-        try cluster.inject(old, from: 1, to: 2)
-        try expectTerms([1, 2, 2], cluster, "S2 received the delayed request \"\(old)\"")
+      func expectNoChange(after requests: [Message]) throws {
+        for request in requests {
+          try cluster.inject(request, from: 1, to: 2)
+          try expectTerms([1, 2, 2], cluster, "S2 received the delayed request \"\(request)\"")
+        }
       }
+      try cluster.send(entries([2, 2], after: 1), after: at(1, 1), to: 2)
+      try expectNoChange(after: [
+        cluster.append(entries([2], after: 1), after: at(1, 1), of: 2), cluster.append([], after: at(2, 2), of: 2),
+      ])
+      guard !lab.checksOnlySafety else { return }
+      try expectNoChange(after: [
+        cluster.append(entries([2, 2], after: 1), after: at(1, 1), of: 2), cluster.append([], after: at(1, 1), of: 2),
+        cluster.append([], after: .origin, of: 2),
+      ])
     }
   }
 
@@ -103,8 +111,7 @@ extension Scenarios where Server: ReplicatedLog {
         try cluster.inject(message, from: 1, to: 2)
         try require(
           cluster.commitIndex(2) == committed,
-
-          cluster.commitIndex(2) > committed ? .safety(.stateMachineSafety) : .convention(.replication),
+          .convention(cluster.commitIndex(2) > committed ? .stateMachineSafety : .replication),
           """
           Expected commit index \(committed) after S2 received "\(message)" from its leader, but got \
           \(cluster.commitIndex(2)).

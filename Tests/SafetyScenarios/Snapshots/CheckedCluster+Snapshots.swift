@@ -59,7 +59,7 @@ extension CheckedCluster where Server: CompactedLog {
       throw Violation(.progress(.coverage), "Expected \(id) to have a snapshot, but it has none.")
     }
     return stride(from: 0, to: snapshot.data.count, by: size).map { start in
-      .installSnapshot(chunk(start..<min(start + size, snapshot.data.count), of: snapshot, in: term))
+      .installSnapshot(chunk(start..<start + min(size, snapshot.data.count - start), of: snapshot, in: term))
     }
   }
 

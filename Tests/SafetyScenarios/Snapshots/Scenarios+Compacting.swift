@@ -27,6 +27,7 @@ extension Scenarios where Server: CompactedLog {
       cluster.partition([1], from: [2, 3])
       try cluster.accept(command("open"), by: 1)
       guard var server = cluster.simulation.server(1) else { return }
+      if cases.contains(where: { $0.index > 4 }) { useForeignInput("a snapshot of uncommitted entries") }
       // A server that has already taken a snapshot on its own ignores the settings, but is not unsafe.
       let earlier = server.persistent.snapshot
       for (index, expected, base) in cases {
@@ -34,7 +35,7 @@ extension Scenarios where Server: CompactedLog {
         let saved = server.persistent.snapshot
         try require(
           saved.map { $0 == earlier || $0.data == [UInt8(clamping: $0.last.index.intValue)] } ?? true,
-          index <= 4 ? .safety(.compaction) : .convention(.compaction),
+          .safety(.compaction),
           "S1 was given a snapshot through index \(index), but saved it as one through \(saved?.last ?? .origin).")
         try lab.enforcing(.compaction).conventions.require(
           answer == expected && server.base.index == base, .convention(.compaction),
@@ -52,10 +53,9 @@ extension Scenarios where Server: CompactedLog {
   private func examineCompactedFollower(_ story: @escaping (inout CheckedCluster<Server>) throws -> Void) {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(2)
-      try cluster.inject(cluster.append(entries([1, 1, 1]), after: .origin, of: 1, committed: 3), from: 1, to: 2)
+      try cluster.send(entries([1, 1, 1]), committed: 3, to: 2)
       try cluster.compact(2)
-      let rest = entries([1, 1, 1], after: 3)
-      try cluster.inject(cluster.append(rest, after: at(1, 3), of: 1, committed: 5), from: 1, to: 2)
+      try cluster.send(entries([1, 1, 1], after: 3), after: at(1, 3), committed: 5, to: 2)
       try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: "S2 compacted its log through index 3")
       try story(&cluster)
     }
@@ -64,6 +64,9 @@ extension Scenarios where Server: CompactedLog {
   /// AppendEntries succeeds and removes nothing whether it starts before, at or after the base.
   package func entriesBeforeBase() {
     examineCompactedFollower { cluster in
+      try cluster.send(entries([1, 1, 1, 1, 1, 1]), committed: 5, to: 2)
+      try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: "S2 received each of its entries again")
+      guard !lab.checksOnlySafety else { return }
       for previous in Index(0)...6 {
         for number in 0...(6 - previous.intValue) {
           let batch = entries([Term](repeating: 1, count: number), after: previous)
@@ -96,14 +99,14 @@ extension Scenarios where Server: CompactedLog {
   package func commitBeforeBase() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(2)
-      try cluster.inject(cluster.append(entries([1, 1, 1]), after: .origin, of: 1, committed: 3), from: 1, to: 2)
+      try cluster.send(entries([1, 1, 1]), committed: 3, to: 2)
       try cluster.compact(2)
       // These two entries are uncommitted, so a later leader may replace them.
-      try cluster.inject(cluster.append(entries([1, 1], after: 3), after: at(1, 3), of: 1), from: 1, to: 2)
+      try cluster.send(entries([1, 1], after: 3), after: at(1, 3), to: 2)
       let request = cluster.append(entries([1], after: 1), after: at(1, 1), of: 2, committed: 5)
       try cluster.inject(request, from: 3, to: 2)
       try require(
-        cluster.commitIndex(2) <= 3, .safety(.stateMachineSafety),
+        cluster.commitIndex(2) <= 3, .convention(.stateMachineSafety),
         """
         S2's log has base 1.3 and ends at 1.5. S3, the leader of term 2, sent entry 1.2 with commit index 5. Expected \
         S2's commit index to stay at 3, because its entries 4 and 5 may differ from S3's, but it is \
@@ -129,6 +132,7 @@ extension Scenarios where Server: CompactedLog {
       try cluster.accept(command("b"), by: 1)
       try cluster.replicate(from: 1, to: [3])
     }
+    guard !lab.checksOnlySafety else { return }
     examineCompactedFollower { cluster in
       let request = cluster.append(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), of: 2, committed: 6)
       try cluster.inject(request, from: 1, to: 2)
@@ -155,7 +159,7 @@ extension Scenarios where Server: CompactedLog {
   package func voteAfterCompaction() {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(2)
-      try cluster.inject(cluster.append(entries([1, 1, 2]), after: .origin, of: 2, committed: 3), from: 1, to: 2)
+      try cluster.send(entries([1, 1, 2]), committed: 3, to: 2)
       try cluster.compact(2)
       try cluster.endStickiness()
       for (last, isGranted) in [(at(1, 9), false), (at(2, 2), false), (at(2, 3), true)] {
@@ -197,14 +201,13 @@ extension Scenarios where Server: CompactedLog {
           In a cluster with \(count(voters.count, "voter")), S1 started with a log that ends at 1.7. Expected the log \
           to end at index \(last) after startup, but it ends at \(server.status.last).
           """)
-        _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
-        _ = server.timerFired(.election)
+        if !server.status.isLeader { _ = server.timerFired(.election) }
         if server.status.last.term != server.status.term { _ = server.propose(command("first")) }
         let isCommitted = server.status.commitIndex == server.status.last.index
         try require(
           isCommitted == (voters == [1]), isCommitted ? .safety(.leaderCompleteness) : .progress(.replication),
           """
-          In a cluster with \(count(voters.count, "voter")), S1's election timer expired in term 9. Expected it to \
+          In a cluster with \(count(voters.count, "voter")), S1 restarted and began an election. Expected it to \
           \(voters == [1] ? "become leader and commit its whole log" : "commit nothing"), but it is \
           \(server.status.role) with commit index \(server.status.commitIndex) and a log that ends at \
           \(server.status.last).

@@ -22,15 +22,15 @@ private struct Logs {
 
   /// The logs that a follower may have, each with the number of entries that it shares with the leader.
   var followers: [(log: [Entry], shared: Int)] {
-    [1, 4, 7].map { (Array(leader.prefix($0)), $0) } + [1, 4].map { (Array(leader[..<2] + conflicting[..<$0]), 2) }
+    [2, 4, 7].map { (Array(leader.prefix($0)), $0) } + [1, 4].map { (Array(leader[..<2] + conflicting[..<$0]), 2) }
   }
 
-  /// Returns the leader's request with the entries at these offsets.
-  func request(_ range: Range<Int>, committed: Int) -> Message {
-    let previous =
-      range.lowerBound == 0 ? .origin : at(leader[range.lowerBound - 1].term, Index(UInt64(range.lowerBound)))
+  /// Returns the leader's request with the entry at this offset.
+  func request(_ offset: Int, committed: Int) -> Message {
+    let previous = at(leader[offset - 1].term, Index(UInt64(offset)))
+    let commitIndex = Index(UInt64(min(committed, offset + 1)))
     return .appendEntries(
-      AppendEntries(term: 3, previous: previous, entries: Array(leader[range]), commitIndex: Index(UInt64(committed))))
+      AppendEntries(term: 3, previous: previous, entries: [leader[offset]], commitIndex: commitIndex))
   }
 }
 
@@ -42,72 +42,25 @@ extension Scenarios where Server: CompactedLog {
     let logs = Logs(withConfigurations: withConfigurations)
     lab.examine(servers: withConfigurations ? 4 : 3, voters: [1, 2, 3], absent: [1, 4], settings: manualSnapshots) {
       cluster in
-      let snapshots = try [2, 4, 5].map { count in
-        try cluster.inject(logs.request(0..<count, committed: count), from: 1, to: 3)
+      let snapshots = try [2, 4, 5].flatMap { count in
+        try cluster.send(Array(logs.leader[..<count]), committed: Index(UInt64(count)), to: 3)
         try cluster.compact(3)
-        return try cluster.chunks(of: 3, in: 3, size: 20)
+        return try cluster.chunks(of: 3, in: 3, size: .max)
       }
-      let ranges = [0..<1, 0..<7, 1..<1, 1..<3, 2..<2, 2..<3, 3..<5, 4..<4, 4..<7, 6..<7]
-      // Entries may also arrive between the chunks of a snapshot.
-      let interleaved = snapshots.flatMap { chunks in
-        [1, 7].map { [chunks[0], logs.request(0..<7, committed: $0)] + chunks.dropFirst() }
-      }
-      let inputs = snapshots + interleaved + ranges.map { [logs.request($0, committed: 5)] }
+      let inputs = snapshots + [2, 3, 4, 6].map { logs.request($0, committed: 5) }
       // This follower has already installed a snapshot in the leader's term.
       try cluster.explore { cluster in
-        for message in snapshots[0] { try cluster.inject(message, from: 1, to: 2) }
-        for messages in inputs { try cluster.explore { try $0.deliverTwice(messages, logs) } }
+        try cluster.inject(snapshots[0], from: 1, to: 2)
+        try cluster.deliverTwice(eachOf: inputs, logs)
+        for offset in 2..<7 { try cluster.inject(logs.request(offset, committed: 2), from: 1, to: 2) }
+        try cluster.deliverTwice(eachOf: snapshots, logs)
       }
       for (log, shared) in logs.followers {
         for (compacts, restarts) in [(false, false), (false, true), (true, false), (true, true)] {
           try cluster.explore { cluster in
             try cluster.prepareFollower(log, committed: min(shared, 4), compacts: compacts, restarts: restarts)
-            for messages in inputs { try cluster.explore { try $0.deliverTwice(messages, logs) } }
+            try cluster.deliverTwice(eachOf: inputs, logs)
           }
-        }
-      }
-    }
-  }
-
-  /// A transfer stops after any chunk, the term changes in one of several ways, and a new leader sends the rest.
-  package func everyInterruptedTransfer() {
-    examineInstallation { cluster, chunks in
-      let others = try cluster.chunks(of: 3, in: 2)
-      let interruptions: [(inout CheckedCluster<Server>) throws -> Void] = [
-        { _ in }, { try $0.campaign(2) }, { try $0.depose(2) }, { try $0.restart(2) },
-        { try $0.inject($0.request(of: 2, last: at(1, 5)), from: 3, to: 2) },
-        { try $0.inject($0.append([], after: .origin, of: 2), from: 3, to: 2) },
-      ]
-      for count in 1..<chunks.count {
-        try cluster.inject(chunks[count - 1], from: 1, to: 2)
-        try cluster.endStickiness()
-        for interrupt in interruptions {
-          try cluster.explore { cluster in
-            try interrupt(&cluster)
-            for chunk in others[count...] { try cluster.inject(chunk, from: 3, to: 2) }
-            try require(
-              cluster.base(2) == .origin, .safety(.installation),
-              """
-              S2 installed a snapshot from chunks of both S1 and S3. Expected it to keep them apart, because two \
-              servers may encode the same state differently.
-              """)
-          }
-        }
-      }
-    }
-  }
-
-  /// One leader sends two snapshots, and each chunk that arrives is from either one.
-  package func everyMixOfSnapshots() {
-    examineInstallation { cluster, old in
-      try cluster.inject(cluster.append(entries([1], after: 5), after: at(1, 5), of: 1, committed: 6), from: 1, to: 3)
-      try cluster.compact(3)
-      let new = try cluster.chunks(of: 3, in: 1)
-      let mixes = zip(old, new).reduce([[Message]()]) { mixes, pair in mixes.flatMap { [$0 + [pair.0], $0 + [pair.1]] }
-      }
-      for mix in mixes {
-        try cluster.explore { cluster in
-          for chunk in mix + new + old { try cluster.inject(chunk, from: 1, to: 2) }
         }
       }
     }
@@ -118,7 +71,7 @@ extension Scenarios where Server: CompactedLog {
     lab.examine(servers: 1) { _ in
       let empty = snapshot([])
       var server = try lab.start(2, in: voters([1, 2, 3])).server
-      let request = AppendEntries(term: 3, previous: .origin, entries: entries([1]), commitIndex: 1)
+      let request = AppendEntries(term: 1, previous: .origin, entries: entries([1]), commitIndex: 1)
       _ = server.receive(.appendEntries(request), from: 1)
       let effects = server.receive(.installSnapshot(chunk(0..<0, of: empty)), from: 1)
       try require(server.base == empty.last, .progress(.installation), "Expected S2 to install an empty snapshot.")
@@ -147,19 +100,25 @@ extension Scenarios where Server: CompactedLog {
 extension CheckedCluster where Server: CompactedLog {
   /// Gives S2 a log, and a vote for S1 in term 3.
   fileprivate mutating func prepareFollower(_ log: [Entry], committed: Int, compacts: Bool, restarts: Bool) throws {
-    let (index, term) = (Index(UInt64(committed)), log.last?.term ?? 1)
-    if term < 3 { try inject(append(log, after: .origin, of: term, committed: index), from: 1, to: 2) }
+    let (index, count) = (Index(UInt64(committed)), log.prefix { $0.term < 3 }.count)
+    try send(Array(log[..<count]), committed: index, to: 2)
     try endStickiness()
     try inject(request(of: 3, last: at(1, 2)), from: 1, to: 2)
-    if term == 3 { try inject(append(log, after: .origin, of: term, committed: index), from: 1, to: 2) }
+    try send(Array(log[count...]), after: at(1, 2), committed: index, to: 2)
     if compacts { try compact(2) }
     if restarts { try restart(2) }
   }
 
-  /// Delivers messages to S2 before and after the rest of the leader's log. S2 then compacts its log and restarts.
-  fileprivate mutating func deliverTwice(_ messages: [Message], _ logs: Logs) throws {
-    for message in messages + [logs.request(0..<7, committed: 4)] + messages { try inject(message, from: 1, to: 2) }
-    try compact(2)
-    try restart(2)
+  /// In a copy of the cluster for each message, delivers it to S2 before and after the rest of the leader's log. S2 then
+  /// compacts its log and restarts.
+  fileprivate mutating func deliverTwice(eachOf messages: [Message], _ logs: Logs) throws {
+    let rest = (2..<7).map { logs.request($0, committed: 4) }
+    for message in messages where !isForeign(message, from: 1, to: 2) {
+      try explore { cluster in
+        for message in [message] + rest + [message] { try cluster.inject(message, from: 1, to: 2) }
+        try cluster.compact(2)
+        try cluster.restart(2)
+      }
+    }
   }
 }

@@ -5,23 +5,21 @@ import Testing
 import Vocabulary
 
 /// Lesson 4's scenarios for a follower that receives a snapshot. The script acts as the leader, S1, and uses S3 to
-/// produce a snapshot through 1.5, which it sends in three chunks.
+/// produce a snapshot through 1.5. It sends that in one message, or in three chunks if the scenario is about chunks.
 extension Scenarios where Server: CompactedLog {
   /// Runs a scenario in which S2's log has entries with `terms` and the commit index `committed`.
   package func examineInstallation(
-    _ terms: [Term] = [], committed: Index = 0, in harness: Lab<Server>? = nil,
+    _ terms: [Term] = [], committed: Index = 0, chunkSize: Int = .max, in harness: Lab<Server>? = nil,
     _ story: @escaping (inout CheckedCluster<Server>, [Message]) throws -> Void
   ) {
     (harness ?? lab).examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(3)
-      try cluster.inject(
-        cluster.append(entries([1, 1, 1, 1, 1]), after: .origin, of: 1, committed: 5), from: 1, to: 3)
+      try cluster.send(entries([1, 1, 1, 1, 1]), committed: 5, to: 3)
       try cluster.compact(3)
       try cluster.start(2)
-      let request = cluster.append(entries(terms), after: .origin, of: terms.last ?? 1, committed: committed)
-      if !terms.isEmpty { try cluster.inject(request, from: 1, to: 2) }
+      try cluster.send(entries(terms), committed: committed, to: 2)
       try cluster.expect(2, base: .origin, holding: terms, after: "S2 received entries from its leader")
-      try story(&cluster, try cluster.chunks(of: 3, in: max(1, terms.last ?? 1)))
+      try story(&cluster, try cluster.chunks(of: 3, in: max(1, terms.last ?? 1), size: chunkSize))
     }
   }
 
@@ -42,11 +40,8 @@ extension Scenarios where Server: CompactedLog {
   /// A follower with an empty log installs the snapshot.
   package func wholeSnapshot() {
     examineInstallation(in: lab.enforcing(.installation)) { cluster, chunks in
-      try inject(chunks[0], to: &cluster, .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
-      try cluster.expect(2, base: .origin, holding: [], after: "The first of three chunks arrived")
-      try inject(chunks[1], to: &cluster, .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
-      try inject(chunks[2], to: &cluster, .installed(through: 5), "The last chunk arrived")
-      try cluster.expect(2, base: at(1, 5), holding: [], after: "All chunks arrived")
+      try inject(chunks[0], to: &cluster, .installed(through: 5), "The whole snapshot arrived in one chunk")
+      try cluster.expect(2, base: at(1, 5), holding: [], after: "The snapshot arrived")
       try require(
         cluster.applied(2) == 5, .progress(.installation),
         """
@@ -63,11 +58,19 @@ extension Scenarios where Server: CompactedLog {
       try cluster.inject(cluster.append(entries([1], after: 5), after: at(1, 5), of: 1, committed: 6), from: 1, to: 2)
       try cluster.expect(2, base: at(1, 5), holding: [1], after: "An entry arrived after the snapshot")
     }
+    guard !lab.checksOnlySafety else { return }
+    examineInstallation(chunkSize: 16, in: lab.enforcing(.installation)) { cluster, chunks in
+      try inject(chunks[0], to: &cluster, .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
+      try cluster.expect(2, base: .origin, holding: [], after: "The first of three chunks arrived")
+      try inject(chunks[1], to: &cluster, .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
+      try inject(chunks[2], to: &cluster, .installed(through: 5), "The last chunk arrived")
+      try cluster.expect(2, base: at(1, 5), holding: [], after: "All chunks arrived")
+    }
   }
 
   /// A follower installs a snapshot despite duplicate and reordered chunks.
   package func reorderedChunks() {
-    examineInstallation { cluster, chunks in
+    examineInstallation(chunkSize: 16) { cluster, chunks in
       let orders = [[1, 0, 0, 2, 1, 0, 1, 2], [2, 2, 1, 0, 1, 1, 2], [0, 2, 1, 0, 2]]
       for order in orders {
         var copy = cluster
@@ -84,7 +87,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// Chunks from a stale term are refused and do not restart the election timer.
   package func staleChunks() {
-    examineInstallation(in: lab.enforcing(.staleTerm)) { cluster, chunks in
+    examineInstallation(in: lab.enforcing(.staleTerm, .currentTerm)) { cluster, chunks in
       try cluster.inject(cluster.request(of: 2, last: at(1, 5)), from: 3, to: 2)
       for chunk in chunks {
         let step = try inject(chunk, to: &cluster, .refused, "S2 is in term 2 and received a chunk from term 1")
@@ -150,15 +153,13 @@ extension Scenarios where Server: CompactedLog {
 
   /// A snapshot replaces a conflicting log completely.
   package func snapshotOverConflict() {
-    lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
+    lab.enforcing(.logMatching).examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(2)
-      try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 1), from: 1, to: 2)
-      try cluster.inject(cluster.append(entries([2, 2, 2, 2, 2], after: 1), after: at(1, 1), of: 2), from: 1, to: 2)
+      try cluster.send(entries([1, 2, 2, 2, 2, 2]), committed: 1, to: 2)
       try cluster.start(3)
-      let others = cluster.append(entries([1, 3, 3, 3]), after: .origin, of: 3, committed: 4)
-      try cluster.inject(others, from: 1, to: 3)
+      try cluster.send(entries([1, 3, 3, 3]), committed: 4, to: 3)
       try cluster.compact(3)
-      for chunk in try cluster.chunks(of: 3, in: 3) { try cluster.inject(chunk, from: 1, to: 2) }
+      for chunk in try cluster.chunks(of: 3, in: 3, size: .max) { try cluster.inject(chunk, from: 1, to: 2) }
       try cluster.expect(
         2, base: at(3, 4), holding: [], after: "S2 had entries from term 2 and installed a snapshot through 3.4")
     }
@@ -166,7 +167,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// Chunks from different leaders are never combined.
   package func chunksOfTwoLeaders() {
-    examineInstallation { cluster, chunks in
+    examineInstallation(chunkSize: 16) { cluster, chunks in
       try cluster.inject(chunks[0], from: 1, to: 2)
       try cluster.inject(chunks[1], from: 1, to: 2)
       let others = try cluster.chunks(of: 3, in: 2)
@@ -174,7 +175,7 @@ extension Scenarios where Server: CompactedLog {
         others[2], from: 3, to: &cluster, .received(last: at(1, 5), bytes: 0),
         "Two chunks arrived from S1, and then the third chunk arrived from S3, the leader of the next term")
       try require(
-        cluster.base(2) == .origin, .safety(.installation),
+        cluster.base(2) == .origin, .convention(.installation),
         """
         S2 installed a snapshot from two chunks of S1 and one of S3. Expected it to keep them apart, because two \
         servers may encode the same state differently.
@@ -190,9 +191,8 @@ extension Scenarios where Server: CompactedLog {
 
   /// Chunks of different snapshots are never combined.
   package func chunksOfTwoSnapshots() {
-    examineInstallation(in: lab.enforcing(.installation)) { cluster, old in
-      try cluster.inject(
-        cluster.append(entries([1, 1], after: 5), after: at(1, 5), of: 1, committed: 7), from: 1, to: 3)
+    examineInstallation(chunkSize: 16, in: lab.enforcing(.installation)) { cluster, old in
+      try cluster.send(entries([1, 1], after: 5), after: at(1, 5), committed: 7, to: 3)
       try cluster.compact(3)
       let new = try cluster.chunks(of: 3, in: 1)
       try cluster.inject(old[0], from: 1, to: 2)
@@ -211,13 +211,13 @@ extension Scenarios where Server: CompactedLog {
 
   /// A follower installs a snapshot while its state machine is behind.
   package func slowStateMachine() {
-    examineInstallation { cluster, _ in
+    examineInstallation { cluster, chunks in
       cluster.world { $0.setApplyTime(.milliseconds(30) ... .milliseconds(30), of: 2) }
-      try cluster.inject(cluster.append(entries([1, 1]), after: .origin, of: 1, committed: 2), from: 1, to: 2)
-      for chunk in try cluster.chunks(of: 3, in: 1) { try cluster.inject(chunk, from: 1, to: 2) }
+      try cluster.send(entries([1, 1]), committed: 2, to: 2)
+      for chunk in chunks { try cluster.inject(chunk, from: 1, to: 2) }
       for _ in 1...5 {
         try cluster.run(for: .milliseconds(30))
-        try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 2)
+        try cluster.inject(cluster.append([], after: at(1, 5), of: 1), from: 1, to: 2)
       }
       try require(
         cluster.applied(2) == 5, .progress(.installation),

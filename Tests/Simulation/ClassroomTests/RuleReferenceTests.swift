@@ -51,13 +51,13 @@ struct RuleReferenceTests {
 
   @Test("an unsafe run names its harm and its scripted peer, unless it reached an open hole", arguments: [[], ["2.4"]])
   func reportsHarm(holes: [String]) {
-    let request = AppendEntries(term: 1, previous: .origin, commitIndex: 3)
+    var violation = Violation(.safety(.commitIndex), "It failed.")
+    violation.scriptedInput = "The test wrote S1's AppendEntries."
     let failure = FailureReport(
-      lesson: 2, test: "A/a", run: Run(servers: 3, seed: 1), violation: Violation(.safety(.commitIndex), "It failed."),
-      evidence: Evidence(scriptedMessage: ScriptedMessage(message: .appendEntries(request), sender: 1)), advice: "",
+      lesson: 2, test: "A/a", run: Run(servers: 3, seed: 1), violation: violation, evidence: Evidence(), advice: "",
       check: "Tests/A.swift:1", failingSeeds: [1], seedCount: 1, holes: holes
     ).failure
-    for text in ["safety", "Harm: ", "The test wrote S1's AppendEntries", "batches"] {
+    for text in ["safety", "Harm: ", "The test wrote S1's AppendEntries"] {
       #expect(failure.report.contains(text) == holes.isEmpty)
     }
     #expect(failure.category == (holes.isEmpty ? .safety : .progress))

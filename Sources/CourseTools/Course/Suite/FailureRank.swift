@@ -2,7 +2,7 @@
 package struct FailureRank: Comparable {
   /// The failed check concerns safety.
   var isUnsafe = false
-  /// The test wrote a message of the unsafe run. A run of only the student's servers is more convincing.
+  /// The test wrote input of the run. A run of only the student's servers is more convincing.
   var hasScriptedPeer = false
   /// The test hung, or was skipped after a hang. Another test may identify the violated rule.
   var isHang = false
@@ -64,6 +64,7 @@ extension TestResult {
     let isHang = death?.kind == .endless
     // Prefer a hang in a simulated run, because its trace shows the event that caused it.
     let servers = lastRun?.servers ?? (isHang ? .max : 0)
-    return FailureRank(isHang: isHang, isRare: isLater, isRandom: isLater, servers: servers)
+    return FailureRank(
+      hasScriptedPeer: foreignInput != nil, isHang: isHang, isRare: isLater, isRandom: isLater, servers: servers)
   }
 }

@@ -14,13 +14,13 @@ extension TestResult: MarkedResult {
 
   /// The categories of its violations, the most severe first.
   package var violations: [Failure.Category] {
-    let found = failures.filter { !$0.isUnjudged }.map { $0.category ?? .progress } + (death == nil ? [] : [.progress])
-    return Failure.Category.allCases.filter(found.contains)
+    let found = failures.filter { !$0.isUnjudged }.map { $0.category ?? .progress }
+    return Failure.Category.allCases.filter { found.contains($0) || $0 == deathCategory }
   }
 
   package var inconclusive: Failure.Inconclusive? {
     let reasons = failures.compactMap(\.inconclusive)
-    return death != nil || reasons.contains(.crash) ? .crash : reasons.first
+    return deathCategory == .progress || reasons.contains(.crash) ? .crash : reasons.first
   }
 
   package var limitingHoles: [String]? {

@@ -25,6 +25,8 @@ package struct TestResult: Codable, Equatable, Sendable {
   package var printed = ""
   /// The reason why the test did not finish, if any.
   package var death: Termination?
+  /// Explains the input of the last run, if a working cluster may never produce it.
+  package var foreignInput: String?
   /// The coverage counters that the test incremented, if the code under test is instrumented.
   package var executed: Set<Int> = []
   /// The coverage counters that were still increasing when the test ran out of time or memory.
@@ -74,8 +76,13 @@ package struct TestResult: Codable, Equatable, Sendable {
   /// The holes that its failing runs reached.
   package var holes: Set<String> { Set(failures.flatMap(\.holes)) }
 
-  /// The categories of its failures. A trap or a hang prevents progress.
-  package var categories: [Failure.Category] { failures.compactMap(\.category) + (death == nil ? [] : [.progress]) }
+  /// The category of its death, if any. A trap or a hang prevents progress, unless foreign input preceded it.
+  package var deathCategory: Failure.Category? {
+    death.map { foreignInput == nil || $0.kind == .forged ? .progress : .convention }
+  }
+
+  /// The categories of its failures.
+  package var categories: [Failure.Category] { (failures.map(\.category) + [deathCategory]).compactMap { $0 } }
 
   /// The category of its most severe failure; nil if it passed.
   package var category: Failure.Category? { Failure.Category.allCases.first(where: categories.contains) }
@@ -135,10 +142,12 @@ extension TestResult {
         open[test, default: 0] += 1
       case .run(let run):
         results[test]?.lastRun = run.isSimulated ? run : nil
+        results[test]?.foreignInput = nil
         if run.isSimulated { results[test]?.sizes.insert(run.servers) }
       case .simulated(let seeds, let digest):
         if seeds > results[test]?.seeds ?? 0 { results[test]?.seeds = seeds }
         results[test]?.digests.append(digest)
+      case .foreignInput(let text): results[test]?.foreignInput = text
       case .printed(let text): results[test]?.printed = text
       case .failed(let failure): results[test]?.failures.append(failure)
       case .executed(let counters): results[test]?.executed.formUnion(counters)

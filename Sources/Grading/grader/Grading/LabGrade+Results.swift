@@ -94,7 +94,8 @@ extension TestGrade {
     guard !passed else { return }
     category = result.category ?? .progress
     inconclusive = result.passed ? .notRun : result.inconclusive
-    scriptedPeer = result.shownFailure?.scriptedPeer?.truncatedWithSize(to: 500)
+    let scriptedInput = result.death == nil ? result.shownFailure?.scriptedPeer : result.foreignInput
+    scriptedPeer = scriptedInput?.truncatedWithSize(to: 500)
     headline = (result.death.map { "the run \($0.words)" } ?? result.headline ?? Self.incomplete).truncatedWithSize(
       to: 500)
     report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).truncatedWithSize(to: 20_000) }

@@ -6,7 +6,7 @@ public struct Client: ServiceClient {
   public private(set) var members: ServerSet
   let settings: ServiceSettings
   var membersIndex = Index.zero, known: ServerSet, tried = ServerSet()
-  var leader: ServerID?, contacted: ServerID?, wasBusy = false
+  var leader: ServerID?, contacted: ServerID?, wasBusy = false, isPausing = false
   var queue: [[UInt8]] = [], session: Index?, number: UInt64 = 0, request: Request?
   var attempts = 0, timeout: ClosedRange<Duration>
 
@@ -22,7 +22,7 @@ public struct Client: ServiceClient {
   }
 
   mutating func start() -> [ClientEffect] {
-    request = nil
+    (request, isPausing) = (nil, false)
     guard let command = queue.first else { return [.disarmRetry] }
     number += 1
     request = Request(number: number, session.map { .command(command, in: $0) } ?? .open)
@@ -100,6 +100,8 @@ public struct Client: ServiceClient {
   /// Retries the current request.
   public mutating func retryTimerFired() -> [ClientEffect] {
     guard let request else { return [] }
+    if alt("pausesBeforeRetry") { isPausing.toggle() }
+    if isPausing { return [.armRetry(.milliseconds(50) ... .milliseconds(50))] }
     if !wasBusy { leader = nil }
     if attempts >= maxAttempts { return end(request.call == .open ? .refused("no session") : .unknown) }
     let upper = min(timeout.upperBound * 2, settings.maxRetryTimeout)

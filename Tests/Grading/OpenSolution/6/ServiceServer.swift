@@ -84,12 +84,13 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   mutating func tick(_ stamp: UInt64) {
     time = max(time, stamp)
     clock = max(clock, .milliseconds(time))
-    if alt("noExpiry") { return }
+    if alt("noExpiry") || alt("eternalSessions") { return }
     let now = bug("expiryByLocalClock") ? UInt64(clock / .milliseconds(1)) : time
     for (id, session) in sessions where now - session.used > lifetime { sessions[id] = nil }
   }
 
   mutating func execute(_ bytes: [UInt8], at index: Index) throws(Undecodable) -> Response.Answer? {
+    if alt("assertsOwnEntry") { precondition(bytes.first == 0xC7, "the service did not write this entry") }
     var r = ByteReader(bytes[...])
     guard try r.byte() == 0xC7 else { return nil }
     let kind = try r.byte(), stamp: UInt64 = try r.number()
@@ -97,7 +98,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
       (lifetime, maxCount, maxResult) = (try r.number(), try r.number(), try r.number())
       if bug("localLimits") { maxCount = UInt64(settings.service.sessions.count) }
       tick(stamp)
-      while sessions.count >= maxCount, !alt("noEviction"),
+      while sessions.count >= maxCount, !alt("noEviction"), !alt("eternalSessions"),
         let old = sessions.min(by: { ($0.value.used, $0.key) < ($1.value.used, $1.key) })
       {
         sessions[old.key] = nil
@@ -107,6 +108,7 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
     }
     let id = Index(try r.number()), number: UInt64 = try r.number()
     tick(stamp)
+    if alt("assertsSession") { precondition(sessions[id] != nil, "unknown session") }
     guard let session = sessions[id] ?? (bug("reviveSession") ? Session(used: time) : nil) else { return .expired }
     if number < session.number { return alt("answersOutdated") ? .resultNotKept : nil }
     if number == session.number {

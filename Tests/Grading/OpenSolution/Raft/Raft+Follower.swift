@@ -38,6 +38,12 @@ extension Raft {
       }
       return .conflict(at: previous, hint: position(hint))
     }
+    if bug("refusesBelowBase"), previous.index < base.index { return .refused }
+    if bug("acksBelowBase"), previous.index < base.index { return .matched(through: request.lastIndex) }
+    if bug("storesOneEntry"), request.entries.count > 1 {
+      _ = store(AppendEntries(term: term, previous: previous, entries: [request.entries[0]], commitIndex: .zero))
+      return .matched(through: request.lastIndex)
+    }
     var index = previous.index
     for entry in request.entries {
       index = index.next
@@ -54,11 +60,13 @@ extension Raft {
     commit(through: min(request.commitIndex, bug("commitPastRequest") ? lastIndex : index))
     if let download, download.metadata.last.index <= commit { self.download = nil }
     if bug("belowBaseAcksAll"), previous.index < base.index { return .matched(through: lastIndex) }
+    if bug("acksWholeLog") { index = lastIndex }
     if alt("ackCommit") { index = max(index, commit) }
     return .matched(through: index)
   }
 
   mutating func store(_ request: InstallSnapshot) -> InstallSnapshot.Reply.Outcome {
+    if alt("assertsOneChunk") { precondition(request.offset == 0 && request.isLast, "no server sends chunks") }
     let end = request.snapshot.last
     let skipsCheck = bug("emptySnapshotIsNew") && request.offset == 0 && request.data.isEmpty
     if end.index <= commit, !skipsCheck { return .installed(through: end.index) }

@@ -36,6 +36,8 @@ extension Raft {
 
   mutating func ping(_ peer: ServerID) {
     let p = peers[peer].required
+    // The textbook leader's heartbeat is a repetition of its last request, which `pump` sends.
+    if isTextbook, p.next > base.index, p.next <= lastIndex { return peers[peer].required.inflight = [] }
     var previous = position(max(p.next.advanced(by: -1), base.index))
     if alt("originHeartbeat"), p.upload != nil { previous = .origin }
     send(.appendEntries(.init(term: term, number: number(peer), previous: previous, commitIndex: commit)), peer)
@@ -107,6 +109,7 @@ extension Raft {
       return sendChunk(peer)
     }
     p.upload = nil
+    if isTextbook { p.probing = true }
     let window = p.probing || alt("noPipeline") ? 1 : alt("noWindow") ? .max : max(1, settings.replication.window)
     while p.next <= lastIndex, p.inflight.count < window {
       if alt("resendsEntries"), !p.probing, p.match > base.index,
@@ -128,6 +131,7 @@ extension Raft {
     guard index <= lastIndex else { return }
     var p = peers[peer].required
     if index > p.match { (p.match, p.matchedAt, p.idle) = (index, counter(peer), 0) }
+    if isTextbook, index < p.next { return peers[peer] = p }
     if p.probing, index.next >= p.next { (p.probing, p.inflight) = (false, []) }
     p.next = max(p.next, index.next)
     p.inflight.removeAll { $0 <= index }
@@ -138,7 +142,9 @@ extension Raft {
     guard var p = peers[peer], p.born == 1 || reply.number.number >= p.born || level < 5 else { return }
     switch reply.outcome {
     case .refused: return
-    case .matched(let index): matched(peer, index)
+    case .matched(let index):
+      matched(
+        peer, alt("remembersRequests") ? requestEnds[[UInt64(peer.number), reply.number.number]] ?? .zero : index)
     case .conflict(let at, let hint):
       if bug("lateConflictAcksAll"), at.index <= p.match, !has(hint) { peers[peer].required.match = lastIndex.next }
       guard reply.number.number >= p.rewound, at.index <= lastIndex, at.index > .zero, p.upload == nil else { break }
@@ -239,6 +245,10 @@ extension Raft {
       entries[(slot(commit) + 1)...].reduce(entry.size, { $0 + $1.size }) > settings.availability.uncommittedBytes
     {
       return .postponed(.tooMuchUncommitted)
+    }
+    if bug("debounces") {
+      arm(.heartbeat, .milliseconds(15))
+      for peer in peerIDs { peers[peer].required.awaitsHeartbeat = true }
     }
     append(entry)
     return .accepted(at: last)

@@ -34,6 +34,8 @@ struct Raft: Hashable, Sendable {
   var peers: [ServerID: Peer] = [:], peerIDs = ServerSet()
   var counters: [ServerID: UInt64] = [:]
   var oldMatches: [ServerID: Index] = [:], oldUploads: [ServerID: Upload] = [:]
+  /// The last index of each request, by follower and request number.
+  var requestEnds: [[UInt64]: Index] = [:]
   var holdCompaction = 0
   var staging: Staging?, owesOutcome = false
   var active = ServerSet(), wasActive = ServerSet(), target: ServerID?, sentTimeoutNow = false
@@ -119,7 +121,14 @@ struct Raft: Hashable, Sendable {
 
   // MARK: Events
 
-  mutating func send(_ message: Message, _ to: ServerID) { out.append(.send(message, to: to)) }
+  mutating func send(_ message: Message, _ to: ServerID) {
+    guard case .appendEntries(let request) = message else { return out.append(.send(message, to: to)) }
+    if alt("remembersRequests") { requestEnds[[UInt64(to.number), request.number.number]] = request.lastIndex }
+    let limited = AppendEntries(
+      term: term, number: request.number, previous: request.previous, entries: request.entries,
+      commitIndex: alt("leaderLimitsCommit") ? min(request.commitIndex, request.lastIndex) : request.commitIndex)
+    out.append(.send(.appendEntries(limited), to: to))
+  }
   mutating func arm(_ timer: Timer, _ time: Duration) { out.append(.arm(timer, time...time)) }
   mutating func armElection() { out.append(.arm(.election, settings.election.timeout)) }
   mutating func armQuorumCheck() {
@@ -143,6 +152,7 @@ struct Raft: Hashable, Sendable {
     case .requestVoteInTransfer: if isBlank { return }
     default: break
     }
+    if alt("assertsMember") { precondition(initial.members.contains(sender), "not a member") }
     if alt("dropsOldRequests"), message.term < term { return }
     if alt("expectsNothingUnknown") {
       switch message {
@@ -165,6 +175,7 @@ struct Raft: Hashable, Sendable {
       let outcome = follow(sender, request.term) ? store(request) : .refused
       send(.appendEntriesReply(request.reply(outcome, in: term)), sender)
     case .appendEntriesReply(let reply):
+      if alt("assertsNoRefusal") { precondition(reply.outcome != .refused, "no server refuses") }
       if bug("refusalReentersTerm"), isLeader, reply.outcome == .refused, reply.term == term {
         stepDown()
         enter(term)

@@ -1,0 +1,51 @@
+import Checkers
+import LabSuite
+import Simulator
+import Testing
+import Vocabulary
+
+/// Scenarios in which a connected majority must keep committing.
+extension Scenarios where Server: ReplicatedLog {
+  /// A command arrives every 2 ms, so a server that waits for a pause never gets one.
+  package func steadyLoad() {
+    lab.titled("Commands are committed under steady load").examine(servers: 3, link: inOrder) { cluster in
+      try cluster.commit(command("first"))
+      let leader = try cluster.awaitLeader()
+      for _ in 1...2 {
+        let (term, applied) = (cluster.term(leader), cluster.servers.map { cluster.simulation.world.applied(by: $0) })
+        for number in 1...160 {
+          try cluster.propose(command(number), to: leader)
+          try cluster.run(for: .milliseconds(2))
+        }
+        let stalled = zip(cluster.servers, applied).filter { cluster.simulation.world.applied(by: $0) == $1 }.map(\.0)
+        try require(
+          stalled.isEmpty && cluster.term(leader) == term, .progress(stalled.isEmpty ? .stability : .replication),
+          """
+          \(leader) received a command every 2 ms for 320 ms, without any fault. Expected it to remain the leader, and \
+          every server to apply some of the commands, but \
+          \(stalled.isEmpty ? cluster.summary(of: [leader]) : "\(ServerSet(stalled)) applied none").
+          """, advice: "Check that a new command never postpones a request or a heartbeat that is already waiting.")
+      }
+    }
+  }
+}
+
+extension Scenarios where Server: CompactedLog {
+  /// S3 compacts entries that S1 does not know it has, so S1's requests may start before S3's base.
+  package func compactionWithLostReplies() {
+    let lab = lab.titled("A follower that compacts while its replies are lost still stores new entries")
+    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+      let leader = try cluster.awaitLeader()
+      let (follower, other) = (ServerID(leader.number % 3 + 1), ServerID((leader.number + 1) % 3 + 1))
+      try cluster.commit(command("a"))
+      cluster.world { $0.cut(from: [follower], to: [leader]) }
+      for letter in ["b", "c"] { try cluster.accept(command(letter), by: leader) }
+      try cluster.run(for: .milliseconds(200))
+      try cluster.compact(follower)
+      // The leader now needs this follower for a majority.
+      try cluster.crash(other)
+      cluster.reconnect()
+      try cluster.commit(command("d"), by: [leader, follower])
+    }
+  }
+}
