@@ -21,6 +21,7 @@ struct LongRuns {
   func churn(servers: Int) {
     scenarios.steadyLoad()
     scenarios.compactionWithLostReplies()
+    scenarios.lateConflictAfterCompaction()
     durableLab.excusingSoleVoter.examine(
       servers: servers, voters: [1, 2, 3], seeds: 10, settings: compacting, covering: .committedConfiguration,
       .partition

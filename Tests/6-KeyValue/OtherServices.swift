@@ -241,6 +241,7 @@ struct OtherServices {
       ]
       for (place, story) in noted(events.map { $0.story }.enumerated()) {
         let number = UInt64(place) + 1
+        if place == events.count - 1 { useForeignInput("an entry that the service did not write") }
         submit(Request(number: number, .open), to: &server)
         let answers = events[place].event(&server).responses.map { $0.response.answer }
         try require(

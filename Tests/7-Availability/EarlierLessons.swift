@@ -80,8 +80,10 @@ struct EarlierLessons {
 
   @Test("A connected majority keeps committing, under steady load and after lost replies", .graded("§5.3, §7"))
   func progress() {
-    Scenarios(lab).steadyLoad()
-    Scenarios(lab).compactionWithLostReplies()
+    let scenarios = Scenarios(lab)
+    scenarios.steadyLoad()
+    scenarios.compactionWithLostReplies()
+    scenarios.lateConflictAfterCompaction()
   }
 
   @Test("A leader that steps down during a change reports the outcome as undecided", .graded("§6"))

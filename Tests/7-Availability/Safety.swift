@@ -67,7 +67,7 @@ struct Safety {
   @Test("A follower keeps the promise on which lab 8's leases depend", .graded("Thesis §6.4.1"))
   func stickiness() {
     scenarios.everyAcknowledgment()
-    scenarios.acknowledgedChunk()
+    scenarios.everyAcknowledgmentOfRepair()
   }
 
   @Test("No request or failed transfer lets a server bypass lab 8's leases", .graded("Thesis §3.10, §6.4.1"))
@@ -89,6 +89,26 @@ struct Safety {
           for next in requests + [loseElections, reelectLeader] { try cluster.explore(next) }
         }
       }
+    }
+    lateTimeoutNow()
+  }
+
+  /// S2 gets TimeoutNow while only it has S1's last entry, or after S1 has given up and committed more without it.
+  private func lateTimeoutNow() {
+    scenarios.lab.examine(servers: 5, link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2, 3])
+      try cluster.commitLog(of: 1, with: [2, 3, 4, 5])
+      try cluster.accept(command("a"), by: 1)
+      try cluster.transferLeadership(to: 2, at: 1)
+      try cluster.replicate(from: 1, to: [2], expecting: "a TimeoutNow") { !$0.inFlight(.timeoutNow).isEmpty }
+      let request = try cluster.intercept(.timeoutNow, from: 1, to: 2)
+      try cluster.explore { try $0.deliver(request) }
+      try cluster.fire(Timer("transfer"), of: 1)
+      try cluster.accept(command("b"), by: 1)
+      try cluster.commitLog(of: 1, with: [3, 4, 5])
+      cluster.dropAll()
+      try cluster.deliver(request)
+      try cluster.deliverMessages(within: cluster.servers)
     }
   }
 

@@ -23,7 +23,7 @@ extension CheckedCluster {
     try endStickiness()
     var step = try fire(.election, of: candidate)
     // A design with PreVote asks before it starts an election. The test answers in place of the other servers.
-    for case (.preVote(let request), let voter) in step.sent where conventions != .all && self.term(candidate) == term {
+    for case (.preVote(let request), let voter) in step.sent where self.term(candidate) == term {
       drop(.preVote)
       let grant = PreVote.Reply(term: term, number: request.number, granted: true)
       step = try deliver(copyOf: .preVoteReply(grant), from: voter, to: candidate)

@@ -98,18 +98,22 @@ extension CheckedCluster {
     }
   }
 
-  /// Creates a new leader's first request. It conflicts with any log, so its receiver only learns who leads the term.
-  package func firstRequest(of term: Term, number: RequestNumber = .zero) -> Message {
-    append([Entry(term: term, .noop)], after: at(Term(term.number - 1), 999), of: term, number: number)
+  /// Creates a request with one entry that follows these.
+  package func append(after log: [Entry], of term: Term, number: RequestNumber = .zero) -> Message {
+    let previous = log.last.map { at($0.term, Index(UInt64(log.count))) } ?? .origin
+    return append(entries([term], after: previous.index), after: previous, of: term, number: number)
   }
 
-  /// Makes a server adopt a newer term, by default the next one, without a vote.
+  /// Makes a server adopt a newer term, by default the next one, without a leader. Its log stays as it is.
   package mutating func depose(_ id: ServerID, in newTerm: Term? = nil) throws {
-    let (term, rival): (Term, ServerID) = (newTerm ?? term(id).next, id == 3 ? 2 : 3)
-    let refusal = reply(.refused, of: term)
-    guard isForeign(refusal, from: rival, to: id) else { return _ = try inject(refusal, from: rival, to: id) }
-    try inject(firstRequest(of: term), from: rival, to: id)
-    drop(.appendEntriesReply, of: [id])
+    let (newTerm, rival): (Term, ServerID) = (newTerm ?? term(id).next, id == 3 ? 2 : 3)
+    let refusal = reply(.refused, of: newTerm)
+    if isForeign(refusal, from: rival, to: id) {
+      try endStickiness()
+      try inject(request(of: newTerm, last: .origin), from: rival, to: id)
+      drop(.requestVoteReply, of: [id])
+    }
+    if term(id) < newTerm { try inject(refusal, from: rival, to: id) }
   }
 
   /// Creates a RequestVote request.

@@ -48,7 +48,7 @@ extension CheckedCluster {
   }
 
   /// A leader may send one entry at a time, always send the rest of its log, or limit the commit index by the request.
-  /// It may also send a follower the entries of its term only in order.
+  /// It may also start from the beginning of its log, and so never cause a conflict.
   private func foreignDescription(of request: AppendEntries, to receiver: ServerID) -> String? {
     let (previous, log) = (request.previous, log(receiver))
     if request.entries.count > 1 { return "a request with several entries" }
@@ -59,7 +59,7 @@ extension CheckedCluster {
     if request.entries.last?.term ?? previous.term != request.term {
       return "a request that ends before the entries of its term"
     }
-    return previous.term < request.term || log.holds(previous) ? nil : "a request that skips entries of its term"
+    return log.holds(previous) ? nil : "a request that does not continue its receiver's log"
   }
 
   /// Returns whether a message is a refusal that a server under test gives to a request from an earlier term. Some

@@ -7,7 +7,7 @@ import Vocabulary
 extension Property {
   /// The rules of lab 1 that a later lab's handlers must still follow.
   package static let ofElections: [Property] = [
-    .termRule, .staleTerm, .currentTerm, .voteRule, .oneVote, .roles, .electionTimer, .stability,
+    .termRule, .staleTerm, .currentTerm, .oneVote, .roles, .electionTimer, .stability,
   ]
 
   /// The same for lab 2's followers and proposals.

@@ -27,12 +27,11 @@ extension Scenarios {
     newerTermInEveryRole()
   }
 
-  /// A leader, a follower and a candidate each learn of a newer term from every kind of refusal and from a heartbeat.
+  /// A leader, a follower and a candidate each learn of a newer term from every kind of refusal and from a leader.
   private func newerTermInEveryRole() {
     lab.examine(servers: 3) { cluster in
       var messages: [Message] = [
         .requestVoteReply(RequestVote.Reply(term: 5, granted: false)), cluster.reply(.refused, of: 5),
-        cluster.firstRequest(of: 5),
       ]
       if Server.compactsLog {
         messages.append(.installSnapshotReply(InstallSnapshot.Reply(term: 5, outcome: .refused)))
@@ -40,7 +39,9 @@ extension Scenarios {
       try cluster.campaign(3)
       try cluster.elect(1, with: [2])
       for id in cluster.servers {
-        for message in messages { try cluster.explore { try $0.inject(message, from: id == 3 ? 2 : 3, to: id) } }
+        for message in messages + [cluster.append(after: cluster.log(id), of: 5)] {
+          try cluster.explore { try $0.inject(message, from: id == 3 ? 2 : 3, to: id) }
+        }
       }
     }
   }
@@ -60,7 +61,6 @@ extension Scenarios where Server: ReplicatedLog {
     reelectedLeader()
     repliesFromEarlierTerm()
     requestsFromEarlierTerm()
-    missingPrevious()
     conflictingEntry()
     delayedRequest()
     staleLeader()

@@ -48,4 +48,24 @@ extension Scenarios where Server: CompactedLog {
       try cluster.commit(command("d"), by: [leader, follower])
     }
   }
+
+  /// The same for a leader that pipelines. A late conflict makes it resume before S3's base, with an entry that S3 lacks.
+  package func lateConflictAfterCompaction() {
+    let lab = lab.titled("AppendEntries that spans the base stores the entries after the base")
+    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.accept(command("a"), by: 1)
+      try cluster.commitLog(of: 1, with: [2])
+      try cluster.fire(.heartbeat, of: 1)
+      let requests = cluster.interceptAll(.appendEntries, from: 1, to: 3)
+      for request in requests.suffix(1) + requests { try cluster.deliver(request) }
+      try cluster.compact(3)
+      guard try cluster.reached(cluster.base(3) != .origin, "S3 to compact its log") else { return }
+      try cluster.accept(command("b"), by: 1)
+      cluster.drop(.appendEntries)
+      try cluster.deliver(.appendEntriesReply, from: 3, to: 1)
+      cluster.drop(.appendEntriesReply)
+      try cluster.commitLog(of: 1, with: [3])
+    }
+  }
 }

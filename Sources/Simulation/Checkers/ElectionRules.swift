@@ -175,8 +175,11 @@ struct ElectionRules: Sendable {
       before.term == reply.term && before.vote == candidate
         && (votes[Ballot(term: reply.term, server: step.server)] == candidate || leaders[reply.term] != nil)
     }
+    // A design may choose the target of a transfer so carefully that voters need not check its log. If it is wrong,
+    // `LogRules` finds a leader that lacks a committed entry.
+    let isTransfer = if case .message(.requestVoteInTransfer, _) = step.event { true } else { false }
     try conventions.require(
-      request.last >= before.last, isHarmless ? .convention(.voteRule) : .safety(.voteRule),
+      request.last >= before.last, isHarmless || isTransfer ? .convention(.voteRule) : .safety(.voteRule),
       """
       \(candidate)'s log ends at \(request.last), so it is less up-to-date than \(step.server)'s log, which ends at \
       \(before.last). Expected \(step.server) to refuse, but it granted the vote.
@@ -205,6 +208,8 @@ struct ElectionRules: Sendable {
       var isActedOn: Bool {
         (after.vote, after.last, after.commitIndex) != (step.before?.vote, step.before?.last, step.before?.commitIndex)
       }
+      // A server from a later lab may be sticky without reporting it.
+      if conventions != .all, step.event.voteRequest != nil, !step.isChange, step.effects.isEmpty { return }
       try conventions.require(
         after.term >= message.term, isActedOn ? .safety(.termRule) : .convention(.termRule),
         """

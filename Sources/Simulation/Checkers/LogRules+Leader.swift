@@ -155,6 +155,18 @@ extension LogRules {
       """)
   }
 
+  /// Rule 7, for a server that commits an entry before any leader has, and not at a leader's request.
+  func checkFirstCommit(of position: LogPosition, in step: Step) throws(Violation) {
+    guard let before = step.before, let after = step.after, !before.isLeader, !after.isLeader else { return }
+    switch step.event {
+    case .resumption: return
+    case .message(let message, _) where message.isFromLeader: return
+    default:
+      guard let shortfall = quorumShortfall(for: position, in: after.configuration ?? configuration) else { return }
+      throw Violation(.safety(.leaderCompleteness), "\(step.server) committed entry \(position). \(shortfall)")
+    }
+  }
+
   /// Committing an entry from an earlier term is safe only if every voter is known to store it (§5.4.2).
   private func checkOldTermCommit(of position: LogPosition, by id: ServerID, _ view: ServerView) throws(Violation) {
     let holders = ServerSet(view.followers.filter { $0.matchIndex >= position.index }.map { $0.id } + [id])

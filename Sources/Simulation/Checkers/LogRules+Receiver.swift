@@ -178,8 +178,11 @@ extension LogRules {
     let id = step.server
     let expected = isStored ? max(before, min(request.commitIndex, request.lastIndex, verified)) : before
     var isCommitted: Bool {
-      after <= max(knownCommitIndex(before: step), min(request.commitIndex, verified))
-        || after.intValue <= change.kept && committed.starts(with: logs[id.number - 1].prefix(after.intValue))
+      if after <= max(knownCommitIndex(before: step), min(request.commitIndex, verified)) { return true }
+      let log = logs[id.number - 1]
+      // Even a deposed leader's commit index is true of the entries that it vouches for.
+      let isVouchedFor = log.holds(request.previous) && after <= min(request.commitIndex, request.previous.index)
+      return after.intValue <= change.kept && (isVouchedFor || committed.starts(with: log.prefix(after.intValue)))
     }
     try conventions.require(
       after == expected, isCommitted ? .convention(.replication) : .safety(.stateMachineSafety),

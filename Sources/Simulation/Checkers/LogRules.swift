@@ -258,6 +258,7 @@ package struct LogRules: Sendable {
     for index in new {
       let offset = Int(index.number) - 1
       guard offset < committed.count else {
+        try checkFirstCommit(of: LogPosition(term: log[offset].term, index: index), in: step)
         recordCommitted(log[offset], in: after.term)
         continue
       }

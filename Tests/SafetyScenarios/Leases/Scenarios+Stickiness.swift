@@ -26,8 +26,10 @@ extension Scenarios where Server: LeadershipTransferring {
           try prepare(&cluster)
           // Without a leader, S2 starts elections, none of which may claim to be a transfer.
           if !restarts { try cluster.explore { try $0.run(for: .milliseconds(600)) } }
-          let all = try (requests + cluster.snapshots()).filter { !cluster.isForeign($0, from: 1, to: 2) }
-          let cases = all.map { ($0, nil) } + disturbances(in: cluster).map { (requests[0], Optional($0)) }
+          let entry = cluster.append(after: cluster.committed, of: 3, number: 2)
+          let heartbeat = cluster.append([], after: at(3, 3), of: 3, number: 2)
+          let all = try ([entry, heartbeat] + cluster.snapshots()).filter { !cluster.isForeign($0, from: 1, to: 2) }
+          let cases = all.map { ($0, nil) } + disturbances(in: cluster).map { (entry, Optional($0)) }
           for (request, disturb) in cases {
             try cluster.explore { cluster in
               try cluster.expectAcknowledgment(in: cluster.inject(request, from: 1, to: 2))
@@ -41,8 +43,8 @@ extension Scenarios where Server: LeadershipTransferring {
     }
   }
 
-  /// S2 acknowledges the first chunk of a snapshot, shortly before its earlier promise ends.
-  package func acknowledgedChunk() {
+  /// S2 answers a request that conflicts with its log, or a chunk of a snapshot, and must then keep the same promise.
+  package func everyAcknowledgmentOfRepair() {
     lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
       for _ in 1...2 { try cluster.campaign(1) }
       cluster.dropAll()
@@ -50,13 +52,20 @@ extension Scenarios where Server: LeadershipTransferring {
       try cluster.commitLog(of: 1, with: [3])
       try cluster.compact(1)
       cluster.dropAll()
-      try cluster.beginTransfer(from: 1, to: 2)
-      let chunk = try cluster.intercept(.installSnapshot, from: 1, to: 2)
-      for id: ServerID in [1, 3] { try cluster.crash(id) }
-      cluster.dropAll()
-      try cluster.run(for: .milliseconds(140))
-      try cluster.expectAcknowledgment(in: cluster.deliver(chunk))
-      try cluster.expectPromiseKept()
+      try cluster.fire(.heartbeat, of: 1)
+      for _ in 1...2 {
+        for request in cluster.simulation.world.inFlight where request.receiver == 2 {
+          try cluster.explore { cluster in
+            for id: ServerID in [1, 3] { try cluster.crash(id) }
+            cluster.dropAll()
+            // Any earlier promise is almost over.
+            try cluster.run(for: .milliseconds(140))
+            try cluster.expectAcknowledgment(in: cluster.deliver(request))
+            try cluster.expectPromiseKept()
+          }
+        }
+        try cluster.beginTransfer(from: 1, to: 2)
+      }
     }
   }
 
@@ -67,7 +76,9 @@ extension Scenarios where Server: LeadershipTransferring {
       { cluster in
         let log = [Entry(term: 1, .configuration(all)), Entry(term: 1, last.map { .configuration($0) } ?? .noop)]
         try cluster.send(log, committed: 2, to: 2)
-        if term > 1 { try cluster.inject(cluster.firstRequest(of: term, number: term == 3 ? 1 : 90), from: 1, to: 2) }
+        if term > 1 {
+          try cluster.inject(cluster.append(after: log, of: term, number: term == 3 ? 1 : 90), from: 1, to: 2)
+        }
         // The earlier promise is almost over, so it cannot stand in for the new one.
         try cluster.run(for: .milliseconds(140))
         try next(&cluster)
@@ -78,10 +89,6 @@ extension Scenarios where Server: LeadershipTransferring {
       { _ in }, following(in: 3), following(in: 2),
       following(in: 3, Configuration(voters: [1, 3], learners: [2])), following(in: 3, voters([1, 3])),
       following(in: 3, voters([2, 3])),
-      following(in: 3) { cluster in
-        try cluster.send(entries([3], after: 2), after: at(1, 2), to: 2)
-        try cluster.run(for: .milliseconds(140))
-      },
       following(in: 3) { cluster in
         try cluster.run(for: .milliseconds(11))
         try cluster.inject(.preVote(PreVote(term: 4, number: 1, last: at(3, 99))), from: 3, to: 2)
@@ -106,12 +113,6 @@ extension Scenarios where Server: LeadershipTransferring {
     ]
   }
 
-  /// A new entry, a heartbeat and a conflict.
-  private var requests: [Message] {
-    let appends = [(at(1, 2), entries([3], after: 2)), (at(3, 3), []), (at(2, 9), entries([3], after: 9))]
-    return appends.map { .appendEntries(AppendEntries(term: 3, number: 2, previous: $0, entries: $1, commitIndex: 0)) }
-  }
-
   /// Events that do not prove that S1's lease is over.
   private func disturbances(in cluster: CheckedCluster<Server>) -> [Script] {
     let grants = cluster.inFlight(.preVote).prefix(1).compactMap { envelope -> Message? in
@@ -125,7 +126,7 @@ extension Scenarios where Server: LeadershipTransferring {
     ]
     let fromLeader: [Message] = [
       .requestVoteInTransfer(RequestVote(term: 3, last: at(2, 9))), .timeoutNow(TimeoutNow(term: 2)),
-      cluster.firstRequest(of: 2),
+      cluster.append(after: Array(cluster.log(2).prefix(2)), of: 2),
     ]
     let possible = (grants + fromRival).filter { !cluster.isForeign($0, from: 3, to: 2) }
     return possible.map { message in { try $0.inject(message, from: 3, to: 2) } }

@@ -57,7 +57,6 @@ extension Scenarios where Server: Reconfigurable {
         try cluster.expectCluster([1, 2, 3])
       }
     }
-    examineReplacedChange(by: "an entry") { cluster in cluster.append(entries([2]), after: .origin, of: 2) }
     examineReplacedChange(by: "a snapshot") { cluster in
       try cluster.start(3)
       try cluster.inject(cluster.append(entries([2]), after: .origin, of: 2, committed: 1), from: 1, to: 3)
@@ -67,6 +66,11 @@ extension Scenarios where Server: Reconfigurable {
       }
       return .installSnapshot(
         InstallSnapshot(term: 2, snapshot: snapshot.metadata, offset: 0, data: snapshot.data, isLast: true))
+    }
+    guard !lab.checksOnlySafety else { return }
+    examineReplacedChange(by: "an entry") { cluster in
+      useForeignInput("a new leader whose first entry is not a configuration")
+      return cluster.append(entries([2]), after: .origin, of: 2)
     }
   }
 
@@ -79,7 +83,9 @@ extension Scenarios where Server: Reconfigurable {
       try cluster.send(change, to: 2)
       try cluster.expect(2, inForce: voters([2, 3]), "S2 received C_old,new and C_new")
       try cluster.inject(try message(&cluster), from: 3, to: 2)
-      try cluster.expect(2, inForce: voters([1, 2, 3]), "C_old,new and C_new were replaced by \(replacement)")
+      try cluster.expect(
+        2, inForce: voters([1, 2, 3]), "C_old,new and C_new were replaced by \(replacement)",
+        else: .convention(.latestConfiguration))
     }
   }
 

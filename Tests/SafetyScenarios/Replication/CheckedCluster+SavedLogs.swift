@@ -18,9 +18,8 @@ extension CheckedCluster {
   mutating func start(_ id: ServerID, with state: PersistentState) throws {
     if Server.writesToDisk {
       try start(id)
-      let leader: ServerID = id == 1 ? 2 : 1
-      try send(state.entries, from: leader, to: id)
-      if term(id) < state.term { try inject(firstRequest(of: state.term), from: leader, to: id) }
+      try send(state.entries, from: id == 1 ? 2 : 1, to: id)
+      if term(id) < state.term { try depose(id, in: state.term) }
       drop(.appendEntriesReply, of: [id])
       try require(log(id) == state.entries, .progress(.replication), "Expected \(id) to store the entries it received.")
       try crash(id)

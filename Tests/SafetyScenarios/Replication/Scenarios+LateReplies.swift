@@ -100,11 +100,16 @@ extension Scenarios where Server: ReplicatedLog {
       // S2 acknowledges three entries from term 1, and copies of its replies are delayed.
       let late = try record(.appendEntriesReply, ["a", "b"], in: &cluster)
       cluster.dropAll()
-      try cluster.depose(1, in: 4)
-      try cluster.startTerm(of: 1, with: [2, 3])
+      // S3 replaces those entries in S1's log. S1 is then elected again, and only S3 stores its new entries.
+      try cluster.startTerm(of: 3, with: [4, 5])
+      try cluster.replicate(from: 3, to: [1])
+      cluster.dropAll()
+      try cluster.startTerm(of: 1, with: [4, 5])
+      try cluster.accept(command("c"), by: 1)
+      try cluster.replicate(from: 1, to: [3])
       for reply in late { try cluster.deliver(reply) }
       try require(
-        cluster.progress(of: 2, at: 1)?.matchIndex ?? 0 == 0, .safety(.followerProgress),
+        cluster.progress(of: 2, at: 1)?.matchIndex ?? 0 == 0, .convention(.followerProgress),
         """
         S1 is the leader of term \(cluster.term(1)) and received delayed replies from term 1. Expected S2's matchIndex \
         to stay at 0, but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).

@@ -19,6 +19,16 @@ extension Scenarios where Server: ReplicatedLog {
       let settings = Settings(replication: replication, snapshots: manualSnapshots.snapshots)
       lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
         try cluster.giveConflictingLog()
+        if let compact {
+          // S1's snapshot ends at an entry that S2 has, so only a cautious hint makes S1 send it.
+          try cluster.explore { cluster in
+            try compact(&cluster, 1)
+            try cluster.electFirst(twice: true)
+            var late = LateRequests(after: [detours[0]])
+            try late.leaveBehind(in: &cluster)
+            try late.repair(in: &cluster, copiesOfReplies: 1)
+          }
+        }
         // S1 starts at the end of the shared entries if it is the next leader, and otherwise has to search for it.
         for isReelected in [false, true] {
           try cluster.explore { cluster in
@@ -139,6 +149,7 @@ extension CheckedCluster where Server: ReplicatedLog {
     try startTerm(of: 2, with: [1])
     for letter in ["a", "b"] { try accept(command(letter), by: 2) }
     try commitLog(of: 2, with: [1, 3])
+    try replicate(from: 2, to: [1], expecting: "S1 to commit S2's log") { $0.commitIndex(1) == $0.commitIndex(2) }
     for _ in 1...5 { try accept(command("lost"), by: 2) }
     dropAll()
     try restart(2)

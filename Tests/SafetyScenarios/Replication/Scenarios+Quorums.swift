@@ -38,10 +38,9 @@ extension Scenarios where Server: ReplicatedLog {
   /// - Parameter kinds: the messages that request a vote.
   package func everyVoteRequest(_ kinds: [(RequestVote) -> Message] = [Message.requestVote]) {
     let votes = kinds.map { $0(RequestVote(term: 3, last: at(2, 2))) }
-    let fromLeader = [at(2, 2), at(2, 9)].map {
-      Message.appendEntries(AppendEntries(term: 3, previous: $0, entries: [Entry(term: 3, .noop)], commitIndex: 1))
-    }
-    let histories = votes.map { [$0] } + fromLeader.flatMap { request in votes.map { [$0, request] } + [[request]] }
+    let entry = Message.appendEntries(
+      AppendEntries(term: 3, previous: at(2, 2), entries: [Entry(term: 3, .noop)], commitIndex: 1))
+    let histories = votes.flatMap { [[$0], [$0, entry]] } + [[entry]]
     let requests = ([2, 3, 4] as [Term]).flatMap { term in
       [.origin, at(1, 3), at(2, 1), at(2, 2), at(2, 3)].filter { $0.term < term }.map {
         RequestVote(term: term, last: $0)

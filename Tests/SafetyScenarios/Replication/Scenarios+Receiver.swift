@@ -28,7 +28,7 @@ extension Scenarios where Server: ReplicatedLog {
     for previous in [at(1, 3), at(2, 2), at(1, 9), at(2, 1)] {
       examineFollower([1, 1]) { cluster in
         let step = try cluster.inject(
-          cluster.append(entries([3], after: previous.index), after: previous, of: 3), from: 1, to: 2)
+          cluster.append(entries([2], after: previous.index), after: previous, of: 2), from: 1, to: 2)
         guard case .conflict(at: previous, _)? = step.answer?.outcome else {
           throw Violation(
             .convention(.logMatching),
@@ -87,7 +87,7 @@ extension Scenarios where Server: ReplicatedLog {
       )
       try expectTerms([1, 1], cluster, "S2 is in term 3 and received an entry from the leader of term 2")
       try require(
-        cluster.commitIndex(2) == 0, .safety(.staleTerm),
+        cluster.commitIndex(2) == 0, .convention(.staleTerm),
         """
         Expected S2, which is in term 3, to ignore the commit index in a request from term 2, but it committed \
         entries.

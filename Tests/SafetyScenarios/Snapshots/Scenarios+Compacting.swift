@@ -117,21 +117,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// AppendEntries that spans the base stores the entries after the base.
   package func entriesAcrossBase() {
-    // S3's acknowledgments are lost, and a late conflict makes S1 resume below S3's base.
-    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
-      try cluster.startTerm(of: 1, with: [2])
-      try cluster.accept(command("a"), by: 1)
-      try cluster.commitLog(of: 1, with: [2])
-      try cluster.fire(.heartbeat, of: 1)
-      let requests = cluster.interceptAll(.appendEntries, from: 1, to: 3)
-      for request in requests.suffix(1) + requests { try cluster.deliver(request) }
-      try cluster.compact(3)
-      guard try cluster.reached(cluster.base(3) != .origin, "S3 to compact its log") else { return }
-      try cluster.deliver(.appendEntriesReply, from: 3, to: 1)
-      cluster.drop(.appendEntriesReply)
-      try cluster.accept(command("b"), by: 1)
-      try cluster.replicate(from: 1, to: [3])
-    }
+    lateConflictAfterCompaction()
     guard !lab.checksOnlySafety else { return }
     examineCompactedFollower { cluster in
       let request = cluster.append(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), of: 2, committed: 6)

@@ -14,6 +14,8 @@ private struct Logs {
     guard withConfigurations else { return }
     leader[0] = Entry(term: 1, .configuration(voters([1, 2, 3])))
     leader[1] = Entry(term: 1, .configuration(voters([1, 2, 3, 4])))
+    // In some designs, a leader's first entry repeats the configuration.
+    leader[2] = Entry(term: 3, .configuration(voters([1, 2, 3, 4])))
     leader[3] = Entry(term: 3, .configuration(joint([1, 2, 3, 4], [1, 2, 4])))
     leader[5] = Entry(term: 3, .configuration(voters([1, 2, 4])))
     conflicting[0] = Entry(term: 2, .configuration(joint([1, 2, 3, 4], [2, 3])))

@@ -6,7 +6,6 @@ import Vocabulary
 // - `persistent` contains every term, vote and entry that an event's effects depend on. Lab 3 saves nothing else.
 // - `propose` returns the position of the command's entry, and `.apply` reports each committed entry once, in order.
 // - A leader restarts as a follower, because a real host may send its entries before it has saved them.
-// - A follower is safe under any correct leader, including one that sends only a part of its log at a time.
 
 // A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
 // refinements are at the end of this file.

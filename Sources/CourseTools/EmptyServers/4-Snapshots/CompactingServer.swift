@@ -5,7 +5,7 @@ import Vocabulary
 //
 // - As in lab 2, `persistent`, `propose` and `.apply` are accurate. `persistent` includes the snapshot.
 // - `.restore` reports every snapshot that replaces the state, at startup too, and even if its data is empty.
-// - As in lab 2, a leader restarts as a follower, and a follower is safe under any correct leader.
+// - As in lab 2, a leader restarts as a follower.
 
 // A safe, working solution needs the following, besides the paper. Each item names its tests and their points. Optional
 // refinements are at the end of this file.

@@ -26,6 +26,17 @@ struct EventStreamTests {
       + #""failing":2,"played":20,"holes":["1.10","1.9"],"headline":"two leaders","report":"one\ntwo","events":9}"#
   }
 
+  @Test("a crash after foreign input is a convention, until that input is over or the next run starts")
+  func foreignInput() throws {
+    let foreign = #"{"event":"foreignInput","test":"A/a","report":"The test used a stranger."}"#
+    let crashed = try results(began("A/a"), run("A/a", seed: 1), foreign)[0]
+    #expect(crashed.violations == [.convention] && crashed.category == .convention && crashed.inconclusive == nil)
+    for next in [#"{"event":"foreignInput","test":"A/a"}"#, run("A/a", seed: 2)] {
+      let later = try results(began("A/a"), run("A/a", seed: 1), foreign, next)[0]
+      #expect(later.violations == [.progress] && later.inconclusive == .crash)
+    }
+  }
+
   @Test("a test that starts and ends without a failure passes and earns its points")
   func passes() throws {
     let results = try results(began("A/a"), run("A/a", seed: 7), ended("A/a"))

@@ -1,0 +1,95 @@
+import Checkers
+import Classroom
+import Simulator
+import SuiteProtocol
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import LabSuite
+
+@Suite("Input that a test writes", .deadline)
+struct ForeignInputTests {
+  private typealias Cluster = CheckedCluster<ClassroomServer>
+
+  /// Runs a script that ends with a failed check. S2 has the entries 1.1 and 1.2.
+  private func violation(
+    _ check: Check = .safety(.logMatching), allowingForeign: Bool = true,
+    after script: @escaping (inout Cluster) throws -> Void
+  ) -> Violation? {
+    let scenario = Scenario<ClassroomServer>(
+      test: "A/a", absent: [],
+      makeCluster: { run, _ in
+        var cluster = Cluster(of: 4, voters: [1, 2, 3], seed: run.seed)
+        cluster.conventions = .ignored
+        cluster.recordInjections(allowingForeign: allowingForeign)
+        return cluster
+      },
+      story: { cluster in
+        try cluster.send(entries([1, 1]), to: 2)
+        try script(&cluster)
+        throw Violation(check, "It failed.")
+      })
+    return scenario.executeWithWatchdog(Run(servers: 4, seed: 1), trace: nil, isRepetition: false).violation
+  }
+
+  private static func request(_ terms: [Term], after previous: LogPosition, in term: Term, commit: Index) -> Message {
+    let entries = entries(terms, after: previous.index)
+    return .appendEntries(AppendEntries(term: term, previous: previous, entries: entries, commitIndex: commit))
+  }
+
+  private static let batch = request([1, 1], after: at(1, 2), in: 1, commit: 0)
+
+  @Test(
+    "a verdict stands after a message that the servers can send",
+    arguments: [
+      request([2], after: at(1, 2), in: 2, commit: 3), request([2], after: at(1, 1), in: 2, commit: 0),
+      request([], after: at(1, 2), in: 1, commit: 2), .requestVote(RequestVote(term: 2, last: at(1, 9))),
+      .appendEntriesReply(AppendEntries.Reply(term: 2, outcome: .refused)),
+    ])
+  func ownMessage(message: Message) {
+    let found = violation { try $0.inject(message, from: 1, to: 2) }
+    #expect(found?.category == .safety)
+    #expect(found?.scriptedInput?.hasPrefix("The test wrote S1's \(message.kind)") == true)
+  }
+
+  @Test(
+    "every failure after a foreign message is a convention, and says why",
+    arguments: [
+      (batch, "several entries"), (request([], after: at(1, 1), in: 1, commit: 2), "before its commit index"),
+      (request([], after: at(1, 2), in: 2, commit: 0), "before the entries of its term"),
+      (request([2], after: at(1, 5), in: 2, commit: 0), "does not continue"),
+      (.appendEntriesReply(AppendEntries.Reply(term: 1, outcome: .matched(through: 1))), "none of your requests"),
+    ], [Check.safety(.logMatching), .progress(.replication)])
+  func foreignMessage(input: (message: Message, reason: String), check: Check) {
+    let found = violation(check) { cluster in
+      try cluster.inject(input.message, from: 1, to: 2)
+      try cluster.inject(cluster.request(of: 9, last: .origin), from: 3, to: 2)
+    }
+    #expect(found?.check == .convention(check.property))
+    #expect(found?.scriptedInput?.contains(input.reason) == true)
+  }
+
+  @Test("a message from a non-member is foreign")
+  func nonMember() {
+    let found = violation { try $0.inject($0.request(of: 2, last: .origin), from: 4, to: 2) }
+    #expect(found?.category == .convention)
+  }
+
+  @Test("foreign input in a branch affects only a failure in that branch", arguments: [false, true])
+  func branch(failsInBranch: Bool) {
+    let found = violation { cluster in
+      try cluster.branch { cluster in
+        try cluster.inject(Self.batch, from: 1, to: 2)
+        try require(!failsInBranch, .safety(.logMatching), "The branch failed.")
+      }
+    }
+    #expect(found?.category == (failsInBranch ? .convention : .safety))
+  }
+
+  @Test("a scenario that checks only safety ends before a foreign message")
+  func safetyOnly() {
+    let found = violation(allowingForeign: false) { try $0.inject(Self.batch, from: 1, to: 2) }
+    #expect(found?.check == .convention(.coverage))
+  }
+}
