@@ -18,6 +18,7 @@ SOLUTION = Path("Tests/Grading/OpenSolution")
 JOURNAL_SOLUTION = Path("Tests/Grading/OtherDesigns/9-QuorumJournal")
 STARTERS = Path("Sources/CourseTools/EmptyServers")
 LABS_WITH_RAFT_CORE = [1, 2, 4, 5, 7]
+LABS_WITH_TEXTBOOK_LEADER = [2, 4, 5, 7]
 SAFETY_CAP = 60
 # Weights, baseline tests and rounding make the cost of a test differ slightly from its points.
 MAX_EXTRA_COST = 2
@@ -83,8 +84,9 @@ def run(lab: int, switches: str, options: list[str]) -> tuple[int, dict[str, str
     return result["mark"], {test["test"]: test["category"] for test in result["tests"] if not test["passed"]}
 
 
-def check(lab: int, kind: str, switches: str, remark: str) -> list[str]:
+def check(lab: int, kind: str, switches: str, remark: str, is_textbook: bool = False) -> list[str]:
     """Runs a line of variants.txt, and returns what is wrong with its result."""
+    switches += ",textbook" if is_textbook else ""
     # With `--seeds 1`, only the runs that every seed base includes remain.
     mark, failures = run(lab, switches, ["--seeds", "1"] if kind == "unsafe" else [])
     unsafe = [test for test, category in failures.items() if category == "safety"]
@@ -92,10 +94,14 @@ def check(lab: int, kind: str, switches: str, remark: str) -> list[str]:
     print(result, flush=True)
     if kind == "unsafe":
         return [] if unsafe and mark <= SAFETY_CAP else [f"{result}. Expected the cap: {remark}."]
+    if kind == "stalls":
+        has_stalled = "progress" in failures.values() and not unsafe and mark < 100
+        return [] if has_stalled else [f"{result}. Expected a progress failure: {remark}."]
+    # The textbook leader itself omits refinements, so the listed marks do not apply to it.
+    if is_textbook:
+        return [] if not unsafe and mark > SAFETY_CAP else [f"{result}. Expected no cap, because it is safe."]
     if kind == "omits":
         return [f"{result}. {problem}" for problem in check_omission(refinements(lab)[remark], mark, failures)]
-    if kind == "stalls":
-        return [] if failures and not unsafe and mark < 100 else [f"{result}. Expected a progress failure: {remark}."]
     return [] if not unsafe and mark >= int(remark) else [f"{result}. Expected {remark}, because it is safe."]
 
 
@@ -108,6 +114,8 @@ def main() -> int:
         install(lab, sources(lab))
         for _, kind, switches, remark in variants:
             problems += check(lab, kind, switches, remark)
+            if lab in LABS_WITH_TEXTBOOK_LEADER:
+                problems += check(lab, kind, switches, remark, is_textbook=True)
     print("\n".join(problems) or f"All {len(rows)} variants were judged correctly.")
     return 1 if problems else 0
 

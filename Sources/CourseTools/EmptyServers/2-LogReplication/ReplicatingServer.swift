@@ -20,9 +20,12 @@ import Vocabulary
 //   [LateReplies/reversed, LateReplies/lateConflict, LateReplies/refused: 5 points]
 // - A follower stores and acknowledges the whole request, and never lowers its commit index.
 //   [Receiver/commitIndex: 1 point]
+// - Keep committing while commands arrive without a pause.
+//   [Agreement/steadyLoad: 3 points]
 // - A server that refuses a command names the leader that it follows.
 //   [Agreement/refuses, Agreement/proposals: 4 points]
-// - Support a cluster of one, which gets no replies: count the server's own vote and entries at once.
+// - Support a cluster of one, which gets no replies: count the server's own vote and entries at once. Adopt a higher
+//   term even from a server that is not a member, as lab 5 requires.
 //   [Agreement/leadsAgain: 2 points]
 
 /// The server for lesson 2. The leader accepts commands and replicates them to every log in the same order (§5.3,

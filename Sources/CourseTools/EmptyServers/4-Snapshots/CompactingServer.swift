@@ -13,7 +13,11 @@ import Vocabulary
 // - Request snapshots on every server, through the last applied entry, and never if the interval is nil.
 //   [Compacting/policy, Compacting/request, Compacting/never: 6 points]
 // - Accept an AppendEntries request that starts before the base, and store its entries after the base.
-//   [Compacting/late, Compacting/over: 4 points]
+//   [Compacting/late, Compacting/over, CatchingUp/lostReplies: 4 points]
+// - As in lab 2, keep committing while commands arrive without a pause.
+//   [CatchingUp/steadyLoad: 2 points]
+// - When you install a snapshot, discard the log unless it contains the snapshot's last entry.
+//   [Installing/conflict: 2 points]
 // - Reply to each chunk with the number of contiguous bytes received, or with `.installed`.
 //   [Installing/whole, Installing/two: 4 points]
 // - Discard a partial snapshot as soon as the term changes.
@@ -98,5 +102,5 @@ public struct CompactingServer: CompactedLog {
 //   [Sending/ahead, Sending/several, Sending/forgets: 3 points]
 // - Send the next entries as soon as the snapshot is acknowledged. Number all requests as in lesson 2.
 //   [Sending/takesOver: 1 point]
-// - Timers and requests from older terms are handled as in lesson 1.
+// - Every handler follows the conventions of lessons 1 and 2, such as those for timers, terms and commit indexes.
 //   [Installing/patience, Installing/oldTerm: 4 points]

@@ -127,5 +127,5 @@ public struct ReconfigurableServer: Reconfigurable {
 //   [WipedServers/startsOver: 1 point]
 // - Implement `resetPeers`.
 //   [Restarts/lastResort, Restarts/soleSurvivor, Restarts/declared: 3 points]
-// - Timers work as in lesson 1.
+// - Every handler follows the conventions of lessons 1 and 2, such as those for timers, terms and commit indexes.
 //   [Stickiness/leader: 1 point]

@@ -14,6 +14,8 @@ import Vocabulary
 // - A session's identifier is the index of its entry. Respond in the event that applies an entry, after its `.apply`,
 //   even if that event deposes the leader or restores a snapshot.
 //   [OtherServices/anyServer, OtherServices/anyEvent, OtherServices/snapshot: 3 points]
+// - Answer `.expired` in a session that does not exist. Executing the command is unsafe if you ever drop a session.
+//   [Requests/noSession: 1 point]
 // - A deposed leader answers the requests that were committed, and at once redirects the others in log order.
 //   [DeposedLeaders/committedByTheNext, DeposedLeaders/atOnce, DeposedLeaders/failed: 6 points]
 // - A leader keeps requests pending until they are applied, even several from one session. Reads go through the log.

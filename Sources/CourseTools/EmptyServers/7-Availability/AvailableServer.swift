@@ -179,5 +179,7 @@ public struct AvailableServer: LeadershipTransferring {
 // - As in lesson 4, request snapshots, postpone compaction during and just after a snapshot transfer, and discard a
 //   partial snapshot when its term ends.
 //   [EarlierLessons/compaction, Limits/halfReceived: 3 points]
+// - Every handler follows the conventions of the earlier lessons, such as those for timers, terms and commit indexes.
+//   [EarlierLessons/conventions: 1 point]
 // - Implement `resetPeers` with all its safeguards, instead of refusing every call.
 //   [ForcedResets/refused, ForcedResets/fenced, ForcedResets/alone: 7 points]
