@@ -21,7 +21,7 @@ import Vocabulary
 // - A follower stores and acknowledges the whole request, and never lowers its commit index.
 //   [Receiver/commitIndex: 1 point]
 // - Keep committing while commands arrive without a pause.
-//   [Agreement/steadyLoad: 3 points]
+//   [Agreement/steadyLoad: 5 points]
 // - A server that refuses a command names the leader that it follows.
 //   [Agreement/refuses, Agreement/proposals: 4 points]
 // - Support a cluster of one, which gets no replies: count the server's own vote and entries at once. Adopt a higher

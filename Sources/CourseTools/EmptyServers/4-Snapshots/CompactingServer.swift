@@ -13,13 +13,13 @@ import Vocabulary
 // - Request snapshots on every server, through the last applied entry, and never if the interval is nil.
 //   [Compacting/policy, Compacting/request, Compacting/never: 6 points]
 // - Accept an AppendEntries request that starts before the base, and store its entries after the base.
-//   [Compacting/late, Compacting/over, CatchingUp/lostReplies: 4 points]
+//   [Compacting/late, Compacting/over, CatchingUp/lostReplies: 9 points]
 // - As in lab 2, keep committing while commands arrive without a pause.
-//   [CatchingUp/steadyLoad: 2 points]
+//   [CatchingUp/steadyLoad: 3 points]
 // - When you install a snapshot, discard the log unless it contains the snapshot's last entry.
 //   [Installing/conflict: 2 points]
 // - Reply to each chunk with the number of contiguous bytes received, or with `.installed`.
-//   [Installing/whole, Installing/two: 4 points]
+//   [Installing/whole, Installing/two: 3 points]
 // - Discard a partial snapshot as soon as the term changes.
 //   [Installing/leaderIsGone: 1 point]
 // - Support a cluster of one, which gets no replies: count the server's own vote and entries at once.

@@ -29,7 +29,7 @@ import Vocabulary
 // - A leader that does not hear from a quorum of voters steps down (thesis §6.2).
 //   [LostQuorums/deaf, LostQuorums/joint, LostQuorums/learners: 7 points]
 // - Transfer leadership without an election timeout (thesis §3.10), and postpone commands meanwhile.
-//   [Transfers/around, Transfers/underLoad, Transfers/lateRequest: 10 points]
+//   [Transfers/around, Transfers/underLoad, Transfers/lateRequest: 9 points]
 // - Abort a transfer that does not finish. Otherwise the leader postpones commands forever.
 //   [Transfers/down, Transfers/lostRequest: 4 points]
 // - Add, remove, promote and demote learners as described at `change`.
@@ -173,13 +173,13 @@ public struct AvailableServer: LeadershipTransferring {
 // - A leader that loses its quorum during a change announces `.undecided`.
 //   [EarlierLessons/undecided: 2 points]
 // - Limit the uncommitted bytes, as described at `propose`.
-//   [Limits/uncommitted, Limits/found: 4 points]
+//   [Limits/uncommitted, Limits/found: 2 points]
 // - As in lesson 2, pipeline up to `settings.replication.window` requests. A reply also acknowledges earlier ones.
 //   [Limits/window, Limits/merged: 2 points]
 // - As in lesson 4, request snapshots, postpone compaction during and just after a snapshot transfer, and discard a
 //   partial snapshot when its term ends.
 //   [EarlierLessons/compaction, Limits/halfReceived: 3 points]
 // - Every handler follows the conventions of the earlier lessons, such as those for timers, terms and commit indexes.
-//   [EarlierLessons/conventions: 1 point]
+//   [EarlierLessons/conventions: 2 points]
 // - Implement `resetPeers` with all its safeguards, instead of refusing every call.
 //   [ForcedResets/refused, ForcedResets/fenced, ForcedResets/alone: 7 points]
