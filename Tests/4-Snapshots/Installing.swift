@@ -37,6 +37,7 @@ struct Installing {
     scenarios.earlierConventions(
       Property.ofElections + Property.ofReplication, settings: frequentSnapshots,
       work: { replay, cluster in try replay.sendSnapshot(in: &cluster) })
+    scenarios.candidateReceivesSnapshot()
     scenarios.examineInstallation(chunkSize: 16) { cluster, chunks in
       for chunk in [chunks[0], chunks[0], chunks[2], chunks[1], chunks[2], chunks[2]] {
         let step = try cluster.inject(chunk, from: 1, to: 2)

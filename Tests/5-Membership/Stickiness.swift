@@ -108,6 +108,7 @@ struct Stickiness {
       try replay.sendSnapshot(in: &cluster)
       try replay.removeAndAdd(in: &cluster)
     }
+    scenarios.candidateReceivesSnapshot()
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .ignoredCandidate) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.inject(cluster.request(of: 7, last: at(6, 6)), from: 3, to: 1)

@@ -76,6 +76,7 @@ struct EarlierLessons {
       try cluster.transferLeadership(to: 2, at: 1)
       try replay.run(&cluster, for: electionTimeout + .milliseconds(10))
     }
+    Scenarios(lab).candidateReceivesSnapshot()
   }
 
   @Test("A connected majority keeps committing, under steady load and after lost replies", .graded("§5.3, §7"))

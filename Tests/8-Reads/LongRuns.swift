@@ -33,6 +33,48 @@ struct LongRuns {
       try cluster.expectLinearizable()
     }
   }
+
+  @Test("Steady reads neither depose a leader nor prevent the election of the next one", .graded("§5.2"))
+  func steadyLoad() {
+    lab.examine(servers: 3, link: inOrder) { cluster in
+      let leader = try cluster.awaitLeader()
+      let term = cluster.term(leader)
+      try readSteadily(in: &cluster, rounds: 40)
+      try require(
+        cluster.term(leader) == term, .progress(.stability),
+        "Every server received a read every 10 ms. Expected \(leader) to remain the leader, but it was deposed.",
+        advice: "Check that a read never postpones a heartbeat.")
+      try cluster.crash(leader)
+      for _ in 1...30 where cluster.leader == nil { try readSteadily(in: &cluster, rounds: 10) }
+      try require(
+        cluster.leader != nil, .progress(.liveness),
+        "The leader crashed, and the others received a read every 10 ms. Expected a new leader in 3 s, but got none.",
+        advice: "Check that a read never postpones an election.")
+    }
+  }
+
+  private func readSteadily(in cluster: inout Cluster, rounds: Int) throws {
+    for _ in 1...rounds {
+      for id in cluster.running { try cluster.read(as: UInt64(cluster.coverage.events), at: id) }
+      try cluster.run(for: .milliseconds(10))
+    }
+  }
+
+  @Test("Reads follow the earlier labs' conventions for terms and timers", .graded("§5.1, §5.2"))
+  func conventions() {
+    lab.enforcing(.currentTerm, .electionTimer).examine(servers: 3, link: inOrder) { cluster in
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.commitLog(of: 1, with: [2])
+      // S3 learns of its leader before it has an entry from the leader's term. Its first ReadIndex is lost.
+      cluster.dropAll()
+      try cluster.fire(.heartbeat, of: 1)
+      try cluster.deliver(.appendEntries, from: 1, to: 3)
+      cluster.isolate(3)
+      for id in cluster.servers { try cluster.read(as: UInt64(id.number), at: id) }
+      try cluster.run(for: .milliseconds(140))
+      for id in cluster.servers { try cluster.restart(id) }
+    }
+  }
 }
 
 /// Sends every kind of read straight to a chosen server, which the lesson's client cannot do. The cluster's audit

@@ -25,6 +25,12 @@ package struct MessageReplay<Server: ReplicatedLog> {
   /// The only server whose vote requests arrive on time.
   private var candidate: ServerID = 1
 
+  /// The first request of each type in Figures 2 and 13, oldest first.
+  var requests: [Envelope] {
+    let kinds: [Message.Kind] = [.requestVote, .requestVoteInTransfer, .appendEntries, .installSnapshot]
+    return history.values.map(\.first).filter { kinds.contains($0.message.kind) }.sorted { $0.number < $1.number }
+  }
+
   /// Runs the cluster for a while.
   package mutating func run(_ cluster: inout CheckedCluster<Server>, for duration: Duration) throws {
     let end = cluster.now + duration

@@ -33,6 +33,43 @@ extension Scenarios where Server: ReplicatedLog {
       try replay.restart(1, in: &cluster)
       try replay.elect(2, in: &cluster)
       for id in cluster.servers { try replay.replay(at: id, in: &cluster) }
+      try expectReplies(to: replay.requests, in: &cluster)
+    }
+  }
+
+  /// Delivers requests again. Each must get a reply, unless stickiness lets its receiver ignore it.
+  private func expectReplies(to requests: [Envelope], in cluster: inout CheckedCluster<Server>) throws {
+    // A server from a later lab may be sticky without reporting it.
+    try cluster.endStickiness()
+    for request in requests where !cluster.leads(request.receiver) && cluster.isResponsive(request.receiver) {
+      let step = try cluster.deliver(request)
+      try require(
+        step.isIgnoredVoteRequest || step.sent.contains { $0.receiver == request.sender },
+        .convention(request.message.term < cluster.term(step.server) ? .staleTerm : .roles),
+        """
+        \(step.server) is in term \(cluster.term(step.server)). Expected it to answer \(request.sender)'s \
+        \(request.message.kind) from term \(request.message.term), but it sent no reply.
+        """)
+    }
+  }
+}
+
+extension Scenarios where Server: CompactedLog {
+  /// S3 loses an election to S1, and the first message that it gets from S1 is a snapshot chunk.
+  package func candidateReceivesSnapshot() {
+    let strict = lab.enforcing(.roles, .electionTimer).titled("A candidate follows the leader that sends it a snapshot")
+    strict.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+      try cluster.campaign(3)
+      cluster.dropAll()
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.accept(command("a"), by: 1)
+      try cluster.commitLog(of: 1, with: [2])
+      try cluster.compact(1)
+      cluster.dropAll()
+      var copy = cluster
+      _ = try copy.run(until: { !$0.inFlight(.installSnapshot).isEmpty }, within: .milliseconds(140))
+      guard let chunk = copy.inFlight(.installSnapshot).first else { return }
+      try cluster.deliver(copyOf: chunk.message, from: 1, to: 3)
     }
   }
 }

@@ -21,6 +21,7 @@ struct TimerRules: Sendable {
     }
     guard !world.isWaiting(step.server) else { return }
     try checkElectionTimerRestart(of: step)
+    try checkElectionTimerIsKept(in: step)
     try checkArmedTimers(step, in: world)
   }
 
@@ -106,6 +107,21 @@ struct TimerRules: Sendable {
       """)
   }
 
+  /// Checks that neither a client nor another timer restarts the election timer of a server that keeps its role.
+  private func checkElectionTimerIsKept(in step: Step) throws(Violation) {
+    switch step.event {
+    case .timer(.election), .boot, .message, .reset, .resumption, .crash: return
+    case .timer, .request, .proposal, .snapshot, .change, .transfer:
+      try conventions.require(
+        !step.arms(.election) || step.before?.isLeader == true || step.after?.term != step.before?.term,
+        .convention(.electionTimer),
+        """
+        \(step.server) did not hear from its leader, grant a vote or start an election. Expected it to leave its \
+        election timer alone, but it restarted the timer.
+        """)
+    }
+  }
+
   /// Checks that the stickiness timer restarts if and only if the message is from the current leader.
   private func checkStickiness(
     _ step: Step, after name: String, from sender: ServerID, isLeader: Bool
@@ -156,7 +172,6 @@ struct TimerRules: Sendable {
         advice: "Check which events arm this timer and which cancel it.")
     }
   }
-
 }
 
 extension Timer {

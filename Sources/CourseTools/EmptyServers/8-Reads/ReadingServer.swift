@@ -23,6 +23,8 @@ import Vocabulary
 // - Resend lost ConfirmLeadership and ReadIndex requests. The client may retry at another server, so a read could
 //   otherwise wait forever, and keep counting toward `pendingRequests`.
 //   [LeaderReading/lostQuestions, ReadingAnywhere/lost: 6 points]
+// - As in lab 1, every message carries the current term, and no read postpones an election or a heartbeat.
+//   [LongRuns/conventions, LongRuns/steadyLoad: 2 points]
 // - Keep the given client's behavior: it tries another server after one timeout.
 //   [ReadingAnywhere/leaderDown: 1 point]
 
