@@ -176,6 +176,8 @@ struct Restarts {
     durableLab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, covering: .crash, .restart) {
       cluster in
       let snapshot = try snapshotForS2(&cluster)
+      // S2 already knows the term, so the snapshot is all that it has to save.
+      try cluster.depose(2)
       for effects in 0...10 {
         var copy = cluster
         copy.world { $0.crash(2, afterEffects: effects) }

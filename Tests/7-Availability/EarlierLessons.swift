@@ -73,8 +73,12 @@ struct EarlierLessons {
     Scenarios(lab).earlierConventions(rules, settings: compacting) { replay, cluster in
       try replay.sendSnapshot(in: &cluster)
       try replay.removeAndAdd(in: &cluster)
+      // The first transfer is aborted, because the replay delays its TimeoutNow. The second succeeds.
       try cluster.transferLeadership(to: 2, at: 1)
       try replay.run(&cluster, for: electionTimeout + .milliseconds(10))
+      try cluster.transferLeadership(to: 3, at: 1)
+      try cluster.deliverAll(.timeoutNow)
+      try replay.run(&cluster, for: .milliseconds(10))
     }
     Scenarios(lab).candidateReceivesSnapshot()
   }
