@@ -84,9 +84,8 @@ def run(lab: int, switches: str, options: list[str]) -> tuple[int, dict[str, str
     return result["mark"], {test["test"]: test["category"] for test in result["tests"] if not test["passed"]}
 
 
-def check(lab: int, kind: str, switches: str, remark: str, is_textbook: bool = False) -> list[str]:
+def check(lab: int, kind: str, switches: str, remark: str) -> list[str]:
     """Runs a line of variants.txt, and returns what is wrong with its result."""
-    switches += ",textbook" if is_textbook else ""
     # With `--seeds 1`, only the runs that every seed base includes remain.
     mark, failures = run(lab, switches, ["--seeds", "1"] if kind == "unsafe" else [])
     unsafe = [test for test, category in failures.items() if category == "safety"]
@@ -97,12 +96,20 @@ def check(lab: int, kind: str, switches: str, remark: str, is_textbook: bool = F
     if kind == "stalls":
         has_stalled = "progress" in failures.values() and not unsafe and mark < 100
         return [] if has_stalled else [f"{result}. Expected a progress failure: {remark}."]
-    # The textbook leader itself omits refinements, so the listed marks do not apply to it.
-    if is_textbook:
-        return [] if not unsafe and mark > SAFETY_CAP else [f"{result}. Expected no cap, because it is safe."]
     if kind == "omits":
         return [f"{result}. {problem}" for problem in check_omission(refinements(lab)[remark], mark, failures)]
     return [] if not unsafe and mark >= int(remark) else [f"{result}. Expected {remark}, because it is safe."]
+
+
+def cases(lab: int, kind: str, switches: str, remark: str) -> list[tuple[str, str, str]]:
+    """Returns the kind, the switches and the remark for each leader that a line of variants.txt runs with."""
+    pipelining = ("unsafe" if kind == "pipelined" else kind, switches, remark)
+    if lab not in LABS_WITH_TEXTBOOK_LEADER or kind == "omits":
+        return [pipelining]
+    # The textbook leader omits refinements, so the listed marks do not apply to it.
+    textbook = f"{switches},textbook"
+    is_safe = kind in ["safe", "pipelined"]
+    return [pipelining, ("safe", textbook, str(SAFETY_CAP + 1)) if is_safe else (kind, textbook, remark)]
 
 
 def main() -> int:
@@ -113,9 +120,8 @@ def main() -> int:
     for lab, variants in groupby(rows, key=lambda row: int(row[0])):
         install(lab, sources(lab))
         for _, kind, switches, remark in variants:
-            problems += check(lab, kind, switches, remark)
-            if lab in LABS_WITH_TEXTBOOK_LEADER:
-                problems += check(lab, kind, switches, remark, is_textbook=True)
+            for case in cases(lab, kind, switches, remark):
+                problems += check(lab, *case)
     print("\n".join(problems) or f"All {len(rows)} variants were judged correctly.")
     return 1 if problems else 0
 

@@ -108,6 +108,15 @@ struct ElectionRules: Sendable {
       && senders.contains { $0.term == term }
   }
 
+  /// Whether a server that forgets this vote could help a second candidate win the term. It cannot if it has an entry
+  /// from the term, because its log is then more up-to-date than any candidate's.
+  private func mustKeepVote(for candidate: ServerID, _ server: ServerView) -> Bool {
+    !hasLost(candidate, in: server.term) && server.last.term < server.term && !isAlone(server)
+  }
+
+  /// Whether the cluster has one server, and can never get another.
+  private func isAlone(_ server: ServerView) -> Bool { server.configuration == nil && configuration.members.count == 1 }
+
   /// Reports a vote that was changed or forgotten within its term.
   private func reportWithdrawal(of ballot: Ballot, isUnsafe: Bool, _ explanation: String, line: Int = #line)
     throws(Violation)
@@ -239,6 +248,8 @@ struct ElectionRules: Sendable {
     try checkStepDown(after, in: step)
     let wasLeader = step.before?.isLeader == true && step.before?.term == after.term
     guard after.isLeader, !wasLeader else { return }
+    // Without a follower, nobody can hold the entries of an earlier leadership of the term.
+    if isAlone(after), conventions != .all { leaders[after.term] = nil }
     try checkNewLeader(of: step.server, in: after.term, by: after.configuration ?? configuration, knownTerm)
   }
 
@@ -251,18 +262,18 @@ struct ElectionRules: Sendable {
       // No candidate can count a vote that was never sent.
       let isCast = votes[ballot] == vote || leaders[after.term] == id
       try reportWithdrawal(
-        of: ballot, isUnsafe: isCast && !hasLost(vote, in: after.term),
+        of: ballot, isUnsafe: isCast && mustKeepVote(for: vote, after),
         "\(id) voted for \(vote) in term \(after.term), but then \(now) in the same term.")
     }
     if step.event == .boot, let vote = votes[ballot], after.vote != vote {
       let now = after.vote.map { "a vote for \($0)" } ?? "no vote"
       try reportWithdrawal(
-        of: ballot, isUnsafe: !hasLost(vote, in: after.term),
+        of: ballot, isUnsafe: mustKeepVote(for: vote, after),
         "\(id) voted for \(vote) in term \(after.term), but after a crash it restarted in that term with \(now).")
     }
     if case .follower(let leader) = after.role { return try checkFollowed(leader, of: id, in: after.term) }
     try conventions.require(
-      after.vote == id, hasLost(id, in: after.term) ? .convention(.oneVote) : .safety(.oneVote),
+      after.vote == id, mustKeepVote(for: id, after) ? .safety(.oneVote) : .convention(.oneVote),
       "\(id) is \(after.role) in term \(after.term), but has not voted for itself.")
   }
 

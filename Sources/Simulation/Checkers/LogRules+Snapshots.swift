@@ -237,10 +237,14 @@ extension LogRules {
     throws(Violation)
   {
     let last = chunk.snapshot.last
-    guard let taken = snapshots[last.index], committed.holds(last) else {
-      // Every follower already has the state of a snapshot that covers no entry.
+    guard last != .origin else {
+      // Every follower already has that state.
       return try conventions.require(
-        false, last == .origin ? .convention(.installation) : .safety(.installation),
+        false, .convention(.installation), "\(leader) sent \(follower) a snapshot that covers no entry.")
+    }
+    guard let taken = snapshots[last.index], committed.holds(last) else {
+      throw Violation(
+        .safety(.installation),
         "\(leader) sent \(follower) a snapshot through \(last), but no state machine has taken such a snapshot.")
     }
     try require(

@@ -105,16 +105,20 @@ extension Scenarios where Server: ReplicatedLog {
       try cluster.replicate(from: 3, to: [1])
       cluster.dropAll()
       try cluster.startTerm(of: 1, with: [4, 5])
-      try cluster.accept(command("c"), by: 1)
-      try cluster.replicate(from: 1, to: [3])
+      try cluster.branch { cluster in
+        try cluster.accept(command("c"), by: 1)
+        try cluster.replicate(from: 1, to: [3])
+        for reply in late { try cluster.deliver(reply) }
+        try require(
+          cluster.progress(of: 2, at: 1)?.matchIndex ?? 0 == 0, .convention(.followerProgress),
+          """
+          S1 is the leader of term \(cluster.term(1)) and received delayed replies from term 1. Expected S2's \
+          matchIndex to stay at 0, but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
+          """)
+      }
+      // Without those new entries, the replies may describe a longer log than S1 has.
       for reply in late { try cluster.deliver(reply) }
-      try require(
-        cluster.progress(of: 2, at: 1)?.matchIndex ?? 0 == 0, .convention(.followerProgress),
-        """
-        S1 is the leader of term \(cluster.term(1)) and received delayed replies from term 1. Expected S2's matchIndex \
-        to stay at 0, but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
-        """
-      )
+      try cluster.fire(.heartbeat, of: 1)
     }
   }
 

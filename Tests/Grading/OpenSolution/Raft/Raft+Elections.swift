@@ -27,8 +27,10 @@ extension Raft {
   }
 
   mutating func campaign(transfer: Bool = false) {
-    enter(term.next)
-    vote = id
+    if !alt("soleServerKeepsTerm") || configuration.members != [id] {
+      enter(term.next)
+      vote = id
+    }
     role = .candidate(votes: [id])
     if !alt("noSoleServer") { count(id) }
     if !isLeader || alt("leaderKeepsElectionTimer") { armElection() }
@@ -57,6 +59,7 @@ extension Raft {
     } else if level >= 7, request.term == term, !fresh, !followedThisTerm, !alt("alwaysPreVotes") {
       contested = true
     }
+    if alt("outdatedLogClearsVote"), !fresh, last.term == term, !isLeader { vote = nil }
     send(.requestVoteReply(.init(term: term, granted: granted)), sender)
   }
 

@@ -38,6 +38,10 @@ extension Raft {
     let p = peers[peer].required
     // The textbook leader's heartbeat is a repetition of its last request, which `pump` sends.
     if isTextbook, p.next > base.index, p.next <= lastIndex { return peers[peer].required.inflight = [] }
+    if alt("sendsEmptySnapshot"), snapshot == nil {
+      let metadata = SnapshotMetadata(last: .origin, configuration: configuration)
+      send(.installSnapshot(.init(term: term, snapshot: metadata, offset: 0, data: [], isLast: true)), peer)
+    }
     var previous = position(max(p.next.advanced(by: -1), base.index))
     if alt("originHeartbeat"), p.upload != nil { previous = .origin }
     send(.appendEntries(.init(term: term, number: number(peer), previous: previous, commitIndex: commit)), peer)
