@@ -30,7 +30,7 @@ extension Scenarios where Server: ReplicatedLog {
       var replay = MessageReplay<Server>()
       try replay.elect(1, in: &cluster)
       try work(&replay, &cluster)
-      try replay.restart(1, in: &cluster)
+      try replay.restart(cluster.leader ?? 1, in: &cluster)
       try replay.elect(2, in: &cluster)
       for id in cluster.servers { try replay.replay(at: id, in: &cluster) }
       try expectReplies(to: replay.requests, in: &cluster)

@@ -248,8 +248,8 @@ struct ElectionRules: Sendable {
     try checkStepDown(after, in: step)
     let wasLeader = step.before?.isLeader == true && step.before?.term == after.term
     guard after.isLeader, !wasLeader else { return }
-    // Without a follower, nobody can hold the entries of an earlier leadership of the term.
-    if isAlone(after), conventions != .all { leaders[after.term] = nil }
+    // A lone server needs no election. It then leads term 0 after every start.
+    if isAlone(after), after.term == .zero, conventions != .all { return }
     try checkNewLeader(of: step.server, in: after.term, by: after.configuration ?? configuration, knownTerm)
   }
 
