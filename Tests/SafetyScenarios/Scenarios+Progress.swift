@@ -42,10 +42,14 @@ extension Scenarios where Server: CompactedLog {
       for letter in ["b", "c"] { try cluster.accept(command(letter), by: leader) }
       try cluster.run(for: .milliseconds(200))
       try cluster.compact(follower)
-      // The leader now needs this follower for a majority.
-      try cluster.crash(other)
       cluster.reconnect()
-      try cluster.commit(command("d"), by: [leader, follower])
+      // The leader now needs this follower for a majority.
+      try cluster.branch { cluster in
+        try cluster.crash(other)
+        try cluster.commit(command("d"), by: [leader, follower])
+      }
+      // With CheckQuorum, a new election hides the stall above. Here the leader keeps its quorum.
+      try cluster.commit(command("d"), by: cluster.servers)
     }
   }
 
