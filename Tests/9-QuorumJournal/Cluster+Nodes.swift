@@ -28,8 +28,8 @@ extension Cluster {
     case .prepare: return false
     case .start: return copy.state == .accepted || copy.epoch != epoch
     case .append(let edits, let index):
-      let end = index.advanced(by: edits.count)
-      return copy.state == .accepted || copy.epoch != epoch || end > copy.end && (copy.isFinalized || index < copy.end)
+      let isPastEnd = index.advanced(by: edits.count) > copy.end
+      return copy.state == .accepted || copy.epoch != epoch || copy.isFinalized && isPastEnd
     case .finalize(let end): return copy.state == .open ? end < copy.end : end != copy.end
     case .accept(let edits): return copy.state == .open || edits != copy.edits
     }

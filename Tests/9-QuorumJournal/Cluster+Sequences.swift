@@ -95,6 +95,13 @@ private struct Node: Hashable {
   /// Whether a writer can send the request, no other test charges for it, and it breaks none of the rules.
   func allows(_ request: JournalRequest) -> Bool {
     if request == .newEpoch(promise) || (try? cluster.isForeign(request)) == true { return false }
+    // Only a crash in the middle of a batch leaves a copy that the batch overlaps, and `Segments` tests that.
+    if case .segment(let first, .append(let edits, let index), let epoch) = request,
+      let copy = copies.first(where: { $0.first == first && $0.epoch == epoch }),
+      index < copy.end, index.advanced(by: edits.count) > copy.end
+    {
+      return false
+    }
     var node = self
     return (try? node.ask(request)) != nil
   }
