@@ -31,13 +31,15 @@ struct ShrinkingTests {
     return (random.chance(0.6) ? StoreCommand.get(key) : .put(key, Array("\(client).\(count)".utf8))).bytes
   }
 
-  /// A leader commits many entries, and then a follower restarts.
+  /// S2 votes and crashes. The leader commits many entries, and then S2 restarts.
   private let forgetting = Scenario<ForgetfulServer>(
     test: "Tests/forgetting", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
   ) { cluster in
-    for number in 1...30 { try cluster.commit(command(number)) }
+    try cluster.elect(1, with: [2, 3])
+    try cluster.crash(2)
+    for number in 1...30 { try cluster.commit(command(number), by: cluster.running) }
     try cluster.run(for: .seconds(1))
-    for id in cluster.servers where id != cluster.leader { try cluster.restart(id) }
+    try cluster.start(2)
   }
 
   private func shrunk<Server>(
