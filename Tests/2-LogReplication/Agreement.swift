@@ -60,7 +60,7 @@ struct Agreement {
           """
           S1's log ended at 1.3 when it was elected. Expected its first request to \(envelope.receiver) to carry one \
           entry after 1.3, but got "\(envelope.message)".
-          """)
+          """, advice: "Check that a new leader's nextIndex is the index of its no-op, and that it sends that entry.")
       }
     }
   }

@@ -71,8 +71,14 @@ struct LateReplies {
       try cluster.replicate(from: 1, to: [2])
       let step = try cluster.inject(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
-        cluster.role(1) == .follower(of: nil) && cluster.term(1) == 9, .progress(.termRule),
+        cluster.term(1) == 9, .progress(.termRule),
         "Expected S1 to become a follower in term 9 after a refusal from that term, but \(cluster.summary(of: [1])).")
+      try require(
+        cluster.role(1) == .follower(of: nil), .progress(.termRule),
+        """
+        S1 adopted term 9 from a refusal. Expected it to be a follower with no known leader, but \
+        \(cluster.summary(of: [1])).
+        """, advice: "A higher term makes a server a follower. A reply does not show who leads that term.")
       try require(
         step.receivers(of: .appendEntries).isEmpty, .convention(.roles),
         "Expected S1 to stop replicating after it stepped down, but it sent an AppendEntries request.")

@@ -25,7 +25,10 @@ struct Receiver {
         guard case .conflict(_, let hint)? = step.answer?.outcome else {
           throw Violation(
             .convention(.logMatching),
-            "Expected S2 to report a conflict because its log does not contain \(previous), but it did not.")
+            """
+            Expected S2 to report a conflict because its log does not contain \(previous), but got \
+            "\(step.answer?.outcome.description ?? "no reply")".
+            """, advice: "Check how a follower replies if its log lacks the request's previous position.")
         }
         try require(
           hint == expected, .convention(.cost),

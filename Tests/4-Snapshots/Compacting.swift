@@ -136,11 +136,14 @@ struct Compacting {
       ).server
       let heartbeat = AppendEntries(term: 1, previous: at(1, 8), commitIndex: 8)
       let effects = server.receive(.appendEntries(heartbeat), from: 1)
+      var asked: [Index] = []
+      for case .takeSnapshot(let index) in effects { asked.append(index) }
       try require(
         effects.contains(.takeSnapshot(through: 8)), .convention(.compaction),
         """
         A server restarted with 8 entries of 20 bytes each and learned that they are committed. With an interval of \
-        150 bytes, expected a snapshot request through index 8, but got none.
+        150 bytes, expected a snapshot request through index 8, but got \
+        \(asked.isEmpty ? "none" : "requests only at indexes \(asked)").
         """,
         advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
     }

@@ -24,11 +24,12 @@ struct Installing {
     scenarios.examineInstallation { cluster, _ in
       try cluster.inject(try cluster.chunks(of: 3, in: 4, size: .max)[0], from: 1, to: 2)
       try require(
-        cluster.term(2) == 4 && cluster.role(2) == .follower(of: 1), .progress(.termRule),
-        """
-        Expected S2 to follow S1 in term 4 after receiving its chunk, but S2 is \
-        \(cluster.role(2)?.description ?? "down") in term \(cluster.term(2)).
-        """)
+        cluster.term(2) == 4, .progress(.termRule),
+        "Expected S2 to adopt term 4 from S1's chunk, but it is in term \(cluster.term(2)).")
+      try require(
+        cluster.role(2) == .follower(of: 1), .progress(.termRule),
+        "Expected S2 to follow S1 in term 4 after receiving its chunk, but \(cluster.summary(of: [2])).",
+        advice: "A chunk comes from the leader, like AppendEntries. Check that the receiver follows its sender.")
     }
   }
 

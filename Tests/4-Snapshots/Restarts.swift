@@ -83,7 +83,7 @@ struct Restarts {
       let step = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
       try cluster.expectVote(
         false, in: step, by: .oneVote,
-        "S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it did not.")
+        "S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it \(step.verdict).")
     }
   }
 

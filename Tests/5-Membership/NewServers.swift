@@ -26,7 +26,8 @@ struct NewServers {
       try cluster.begin(.add(4), at: 1)
       try cluster.expect(
         1, inForce: voters([1, 2, 3]), "S1 was asked to add S4, whose log is still empty",
-        else: .convention(.latestConfiguration))
+        else: .convention(.latestConfiguration),
+        advice: "Append the next configuration only after the new servers have caught up.")
       try cluster.fire(.heartbeat, of: 1)
       let isSent = cluster.inFlight(.appendEntries).contains { $0.receiver == 4 }
       try require(
@@ -65,7 +66,8 @@ struct NewServers {
           """
           Catch-up round \(round) took 190 ms, longer than the minimum election timeout of 150 ms, and S4 still lacks \
           an entry
-          """, else: .convention(.latestConfiguration))
+          """, else: .convention(.latestConfiguration),
+          advice: "Check how a catch-up round is timed, and what follows a round that took too long.")
       }
       try cluster.expectOutcome(.notCaughtUp([4]))
     }

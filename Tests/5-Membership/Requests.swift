@@ -155,7 +155,10 @@ struct Requests {
         """
         \(leader) accepted one change, was deposed, and was elected again. Expected it to announce one outcome, but it \
         announced \(outcomes.map(\.description)).
-        """, advice: "A new term starts without a waiting administrator.")
+        """,
+        advice: outcomes.isEmpty
+          ? "A leader that is deposed during a change must announce that the outcome is undecided."
+          : "A new term starts without a waiting administrator.")
       try expect(try cluster.change(.add(4), at: leader), .accepted, .add(4), leader)
     }
   }

@@ -120,11 +120,15 @@ struct Stickiness {
         """)
       try cluster.inject(cluster.append([], after: .origin, of: 7), from: 3, to: 1)
       try require(
-        cluster.role(1) == .follower(of: 3) && cluster.term(1) == 7, .progress(.termRule),
+        cluster.term(1) == 7, .progress(.termRule),
         """
         S1, the leader of term 1, received a heartbeat from S3 in term 7. Expected it to follow S3 in term 7, but it \
         is \(cluster.role(1)?.description ?? "down") in term \(cluster.term(1)).
         """)
+      try require(
+        cluster.role(1) == .follower(of: 3), .progress(.termRule),
+        "S1 adopted term 7 from S3's heartbeat. Expected it to follow S3, but \(cluster.summary(of: [1])).",
+        advice: "After a leader adopts a heartbeat's term, it must handle that heartbeat as a follower.")
     }
   }
 }

@@ -29,7 +29,7 @@ struct EarlierLessons {
       try require(
         server.receive(.appendEntries(stale), from: 1).contains(
           .send(.appendEntriesReply(stale.reply(.refused, in: 1)), to: 1)), .convention(.staleTerm),
-        "Expected S3 to refuse a heartbeat from an earlier term, but it sent no refusal."
+        "Expected S3 to answer a heartbeat from an earlier term with a refusal in term 1, but it sent no such reply."
       )
       var asked = server
       for case .send(.preVote, _) in asked.receive(.timeoutNow(TimeoutNow(term: 1)), from: 2) {
@@ -130,8 +130,8 @@ struct EarlierLessons {
       try require(
         isSent, .progress(.snapshotSending),
         """
-        \(follower) restarted and needs entries that \(leader) has compacted. Expected it to receive a snapshot, but \
-        it did not.
+        \(follower) restarted and needs entries that \(leader) has compacted. Expected it to receive a snapshot chunk \
+        and reply within two seconds, but it sent no InstallSnapshot reply.
         """)
       try cluster.run(for: .milliseconds(10))
       try cluster.commit(command("more"), by: [leader, other])

@@ -35,9 +35,9 @@ struct ForcedResets {
         try require(
           second == .refused(.notMember(id)), .convention(.latestConfiguration),
           """
-          resetPeers was called on \(id) with \(other) as the only voter. Expected a refusal, because \(id) is not \
-          among the voters, but got the answer "\(second?.description ?? "nothing")".
-          """, advice: declaring)
+          resetPeers was called on \(id) with \(other) as the only voter. Expected the answer \
+          "\(ChangeAnswer.refused(.notMember(id)))", but got "\(second?.description ?? "nothing")".
+          """, advice: "resetPeers checks that the server is among the new voters before it checks for a leader.")
       }
       try cluster.expectStays(leader, in: term, .progress(.stability), "All resetPeers requests were refused")
     }
@@ -111,8 +111,8 @@ struct ForcedResets {
         cluster.leads(leader) && cluster.commitIndex(leader) == cluster.status(leader)?.last.index,
         .convention(.latestConfiguration),
         """
-        resetPeers made \(leader) the only voter. Expected it to become leader immediately and commit its whole log, \
-        but \(cluster.summary(of: [leader])) and has committed \(cluster.commitIndex(leader)) of \
+        resetPeers was called on \(leader) with itself as the only voter. Expected it to become leader immediately and \
+        commit its whole log, but \(cluster.summary(of: [leader])) and has committed \(cluster.commitIndex(leader)) of \
         \(cluster.status(leader)?.last.index ?? .zero) entries.
         """,
         advice: declaring)

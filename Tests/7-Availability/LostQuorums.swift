@@ -22,7 +22,9 @@ struct LostQuorums {
       """
       \(story). Expected \(leader) to step down within two election timeouts and stay in term \(term), but it stepped \
       down after \(delay) and is in term \(cluster.term(leader)).
-      """)
+      """,
+      advice: delay > electionTimeout * 2
+        ? Property.quorumCheck.advice : "Check that stepping down neither changes the term nor starts an election.")
   }
 
   @Test(
@@ -39,8 +41,7 @@ struct LostQuorums {
         """
         Expected \(leader), which has stepped down, to refuse a command without naming a leader, but got the answer \
         "\(answer.map { "\($0)" } ?? "nothing")".
-        """
-      )
+        """, advice: "A leader that steps down becomes a follower with no known leader.")
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("end"))
@@ -128,7 +129,8 @@ struct LostQuorums {
       let reply = try cluster.intercept(.installSnapshotReply, from: 3, to: 1)
       try require(
         cluster.simulation.world.deadline(of: Timer("quorum check"), at: 1) != nil, .convention(.quorumCheck),
-        "Expected the leader, S1, to have its quorum check timer armed, but it does not.")
+        "Expected the leader, S1, to have its quorum check timer armed, but it does not.",
+        advice: "Arm that timer when a server becomes leader, and again whenever a period ends.")
       try cluster.fire(Timer("quorum check"), of: 1)
       cluster.isolate(1)
       cluster.dropAll()

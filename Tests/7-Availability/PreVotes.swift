@@ -225,12 +225,12 @@ struct PreVotes {
         let replies = step.sent.compactMap { message, _ in
           if case .preVoteReply(let reply) = message { reply.granted } else { nil }
         }
+        let found: String = replies.first.map { $0 ? "a grant" : "a refusal" } ?? "no reply"
         try require(
           replies == [expected], .convention(.preVote),
           """
           S3, whose log ends at 2.2, received a PreVote from S1, whose log ends at \(last). Expected the reply to be \
-          \(expected ? "a grant" : "a refusal"), but got \
-          \(replies.first.map { $0 ? "a grant" : "a refusal" } ?? "no reply").
+          \(expected ? "a grant" : "a refusal"), but got \(replies.count > 1 ? "\(replies.count) replies" : found).
           """)
       }
       try expectIgnoresConfiguration()
@@ -343,7 +343,7 @@ struct PreVotes {
       let terms = cluster.term(cluster.leader ?? leader).number - term.number
       try require(
         terms <= 3, .convention(.liveness),
-        "Expected at most 3 elections after the leader of term \(term) crashed, but there were \(terms).")
+        "The leader of term \(term) crashed. Expected a new leader within 3 terms, but it took \(terms).")
     }
   }
 

@@ -27,8 +27,8 @@ struct Stalls {
         try require(
           answer == .refused(.noVoterLeft), .convention(.changesComplete),
           """
-          \(down) is down. Expected \(leader) to refuse the request to \(change), which leaves no active quorum, but \
-          got "\(answer?.description ?? "nothing")".
+          \(down) is down. Expected \(leader) to refuse the request to \(change), which leaves no active quorum, with \
+          "\(ChangeAnswer.refused(.noVoterLeft))", but got "\(answer?.description ?? "nothing")".
           """)
       }
       let safe: [(MembershipChange, Configuration)] = [

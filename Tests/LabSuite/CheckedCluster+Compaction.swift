@@ -15,7 +15,13 @@ extension CheckedCluster where Server: CompactedLog {
     }
     try require(
       pending.isEmpty, .progress(.compaction),
-      "Expected \(pending) to compact the log within ten seconds without commands, but every snapshot was turned down.",
-      advice: "A leader postpones compaction only for a few heartbeats after an InstallSnapshot reply.")
+      """
+      Expected \(pending) to compact the log through the last applied index within ten seconds without commands, but \
+      the log's base stayed below that index after each snapshot.
+      """,
+      advice: """
+        Check that a snapshot moves the base to its last index. Only a leader postpones compaction, and only for a few \
+        heartbeats after an InstallSnapshot reply.
+        """)
   }
 }

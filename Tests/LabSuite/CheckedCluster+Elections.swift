@@ -56,8 +56,10 @@ extension CheckedCluster {
     _ isGranted: Bool, in step: Step, by rule: Property = .voteRule, _ explanation: @autoclosure () -> String,
     advice: String? = nil
   ) throws {
-    let check: Check = !isGranted && step.vote == nil ? .convention(rule) : .progress(rule)
-    try conventions.require(step.vote?.granted == isGranted, check, explanation(), advice: advice)
+    let isSilentRefusal = !isGranted && step.vote == nil
+    let check: Check = isSilentRefusal ? .convention(rule) : .progress(rule)
+    let fallback: String? = isSilentRefusal ? "Check that a server also replies when it refuses its vote." : nil
+    try conventions.require(step.vote?.granted == isGranted, check, explanation(), advice: advice ?? fallback)
   }
 
   /// Restores all cut links between servers.

@@ -49,8 +49,8 @@ extension CheckedCluster where Server: Reconfigurable {
       """
       Only \(survivors) survived, and resetPeers was called on \(id) in term \(term). Expected it to accept and to \
       append the configuration in term \(term.next), but it answered "\(answer?.description ?? "nothing")" and its \
-      log ends at \(status(id)?.last ?? .origin).
-      """)
+      log \(entry.map { "has that configuration in term \($0.term)" } ?? "does not have that configuration").
+      """, advice: "Check when resetPeers is refused, and that it enters a new term before it appends.")
     if answer == .accepted { try awaitStability() }
   }
 
@@ -68,14 +68,21 @@ extension CheckedCluster where Server: Reconfigurable {
       \(pending) reported none.
       """)
     let leaderStatus = leader.flatMap { status($0) }
+    let commitIndexes: [Index] = servers.map { commitIndex($0) }
+    let details: String? = leaderStatus.map { view in
+      """
+       The leader's configuration is \(view.configuration ?? Configuration.none), and its log ends at \(view.last). \
+      The commit indexes of \(servers) are \(commitIndexes).
+      """
+    }
     try require(
       isStable,
       leaderStatus == nil
         ? .progress(.liveness)
         : leaderStatus?.configuration?.isJoint == true ? .progress(.changesComplete) : .progress(.replication),
       """
-      Expected all members to follow one leader and commit its whole log \(settleTimeout) after all faults had healed, \
-      but they did not. Current state: \(summary(of: servers)).
+      Expected all members to follow one leader and commit its whole log, with no change left unfinished, \
+      \(settleTimeout) after all faults had healed. Current state: \(summary(of: servers)).\(details ?? "")
       """)
   }
 

@@ -21,8 +21,8 @@ extension Scenarios where Server: ReplicatedLog {
         try require(
           stalled.isEmpty && cluster.term(leader) == term, .progress(stalled.isEmpty ? .stability : .replication),
           """
-          \(leader) received a command every 2 ms for 320 ms, without any fault. Expected it to remain the leader, and \
-          every server to apply some of the commands, but \
+          \(leader) received a command every 2 ms for 320 ms, without any fault. Expected it to remain the leader of \
+          term \(term), and every server to apply some of the commands, but \
           \(stalled.isEmpty ? cluster.summary(of: [leader]) : "\(ServerSet(stalled)) applied none").
           """, advice: "Check that a new command never postpones a request or a heartbeat that is already waiting.")
       }

@@ -114,9 +114,11 @@ struct Logs {
         log.store(entries(new, after: index), after: previous)
         let matching = zip(entries(terms), entries(result)).prefix { $0 == $1 }.map(\.0)
         let isLoss = !log.entries.starts(with: matching)
+        let found: [Term] = log.entries.map(\.term)
         let explanation = """
           \(why.prefix(1).uppercased() + why.dropFirst()). A log with terms \(terms) stored entries with terms \(new) \
-          after index \(index). Expected terms \(result), but got \(log.entries.map(\.term)).
+          after index \(index). Expected terms \(result), but got \
+          \(found == result ? "those terms with an entry at the wrong index" : "\(found)").
           """
         // By Log Matching, a log that has the request's last entry may assume that it has the others.
         if terms != result, log.entries == entries(terms), log.entries.last == entries(result).last {

@@ -163,11 +163,11 @@ extension CheckedCluster where Server: Reconfigurable {
   /// Checks a server's current configuration. The checkers have already verified that it is the latest in its log.
   package func expect(
     _ id: ServerID, inForce expected: Configuration, _ story: String,
-    else check: Check = .progress(.latestConfiguration)
+    else check: Check = .progress(.latestConfiguration), advice: String? = nil
   ) throws {
     let found = configuration(id)
     try require(
       found == expected, check,
-      "\(story). Expected \(id)'s current configuration to be \(expected), but it is \(found).")
+      "\(story). Expected \(id)'s current configuration to be \(expected), but it is \(found).", advice: advice)
   }
 }

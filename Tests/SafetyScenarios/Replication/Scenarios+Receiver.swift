@@ -34,8 +34,8 @@ extension Scenarios where Server: ReplicatedLog {
             .convention(.logMatching),
             """
             S2's log contains only 1.1 and 1.2. Expected it to report a conflict at \(previous) for an entry after \
-            that position, but it did not.
-            """)
+            that position, but got "\(step.answer?.outcome.description ?? "no reply")".
+            """, advice: "Check how a follower replies if its log lacks the request's previous position.")
         }
       }
     }

@@ -36,7 +36,10 @@ extension Scenarios where Server: CompactedLog {
         try require(
           saved.map { $0 == earlier || $0.data == [UInt8(clamping: $0.last.index.intValue)] } ?? true,
           .safety(.compaction),
-          "S1 was given a snapshot through index \(index), but saved it as one through \(saved?.last ?? .origin).")
+          """
+          S1 was given a snapshot through index \(index). Expected its saved snapshot, which ends at \
+          \(saved?.last ?? .origin), to have the data that S1 was given for that position, but it has other data.
+          """)
         try lab.enforcing(.compaction).conventions.require(
           answer == expected && server.base.index == base, .convention(.compaction),
           """
