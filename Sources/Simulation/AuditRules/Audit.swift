@@ -113,7 +113,8 @@ package struct Audit: Auditor {
     try conventions.require(
       step.after?.isLeader != true || step.after?.configuration?.voters == [id]
         || world.deadline(of: .quorumCheck, at: id) != nil, .convention(.quorumCheck),
-      "Expected leader \(id) to have its quorum check timer armed, but it does not.")
+      "Expected leader \(id) to have its quorum check timer armed, but it does not.",
+      advice: "Check which events arm this timer and which cancel it.")
     guard case .proposal(let command) = step.event, case .proposal(let answer) = reply, let leader = step.before,
       leader.isLeader
     else { return }

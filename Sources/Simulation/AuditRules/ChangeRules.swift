@@ -143,8 +143,8 @@ struct ChangeRules: Sendable {
       """
       \(id) was asked to \(change.request) in \(change.old). Expected it to announce what really happened, but it \
       announced "\(outcome)". It is \(server.role) with the configuration \(server.configuration ?? .none), and the \
-      last committed configuration is \(logs.configurations.last?.configuration ?? .none).
-      """)
+      last committed configuration is \(logs.configurations.last?.configuration ?? change.old).
+      """, advice: "Check when each case of `ChangeOutcome` applies.")
   }
 }
 

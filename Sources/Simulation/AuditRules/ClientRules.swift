@@ -104,7 +104,8 @@ struct ClientRules: Sendable {
       // The client may mistake a result for that of a request that it sends later.
       let check: Check = if case .done = response.answer { .safety(.ownEntry) } else { .convention(.ownEntry) }
       try conventions.require(
-        false, check, "No server has received the request \(key). Expected no response, but \(id) sent \(response).")
+        false, check, "No server has received the request \(key). Expected no response, but \(id) sent \(response).",
+        advice: "Which client and which request number does the response use?")
       return nil
     }
     // An extra response is harmless in itself, because the network may also duplicate one.
@@ -114,7 +115,7 @@ struct ClientRules: Sendable {
       """
       Expected \(id) to respond to \(key) at most once each time that it receives that request, but it sent an extra \
       response: \(response).
-      """)
+      """, advice: "Does the server forget a pending request when it responds to it?")
     if let copy { records[key]?.receivers.remove(at: copy) }
     records[key]?.latestAnswer = response.answer
     unansweredReads[id.number - 1].removeAll { $0 == key }

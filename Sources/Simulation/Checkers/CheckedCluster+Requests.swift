@@ -181,12 +181,17 @@ extension CheckedCluster {
     switch answer {
     case .accepted(let position):
       try require(
-        before.isLeader && position == after.last && log(step.server).last?.content == .command(command),
-        .safety(.proposals),
+        before.isLeader && position == after.last, .safety(.proposals),
         """
         \(step.server) accepted a command at \(position). Expected it to be the leader and its log to end with that \
         command at that position, but it is \(before.role) and its log ends at \(after.last).
         """)
+      try require(
+        log(step.server).last?.content == .command(command), .safety(.proposals),
+        """
+        \(step.server) accepted a command at \(position). Expected its log to end with that command, but it has a \
+        different entry at that position, or none.
+        """, advice: "Does the leader append the command, unchanged, before it computes the position?")
     case .refused(let leader):
       try conventions.require(
         !before.isLeader, .convention(.proposals),

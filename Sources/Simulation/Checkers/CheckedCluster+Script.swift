@@ -9,7 +9,9 @@ extension CheckedCluster {
   @discardableResult
   public mutating func fire(_ timer: Timer, of id: ServerID) throws(Violation) -> Step {
     guard let step = simulation.fire(timer, of: id) else {
-      throw Violation(.progress(.running(timer)), "Expected \(id)'s \(timer) timer to be armed, but it is not.")
+      throw Violation(
+        .progress(.running(timer)), "Expected \(id)'s \(timer) timer to be armed, but it is not.",
+        advice: "Check which events arm this timer and which cancel it.")
     }
     return try check(step)
   }

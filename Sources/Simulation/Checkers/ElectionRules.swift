@@ -223,7 +223,7 @@ struct ElectionRules: Sendable {
         after.term >= message.term, isActedOn ? .safety(.termRule) : .convention(.termRule),
         """
         \(id) received \(message.kind.withArticle) with term \(message.term). Expected it to adopt that term, but it \
-        stayed in term \(after.term).
+        \(after.term == minTerm ? "stayed in" : "moved to") term \(after.term).
         """)
     }
   }

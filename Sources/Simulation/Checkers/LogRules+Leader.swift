@@ -12,7 +12,7 @@ extension LogRules {
       """
       \(leader) is not the leader, but its status still reports nextIndex and matchIndex. These values are valid only \
       while it is the leader.
-      """)
+      """, advice: "Check every way in which a leader steps down.")
     guard after.isLeader else { return }
     let wasLeader = step.before?.isLeader == true && step.before?.term == after.term
     for follower in after.followers where follower.id != leader {

@@ -124,8 +124,8 @@ extension LogRules {
       isRemoved && after.term == before.term && after.role == .follower(of: nil), .convention(.removedLeader),
       isRemoved
         ? """
-        \(id) was removed. Expected it to become a follower in term \(before.term), but it is \(after.role) in term \
-        \(after.term).
+        \(id) was removed. Expected it to become a follower without a leader in term \(before.term), but it is \
+        \(after.role) in term \(after.term).
         """
         : """
         \(id) stepped down before a final configuration that excludes it was committed, so the change may never \

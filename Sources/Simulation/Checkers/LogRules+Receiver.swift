@@ -77,7 +77,7 @@ extension LogRules {
       isPartial ? .convention(.logMatching) : .safety(.logMatching),
       """
       \(id) received \(count(request.entries.count)) after \(request.previous). Expected it to keep \
-      \(count(start + matching)), remove \(removed) that conflict and append \(expected.count), but it kept \
+      \(count(log.count - removed)), remove \(removed) that conflict and append \(expected.count), but it kept \
       \(change.kept), removed \(change.removed.count) and appended \
       \(change.added.count)\(hasSameCounts ? " with different contents" : "").
       """)
@@ -108,16 +108,16 @@ extension LogRules {
             "Check how you look up that position. Entries before the log's base are committed, so they always match.")
         try conventions.require(
           position == request.previous, .convention(.followerProgress),
-          """
-          \(id) has no entry at \(request.previous). Expected it to report a conflict at that position, but it \
-          reported one at \(position).
-          """)
+          missingRefusal(of: request.term, in: step, "reported a conflict") ?? """
+            \(id) has no entry at \(request.previous). Expected it to report a conflict at that position, but it \
+            reported one at \(position).
+            """, advice: staleAdvice(for: request.term, in: step) ?? replyAdvice)
         try conventions.require(
           hint.index <= request.previous.index && logs[id.number - 1].holds(hint), .convention(.followerProgress),
-          """
-          \(id) has no entry at \(request.previous). Expected its conflict hint to be an earlier position in its own \
-          log, but \(hint) is \(hintProblem(hint, of: id)).
-          """)
+          missingRefusal(of: request.term, in: step, "reported a conflict") ?? """
+            \(id) has no entry at \(request.previous). Expected its conflict hint to be an earlier position in its own \
+            log, but \(hint) is \(hintProblem(hint, of: id)).
+            """, advice: staleAdvice(for: request.term, in: step) ?? replyAdvice)
       case .refused:
         try conventions.require(
           request.term < reply.term, .convention(.replication),
@@ -143,10 +143,10 @@ extension LogRules {
     let check: Check = isFalseCopy ? .safety(.logMatching) : .convention(.logMatching)
     try conventions.require(
       isStored, check,
-      """
-      \(id) has no entry at the request's previous position, \(request.previous), but replied that its log matches \
-      through index \(index).
-      """)
+      missingRefusal(of: request.term, in: step, "reported a match") ?? """
+        \(id) has no entry at the request's previous position, \(request.previous), but replied that its log matches \
+        through index \(index).
+        """, advice: staleAdvice(for: request.term, in: step))
     guard isStored else { return }
     try conventions.require(
       min(index, request.lastIndex) <= verified, check,
@@ -157,13 +157,31 @@ extension LogRules {
       """
       Expected \(id) to report a match through index \(request.lastIndex), where the request ends, but it reported \
       index \(index).\(index > verified ? " Entries beyond the request may come from another leader." : "")
-      """)
+      """, advice: replyAdvice)
     try conventions.require(
       index >= request.lastIndex, .convention(.replication),
       """
       Expected \(id) to report a match through index \(request.lastIndex), where the request ends, but it reported \
       only index \(index).
       """)
+  }
+
+  /// The advice for a wrong reply. The advice of `followerProgress` is about the leader.
+  private var replyAdvice: String { "Compare the reply with the documentation of `AppendEntries.Reply.Outcome`." }
+
+  /// Explains a wrong reply to a request from an older term. Returns nil if `term` is not older than the server's.
+  func missingRefusal(of term: Term, in step: Step, _ action: String) -> String? {
+    guard let after = step.after, term < after.term else { return nil }
+    return """
+      \(step.server) is in term \(after.term). Expected it to refuse a request from the leader of term \(term), but it \
+      \(action).
+      """
+  }
+
+  /// Returns the advice that goes with `missingRefusal`, or nil if `term` is not older than the server's.
+  func staleAdvice(for term: Term, in step: Step) -> String? {
+    guard let after = step.after, term < after.term else { return nil }
+    return Property.staleTerm.advice
   }
 
   private func hintProblem(_ hint: LogPosition, of id: ServerID) -> String {
@@ -190,6 +208,6 @@ extension LogRules {
       \(id) had commit index \(before) and received a request that ends at index \(request.lastIndex), with \
       leaderCommit \(request.commitIndex).\(isStored ? "" : " The request must be rejected.") Expected its commit \
       index to be \(expected), but it is \(after).
-      """)
+      """, advice: isCommitted && (after < before || after > expected) ? Property.commitIndex.advice : nil)
   }
 }

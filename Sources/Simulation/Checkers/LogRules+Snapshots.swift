@@ -46,8 +46,24 @@ extension LogRules {
       "The base of \(id)'s log moved backward, from \(step.before?.base ?? .origin) to \(base).")
     try require(
       committed.holds(base), .safety(.compaction),
-      "\(id)'s log begins after \(base), but that is not the position of a committed entry.")
+      "\(id)'s log begins after \(base), but that is not the position of a committed entry.\(termMismatch(at: base))",
+      advice: termMismatch(at: base).isEmpty ? nil : Self.baseTermAdvice)
     try checkContent(of: snapshot, at: id)
+  }
+
+  /// The advice for a server that has the wrong term for the last entry of its snapshot.
+  static var baseTermAdvice: String {
+    """
+    A snapshot keeps the term of its last entry (`lastIncludedTerm`). The log's base has that term, and so does its \
+    last position while no entry follows the base.
+    """
+  }
+
+  /// Returns a sentence to append if the committed entry at this index has another term, or else an empty string.
+  private func termMismatch(at position: LogPosition) -> String {
+    let offset = position.index.intValue - 1
+    guard committed.indices.contains(offset), committed[offset].term != position.term else { return "" }
+    return " Expected term \(committed[offset].term) at index \(position.index), but got term \(position.term)."
   }
 
   private func checkContent(of snapshot: Snapshot, at id: ServerID) throws(Violation) {
@@ -146,6 +162,13 @@ extension LogRules {
     let isInstalled = after.base == last && !logs[serverIndex].holds(last)
     if isInstalled { try checkDiscarded(by: id, change, installing: last) }
     try require(
+      change.isEmpty || after.base.index != last.index || after.base.term == last.term,
+      .safety(isHeld ? .durability : .installation),
+      """
+      \(id) installed a snapshot through \(last). Expected its `base` to have term \(last.term), but it has term \
+      \(after.base.term).
+      """, advice: Self.baseTermAdvice)
+    try require(
       isInstalled || change.isEmpty, .safety(isHeld ? .durability : .installation),
       """
       \(id) received a chunk of a snapshot that \(reasonToKeepLog(of: chunk, isCurrent, isNeeded)). Expected its log \
@@ -155,15 +178,21 @@ extension LogRules {
     // A snapshot proves that its entries are committed, even if its sender has been deposed.
     let verified = max(
       knownCommitIndex(before: step), isInstalled || logs[serverIndex].holds(last) ? last.index : .zero)
+    var premise: String {
+      if isHeld || isInstalled { return "has all of the state in" }
+      return isCurrent ? "does not have all of the state in" : "is in a higher term than the sender of"
+    }
     try conventions.require(
       after.commitIndex == expected,
       after.commitIndex <= verified ? .convention(.installation) : .safety(.stateMachineSafety),
       """
-      \(id) \(isHeld || isInstalled ? "has" : "does not have") all of the state in the snapshot through \(last), and \
-      its commit index was \(before.commitIndex). Expected its commit index to be \(expected), but it is \
-      \(after.commitIndex).
+      \(id) \(premise) the snapshot through \(last), and its commit index was \(before.commitIndex). Expected its \
+      commit index to be \(expected), but it is \(after.commitIndex).
       """)
     try checkReply(to: chunk, isDone: isHeld || isInstalled, in: step)
+    try conventions.require(
+      isCurrent || after.base == before.base, .convention(.installation),
+      "\(id) is in term \(after.term), but installed a snapshot from the leader of term \(chunk.term).")
     try conventions.require(
       isInstalled == isComplete, .convention(.installation),
       """
@@ -171,9 +200,6 @@ extension LogRules {
       \(last) in order from its leader. Expected it \(isComplete ? "to" : "not to") install the snapshot, but its log \
       begins after \(after.base).
       """)
-    try conventions.require(
-      isCurrent || after.base == before.base, .convention(.installation),
-      "\(id) is in term \(after.term), but installed a snapshot from the leader of term \(chunk.term).")
     if isComplete || isInstalled { incoming[serverIndex] = IncomingSnapshot() }
   }
 
@@ -209,12 +235,12 @@ extension LogRules {
       case .installed(let index):
         try conventions.require(
           isDone && index == last.index, .convention(.installation),
-          """
-          \(id) received a chunk of the snapshot through \(last)\(isDone ? "" : ", which is still incomplete"). \
-          Expected it to reply \
-          \(isDone ? "`installed(through: \(last.index))`" : "with the number of bytes received"), but it replied \
-          `installed(through: \(index))`.
-          """)
+          missingRefusal(of: chunk.term, in: step, "replied `installed(through: \(index))`") ?? """
+            \(id) received a chunk of the snapshot through \(last)\(isDone ? "" : ", which is still incomplete"). \
+            Expected it to reply \
+            \(isDone ? "`installed(through: \(last.index))`" : "with the number of bytes received"), but it replied \
+            `installed(through: \(index))`.
+            """, advice: staleAdvice(for: chunk.term, in: step))
       case .received(let position, let bytes):
         try conventions.require(
           !isDone, .convention(.installation),
@@ -224,10 +250,10 @@ extension LogRules {
           """)
         try conventions.require(
           position == last && bytes == count, .convention(.installation),
-          """
-          Expected \(id) to report \(count) contiguous bytes of the snapshot through \(last), but it reported \(bytes) \
-          bytes of the snapshot through \(position).
-          """)
+          missingRefusal(of: chunk.term, in: step, "reported \(bytes) bytes received") ?? """
+            Expected \(id) to report \(count) contiguous bytes of the snapshot through \(last), but it reported \
+            \(bytes) bytes of the snapshot through \(position).
+            """, advice: staleAdvice(for: chunk.term, in: step))
       }
     }
   }
@@ -245,7 +271,10 @@ extension LogRules {
     guard let taken = snapshots[last.index], committed.holds(last) else {
       throw Violation(
         .safety(.installation),
-        "\(leader) sent \(follower) a snapshot through \(last), but no state machine has taken such a snapshot.")
+        """
+        \(leader) sent \(follower) a snapshot through \(last), but no state machine has taken such a \
+        snapshot.\(termMismatch(at: last))
+        """)
     }
     try require(
       taken.contains { $0.holds(chunk) }, .safety(.installation),

@@ -237,9 +237,17 @@ package struct LogRules: Sendable {
     guard let after = step.after else { return }
     let id = step.server
     let before = step.before?.commitIndex ?? .zero
+    let last = logs[id.number - 1].lastPosition
     try require(
-      logs[id.number - 1].lastPosition == after.last, .safety(.logMatching),
-      "\(id)'s log ends at \(logs[id.number - 1].lastPosition), but its status reports \(after.last).")
+      last == after.last || last.index != after.last.index || last != after.base || last == .origin,
+      .safety(.logMatching),
+      """
+      \(id)'s log has no entries after its snapshot through \(last). Expected its last position to have term \
+      \(last.term), but its status reports term \(after.last.term).
+      """, advice: Self.baseTermAdvice)
+    try require(
+      last == after.last, .safety(.logMatching), "\(id)'s log ends at \(last), but its status reports \(after.last).",
+      advice: "Compare `status.last` with the log in `persistent`.")
     try conventions.require(
       after.commitIndex >= before, .convention(.commitIndex),
       "\(id)'s commit index decreased from \(before) to \(after.commitIndex).")

@@ -4,8 +4,9 @@ extension Property {
   public static let preVote = Property(
     "PreVote", "Thesis §9.6", kind: .courseChoice,
     meaning: """
-      A server starts an election only if a quorum would vote for it. A PreVote request does not change the term of \
-      either server, and does not affect the receiver's vote or timers.
+      Before it starts an election, a server checks that a quorum would vote for it. It skips that check only in a \
+      leadership transfer, or if it refused a candidate with an outdated log in this term. A PreVote request does not \
+      change the term of either server, and does not affect the receiver's vote or timers.
       """,
     advice: """
       Which servers would vote for this server right now, and in which term? Does the PreVote request change any \

@@ -65,7 +65,8 @@ extension Property {
       most one past the leader's last index.
       """,
     advice: """
-      Which reply caused the leader to set this value? Could that reply be stale, or from an earlier term?
+      Did the leader set this value when it was elected, or on a reply? Could that reply be stale, or from an earlier \
+      term?
       """,
     remark: "Only a matchIndex that is too high is unsafe. Other wrong values delay replication.")
 

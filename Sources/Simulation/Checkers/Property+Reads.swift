@@ -4,8 +4,9 @@ extension Property {
   public static let readIndex = Property(
     "ReadIndex", "Thesis §6.4", kind: .safety,
     meaning: """
-      A leader serves a read only after it has committed an entry from its own term, and after a quorum has answered \
-      a confirmation round that started after the read arrived. A read adds no log entry.
+      A leader serves a read only after it has committed an entry from its own term. Unless it has a lease, it also \
+      waits until a quorum has answered a confirmation round that started after the read arrived. A read adds no log \
+      entry.
       """,
     advice: """
       Does the leader know the latest commit index? Did the round start before or after the read arrived, and which \

@@ -24,7 +24,7 @@ extension Property {
     meaning: """
       A log entry opens a session. The session expires based on timestamps in the log, or when there are too many \
       sessions. Every server expires the same sessions at the same point in the log. A command for an unknown session \
-      is refused.
+      is not executed. Its outcome is unknown (`expired`), because an earlier copy may have been executed.
       """,
     advice: """
       The set of sessions may depend only on the log entries: their timestamps, their limits and their order. Does \

@@ -29,11 +29,13 @@ struct TimerRules: Sendable {
     throws(Violation)
   {
     let expected = settings.timeout
+    var harm: String {
+      range.lowerBound == range.upperBound ? " Servers that time out at the same moment split the vote." : ""
+    }
     try conventions.require(
       range == expected, .convention(.electionTimer),
       """
-      Expected \(id) to arm its election timer with the configured range, \(expected), but it used \(range). Servers \
-      that time out at the same moment split the vote.
+      Expected \(id) to arm its election timer with the configured range, \(expected), but it used \(range).\(harm)
       """)
   }
 
@@ -43,7 +45,8 @@ struct TimerRules: Sendable {
     let interval = settings.heartbeatInterval
     try conventions.require(
       range == interval...interval, .convention(.stability),
-      "Expected \(id) to arm its heartbeat timer with the configured interval, \(interval), but it used \(range).")
+      "Expected \(id) to arm its heartbeat timer with the configured interval, \(interval), but it used \(range).",
+      advice: "Check every place that arms the heartbeat timer.")
   }
 
   private func checkStickiness(_ range: ClosedRange<Duration>, of id: ServerID, _ settings: ElectionSettings)
@@ -63,7 +66,7 @@ struct TimerRules: Sendable {
       range == period...period, .convention(.quorumCheck),
       """
       Expected \(id) to arm its quorum check timer with the maximum election timeout, \(period), but it used \(range).
-      """)
+      """, advice: "Check every place that arms the quorum check timer.")
   }
 
   /// Checks that a message restarts the election timer only when the server grants a vote, hears from the current
@@ -102,9 +105,19 @@ struct TimerRules: Sendable {
     try conventions.require(
       !restarts || grants || isFromLeader || stepsDown || startsElection, .convention(.electionTimer),
       """
-      \(id) received \(name) from \(sender), which is not its leader. It did not grant a vote. Expected it to leave \
+      \(id) received \(name) from \(describeSender(sender, in: step)). It did not grant a vote. Expected it to leave \
       its election timer alone, but it restarted the timer.
       """)
+  }
+
+  /// Names the sender of a message that does not count as hearing from the leader, and gives the reason.
+  private func describeSender(_ sender: ServerID, in step: Step) -> String {
+    guard case .message(let message, _) = step.event, let after = step.after else { return "\(sender)" }
+    if message.isFromLeader && message.term == after.term {
+      return "\(sender), the leader of its term, but is \(after.role) instead of following \(sender)"
+    }
+    guard after.role.followed == sender else { return "\(sender), which is not its leader" }
+    return "its leader \(sender), but the message is not an AppendEntries or InstallSnapshot of its term"
   }
 
   /// Checks that neither a client nor another timer restarts the election timer of a server that keeps its role.
@@ -133,8 +146,8 @@ struct TimerRules: Sendable {
     try conventions.require(
       isLeader || !step.arms(.stickiness), .convention(.stickiness),
       """
-      \(id) received \(name) from \(sender), which is not its leader. Expected it to leave its stickiness timer alone, \
-      but it armed the timer.
+      \(id) received \(name) from \(describeSender(sender, in: step)). Expected it to leave its stickiness timer \
+      alone, but it armed the timer.
       """)
   }
 

@@ -152,6 +152,34 @@ struct LogRuleTests {
     #expect(guilt { try $0.step(2, append([1], of: 1), term: 2, [1]) } == .staleTerm)
   }
 
+  @Test("a wrong term after installing a snapshot is reported with the expected and the actual term")
+  func wrongBaseTerm() {
+    let configuration = Configuration(voters: [1, 2, 3])
+    let (right, wrong) = (LogPosition(term: 2, index: 1), LogPosition(term: 0, index: 1))
+    func install(saved: LogPosition, base: LogPosition, last: LogPosition) -> String {
+      var rules = LogRules(configuration, servers: 3, compactsLog: true)
+      rules.conventions = .ignored
+      rules.recordCommitted(Entry(term: 2, .command([1])), in: 2)
+      rules.snapshots[right.index] = [[7]]
+      let metadata = SnapshotMetadata(last: right, configuration: configuration)
+      let chunk = InstallSnapshot(term: 2, snapshot: metadata, offset: 0, data: [7], isLast: true)
+      let before = Status(term: 2, vote: nil, role: .follower(of: 1), last: .origin, commitIndex: 0)
+      let after = Status(term: 2, vote: nil, role: .follower(of: 1), last: last, commitIndex: 1)
+      let step = Step(
+        time: .start, server: 2, event: .message(.installSnapshot(chunk), from: 1), before: ServerView(before),
+        after: ServerView(after, base: base), effects: [])
+      let snapshot = Snapshot(SnapshotMetadata(last: saved, configuration: configuration), data: [7])
+      let violation = #expect(throws: Violation.self) {
+        try rules.check(step, state: PersistentState(snapshot: snapshot))
+      }
+      #expect(violation?.advice == LogRules.baseTermAdvice)
+      return violation?.explanation ?? ""
+    }
+    #expect(install(saved: right, base: right, last: wrong).hasSuffix("term 2, but its status reports term 0."))
+    #expect(install(saved: right, base: wrong, last: wrong).hasSuffix("term 2, but it has term 0."))
+    #expect(install(saved: wrong, base: wrong, last: wrong).hasSuffix("term 2 at index 1, but got term 0."))
+  }
+
   @Test("a leader may not remove entries or append entries from another term")
   func appendOnly() {
     let dropped = guilt { play in
