@@ -189,7 +189,7 @@ struct Clients {
           if case .refused = try cluster.outcome(of: place) { continue }
           throw Violation(
             .progress(.callsComplete), "Expected \(cluster.name(of: place)) to be refused, but it was not.",
-            advice: "A client must refuse an invalid command instead of retrying it.")
+            advice: "A client must validate a command before it sends it, and report an invalid one as refused.")
         }
         try cluster.perform(.get("a"))
       }

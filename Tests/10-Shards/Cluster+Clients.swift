@@ -50,7 +50,13 @@ extension Cluster {
   }
 
   /// Describes a call.
-  func name(of place: Int) -> String { "\(calls[place].client)'s \(wording.command(calls[place].command))" }
+  func name(of place: Int) -> String {
+    let client = calls[place].client
+    guard let command = ShardCommand(bytes: calls[place].command) else { return "\(client)'s malformed command" }
+    let text = "\(client)'s \"\(words.describe(command))\""
+    if case .admin(.join(let group)) = command { return "\(text) with the servers \(group.servers)" }
+    return text
+  }
 
   /// Runs a command that must succeed.
   mutating func perform(_ command: StoreCommand, by client: ClientID = 2) throws {

@@ -46,11 +46,13 @@ extension Cluster {
   /// Decodes the answer to a request.
   func reply(in answer: Response.Answer?, to request: ShardRequest) throws -> ShardReply {
     if case .done(let bytes)? = answer, let reply = ShardReply(bytes: bytes) { return reply }
+    // A response's description begins with its request number.
+    let text = answer.map { Response(to: 0, $0, members: [], asOf: 0).description.dropFirst("#0 ".count) }
     throw Violation(
       .progress(.shardReplies),
       """
       Expected a `ShardReply` to "\(words.describe(request))", but got \
-      \(answer.map { "\"\(Response(to: 0, $0, members: [], asOf: 0))\"" } ?? "no response").
+      \(text.map { "\"\($0)\"" } ?? "no response").
       """)
   }
 
@@ -78,7 +80,7 @@ extension Cluster {
       """
       \(situation.isEmpty ? "" : "\(situation). ")Expected \(groups[id].name.lowercased()) to answer \
       "\(words.describe(request))" with "\(words.describe(expected))", but it answered "\(words.describe(reply))".
-      """, advice: advice)
+      """ + reply.hiddenDifference(from: expected), advice: advice)
   }
 
   // MARK: Shard 1

@@ -67,6 +67,20 @@ extension ShardReply {
   /// Whether the reply declines to do anything. That may stall a client, but cannot mislead it.
   var isHarmless: Bool { [.wrongGroup, .rejected, .stale, .expired, .conflict].contains(self) }
 
+  /// Returns a sentence on a difference that `words` omits, if that is the only kind, and otherwise nothing.
+  func hiddenDifference(from expected: ShardReply) -> String {
+    guard self != expected, words.describe(self) == words.describe(expected) else { return "" }
+    switch (self, expected) {
+    case (.maps(let found), .maps(let wanted)):
+      let pairs = [(found.current, wanted.current), (found.pending ?? found.current, wanted.pending ?? wanted.current)]
+      for (one, other) in pairs where one.owners != other.owners { return " It has \(one) instead of \(other)." }
+      return " The maps differ in their groups."
+    case (.result(let found), .result(let wanted)) where found.count != wanted.count:
+      return " The encoded result has \(found.count) bytes instead of \(wanted.count)."
+    default: return " They differ in bytes that are not shown."
+    }
+  }
+
   /// The reply to a get that finds this value.
   static func value(_ text: String?) -> ShardReply { .result(StoreResult.value(text.map { Array($0.utf8) }).bytes) }
 }
@@ -82,8 +96,8 @@ extension ShardMap {
           ).bytes) != nil,
       .progress(.rebalancing),
       """
-      Expected the successor of \(old) to assign all shards to the groups \(ids.sorted()), but it is \(self) with the \
-      groups \(groups.map(\.id)).
+      Expected the successor of \(old) to have version \(old.version + 1) and assign all shards to the groups \
+      \(ids.sorted()), but it is \(self) with the groups \(groups.map(\.id)).
       """)
     let counts = ids.map { shards(of: $0).count }
     try require(

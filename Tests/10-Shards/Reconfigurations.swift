@@ -57,7 +57,11 @@ struct Reconfigurations {
         case .move(let shard, let id):
           try require(
             new.groups == old.groups && new.owners == ShardMap.shards.map { $0 == shard ? id : old.owners[$0] },
-            .progress(.rebalancing), "Expected only shard \(shard) of \(old) to go to group \(id), but got \(new).")
+            .progress(.rebalancing),
+            """
+            Expected only shard \(shard) of \(old) to go to group \(id), and the groups to stay \(ids), but got \(new) \
+            with the groups \(new.groups.map(\.id)).
+            """)
         case .resume: break
         }
         old = new
@@ -162,7 +166,7 @@ struct Reconfigurations {
         """
         Expected one of two concurrent commands to remove group 1, but they reported: \
         \(outcomes.map(cluster.wording.outcome).joined(separator: "; ")).
-        """, advice: "Which moves does the next map need, and why is it refused?")
+        """, advice: "Which moves does the next map need, and which reply ended each command?")
       let ids = try cluster.maps().current.groups.map(\.id)
       try require(
         ids == [2, 3], .safety(.oneMap), "Groups 2 and 3 joined, and group 1 left, but the map has \(ids).",

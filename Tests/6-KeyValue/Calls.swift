@@ -33,12 +33,15 @@ struct Calls {
     ranges.isEmpty ? "nothing" : ranges.map { "\($0.lowerBound) to \($0.upperBound)" }.joined(separator: ", ")
   }
 
-  private func words(_ outcome: CallOutcome?) -> String { outcome.map { "\"\($0)\"" } ?? "nothing" }
+  private func words(_ outcome: CallOutcome?) -> String {
+    if case .done(let result)? = outcome { return "\"done\" with the result \(result)" }
+    return outcome.map { "\"\($0)\"" } ?? "nothing"
+  }
 
-  private func words(_ request: Request?) -> String { request.map { "\($0)" } ?? "no request" }
+  private func words(_ request: Request?) -> String { request?.inWords ?? "no request" }
 
   private func sent(_ found: (request: Request, server: ServerID)?) -> String {
-    found.map { "\($0.request) to \($0.server)" } ?? "no request"
+    found.map { "\($0.request.inWords) to \($0.server)" } ?? "no request"
   }
 
   /// Requires that `request` does not carry the command of `first` under another number or in another session.
@@ -46,7 +49,7 @@ struct Calls {
     guard let request, case .command([1], _) = request.call else { return }
     try require(
       request == first, .safety(.clientRequests),
-      "Expected any retry to be \(first), but the client sent the command again as \(request).")
+      "Expected any retry to be \(first.inWords), but the client sent the command again as \(request.inWords).")
   }
 
   /// Requires the outcome of a command that may have been executed to be unknown.
@@ -72,14 +75,14 @@ struct Calls {
     }
     try require(
       first.request.call == .open, .progress(.clientRequests),
-      "Expected a client without a session to request one, but it sent \(first.request).")
+      "Expected a client without a session to request one, but it sent \(first.request.inWords).")
     if first.server != 1 {
       _ = endPause(client.receive(response(first.request.number, .redirected(to: 1)), from: first.server), &client)
     }
     let second = request(in: endPause(client.receive(response(first.request.number, .opened(7)), from: 1), &client))
     try require(
       second?.request.call == .command([1], in: 7), .progress(.clientRequests),
-      "Expected the client to send its command in the newly opened session 7, but it sent \(words(second?.request)).")
+      "Expected the client to send command [1] in the newly opened session 7, but it sent \(words(second?.request)).")
     guard let second else { return (client, first.request) }
     try lab.conventions.require(
       second.request.number > first.request.number, .convention(.clientRequests),
@@ -120,14 +123,18 @@ struct Calls {
         guard let (again, server) = request(in: retry(&client)) else {
           throw Violation(
             .progress(.callsComplete),
-            "Expected the client to resend its request when the retry timer expired, but it did not.")
+            "Expected the client to resend its request when the retry timer expired, but it did not.",
+            advice: "What does `retryTimerFired` do while a call is pending?")
         }
-        try require(again == first, .safety(.clientRequests), "Expected the retry to be \(first), but it was \(again).")
+        try require(
+          again == first, .safety(.clientRequests),
+          "Expected the retry to be \(first.inWords), but it was \(again.inWords).")
         servers.insert(server)
       }
       try require(
         servers.count == 3, .progress(.routes),
-        "Expected the client to try all 3 servers when none responds, but it tried only \(servers.sorted()).")
+        "Expected the client to try all 3 servers when none responds, but it tried only \(servers.sorted()).",
+        advice: "Which server does the client choose after a timeout?")
       var other = self.client()
       let opening = request(in: other.call([1]))?.request
       let again = request(in: retry(&other))?.request
@@ -145,18 +152,21 @@ struct Calls {
       try expectNoSecondExecution(of: first, by: request(in: early)?.request)
       try require(
         request(in: early) == nil, .convention(.clientRequests),
-        "Expected the client to queue a call while another is in progress, but it started the call.")
+        """
+        Expected the client to queue a call while another is in progress, but it sent \
+        \(sent(request(in: early))).
+        """)
       var waiting = client
       let again = request(in: retry(&waiting))?.request
       try require(
         again == first, again == nil ? .progress(.clientRequests) : .safety(.clientRequests),
-        "Expected the client to retry \(first) while the next call is queued, but it sent \(words(again)).")
+        "Expected the client to retry \(first.inWords) while the next call is queued, but it sent \(words(again)).")
       let effects = client.receive(response(first.number, .done([9])), from: 1)
       try require(
         outcome(in: effects) == .done([9]),
         outcome(in: effects)?.isConclusive == true ? .safety(.clientRequests) : .progress(.clientRequests),
         """
-        Expected the client to report that the call is done with result 9, but it reported \
+        Expected the client to report that the call is done with the result [9], but it reported \
         \(words(outcome(in: effects))).
         """)
       let second = request(in: endPause(effects, &client))?.request
@@ -166,7 +176,7 @@ struct Calls {
           ? .progress(.clientRequests)
           : second?.call == .open ? .convention(.clientRequests) : .safety(.clientRequests),
         """
-        Expected the client to send the next call in session 7 with a number above \(first.number), but it sent \
+        Expected the client to send command [2] in session 7 with a number above \(first.number), but it sent \
         \(words(second)).
         """)
       let late = client.receive(response(first.number, .done([9])), from: 1)
@@ -179,7 +189,8 @@ struct Calls {
       let idle = client.receive(response(second?.number ?? 0, .done([])), from: 1)
       try require(
         idle.contains(.disarmRetry), .convention(.clientRequests),
-        "Expected the client to cancel its retry timer after the last call finished, but it did not.")
+        "Expected the client to cancel its retry timer after the last call finished, but it did not.",
+        advice: "")
     }
   }
 
@@ -301,7 +312,8 @@ struct Calls {
     guard previous != nil else { return try expectNoOvertaking(by: next, in: client) }
     try require(
       next != nil, .progress(.callsComplete),
-      "Expected the client to send a new call after giving up on the previous one, but it sent no request.")
+      "Expected the client to send a new call after giving up on the previous one, but it sent no request.",
+      advice: "Does giving up end the call, so that the next one can start?")
   }
 
   /// Requires that a later call reports no result while the first has no outcome. Outcomes are matched by order.
@@ -361,7 +373,7 @@ struct Calls {
       let next = request(in: client.call([2]))?.request
       try require(
         next?.call == .command([2], in: 7), .convention(.clientRequests),
-        "Expected the client to send the next call in the existing session, but it sent \(words(next)).")
+        "Expected the client to send command [2] in the existing session, but it sent \(words(next)).")
     }
   }
 
@@ -383,7 +395,10 @@ struct Calls {
       try expectNoSecondExecution(of: first, by: again?.request)
       try require(
         again?.request == first, .convention(.limits),
-        "Expected the client to resend \(first) after a \"busy\" response, but it sent \(words(again?.request)).")
+        """
+        Expected the client to resend \(first.inWords) after a "busy" response, but it sent \
+        \(words(again?.request)).
+        """)
       try require(
         again?.server == 1, .convention(.routes),
         "Expected the retry to go to S1, the leader that responded \"busy\", but it went to \(again?.server ?? 1).")
@@ -455,7 +470,10 @@ struct Calls {
       try expectNoSecondExecution(of: first, by: followed?.request)
       try require(
         followed?.server == 3 && followed?.request == first, .convention(.routes),
-        "Expected the client to send \(first) to S3 as soon as S1 redirected it there, but it sent \(sent(followed)).")
+        """
+        Expected the client to send \(first.inWords) to S3 as soon as S1 redirected it there, but it sent \
+        \(sent(followed)).
+        """)
       let double = client.receive(response(first.number, .redirected(to: 2)), from: 1)
       try require(
         request(in: double) == nil, .convention(.routes),
@@ -466,7 +484,10 @@ struct Calls {
       let last = request(in: client.receive(response(first.number, .redirected(to: nil)), from: 3))
       try require(
         last?.server == 2 && last?.request == first, .convention(.routes),
-        "Expected the client to send \(first) to S2, the only untried server, immediately, but it sent \(sent(last)).")
+        """
+        Expected the client to send \(first.inWords) to S2, the only untried server, immediately, but it sent \
+        \(sent(last)).
+        """)
       let end = client.receive(response(first.number, .redirected(to: 1)), from: 2)
       try require(
         request(in: end) == nil, .convention(.routes),
@@ -474,14 +495,17 @@ struct Calls {
       let next = request(in: retry(&client))?.request
       try require(
         next == first, .convention(.routes),
-        "Expected the client to send \(first) when the retry timer expired, but it sent \(words(next)).")
+        "Expected the client to send \(first.inWords) when the retry timer expired, but it sent \(words(next)).")
       var (patient, only) = try openCall(ServiceSettings(attempts: 2))
       let redirect = patient.receive(response(only.number, .redirected(to: 2)), from: 1)
       let third = request(in: redirect) == nil ? nil : request(in: retry(&patient))
       try require(
         third == nil, .convention(.callsComplete),
-        "Expected following a redirect to count as the second of two attempts, but the client then sent \(sent(third))."
-      )
+        """
+        Expected following a redirect to count as the second of two attempts, but the client then sent \
+        \(sent(third)).
+        """,
+        advice: "Where does the client count attempts, and does a redirect take that path?")
     }
   }
 
@@ -499,7 +523,8 @@ struct Calls {
           isHarmless ? .progress(.clientRequests) : .safety(.clientRequests),
           """
           A late response to an earlier request arrived: \(response(current.number - 1, answer)). Expected the client \
-          to keep retrying \(current), but it reported \(words(outcome(in: effects))) and sent \(words(again)).
+          to keep retrying \(current.inWords), but it reported \(words(outcome(in: effects))) and sent \
+          \(words(again)).
           """)
       }
       var (client, first) = try openCall()

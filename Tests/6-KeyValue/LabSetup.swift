@@ -52,7 +52,7 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
       throw Violation(
         .progress(.callsComplete),
         """
-        Expected \(calls[place].client)'s call to return a result, but its outcome is \
+        Expected \(calls[place].client)'s call to return a valid result, but its outcome is \
         \(calls[place].outcome?.description ?? "pending").
         """)
     }
@@ -64,8 +64,13 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
     _ result: StoreResult, of command: StoreCommand, by client: ClientID = 1, _ property: Property
   ) throws {
     let found = try self.result(of: command, by: client)
+    let (wanted, actual) = (StoreText.result(result.bytes), StoreText.result(found.bytes))
     try require(
-      found == result, .safety(property), "Expected \(client)'s call \(command) to return \(result), but got \(found).")
+      found == result, .safety(property),
+      """
+      Expected \(client)'s call \(words(command)) to return \(wanted), but got \
+      \(actual == wanted ? "a value with the same end and another beginning" : actual).
+      """)
   }
 
   /// Checks that the history of all calls so far is linearizable.

@@ -157,7 +157,7 @@ struct OtherServices {
     _ = leader.receive(request, from: 7)
     let added = leader.persistent.entries.count - before
     checkSetup(
-      added == 1, "Expected the leader to propose one entry on receiving \(request), but it proposed \(added).")
+      added == 1, "Expected the leader to propose one entry on receiving \(request.inWords), but it proposed \(added).")
   }
 
   @Test("The service depends only on the wrapped server's protocol", .graded("lesson 6"))
@@ -176,17 +176,22 @@ struct OtherServices {
       submit(Request(number: 2, .command([5], in: 1)), to: &server)
       let effects = server.commit(through: 2)
       let answered = effects.responses
+      let results = answered.map { words(ofRegister: $0.response.answer) }
       if case .respond? = effects.first {
         throw Violation(
-          .convention(.callsComplete), "Expected the response to follow its entry's `.apply` effect, but it came first."
-        )
+          .convention(.callsComplete),
+          "Expected the response to follow its entry's `.apply` effect, but it came first.",
+          advice: "Put a response after the effects that the wrapped server returned.")
       }
       try require(
         answered.map { $0.response.answer } == [.done([0])],
         answered.count > 1
           ? .convention(.callsComplete)
           : .answer(answered.first?.response.answer, insteadOf: .done([0]), .callsComplete),
-        "Expected the answer [0], but got \(words(answered.map { $0.response.answer })).")
+        """
+        Expected the answer [0], but got \
+        \(results.isEmpty ? "nothing" : results.joined(separator: ", ")).
+        """)
       try require(
         answered.first?.response.members == [1, 2], .convention(.routes),
         "Expected the response to list the members {S1, S2}, but it lists \(answered.first?.response.members ?? []).")
@@ -225,8 +230,9 @@ struct OtherServices {
       ScriptedService.holdsStateMachine && ScriptedService.compactsLog && ScriptedService.writesToDisk
         && !StoreServer.writesToDisk, .convention(.notifications),
       """
-      Expected the service's static properties to reflect the wrapped server and its own state machine, but they do \
-      not.
+      Expected `holdsStateMachine`, `compactsLog` and `writesToDisk` to be true around the scripted server, but they \
+      are \(ScriptedService.holdsStateMachine), \(ScriptedService.compactsLog) and \(ScriptedService.writesToDisk). \
+      Around a server without a disk, `writesToDisk` must be false, and it is \(StoreServer.writesToDisk).
       """,
       advice: "`holdsStateMachine` must be true. `compactsLog` and `writesToDisk` must match the wrapped server.")
   }

@@ -32,7 +32,7 @@ struct Partitions {
         outcome == nil, outcome == .unknown ? .convention(.callsComplete) : .safety(.linearizability),
         """
         Expected C1's call to stay pending while C1 can reach only the minority, but its outcome is \
-        \(outcome?.description ?? "").
+        \(cluster.wording.outcome(outcome ?? .unknown)).
         """)
       try cluster.heal()
       try cluster.awaitEnd(of: [place])
@@ -54,7 +54,10 @@ struct Partitions {
       try cluster.run(for: .seconds(3))
       try require(
         cluster.calls[place].outcome == nil, .convention(.routes),
-        "Expected C1's call to stay pending while C1 can reach only a follower, but it finished.")
+        """
+        Expected C1's call to stay pending while C1 can reach only a follower, but its outcome is \
+        \(cluster.wording.outcome(cluster.calls[place].outcome ?? .unknown)).
+        """)
       try cluster.heal()
       try cluster.awaitEnd(of: [place], within: .seconds(3))
     }
@@ -90,7 +93,8 @@ struct Partitions {
         try cluster.run(for: .milliseconds(500))
         try require(
           cluster.calls[place].outcome == nil, .progress(.coverage),
-          "Expected the call to stay pending while all responses were dropped, but it finished.")
+          "Expected the call to stay pending while all responses were dropped, but it finished.",
+          advice: "Why did the client report an outcome without a response? Its attempts are unlimited.")
         for server in cluster.servers { cluster.world { $0.network[responsesOf: server, to: 1].isCut = false } }
         try cluster.awaitEnd(of: [place], within: .seconds(5))
       }

@@ -52,7 +52,10 @@ struct PendingCall {
       for event in [Event.busy, .redirectWithoutHint, .timeout] { try handle(event) }
       try require(
         outcome == nil, .convention(.callsComplete),
-        "The attempts are unlimited. Expected the client to keep retrying, but it gave up after \(round) timeouts.")
+        """
+        The attempts are unlimited. Expected the client to keep retrying, but it gave up in round \
+        \(round) of "busy", a redirect and a timeout.
+        """, advice: "When `attempts` is nil, none of these events ends a call.")
     }
   }
 
@@ -68,7 +71,7 @@ struct PendingCall {
     }
     try require(
       !calls.contains { $0.request == first.request }, .safety(.clientRequests),
-      "Expected a new call to have a new number, but the client sent \(first.request), as for an earlier call.")
+      "Expected a new call to have a new number, but the client sent \(first.request.inWords), as for an earlier call.")
     calls.append(first)
   }
 
@@ -94,7 +97,7 @@ struct PendingCall {
     for (request, _) in sent[count...] where request.call != .open {
       try require(
         request == calls[1].request, .safety(.clientRequests),
-        "\(story) Expected any retry to be the same request, but the client sent \(request).")
+        "\(story) Expected any retry to be the same request, but the client sent \(request.inWords).")
     }
     try require(
       outcome?.isConclusive != true, .safety(.clientRequests),
@@ -103,7 +106,7 @@ struct PendingCall {
 
   private var story: String {
     let latest = events.suffix(3).map(\.rawValue).joined(separator: ", then ")
-    return "The client sent \(calls[1].request), and got \(latest)."
+    return "The client sent \(calls[1].request.inWords), and got \(latest)."
   }
 
   /// Responds to a request, by default the latest one.

@@ -192,7 +192,7 @@ struct Requests {
       let answers = cluster.answers(to: 2, of: 4)
       try require(
         answers.count == 1 && answers != [.busy], .convention(.limits),
-        "Expected a new request to be accepted once none were pending, but got \(words(answers)).")
+        "Expected one answer other than \"busy\" once no requests were pending, but got \(words(answers)).")
       try expectRetrySucceeds(at: leader, in: &cluster)
     }
   }
@@ -215,8 +215,8 @@ struct Requests {
       retry == done(.done)
         ? .answer(answer, insteadOf: done(.value(bytes("x"))), .exactlyOnce) : .progress(.exactlyOnce),
       """
-      C6's put was answered with "busy", and C6 retried it with the same number. Expected the retry to store "x", but \
-      a get then returned \(words(answer)).
+      C6 sent \(words(put)) while the leader had no room for it, and then retried with the same number. Expected the \
+      retry to store "x", but its answer was \(words(retry)), and a get then returned \(words(answer)).
       """, advice: "Only applying a committed entry may change the sessions.")
   }
 

@@ -38,8 +38,9 @@ struct Safety {
           try require(
             found == expected, [nil, .notUnderstood, .tooLong].contains(found) ? .progress(.store) : .safety(.store),
             """
-            The key "\(command.key)" should have \(before), in a store that may have been restored from a snapshot. \
-            Expected \(next) to return \(expected), but got \(found?.description ?? "no result").
+            The key "\(command.key)" should have \(words(done(before))), in a store that may have been restored from a \
+            snapshot. Expected \(words(next)) to return \(words(done(expected))), but got \
+            \(found.map { words(done($0)) } ?? "no result").
             """)
           store = try Store(serialized: store.serialized)
         }
@@ -92,7 +93,8 @@ struct Safety {
         _ = start.receive(Request(number: 2, .command([5], in: session)), from: 1)
       }
       try require(
-        start.status.last.index == 2, .progress(.callsComplete), "Expected an entry for each of two requests.")
+        start.status.last.index == 2, .progress(.callsComplete),
+        "Expected an entry for each of two requests, but the log ends at index \(start.status.last.index).")
       var values: [(event: String, value: [UInt8])] = []
       for (name, event) in events {
         var server = start
@@ -140,12 +142,13 @@ struct Safety {
           if retry == retries { try server.restartFromSnapshot() }
           let batches = server.service.machine.batches.count
           let answer = server.answer(to: request)
+          let hasRun = server.service.machine.batches[batches...].contains { $0 != 0 }
           try require(
-            server.service.machine.batches[batches...].allSatisfy { $0 == 0 }
-              && (answer == .done(result) || answer?.isConclusive != true), .safety(.exactlyOnce),
+            !hasRun && (answer == .done(result) || answer?.isConclusive != true), .safety(.exactlyOnce),
             """
             The command \(value) with number \(number) returned \(result). Expected retry \(retry + 1) neither to run \
-            nor to get another result, but it did. The answer is \(words(answer)).
+            nor to get another result. It \(hasRun ? "ran again" : "did not run"), and the answer is \
+            \(words(ofRegister: answer)).
             """)
         }
       }

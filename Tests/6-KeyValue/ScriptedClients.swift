@@ -2,6 +2,7 @@ import Checkers
 import KeyValue
 import LabSuite
 import Simulator
+import StoreHistory
 import Vocabulary
 
 // Helpers that let a test act as a client: it sends specific requests and inspects the responses.
@@ -37,7 +38,7 @@ extension CheckedCluster where Server: Service {
         Expected \(leader) to open a session within two seconds, but it answered \
         \(words(answers(to: number, of: client))).
         """,
-        advice: "Trace the request: check that it is proposed, that its entry is applied, and that a response is sent.")
+        advice: openingAdvice)
     }
     return session
   }
@@ -52,7 +53,7 @@ extension CheckedCluster where Server: Service {
     let isAnswered = try run(until: { $0.answers(to: number, of: client).count > count }, within: limit)
     try require(
       isAnswered, .progress(.callsComplete),
-      "Expected the leader \(leader) to answer \(client)'s \(command) within \(limit), but it sent no response.")
+      "Expected the leader \(leader) to answer \(client)'s \(words(command)) within \(limit), but it sent no response.")
     return answers(to: number, of: client)[count]
   }
 
@@ -65,11 +66,19 @@ extension CheckedCluster where Server: Service {
     try require(
       answer == expected, .answer(answer, insteadOf: expected, withholding: result, property),
       """
-      Expected \(leader) to answer request \(number) in session \(session), \(command), with \(words(expected)), but \
-      it answered \(words(answer)).
-      """)
+      Expected \(leader) to answer request \(number) in session \(session), \(words(command)), with \
+      \(words(expected)), but it answered \(words(answer)).
+      """, advice: [answer, expected].contains(Response.Answer.resultNotKept) ? cachingAdvice : nil)
   }
 }
+
+/// Advice for a server that does not open a session.
+let openingAdvice =
+  "Trace the request: check that it is proposed, that its entry is applied, and that a response is sent."
+
+/// Advice for a result that is cached when it should not be, or the reverse.
+let cachingAdvice =
+  "The first response always has the result. A session caches it only if it has at most `resultSize` bytes."
 
 /// Returns the answer that delivers `result`.
 func done(_ result: StoreResult) -> Response.Answer { .done(result.bytes) }
@@ -79,7 +88,7 @@ func words(_ answer: Response.Answer?) -> String {
   switch answer {
   case nil: "nothing"
   case .opened(let session): "session \(session)"
-  case .done(let bytes): (try? StoreResult(bytes)).map { "\($0)" } ?? "\(bytes)"
+  case .done(let bytes): (try? StoreResult(bytes)) == nil ? "\(bytes)" : StoreText.result(bytes)
   case .resultNotKept: "\"result not kept\""
   case .redirected(nil): "\"not leader\""
   case .redirected(let leader?): "\"not leader, try \(leader)\""
@@ -92,4 +101,23 @@ func words(_ answer: Response.Answer?) -> String {
 /// Describes a list of answers for a failure message.
 func words(_ answers: [Response.Answer]) -> String {
   answers.isEmpty ? "nothing" : answers.map { words($0) }.joined(separator: ", ")
+}
+
+/// Describes a store command as traces do.
+func words(_ command: StoreCommand) -> String { StoreText.command(command.bytes) ?? "\(command.bytes)" }
+
+/// Describes the answer of a `Register`, whose results would be misread as the store's.
+func words(ofRegister answer: Response.Answer?) -> String {
+  if case .done(let bytes)? = answer { return "\(bytes)" }
+  return words(answer)
+}
+
+extension Request {
+  /// Describes the request for a failure message. A command that is not the store's appears as its bytes.
+  var inWords: String {
+    guard case .command(let bytes, let session) = call, StoreText.command(bytes) == nil else {
+      return Wording().forStore.request(self)
+    }
+    return "#\(number) of session \(session), command \(bytes)"
+  }
 }

@@ -61,7 +61,8 @@ struct ServerPair {
     for _ in 0..<count {
       guard case .opened(let session)? = request(.open, at: leader) else {
         throw Violation(
-          .progress(.sessions), "Expected the leader \(leader) to open a session, but it answered \(words(answer)).")
+          .progress(.sessions), "Expected the leader \(leader) to open a session, but it answered \(words(answer)).",
+          advice: openingAdvice)
       }
       sessions.append(session)
     }
@@ -85,6 +86,7 @@ struct ServerPair {
     // The same bytes in another order may encode the same state.
     try require(
       one == other, one?.sorted() == other?.sorted() ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety),
-      "Expected S1 and S2 to produce the same snapshot after applying the same entries, but the bytes differ.")
+      "Expected S1 and S2 to produce the same snapshot after applying the same entries, but the bytes differ.",
+      advice: "Does the state depend on a server's own settings, or on the iteration order of a Dictionary or Set?")
   }
 }

@@ -119,7 +119,8 @@ struct SessionStories {
       for number in numbers {
         guard case .opened(let session)? = cluster.answers(to: number).first else {
           throw Violation(
-            .progress(.sessions), "Expected all nine requests to open a session, but request \(number) did not.")
+            .progress(.sessions), "Expected all nine requests to open a session, but request \(number) did not.",
+            advice: openingAdvice)
         }
         let expected = number < 16 ? .expired : done(.done)
         try cluster.expect(expected, to: .put("a", [1]), number: 20, in: session, of: leader, .sessions)

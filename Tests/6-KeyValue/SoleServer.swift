@@ -26,14 +26,16 @@ struct SoleServer<Server: Service> {
     let answer = answer(to: request)
     if case .done(let result)? = answer { return result }
     throw Violation(
-      .progress(.callsComplete), "Expected the only server to execute \(request), but got \(words(answer)).")
+      .progress(.callsComplete), "Expected the only server to execute \(request.inWords), but got \(words(answer)).")
   }
 
   mutating func openSession() throws -> Request.Session {
     lastNumber += 1
     let answer = answer(to: Request(number: lastNumber, .open))
     if case .opened(let session)? = answer { return session }
-    throw Violation(.progress(.sessions), "Expected the only server to open a session, but got \(words(answer)).")
+    throw Violation(
+      .progress(.sessions), "Expected the only server to open a session, but got \(words(answer)).",
+      advice: openingAdvice)
   }
 
   /// Returns a request with a new number.
@@ -68,8 +70,8 @@ struct SoleServer<Server: Service> {
       if restarts { try restartFromSnapshot() }
       let (answer, after) = (answer(to: first), try result(of: request(get, in: other)))
       let story = """
-        \(command) returned \(words(.done(original))), with a limit of \(limits.resultSize) bytes on cached results. \
-        It was retried\(restarts ? " after a restart from a snapshot" : "")
+        \(words(command)) returned \(words(.done(original))), with a limit of \(limits.resultSize) bytes on cached \
+        results. It was retried\(restarts ? " after a restart from a snapshot" : "")
         """
       try require(
         after == before, .safety(.exactlyOnce),

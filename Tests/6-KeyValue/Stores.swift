@@ -1,6 +1,7 @@
 import Checkers
 import KeyValue
 import LabSuite
+import StoreHistory
 import Testing
 import Vocabulary
 
@@ -46,12 +47,17 @@ struct Stores {
   /// Describes a command, abbreviating a long value to its size.
   private func words(_ command: StoreCommand) -> String {
     let size = command.value?.count ?? 0
-    return size < 100 ? "\(command)" : "a command with a value of \(size) bytes"
+    guard size < 100, let text = StoreText.command(command.bytes) else {
+      return "a command with a value of \(size) bytes"
+    }
+    // Different encodings of a letter look the same.
+    let key = Array(command.key.utf8)
+    return key.allSatisfy({ $0 < 128 }) ? text : "\(text) (the key's bytes are \(key))"
   }
 
   /// Describes a result, abbreviating a long value to its size.
   private func words(_ result: StoreResult) -> String {
-    guard case .value(let value?) = result, value.count >= 100 else { return "\(result)" }
+    guard case .value(let value?) = result, value.count >= 100 else { return StoreText.result(result.bytes) }
     return "a value of \(value.count) bytes"
   }
 
@@ -113,7 +119,8 @@ struct Stores {
         let error = store.validationError(for: command.bytes)
         try require(
           error == nil, .safety(.limits),
-          "Expected validation not to depend on the stored values, but \(command) was refused: \(error ?? "").")
+          "Expected validation not to depend on the stored values, but \(words(command)) was refused: \(error ?? "").",
+          advice: "A retry is validated after its first execution, and a refusal promises that there was none.")
       }
     }
   }
@@ -182,15 +189,18 @@ struct Stores {
       useForeignInput("bytes that are not a command")
       for (command, fields) in noted(zip(commands, known)) {
         let values = fields.count == 4 ? ["the expected value", "the new value"] : ["the value"]
-        try expect(command.bytes, of: "\(command)", toBe: fields, named: ["the kind", "the key"] + values)
+        try expect(command.bytes, of: words(command), toBe: fields, named: ["the kind", "the key"] + values)
         let decoded = try? StoreCommand(command.bytes)
         try require(
           decoded == command, .convention(.store),
-          "Expected \(command) to survive encoding and decoding, but got \(decoded.map { words($0) } ?? "an error").")
+          """
+          Expected \(words(command)) to survive encoding and decoding, but got \
+          \(decoded.map { words($0) } ?? "an error").
+          """)
         try require(
           (try? StoreCommand(command.bytes + [0])) == nil && (try? StoreCommand(command.bytes.dropLast())) == nil,
           .convention(.store),
-          "Expected the encoding of \(command) to be rejected with a byte added or removed, but it was decoded."
+          "Expected the encoding of \(words(command)) to be rejected with a byte added or removed, but it was not."
         )
       }
       var store = Store()
@@ -198,7 +208,11 @@ struct Stores {
       let expected: [StoreResult] = [.done, .notUnderstood, .value([1])]
       try require(
         answers == expected.map { $0.bytes }, .convention(.store),
-        "Expected a put, a malformed command and a get to return \(expected.map { $0.bytes }), but got \(answers).")
+        """
+        Expected a put, a malformed command and a get to return \
+        [\(expected.map { StoreText.result($0.bytes) }.joined(separator: ", "))], but got \
+        [\(answers.map { StoreText.result($0) }.joined(separator: ", "))].
+        """)
       let results: [StoreResult] = [
         .value(nil), .value([]), .value([1]), .done, .swapped(true), .swapped(false), .tooLong, .notUnderstood,
       ]

@@ -61,7 +61,7 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
     // A later read of the old value is stale only if the write has succeeded.
     try require(
       calls[place].outcome == .done(StoreResult.done.bytes), .progress(.callsComplete),
-      "Expected C1's put to succeed, but its outcome is \(calls[place].outcome ?? .unknown).")
+      "Expected C1's put to succeed, but its outcome is \(wording.outcome(calls[place].outcome ?? .unknown)).")
   }
 
   /// Calls a command through C1, in a test of how long that takes.
@@ -185,10 +185,16 @@ extension Step {
 func words(_ answer: Response.Answer?) -> String {
   switch answer {
   case nil: "no answer"
-  case .done(let bytes): (try? StoreResult(bytes)).map { "\($0)" } ?? "\(bytes)"
-  case .opened, .resultNotKept, .redirected, .refused, .busy, .expired:
-    "\"\(answer.map { Response(to: 0, $0, members: [], asOf: 0).description } ?? "")\""
+  case .done(let bytes): StoreText.result(bytes)
+  case let other?:
+    // A response's description begins with its request number.
+    "\"\(Response(to: 0, other, members: [], asOf: 0).description.dropFirst("#0 ".count))\""
   }
+}
+
+/// Describes a list of answers for a failure message.
+func words(_ answers: [Response.Answer]) -> String {
+  answers.isEmpty ? "no answer" : answers.map { words($0) }.joined(separator: ", ")
 }
 
 /// Returns a workload that consists mostly of reads. Every value that it writes is unique.

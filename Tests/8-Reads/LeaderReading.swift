@@ -35,7 +35,8 @@ struct LeaderReading {
       }
       try require(
         cluster.status(leader)?.last == last, .convention(.readIndex),
-        "Expected \(leader)'s log to be unchanged after two reads, but it grew.")
+        "Expected \(leader)'s log to be unchanged after two reads, but it grew.",
+        advice: kinds)
       guard servers == 1 else { return }
       try cluster.restart(leader)
       try cluster.run(for: .milliseconds(100))
@@ -64,7 +65,7 @@ struct LeaderReading {
       try require(
         answers == 1, .convention(.readIndex),
         "Expected one answer to a read that arrived twice while it was waiting, but got \(answers).",
-        advice: "Before queuing a read, check whether it is already waiting.")
+        advice: answers > 1 ? "Before queuing a read, check whether it is already waiting." : nil)
     }
   }
 

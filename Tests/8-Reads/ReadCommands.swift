@@ -2,6 +2,7 @@ import Checkers
 import KeyValue
 import LabSuite
 import Reads
+import StoreHistory
 import Testing
 
 /// Tests of how the store recognizes read-only commands.
@@ -19,14 +20,16 @@ struct ReadCommands {
       ]
       for (command, expected) in noted(cases) {
         let found = store.read(command)
-        let name = (try? StoreCommand(command)).map { "\($0)" } ?? "malformed bytes"
+        let name = StoreText.command(command) ?? "malformed bytes"
         try require(
           found == expected?.bytes, found != nil && command != [7, 7] ? .safety(.store) : .convention(.store),
           """
-          Expected `read` to return \(expected.map { "\($0)" } ?? "nil") for \(name), but got \
+          Expected `read` to return \(expected.map { StoreText.result($0.bytes) } ?? "nil") for \(name), but got \
           \(found.map { words(.done($0)) } ?? "nil"). The key \"a\" has the value [1, 2].
           """,
-          advice: "`read` must return nil for every command that can change the store.")
+          advice: expected == nil
+            ? "`read` must return nil for every command that can change the store."
+            : "A get always has a result, even if its key is missing.")
       }
     }
   }

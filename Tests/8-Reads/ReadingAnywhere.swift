@@ -167,8 +167,8 @@ struct ReadingAnywhere {
         cluster.answers(to: 1) == [.redirected(to: nil)],
         cluster.answers(to: 1).contains(where: \.isResult) ? .safety(.followerReads) : .convention(.followerReads),
         """
-        Expected S2 to redirect the client because no leader has been elected, but got \
-        \(words(cluster.answers(to: 1).first)).
+        Expected S2 to redirect the client once, without a hint, because no leader has been elected, but got \
+        \(words(cluster.answers(to: 1))).
         """)
     }
   }

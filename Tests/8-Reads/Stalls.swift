@@ -87,6 +87,6 @@ extension Cluster {
   fileprivate func expectRedirected(_ number: UInt64, _ story: String) throws {
     try require(
       answers(to: number) == [.redirected(to: nil)], .convention(.callsComplete),
-      "\(story). Expected it to redirect read \(number), but got \(words(answers(to: number).first)).")
+      "\(story). Expected it to redirect read \(number) once, without a hint, but got \(words(answers(to: number))).")
   }
 }

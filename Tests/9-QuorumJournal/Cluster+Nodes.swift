@@ -45,10 +45,14 @@ extension Cluster {
     // Another way of refusing does not affect the rest of the script.
     let conventions = expected.isRefusal && reply?.isRefusal != false ? conventions : .all
     let check = try check(for: reply, to: request, insteadOf: expected, property)
+    var difference = ""
+    if case .prepared(let copy?)? = reply, case .prepared(let wanted?) = expected {
+      difference = [copy].hiddenDifference(from: [wanted])
+    }
     try conventions.require(
       false, check,
       "Expected S1 to answer \"\(request)\" with \"\(expected)\", but it answered \"\(reply?.description ?? "nothing")\"."
-    )
+        + difference)
   }
 
   /// Categorizes an unexpected reply. The cluster's rules have already rejected one that breaks a promise.
@@ -129,6 +133,7 @@ extension Cluster {
   private func expect(_ actual: [Segment], toBe expected: [Segment], _ property: Property) throws {
     try conventions.require(
       actual == expected, actual.preserves(expected) ? .convention(property) : .safety(property),
-      "Expected S1 to have \(expected.inWords), but it has \(actual.inWords).")
+      "Expected S1 to have \(expected.inWords), but it has \(actual.inWords)." + actual.hiddenDifference(from: expected)
+    )
   }
 }

@@ -26,8 +26,11 @@ struct Epochs {
       }
       try require(
         !asked.isEmpty && asked.allSatisfy { $0 == 8 }, asked.isEmpty ? .progress(.oneWriter) : .convention(.oneWriter),
-        "S1 has promised epoch 7 and the other nodes nothing. Expected C1 to ask for epoch 8, but it asked for \(asked)."
-      )
+        """
+        S1 has promised epoch 7 and the other nodes nothing. Expected C1 to ask for epoch 8, but it asked for \
+        \(asked).
+        """,
+        advice: "Which promises did the majority report, and how does the writer derive its epoch from them?")
     }
   }
 

@@ -26,7 +26,8 @@ struct Writing {
       let actual = try cluster.segments(of: 1) ?? []
       try require(
         actual == expected, .convention(.nodeReplies),
-        "Expected S1 to have \(expected.inWords), but it has \(actual.inWords).")
+        "Expected S1 to have \(expected.inWords), but it has \(actual.inWords)."
+          + actual.hiddenDifference(from: expected))
     }
   }
 

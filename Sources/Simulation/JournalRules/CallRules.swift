@@ -37,8 +37,8 @@ struct CallRules: Sendable {
           .safety(.acknowledgedEdits),
           """
           \(call.client) acknowledged \(edits.inWords) at index \(index). Expected a majority to store it, but no node \
-          has received it.
-          """)
+          has received it for that index.
+          """, advice: "Which index did the writer send with the batch, and when and how does it report the result?")
       }
       try segments.acknowledge(batch)
     case (.read, .log(let log)?): try check(log, readBy: call.client, after: count, against: segments)

@@ -64,7 +64,8 @@ public struct JournalRules: RuleSet {
     }
     try conventions.require(
       progress[node]?.request == nil, .convention(.nodeReplies),
-      "Expected \(node) to reply to the request, but it did not.")
+      "Expected \(node) to reply to the request, but it did not.",
+      advice: "Every request gets a reply, including one that the node refuses.")
     try epochs.checkPromise(step.event == .boot ? server.persistent.term : server.status.term, of: node)
     let copies = try Self.segments(of: server, named: node)
     if step.event == .boot, !midEvent.contains(node) { try segments.checkRecovered(copies, by: node) }

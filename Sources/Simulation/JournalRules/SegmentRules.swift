@@ -50,7 +50,8 @@ struct SegmentRules: Sendable {
     let after = recovered.filter { !$0.edits.isEmpty }
     try conventions.require(
       after == before, after.preserves(before) ? .convention(.durability) : .safety(.durability),
-      "Expected \(node) to restart with \(before.inWords), but it restarted with \(after.inWords).")
+      "Expected \(node) to restart with \(before.inWords), but it restarted with \(after.inWords)."
+        + after.hiddenDifference(from: before))
   }
 
   /// Checks a node's copies after an event.
@@ -80,7 +81,9 @@ struct SegmentRules: Sendable {
     }
     try require(
       other.copy.first == copy.first && other.copy.edits == copy.edits, .safety(.finalizedSegments),
-      "\(other.node) has \(other.copy). Expected \(node)'s finalized copy to be equal, but it is \(copy).")
+      other.copy.first == copy.first
+        ? "\(other.node) has \(other.copy). Expected \(node)'s finalized copy to be equal, but it is \(copy)."
+        : "\(other.node) has \(other.copy). Expected no finalized segment to overlap it, but \(node) has \(copy).")
   }
 
   /// Returns whether a copy equals one that some node has finalized.
@@ -98,7 +101,7 @@ struct SegmentRules: Sendable {
       """
       \(client) starts segment \(first). Expected a majority to have finalized the segment before it, but only \
       \(ServerSet(nodes.filter(hasFinalized))) did.
-      """)
+      """, advice: "Did a majority confirm Finalize, and does the new segment start where that one ends?")
   }
 
   /// Records that a writer has acknowledged a batch.
@@ -113,11 +116,13 @@ struct SegmentRules: Sendable {
     }
     for node in nodes {
       guard let copy = copies[node]?.first(where: batch.isThreatened) else { continue }
+      let rule =
+        copy.first == batch.segment
+        ? "every finalized or later copy to contain it" : "no later segment to start before its end"
       throw Violation(
         .safety(.acknowledgedEdits),
         """
-        The writer of epoch \(batch.epoch) acknowledged \(batch). Expected every finalized or later copy to contain it, \
-        but \(node) has \(copy).
+        The writer of epoch \(batch.epoch) acknowledged \(batch). Expected \(rule), but \(node) has \(copy).
         """)
     }
     try require(
@@ -134,6 +139,16 @@ extension Segment {
 }
 
 extension [Segment] {
+  /// Returns a sentence on a difference that `inWords` omits, if that is the only kind, and otherwise nothing.
+  package func hiddenDifference(from expected: [Segment]) -> String {
+    guard inWords == expected.inWords else { return "" }
+    for (copy, wanted) in zip(self, expected) where copy != wanted {
+      guard copy.epoch != wanted.epoch else { return " Segment \(copy.first) differs in edits that are not shown." }
+      return " Segment \(copy.first) has epoch \(copy.epoch) instead of \(wanted.epoch)."
+    }
+    return ""
+  }
+
   /// Returns whether each nonempty copy in `others` is among these, with the same edits and rank in a recovery.
   package func preserves(_ others: [Segment]) -> Bool {
     others.filter { !$0.edits.isEmpty }.allSatisfy { other in

@@ -53,7 +53,9 @@ struct MoveRules {
   private mutating func record(_ map: ShardMap, from server: ServerID) throws(Violation) {
     let earlier = maps[map.version] ?? map
     try require(
-      earlier == map, .safety(.oneMap), "\(server) confirmed \(map), but the directory had confirmed \(earlier).")
+      earlier == map, .safety(.oneMap),
+      "\(server) confirmed \(map), but the directory had confirmed \(earlier)."
+        + (map.owners == earlier.owners ? " The groups are \(map.groups) instead of \(earlier.groups)." : ""))
     maps[map.version] = map
   }
 

@@ -108,5 +108,6 @@ func expect(_ reply: ShardReply, _ expected: ShardReply, _ request: String, _ ch
   }
   try require(
     reply == expected, check ?? (isConvention ? .convention(.shardReplies) : .progress(.shardReplies)),
-    "Expected the reply \"\(words.describe(expected))\" to \(request), but got \"\(words.describe(reply))\".")
+    "Expected the reply \"\(words.describe(expected))\" to \(request), but got \"\(words.describe(reply))\"."
+      + reply.hiddenDifference(from: expected))
 }

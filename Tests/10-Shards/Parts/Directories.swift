@@ -21,7 +21,7 @@ struct Directories {
       """
       After \(request), expected "\(words.describe(.maps(expected)))", with the maps that were accepted first, but got \
       "\(words.describe(.maps(directory.maps)))".
-      """)
+      """ + ShardReply.maps(directory.maps).hiddenDifference(from: .maps(expected)))
   }
 
   @Test("Only the next version can begin, and a repeated request learns that it has", .graded("lesson 10"))

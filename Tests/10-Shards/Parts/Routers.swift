@@ -82,5 +82,13 @@ private func mismatch(_ step: ClientStep, _ expected: ClientStep, after event: S
     case .report(let outcome): "report \"\(words.wording.outcome(outcome))\""
     }
   }
-  return "After \(event), expected the client to \(describe(expected)), but the step is to \(describe(step))."
+  let text = "After \(event), expected the client to \(describe(expected)), but the step is to \(describe(step))."
+  guard describe(step) == describe(expected) else { return text }
+  switch (step, expected) {
+  case (.ask(_, .install(_, _, let found)), .ask(_, .install(_, _, let wanted))) where found != wanted:
+    return "\(text) The contents are \(found) instead of \(wanted)."
+  case (.askDirectory(.begin(let found, _)), .askDirectory(.begin(let wanted, _))):
+    return "\(text) It proposes \(found) instead of \(wanted)."
+  default: return text
+  }
 }

@@ -84,7 +84,8 @@ extension DeposedLeaders {
       _ = pending.remove(at: 12, term: 3)
       try require(
         pending.contains(3, number: 13), .convention(.ownEntry),
-        "Expected C3's request 13 to stay pending after its request 12 was removed, but it is no longer pending.")
+        "Expected C3's request 13 to stay pending after its request 12 was removed, but it is no longer pending.",
+        advice: "Removing a request must leave the same client's other requests alone.")
       _ = pending.remove(at: 13, term: 3)
       checkSetup(
         pending.count == 0,
@@ -95,7 +96,8 @@ extension DeposedLeaders {
       let all = pending.removeAll().map { $0.number }
       try require(
         all == [2, 3, 5, 6, 7, 8, 9], .convention(.ownEntry),
-        "Expected `removeAll` to return the requests in log order, but got \(all).")
+        "Expected `removeAll` to return the requests in log order, but got \(all).",
+        advice: "A Dictionary has no fixed iteration order.")
       try require(
         pending == PendingRequests(), .convention(.ownEntry),
         "Expected `PendingRequests` to be empty after `removeAll`, but some state remains.")

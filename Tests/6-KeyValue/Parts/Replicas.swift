@@ -36,7 +36,7 @@ struct Replicas {
       """
       Expected the answer to entry \(index) of the \(answers.count) just applied to be \(words(expected)), but got \
       \(words(answer)).
-      """)
+      """, advice: answer == .resultNotKept || expected == .resultNotKept ? cachingAdvice : nil)
   }
 
   /// Returns whether exactly one of the two answers contains a value. That points to a bug in the store, not in
@@ -111,8 +111,8 @@ struct Replicas {
       try require(
         replica.sessions.limits == Self.limits, .convention(.sessions),
         """
-        Expected the session limits to be \(Self.limits), from the entry that opened the session, but found \
-        \(replica.sessions.limits).
+        Expected the session limits to be \(Self.limits.inWords), from the entry that opened the session, but found \
+        \(replica.sessions.limits.inWords).
         """)
       let answers = replica.apply([
         open(3, later), command(.put("a", [1]), 2, in: 1, 4), command(.put("a", [1]), 2, in: 1, 5),
@@ -121,8 +121,8 @@ struct Replicas {
       try require(
         replica.sessions.limits == later, .convention(.sessions),
         """
-        Expected the session limits to be \(later), from the latest entry that opened a session, but found \
-        \(replica.sessions.limits).
+        Expected the session limits to be \(later.inWords), from the latest entry that opened a session, but found \
+        \(replica.sessions.limits.inWords).
         """)
       try expect(answers, .resultNotKept, at: 3, withholding: .done, .sessions)
       try expect(answers, .expired, at: 4, .sessions)
@@ -155,7 +155,7 @@ struct Replicas {
           Expected an entry with \(story) to have no answer and change nothing, but the answer is \
           \(words(answers[0])), the sessions \(replica.sessions == sessions ? "are unchanged" : "have changed"), and \
           the store \(replica.machine == machine ? "is unchanged" : "has changed").
-          """)
+          """, advice: "What does `apply` do with an entry that `LogCommand` cannot decode?")
       }
       let smallest = SessionLimits(lifetime: .zero, count: 1, resultSize: 0)
       try expect(replica.apply([open(20, smallest)]), .opened(20), at: 1, .sessions)
@@ -192,7 +192,8 @@ struct Replicas {
       }
       try require(
         whole.applied == 14, .convention(.stateMachineSafety),
-        "Expected the last applied index to be 14, but it is \(whole.applied).")
+        "Expected the last applied index to be 14, but it is \(whole.applied).",
+        advice: "An entry counts as applied even if it has no valid command.")
       try require(
         whole.machine["a"] == [1, 2, 4, 5, 7, 8], .convention(.sessions),
         "Expected the value of \"a\" to be [1, 2, 4, 5, 7, 8], but it is \(whole.machine["a"] ?? []).")
@@ -355,7 +356,7 @@ struct Replicas {
         """
         Expected two sessions with results of at most 8 bytes to take at most 150 bytes in a snapshot, but they take \
         \(size).
-        """)
+        """, advice: "A snapshot needs only the current sessions, each with at most one cached result.")
     }
   }
 
@@ -387,7 +388,8 @@ struct Replicas {
         Expected a restored replica and the original to serialize identically after applying the same entries, but \
         \(restored == whole ? "equal replicas have different bytes" : difference(of: restored, from: whole)).
         """,
-        advice: "Check whether the bytes depend on the iteration order of a Dictionary or Set.")
+        advice: restored == whole
+          ? "Check whether the bytes depend on the iteration order of a Dictionary or Set." : nil)
       try expect(found, .expired, at: 2, .sessions)
       try expect(found, done(.value([1])), at: 4, .exactlyOnce)
       _ = try replica(restoredFrom: whole)
@@ -424,6 +426,10 @@ struct Replicas {
         ("the store's number of keys", "\(replica.machine.count)"), ("the last applied index", "\(replica.applied)"),
       ]
     }
+    // A replica without its sessions has the default limits too, which is only a symptom.
+    let name = "the list of sessions"
+    let (list, wanted) = (replica.sessions.value(of: name), original.sessions.value(of: name))
+    if list != wanted { return "\(name) is \(list) instead of \(wanted)" }
     for (found, expected) in zip(parts(of: replica), parts(of: original)) where found != expected {
       return "\(found.name) is \(found.value) instead of \(expected.value)"
     }

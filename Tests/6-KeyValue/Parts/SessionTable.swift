@@ -26,7 +26,12 @@ struct SessionTable {
     _ sessions: Sessions, _ expected: Sessions.DuplicateCheck, _ number: UInt64, in session: Index, _ story: String,
     _ property: Property = .exactlyOnce
   ) throws {
+    func describe(_ check: Sessions.DuplicateCheck) -> String {
+      if case .duplicate(let result?) = check { return "duplicate(result: \(result))" }
+      return "\(check)"
+    }
     let found = sessions.check(number, in: session)
+    let uncached = Sessions.DuplicateCheck.duplicate(result: nil)
     let check: Check =
       switch (found, expected) {
       case (.new, .duplicate), (.duplicate(_?), .new), (.duplicate(_?), .duplicate(_?)): .safety(property)
@@ -36,7 +41,10 @@ struct SessionTable {
       }
     try require(
       found == expected, check,
-      "Expected request \(number) in session \(session) to be \(expected) \(story), but `check` returned \(found).")
+      """
+      Expected request \(number) in session \(session) to be \(describe(expected)) \(story), but `check` returned \
+      \(describe(found)).
+      """, advice: found == uncached || expected == uncached ? cachingAdvice : nil)
   }
 
   @Test("The log time is the latest timestamp of any entry", .graded("thesis §6.3"))
@@ -70,7 +78,7 @@ struct SessionTable {
       }
       try require(
         sessions.limits == limits, .convention(.sessions),
-        "Expected the limits from the entries, \(limits), but found \(sessions.limits).")
+        "Expected the limits from the entries, \(limits.inWords), but found \(sessions.limits.inWords).")
     }
   }
 

@@ -9,7 +9,7 @@ extension Sessions {
   var fields: [(name: String, value: String)] {
     let table = Mirror(reflecting: self).descendant("sessions") as? [Index: Any] ?? [:]
     let sessions = table.sorted { $0.key < $1.key }
-    var fields = [("`limits`", "\(limits)"), ("the log time", "\(time)")]
+    var fields = [("`limits`", limits.inWords), ("the log time", "\(time)")]
     fields.append(("the list of sessions", "\(sessions.map(\.key))"))
     for (id, session) in sessions {
       for case (let label?, let value) in Mirror(reflecting: session).children {
@@ -26,7 +26,13 @@ extension Sessions {
   func checkFields(_ expected: KeyValuePairs<String, Any>, after calls: String) {
     for (name, wanted) in expected {
       let found = value(of: name)
-      checkSetup(found == "\(wanted)", "Expected \(name) to be \(wanted) after \(calls), but it is \(found).")
+      let text = (wanted as? SessionLimits)?.inWords ?? "\(wanted)"
+      checkSetup(found == text, "Expected \(name) to be \(text) after \(calls), but it is \(found).")
     }
   }
+}
+
+extension SessionLimits {
+  /// Describes the limits for a failure message.
+  var inWords: String { "\(count) sessions that last \(lifetime) and cache up to \(resultSize) bytes" }
 }

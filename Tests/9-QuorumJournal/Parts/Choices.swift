@@ -20,7 +20,10 @@ struct Choices {
   private func expectTie(_ one: Segment, _ other: Segment) throws {
     try require(
       !one.isBetter(than: other) && !other.isBetter(than: one), .convention(.segmentRecovery),
-      "Expected a tie between \(one), and \(other), but one of them is better.")
+      """
+      Expected a tie between \(one), and \(other), but the \(one.isBetter(than: other) ? "first" : "second") is \
+      better. Their epochs are \(one.epoch) and \(other.epoch).
+      """)
   }
 
   private func expect(_ copies: [Segment], assembles expected: [Segment]) throws {
