@@ -134,12 +134,12 @@ let folders: [String: [Target]] = [
     library("SuiteProtocol", []),
   ],
   "Sources/Simulation": [
-    library("Simulator", ["Vocabulary"], settings: Build.optimized),
+    library("Simulator", ["Vocabulary", "Bytes"], settings: Build.optimized),
     library("Linearizability", [], settings: Build.optimized(ifRunning: "KeyValue")),
     library("Checkers", ["Linearizability", "Simulator", "Vocabulary"], settings: Build.optimized),
     library("AuditRules", simulation, settings: Build.optimized(ifRunning: "Membership")),
     library("JournalRules", simulation + ["JournalProtocol"], settings: Build.optimized),
-    library("ShardRules", simulation + ["ShardProtocol"], settings: Build.optimized),
+    library("ShardRules", simulation + ["ShardProtocol", "Bytes"], settings: Build.optimized),
     library("Schedules", simulation, settings: Build.optimized),
     library("ScheduleSearch", simulation + ["Schedules"], settings: Build.optimized),
     library("StoreHistory", simulation + ["KeyValue", "Linearizability", "Bytes"]),
@@ -368,6 +368,9 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
   static var standard: [SwiftSetting] {
     var settings: [SwiftSetting] = [
       .swiftLanguageMode(.v6), .unsafeFlags(["-index-ignore-system-modules"], .when(configuration: .debug)),
+      // An incremental build can miss that a type in another module has changed its size. No code reads this flag: it
+      // makes an upgrade recompile everything.
+      .define("COURSE_VERSION_\(courseVersion)"),
     ]
     // Warnings are errors only in CI, so that a newer compiler does not break the build for students or dependents.
     if environment.isStrict { settings.append(.treatAllWarnings(as: .error)) }

@@ -58,7 +58,7 @@ private enum Layers {
     "Classroom": ["Vocabulary"],
     "Holes": ["Synchronization"],
     "AuditRules": ["Checkers", "Simulator", "Vocabulary"],
-    "Simulator": ["Vocabulary", "Synchronization"],
+    "Simulator": ["Vocabulary", "Bytes", "Synchronization"],
     "Checkers": ["Linearizability", "Simulator", "Vocabulary", "Synchronization"],
   ]) { imports, lesson in
     let provided = Set(["Vocabulary", "Bytes"] + lesson.stack.flatMap(\.libraries))
