@@ -31,24 +31,24 @@ extension StoreCommand {
     }
   }
 
-  /// Describes an encoded command in traces.
+  /// Describes an encoded command, for `ShardWording`.
   public static func describe(_ bytes: [UInt8]) -> String {
     func text(_ value: [UInt8]) -> String {
-      value.count <= 20 ? String(decoding: value, as: UTF8.self) : "(\(value.count) bytes)"
+      value.count <= 20 ? "\"\(String(decoding: value, as: UTF8.self))\"" : "(\(value.count) bytes)"
     }
     return switch try? StoreCommand(bytes) {
     case .get(let key)?: "get \(key)"
-    case .put(let key, let value)?: "\(key)=\(text(value))"
-    case .append(let key, let value)?: "\(key)+=\(text(value))"
-    case .delete(let key)?: "remove \(key)"
-    case .compareAndSwap(let key, let old, let new)?: "\(key)=\(text(new)) if \(old.map(text) ?? "unset")"
+    case .put(let key, let value)?: "put \(key) \(text(value))"
+    case .append(let key, let value)?: "append \(key) \(text(value))"
+    case .delete(let key)?: "delete \(key)"
+    case .compareAndSwap(let key, let old, let new)?: "swap \(key) \(old.map(text) ?? "nothing") for \(text(new))"
     case nil: "a malformed command"
     }
   }
 }
 
 extension StoreResult {
-  /// Describes an encoded result in traces.
+  /// Describes an encoded result, for `ShardWording`.
   public static func describe(_ bytes: [UInt8]) -> String {
     guard let result = try? StoreResult(bytes) else { return "a malformed result" }
     guard case .value(let value?) = result else { return result.description }

@@ -53,7 +53,7 @@ extension Cluster {
   func name(of place: Int) -> String {
     let client = calls[place].client
     guard let command = ShardCommand(bytes: calls[place].command) else { return "\(client)'s malformed command" }
-    let text = "\(client)'s \"\(words.describe(command))\""
+    let text = "\(client)'s \(words.describe(command))"
     if case .admin(.join(let group)) = command { return "\(text) with the servers \(group.servers)" }
     return text
   }

@@ -5,6 +5,7 @@ import ShardProtocol
 import ShardRules
 import Shards
 import Simulator
+import StoreHistory
 import Vocabulary
 
 /// A cluster of this lesson's servers.
@@ -43,7 +44,7 @@ func makeLab(
 }
 
 /// Describes requests and replies in traces and failure messages.
-let words = ShardWording(command: { StoreCommand.describe($0) }, result: { StoreResult.describe($0) })
+let words = ShardWording(store: Wording().forStore)
 
 /// Returns the UTF-8 bytes of a string.
 func bytes(_ text: String) -> [UInt8] { Array(text.utf8) }

@@ -52,7 +52,7 @@ extension Check.Category: CustomStringConvertible {
     switch self {
     case .safety: "Category: safety. Some schedule can break a property of Figure 3 or mislead a client."
     case .progress: "Category: progress. The work was not completed."
-    case .convention: "Category: convention. This course asks for it; a correct implementation may do otherwise."
+    case .convention: "Category: convention. This check asks for more than safety and progress need."
     }
   }
 }

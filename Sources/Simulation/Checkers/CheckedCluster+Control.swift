@@ -125,11 +125,12 @@ extension CheckedCluster {
   public mutating func expectNoElection(for duration: Duration) throws(Violation) {
     let (before, leadersBefore) = (coverage[.election], leaders)
     try run(for: duration)
+    let elections = coverage[.election] - before
     try require(
-      coverage[.election] == before && leaders == leadersBefore, .progress(.stability),
+      elections == 0 && leaders == leadersBefore, .progress(.stability),
       """
-      Expected no elections and no change of leader during \(duration) without faults, but the number of elections was \
-      \(coverage[.election] - before). \(summary(of: running)).
+      Expected no elections and no change of leader during \(duration) without faults, but \
+      \(elections > 0 ? "the number of elections was \(elections)" : "the leader changed"). \(summary(of: running)).
       """)
   }
 
@@ -149,7 +150,8 @@ extension CheckedCluster {
   public func summary(of group: ServerSet) -> String {
     group.map { id in
       guard let status = status(id) else { return "\(id) is down" }
-      return "\(id) \(wording.state(status))"
+      let knowsNoLeader = status.role == .follower(of: nil) && wording.names == nil
+      return "\(id) \(wording.state(status))\(knowsNoLeader ? " and knows no leader" : "")"
     }.joined(separator: ", ")
   }
 }

@@ -104,6 +104,7 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
   /// Replaces the trace, and tells the new one how to describe the cluster.
   package mutating func setTrace(_ trace: Trace?) {
     let (wording, groups) = (wording, groups)
+    simulation.decodeState = wording.decoder.state
     simulation.world.trace = trace
     simulation.world.trace?.use(wording, groups: groups)
   }

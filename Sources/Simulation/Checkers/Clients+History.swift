@@ -35,9 +35,11 @@ extension Clients {
         .progress(.coverage), "The checker could not decide whether the calls are linearizable: \(reason).",
         advice: "Calls without a result make the check expensive. Find out why so many calls get no response.")
     case .notLinearizable(let counterexample):
+      let hasRefusals = calls.contains { if case .refused? = $0.outcome { isIncluded($0) } else { false } }
+      let note = hasRefusals ? " Calls that were reported as refused are left out: they must have no effect." : ""
       var violation = Violation(
-        .safety(.linearizability), "\(counterexample)", drawing: counterexample.timeline(last: 16),
-        at: end(of: counterexample, including: isIncluded))
+        .safety(.linearizability), counterexample.explanation(namingLastWrite: true) + note,
+        drawing: counterexample.timeline(last: 16), at: end(of: counterexample, including: isIncluded))
       violation.calls = counterexample.bars(last: 4).map { bar in
         TimelineCall(
           client: bar.operation.client, text: bar.text, span: bar.span,

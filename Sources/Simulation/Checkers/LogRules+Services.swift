@@ -14,7 +14,9 @@ extension LogRules {
   }
 
   /// Rule 5: state machines that have applied the same entries have the same state.
-  mutating func check(_ state: (last: Index, data: [UInt8]), after step: Step) throws(Violation) {
+  mutating func check(
+    _ state: (last: Index, data: [UInt8]), after step: Step, decoding decode: (([UInt8]) -> ReplicaState?)?
+  ) throws(Violation) {
     let applied = applied[step.server.number - 1]
     let (last, data) = state
     try require(
@@ -28,15 +30,27 @@ extension LogRules {
       return
     }
     guard !expected[...].hasSameBytes(as: data[...]) else { return }
+    let difference = decode?(expected).flatMap { first in decode?(data).flatMap { first.firstDifference(from: $0) } }
     // The same bytes in another order suggest equal states, serialized in the order of a hash table.
     let check: Check =
       expected.sorted() == data.sorted() ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety)
     guard conventions.enforces(check) else { return }
+    // A server that has restarted is compared with its own earlier state.
+    let other = owner == step.server ? "\(owner) before its restart" : "\(owner)"
     let start = max(0, zip(expected, data).prefix { $0 == $1 }.count - 20)
-    var violation = Violation(
-      check, "The serialized state machines of \(owner) and \(step.server) differ after index \(applied).",
-      advice: "Does it depend on a clock, a random number or hash order? Does a snapshot restore all of its state?",
-      drawing: "\(owner): \(expected.excerpt(from: start))\n\(step.server): \(data.excerpt(from: start))")
+    var violation =
+      if let (name, first, second) = difference, first != second {
+        Violation(
+          check, "After applying index \(applied), \(name) is \(second) on \(step.server), but \(first) on \(other).",
+          advice: """
+            Does it depend on how entries are batched, on a clock or on hash order? Does a snapshot restore all of it?
+            """)
+      } else {
+        Violation(
+          check, "The serialized state machines of \(other) and \(step.server) differ after index \(applied).",
+          advice: "Does it depend on a clock, a random number or hash order? Does a snapshot restore all of its state?",
+          drawing: "\(owner): \(expected.excerpt(from: start))\n\(step.server): \(data.excerpt(from: start))")
+      }
     violation.origin = "the replicated state and its encoding, since both servers applied the same entries"
     throw violation
   }

@@ -1,4 +1,11 @@
 extension Property {
+  /// The guarantees to the cluster's users, most visible first. Every other rule is a means to them, so a violation of
+  /// one of these is the best evidence of harm.
+  package static let guarantees: [Property] = [
+    .linearizability, .acknowledgedEdits, .finalizedSegments, .singleOwner, .electionSafety, .leaderCompleteness,
+    .stateMachineSafety, .exactlyOnce, .ownEntry, .logMatching,
+  ]
+
   /// What a safety violation of this rule can lead to: a broken property of Figure 3, or a wrong result for a client.
   /// A rule without a consequence must have no safety checks.
   package var consequence: String? {

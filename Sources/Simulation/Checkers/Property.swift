@@ -4,7 +4,7 @@ public struct Property: Hashable, Sendable {
   public enum Kind: Hashable, Sendable {
     /// Without it, committed data can be lost or a client can see a wrong result.
     case safety
-    /// It concerns liveness, cost or this course's interfaces. A safe implementation may do otherwise.
+    /// It concerns liveness, cost or this course's interfaces. A safe implementation may differ in its details.
     case courseChoice
   }
 
@@ -50,6 +50,8 @@ public struct Property: Hashable, Sendable {
     let sentence: String? =
       switch kind {
       case .safety: "Required for \(protocolName)'s safety."
+      case .courseChoice where consequence != nil:
+        "The details are a choice of this course, but some violations are unsafe."
       case .courseChoice: "A choice of this course, not required for \(protocolName)'s safety."
       case nil: nil
       }

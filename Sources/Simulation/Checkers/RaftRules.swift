@@ -41,7 +41,7 @@ public struct RaftRules: RuleSet {
     if !Server.holdsStateMachine {
       try logs.check(simulation.world.stateMachine(of: id), restoreError: simulation.world.complaint(of: id), of: id)
     } else if logs.comparesState(after: step), let state = simulation.server(id)?.stateMachineSnapshot {
-      try logs.check(state, after: step)
+      try logs.check(state, after: step, decoding: simulation.decodeState)
     }
     try timers.check(step, simulation.settings.election, in: simulation.world)
   }

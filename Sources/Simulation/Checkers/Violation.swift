@@ -57,7 +57,9 @@ public struct Violation: Error, Hashable {
   public var check: Check { Check(property: property, category: category) }
 
   /// The rule, its source and the category, such as "Election Safety (§5.2, Figure 3; safety)".
-  package var title: String { "\(property.name) (\(property.section); \(category))" }
+  package var title: String {
+    "\(property.name) (\(property.section); \(category == .convention ? "this check is a " : "")\(category))"
+  }
 
   /// Returns a copy of the violation that is attributed to the given step.
   func caused(by step: Step) -> Violation {

@@ -33,13 +33,12 @@ extension Wording {
     wording.presentation = .journal
     wording.request = { request in JournalRequest(request).map { "#\(request.number) \($0)" } ?? "\(request)" }
     wording.response = { response in JournalReply(response).map { "#\(response.number) \($0)" } ?? "\(response)" }
-    wording.command = { bytes in JournalCommand(bytes).map { "\"\($0)\"" } ?? bytes.sizeInWords }
+    wording.command = { bytes in JournalCommand(bytes)?.description ?? bytes.sizeInWords }
     wording.outcome = { outcome in
       JournalResult(outcome)?.description ?? (outcome == .unknown ? "outcome unknown" : "\(outcome)")
     }
     wording.decoder.request = { JournalRequest($0)?.data }
     wording.decoder.response = { JournalReply($0)?.data }
-    wording.decoder.command = { JournalCommand($0)?.description }
     return wording
   }
 }

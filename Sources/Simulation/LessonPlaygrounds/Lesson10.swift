@@ -35,9 +35,10 @@ extension Playground where Server == Lesson10Server {
       command: { if case .store(let command)? = ShardCommand(bytes: $0) { command } else { nil } },
       result: { if case .result(let result)? = ShardReply(bytes: $0) { result } else { [] } })
     cluster.add(RuleGroup(history, for: cluster.servers))
-    let cells = cluster.simulation.marks
+    let (cells, decoder) = (cluster.simulation.marks, cluster.wording.decoder)
     cluster.simulation.marks = { server, id, world in
-      (cells?(server, id, world) ?? []) + (id == directory ? [] : Holes.ignoring { server.marks(ofShard: keyShard) })
+      (cells?(server, id, world) ?? [])
+        + (id == directory ? [] : Holes.ignoring { server.marks(ofShard: keyShard, decoder: decoder) })
     }
     return Playground(
       on: cluster, clients: Array(repeating: ShardClient(of: [directory]), count: 4),
@@ -47,8 +48,8 @@ extension Playground where Server == Lesson10Server {
   }
 
   private static func wording(dataGroups count: Int) -> Wording {
-    var formatter = ShardWording(command: { StoreCommand.describe($0) }, result: { StoreResult.describe($0) })
-    (formatter.resultLabel, formatter.focus) = ({ StoreText.label(ofResult: $0) }, keyShard)
+    var formatter = ShardWording(store: Wording().forStore)
+    formatter.focus = keyShard
     var wording = formatter.wording
     let prompt =
       count < 2

@@ -18,7 +18,7 @@ extension Playground where Server == Lesson6Server {
       rules: [RuleGroup(HistoryRules(), for: ServerSet(first: count))],
       clients: [Client(of: ServerSet(first: count))], abilities: Ability.store)
     playground.cluster.simulation.marks = { server, _, _ in
-      Holes.ignoring { [server.server.machine.mark] + server.sessionMarks(store: server.server.machine) }
+      Holes.ignoring { [server.server.machine.mark] + server.sessionMarks }
     }
     return playground
   }

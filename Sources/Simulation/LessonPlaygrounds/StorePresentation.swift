@@ -1,10 +1,8 @@
 // How the playgrounds of lessons 6, 8 and 10 present the key-value store. Their buttons use a single key.
 //
-// This file must compile with either form of the labs, so it decodes snapshots itself. If a server in the open form has
-// an encoding of its own, its sessions are not shown.
+// If a server in the open form has an encoding of its own, its sessions are not shown.
 
 #if LESSON_6 || LESSON_8 || LESSON_10
-  import Bytes
   import KeyValue
   import Playground
   import Simulator
@@ -36,6 +34,11 @@
       return Self.mark(ofResult: copy.apply([Self.read]).first ?? [])
     }
 
+    /// The key's value in a decoded snapshot.
+    static func mark(in state: ReplicaState) -> Presentation.Mark {
+      mark(ofResult: StoreResult.value(state.value(of: key)).bytes)
+    }
+
     /// The key's value according to the result of `read`.
     static func mark(ofResult result: [UInt8]) -> Presentation.Mark {
       guard case .value(let value)? = try? StoreResult(result) else {
@@ -46,27 +49,15 @@
   }
 
   extension Service {
-    /// Each session's last request and cached result, from a snapshot in the format of `Replica.serialized`.
-    func sessionMarks(store: Store) -> [Presentation.Mark] {
-      var reader = ByteReader((stateMachineSnapshot?.data ?? [])[...])
-      guard let sessions = try? reader.sessions(), reader.remainder() == store.serialized else { return [] }
-      return [.field(label: "sessions", text: sessions.joined(separator: "; "))]
-    }
-  }
-
-  extension ByteReader {
-    /// Reads the part of `Replica.serialized` that precedes the state machine, and describes each session.
-    mutating func sessions() throws(Undecodable) -> [String] {
-      // Skip the three limits and the log time.
-      _ = try slice(4 * 8)
-      var sessions: [String] = []
-      for _ in 0..<(try number() as UInt64) {
-        let (id, request, _): (UInt64, UInt64, UInt64) = try (number(), number(), number())
-        let result = try byte() == 0 ? nil : try bytes(Int(clamping: try number() as UInt64))
-        let cached = result.map { ", \(StoreText.result($0))" } ?? ""
-        sessions.append("session \(id)\(request == 0 ? "" : ": last request #\(request)\(cached)")")
+    /// Each session's last request and cached result.
+    var sessionMarks: [Presentation.Mark] {
+      guard let state = try? ReplicaState(ofStore: stateMachineSnapshot?.data ?? []) else { return [] }
+      let sessions = state.clients.map { session in
+        let cached = session.result.map { ", \(StoreText.result($0))" } ?? ""
+        return session.id.description
+          + (session.lastRequest == 0 ? "" : ": last request #\(session.lastRequest)\(cached)")
       }
-      return sessions
+      return [.field(label: "sessions", text: sessions.joined(separator: "; "))]
     }
   }
 #endif

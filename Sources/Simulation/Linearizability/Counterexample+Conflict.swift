@@ -19,12 +19,14 @@ extension Counterexample {
     }
   }
 
+  /// The operation that produced the state at the dead end.
+  var lastWrite: Int? { order.last { !model.isRead(operations[$0].input, answering: operations[$0].output) } }
+
   /// The operations without a valid position, and those that fixed the state which contradicts them.
   private var conflict: Set<Int> {
     func precedes(_ index: Int) -> Bool { operations[index].response ?? .max < operations[stuck].invocation }
-    let write = order.last { !model.isRead(operations[$0].input, answering: operations[$0].output) }
     // A concurrent write could have come later, unless an earlier operation has already observed it.
-    let witness = write.map(precedes) == false ? order.last(where: precedes) : nil
-    return Set([responding, stuck, write, witness].compactMap { $0 })
+    let witness = lastWrite.map(precedes) == false ? order.last(where: precedes) : nil
+    return Set([responding, stuck, lastWrite, witness].compactMap { $0 })
   }
 }

@@ -65,8 +65,12 @@ public struct Counterexample<Model: SequentialModel>: Sendable {
 
 extension Counterexample: CustomStringConvertible {
   /// A one-sentence explanation of why the prefix is not linearizable.
-  public var description: String {
-    let contradiction = attempts.first?.contradiction ?? ""
+  public var description: String { explanation(namingLastWrite: false) }
+
+  /// The same sentence, which can also name the write that the offending operation contradicts.
+  package func explanation(namingLastWrite: Bool) -> String {
+    let cause = namingLastWrite ? lastWrite.map { " after \(name(of: $0))" } : nil
+    let contradiction = (attempts.first?.contradiction ?? "") + (cause ?? "")
     let reason =
       stuck == responding ? contradiction : "it leaves no valid position for \(name(of: stuck)) (\(contradiction))"
     let all =

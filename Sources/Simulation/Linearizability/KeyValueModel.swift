@@ -124,16 +124,22 @@ extension KeyValueModel {
   /// Describes an operation and its output.
   public func describe(_ input: Input, answering output: Output?) -> String {
     let key = input.key.escaped
-    let unknown = output == nil ? " → ?" : ""
-    switch (input, output) {
-    case (.get, .value(let value)?): return "get \(key) → \(quoted(for: value))"
-    case (.get, _): return "get \(key) → ?"
-    case (.put(_, let value), _): return "put \(key) \(quoted(for: value))\(unknown)"
-    case (.append(_, let value), _): return "append \(key) \(quoted(for: value))\(unknown)"
-    case (.delete, _): return "delete \(key)\(unknown)"
-    case (.compareAndSwap(_, let expected, let value), _):
-      let outcome = output.map { $0 == .swapped(true) ? "done" : "not done" } ?? "?"
-      return "swap \(key) \(quoted(for: expected)) for \(quoted(for: value)) → \(outcome)"
+    let call =
+      switch input {
+      case .get: "get \(key)"
+      case .put(_, let value): "put \(key) \(quoted(for: value))"
+      case .append(_, let value): "append \(key) \(quoted(for: value))"
+      case .delete: "delete \(key)"
+      case .compareAndSwap(_, let old, let new): "swap \(key) \(quoted(for: old)) for \(quoted(for: new))"
+      }
+    return switch (input, output) {
+    case (_, nil): "\(call) → ?"
+    case (.put, .done?), (.append, .done?), (.delete, .done?): call
+    case (_, .value(let value)?): "\(call) → \(quoted(for: value))"
+    case (.compareAndSwap, .swapped(let isDone)?): "\(call) → \(isDone ? "done" : "not done")"
+    // A faulty service can answer with the result of another command.
+    case (_, .swapped?): "\(call) → a swap's result"
+    case (_, .done?): "\(call) → a write's result"
     }
   }
 

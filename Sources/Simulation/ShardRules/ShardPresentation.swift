@@ -18,19 +18,13 @@ extension Presentation {
       (.cutLink, "cut link"), (.timer, "election timer"), (.heartbeat, "heartbeat"), (.entries, "log entry"),
     ]
     presentation.captions = [(.logs, "Each group has a log of its own.")]
-    presentation.entryLabel = { entry in
-      if case .command(let bytes) = entry.content { label(ofLogCommand: bytes, command) } else { nil }
-    }
+    presentation.entryLabel = { entry in Request(loggedIn: entry).flatMap { label(of: $0, command) } }
     return presentation
   }
 
-  /// Describes an entry in the format of lesson 6's `LogCommand`. Returns nil if a design has a format of its own.
-  private static func label(ofLogCommand bytes: [UInt8], _ command: ([UInt8]) -> String) -> String? {
-    // The time and the request number precede the kind. Kind 1 has three session limits, and kind 2 a session and a
-    // command.
-    let (kind, payload) = (bytes.dropFirst(2 * 8).first, bytes.dropFirst(2 * 8 + 1))
-    if kind == 1, payload.count == 3 * 8 { return "open" }
-    guard kind == 2, let request = ShardRequest(bytes: Array(payload.dropFirst(8))) else { return nil }
+  private static func label(of logged: Request, _ command: ([UInt8]) -> String) -> String? {
+    guard case .command(let bytes, _) = logged.call else { return "open" }
+    guard let request = ShardRequest(bytes: bytes) else { return nil }
     return switch request {
     case .register: "register"
     case .query: "query"

@@ -9,7 +9,9 @@ extension ShardWording {
       if case .command(let bytes, _) = request.call { ShardRequest(bytes: bytes).map { data(of: $0) } } else { nil }
     }
     decoder.response = { $0.reply.map { data(of: $0) } }
-    decoder.command = { ShardCommand(bytes: $0).map { describe($0) } }
+    decoder.loggedRequest = { Request(loggedIn: $0) }
+    decoder.operation = { operation(of: $0) }
+    decoder.state = { state(in: $0) }
     decoder.isRefusal = { ShardReply(bytes: $0)?.isRefusal ?? false }
     decoder.clientState = { response in
       guard case .maps(let maps)? = response.reply else { return nil }

@@ -7,7 +7,9 @@ public struct ShardWording: Sendable {
   let command: @Sendable ([UInt8]) -> String
   private let result: @Sendable ([UInt8]) -> String
   /// Describes one of the store's results in a few characters.
-  package var resultLabel: @Sendable ([UInt8]) -> String
+  private(set) var resultLabel: @Sendable ([UInt8]) -> String
+  /// Returns what a request for the unsharded store does.
+  private(set) var storeOperation: @Sendable (Request) -> ReplicaState.Operation? = { _ in nil }
   /// The shard that the viewer emphasizes, if any.
   package var focus: Int?
 
@@ -16,6 +18,13 @@ public struct ShardWording: Sendable {
     self.command = command
     self.result = result
     resultLabel = result
+  }
+
+  /// Creates the wording from that of the unsharded store.
+  package init(store: Wording) {
+    self.init(command: store.command, result: { store.outcome(.done($0)) })
+    resultLabel = { store.decoder.response(Response(to: 0, .done($0), members: [], asOf: .zero))?.label ?? "" }
+    storeOperation = store.decoder.operation
   }
 
   /// The wording for traces, reports and the viewer.
@@ -36,7 +45,7 @@ public struct ShardWording: Sendable {
       }
       return "#\(response.number) \(describe(reply))"
     }
-    wording.command = { bytes in ShardCommand(bytes: bytes).map { "\"\(describe($0))\"" } ?? bytes.sizeInWords }
+    wording.command = { bytes in ShardCommand(bytes: bytes).map { describe($0) } ?? bytes.sizeInWords }
     wording.outcome = { outcome in
       if case .version(let version)? = ShardReply(outcome) { return "map \(version) is complete" }
       return ShardReply(outcome).map { describe($0) } ?? outcome.description
@@ -66,7 +75,8 @@ public struct ShardWording: Sendable {
     case .write(let shard, let bytes, let call): "\(command(bytes)) in shard \(shard), call \(call)"
     case .status: "Status"
     case .freeze(let shard, let version): "Freeze shard \(shard) for map \(version)"
-    case .install(let shard, let version, _): "Install shard \(shard) for map \(version)"
+    case .install(let shard, let version, let contents):
+      "Install shard \(shard) for map \(version)\(contents.isEmpty ? "" : " with \(describe(contents: contents))")"
     case .delete(let shard, let version): "Delete shard \(shard) for map \(version)"
     }
   }
@@ -83,7 +93,7 @@ public struct ShardWording: Sendable {
     case .wrongGroup: "wrong group"
     case .expired: "caller expired"
     case .slots(let slots): "serving \(slots.count { $0.state == .serving }) of \(slots.count) shards"
-    case .contents(let bytes): "frozen, contents of \(bytes.sizeInWords)"
+    case .contents(let bytes): "frozen with \(describe(contents: bytes))"
     case .moved: "moved"
     case .ok: "ok"
     case .stale: "stale"

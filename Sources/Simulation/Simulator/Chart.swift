@@ -37,7 +37,7 @@ struct Chart: Sendable {
   /// Returns the chart line for a record.
   func line(for record: Trace.Record) -> String {
     let (lanes, text) = drawing(of: record.activity)
-    return record.time.description.leftPadded(to: timeWidth) + "  " + lanes + " " + text
+    return record.time.description.leftPadded(to: timeWidth) + "  " + lanes + " " + text + record.remark
   }
 
   /// Returns a copy of the chart whose layout fits a terminal of the given width.
@@ -53,7 +53,7 @@ struct Chart: Sendable {
     let (lanes, text) = drawing(of: record.activity)
     let width = max(Self.minTextWidth, columns - timeWidth - lanes.count - 3)
     var rows: [String] = []
-    for word in (text + record.activity.configurations).split(separator: " ") {
+    for word in (text + record.remark + record.activity.configurations).split(separator: " ") {
       if let last = rows.last, last.count + 1 + word.count <= width - (rows.count > 1 ? 2 : 0) {
         rows[rows.count - 1] = last + " " + word
       } else {
@@ -86,7 +86,7 @@ struct Chart: Sendable {
     case .wrote(let write, let id): (lanes(id, "w"), "\(id) \(write)")
     case .synced(let id): (lanes(id, "s"), "\(id) syncs its disk")
     case .applied(let entry, let index, let id):
-      (lanes(id, "a"), "\(id) applies \(entry.term).\(index), \(entry.content)")
+      (lanes(id, "a"), "\(id) applies \(entry.term).\(index), \(wording.content(of: entry))")
     case .restored(let snapshot, let id): (lanes(id, "a"), "\(id) restores the snapshot through \(snapshot.last)")
     case .crashed(let id): (lanes(id, "†"), "\(id) crashes")
     case .paused(let id): (lanes(id, "="), "\(id) is paused")

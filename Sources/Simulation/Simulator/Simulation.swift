@@ -36,6 +36,8 @@ public struct Simulation<Server: RaftServer>: Sendable {
   public var details: (@Sendable (Server) -> [Presentation.Field])?
   /// Returns what the viewer draws for a running server after each of its events. It is called only while recording.
   public var marks: (@Sendable (Server, ServerID, World) -> [Presentation.Mark])?
+  /// Decodes the data of a service's snapshot, to show how two replicas differ.
+  package var decodeState: (@Sendable ([UInt8]) -> ReplicaState?)?
   @usableFromInline
   var servers: [Server?]
   @usableFromInline
@@ -151,6 +153,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
       world.record(after, entries: servers[id.position]?.persistent.entries ?? [], details: details(of: id), of: id)
     }
 
+    if Server.holdsStateMachine, world.isTraced { observeReplica(of: id, after: event, requested) }
     let performed: Int
     switch world.perform(requested, of: id, after: event) {
     case .performed(let count): performed = count
@@ -167,6 +170,12 @@ public struct Simulation<Server: RaftServer>: Sendable {
     }
     return Step(
       time: world.now, server: id, event: event, before: before, after: views[id.position], effects: effects)
+  }
+
+  @usableFromInline
+  mutating func observeReplica(of id: ServerID, after event: Step.Event, _ effects: [Effect]) {
+    let server = servers[id.position]
+    world.trace?.observe(effects, of: id, after: event) { server?.stateMachineSnapshot?.data }
   }
 
   @usableFromInline

@@ -28,7 +28,7 @@ extension Trace {
       if let event = current, let line = activity.printedLine {
         lines[event].printed.append(line)
       } else if let event = current, activity.isConsequence {
-        let description = chart.text(for: activity)
+        let description = text(for: activity, after: records[lines[event].records.lowerBound].activity) + record.remark
         lines[event].text += description.hasPrefix(name) ? ", \(description.dropFirst(name.count))" : "; \(description)"
         lines[event].isIdle = false
         name = description.prefix { $0 != " " } + " "
@@ -40,6 +40,14 @@ extension Trace {
       }
     }
     return lines
+  }
+
+  /// Describes an effect, without repeating the request that its event delivered.
+  private func text(for effect: Activity, after event: Activity) -> String {
+    guard case .applied(let entry, let index, let id) = effect, case .met(.request(let request, _), _) = event,
+      let logged = chart.wording.decoder.loggedRequest(entry), logged == Request(number: request.number, request.call)
+    else { return chart.text(for: effect) }
+    return "\(id) applies it at \(entry.term).\(index)"
   }
 }
 

@@ -78,6 +78,8 @@ public struct Trace: Sendable {
     public let time: Instant
     /// The event or effect.
     public let activity: Activity
+    /// What became of an applied command, as a suffix for the description.
+    var remark = ""
   }
 
   /// All records, oldest first.
@@ -91,6 +93,10 @@ public struct Trace: Sendable {
   /// Called before each record is added. It returns the lines that the code under test has printed since the last call,
   /// which the trace adds as notes.
   package var observer: (@Sendable (Activity?) -> [String])?
+  /// Called with the header and all lines so far whenever the columns change. They replace what `echo` has received.
+  package var redraw: (@Sendable ([String]) -> Void)?
+  /// Set it to show whether each applied command was executed or skipped.
+  package var replicas: ReplicaObserver?
   var recorder: ScheduleRecorder?
   private let discardsRecords: Bool
   private(set) var chart: Chart
@@ -122,7 +128,18 @@ public struct Trace: Sendable {
   package static let printPrefix = "print: "
 
   /// Updates the number of clients in the chart.
-  mutating func setClients(_ count: Int) { chart.clients = count }
+  mutating func setClients(_ count: Int) {
+    chart.clients = count
+    redraw?([header] + records.map { chart.line(for: $0) })
+  }
+
+  /// Accounts for the effects that a service's server has just returned, before they are performed.
+  mutating func observe(_ effects: [Effect], of id: ServerID, after event: Step.Event, serialize: () -> [UInt8]?) {
+    // A resumption only repeats the effects of earlier events.
+    guard event != .resumption, !discardsRecords else { return }
+    let decoder = chart.wording.decoder
+    replicas?.observe(effects, of: id, isBoot: event == .boot, decoder: decoder, serialize: serialize)
+  }
 
   /// Sets how the following records are described.
   package mutating func use(_ wording: Wording, groups: [RaftGroup]) {
@@ -161,7 +178,10 @@ public struct Trace: Sendable {
   private mutating func append(_ activity: Activity, noteData: RecordData? = nil, at time: Instant) {
     recording?.add(activity, noteData: noteData, at: time, in: chart)
     guard !discardsRecords else { return }
-    let record = Record(time: time, activity: activity)
+    var record = Record(time: time, activity: activity)
+    if case .applied(_, let index, let id) = activity, let outcome = replicas?.takeOutcome(at: index, of: id) {
+      record.remark = " (\(outcome))"
+    }
     records.append(record)
     let line = chart.line(for: record)
     digest.add(line)

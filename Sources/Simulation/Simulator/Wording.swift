@@ -37,6 +37,11 @@ public struct Wording: Sendable {
   /// What the protocol calls a term.
   package var termName: String { names?.term ?? "term" }
 
+  /// Describes the content of a log entry.
+  package func content(of entry: Entry) -> String {
+    decoder.loggedRequest(entry).map(request) ?? entry.content.description
+  }
+
   /// Describes a server's role and term, in a phrase that follows its name.
   package func state(_ view: ServerView) -> String {
     names.map { "is a \($0.server) in \($0.term) \(view.term)" } ?? "is \(view.role) in term \(view.term)"

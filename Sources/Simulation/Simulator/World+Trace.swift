@@ -62,6 +62,9 @@ extension World {
     trace?.recording?.add(network, of: servers)
   }
 
+  @usableFromInline
+  var isTraced: Bool { trace != nil }
+
   /// Whether server states are being recorded.
   @usableFromInline
   var isRecorded: Bool { trace?.recording != nil }

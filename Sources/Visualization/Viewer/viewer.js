@@ -87,7 +87,8 @@ class Viewer {
     const verdict = this.element.querySelector(".verdict");
     verdict.hidden = !violation || (!this.announcesViolation && this.selected < (this.run.departure ?? violation.event));
     if (verdict.hidden) return;
-    const details = [violation.section, violation.category].filter(Boolean).join("; ");
+    const category = violation.category === "convention" ? "this check is a convention" : violation.category;
+    const details = [violation.section, category].filter(Boolean).join("; ");
     const section = details ? ` (${escaped(details)})` : "";
     verdict.innerHTML = `<strong>${escaped(violation.property)}</strong>${section} ${escaped(violation.text)}`;
   }

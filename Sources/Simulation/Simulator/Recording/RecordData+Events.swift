@@ -17,7 +17,7 @@ extension RecordData {
     case .compacted: self.init("compacted")
     case .restored(let snapshot, _): self.init("restored", [.number("index", snapshot.last.index.number)])
     case .called(let bytes, _):
-      let text = wording.decoder.command(bytes) ?? wording.command(bytes)
+      let text = wording.command(bytes)
       self.init("command", [.text("command", text == bytes.shortText ? bytes.label ?? text : text)])
     case .responded(let response, _, _): self.init(response, wording)
     case .reported(let outcome, _):

@@ -28,7 +28,7 @@ package struct RecordData: Hashable, Sendable {
   let kind: String
   var fields: [Field]
   /// A few characters to display on a message. Empty for a plain symbol.
-  let label: String
+  package let label: String
   let isRefusal: Bool
 
   package init(_ kind: String, _ fields: [Field] = [], label: String = "", isRefusal: Bool = false) {
@@ -37,18 +37,6 @@ package struct RecordData: Hashable, Sendable {
     self.label = label
     self.isRefusal = isRefusal
   }
-}
-
-/// Decodes for a recording what a service's clients and servers exchange as bytes. Nil selects the default.
-package struct ServiceDecoder: Sendable {
-  package var request: @Sendable (Request) -> RecordData? = { _ in nil }
-  package var response: @Sendable (Response) -> RecordData? = { _ in nil }
-  /// Describes a user's command, without quotation marks.
-  package var command: @Sendable ([UInt8]) -> String? = { _ in nil }
-  /// Returns whether a call's result says that the command was not executed.
-  package var isRefusal: @Sendable ([UInt8]) -> Bool = { _ in false }
-  /// Returns what a client learns from a response. The viewer labels the client with the text of the highest version.
-  package var clientState: @Sendable (Response) -> (text: String, version: Int)? = { _ in nil }
 }
 
 /// A call on the timeline of a history that is not linearizable.
