@@ -77,6 +77,10 @@ watch.expect("Waiting for the next save")
 shutil.copy(SOLUTION / "Quorum.swift", LAB)
 watch.expect(f"(?s)ok    {reported}:.*Running the other tests")
 watch.expect("Fill hole 1.2 first")
+watch.expect("Waiting for the next save")
+(LAB / "Quorum.swift").write_text((SOLUTION / "Quorum.swift").read_text().replace(".count > $0", ".count >= $0"))
+early = watch.expect(r"(?s)FAIL  (\w+/\w+):.*?Running the other tests")[1]
+assert watch.expect(r"FAIL  (\w+/\w+):")[1] == early, "the report shows another failure than the preview"
 watch.interrupt()
 
 shutil.copytree(SOLUTION, LAB, dirs_exist_ok=True)

@@ -16,6 +16,8 @@ lab edit 1
 cp Sources/1-LeaderElection/Quorum.swift Labs/1-LeaderElection
 expect 1 'testing your files in Labs/1-' swift test
 shows 'Suite "Quorums" passed'
+shows 'Not judged yet: this test needs hole 1.2'
+if grep -E 'Expected|Where to look' "$CI_WORK/output.txt"; then fail "swift test accuses code that is not written"; fi
 (without_shared_builds && python3 .ci/editor.py)
 solve 1
 expect 0 'Test run with [0-9]{2} tests .* passed' swift test

@@ -72,7 +72,8 @@ struct FailureReport {
   private var diagnosis: Diagnosis {
     var parts = Diagnosis()
     (parts.meaning, parts.advice, parts.drawing) = (violation.property.meaning, advice, violation.drawing)
-    parts.harm = harm
+    parts.consequence = violation.category == .safety ? violation.property.consequence : nil
+    parts.guarantee = Property.guarantees.firstIndex(of: violation.property)
     (parts.events, parts.logs) = (evidence.timeline, evidence.logs)
     parts.printed = evidence.timeline.isEmpty ? evidence.printed : ""
     (parts.canShrink, parts.shrinking) = (evidence.canShrink, evidence.shrinking)

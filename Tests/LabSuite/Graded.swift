@@ -48,7 +48,7 @@ public struct Graded: TestTrait, TestScoping {
       .began(title: test.title, points: points ?? 0, section: section, location: location), of: test.shortName)
     saveReachedHoles()
     let counts = ExecutionCounts()
-    try await body()
+    try await Verdicts.collecting(body)
     if ExecutionCounts.areAvailable { EventStream.write(.executed(counts.increased), of: test.shortName) }
     let time = ContinuousClock.now - start
     let seconds = Double(time.components.seconds) + Double(time.components.attoseconds) / 1e18

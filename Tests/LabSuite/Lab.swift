@@ -245,7 +245,11 @@ public struct Lab<Server: RaftServer>: Sendable {
       runCount += 1
       if run == runs.first { (fingerprint, printed) = (cluster.fingerprint, output) }
       digest.add(cluster.fingerprint)
-      if let violation { failed.append((run, violation, cluster.coverage.events)) }
+      if let violation {
+        failed.append((run, violation, cluster.coverage.events))
+      } else if let trace = cluster.trace {
+        EventStream.write(.timeline(trace.mainEvents), of: scenario.test)
+      }
     }
     for run in runs where failed.count < Self.maxFailures && !failed.contains(where: \.violation.endsTest) {
       execute(run)
@@ -349,6 +353,10 @@ public struct Lab<Server: RaftServer>: Sendable {
     trace.recording = Recording(of: run, to: path + ".jsonl")
     file.write(Data((trace.header + "\n").utf8))
     trace.echo = { line in file.write(Data((line + "\n").utf8)) }
+    trace.redraw = { lines in
+      try? file.truncate(atOffset: 0)
+      file.write(Data(lines.map { $0 + "\n" }.joined().utf8))
+    }
     return trace
   }
 
@@ -384,7 +392,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     FailureFiles.save(options.trace, of: test)
     EventStream.write(.failed(failure), of: test)
     // For a student's own test, `lab` reads Swift Testing's issues too, and would report the failure twice.
-    if options.isOwnTest != true { Issue.record("\(failure.report)", sourceLocation: location) }
+    if options.isOwnTest != true { Verdicts.record(failure, at: location) }
   }
 
   /// Returns the path for a run's recording, or nil if pages were not requested or their folder cannot be created.

@@ -51,6 +51,8 @@ struct Scenario<Server: RaftServer> {
 
   func executeWithWatchdog(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> RunResult {
     Watchdog.shared.watch(test) {
+      var trace = trace
+      if !TestedCode.isRemote { trace?.replicas = .invisible }
       var cluster = makeCluster(run, trace)
       cluster.end = end
       var violation: Violation?
@@ -87,7 +89,7 @@ struct Scenario<Server: RaftServer> {
     let chart = recordedTrace?.chart(last: 24, until: violation.moment, columns: SuiteOptions.current.columns)
     var evidence = Evidence(chart: chart, printed: printed, recording: file, events: cluster.coverage.events)
     evidence.executed = history.steps
-    evidence.timeline = recordedTrace.map { violation.timeline(in: $0, isShrunk: shrinking != nil) } ?? []
+    evidence.timeline = recordedTrace?.events(endingIn: violation, isShrunk: shrinking != nil) ?? []
     evidence.shrinking = shrinking
     if violation.property.isAboutLogs { evidence.logs = cluster.logs }
     guard repeatedViolation != violation, !violation.isCrash else { return (violation, evidence) }
@@ -107,6 +109,15 @@ struct Scenario<Server: RaftServer> {
     return Violation(
       .progress(.determinism), "The run passed. Expected the same behavior when the run was repeated, but \(difference)"
     )
+  }
+}
+
+extension ReplicaObserver {
+  /// An observer whose calls count neither as reaching a hole, nor as code that the run executed.
+  fileprivate static let invisible = ReplicaObserver { serialize in
+    let counts = ExecutionCounts()
+    defer { counts.restore() }
+    return Holes.ignoring(serialize)
   }
 }
 

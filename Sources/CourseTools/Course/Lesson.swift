@@ -24,6 +24,8 @@ package struct Lesson: Hashable, Sendable {
   package var storyOrder: [String] = []
   /// The suites of its tests, in the order in which a student gets them to pass.
   var suiteOrder: [String] = []
+  /// A way to a working cluster with at most half of the holes, if there is one.
+  package var firstRun: FirstRun?
   /// The student's files that belong to both forms of the lesson.
   package var sharedFiles: [String] = []
   /// The numbers of the lessons that it directly builds on.
@@ -155,7 +157,9 @@ package struct Lesson: Hashable, Sendable {
       suiteOrder: [
         "LogCompaction", "SnapshotTriggers", "IncomingSnapshots", "SnapshotStores", "OutgoingSnapshots",
         "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "Safety", "LongRuns",
-      ], sharedFiles: ["Durable+Compaction.swift"], requires: [3], runsWith: [3], components: [1, 2],
+      ],
+      firstRun: FirstRun("Compacting/basic", holes: [1, 2, 5, 7, 11, 13, 16], goal: "the servers compact their logs"),
+      sharedFiles: ["Durable+Compaction.swift"], requires: [3], runsWith: [3], components: [1, 2],
       tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 5, name: "Membership", title: "Membership",
@@ -178,6 +182,7 @@ package struct Lesson: Hashable, Sendable {
         "Stores", "SessionTable", "Replicas", "Routes", "Calls", "Requests", "SessionStories", "DeposedLeaders",
         "ClientStories", "Partitions", "Restarts", "ClusterChanges", "OtherServices", "Safety", "LongRuns", "Stalls",
       ],
+      firstRun: FirstRun("Requests/applied", holes: [1, 2, 3, 4, 5, 6, 9, 19, 20], goal: "the servers serve a client"),
       sharedFiles: [
         "KeyValueServer.swift", "ServiceServer+Forwarding.swift", "StateMachine.swift", "StoreCommand.swift",
         "StoreResult.swift",
@@ -191,7 +196,10 @@ package struct Lesson: Hashable, Sendable {
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
         "Transfers", "Successors", "Learners", "Limits", "MixedClusters", "ForcedResets", "HealthyClusters",
         "EarlierLessons", "Safety", "LongRuns", "Stalls", "Priorities",
-      ], sharedFiles: ["Durable+Transfer.swift"], requires: [5], runsWith: [3], components: [1, 2, 4, 5],
+      ],
+      firstRun: FirstRun(
+        "PreVotes/twoCandidates", holes: [1, 2, 3, 4, 6, 16, 17, 18], goal: "the servers elect a leader with PreVote"),
+      sharedFiles: ["Durable+Transfer.swift"], requires: [5], runsWith: [3], components: [1, 2, 4, 5],
       tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
       number: 8, name: "Reads", title: "Reads",
@@ -212,7 +220,10 @@ package struct Lesson: Hashable, Sendable {
       suiteOrder: [
         "Promises", "Segments", "Acceptors", "Choices", "Epochs", "Writing", "Recoveries", "Reading", "Interruptions",
         "LongRuns",
-      ], requires: [3], layer: .journalNode, components: [1, 3], isOptional: true, libraries: ["JournalProtocol"],
+      ],
+      firstRun: FirstRun(
+        "Writing/slowNode", holes: [1, 2, 3, 4, 10, 11], goal: "a writer stores edits on a quorum of nodes"),
+      requires: [3], layer: .journalNode, components: [1, 3], isOptional: true, libraries: ["JournalProtocol"],
       checkers: ["JournalRules"]),
     Lesson(
       number: 10, name: "Shards", title: "Shards",
@@ -222,7 +233,10 @@ package struct Lesson: Hashable, Sendable {
       suiteOrder: [
         "Maps", "Contents", "Slots", "Directories", "Owners", "Duplicates", "Versions", "Restarts", "Routers",
         "Clients", "Migrations", "Movers", "Reconfigurations", "Interruptions", "Safety", "LongRuns", "ServerLists",
-      ], sharedFiles: ["ShardServer+Forwarding.swift", "StoreCommand+Shards.swift"], requires: [8], layer: .shards,
+      ],
+      firstRun: FirstRun(
+        "Duplicates/moved", holes: [3, 4, 5, 6, 7, 8, 9, 10], goal: "a shard moves between two groups"),
+      sharedFiles: ["ShardServer+Forwarding.swift", "StoreCommand+Shards.swift"], requires: [8], layer: .shards,
       runsWith: [3, 6, 7, 8], components: [6, 7, 8], isOptional: true, libraries: ["ShardProtocol"],
       checkers: ["ShardRules"]),
   ]

@@ -5,8 +5,10 @@ import Foundation
 package struct RunPage {
   /// The default path of the page, relative to the checkout.
   package static let path = ".build/lab/run.html"
-  /// The line with which a report points to the page.
-  package var browserHint = "View the run in a browser: \(path)"
+  /// The lines with which a report points to the page.
+  package var browserHint = PageOpener.current.announcement(of: path, opening: "View the run in a browser")
+  /// The shell command that opens the page.
+  package static var command: String { PageOpener.current.command(for: path) }
   package let title: String
   package let lines: String
 

@@ -20,8 +20,8 @@ package struct Run: Hashable, Codable, Sendable {
 }
 
 extension String {
-  /// A test's name as one word of a shell command. A raw identifier can contain backticks, spaces and quotes.
+  /// A path or a test's name as one word of a shell command. Both can contain backticks, spaces and quotes.
   package var shellWord: String {
-    allSatisfy { $0.isLetter || $0.isNumber || "/_".contains($0) } ? self : "'\(replacing("'", with: #"'\''"#))'"
+    allSatisfy { $0.isLetter || $0.isNumber || "/_.-".contains($0) } ? self : "'\(replacing("'", with: #"'\''"#))'"
   }
 }

@@ -9,12 +9,12 @@ package struct TestQueue: Codable, Equatable, Sendable {
   private static let end = "-"
 
   private let path: String
-  /// A test that has already run. It takes its place in the order, but no process runs it.
-  private let finished: String?
+  /// The tests that run outside the queue. They take their places in the order, but cannot be claimed.
+  private let excluded: [String]
 
   /// Creates an empty queue.
-  package init(at file: URL, finished: String? = nil) throws {
-    (path, self.finished) = (file.path, finished)
+  package init(at file: URL, excluding excluded: [String] = []) throws {
+    (path, self.excluded) = (file.path, excluded)
     try Data().write(to: file)
   }
 
@@ -22,7 +22,7 @@ package struct TestQueue: Codable, Equatable, Sendable {
   package var claimed: [String] { lines.filter { $0 != Self.end } }
 
   /// Returns whether the caller is the one to run this test.
-  package func claim(_ test: String) -> Bool { append(test) && test != finished }
+  package func claim(_ test: String) -> Bool { append(test) && !excluded.contains(test) }
 
   /// Refuses all further claims.
   package func close() { _ = append(Self.end) }

@@ -29,7 +29,7 @@ package enum Parallel {
     }
     Interrupts.relay {
       poll()
-      return group.wait(timeout: .now() + .milliseconds(50)) == .success
+      return group.wait(timeout: .now() + .milliseconds(20)) == .success
     }
     try firstError.throwIfAny()
   }

@@ -50,20 +50,29 @@ package struct Mark: Equatable, Sendable {
     Mark(of: tests.filter { !$0.traits.contains(.hidden) }, inLab: lab, by: rubric)
   }
 
-  /// The sentence that explains the cap. An inconclusive test is mentioned only if it lowers the mark.
-  package var capNotice: String? {
+  /// The tests that are the gravest reason for the cap. An inconclusive test counts only if it lowers the mark.
+  package var cappingTests: [Test] {
+    let unsafe = tests.filter { $0.violation == .safety }
+    guard unsafe.isEmpty, isCapped else { return unsafe }
+    let crashed = tests.filter { $0.inconclusive == .crash }
+    let unfinished = tests.filter { $0.inconclusive == .hole }
+    let fewestHoles = unfinished.map(\.holes.count).min()
+    return crashed.isEmpty ? unfinished.filter { $0.holes.count == fewestHoles } : crashed
+  }
+
+  /// The sentence that explains the cap.
+  package var capNotice: String? { capNotice(citing: nil) }
+
+  /// Returns the same sentence about a particular one of `cappingTests`.
+  package func capNotice(citing name: String?) -> String? {
     let cap = rubric.safetyCap
-    if let test = tests.first(where: { $0.violation == .safety }) {
-      return "A safety violation (\(test.name)) caps the mark at \(cap)."
+    guard let test = cappingTests.first(where: { $0.name == name }) ?? cappingTests.first else {
+      return isCapped ? "The mark is limited to \(cap), because not all tests have run." : nil
     }
-    guard isCapped else { return nil }
-    if let test = tests.first(where: { $0.inconclusive == .crash }) {
-      return "A crash or a hang (\(test.name)) caps the mark at \(cap)."
-    }
-    if let holes = tests.filter({ $0.inconclusive == .hole }).map(\.holes).min(by: { $0.count < $1.count }) {
-      return "The mark is limited to \(cap) by unfilled \(holes.count == 1 ? "hole" : "holes") \(listed(holes))."
-    }
-    return "The mark is limited to \(cap), because not all tests have run."
+    if test.violation == .safety { return "A safety violation (\(test.name)) caps the mark at \(cap)." }
+    if test.inconclusive == .crash { return "A crash or a hang (\(test.name)) caps the mark at \(cap)." }
+    return "An unsafe run (\(test.name)) caps the mark at \(cap). Its cause may be unfilled"
+      + " \(test.holes.count == 1 ? "hole" : "holes") \(listed(test.holes)), or code that is already written."
   }
 
   /// The tests that broke only a convention cost their share of 100, up to a limit. The others divide the rest.

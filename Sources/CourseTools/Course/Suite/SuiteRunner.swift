@@ -14,7 +14,7 @@ package struct SuiteRunner: Sendable {
     package var maxHangs = Int.max
     /// The time limit for all tests together, as measured by an `ActivityClock`.
     package var timeBudget: Duration?
-    /// The tests to run; nil for all.
+    /// The tests to run; nil for all that `only` selects.
     package var included: [String]?
     /// The file in the build's scratch folder that receives the output of the tests.
     package var outputFile = "tests.txt"
@@ -216,10 +216,8 @@ package struct SuiteRunner: Sendable {
   private func filterArguments(_ request: RunRequest, skipping done: [String]) -> [String] {
     let (module, done) = (build.testTarget, done + ownTests.filter { $0 != request.only })
     let filter =
-      request.only.map { TestPattern.named($0, in: module) } ?? request.included.map {
-        TestPattern.exactly($0, in: module)
-      }
-      ?? TestPattern.all(in: module)
+      request.included.map { TestPattern.exactly($0, in: module) }
+      ?? request.only.map { TestPattern.named($0, in: module) } ?? TestPattern.all(in: module)
     return ["--no-parallel", "--filter", filter]
       + (done.isEmpty ? [] : ["--skip", TestPattern.exactly(done, in: module)])
   }

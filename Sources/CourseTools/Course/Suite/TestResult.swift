@@ -23,6 +23,8 @@ package struct TestResult: Codable, Equatable, Sendable {
   package var digests: [String] = []
   /// The last output of the code under test in one of the runs.
   package var printed = ""
+  /// The main events of `lastRun`, if it was traced and passed.
+  package var timeline: [Diagnosis.Event]?
   /// The reason why the test did not finish, if any.
   package var death: Termination?
   /// Explains the input of the last run, if a working cluster may never produce it.
@@ -150,6 +152,7 @@ extension TestResult {
       case .foreignInput(let text): results[test]?.foreignInput = text
       case .printed(let text): results[test]?.printed = text
       case .failed(let failure): results[test]?.failures.append(failure)
+      case .timeline(let events): results[test]?.timeline = events
       case .executed(let counters): results[test]?.executed.formUnion(counters)
       case .spinning(let counters): results[test]?.spinning = counters
       case .status(let text): results[test]?.status = text

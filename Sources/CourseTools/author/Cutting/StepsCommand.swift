@@ -22,10 +22,12 @@ struct StepsCommand {
       "\n\(passed) of \(counted(steps.count, "hole")) can be tested without filling a later hole")
     let unfair = labs.compactMap(\.marks).flatMap(\.problems).count
     if unfair > 0 { try context.terminal.printLine("\(counted(unfair, "mark is", "marks are")) unfair; see above") }
-    return passed == steps.count && unfair == 0
+    return passed == steps.count && unfair == 0 && labs.compactMap(\.firstRun).allSatisfy(\.problems.isEmpty)
   }
 
-  private func runSteps(_ lesson: Lesson, in context: Context) throws -> (steps: [LabStep], marks: MarkProgression?) {
+  private func runSteps(
+    _ lesson: Lesson, in context: Context
+  ) throws -> (steps: [LabStep], marks: MarkProgression?, firstRun: FirstRunCheck?) {
     let (checkout, terminal) = (context.checkout, context.terminal)
     let (table, rubric) = try (checkout.pointsTable(of: lesson), checkout.settings(for: [lesson]).rubric)
     terminal.printStatus("Building the package for lesson \(lesson.number) …")
@@ -35,20 +37,29 @@ struct StepsCommand {
     let sources = Dictionary(uniqueKeysWithValues: try paths.map { ($0, try checkout.text(of: $0)) })
     let holes = sources.values.flatMap { HoleMarkers(in: $0).holes.map(\.hole) }.sorted(by: OpenHole.precedes)
     let handout = try checkout.text(of: lesson.handout)
-    let queue = WorkQueue<Int, [TestResult]>(Array(0...holes.count)) { count, _ in
-      terminal.progress("\(count) of \(holes.count) holes filled")
-    }
-    let results = try queue.run(with: runners) { runner, count in
-      runner.compiler.allowsWarnings = true
-      let texts = sources.mapValues { Cutter.cut($0, filling: Array(holes.prefix(count))) }
-      let changed = texts.filter { $0.value != sources[$0.key] }
-      switch try runner.runTests(changed, on: .allScripts, until: { _ in false }) {
-      case .completed(let results): return results
-      case .doesNotCompile(let output):
-        throw CommandError.failed("the lab does not compile with \(counted(count, "hole")) filled:\n\(output.summary)")
+    func run(_ scope: BugRunner.TestScope, filling sets: [[String]]) throws -> [[TestResult]] {
+      defer { terminal.endProgress() }
+      let queue = WorkQueue<[String], [TestResult]>(sets) { filled, _ in
+        terminal.progress("\(filled.count) of \(holes.count) holes filled")
+      }
+      return try queue.run(with: runners) { runner, filled in
+        runner.compiler.allowsWarnings = true
+        let changed = sources.mapValues { Cutter.cut($0, filling: filled) }.filter { $0.value != sources[$0.key] }
+        switch try runner.runTests(changed, on: scope, until: { _ in false }) {
+        case .completed(let results): return results
+        case .doesNotCompile(let output):
+          throw CommandError.failed(
+            "the lab does not compile with \(counted(filled.count, "hole")) filled:\n\(output.summary)")
+        }
       }
     }
-    terminal.endProgress()
+    let results = try run(.allScripts, filling: (0...holes.count).map { Array(holes.prefix($0)) })
+    let firstRun = try lesson.firstRun.map { firstRun in
+      let trials = try run(.only(firstRun.test), filling: FirstRunCheck.trials(of: lesson.firstRunHoles))
+      return FirstRunCheck(
+        test: firstRun.test, holes: lesson.firstRunHoles, holeCount: holes.count,
+        passes: trials.map { $0.first { $0.test == firstRun.test }?.passed == true })
+    }
     let steps = holes.enumerated().map { index, hole in
       LabStep(filling: hole, from: results[index], to: results[index + 1], in: handout)
     }
@@ -57,8 +68,9 @@ struct StepsCommand {
         Mark(of: table.markedTests(with: $0), inLab: lesson.number, by: rubric).value
       }
     }
-    try terminal.printLine((steps.map(\.text) + [marks?.text].compactMap(\.self)).joined(separator: "\n"))
-    return (steps, marks)
+    try terminal.printLine(
+      (steps.map(\.text) + [marks?.text, firstRun?.text].compactMap(\.self)).joined(separator: "\n"))
+    return (steps, marks, firstRun)
   }
 }
 

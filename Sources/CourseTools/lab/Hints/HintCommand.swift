@@ -61,7 +61,7 @@ struct HintCommand: Command {
           + " The hints for the guided form explain the same rules; list them with"
           + " `swift run lab hint \(status.lesson.number)`")
     }
-    guard let hole = status.open.first else {
+    guard let hole = status.open.next(in: status.lesson) else {
       throw CommandError.failed(
         "you have filled every hole in lesson \(status.lesson.number); to choose a hole anyway, list them with"
           + " `swift run lab hint \(status.lesson.number)`")

@@ -50,7 +50,7 @@ struct SearchReport {
       .blank, .text(next?.wrapped(to: terminal.reportColumns) ?? ""),
       .blank, .text((status + rest).wrapped(to: terminal.reportColumns)), .blank,
       .step("Replay", hasPage ? command.commandLine(for: finding.shortName) + " --play" : nil),
-      .step("Browser", hasPage ? RunPage.path : nil),
+      .step("Browser", hasPage ? RunPage.command : nil),
     ]
   }
 

@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// The events of a failing run, one per line, with the decisive ones marked.
+/// The events of a run, one per line, with the decisive ones marked.
 struct EventList {
   private let heading: String
   /// Each event with its formatted lines.
@@ -16,13 +16,18 @@ struct EventList {
       diagnosis.shrinking.map {
         "The run \(conditions) was shrunk from \($0.from) events to \($0.to); other messages are lost."
       } ?? "The last events \(conditions)."
-    let roles = Set(diagnosis.events.map(\.role))
+    self.init(diagnosis.events, opening: opening, on: terminal)
+  }
+
+  /// Creates a list whose heading begins with the sentence `opening`.
+  init(_ events: [Diagnosis.Event], opening: String, on terminal: Terminal) {
+    let roles = Set(events.map(\.role))
     let legend =
       !roles.contains(.violation)
       ? "" : roles.contains(.cause) ? "; > led to the violation at !" : "; ! is the violation"
     heading = "\(opening) Times are in ms\(legend):".wrapped(to: terminal.reportColumns)
-    let width = diagnosis.events.map(\.time.count).max() ?? 0
-    rows = diagnosis.events.map { ($0, Self.text(of: $0, timeWidth: width, on: terminal)) }
+    let width = events.map(\.time.count).max() ?? 0
+    rows = events.map { ($0, Self.text(of: $0, timeWidth: width, on: terminal)) }
   }
 
   /// The marked events, and the last `limit` others; empty if that leaves none.

@@ -9,6 +9,8 @@ struct FailureSummary {
   var suspects = SuspectFunctions()
   /// The location in the test, if the failed check is elsewhere.
   var caller: String?
+  /// Whether the report shows the harm with another failure.
+  var hasOtherWitness = false
   let terminal: Terminal
 
   var elements: [FittedReport.Element] {
@@ -24,23 +26,30 @@ struct FailureSummary {
     let lastOutput = ((output.count > 6 ? ["…"] : []) + output.suffix(6)).joined(separator: "\n")
     let printed = FittedReport.Element.text(Self.block("Your code printed:", lastOutput), .printed)
     guard result.verdict == .failed else { return [.text(wrapped(result.summary)), printed] }
-    let category = failure.category.map { "; \($0.rawValue)" } ?? ""
+    let harm = hasOtherWitness ? nil : diagnosis.consequence
     let events = EventList(of: failure, showsSeed: failure.played > 1, on: terminal)
     let sizes = result.sizes.count > 1 ? result.otherCases ?? "" : ""
     return [
-      .text(
-        failure.property == Failure.expectation
-          ? "" : wrapped("Rule: \(failure.property) (\(failure.section)\(category))")),
+      .text(wrapped(Self.rule(of: failure))),
       .text(wrapped(diagnosis.meaning), .meaning),
       .text(failure.check.map { "Check: \($0)" } ?? ""), .text(caller.map { "Test:  \($0)" } ?? "", .advice),
       .blank, .text(wrapped(failure.headline)), .text(wrapped(sizes), .extras),
-      .text(wrapped(diagnosis.harm ?? ""), .harm), .text(wrapped(failure.scriptedPeer ?? ""), .harm),
+      .text(harm.map { wrapped("Harm: \($0)") } ?? ""), .text(wrapped(failure.scriptedPeer ?? ""), .scriptedPeer),
       .text(diagnosis.drawing ?? "", .drawing), .blank,
       events.map { .events($0.text(limit:)) } ?? .text(""),
       .text(Self.block("Logs (one term per entry; | follows the commit index):", diagnosis.logs), .logs), printed,
       .blank,
       .text(diagnosis.advice.isEmpty ? "" : wrapped("Where to look: \(diagnosis.advice)"), .advice),
     ]
+  }
+
+  /// Names the rule. A convention is a property of the test, since other violations of the same rule may be unsafe.
+  private static func rule(of failure: Failure) -> String {
+    guard failure.property != Failure.expectation else { return "" }
+    guard failure.category == .convention else {
+      return "Rule: \(failure.property) (\(failure.section)\(failure.category.map { "; \($0.rawValue)" } ?? ""))"
+    }
+    return "Rule: \(failure.property) (\(failure.section)). This test checks a convention."
   }
 
   private func wrapped(_ text: String) -> String { text.wrapped(to: terminal.reportColumns) }

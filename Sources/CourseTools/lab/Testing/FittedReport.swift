@@ -4,7 +4,7 @@ import Console
 struct FittedReport {
   /// The optional parts, in the order in which they are dropped.
   enum Part: CaseIterable {
-    case logs, meaning, suites, extras, spacing, advice, drawing, harm, events, printed
+    case logs, meaning, suites, extras, spacing, advice, drawing, scriptedPeer, events, printed
   }
 
   enum Element {
@@ -25,7 +25,7 @@ struct FittedReport {
     case .logs, .meaning: 8
     case .suites, .extras: 4
     case .spacing: 2
-    case .advice, .drawing, .harm, .events, .printed: 0
+    case .advice, .drawing, .scriptedPeer, .events, .printed: 0
     }
   }
 

@@ -34,28 +34,36 @@ struct Grade {
   var failing: [TestResult] { results.filter { !$0.passed } }
   var allResults: [TestResult] { results + ownResults }
 
-  /// The hole to fill next: the first open hole in an earlier lesson, or else the lowest one that a failing run
-  /// reached.
+  var holeOrder: HoleOrder { HoleOrder(of: lesson, open: openHoles) }
+
+  /// The hole to fill next: the first open hole in an earlier lesson, or else one that a failing run reached.
   var nextHole: String? {
-    guard let reached = allResults.flatMap(\.holes).min(by: OpenHole.precedes) else { return nil }
-    return openHoles.first { !$0.number.hasPrefix("\(lesson.number).") }?.number ?? reached
+    guard let reached = nextHole(reachedBy: allResults) else { return nil }
+    return earlierHole?.number ?? reached
   }
 
-  /// The hole before the first open one, provided that the tests have found nothing wrong.
+  private var earlierHole: OpenHole? { openHoles.first { !$0.number.hasPrefix("\(lesson.number).") } }
+
+  private func nextHole(reachedBy results: [TestResult]) -> String? {
+    let (reached, preferred) = (results.flatMap(\.holes), holeOrder.nextForFirstRun)
+    return reached.first { $0 == preferred } ?? reached.min(by: OpenHole.precedes)
+  }
+
+  /// The hole that the student has just filled, provided that the tests have found nothing wrong.
   var finishedHole: String? {
-    guard passed > 0, allResults.reportedFailure == nil, !openHoles.contains(where: \.isLeftOver),
-      let next = openHoles.first.flatMap({ Int($0.number.trimmingPrefix("\(lesson.number).")) }), next > 1
+    guard passed > 0, allResults.reportedFailure == nil, mark?.cappingTests.isEmpty != false, earlierHole == nil,
+      !openHoles.contains(where: \.isLeftOver)
     else { return nil }
-    return "\(lesson.number).\(next - 1)"
+    return holeOrder.lastFilled
   }
 
   /// The test to report. The course's tests come before the student's own, because they are known to be right.
   var reportedTest: TestResult? { reportedTest(among: results) ?? reportedTest(among: ownResults) }
 
-  /// Returns a failed test, or else the first test that needs the lowest hole and the fewest others.
+  /// Returns a failed test, or else the first test that needs the next hole and the fewest others.
   private func reportedTest(among results: [TestResult]) -> TestResult? {
     if let failure = results.reportedFailure { return failure }
-    guard let hole = results.flatMap(\.holes).min(by: OpenHole.precedes) else { return nil }
+    guard let hole = nextHole(reachedBy: results) else { return nil }
     return results.filter { $0.holes.contains(hole) }.min { $0.holes.count < $1.holes.count }
   }
 }

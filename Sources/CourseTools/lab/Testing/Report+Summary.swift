@@ -10,11 +10,12 @@ extension Report {
   func summary(fitting height: Int) -> String {
     let score: [FittedReport.Element] = [
       .text(heading.wrapped(to: terminal.reportColumns), .extras), .text(suites, .suites), .text(total),
-      .text(otherOwnFailures, .extras), .text(ownTestErrors.map { terminal.truncating($0.screenful, to: 8) } ?? ""),
+      .text(harm), .text(otherOwnFailures, .extras),
+      .text(ownTestErrors.map { terminal.truncating($0.screenful, to: 8) } ?? ""),
       .blank,
     ]
-    return FittedReport(elements: score + (reportedTest.map(nextStep) ?? success), terminal: terminal).text(
-      fitting: height)
+    let body = firstRunElements ?? reportedTest.map(nextStep) ?? success
+    return FittedReport(elements: score + body, terminal: terminal).text(fitting: height)
   }
 
   /// The number of passed tests in each suite.
@@ -40,24 +41,31 @@ extension Report {
     ]
   }
 
+  /// The command that gives hints for a hole, or else for the lesson.
+  func hintStep(for hole: String?) -> FittedReport.Element {
+    let topic = areHintsWithheld ? nil : hole ?? (hasHints ? "\(grade.lesson.number)" : nil)
+    return .step("Hint", topic.map { "swift run lab hint \($0)" })
+  }
+
   private func nextStep(_ reportedTest: TestResult) -> [FittedReport.Element] {
     var failure = FailureSummary(
       result: reportedTest, postMortem: postMortem, suspects: suspects, caller: testLocations.caller(of: reportedTest),
-      terminal: terminal
+      hasOtherWitness: !harm.isEmpty, terminal: terminal
     ).elements
     failure.append(.text(warningList(limit: 2)))
     let steps =
       reportedTest.verdict == .failed
-      ? failure + [.blank, .text(nextHole)] : [.text(finishedHole), .text(nextHole), .blank] + failure
+      ? failure + [.blank, .text(nextHole)]
+      : [.text(finishedHole), .text(nextHole), .text(suggestion, .advice), .blank] + failure
     let (number, source) = (grade.lesson.number, grade.source.option)
     let hole = reportedTest.verdict == .failed ? suspects.hole : grade.nextHole
-    let hint = areHintsWithheld ? nil : hole ?? (hasHints ? "\(number)" : nil)
     let replay = reportedTest.failingRun?.replayCommand(lesson: number, test: reportedTest.test, sourceOption: source)
     let rerun = "swift run lab test \(number) --only \(reportedTest.test.shellWord)\(seedOptions)\(source)"
     return steps + [
-      .blank, .step("Hint", hint.map { "swift run lab hint \($0)" }),
+      .blank, hintStep(for: hole),
       .step(replay == nil ? "Rerun" : "Replay", replay ?? rerun),
-      .step("Browser", replay != nil && browserHint != nil && reportedTest.death == nil ? RunPage.path : nil, .extras),
+      .step(
+        "Browser", replay != nil && browserHint != nil && reportedTest.death == nil ? RunPage.command : nil, .extras),
       .step(
         "Details",
         "swift run lab test \(number) --verbose\(only.map { " --only \($0.shellWord)" } ?? "")\(seedOptions)\(source)"),

@@ -13,6 +13,8 @@ struct Report {
   /// The functions most likely to contain the bug.
   var suspects = SuspectFunctions()
   var testLocations = TestLocations()
+  /// The result of the lesson's first run, with its events, if the student has just made it pass.
+  var firstRun: TestResult?
   /// The compiler's warnings about the code that the student has written.
   var warnings: [CompilerWarning] = []
   /// The errors because of which the student's own tests were left out.
@@ -37,7 +39,9 @@ struct Report {
   private static let maxPrintouts = 3
 
   /// The whole report.
-  var text: String { paragraphs([heading, table] + printouts + [total, ownTestErrors?.screenful ?? ""] + advice) }
+  var text: String {
+    paragraphs([heading, table] + printouts + [total, harm, ownTestErrors?.screenful ?? ""] + advice)
+  }
 
   /// The failing test to describe.
   var reportedTest: TestResult? { shrunk ?? grade.reportedTest }
@@ -69,7 +73,18 @@ struct Report {
     return grade.mark.map { ". Mark: \($0.value) of 100 points." } ?? "."
   }
 
-  private var capNotice: String? { grade.mark?.capNotice?.wrapped(to: terminal.reportColumns) }
+  private var capNotice: String? {
+    grade.mark?.capNotice(citing: witness?.result.test)?.wrapped(to: terminal.reportColumns)
+  }
+
+  private var witness: Witness? { Witness(of: grade, preferring: reportedTest) }
+
+  /// Shows the harm that the code does; empty if there is none, or if the reported failure shows it.
+  var harm: String {
+    guard let witness, reportedTest?.verdict != .failed || !witness.isShown(by: reportedTest) else { return "" }
+    return witness.text(
+      lesson: grade.lesson.number, seedOptions: seedOptions, source: grade.source, columns: terminal.reportColumns)
+  }
 
   // MARK: The table
 
@@ -125,7 +140,7 @@ struct Report {
   private var mainAdvice: [String] {
     guard let reportedTest else { return next.map { [$0.reflowed(to: terminal.reportColumns)] } ?? [] }
     let failure = [details(of: reportedTest), warningList(limit: .max)]
-    return reportedTest.verdict == .failed ? failure + [nextHole] : [finishedHole, nextHole] + failure
+    return reportedTest.verdict == .failed ? failure + [nextHole] : [finishedHole, nextHole, suggestion] + failure
   }
 
   private func details(of result: TestResult) -> String {

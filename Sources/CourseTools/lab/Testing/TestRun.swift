@@ -40,9 +40,10 @@ struct TestRun {
   /// Builds and tests the lesson.
   ///
   /// - Parameters:
-  ///   - first: a test to run before the others.
-  ///   - preview: receives that test's result as soon as it is known.
-  func run(first: String? = nil, preview: (TestResult) -> Void = { _ in }) throws -> Outcome {
+  ///   - first: a test to run early, along with the component tests.
+  ///   - preview: receives the component failure that the report will show, or else the result of `first`, while the
+  ///     other tests run. Without it, only a terminal's progress line names that failure.
+  func run(first: String? = nil, preview: ((TestResult) -> Void)? = nil) throws -> Outcome {
     try FolderLock.withLock(build.scratch, on: context.terminal) { try buildAndTest(first: first, preview: preview) }
   }
 
@@ -55,7 +56,7 @@ struct TestRun {
     return try test(with: SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal), files: files)
   }
 
-  private func buildAndTest(first: String?, preview: (TestResult) -> Void) throws -> Outcome {
+  private func buildAndTest(first: String?, preview: ((TestResult) -> Void)?) throws -> Outcome {
     context.announce(build)
     let filesBefore = try context.checkout.checksum(of: lesson)
     var build = build
@@ -73,18 +74,18 @@ struct TestRun {
     let files = try context.checkout.checksum(of: lesson)
     let runner = try SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal)
     _ = try selection.allTests(in: runner)
-    var early: TestResult?
-    if let first, tests.count > 1 { early = try runner.run(runRequest(only: first)).results.first }
-    if let early { preview(early) }
-    var report = try test(with: runner, files: files, reusing: early)
+    var report = try test(with: runner, files: files, first: first, preview: preview)
     if command.runsOwnTests { report.ownTestErrors = ownTestErrors }
     try report.diagnose(for: command, with: runner, in: context.checkout)
+    if command.format == .text, !command.isVerbose { try report.addFirstRun(with: runner, in: context.checkout) }
     return .graded(report)
   }
 
   /// Runs the tests and records their results.
-  private func test(with runner: SuiteRunner, files: UInt32, reusing known: TestResult? = nil) throws -> Report {
-    let outcome = try selection.isOnlyOwn ? SuiteRunner.Outcome() : runTests(with: runner, reusing: known)
+  private func test(
+    with runner: SuiteRunner, files: UInt32, first: String? = nil, preview: ((TestResult) -> Void)? = nil
+  ) throws -> Report {
+    let outcome = try selection.isOnlyOwn ? .init() : runTests(with: runner, first: first, preview: preview)
     if !selection.isOnlyOwn { try requireResults(outcome) }
     try suite.requireMatch(outcome.results, expecting: outcome.stopReason == nil ? tests : [], of: lesson)
     var grade = Grade(
@@ -125,9 +126,19 @@ struct TestRun {
     return runRequest
   }
 
-  private func runTests(with runner: SuiteRunner, reusing known: TestResult?) throws -> SuiteRunner.Outcome {
+  private func runTests(
+    with runner: SuiteRunner, first: String?, preview: ((TestResult) -> Void)?
+  ) throws -> SuiteRunner.Outcome {
     var runRequest = runRequest(only: command.only)
-    var outcome = try runner.runInParallel(runRequest, of: tests.count, reusing: known)
+    let isWatched = command.format == .text && (preview != nil || context.terminal.showsProgress)
+    let early = tests.filter { isWatched && ($0 == first || suite.traits[$0]?.isForgeable == true) }
+    var outcome = try runner.runInParallel(runRequest, of: tests.count, startingWith: early) { results in
+      let failure = lesson.inOrder(results.filter { $0.kind == .direct && isReported($0) }).reportedFailure
+      guard let preview else { return failure.map { "FAIL \($0.test); " } ?? "" }
+      context.terminal.endProgress()
+      (failure ?? results.first { $0.test == first }).map(preview)
+      return ""
+    }
     guard outcome.stopReason != nil, settings.rubric != nil, command.only == nil else { return outcome }
     // The grader counts the hangs of its two groups of tests separately. The marks agree only if the same tests run.
     runRequest.options.timeLimit = 2

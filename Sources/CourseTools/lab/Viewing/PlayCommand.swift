@@ -34,7 +34,7 @@ struct PlayCommand: Command {
     case .built(let module):
       page.add(module, for: lessons)
       let path = try write(page, showing: source.isOwn ? "your servers" : "reference servers", in: context.checkout)
-      try context.terminal.printLine("Open this page in a browser: \(path)")
+      try context.terminal.printLine(PageOpener.current.announcement(of: path))
       return true
     case .failed(let problems):
       try context.terminal.printLine(problems.screenful + "\n\n" + Self.restriction)

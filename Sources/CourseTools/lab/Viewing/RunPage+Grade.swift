@@ -16,7 +16,8 @@ extension RunPage {
       title: "Lesson \(grade.lesson.number), \(result.test): \(result.shownTitle)",
       recordedIn: URL(fileURLWithPath: recording))
     if result.test != reportedTest.test {
-      browserHint = "\(result.test) also fails. View its run in a browser: \(Self.path)"
+      let opening = "\(result.test) also fails. View its run in a browser"
+      browserHint = PageOpener.current.announcement(of: Self.path, opening: opening)
     }
   }
 

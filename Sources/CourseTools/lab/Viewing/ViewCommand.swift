@@ -29,7 +29,7 @@ struct ViewCommand: Command {
         "\(recording) is from a newer version of RaftLabs (recording format \(format)). Update the course to use it")
     }
     try page.write(to: output, in: context.checkout)
-    try context.terminal.printLine("Open this page in a browser: \(output?.path ?? RunPage.path)")
+    try context.terminal.printLine(PageOpener.current.announcement(of: output?.path ?? RunPage.path))
     return true
   }
 }

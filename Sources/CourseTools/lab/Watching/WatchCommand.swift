@@ -54,7 +54,7 @@ struct WatchCommand: Command {
     return outcome
   }
 
-  /// Describes the first test's result, which is shown while the others run.
+  /// Describes a result that is shown while the other tests run.
   static func preview(of result: TestResult, on terminal: Terminal) -> String {
     let lines = ["\(result.test): \(result.shownTitle)", result.summary].filter { !$0.isEmpty }
       .map { $0.wrapped(to: terminal.reportColumns, after: "      ") }
@@ -114,8 +114,8 @@ extension WatchCommand {
                           [--play] [--problems] [--format text|json]
 
     Builds and tests lesson N, and repeats this whenever you save a file of its lab or its tests. After each run, it
-    shows your score and the next thing to fix, shortened to fit the terminal. After the next save, that test runs
-    first, and its result appears while the others run. Press Ctrl-C to stop.
+    shows your score and the next thing to fix, shortened to fit the terminal. After the next save, the first
+    failed component test, or else that test's new result, appears while the others run. Press Ctrl-C to stop.
 
       --mine           use and watch your own code for the earlier lessons too
       --only TEST      run one test (FirstLeader/isElected) or one suite (FirstLeader)

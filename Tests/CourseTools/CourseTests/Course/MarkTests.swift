@@ -114,7 +114,7 @@ struct MarkTests {
     "the report and the receipt show one mark, which ignores harmless placeholders, and explain the cap",
     arguments: [
       (nil, "A safety violation (A/b) caps the mark at 60."), (.crash, "A crash or a hang (A/b) caps the mark at 60."),
-      (.hole, "The mark is limited to 60 by unfilled hole 1.2."),
+      (.hole, "Its cause may be unfilled"),
     ] as [(Failure.Inconclusive?, String)])
   func shown(reason: Failure.Inconclusive?, notice: String) throws {
     let lesson = Lesson.all[0]

@@ -72,7 +72,7 @@ struct SummaryTests {
 
         Hint:    swift run lab hint 1.4
         Replay:  swift run lab replay 1 LongRuns/bad --servers 3 --seed 7
-        Browser: .build/lab/run.html
+        Browser: \(RunPage.command)
         Details: swift run lab test 1 --verbose
         """)
   }

@@ -11,7 +11,7 @@ struct TestQueueTests {
   func claims() throws {
     try withCheckout(of: []) { folder in
       let tests = (1...50).reversed().map { "Suite/test\($0)" }
-      let queue = try TestQueue(at: folder.url("queue"), finished: tests[7])
+      let queue = try TestQueue(at: folder.url("queue"), excluding: [tests[7]])
       let ran = Mutex<[String]>([])
       try Parallel.forEach([1, 2, 3, 4]) { _ in
         let own = tests.filter(queue.claim)

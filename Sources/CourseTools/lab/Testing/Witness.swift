@@ -1,0 +1,72 @@
+import Console
+import Course
+
+/// The failure that best shows why a lab is unsafe or its mark is capped.
+///
+/// The reported test is chosen to locate the bug, and often shows only that a component returned a wrong value.
+struct Witness {
+  let result: TestResult
+  /// Nil if the test terminated its process.
+  let failure: Failure?
+
+  /// Selects the witness. `reported` wins a tie, because one failure is less to read than two.
+  init?(of grade: Grade, preferring reported: TestResult?) {
+    let capping = grade.mark?.cappingTests.map(\.name) ?? grade.results.filter { $0.violation == .safety }.map(\.test)
+    let results = grade.results.map { $0.test == reported?.test ? reported ?? $0 : $0 }
+    let candidates = results.filter { capping.contains($0.test) }.compactMap { Witness(in: $0) }
+    guard let best = candidates.min(by: { $0.precedes($1) }) else { return nil }
+    self = candidates.first { $0.result.test == reported?.test && $0.directness == best.directness } ?? best
+  }
+
+  private init?(in result: TestResult) {
+    let unsafe = result.failures.filter {
+      result.violation == .safety
+        ? $0.category == .safety : result.death == nil && $0.inconclusive == .hole && $0.holes == result.limitingHoles
+    }
+    let best = unsafe.map { Witness(result: result, failure: $0) }.min { $0.precedes($1) }
+    guard best != nil || result.death != nil else { return nil }
+    self.init(result: result, failure: best?.failure)
+  }
+
+  private init(result: TestResult, failure: Failure?) {
+    self.result = result
+    self.failure = failure
+  }
+
+  private var run: Run? { failure.map(\.run) ?? result.lastRun }
+
+  /// Lower for a simulated run, for one of only the student's servers, and for a more visible harm.
+  private var directness: [Int] {
+    let hasEvents = failure.map { $0.diagnosis?.events.isEmpty == false } ?? (run != nil)
+    return [
+      run == nil ? 2 : hasEvents ? 0 : 1, failure?.diagnosis?.guarantee ?? .max, failure?.scriptedPeer == nil ? 0 : 1,
+    ]
+  }
+
+  private func precedes(_ other: Witness) -> Bool {
+    (directness + [failure?.events ?? 0]).lexicographicallyPrecedes(other.directness + [other.failure?.events ?? 0])
+  }
+
+  /// Whether the report of a test already shows this failure.
+  func isShown(by reported: TestResult?) -> Bool {
+    reported?.test == result.test && failure == (result.death == nil ? reported?.shownFailure : nil)
+  }
+
+  /// What happened in the run, and the command that repeats it.
+  func text(lesson: Int, seedOptions: String, source: CodeSource, columns: Int) -> String {
+    let replay = run?.replayCommand(lesson: lesson, test: result.test, sourceOption: source.option)
+    // A shrunk run has other calls and indexes than the sentence.
+    let original = failure?.diagnosis?.canShrink == true && failure?.diagnosis?.shrinking == nil ? " --original" : ""
+    let command =
+      replay.map { "Replay:  \($0)\(original)" }
+      ?? "Rerun:   swift run lab test \(lesson) --only \(result.test.shellWord)\(seedOptions)\(source.option)"
+    return sentence(within: 4 * columns - 30).wrapped(to: columns) + "\n" + command
+  }
+
+  /// A client's history speaks for itself. Any other run ends at the first unsafe step, so its consequence follows.
+  private func sentence(within length: Int) -> String {
+    guard let failure else { return "Crash: The run \(result.death?.words ?? "")".shortened(to: length) }
+    let consequence = failure.diagnosis?.guarantee == 0 ? "" : failure.diagnosis?.consequence.map { " \($0)" } ?? ""
+    return "Harm: \(failure.headline)".shortened(to: max(length / 2, length - consequence.count)) + consequence
+  }
+}

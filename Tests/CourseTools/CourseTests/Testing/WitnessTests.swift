@@ -1,0 +1,88 @@
+import Console
+import TestTraits
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("The harm in a capped report", .deadline)
+struct WitnessTests {
+  private let component = TestResult(
+    test: "Replicas/snapshots", title: "a title", points: 1, section: "",
+    failures: [
+      Failure(property: "Snapshots", section: "§7", category: .convention, headline: "No sessions.", report: "")
+    ])
+
+  private func unsafe(_ test: String, _ headline: String, guarantee: Int? = nil, holes: [String] = []) -> TestResult {
+    var failure = Failure(
+      run: Run(servers: 3, seed: 7), property: "A rule", section: "§8", category: holes.isEmpty ? .safety : .progress,
+      holes: holes, headline: headline, report: "")
+    var diagnosis = Diagnosis()
+    diagnosis.consequence = "State can diverge."
+    diagnosis.guarantee = guarantee
+    diagnosis.canShrink = true
+    diagnosis.events = [Diagnosis.Event(number: 0, time: "0", text: "an event")]
+    failure.diagnosis = diagnosis
+    failure.inconclusive = holes.isEmpty ? nil : .hole
+    return TestResult(test: test, title: "", points: 1, section: "", failures: [failure], sizes: [3])
+  }
+
+  private func report(_ failing: TestResult..., open: [OpenHole] = []) throws -> Report {
+    let lesson = try Lesson.named("6")
+    let results = [TestResult(test: "Stores/basics", title: "", points: 97, section: "")] + failing
+    var grade = Grade(lesson: lesson, source: .labs, results: results, openHoles: open)
+    let rubric = try #require(try Checkout.own.settings(for: [lesson]).rubric)
+    (grade.rubric, grade.mark) = (rubric, Mark(of: PointsTable().markedTests(with: results), inLab: 6, by: rubric))
+    return Report(grade: grade, terminal: Terminal(columns: 80))
+  }
+
+  @Test("a component failure comes with the most visible harm, and the command for that very run")
+  func showsBoth() throws {
+    let report = try report(
+      component, unsafe("Restarts/early", "S1 replied early."), unsafe("Restarts/read", "C2 read 7.", guarantee: 0))
+    let harm = """
+      Harm: C2 read 7.
+      Replay:  swift run lab replay 6 Restarts/read --servers 3 --seed 7 --original
+      """
+    for text in [report.summary(fitting: 22), report.summary(fitting: 10), report.text] {
+      #expect(text.contains("A safety violation (Restarts/read)") && text.contains(harm))
+      #expect(text.contains("FAIL  Replicas/snapshots"))
+    }
+    #expect(report.summary(fitting: 22).contains("Rule: Snapshots (§7). This test checks a convention."))
+  }
+
+  @Test("an unsafe step is followed by its consequence, however long its description is")
+  func keepsConsequence() throws {
+    let text = try report(component, unsafe("Restarts/early", String(repeating: "word ", count: 200))).harm
+    #expect(text.lines.count <= 5 && text.replacing("\n", with: " ").contains("… State can diverge."))
+  }
+
+  @Test("a failure that shows the harm itself appears once")
+  func noRepetition() throws {
+    let text = try report(unsafe("Restarts/a", "S1 did a."), unsafe("Restarts/b", "S1 did b.")).summary(fitting: 22)
+    #expect(text.ranges(of: "Harm:").count == 1 && text.ranges(of: "S1 did").count == 1)
+  }
+
+  @Test("a lab that is not capped shows no harm")
+  func uncapped() throws { #expect(try !report(component).summary(fitting: 22).contains("Harm")) }
+
+  @Test("an unsafe run that reached an open hole is shown, and is not blamed on the hole alone")
+  func openHole() throws {
+    let report = try report(
+      unsafe("Partitions/churn", "C2 read 7.", guarantee: 0, holes: ["6.21"]),
+      open: [OpenHole(number: "6.21", file: "A.swift", line: 1)])
+    let text = report.summary(fitting: 22).replacing("\n", with: " ")
+    #expect(text.contains("unfilled hole 6.21, or code that is already written. Harm: C2 read 7."))
+    #expect(!text.contains("is done") && text.contains("Fill hole 6.21"))
+  }
+
+  @Test("a crash that caps the mark is shown beside the component failure")
+  func crash() throws {
+    var trapped = TestResult(test: "LongRuns/faults", title: "", points: 1, section: "", sizes: [5])
+    trapped.lastRun = Run(servers: 5, seed: 2)
+    trapped.death = Termination(kind: .trapped, words: "trapped: Index out of range")
+    let text = try report(component, trapped).summary(fitting: 22)
+    #expect(
+      text.contains("Crash: The run trapped: Index out of range\nReplay:  swift run lab replay 6 LongRuns/faults"))
+  }
+}
