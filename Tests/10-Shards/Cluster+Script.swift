@@ -51,7 +51,7 @@ extension Cluster {
     throw Violation(
       .progress(.shardReplies),
       """
-      Expected a `ShardReply` to "\(words.describe(request))", but got \
+      Expected a `ShardReply` to `\(words.describe(request))`, but got \
       \(text.map { "\"\($0)\"" } ?? "no response").
       """)
   }
@@ -79,7 +79,7 @@ extension Cluster {
       reply == expected, check.category == .safety && reply.isHarmless ? .progress(check.property) : check,
       """
       \(situation.isEmpty ? "" : "\(situation). ")Expected \(groups[id].name.lowercased()) to answer \
-      "\(words.describe(request))" with "\(words.describe(expected))", but it answered "\(words.describe(reply))".
+      `\(words.describe(request))` with "\(words.describe(expected))", but it answered "\(words.describe(reply))".
       """ + reply.hiddenDifference(from: expected), advice: advice)
   }
 

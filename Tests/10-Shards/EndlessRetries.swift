@@ -41,7 +41,7 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
       throw Violation(
         outcome == .unknown || calls.isEmpty ? .progress(.callsComplete) : .safety(.exactlyOnce),
         """
-        Expected the client to retry "\(words.wording.command(command.bytes))" until it knows the outcome, but after \
+        Expected the client to retry `\(words.wording.command(command.bytes))` until it knows the outcome, but after \
         \(rounds) attempts it reported: \(words.wording.outcome(outcome)).
         """,
         advice: losesRaces

@@ -33,7 +33,7 @@ struct Safety {
           try cluster.expect(
             request, at: destination, reply, .safety(.exactlyOnce), "The call has been executed before")
           try cluster.expect(
-            .getA, at: destination, stored, .safety(.exactlyOnce), "\"\(words.describe(request))\" was repeated")
+            .getA, at: destination, stored, .safety(.exactlyOnce), "`\(words.describe(request))` was repeated")
         }
       }
     }

@@ -55,7 +55,7 @@ struct Versions {
             let before = try cluster.slots(of: id)[1]
             try cluster.ask(request, at: id)
             let after = try cluster.slots(of: id)[1]
-            let situation = "\"\(words.describe(request))\" has arrived at group \(id) again"
+            let situation = "`\(words.describe(request))` has arrived at group \(id) again"
             try require(
               after.state != .absent || before.state == .absent, .safety(.handoff),
               "\(situation). Expected the slot to stay \(before.state), but the group has discarded the shard.",

@@ -1,6 +1,8 @@
 import Checkers
 import KeyValue
 import LabSuite
+import Simulator
+import StoreHistory
 import Vocabulary
 
 /// A leader's log with its snapshots along the way. Keys and sessions come and go, time passes, and the limits change.
@@ -54,10 +56,19 @@ struct ServiceHistory {
         data == expected.data || data.sorted() == expected.data.sorted(), .safety(.serviceSnapshot),
         """
         S2 applied the log through index \(snapshots[applied].last.index), and then installed a snapshot through index \
-        \(snapshot.last.index). Expected it to have its leader's state at index \(last), but their snapshots differ.
+        \(snapshot.last.index). Expected it to have its leader's state at index \(last), but \
+        \(difference(of: data, from: expected.data)).
         """,
         advice: "A snapshot replaces the keys, the sessions, their limits and the log time. Nothing older may remain.")
     }
+  }
+
+  private func difference(of found: [UInt8], from expected: [UInt8]) -> String {
+    let decode = Wording().forStore.decoder.state
+    guard let found = decode(found), let expected = decode(expected),
+      let (name, own, leaders) = found.firstDifference(from: expected)
+    else { return "their snapshots differ" }
+    return "\(name) is \(own) instead of \(leaders)"
   }
 
   private mutating func openSession() throws -> Request.Session {

@@ -35,8 +35,12 @@ extension Clients {
         .progress(.coverage), "The checker could not decide whether the calls are linearizable: \(reason).",
         advice: "Calls without a result make the check expensive. Find out why so many calls get no response.")
     case .notLinearizable(let counterexample):
-      let hasRefusals = calls.contains { if case .refused? = $0.outcome { isIncluded($0) } else { false } }
-      let note = hasRefusals ? " Calls that were reported as refused are left out: they must have no effect." : ""
+      var note = ""
+      if let lenient = history.withoutWithdrawals,
+        case .linearizable = LinearizabilityChecker(model, bounds: bounds).check(lenient)
+      {
+        note = " A call that was reported as refused would explain it."
+      }
       var violation = Violation(
         .safety(.linearizability), counterexample.explanation(namingLastWrite: true) + note,
         drawing: counterexample.timeline(last: 16), at: end(of: counterexample, including: isIncluded))

@@ -42,6 +42,13 @@ public struct History<Model: SequentialModel>: Sendable {
     withdrawn.insert(operation)
   }
 
+  /// The same history with its withdrawn operations still pending; nil if it has none.
+  package var withoutWithdrawals: History? {
+    var history = self
+    history.withdrawn = []
+    return withdrawn.isEmpty ? nil : history
+  }
+
   private mutating func tick() -> Int {
     defer { moments += 1 }
     return moments

@@ -76,8 +76,8 @@ func checkStep(_ step: ClientStep, _ expected: ClientStep, after event: String) 
 private func mismatch(_ step: ClientStep, _ expected: ClientStep, after event: String) -> String {
   func describe(_ step: ClientStep) -> String {
     switch step {
-    case .ask(let group, let request): "send \"\(words.describe(request))\" to group \(group.id)"
-    case .askDirectory(let request): "send \"\(words.describe(request))\" to the directory"
+    case .ask(let group, let request): "send `\(words.describe(request))` to group \(group.id)"
+    case .askDirectory(let request): "send `\(words.describe(request))` to the directory"
     case .backOff: "back off"
     case .report(let outcome): "report \"\(words.wording.outcome(outcome))\""
     }

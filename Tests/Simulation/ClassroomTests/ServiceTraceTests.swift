@@ -97,6 +97,16 @@ struct ServiceTraceTests {
     #expect(model.describe(.put("k", "v"), answering: .value("u")) == #"put k "v" → "u""#)
   }
 
+  @Test("a refusal is blamed only if the refused call explains the result", arguments: ["x", "y"])
+  func refusedCall(read: String) throws {
+    var history = History<KeyValueModel>()
+    history.withdraw(history.call(.put("a", "x"), by: 1))
+    history.finish(history.call(.get("a"), by: 2), with: .value(read))
+    let cluster = CheckedCluster<ServiceServer<Store, ReconfigurableServer>>(of: 1, seed: 1)
+    let violation = #expect(throws: Violation.self) { try cluster.expectLinearizable(history, KeyValueModel()) }
+    #expect(violation?.explanation.contains("reported as refused") == (read == "x"))
+  }
+
   @Test("a shard's contents are shown as keys")
   func shardContents() {
     var contents = ShardContents()

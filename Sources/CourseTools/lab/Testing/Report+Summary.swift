@@ -10,7 +10,7 @@ extension Report {
   func summary(fitting height: Int) -> String {
     let score: [FittedReport.Element] = [
       .text(heading.wrapped(to: terminal.reportColumns), .extras), .text(suites, .suites), .text(total),
-      .text(harm), .text(otherOwnFailures, .extras),
+      .text(harm.first ?? ""), .text(harm.last ?? ""), .text(otherOwnFailures, .extras),
       .text(ownTestErrors.map { terminal.truncating($0.screenful, to: 8) } ?? ""),
       .blank,
     ]

@@ -40,7 +40,8 @@ struct Report {
 
   /// The whole report.
   var text: String {
-    paragraphs([heading, table] + printouts + [total, harm, ownTestErrors?.screenful ?? ""] + advice)
+    paragraphs(
+      [heading, table] + printouts + [total, harm.joined(separator: "\n"), ownTestErrors?.screenful ?? ""] + advice)
   }
 
   /// The failing test to describe.
@@ -79,11 +80,13 @@ struct Report {
 
   private var witness: Witness? { Witness(of: grade, preferring: reportedTest) }
 
-  /// Shows the harm that the code does; empty if there is none, or if the reported failure shows it.
-  var harm: String {
-    guard let witness, reportedTest?.verdict != .failed || !witness.isShown(by: reportedTest) else { return "" }
-    return witness.text(
-      lesson: grade.lesson.number, seedOptions: seedOptions, source: grade.source, columns: terminal.reportColumns)
+  /// A sentence about the harm that the code does, and a command; empty if the reported failure says it all.
+  var harm: [String] {
+    guard let witness, reportedTest?.verdict != .failed || !witness.isShown(by: reportedTest) else { return [] }
+    return [
+      witness.sentence(within: 4 * terminal.reportColumns - 30).wrapped(to: terminal.reportColumns),
+      witness.command(lesson: grade.lesson.number, seedOptions: seedOptions, source: grade.source),
+    ]
   }
 
   // MARK: The table

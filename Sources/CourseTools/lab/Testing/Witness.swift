@@ -52,21 +52,30 @@ struct Witness {
     reported?.test == result.test && failure == (result.death == nil ? reported?.shownFailure : nil)
   }
 
-  /// What happened in the run, and the command that repeats it.
-  func text(lesson: Int, seedOptions: String, source: CodeSource, columns: Int) -> String {
-    let replay = run?.replayCommand(lesson: lesson, test: result.test, sourceOption: source.option)
-    // A shrunk run has other calls and indexes than the sentence.
-    let original = failure?.diagnosis?.canShrink == true && failure?.diagnosis?.shrinking == nil ? " --original" : ""
-    let command =
-      replay.map { "Replay:  \($0)\(original)" }
-      ?? "Rerun:   swift run lab test \(lesson) --only \(result.test.shellWord)\(seedOptions)\(source.option)"
-    return sentence(within: 4 * columns - 30).wrapped(to: columns) + "\n" + command
-  }
-
+  /// What happened in the run, in about `length` characters.
+  ///
   /// A client's history speaks for itself. Any other run ends at the first unsafe step, so its consequence follows.
-  private func sentence(within length: Int) -> String {
+  func sentence(within length: Int) -> String {
     guard let failure else { return "Crash: The run \(result.death?.words ?? "")".shortened(to: length) }
     let consequence = failure.diagnosis?.guarantee == 0 ? "" : failure.diagnosis?.consequence.map { " \($0)" } ?? ""
-    return "Harm: \(failure.headline)".shortened(to: max(length / 2, length - consequence.count)) + consequence
+    return Self.abridged("Harm: \(failure.headline)", to: max(length / 2, length - consequence.count)) + consequence
+  }
+
+  /// The command that repeats the run, or the whole test if it simulates nothing.
+  func command(lesson: Int, seedOptions: String, source: CodeSource) -> String {
+    guard let replay = run?.replayCommand(lesson: lesson, test: result.test, sourceOption: source.option) else {
+      return "Rerun:   swift run lab test \(lesson) --only \(result.test.shellWord)\(seedOptions)\(source.option)"
+    }
+    // A shrunk run has other calls and indexes than the sentence.
+    let wouldShrink = failure?.diagnosis?.canShrink == true && failure?.diagnosis?.shrinking == nil
+    return "Replay:  \(replay)\(wouldShrink ? " --original" : "")"
+  }
+
+  /// Omits words from the middle. A message begins with the situation, and ends with the wrong result.
+  private static func abridged(_ text: String, to length: Int) -> String {
+    guard text.count > length else { return text }
+    let start = text.prefix(length / 2).split(separator: " ").dropLast()
+    let end = text.suffix(length / 2).split(separator: " ").dropFirst()
+    return (start + ["…"] + end).joined(separator: " ")
   }
 }

@@ -51,10 +51,13 @@ struct WitnessTests {
     #expect(report.summary(fitting: 22).contains("Rule: Snapshots (§7). This test checks a convention."))
   }
 
-  @Test("an unsafe step is followed by its consequence, however long its description is")
+  @Test("a long description keeps its result, its consequence and its command, however full the screen is")
   func keepsConsequence() throws {
-    let text = try report(component, unsafe("Restarts/early", String(repeating: "word ", count: 200))).harm
-    #expect(text.lines.count <= 5 && text.replacing("\n", with: " ").contains("… State can diverge."))
+    let words = String(repeating: "word ", count: 200)
+    var long = component
+    long.failures = [Failure(property: "Snapshots", section: "", headline: words, report: "")]
+    let text = try report(long, unsafe("Restarts/early", words + "but it did.")).summary(fitting: 20)
+    #expect(text.replacing("\n", with: " ").contains("but it did. State can diverge. Replay:  swift run lab replay"))
   }
 
   @Test("a failure that shows the harm itself appears once")
