@@ -192,7 +192,7 @@ struct CrashingRun {
       // If only the state of later labs is unreadable, a cluster works until all of its servers lose their data.
       throw Violation(
         state.isBeyondLab2 ? .safety(.recovery) : .progress(.recovery),
-        "\(story) Expected it to recover its state, but it cannot start: \(error)")
+        "\(story) Expected it to recover its state, but it cannot start: \(cause(of: error))")
     }
     try expectRecovery(of: promised)
     return effects

@@ -19,7 +19,8 @@ extension MemoryDisk {
       return try Recovery(of: files()[Journal.file]).state
     } catch {
       throw Violation(
-        .progress(.recovery), "Expected to read back the journal that was just written, but got an error: \(error)")
+        .progress(.recovery),
+        "Expected to read back the journal that was just written, but got an error: \(cause(of: error))")
     }
   }
 }

@@ -10,12 +10,15 @@ extension Report {
   func summary(fitting height: Int) -> String {
     let score: [FittedReport.Element] = [
       .text(heading.wrapped(to: terminal.reportColumns), .extras), .text(suites, .suites), .text(total),
-      .text(harm.first ?? ""), .text(harm.last ?? ""), .text(otherOwnFailures, .extras),
-      .text(ownTestErrors.map { terminal.truncating($0.screenful, to: 8) } ?? ""),
+    ]
+    let ownTests: [FittedReport.Element] = [
+      .text(otherOwnFailures, .extras), .text(ownTestErrors.map { terminal.truncating($0.screenful, to: 8) } ?? ""),
       .blank,
     ]
+    // A full screen shortens long paragraphs, but not single lines.
+    let harm = harm.map { FittedReport.Element.text($0) }
     let body = firstRunElements ?? reportedTest.map(nextStep) ?? success
-    return FittedReport(elements: score + body, terminal: terminal).text(fitting: height)
+    return FittedReport(elements: score + harm + ownTests + body, terminal: terminal).text(fitting: height)
   }
 
   /// The number of passed tests in each suite.

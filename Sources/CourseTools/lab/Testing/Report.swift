@@ -80,13 +80,12 @@ struct Report {
 
   private var witness: Witness? { Witness(of: grade, preferring: reportedTest) }
 
-  /// A sentence about the harm that the code does, and a command; empty if the reported failure says it all.
+  /// The lines that show the harm that the code does; empty if the reported failure says it all.
   var harm: [String] {
     guard let witness, reportedTest?.verdict != .failed || !witness.isShown(by: reportedTest) else { return [] }
-    return [
-      witness.sentence(within: 4 * terminal.reportColumns - 30).wrapped(to: terminal.reportColumns),
-      witness.command(lesson: grade.lesson.number, seedOptions: seedOptions, source: grade.source),
-    ]
+    let sentence = witness.sentence(within: 4 * terminal.reportColumns - 30).wrapped(to: terminal.reportColumns)
+    return sentence.lines.map(String.init)
+      + [witness.command(lesson: grade.lesson.number, seedOptions: seedOptions, source: grade.source)]
   }
 
   // MARK: The table
