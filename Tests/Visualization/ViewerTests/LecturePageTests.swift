@@ -41,7 +41,7 @@ struct LecturePageTests {
       await ready(() => text(".count").startsWith("Step 1 "));
       expect(shown(".legend li, .highlighted"), "election timer", "the legend before it");
       await at("6-lost-response", 7);
-      expect(shown(".highlighted"), "1 #3 a+=y | 2 #3 a+=y | xy", "the highlights");
+      expect(shown(".highlighted"), '1 #3 append a "y" | 2 #3 append a "y" | xy', "the highlights");
       expect(shown(".controls button"), "Play | Expert", "the controls");
       click("[name=expert]");
       expect(shown(".controls button").includes("Sequence"), true, "an expert's controls");

@@ -60,7 +60,8 @@ struct SubjectPageTests {
     try runScenarioSteps(
       """
       await at("6-lost-response", 6);
-      expect(shown(".log:nth-of-type(3) small"), "config | #1 open | #2 a=x | #3 a+=y | no-op | #3 a+=y", "the log");
+      expect(shown(".log:nth-of-type(3) small"),
+        'config | #1 open | #2 put a "x" | #3 append a "y" | no-op | #3 append a "y"', "the log");
       expect(shown(".states tr:nth-of-type(3) td"), "xy | session 2: last request #3, done", "the state machine");
       await at("7-constrained-election", 3);
       expect(shown(".pre-candidate .label"), `${"pre-candidate 2/5 | ".repeat(3)}pre-candidate 1/5`, "pre-candidates");
@@ -108,7 +109,7 @@ struct SubjectPageTests {
       expect(`${slots()} ${cells(1).length}`, "#.####...... .#....###### 12", "the finished move");
       expect(shown(".states [data-part]"), "absent | – | – | serving | xy | call 2.2: done", "the moved contents");
       click("[name=expert]");
-      expect(shown(".log small").includes("a+=y | freeze 1 | delete 1"), true, "the old owner's log");
+      expect(shown(".log small").includes('append a "y" | freeze 1 | delete 1'), true, "the old owner's log");
       await at("10-copy-and-switch", 5);
       expect(slots(), "######...... .#....######", "a shard with two owners");
       expect(shown(":is([data-client=C1], [data-client=C2]) .label"), "map 2: G1 | map 3: G2", "the clients' maps");
