@@ -90,7 +90,9 @@ struct FailureReport {
         .joined(separator: "\n\n")
     }
     let rule = violation.property
-    let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, category?.explanation.wrapped ?? ""]
+    // A run that reached an open hole has not been judged, so its category says nothing about the code.
+    let explanation = holes.isEmpty ? category?.explanation : nil
+    let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, explanation?.wrapped ?? ""]
     var parts = [heading.filter { !$0.isEmpty }.joined(separator: "\n"), violation.explanation.wrapped]
     parts += [harm, scriptedPeer].compactMap { $0?.wrapped }
     if let drawing = violation.drawing { parts.append(drawing) }
@@ -103,7 +105,7 @@ struct FailureReport {
     parts += printed
     if !advice.isEmpty { parts.append("Where to look: \(advice)".wrapped) }
     if !holes.isEmpty {
-      parts.append("This run also reached unfilled \(holes.holes).")
+      parts.append("This run also reached unfilled \(holes.holes), which may be the cause.".wrapped)
     }
     if evidence.chart != nil, !evidence.isFromSearch, let replayCommand {
       parts.append("Replay the run with every event (add --play to step through it):\n  \(replayCommand)")

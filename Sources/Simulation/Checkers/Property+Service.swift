@@ -27,8 +27,8 @@ extension Property {
       is not executed. Its outcome is unknown (`expired`), because an earlier copy may have been executed.
       """,
     advice: """
-      The set of sessions may depend only on the log entries: their timestamps, their limits and their order. Does \
-      your code use anything else?
+      Compare the session's last use with the log time and the limits. The sessions may depend only on the log \
+      entries: their timestamps, their limits and their order.
       """,
     remark: "The expiry policy is specific to this course.")
 

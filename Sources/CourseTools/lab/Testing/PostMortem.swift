@@ -64,6 +64,8 @@ struct PostMortem: Equatable {
 
   private var details: [String] {
     switch rerun {
+    case .completed where result.death?.kind == .endless || result.death?.kind == .memory:
+      ["The same run finished when it was repeated. The code is close to that limit, or is not deterministic."]
     case .completed:
       [
         "The same run finished normally when it was repeated, so the code is not deterministic. Check whether it"

@@ -53,6 +53,8 @@ struct Replay: Encodable {
     guard let failure = result.shownFailure else { return "\(run) passed." }
     guard failure.run != nil else { return failure.report }
     if failure.isUnjudged { return "\(run) did not violate any invariant. \(failure.headline)" }
-    return "\(run) failed: \(failure.property) (\(failure.section)): \(failure.headline)"
+    let holes = "\(failure.holes.count == 1 ? "hole" : "holes") \(listed(failure.holes))"
+    let caveat = failure.holes.isEmpty ? "" : " It had reached unfilled \(holes), which may be the cause."
+    return "\(run) failed: \(failure.property) (\(failure.section)): \(failure.headline)\(caveat)"
   }
 }
