@@ -23,7 +23,14 @@ struct Witness {
       result.violation == .safety
         ? $0.category == .safety : result.death == nil && $0.inconclusive == .hole && $0.holes == result.limitingHoles
     }
-    let best = unsafe.map { Witness(result: result, failure: $0) }.min { $0.precedes($1) }
+    // Several scenarios of a test can have the same run, and its replay shows only one of their failures.
+    let replayable = unsafe.filter { failure in
+      var replay = result
+      replay.failures.removeAll { $0.run != failure.run }
+      return replay.shownFailure == failure
+    }
+    let candidates = replayable.isEmpty ? unsafe : replayable
+    let best = candidates.map { Witness(result: result, failure: $0) }.min { $0.precedes($1) }
     guard best != nil || result.death != nil else { return nil }
     self.init(result: result, failure: best?.failure)
   }

@@ -66,6 +66,14 @@ struct WitnessTests {
     #expect(text.ranges(of: "Harm:").count == 1 && text.ranges(of: "S1 did").count == 1)
   }
 
+  @Test("of several failures with the same run, the harm is the one that the replay shows")
+  func sameRun() throws {
+    var result = unsafe("Safety/many", "The first scenario failed.")
+    result.failures += unsafe("Safety/many", "The second scenario failed.", guarantee: 0).failures
+    let replayed = try #require(result.shownFailure?.headline)
+    #expect(try report(component, result).harm.first?.hasPrefix("Harm: \(replayed)") == true)
+  }
+
   @Test("a lab that is not capped shows no harm")
   func uncapped() throws { #expect(try !report(component).summary(fitting: 22).contains("Harm")) }
 
