@@ -22,7 +22,7 @@ extension ReplicaState {
   /// Describes whether each operation was executed or skipped on the way from this state to `after`.
   ///
   /// The first explanation that leads to `after` wins: what a correct server does, then each single departure from
-  /// that, and then executing everything. The result is empty if none does.
+  /// that in a small batch, and then executing everything. The result is empty if none does.
   package func outcomes(of operations: [Operation], leadingTo after: ReplicaState) -> [String] {
     func explanation(_ isExecuted: (_ position: Int, _ isNew: Bool) -> Bool) -> [String]? {
       var state = self
@@ -37,7 +37,8 @@ extension ReplicaState {
       return operations.allSatisfy { state.agrees(with: after, on: $0) } ? outcomes : nil
     }
     if let outcomes = explanation({ _, isNew in isNew }) { return outcomes }
-    for departure in operations.indices {
+    // The search is quadratic, and a restart can apply a whole log within the time limit of one run.
+    for departure in operations.indices where operations.count <= 32 {
       if let outcomes = explanation({ position, isNew in isNew != (position == departure) }) { return outcomes }
     }
     return explanation { _, _ in true } ?? []
