@@ -344,22 +344,6 @@ public struct Lab<Server: RaftServer>: Sendable {
     if !printed.isEmpty { EventStream.write(.printed(printed), of: test) }
   }
 
-  /// Returns a trace that writes each event to the requested file as it happens, or nil if none was requested.
-  package func streamedTrace(of run: Run) -> Trace? {
-    guard let path = options.trace else { return nil }
-    _ = FileManager.default.createFile(atPath: path, contents: nil)
-    guard let file = FileHandle(forWritingAtPath: path) else { return nil }
-    var trace = Trace(servers: run.servers)
-    trace.recording = Recording(of: run, to: path + ".jsonl")
-    file.write(Data((trace.header + "\n").utf8))
-    trace.echo = { line in file.write(Data((line + "\n").utf8)) }
-    trace.redraw = { lines in
-      try? file.truncate(atOffset: 0)
-      file.write(Data(lines.map { $0 + "\n" }.joined().utf8))
-    }
-    return trace
-  }
-
   // MARK: Judging
 
   /// A test that reached an unfilled hole cannot pass, even if it found no violation.
@@ -393,14 +377,5 @@ public struct Lab<Server: RaftServer>: Sendable {
     EventStream.write(.failed(failure), of: test)
     // For a student's own test, `lab` reads Swift Testing's issues too, and would report the failure twice.
     if options.isOwnTest != true { Verdicts.record(failure, at: location) }
-  }
-
-  /// Returns the path for a run's recording, or nil if pages were not requested or their folder cannot be created.
-  private func recordingFile(about test: String, _ run: Run) -> String? {
-    guard let folder = options.pages, !TestedCode.isRemote,
-      (try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)) != nil
-    else { return nil }
-    let name = "\(lesson)-\(test.replacing("/", with: "-"))-\(run.servers)-\(run.seed)"
-    return "\(folder)/\(name)\(FailureFiles.suffix(for: test)).jsonl"
   }
 }

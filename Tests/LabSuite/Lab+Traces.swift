@@ -1,0 +1,31 @@
+import Foundation
+import Simulator
+import SuiteProtocol
+
+/// The files to which a run is traced and recorded.
+extension Lab {
+  /// Returns a trace that writes each event to the requested file as it happens, or nil if none was requested.
+  package func streamedTrace(of run: Run) -> Trace? {
+    guard let path = SuiteOptions.current.trace else { return nil }
+    _ = FileManager.default.createFile(atPath: path, contents: nil)
+    guard let file = FileHandle(forWritingAtPath: path) else { return nil }
+    var trace = Trace(servers: run.servers)
+    trace.recording = Recording(of: run, to: path + ".jsonl")
+    file.write(Data((trace.header + "\n").utf8))
+    trace.echo = { line in file.write(Data((line + "\n").utf8)) }
+    trace.redraw = { lines in
+      try? file.truncate(atOffset: 0)
+      file.write(Data(lines.map { $0 + "\n" }.joined().utf8))
+    }
+    return trace
+  }
+
+  /// Returns the path for a run's recording, or nil if pages were not requested or their folder cannot be created.
+  func recordingFile(about test: String, _ run: Run) -> String? {
+    guard let folder = SuiteOptions.current.pages, !TestedCode.isRemote,
+      (try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)) != nil
+    else { return nil }
+    let name = "\(lesson)-\(test.replacing("/", with: "-"))-\(run.servers)-\(run.seed)"
+    return "\(folder)/\(name)\(FailureFiles.suffix(for: test)).jsonl"
+  }
+}
