@@ -1,3 +1,5 @@
+import Console
+
 /// A student's answers file, divided by question. Students need not keep the template's layout, so this recognizes the
 /// usual ways to number answers, and assumes that text without numbers answers everything.
 struct AnswerSheet {
@@ -9,8 +11,8 @@ struct AnswerSheet {
     let rest: String
 
     init?(_ line: String) {
-      let pattern = /([#*_ (-]*)((?:question|answer|q|a)s? ?#?)?(\d+(?:(?:, | and | & )\d+)*)( ?[.:)*_–—-]+|)( .*|)/
-      guard let match = line.lowercased().wholeMatch(of: pattern) else { return nil }
+      let pattern = /(?i)([#*_ (-]*)((?:question|answer|q|a)s? ?#?)?(\d+(?:(?:, | and | & )\d+)*)( ?[.:)*_–—-]+|)( .*|)/
+      guard line.contains(where: \.isNumber), let match = line.trimmed.wholeMatch(of: pattern) else { return nil }
       let isHeading = match.1.contains("#") || match.1.contains("**")
       guard isHeading || !match.4.isEmpty || match.2 != nil else { return nil }
       numbers = match.3.split { !$0.isNumber }.compactMap { Int($0) }
@@ -28,6 +30,8 @@ struct AnswerSheet {
   private var sections: [Int: [String]] = [:]
   /// The numbers that have a label other than a list item.
   private let numbersWithHeading: Set<Int>
+  /// Whether a list item returns to an earlier number, so that some items must be steps inside an answer.
+  private var hasNestedList = false
 
   /// Divides the lines of a file. `questions` has the text of each question, by number.
   init(_ lines: [String], questions: [Int: String]) {
@@ -40,6 +44,7 @@ struct AnswerSheet {
       if let label, label.numbers.allSatisfy({ questions[$0] != nil }),
         !label.isListItem || numbersWithHeading.isDisjoint(with: label.numbers)
       {
+        if label.isListItem, label.numbers.contains(where: sections.keys.contains) { hasNestedList = true }
         (current, text) = (label.numbers, label.rest)
       }
       if current.isEmpty { preamble.append(text) }
@@ -50,7 +55,7 @@ struct AnswerSheet {
   /// The numbers of the questions without an answer, in ascending order.
   var unanswered: [Int] {
     let numbers = questions.keys.sorted()
-    let wordCount = preamble.filter { !$0.hasPrefix("#") }.flatMap(Self.words).count(where: Self.isContent)
+    let wordCount = preamble.filter { !$0.trimmed.hasPrefix("#") }.flatMap(Self.words).count(where: Self.isContent)
     if numbersWithHeading.isEmpty, wordCount > (sections.isEmpty ? 0 : Self.maxTitleWords) { return [] }
     let open = numbers.filter { !isAnswered($0) }
     // The answers may form one list above or below an otherwise untouched template.
@@ -59,8 +64,22 @@ struct AnswerSheet {
     return listed == numbers ? [] : open
   }
 
+  /// The answers without the quoted questions; nil if the file cannot be divided with confidence.
+  var answers: WrittenAnswers? {
+    let answered = questions.keys.filter(isAnswered)
+    guard !hasNestedList, Set(unanswered + answered).count == questions.count else { return nil }
+    var answers = WrittenAnswers(other: preamble.joined(separator: "\n").trimmed)
+    for number in answered {
+      let lines = sections[number, default: []]
+      let quote = lines.prefix { $0.trimmed.isEmpty || $0.hasPrefix(">") }
+      let isQuestion = quote.flatMap(Self.words) == Self.words(in: questions[number, default: ""])
+      answers.byQuestion[number] = lines.dropFirst(isQuestion ? quote.count : 0).joined(separator: "\n").trimmed
+    }
+    return answers
+  }
+
   private func isAnswered(_ number: Int) -> Bool {
-    let lines = sections[number, default: []].filter { !$0.isEmpty }
+    let lines = sections[number, default: []].map(\.trimmed).filter { !$0.isEmpty }
     var words = lines.flatMap(Self.words)
     if let question = words.firstRange(of: Self.words(in: questions[number, default: ""])) {
       words.removeSubrange(question)

@@ -31,22 +31,42 @@ package struct WrittenQuestions {
     !["", template.trimmed, bareTemplate.trimmed].contains(text.withLineFeeds.trimmed)
   }
 
-  /// The numbers of the questions that have no answer in the text of an answers file, in ascending order.
-  package func unanswered(in text: String) -> [Int] {
-    let parts = template.split(separator: "\n## Question ")
-    var questions: [Int: String] = [:]
-    for part in parts.dropFirst() {
-      if let number = Int(part.prefix(while: \.isNumber)) { questions[number] = String(part.drop(while: \.isNumber)) }
+  /// The text of each question, by number.
+  package var texts: [Int: String] {
+    template.split(separator: "\n## Question ").dropFirst().reduce(into: [:]) { texts, part in
+      guard let number = Int(part.prefix(while: \.isNumber)) else { return }
+      texts[number] = part.drop(while: \.isNumber).replacing("\n> ", with: " ").trimmed
     }
-    let instructions = Set((bareTemplate + parts[0]).lines.map(\.trimmed))
-    let written = text.split(whereSeparator: \.isNewline).map(\.trimmed).filter { !instructions.contains($0) }
-    return AnswerSheet(written, questions: questions).unanswered
+  }
+
+  /// The numbers of the questions that have no answer in the text of an answers file, in ascending order.
+  package func unanswered(in text: String) -> [Int] { AnswerSheet(written(in: text), questions: texts).unanswered }
+
+  /// Divides the text of an answers file by question, as far as its layout allows.
+  package func answers(in text: String) -> WrittenAnswers {
+    let lines = written(in: text)
+    return AnswerSheet(lines, questions: texts).answers ?? WrittenAnswers(other: lines.joined(separator: "\n").trimmed)
+  }
+
+  /// The lines of an answers file, without the template's title and instructions.
+  private func written(in text: String) -> [String] {
+    let introduction = template.split(separator: "\n## Question ")[0]
+    let instructions = Set((bareTemplate + introduction).lines.map(\.trimmed)).subtracting([""])
+    return text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map(\.withoutTrailingSpace)
+      .filter { !instructions.contains($0.trimmed) }
   }
 
   /// The template for a handout whose questions were not found. Existing repositories may have it for any lab.
   private var bareTemplate: String { "\(title)Answer the questions under \"Before you submit\" in README.md here.\n" }
 
   private var title: String { "# Lab \(lesson.number): written answers\n\n" }
+}
+
+/// What a student has written in an answers file.
+package struct WrittenAnswers: Codable, Equatable, Sendable {
+  package var byQuestion: [Int: String] = [:]
+  /// The text that belongs to no particular question.
+  package var other = ""
 }
 
 extension Lesson {

@@ -3,7 +3,8 @@ import Foundation
 
 /// The Swift toolchain that commands build and test with: the first on the PATH.
 package struct Toolchain: Sendable {
-  /// The version that the course is tested with. Containers, workflows and the Gradescope setup install it.
+  /// The version that the course is tested and graded with. The generated workflows and the Gradescope setup install
+  /// it, and `lab` tells a student who has another.
   package static let pinnedVersion = "6.3.1"
   /// The oldest supported version.
   package static let minimumVersion = "6.3"

@@ -30,6 +30,20 @@ package struct Rubric: Codable, Equatable, Sendable {
     return rubric
   }
 
+  /// Describes each key in which this rubric treats some tests of a lab differently than another rubric does.
+  package func differences(from other: Rubric, for tests: [String], inLab lab: Int) -> [String] {
+    func difference(_ key: String, _ value: KeyPath<Rubric, some Equatable>) -> String? {
+      self[keyPath: value] == other[keyPath: value]
+        ? nil : "\(key) \(self[keyPath: value]), not \(other[keyPath: value])"
+    }
+    let reweighted = tests.first { factor(named: $0, inLab: lab) != other.factor(named: $0, inLab: lab) }
+    return [
+      difference("safetyCap", \.safetyCap), difference("maxConventionCost", \.maxConventionCost),
+      difference("componentWeight", \.componentWeight), difference("onlyUnforgeable", \.onlyUnforgeable),
+      reweighted.map { "the weight of \($0)" },
+    ].compactMap(\.self)
+  }
+
   /// Whether a test affects the mark, through its weight or only through the cap.
   func counts(_ test: Mark.Test, inLab lab: Int) -> Bool {
     (test.points > 0 || PointsTable.isSafetyTest(test.name)) && factor(for: test, inLab: lab) > 0

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// The zip archive that a student submits. The same files always produce the same bytes.
+/// The zip archive that a student submits. The same files, results and compiler produce the same bytes.
 struct SubmissionArchive {
   /// The archive's metadata, which is stored as its first file.
   struct Manifest: Codable, Equatable {
@@ -14,6 +14,10 @@ struct SubmissionArchive {
     let files: [String]
     /// Whether the student saw marks by a rubric. Nil before version 5.
     var hasRubric: Bool?
+    /// What the receipt showed for each lesson, and the rubric and the compiler behind it. Nil before version 6.
+    var results: [ShownResult]?
+    var rubric: Rubric?
+    var swift: CompilerVersion?
 
     static let course = "RaftLabs"
     static let file = "submission.json"
@@ -27,8 +31,19 @@ struct SubmissionArchive {
   /// The numbers of each lesson's written questions that the archive has no answer to.
   private(set) var unanswered: [Lesson: [Int]] = [:]
 
-  /// Collects the lessons' files. Each of `servers` replaces the student's code in its lab.
-  init(of lessons: [Lesson], servers: [Lesson: PortedServer] = [:], in checkout: Checkout) throws {
+  /// Collects the lessons' files.
+  ///
+  /// - Parameters:
+  ///   - servers: the servers that replace the student's code in their labs.
+  ///   - earlierLabs: other labs whose code the lessons may need in order to compile.
+  init(
+    of lessons: [Lesson], servers: [Lesson: PortedServer] = [:], earlierLabs: [Lesson] = [],
+    results: [ShownResult] = [], swift: CompilerVersion? = nil, in checkout: Checkout
+  ) throws {
+    for lab in earlierLabs {
+      let paths = checkout.files(in: lab.labFolder, endingIn: ".swift").map { "\(lab.labFolder)/\($0)" }
+      files += try paths.map { ($0, try checkout.bytes(of: $0)) }
+    }
     for lesson in lessons {
       let questions = WrittenQuestions(of: lesson, in: checkout)
       for path in checkout.files(below: lesson.labFolder) where path != lesson.handout && !path.contains("/.") {
@@ -48,9 +63,10 @@ struct SubmissionArchive {
     }
     let version = try Git(of: checkout)?
       .output(of: ["log", "-1", "--format=%H", "--", "Package.swift", "Sources", "Tests"])?.trimmed
+    let rubric = try checkout.settings(for: lessons).rubric
     manifest = Manifest(
       version: version.flatMap { $0.isEmpty ? nil : $0 }, lessons: lessons.map(\.number), files: files.map(\.path),
-      hasRubric: try checkout.settings(for: lessons).rubric != nil)
+      hasRubric: rubric != nil, results: results, rubric: rubric?.restricted(to: lessons), swift: swift)
   }
 
   private static func substitute(

@@ -13,11 +13,15 @@ struct SubmissionReceipt {
   var origins: [Lesson: Lesson] = [:]
   /// The numbers of each lesson's unanswered questions.
   var unanswered: [Lesson: [Int]] = [:]
+  /// The labs that are included only because the lessons build on them.
+  var earlierLabs: [Lesson] = []
+  var helpers: [HelperUse] = []
 
   func text(on terminal: Terminal) -> String {
     let title = terminal.styled("\(archive): \(counted(manifest.files.count, "file"))", .bold)
     let files = manifest.files.map { "  \($0)" }.joined(separator: "\n")
-    let results = statuses.map(result).joined(separator: "\n")
+    let support = earlierLabs.isEmpty ? [] : ["Your code for \(earlierLabs.phrase) is included to build on."]
+    let results = (statuses.map(result) + support).joined(separator: "\n")
     let warningList = warnings.map { $0.wrapped(after: "  - ") }.joined(separator: "\n")
     let warningsHeading = terminal.styled("Check these before you submit:", .yellow)
     return
@@ -32,7 +36,8 @@ struct SubmissionReceipt {
 
   private var scoring: String {
     statuses.contains { $0.mark != nil }
-      ? "The grader uses the same rubric, with its own seeds and any hidden tests. Late penalties are not included."
+      ? "The grader uses its own seeds and any hidden tests, and tells your instructor if its mark differs. Late"
+        + " penalties are not included."
       : "By default, the grader skips the component tests, so it reports a maximum below 100 points per lab. Passing"
         + " every test earns full marks either way."
   }
@@ -50,6 +55,7 @@ struct SubmissionReceipt {
       + origins.keys.map(\.number).sorted().map {
         "lesson \($0): the latest server may earn a different mark; `swift run lab test \($0) --latest` shows it"
       }
+      + helpers.compactMap(\.notice) + [manifest.swift?.mismatchNotice].compactMap(\.self)
       + answers + omitted.map { "\($0) is not included; only Swift files and \(Lesson.answersFile) are" }
   }
 
@@ -107,7 +113,7 @@ extension LessonStatus {
   }
 
   /// The reason why the recorded points may not apply to the current files, if there is one.
-  private var staleness: String? {
+  var staleness: String? {
     if isBroken { return "does not compile" }
     if hasOutdatedResults { return "was tested with an older version of the tests" }
     if tests.isEmpty { return "has not been tested" }

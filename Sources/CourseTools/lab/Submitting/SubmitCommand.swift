@@ -24,13 +24,21 @@ struct SubmitCommand: Command {
   func run(in context: Context) throws -> Bool {
     let lessons = try chosenLessons(in: context)
     let servers = try usesLatest ? latestServers(for: lessons, in: context.checkout) : [:]
-    let archive = try SubmissionArchive(of: lessons, servers: servers, in: context.checkout)
+    let statuses = try lessons.map { try status(of: $0, isReplaced: servers[$0] != nil, in: context.checkout) }
+    let results = try statuses.map { try ShownResult(of: $0, in: context.checkout) }
+    let helpers = try lessons.filter { servers[$0] == nil }.map { try HelperUse(by: $0, in: context.checkout) }
+    let earlierLabs = try Lesson.all.filter { lab in
+      let isUsed = results.flatMap(\.ownLabs).contains(lab.number) || helpers.flatMap(\.labs).contains(lab)
+      return try isUsed && !lessons.contains(lab) && LessonFiles(of: lab, in: context.checkout).hasWork
+    }
+    let archive = try SubmissionArchive(
+      of: lessons, servers: servers, earlierLabs: earlierLabs, results: results, swift: Toolchain.compilerVersion,
+      in: context.checkout)
     let file = output.map { URL(fileURLWithPath: $0) } ?? context.checkout.url(defaultName)
     try archive.write(to: file, force: force)
     let receipt = SubmissionReceipt(
-      archive: output ?? defaultName, manifest: archive.manifest,
-      statuses: try lessons.map { try status(of: $0, isReplaced: servers[$0] != nil, in: context.checkout) },
-      omitted: archive.omitted, origins: servers.mapValues(\.origin), unanswered: archive.unanswered)
+      archive: output ?? defaultName, manifest: archive.manifest, statuses: statuses, omitted: archive.omitted,
+      origins: servers.mapValues(\.origin), unanswered: archive.unanswered, earlierLabs: earlierLabs, helpers: helpers)
     try context.show(format, text: receipt.text(on: context.terminal), document: receipt.document)
     return true
   }
@@ -67,6 +75,21 @@ struct SubmitCommand: Command {
   }
 }
 
+extension ShownResult {
+  fileprivate init(of status: LessonStatus, in checkout: Checkout) throws {
+    let lesson = status.lesson
+    let files = try checkout.checksum(of: lesson)
+    let wasBuilt = status.tests.contains { $0.files == files }
+    let percentage = (100 * Double(status.score.earned) / Double(max(1, status.score.of))).rounded()
+    let source = status.tests.contains { $0.source == .ownStack } ? CodeSource.ownStack : .labs
+    self.init(
+      lesson: lesson.number, mark: status.isBroken ? 0 : status.tests.isEmpty ? nil : Int(percentage),
+      compiled: status.isBroken ? false : wasBuilt ? true : nil, isCurrent: status.staleness == nil,
+      failed: status.tests.filter { status.mark == nil ? !$0.passed : $0.violation != nil }.map(\.test),
+      ownLabs: checkout.ownLessons(for: lesson, source).filter { $0 != lesson }.map(\.number))
+  }
+}
+
 extension SubmitCommand {
   init(parsing rawArguments: ArraySlice<String>) throws {
     let arguments = try Arguments(
@@ -84,6 +107,9 @@ extension SubmitCommand {
     Packs your Swift files and answers.md for the given lessons into a zip archive. By default, it includes every lesson
     that you have worked on. It then lists the archive's contents and the marks from your latest test runs. Open holes,
     untested edits and unanswered questions produce a warning, but the files are still included.
+
+    The archive records those marks and your Swift version, so that your instructor is told if the grader's mark
+    differs. It also contains any earlier labs of yours that the lessons were built on.
 
       --latest         hand in your latest open-form Raft server for the earlier labs too; your files are not changed
       --output FILE    the archive to write (default: submission.zip, or submission-1-2.zip, next to Package.swift)

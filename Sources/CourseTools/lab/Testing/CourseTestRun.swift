@@ -47,6 +47,10 @@ struct CourseTestRun {
     try context.show(
       command.format, text: text(of: results, causes: causes),
       document: Document(lessons: results.map(\.outcome.document), passed: passed, of: lessons.count))
+    if command.source.isOwn {
+      let notices = try checkout.gradingNotices(for: command.source == .latest ? [] : lessons)
+      for notice in notices { terminal.printStatus("\n" + notice.wrapped()) }
+    }
     return passed == lessons.count
   }
 

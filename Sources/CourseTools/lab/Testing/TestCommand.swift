@@ -47,15 +47,23 @@ struct TestCommand: Command {
 
   /// The remarks that follow the report.
   private func notes(on outcome: TestRun.Outcome, in checkout: Checkout) throws -> [String] {
-    guard case .graded(let report) = outcome else { return [] }
+    guard case .graded(let report) = outcome else { return try helperAdvice(in: checkout) }
     let earlier =
       report.reportedTest?.verdict == .failed ? try report.grade.selection.earlierFailure(in: checkout) : nil
-    return [
-      earlier.map { "\n" + $0.wrapped() },
-      report.unexplainedFailure.map {
-        "lab: the test process failed without reporting a reason. Its last output was:\n\($0)"
-      },
-    ].compactMap(\.self)
+    let grading = source.isOwn ? try checkout.gradingNotices(for: source == .latest ? [] : [lesson]) : []
+    let failure = report.unexplainedFailure.map {
+      "lab: the test process failed without reporting a reason. Its last output was:\n\($0)"
+    }
+    return ([earlier].compactMap(\.self) + grading).map { "\n" + $0.wrapped() } + [failure].compactMap(\.self)
+  }
+
+  /// Explains a compile error that the student's helpers cause, because the build used the reference solutions.
+  private func helperAdvice(in checkout: Checkout) throws -> [String] {
+    guard source == .labs else { return [] }
+    let helpers = try HelperUse(by: lesson, in: checkout)
+    guard let notice = helpers.notice, !helpers.labs.allSatisfy(checkout.ownLessons(for: lesson, source).contains)
+    else { return [] }
+    return ["\n" + "\(notice) To test it as it is, run `swift run lab test \(lesson.number) --mine`.".wrapped()]
   }
 
   /// Prints the editor diagnostics if `--problems` was given. Compile errors already have that format.

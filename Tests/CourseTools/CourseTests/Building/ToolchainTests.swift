@@ -116,7 +116,11 @@ struct ToolchainTests {
   }
 
   @Test(
-    "containers use the pinned version", arguments: [".devcontainer/devcontainer.json", ".github/workflows/ci.yml"])
+    "containers use the pinned version",
+    arguments: [
+      ".devcontainer/devcontainer.json", ".github/workflows/ci.yml", ".github/workflows/pages.yml",
+      "Notes/guides/installing.md",
+    ])
   func pinned(file: String) throws {
     let versions = try Checkout.own.text(of: file).matches(of: /swift:([\d.]+)/).map { String($0.1) }
     #expect(Set(versions) == [Toolchain.pinnedVersion])

@@ -143,6 +143,9 @@ struct MarkTests {
         #expect(text.matches(of: /\d+ of 100/).map(\.0) == ["60 of 100"])
         #expect(text.contains(notice))
       }
+      let archive = String(decoding: try checkout.bytes(of: "submission-1.zip"), as: UTF8.self)
+      #expect(
+        archive.contains(#""mark" : 60"#) && archive.contains(#""safetyCap" : 60"#) && archive.contains("platform"))
     }
   }
 }

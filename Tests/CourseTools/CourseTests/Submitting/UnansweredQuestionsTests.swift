@@ -79,6 +79,24 @@ struct UnansweredQuestionsTests {
     for text in Self.complete { try expect([], in: text) }
   }
 
+  @Test("dividing the answers loses no text, and keeps a file whole if its numbers are unclear")
+  func divides() throws {
+    try withCheckout(of: []) { checkout in
+      try checkout.write(Self.handout, to: Lesson.all[0].handout)
+      let questions = WrittenQuestions(of: Lesson.all[0], in: checkout)
+      for text in Self.complete {
+        let answers = questions.answers(in: text)
+        let shown = answers.other + answers.byQuestion.values.joined()
+        for word in ["Yes", "Never", "Two", "从不", "any time"] where text.contains(word) {
+          #expect(shown.contains(word))
+        }
+      }
+      #expect(questions.answers(in: Self.filled("> A.", "", "C.")).byQuestion[3] == "C.")
+      let nested = "1. Yes:\n1. S1 wins.\n2. S2 wins.\n2. Never.\n3. Two."
+      #expect(questions.answers(in: nested) == WrittenAnswers(other: nested))
+    }
+  }
+
   @Test("each lab's template is unanswered until there is text below each question", arguments: Lesson.all)
   func realTemplate(lesson: Lesson) {
     let questions = WrittenQuestions(of: lesson, in: .own)

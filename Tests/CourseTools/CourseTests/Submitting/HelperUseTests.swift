@@ -1,0 +1,88 @@
+import Console
+import CourseTestSupport
+import Foundation
+import TestTraits
+import Testing
+
+@testable import Course
+@testable import lab
+
+@Suite("Helpers in earlier labs", .deadline)
+struct HelperUseTests {
+  private static let (first, second) = (Lesson.all[0], Lesson.all[1])
+  private static let given = """
+    public struct Votes {
+      private var cast = 0
+      public var total = 0
+      public func hasQuorum(_ count: Int) -> Bool { hole("1.1", false) }
+    }
+
+    """
+  private static let starter = "import LeaderElection\nfunc commit(_ votes: Votes) { print([1].count) }\n"
+
+  /// Runs the body in a student repository, with code added to labs 1 and 2.
+  private func withLabs<Result>(_ added: String, _ use: String, _ body: (Checkout) throws -> Result) throws -> Result {
+    try withCheckout(of: []) { checkout in
+      let files = ["\(Self.first.labFolder)/A.swift": Self.given, "\(Self.second.labFolder)/B.swift": Self.starter]
+      let record = HandoutRecord(files: [:], labs: files.mapValues { Data($0.utf8) })
+      try checkout.write(record.json(), to: HandoutRecord.file)
+      for (path, text) in files { try checkout.write(text + (text == Self.given ? added : use), to: path) }
+      return try body(checkout)
+    }
+  }
+
+  @Test(
+    "a declaration that lab 2 uses, and that the reference solution lacks, is named",
+    arguments: [
+      (
+        "extension Votes { public func hasQuorum(where f: () -> Bool) {} }", "v.hasQuorum(where: f)",
+        "Votes.hasQuorum(where:)"
+      ),
+      ("public extension Votes { var isTied: Bool { true } }", "v.isTied", "Votes.isTied"),
+      ("package func median(_ a: [Int]) -> Int { 0 }", "median([1])", "median(_:)"),
+      ("public struct Tally { public var n = 0 }", "var t: Tally? = nil; t?.n", "Tally"),
+      ("extension Votes { public static let none = 0 }", "Votes.none", "Votes.none"),
+      ("public typealias Ballot = Int", "let b: Ballot = 0", "Ballot"),
+    ])
+  func finds(added: String, use: String, name: String) throws {
+    let helpers = try withLabs(added, "func f() { \(use) }") { try HelperUse(by: Self.second, in: $0) }
+    #expect(helpers.helpers.map(\.name) == [name] && helpers.notice?.contains("`\(name)`") == true)
+  }
+
+  @Test(
+    "given, private and unused declarations are not",
+    arguments: [
+      ("// edited", "v.hasQuorum(1); v.total"), ("func median() {}", "median()"),
+      ("extension Votes { public func hasQuorum(where f: () -> Bool) {} }", "v.hasQuorum(1)"),
+      ("public extension Votes { private func tied() {} }", "v.tied()"),
+      ("extension Votes { public var count: Int { 0 } }", "// count"),
+      ("public func median() {}", "} func median() { median()"), ("public struct {{{ public func", "f("),
+    ])
+  func ignores(added: String, use: String) throws {
+    #expect(try withLabs(added, "func f() { \(use) }") { try HelperUse(by: Self.second, in: $0).notice } == nil)
+  }
+
+  @Test("submit warns, and adds the earlier lab without submitting it")
+  func packsEarlierLabs() throws {
+    try withLabs("public func median() {}", "func f() { median() }") { checkout in
+      let printed = CapturedOutput()
+      _ = try SubmitCommand(lessons: [Self.second]).run(in: Context(checkout: checkout, terminal: printed.terminal))
+      #expect(printed.results.contains("`median()`") && printed.results.contains("\(Self.first.labFolder)/A.swift"))
+      let archive = String(decoding: try checkout.bytes(of: "submission-2.zip"), as: UTF8.self).filter {
+        !$0.isWhitespace
+      }
+      #expect(archive.contains(#""lessons":[2]"#) && archive.contains(#""ownLabs":[1]"#))
+    }
+  }
+
+  @Test(
+    "only another Swift release is mentioned",
+    arguments: [
+      ("Swift version \(Toolchain.pinnedVersion) (swift-RELEASE)\nTarget: aarch64-unknown-linux-gnu", nil),
+      ("Apple Swift version 7.1 (swiftlang-7.1.0.4 clang-1)\nTarget: arm64-apple-macosx26.0", "You have Swift 7.1,"),
+      ("swift: command not found", nil),
+    ])
+  func mentionsCompiler(output: String, notice: String?) {
+    #expect(CompilerVersion(parsing: output)?.mismatchNotice.map { String($0.prefix(19)) } == notice)
+  }
+}
