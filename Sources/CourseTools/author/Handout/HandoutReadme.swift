@@ -20,8 +20,8 @@ struct HandoutReadme {
     swift run lab book   # generate the course's website, which starts with an animated tour of Raft
     ```
 
-    You need Swift \(Toolchain.minimumVersion) or later, and nothing else. The course is tested on Linux with Swift \
-    \(Toolchain.pinnedVersion).
+    You need Swift \(Toolchain.minimumVersion) or later, and nothing else. The course is tested and graded on Linux \
+    with Swift \(Toolchain.pinnedVersion).
     macOS is untested: it needs macOS 15 or later, and either the full Xcode 26.4 or later or a toolchain from swiftly.
     On macOS, `lab play` needs the toolchain from swiftly.
 
@@ -38,9 +38,11 @@ struct HandoutReadme {
 
     ## How to submit
 
-    Commit your files in `Labs/` and push them. If your Git host runs `\(ClassroomWorkflow.path)`, each push
-    tests every lab that you have worked on, and the run's summary shows your points. An unfinished lab does not fail the
-    run. Alternatively, run `swift run lab submit` and hand in the archive.
+    Run `swift run lab test` for each lab, and then `swift run lab submit`. Hand in the archive that it creates, unless
+    your instructor collects repositories. In that case, commit your files in `Labs/` and push them.
+
+    If the repository has `\(ClassroomWorkflow.path)`, GitHub tests the labs that a push changes, and the run's
+    summary shows your points. Each run takes minutes from a limited budget, so test on your own machine first.
 
     Only your files in `Labs/` are graded, using the course's own tests. Don't edit files outside that folder.
     Write your answers to a lab's questions in its `answers.md`.\(settings.rubric == nil ? "" : Self.marksNote)

@@ -41,6 +41,8 @@ enum GradingWorkflow {
           - uses: actions/checkout@v6
             with:
               fetch-depth: 0
+          # The checkout belongs to another user than the container's, so Git would refuse to read it.
+          - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
           # Stop before the job's limit of six hours, to leave time for the upload.
           - timeout-minutes: 340
             run: |

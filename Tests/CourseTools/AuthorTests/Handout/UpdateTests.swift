@@ -52,6 +52,15 @@ struct UpdateTests {
     Dictionary(uniqueKeysWithValues: folder.entries(in: "").map { ($0, (try? folder.text(of: $0)) ?? "") })
   }
 
+  @Test("a workflow that the instructor has deleted stays deleted")
+  func leavesOutWorkflow() throws {
+    try withHandout { course, handout in
+      try FileManager.default.removeItem(at: handout.url(".github"))
+      for labs in ["1-3", "1-4"] { _ = try update(handout, from: course, "--labs", labs) }
+      #expect(!handout.exists(ClassroomWorkflow.path) && handout.hasLab(Lesson.all[3]))
+    }
+  }
+
   @Test("updating an unedited repository gives the same files as a new one, and lists every change")
   func corrects() throws {
     try withHandout { course, handout in
