@@ -121,6 +121,9 @@ def main(work: Path) -> None:
     graded = json.loads(lab(COURSE, "grade", archives, *options, "--output", grades, "--format", "json"))
     given = {grade["submission"]: grade["labs"][0]["publicMark"] for grade in graded}
     assert given == marks, f"the grader gave {given}"
+    recorded = {grade["submission"]: grade["labs"][0]["shown"]["result"]["mark"] for grade in graded}
+    assert recorded == marks, f"the archives record {recorded}"
+    assert "unknown cause" not in (grades / "grades.csv").read_text()
     assert not any("doubt" in grade["labs"][0] for grade in graded)
     check_feedback(grades, student)
     check_own_stack()

@@ -18,6 +18,22 @@ maxima=$(sed -n 's/^whole,\([0-9]*\),[0-9]*,\([0-9]*\),.*/\1 | \2/p' "$CI_WORK/g
 grep -qF "| Maximum | $maxima |" Notes/reference/gradebook.md || fail "gradebook.md states other maximum points"
 grep -q '^whole,\([0-9]*\),\1,\([0-9]*\),\2,\2,\2,\([0-9]*\),\3,100.00,graded' "$CI_WORK/grades/grades.csv"
 
+step "A lab that calls a helper in the student's lab 1 is graded on that lab, unless it does not compile there either"
+for name in helper broken; do
+  mkdir -p "$CI_WORK/helpers"
+  cp -R "$CI_WORK/submissions/whole" "$CI_WORK/helpers/$name"
+  echo 'import LeaderElection; let one = helper()' >"$CI_WORK/helpers/$name/Labs/2-LogReplication/Use.swift"
+done
+echo 'public func helper() -> Int { 1 }' >"$CI_WORK/helpers/helper/Labs/1-LeaderElection/Helper.swift"
+expect 0 "helper .*lab 2: built on the submission's own lab 1" grade "$CI_WORK/helpers" --labs 1-2 \
+  --output "$CI_WORK/helper-grades"
+shows "^  broken  lab 2: does not compile: .*cannot find 'helper'"
+grep -q '^helper,.*,100.00,graded' "$CI_WORK/helper-grades/grades.csv"
+
+step "A lab that nobody submitted stops the command"
+expect 64 "nobody submitted lab 3" grade "$CI_WORK/helpers" --labs 1-3 --output "$CI_WORK/refused"
+[ ! -e "$CI_WORK/refused" ] || fail "the refused command wrote files"
+
 for lesson in $(seq 9 "$last_lesson"); do
   step "The optional lab $lesson, which has clients and rules of its own, earns all points"
   mkdir -p "$CI_WORK/optional-$lesson/whole/Labs"

@@ -54,6 +54,11 @@ struct CourseCopy: Sendable {
     }
   }
 
+  /// Whether the submitted files of a lab differ from those that students receive.
+  func hasWork(in submittedFiles: [String: String], of lesson: Lesson) -> Bool {
+    submittedFiles.contains { path, text in text != files[path] && !lesson.isPlaceholder(text) }
+  }
+
   /// The submitted files of some labs, and the starter files in place of those that are missing.
   func addingStarterFiles(_ submittedFiles: [String: String], of lessons: [Lesson]) -> [String: String] {
     lessons.reduce(into: submittedFiles) { files, lesson in

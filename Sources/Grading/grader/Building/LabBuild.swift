@@ -54,11 +54,19 @@ struct LabBuild {
         // The ordinary build decides whether the code compiles.
       }
     }
+    try buildWithoutReuse(programs, from: files, needsHiddenTests: reference == nil)
+  }
+
+  /// Like `build`, but compiles everything as `lab test` does.
+  mutating func buildWithoutReuse(_ programs: [Program], from files: [String: String], needsHiddenTests: Bool = false)
+    throws
+  {
+    for (path, text) in files { try Checkout(root: folder).write(text, to: path) }
     try compileSubmission(withEvolution: false)
     for program in programs {
       do {
-        try build(program, form, reusing: nil)
-      } catch BuildFailure.errors where program == .hiddenTests && reference != nil {
+        try build(program, modules.target.lesson.form(of: files), reusing: nil)
+      } catch BuildFailure.errors where program == .hiddenTests && !needsHiddenTests {
         // The errors quote hidden tests, so they are discarded.
       }
     }

@@ -6,11 +6,18 @@ struct FeedbackReport {
   let gradebook: Gradebook
   let folder: Checkout
 
+  private var hasAnswers: Bool { gradebook.grades.contains { $0.labs.contains(where: \.totals.hasAnswers) } }
+
   var text: String {
     let uploads = gradebook.uploads
     var lines = gradebook.manual.map { ["Read \(counted($0.file.rows.count, "row")) from \($0.file.path)."] } ?? []
     if let encoding = gradebook.manual?.file.assumedEncoding {
       lines.append("Its encoding was assumed to be \(encoding). If the comments look wrong, save it as CSV in UTF-8.")
+    }
+    if gradebook.manual?.file.maxAnswers == nil, hasAnswers {
+      lines.append(
+        "To count the written answers, read \(folder.url(AnswersPage.file).relativePath), and fill in"
+          + " \(ManualFile.name) beside it.")
     }
     for service in FeedbackUpload.Service.allCases {
       let count = uploads.values.count { $0.service == service }

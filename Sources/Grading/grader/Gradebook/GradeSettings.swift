@@ -44,9 +44,12 @@ struct GradeSettings: Equatable {
     return earned * (100 - (late.map { min($0.maxPercent, $0.percentPerDay * Double(daysLate)) } ?? 0))
   }
 
-  /// Refuses a weight for a lab that is not graded.
+  /// The labs that have the weight 0.
+  var ignoredLabs: [Int] { weights.filter { $0.value == 0 }.keys.sorted() }
+
+  /// Refuses a positive weight for a lab that is not graded.
   func checkWeights(for labs: [Int]) throws {
-    guard let lab = weights.keys.sorted().first(where: { !labs.contains($0) }) else { return }
+    guard let lab = weights.keys.sorted().first(where: { !labs.contains($0) && weights[$0] != 0 }) else { return }
     throw CommandError.usage(
       "the settings give lab \(lab) a weight, but it is not graded here (graded: \(listed(labs)))")
   }

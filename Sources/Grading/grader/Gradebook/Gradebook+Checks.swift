@@ -26,7 +26,7 @@ extension Gradebook {
     }
     try checkTeams(in: roster)
     try checkLatenessSource()
-    try checkLateness(in: roster)
+    try checkLateness()
     if missing == .zero { try checkThatAllOwnersAreKnown() }
   }
 
@@ -44,7 +44,8 @@ extension Gradebook {
 
   /// Refuses a detected group column that looks like a list of sections, where one submission would replace many.
   private func checkTeams(in roster: Roster) throws {
-    guard settings.groupColumn == nil, let column = roster.columns.group, let matcher else { return }
+    guard settings.groupColumn == nil, roster.columns.groupsAreTeams, let column = roster.columns.group, let matcher
+    else { return }
     let individual = entries.filter { $0.students.count == 1 }
     for (team, entries) in Dictionary(grouping: individual, by: { matcher.withTeammates($0.students) })
       .sorted(by: { $0.key.min() ?? 0 < $1.key.min() ?? 0 })
@@ -52,6 +53,7 @@ extension Gradebook {
       let authors = Set(entries.flatMap(\.students)).count
       let versions = Set(entries.compactMap(\.grade?.digest)).count
       guard team.count > Self.maxTeamSize && authors < team.count || authors > 2 && versions > 2 else { continue }
+      guard team.allSatisfy({ arrangements(of: $0).team == nil }) else { continue }
       let (heading, group) = (roster.file.headings[column], roster.students[team.min() ?? 0].groups[0])
       throw CommandError.usage(
         "\(roster.file.name): \(group.quoted) has \(team.count) members, \(authors) of whom submitted, so it may not be"
@@ -64,7 +66,8 @@ extension Gradebook {
   /// absence of a marker is evidence only if the class was downloaded from Canvas.
   var lacksLatenessData: Bool {
     guard settings.late != nil, roster?.columns.lateness.isEmpty != false, !entries.isEmpty else { return false }
-    let counted = entries.filter { roster == nil || !$0.students.isEmpty }
+    guard manual?.file.rows.contains(where: { $0.arrangements.lateness != .blank }) != true else { return false }
+    let counted = entries.filter { roster == nil || $0.mismatch == nil }
     let fromCanvas = counted.filter { $0.author.system == .canvas }
     let isCanvasClass = !fromCanvas.isEmpty && (roster == nil || roster?.columns.layout == .canvas)
     return !isCanvasClass && !fromCanvas.contains(where: \.author.isLate)
@@ -72,17 +75,16 @@ extension Gradebook {
 
   private func checkLatenessSource() throws {
     guard lacksLatenessData, settings.late?.isRequired == true else { return }
-    let remedy =
-      roster.map { "add a column \"days late\" to \($0.file.name), name one with \"columns\": { \"late\": … }," }
-      ?? "pass a --roster with a column \"days late\","
+    let remedy = roster.map { _ in "name the roster's column with \"columns\": { \"late\": … }," } ?? "pass a --roster,"
     throw CommandError.usage(
-      "the settings have a late rule, but there is no lateness data; \(remedy) or remove the rule")
+      "the settings have a late rule, but there is no lateness data; fill in a column \"days late\" in the grade"
+        + " folder's \(ManualFile.name), \(remedy) or remove the rule")
   }
 
-  private func checkLateness(in roster: Roster) throws {
+  private func checkLateness() throws {
     guard settings.late != nil else { return }
-    for (student, outcome) in zip(roster.students, outcomes) where outcome != .missing {
-      if case .unknown(let message) = roster.lateness(of: student) { throw CommandError.usage(message) }
+    for student in outcomes.indices where outcomes[student] != .missing {
+      if case .unknown(let message) = arrangements(of: student).lateness { throw CommandError.usage(message) }
     }
   }
 
@@ -97,8 +99,8 @@ extension Gradebook {
     }
     guard let first = teamsWithoutMembers.first else { return }
     throw CommandError.usage(
-      "--missing zero needs the members of every team, and \(first.name.quoted) looks like a team's submission. Add a"
-        + " column \"group\" to the roster, or assign the submission to its author with \"submissions\" in the settings"
+      "--missing zero needs the members of every team, and \(first.name.quoted) looks like a team's submission. Enter"
+        + " the teams in \(ManualFile.name), or assign the submission to its author with \"submissions\" in the settings"
     )
   }
 
@@ -110,9 +112,8 @@ extension Gradebook {
       guard entry.author.system == .canvas, matcher.withTeammates(entry.students).count == 1,
         let student = entry.students.first.map({ roster.students[$0] })
       else { return false }
-      let isAssigned = [entry.name, entry.author.student].contains(where: settings.submissions.keys.contains)
       let names = roster.writtenNames(of: student)
-      return !isAssigned && !names.isEmpty && !names.contains { $0.resembles(entry.author.student) }
+      return !entry.isNamedInSettings && !names.isEmpty && !names.contains { $0.resembles(entry.author.student) }
         && !matcher.isGroup(entry.author.student)
     }
   }

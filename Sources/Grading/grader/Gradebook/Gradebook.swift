@@ -16,6 +16,8 @@ struct Gradebook {
     var studentIndex: Int?
     /// Whether a penalty ignores the grace period, because the lateness is only known in days.
     var lacksGrace = false
+    /// Whether Canvas's LATE marker was taken for one day, because the actual lateness is unknown.
+    var isLatenessAssumed = false
     var manual = ManualPoints()
   }
 
@@ -36,6 +38,8 @@ struct Gradebook {
     /// The readings of an ambiguous Blackboard name; empty for any other name.
     var possibleUsernames: [String] = []
     var match = RosterMatcher.Match.unmatched(RosterMatcher.notListed)
+    /// Whether the settings assign it to a student, or exclude it.
+    var isNamedInSettings = false
   }
 
   let roster: Roster?
@@ -65,6 +69,7 @@ struct Gradebook {
     _ grades: [SubmissionGrade], ungraded: [ReceivedSubmission] = [], counting rule: AttemptRule? = nil,
     by settings: GradeSettings = GradeSettings(), of roster: Roster? = nil, manual file: ManualFile? = nil
   ) {
+    let roster = roster?.withTeams(from: file)
     self.roster = roster
     self.settings = settings
     self.rule = rule ?? .latest
@@ -77,7 +82,11 @@ struct Gradebook {
     self.entries = identified
     matcher = roster.map { RosterMatcher($0, authors: identified.map(\.author)) }
     let matches = matcher?.matches(for: identified.map { ($0.name, $0.author) }, assigned: settings.submissions) ?? []
-    for (index, match) in matches.enumerated() { self.entries[index].match = match }
+    for (index, match) in matches.enumerated() {
+      let names = [identified[index].name, identified[index].author.student]
+      self.entries[index].match = match
+      self.entries[index].isNamedInSettings = names.contains(where: settings.submissions.keys.contains)
+    }
     self.entries = Self.separatingNamesakes(in: self.entries, expectsAttempts: rule != nil)
     if let file { manual = ManualAssignment(file, entries: self.entries, matcher: matcher) }
     if let roster, let matcher { addStudents(of: roster, matcher) }
@@ -102,16 +111,27 @@ struct Gradebook {
       let first = rows.count
       defer { for row in first..<rows.count { rows[row].studentIndex = index } }
       let points = manual?[.student(index)] ?? ManualPoints()
+      let arrangements = arrangements(of: index)
       if let entries = entriesByStudent[index] {
-        outcomes.append(add(entries, of: student.displayName, lateness: roster.lateness(of: student), manual: points))
+        outcomes.append(add(entries, of: student.displayName, arrangements, manual: points))
       } else {
         let noResultReason = reviewReasons[index] ?? "nothing was submitted"
         rows.append(Row(student: student.displayName, noResultReason: noResultReason, manual: points))
         let hasPoints = points.answers ?? 0 > 0 || points.adjustment ?? 0 > 0
-        let reason = reviewReasons[index] ?? (hasPoints ? "has points in \(ManualFile.name), but no submission" : nil)
+        let entered = hasPoints ? "points" : arrangements.extensionDays.map { _ in "an extension" }
+        let reason = reviewReasons[index] ?? entered.map { "has \($0) in \(ManualFile.name), but no submission" }
         outcomes.append(reason.map(Outcome.review) ?? .missing)
       }
     }
+  }
+
+  /// What `manual.csv` says about a student on the roster, with the roster's lateness if it has none.
+  func arrangements(of student: Int) -> Arrangements {
+    var arrangements = manual?.arrangements(of: .student(student)) ?? Arrangements()
+    if arrangements.lateness == .blank, let roster {
+      arrangements.lateness = roster.lateness(of: roster.students[student])
+    }
+    return arrangements
   }
 
   private mutating func addUnmatched() {
@@ -125,25 +145,28 @@ struct Gradebook {
     }
     for attempts in authors {
       let first = rows.count
-      let points = manual?[.init(attempts[0].author)] ?? ManualPoints()
-      _ = add(attempts, of: attempts[0].author.student, lateness: .blank, manual: points)
+      let owner = ManualAssignment.Owner(attempts[0].author)
+      _ = add(
+        attempts, of: attempts[0].author.student, manual?.arrangements(of: owner) ?? Arrangements(),
+        manual: manual?[owner] ?? ManualPoints())
       guard roster != nil else { continue }
       for index in first..<rows.count { rows[index].remarks.append(attempts[0].mismatch ?? "excluded by the settings") }
     }
   }
 
   /// Adds the rows for the submissions of one student, and returns the student's outcome.
-  private mutating func add(_ entries: [Entry], of student: String, lateness: Lateness, manual: ManualPoints) -> Outcome
+  private mutating func add(_ entries: [Entry], of student: String, _ arrangements: Arrangements, manual: ManualPoints)
+    -> Outcome
   {
-    let graded = entries.compactMap(\.grade).sorted { $0.author.isBefore($1.author) }
+    let graded = entries.compactMap(\.grade).map(manual.releasing).sorted { $0.author.isBefore($1.author) }
     let lateAttempts = graded.map(\.author).filter(\.isLate)
     let attempts = graded.map { grade in
-      // If Canvas marks one attempt as late, the roster's lateness applies only to it, and to a file that replaces it.
+      // If Canvas marks one attempt as late, the stated lateness applies only to it, and to a file that replaces it.
       let isLate =
         grade.author.isLate || lateAttempts.contains { !$0.hasSource(of: grade.author) && $0.isBefore(grade.author) }
       return row(
-        grade, of: student, lateness: lateAttempts.isEmpty || isLate ? lateness : .blank, isLate: isLate, manual: manual
-      )
+        grade, of: student, lateAttempts.isEmpty || isLate ? arrangements : Arrangements(), isLate: isLate,
+        manual: manual)
     }
     let choice = AttemptChoice(among: attempts, by: rule)
     if attempts.count > 1 { choices.append((student, choice)) }
@@ -164,7 +187,7 @@ struct Gradebook {
     guard let result = selected.compactMap(\.result).max() else {
       return .review(selected[0].grade?.reviewReason ?? "")
     }
-    if settings.late != nil, lateness == .blank, selected.contains(where: { $0.daysLate > 0 }),
+    if settings.late != nil, selected.contains(where: \.isLatenessAssumed),
       roster == nil || !entries[0].students.isEmpty
     {
       assumedOneDayLate.append(student)
@@ -172,18 +195,23 @@ struct Gradebook {
     return .mark(result)
   }
 
-  private func row(_ grade: SubmissionGrade, of student: String, lateness: Lateness, isLate: Bool, manual: ManualPoints)
-    -> Row
-  {
+  private func row(
+    _ grade: SubmissionGrade, of student: String, _ arrangements: Arrangements, isLate: Bool, manual: ManualPoints
+  ) -> Row {
+    let lateness = arrangements.lateness
     let grace = settings.late?.graceMinutes ?? 0
-    let days = lateness.days(graceMinutes: grace) ?? (isLate ? 1 : 0)
-    let graceRemarks = lateness.days(graceMinutes: 0) ?? 0 > days ? ["the grace period was applied"] : []
+    let overdue = lateness.days(graceMinutes: grace) ?? (isLate ? 1 : 0)
+    let days = max(0, overdue - (arrangements.extensionDays ?? 0))
+    let remarks = [
+      days == 0 ? nil : days == 1 ? "late" : "\(days) days late",
+      lateness.days(graceMinutes: 0) ?? 0 > overdue ? "the grace period was applied" : nil,
+      days < overdue ? arrangements.extensionDays.map { "an extension of \(counted($0, "day")) was applied" } : nil,
+    ]
     let result = manual.adjusting(settings.result(of: grade, with: manual, daysLate: days))
     return Row(
-      student: student, grade: grade,
-      result: grade.reviewReason == nil ? result : nil, daysLate: days,
-      remarks: (days > 0 ? [days == 1 ? "late" : "\(days) days late"] : []) + graceRemarks,
-      lacksGrace: grace > 0 && days > 0 && !lateness.isExact, manual: manual)
+      student: student, grade: grade, result: grade.reviewReason == nil ? result : nil, daysLate: days,
+      remarks: remarks.compactMap(\.self), lacksGrace: grace > 0 && days > 0 && !lateness.isExact,
+      isLatenessAssumed: isLate && lateness == .blank, manual: manual)
   }
 }
 
@@ -194,7 +222,7 @@ extension [Gradebook.Row] {
 
 extension Gradebook.Entry {
   /// The students that the submission's name refers to, without their teammates.
-  var students: Set<Int> { if case .students(let students) = match { students } else { [] } }
+  var students: Set<Int> { match.students }
 
   /// Why the submission matches nobody; nil if it matches, or the settings exclude it.
   var mismatch: String? { if case .unmatched(let reason, _) = match { reason } else { nil } }

@@ -5,21 +5,43 @@ import Foundation
 /// Checks and writes the gradebook of a grade folder.
 struct GradebookWriter {
   let options: GradebookOptions
-  private let settings: GradeSettings
+  let settings: GradeSettings
+  /// Whether a folder without entries in `manual.csv` gets a template.
+  var writesManualTemplate = true
   private let roster: Roster?
+  /// The rosters that these folders were last written with, if they differ, each with the path of its copy.
+  private var previousRosters: [(roster: Roster, path: String)] = []
+  private let questions: [Int: WrittenQuestions]
   private let reports: GradeReports
   /// The folders that are merged into this one.
   private let parts: [GradeReports]
 
   /// Reads the files that the options name.
-  init(_ options: GradebookOptions, labs: [Int], reports: GradeReports, parts: [GradeReports] = []) throws {
+  init(_ options: GradebookOptions, labs: [Lesson], reports: GradeReports, parts: [GradeReports] = [], course: Checkout)
+    throws
+  {
     (self.options, self.reports, self.parts) = (options, reports, parts)
-    let settings = try GradeSettings(options, labs: labs)
+    let settings = try GradeSettings(options, labs: labs.map(\.number))
     self.settings = settings
-    roster = try options.roster.map {
+    questions = Dictionary(uniqueKeysWithValues: labs.map { ($0.number, WrittenQuestions(of: $0, in: course)) })
+    func read(_ path: String) throws -> Roster {
       try Roster(
-        RosterFile(candidate: URL(filePath: $0), settings: settings), settings: settings, points: options.points)
+        RosterFile(candidate: URL(filePath: path), settings: settings), settings: settings, points: options.points)
     }
+    roster = try options.roster.map(read)
+    guard let current = options.roster else { return }
+    for path in try ([reports] + parts).compactMap({ try $0.rosterCopy() })
+    where !FileManager.default.contentsEqual(atPath: path, andPath: current) {
+      // The settings may have changed together with the roster, and then describe only the new one.
+      guard let previous = try? read(path) else { continue }
+      previousRosters.append((previous, path))
+    }
+  }
+
+  /// The students on the roster or, without one, those who have these grades.
+  func studentNames(with grades: [SubmissionGrade]) throws -> StudentNames {
+    let roster = try roster?.withTeams(from: manualFile())
+    return StudentNames(on: roster.map { RosterMatcher($0, authors: []) }, grades: grades)
   }
 
   /// Builds the gradebook. If it cannot be trusted, this prints how the roster was read, and throws.
@@ -34,6 +56,7 @@ struct GradebookWriter {
       grades, ungraded: ungraded, counting: options.attempts, by: settings, of: roster, manual: try manualFile())
     do {
       if !isShard || roster != nil { try gradebook.check(missing: options.missing ?? .keep) }
+      for (previous, path) in previousRosters { try gradebook.requireColumns(of: previous, at: path) }
     } catch let problem as CommandError {
       if roster != nil { terminal.printStatus(RosterReport(gradebook: gradebook).text + "\n") }
       throw CommandError(kind: problem.kind, message: "\(problem.message). No marks were written.")
@@ -51,8 +74,12 @@ struct GradebookWriter {
 
   /// Writes the table, the overview page and the import file, and returns the report on them.
   func write(_ gradebook: Gradebook) throws -> RosterReport {
-    if let file = gradebook.manual?.file { try reports.adopt(file) }
-    try reports.writeOverview(gradebook)
+    if let file = gradebook.manual?.file {
+      try reports.writeManualFile(file.bytes)
+    } else if writesManualTemplate {
+      try reports.writeManualFile(Array(ManualTemplate(gradebook: gradebook).text.utf8))
+    }
+    try reports.writeOverview(gradebook, questions: questions)
     try reports.write(options)
     guard let roster else { return RosterReport(gradebook: gradebook) }
     let file = ImportFile(roster, outcomes: gradebook.outcomes, missing: options.missing ?? .keep)

@@ -18,13 +18,14 @@ struct RosterReport {
 
   private var withoutGrace: String {
     list(
-      "The grace period could not be applied, because only whole days or Canvas's LATE marker are known; use a roster"
-        + " column \"minutes late\"", gradebook.rows.filter { $0.lacksGrace && $0.result != nil }.map(\.student))
+      "The grace period could not be applied, because only whole days or Canvas's LATE marker are known; use a"
+        + " column \"minutes late\" in \(ManualFile.name)",
+      gradebook.rows.filter { $0.lacksGrace && $0.result != nil }.map(\.student))
   }
 
   private var details: String {
     let assumed = list(
-      "Marked LATE by Canvas and counted as 1 day late; a roster column \"days late\" overrides this",
+      "Marked LATE by Canvas and counted as 1 day late; \"days late\" in \(ManualFile.name) overrides this",
       gradebook.assumedOneDayLate)
     guard let roster = gradebook.roster else {
       let ungraded = gradebook.rows.filter { $0.result == nil }.map {
@@ -40,7 +41,7 @@ struct RosterReport {
       [
         summary(of: roster), list("Unmatched submissions, for which no mark was written", unmatched),
         unmatched.isEmpty ? "" : #"To assign a submission, add "submissions": { "NAME": "ID" } to the settings."#,
-        list("Possibly team submissions, matched to one student only; add a \"group\" column for the others", teams),
+        list("Possibly team submissions, matched to one student only; enter the teams in \(ManualFile.name)", teams),
         list("Marks that come from a teammate's submission", sharedMarks(in: roster)), assumed, withoutGrace,
       ] + (written.map { contents(of: $0.file, at: $0.path) } ?? []))
   }
@@ -51,8 +52,14 @@ struct RosterReport {
     let prefix = gradebook.matcher?.repositoryPrefix.map { "; repository names start with \($0.quoted)" } ?? ""
     let sharing = columns.groupsAreTeams ? "members share a submission" : "only for submissions named after a group"
     let hasMarkers = gradebook.entries.contains { $0.author.system == .canvas }
+    let entered = gradebook.manual?.file.rows.map(\.arrangements) ?? []
+    let groups = [
+      entered.contains { $0.team != nil } ? "teams in \(ManualFile.name)" : nil,
+      columns.group.map { "\(headings([$0])); \(sharing)" },
+    ].compactMap(\.self)
     let sources =
-      columns.lateness.map { file.headings[$0].quoted } + (hasMarkers ? ["LATE in Canvas's file names"] : [])
+      (entered.contains { $0.lateness != .blank || $0.extensionDays != nil } ? [ManualFile.name] : [])
+      + columns.lateness.map { file.headings[$0].quoted } + (hasMarkers ? ["LATE in Canvas's file names"] : [])
     let source = sources.isEmpty ? "no column" : sources.joined(separator: ", ")
     let rule = gradebook.settings.late.map {
       "; each day or part of a day costs \($0.percentPerDay.compact) %, up to \($0.maxPercent.compact) %"
@@ -64,7 +71,7 @@ struct RosterReport {
       ("Format", "\(file.format); header on line \(file.table.lines[0])"),
       ("Students", "\(roster.students.count)\(repeated > 0 ? " (\(repeated) listed in several rows)" : "")"),
       ("Identity", headings(columns.identities.map(\.column)) + prefix),
-      ("Groups", columns.group.map { "\(headings([$0])); \(sharing)" } ?? "no column"),
+      ("Groups", groups.isEmpty ? "no column" : groups.joined(separator: ", then ")),
       ("Lateness", source + (rule ?? "; no late rule")),
       ("Results", "\(result.isNew ? "new column " : "")\(result.heading.quoted), out of \(maximum)"),
       (
@@ -77,7 +84,7 @@ struct RosterReport {
 
   /// The students whose mark comes from a teammate's submission.
   private func sharedMarks(in roster: Roster) -> [String] {
-    guard roster.columns.group != nil else { return [] }
+    guard roster.students.contains(where: { !$0.groups.isEmpty }) else { return [] }
     return roster.students.enumerated().compactMap { index, student in
       let own = gradebook.entries.filter { $0.students.contains(index) }.compactMap(\.grade?.digest)
       let selected = gradebook.rows.filter { $0.studentIndex == index }.compactMap(\.grade)

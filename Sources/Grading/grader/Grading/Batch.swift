@@ -104,13 +104,17 @@ final class Batch: Sendable {
     if let previous = earlier[entry.name], previous.digest == digest {
       entry.attempt.received = previous.author.received
     }
-    if var stored = earlier[entry.name], stored.digest == digest, stored.remarks == remarks, !stored.isInconclusive {
-      (stored.attempt, stored.visibility, stored.assignmentPoints) = (
-        entry.attempt, options.visibility, options.gradebook.points
-      )
-      stored.submissionVersion = submission.origin?.version
-      if stored != earlier[entry.name] { try reports.write(reports.unabridged(stored)) }
-      return record(stored, number, isNew: false)
+    if var stored = earlier[entry.name], stored.digest == digest, stored.remarks == remarks, !stored.needsRetry {
+      stored.attempt = entry.attempt
+      stored.visibility = options.visibility
+      stored.assignmentPoints = options.gradebook.points
+      // The student may have tested the same files again, and so have seen another mark.
+      stored.record(submission.origin, by: submissionGrader.plan)
+      guard stored != earlier[entry.name] else { return record(stored, number, isNew: false) }
+      var grade = try reports.unabridged(stored)
+      grade.record(submission.origin, by: submissionGrader.plan)
+      try reports.write(grade)
+      return record(grade.abridged, number, isNew: false)
     }
     // With several submissions, progress is reported as one line per submission.
     var grade = try submissionGrader.grade(submission, at: entry, on: entries.count == 1 ? terminal : .silent)

@@ -30,31 +30,37 @@ struct GradeCommand {
     options.gradebook = try options.gradebook.inheriting(from: reports, on: terminal)
     try options.gradebook.useCourseSettings(
       isNewFolder: stored == nil || reports.readGradebookOptions() == nil, in: context)
-    let writer = try GradebookWriter(options.gradebook, labs: options.labs.map(\.number), reports: reports)
+    let writer = try GradebookWriter(options.gradebook, labs: options.labs, reports: reports, course: context.checkout)
     let scratch = FileManager.default.temporaryDirectory.appending(path: "downloads-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: scratch) }
     let ungraded = try reports.readUngraded(counting: options.gradebook.rule)
-    let all = try recordingArrival(of: listSubmissions(options.gradebook, unpackingInto: scratch), resuming: ungraded)
+    let earlier = reports.readAbridgedGrades()
+    let listed = try listSubmissions(options.gradebook, of: writer.studentNames(with: earlier), unpackingInto: scratch)
+    let all = recordingArrival(of: listed, resuming: ungraded)
     options.rubric = try rubric(with: options.gradebook, for: stored, of: all)
     let entries = options.shard?.part(of: all) ?? all
     try requireSolutions()
     let course = try CourseCopy(of: context.checkout, for: options.labs)
+    try AssignmentCheck(labs: options.labs, ignoredLabs: writer.settings.ignoredLabs, earlier: earlier).check(all) {
+      AssignmentCheck.Contents(of: try submission(for: $0), in: course)
+    }
     let names = Set(all.map(\.name))
     let received =
       ungraded.filter { !names.contains($0.submission) }
       + all.map { ReceivedSubmission($0, isInThisShard: entries.contains($0)) }
     // Refuse an unusable roster now, not after hours of grading.
-    try writer.makeGradebook(
-      reports.readAbridgedGrades(), received: received, isShard: options.shard != nil, on: terminal)
+    try writer.makeGradebook(earlier, received: received, isShard: options.shard != nil, on: terminal)
 
     try lock(reports.makeFolder())
     let folder = Checkout(root: try context.checkout.makeFolder(Workspace.path))
     try lock(folder.root)
     try FolderAccess.require(toReach: context.checkout.root)
     warnAboutIsolation()
-    let plan = try GradingPlan(
+    var plan = try GradingPlan(
       for: options, course: try course.behaviorDigest(with: context.checkout, cache: folder), tools: try .current(),
       stored: reports.gradeFiles.isEmpty ? nil : try reports.readPlan())
+    try plan.recordRevision(of: context.checkout)
+    warnAboutCompiler(of: plan)
     try reports.write(plan)
     try reports.write(received)
     // With few submissions and many shards, some shards are empty.
@@ -65,12 +71,12 @@ struct GradeCommand {
     try grade(batch, by: plan, in: workspace, writer, reports)
   }
 
-  private func listSubmissions(_ gradebook: GradebookOptions, unpackingInto scratch: URL) throws -> [SubmissionList
-    .Entry]
+  private func listSubmissions(_ gradebook: GradebookOptions, of students: StudentNames, unpackingInto scratch: URL)
+    throws -> [SubmissionList.Entry]
   {
     let list = try SubmissionList(
       options.submissions, output: options.output, ignoring: [gradebook.roster, gradebook.settings].compactMap(\.self),
-      counting: gradebook.rule, scratch: scratch)
+      counting: gradebook.rule, students: students, scratch: scratch)
     guard !list.entries.isEmpty else {
       throw CommandError.usage("there are no submissions in \(options.submissions[0])")
     }
@@ -98,17 +104,24 @@ struct GradeCommand {
     throws
     -> Rubric?
   {
-    func origins() -> [SubmissionOrigin?] {
-      entries.map {
-        try? Submission(at: $0.url, and: $0.otherFiles, of: context.checkout, limits: options.archiveLimits).origin
-      }
-    }
+    func origins() -> [SubmissionOrigin?] { entries.map { try? submission(for: $0).origin } }
 
     let choice = RubricChoice(given: options.gradebook, inherited: gradebook, in: context)
     let rubric =
       if let plan { try choice.rubric(for: plan) } else { try choice.rubric(for: options.labs, origins: origins) }
     guard rubric?.onlyUnforgeable == true, options.countsParts else { return rubric }
     throw CommandError.usage("--parts counts the component tests, but the rubric sets \"onlyUnforgeable\"")
+  }
+
+  private func submission(for entry: SubmissionList.Entry) throws -> Submission {
+    try Submission(at: entry.url, and: entry.otherFiles, of: context.checkout, limits: options.archiveLimits)
+  }
+
+  private func warnAboutCompiler(of plan: GradingPlan) {
+    guard let swift = CompilerVersion(parsing: plan.tools.compiler), swift.mismatchNotice != nil else { return }
+    terminal.printStatus(
+      "This is Swift \(swift.version), but students are told that the course is graded with \(Toolchain.pinnedVersion)."
+    )
   }
 
   private func warnAboutIsolation() {

@@ -28,6 +28,8 @@ struct GradingPlan: Codable, Equatable {
   let tools: Tools
   /// Without a rubric, a lab earns the points of the tests that pass without reaching an open hole.
   var rubric: Rubric?
+  /// Where the folder was graded. Plans that differ only in this give the same results.
+  var revision: CourseRevision?
 
   /// The compiler, and the sandbox.
   struct Tools: Codable, Equatable {
@@ -36,7 +38,7 @@ struct GradingPlan: Codable, Equatable {
     let sandbox: Int
 
     static func current() throws -> Tools {
-      Tools(compiler: try Toolchain.find().version(), sandbox: Landlock.version)
+      Tools(compiler: try Toolchain.find().versionDescription(), sandbox: Landlock.version)
     }
   }
 
@@ -86,20 +88,21 @@ extension GradingPlan {
     self.course = course
     self.tools = tools
     seedBase = options.seedBase ?? stored?.seedBase ?? UInt64.random(in: 1_000_000..<1_000_000_000_000)
-    guard let difference = stored?.difference(from: self) else { return }
+    revision = stored?.revision
+    guard let stored, let difference = stored.difference(from: self) else { return }
     let problem =
       "\(options.output) contains grades that were produced with a different \(difference) (see its \(Self.file))"
-    guard stored?.course == course else {
+    guard stored.course == course else {
       throw CommandError.usage(
-        "\(problem).\n\(Self.adviceForOtherTests)\nIf you removed a faulty test, restore it and give it 0 in the rubric."
-      )
+        "\(problem).\(stored.revisionNote)\n\(stored.adviceForOtherTests)\nIf you removed a faulty test, restore it and"
+          + " give it 0 in the rubric.")
     }
-    let canReuseResults = difference == "rubric" && stored?.rubric?.onlyUnforgeable == rubric?.onlyUnforgeable
+    let canReuseResults = difference == "rubric" && stored.rubric?.onlyUnforgeable == rubric?.onlyUnforgeable
     let remedy =
       canReuseResults
       ? "apply the new one with `lab grade merge`, using --settings and a new --output"
       : "grade into a new folder, and compare the two with `lab grade compare`"
-    throw CommandError.usage("\(problem); \(remedy)")
+    throw CommandError.usage("\(problem); \(remedy).\(stored.revisionNote)")
   }
 
   /// Whether another rubric gives the same marks in this plan's labs.
@@ -128,21 +131,18 @@ extension GradingPlan {
     return 1_000_000 + (UInt64(digest, radix: 16) ?? 0) % 1_000_000_000_000
   }
 
+  /// The part of the plan that results depend on.
+  var withoutRevision: GradingPlan {
+    var plan = self
+    plan.revision = nil
+    return plan
+  }
+
   /// A digest of a submission and this plan. Equal digests produce equal test results.
   func digest(of submission: Submission) throws -> String {
     // Other weights need no new test run, so a folder that was marked again keeps its results.
-    var plan = self
+    var plan = withoutRevision
     plan.rubric = rubric.map { _ in Rubric() }
     return SHA256.hexadecimal(of: Array((submission.digest + (try plan.json())).utf8))
-  }
-}
-
-extension Toolchain {
-  /// The compiler's version string.
-  fileprivate func version() throws -> String {
-    guard let version = try ChildProcess.output(of: swift, ["--version"]) else {
-      throw CommandError.environment("`swift --version` failed")
-    }
-    return version.trimmed
   }
 }

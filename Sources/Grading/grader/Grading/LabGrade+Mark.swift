@@ -45,6 +45,11 @@ extension SubmissionGrade {
     return grade
   }
 
-  /// The reasons to review a grade that has a mark: a cap that the student may not have seen, and system functions.
-  var reviewWarnings: [String] { unexpectedCaps + labs.compactMap { lab in lab.doubt.map { "\(lab.name): \($0)" } } }
+  /// The reasons to review a grade: a mark that the student has not seen, and system functions.
+  var reviewWarnings: [String] {
+    gaps.filter { $0.group == nil }.map(\.text) + labs.compactMap { lab in lab.doubt.map { "\(lab.name): \($0)" } }
+  }
+
+  /// The other differences from the marks that the student saw.
+  var explainedGaps: [String] { gaps.filter { $0.group != nil }.map(\.text) }
 }

@@ -30,7 +30,9 @@ extension LabTester {
 
   /// Returns the reference solution's results under this plan and sandbox, and runs the tests if they are not known.
   func referenceResults(on terminal: Terminal) throws -> ReferenceResults {
-    let conditions = ["plan": try plan.json(), "isolation": Isolation.current.description, "user": "\(geteuid())"]
+    let conditions = [
+      "plan": try plan.withoutRevision.json(), "isolation": Isolation.current.description, "user": "\(geteuid())",
+    ]
     let (folder, file) = (Checkout(root: referenceBuild.folder), "results-\(CourseCopy.digest(of: conditions)).json")
     if let cached = try? JSONDecoder().decode(ReferenceResults.self, from: Data(folder.bytes(of: file))) {
       return cached

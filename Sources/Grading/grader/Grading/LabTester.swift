@@ -21,6 +21,8 @@ struct LabTester: Sendable {
   let limits: Limits
   let suite: PointsTable
   let modules: LabModules
+  /// Whether `buildReference` has been called for this target, so that its compiled tests can be reused.
+  var hasReferenceBuild = true
 
   init(of target: GradingTarget, in workspace: Workspace, plan: GradingPlan, limits: Limits) throws {
     (self.target, self.workspace, self.plan, self.limits) = (target, workspace, plan, limits)
@@ -39,11 +41,12 @@ struct LabTester: Sendable {
       var build = LabBuild(of: modules, in: folder, limits: limits)
       return try workspace.guardingSharedFiles {
         do {
-          try build.build(
-            programs, from: workspace.course.addingStarterFiles(files, of: target.submittedLessons),
-            reference: referenceBuild)
+          let sources = workspace.course.addingStarterFiles(files, of: target.submittedLessons)
+          try hasReferenceBuild
+            ? build.build(programs, from: sources, reference: referenceBuild)
+            : build.buildWithoutReuse(programs, from: sources)
         } catch BuildFailure.errors(let output) {
-          try requireWorkingCompiler(for: programs)
+          if hasReferenceBuild { try requireWorkingCompiler(for: programs) }
           return .notCompiled(output)
         } catch BuildFailure.limit(let reason) {
           return .notTested(reason)

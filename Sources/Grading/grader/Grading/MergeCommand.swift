@@ -39,7 +39,10 @@ struct MergeCommand {
     let rubric = try RubricChoice(given: givenOptions, inherited: options, in: context).rubric(for: common)
     let isNewFolder = try reports.readPlan() == nil
     let plan = try common.applying(rubric, isNewFolder: isNewFolder)
-    let writer = try GradebookWriter(options, labs: plan.labs, reports: reports, parts: parts)
+    var writer = try GradebookWriter(
+      options, labs: plan.lessons, reports: reports, parts: parts, course: context.checkout)
+    // The release that can add to an older folder does not know the template's columns.
+    writer.writesManualTemplate = plan.testsVersion == .current
     let stored = Dictionary(reports.readAbridgedGrades().map { ($0.submission, $0) }) { _, last in last }
     let sources = merge(parts, into: reports, stored, options)
     let grades = try sources.map { source in
@@ -67,7 +70,9 @@ struct MergeCommand {
     let common = try reports.readPlan() ?? plans[0]
     for (folder, plan) in zip(folders, plans) {
       guard let difference = common.difference(from: plan) else { continue }
-      throw CommandError.usage("\(folder) was graded with a different \(difference), so it cannot be merged")
+      let other = common.revision.map { " The other grades come from \($0)." } ?? ""
+      throw CommandError.usage(
+        "\(folder) was graded with a different \(difference), so it cannot be merged.\(plan.revisionNote)\(other)")
     }
     return common
   }

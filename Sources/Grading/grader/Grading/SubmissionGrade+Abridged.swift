@@ -4,6 +4,8 @@ struct LabTotals: Codable, Equatable {
   let of: Int
   let isCapped: Bool
   let markNotices: [String]
+  let gap: MarkGap?
+  let hasAnswers: Bool
   let unforgeablePoints: Int
   let unforgeableOf: Int
   /// One name per line. A single string is much smaller and faster to decode than an array.
@@ -19,7 +21,7 @@ extension LabGrade {
     let judged = unforgeable
     return LabTotals(
       exactPoints: exactPoints, of: of, isCapped: mark?.isCapped == true, markNotices: markNotices,
-      unforgeablePoints: judged.points,
+      gap: gap, hasAnswers: answers != nil, unforgeablePoints: judged.points,
       unforgeableOf: judged.of, testNames: tests.map(\.test).joined(separator: "\n"),
       failed: tests.indices.filter { tests[$0].wasRun && !tests[$0].passed },
       notRun: tests.indices.filter { !tests[$0].wasRun })

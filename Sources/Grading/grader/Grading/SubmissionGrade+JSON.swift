@@ -29,7 +29,7 @@ extension SubmissionGrade {
 extension LabGrade {
   private enum Key: String, CodingKey {
     case lesson, title, stack, counts, points, of, tests, remarks, seconds, testsVersion, scaledTo
-    case rubric, mark, publicMark, unforgeable, openHoles, answers, doubt
+    case rubric, mark, publicMark, unforgeable, openHoles, answers, doubt, ownLabs, shown, isHeld
   }
 
   /// What tells the two versions without `testsVersion` apart: the first did not record `isReported`.
@@ -52,12 +52,15 @@ extension LabGrade {
     try fields.encode(testsVersion, forKey: .testsVersion)
     try fields.encodeIfPresent(scaledTo, forKey: .scaledTo)
     try fields.encodeIfPresent(rubric, forKey: .rubric)
-    try fields.encodeIfPresent(mark?.value, forKey: .mark)
-    try fields.encodeIfPresent(publicMark, forKey: .publicMark)
+    try fields.encodeIfPresent(isHeld ? nil : mark?.value, forKey: .mark)
+    try fields.encodeIfPresent(isHeld ? nil : publicMark, forKey: .publicMark)
     if rubric != nil { try fields.encode(unforgeable, forKey: .unforgeable) }
     if !openHoles.isEmpty { try fields.encode(openHoles, forKey: .openHoles) }
     try fields.encodeIfPresent(answers, forKey: .answers)
     try fields.encodeIfPresent(doubt, forKey: .doubt)
+    if !ownLabs.isEmpty { try fields.encode(ownLabs, forKey: .ownLabs) }
+    try fields.encodeIfPresent(shown, forKey: .shown)
+    if isHeld { try fields.encode(isHeld, forKey: .isHeld) }
   }
 
   init(from decoder: any Decoder) throws {
@@ -72,7 +75,10 @@ extension LabGrade {
       rubric: try fields.decodeIfPresent(Rubric.self, forKey: .rubric),
       openHoles: try fields.decodeIfPresent([String].self, forKey: .openHoles) ?? [],
       answers: try fields.decodeIfPresent(String.self, forKey: .answers),
-      doubt: try fields.decodeIfPresent(String.self, forKey: .doubt))
+      doubt: try fields.decodeIfPresent(String.self, forKey: .doubt),
+      ownLabs: try fields.decodeIfPresent([Int].self, forKey: .ownLabs) ?? [],
+      shown: try fields.decodeIfPresent(ShownMark.self, forKey: .shown),
+      isHeld: try fields.decodeIfPresent(Bool.self, forKey: .isHeld) ?? false)
     if let version = try fields.decodeIfPresent(CourseVersion.self, forKey: .testsVersion) {
       testsVersion = version
     } else {

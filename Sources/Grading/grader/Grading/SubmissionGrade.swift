@@ -76,6 +76,12 @@ struct LabGrade: Codable, Equatable {
   var answers: String?
   /// The remark about the `SystemReferences`, if there are any. The student's page does not show it.
   var doubt: String?
+  /// The student's earlier labs that it was built on, because it does not compile on the reference solutions.
+  var ownLabs: [Int] = []
+  /// Nil unless the archive records what `lab submit` showed.
+  var shown: ShownMark?
+  /// Whether it does not compile, but gets no mark before a review, because it may have compiled for the student.
+  var isHeld = false
 
   /// What replaces the tests in an abridged grade.
   var storedTotals: LabTotals?

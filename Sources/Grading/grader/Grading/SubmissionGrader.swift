@@ -20,10 +20,11 @@ struct SubmissionGrader: Sendable {
       (lab.rubric, lab.answers) = (plan.rubric, lab.counts ? submission.answers[lab.lesson] : nil)
       return lab
     }
-    return SubmissionGrade(
+    var result = SubmissionGrade(
       submission: entry.name, digest: try plan.digest(of: submission), labs: labs,
-      remarks: entry.remarks + submission.remarks, attempt: entry.attempt, isolation: .current,
-      submissionVersion: submission.origin?.version)
+      remarks: entry.remarks + submission.remarks, attempt: entry.attempt, isolation: .current)
+    result.record(submission.origin, by: plan)
+    return result
   }
 
   private func grade(
@@ -39,9 +40,15 @@ struct SubmissionGrader: Sendable {
         target.lesson.form(of: ownFiles), of: target.lesson, at: tester.workspace.shared.package)
     }
     let startTime = ContinuousClock.now
-    let labResult: LabTester.LabResult
+    var labResult: LabTester.LabResult
+    var ownLabs: [Lesson] = []
     do {
       labResult = try tester.test(ownFiles, from: seedBase, reference: reference)
+      if case .notCompiled = labResult, target.stack == .reference,
+        let fallback = try tester.testOnEarlierLabs(of: submission, from: seedBase, reference: reference)
+      {
+        (labResult, ownLabs) = fallback
+      }
     } catch let fault as MachineFailure {
       return LabGrade(withheld: target, because: "\(fault.reason). Rerun the command to retry", reference: reference)
     }
@@ -49,6 +56,8 @@ struct SubmissionGrader: Sendable {
       target, labResult, reference: reference, plan: plan,
       remarks: remarks(on: ownFiles, target, tester.workspace.course),
       seconds: (ContinuousClock.now - startTime) / .seconds(1))
+    lab.ownLabs = ownLabs.map(\.number)
+    for index in lab.tests.indices where !ownLabs.isEmpty { lab.tests[index].replay? += CodeSource.ownStack.option }
     let starter = tester.workspace.course.starterFiles(target.lesson, beside: ownFiles)
     let files = starter.merging(submission.files(of: target.lesson)) { $1 }
     lab.openHoles = holes(in: starter).filter(holes(in: files).contains)

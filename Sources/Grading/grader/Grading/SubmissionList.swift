@@ -18,6 +18,9 @@ struct SubmissionList: Equatable {
   /// The file in a Gradescope export that is not a submission.
   static let gradescopeMetadata = "submission_metadata.yml"
 
+  /// The start of the remark on a superseded attempt. Stored grades contain it, so it must not change.
+  static let skippedAttempt = "skipped the earlier submission"
+
   private(set) var entries: [Entry] = []
   /// The class downloads that were unpacked.
   private(set) var downloads: [URL] = []
@@ -28,9 +31,11 @@ struct SubmissionList: Equatable {
   ///
   /// - Parameters:
   ///   - ignoring: the paths of the roster and the settings, which may be among the submissions.
+  ///   - students: an archive or folder that is named after one of them is always a single submission.
   ///   - scratch: a folder into which class downloads are unpacked. The caller removes it.
   init(
-    _ operands: [String], output: String, ignoring: [String] = [], counting rule: AttemptRule = .latest, scratch: URL
+    _ operands: [String], output: String, ignoring: [String] = [], counting rule: AttemptRule = .latest,
+    students: StudentNames = StudentNames(), scratch: URL
   ) throws {
     let output = Self.canonicalPath(of: URL(filePath: output))
     var found: [URL] = []
@@ -42,11 +47,11 @@ struct SubmissionList: Equatable {
       guard Self.canonicalPath(of: url) != output else {
         throw CommandError.usage("--output must be a separate folder, but \(operand) contains the submissions")
       }
-      found += Self.submissions(in: url, without: output, isAlone: operands.count == 1) ?? [url]
+      found += Self.submissions(in: url, without: output, of: students, isAlone: operands.count == 1) ?? [url]
     }
     let ignored = ignoring.map { Self.canonicalPath(of: URL(filePath: $0)) }
     found.removeAll { ignored.contains(Self.canonicalPath(of: $0)) || $0.lastPathComponent == Self.gradescopeMetadata }
-    let uploads = Self.withoutDownloads(try unpackingDownloads(found, into: scratch))
+    let uploads = Self.withoutDownloads(try unpackingDownloads(found, of: students, into: scratch), of: students)
     try Self.checkEncodings(of: uploads)
     try Self.checkCanvasIDs(of: uploads)
     entries = Self.entries(of: uploads)
@@ -63,10 +68,14 @@ struct SubmissionList: Equatable {
   ///
   /// A folder that contains only one subfolder is normally an archive that was unpacked under the student's name. If it
   /// is the only operand, it is treated as a class folder with one submission.
-  private static func submissions(in folder: URL, without output: String, isAlone: Bool = false) -> [URL]? {
+  private static func submissions(
+    in folder: URL, without output: String, of students: StudentNames, isAlone: Bool = false
+  ) -> [URL]? {
     // Some learning systems create one folder per student. Names inside it are chosen by the student, so they are not
     // trusted to identify anyone.
-    guard UploadName(folder.lastPathComponent)?.file.isEmpty != true else { return nil }
+    guard UploadName(folder.lastPathComponent)?.file.isEmpty != true, !students.contains(nameOf: folder) else {
+      return nil
+    }
     let names = folder.visibleNames
     let lessons = Lesson.all.map { String($0.labFolder.dropFirst("Labs/".count)) }
     let isCourse = names.contains { ["Labs", "Package.swift"].contains($0) || lessons.contains($0) }
@@ -75,7 +84,7 @@ struct SubmissionList: Equatable {
     let urls = names.map { folder.appending(path: $0) }.filter { canonicalPath(of: $0) != output }
     guard urls.count == 1 else { return urls }
     guard urls[0].isFolder else { return isAlone ? urls : nil }
-    return submissions(in: urls[0], without: output) ?? (isAlone ? urls : nil)
+    return submissions(in: urls[0], without: output, of: students) ?? (isAlone ? urls : nil)
   }
 
   /// The canonical path, with symbolic links resolved.
@@ -87,10 +96,11 @@ struct SubmissionList: Equatable {
 extension SubmissionList {
   /// Replaces class downloads with their contents. An archive that is passed together with other submissions is treated
   /// as a student's, regardless of the names in it.
-  private mutating func unpackingDownloads(_ found: [URL], into scratch: URL) throws -> [URL] {
+  private mutating func unpackingDownloads(_ found: [URL], of students: StudentNames, into scratch: URL) throws -> [URL]
+  {
     var archives: [ClassDownload] = []
     for url in found {
-      guard let archive = ClassDownload(at: url) else { return found }
+      guard !students.contains(nameOf: url), let archive = ClassDownload(at: url) else { return found }
       archives.append(archive)
     }
     downloads = found
@@ -98,16 +108,18 @@ extension SubmissionList {
       let folder = scratch.appending(path: "\(index)/\(Submission.name(of: found[index]))")
       try archives[index].unpack(into: folder)
       let contents = folder.visibleEntries
-      let isWrapped = contents.count == 1 && contents[0].isFolder && UploadName(contents[0].lastPathComponent) == nil
+      let isWrapped =
+        contents.count == 1 && contents[0].isFolder && UploadName(contents[0].lastPathComponent) == nil
+        && !students.contains(nameOf: contents[0])
       return isWrapped ? contents[0].visibleEntries : contents
     }
   }
 
   /// Replaces unpacked class downloads with their contents. If any other folder is present, all folders are treated as
   /// students' folders, whose contents have untrusted names.
-  private static func withoutDownloads(_ found: [URL]) -> [URL] {
+  private static func withoutDownloads(_ found: [URL], of students: StudentNames) -> [URL] {
     let folders = found.filter { $0.isFolder && UploadName($0.lastPathComponent) == nil }
-    guard folders.allSatisfy(\.isDownload) else { return found }
+    guard folders.allSatisfy({ $0.isDownload && !students.contains(nameOf: $0) }) else { return found }
     return found.flatMap { folders.contains($0) ? $0.visibleEntries : [$0] }
   }
 
@@ -151,7 +163,9 @@ extension SubmissionList.Entry {
     return isCopy ? other.url.path < url.path : other.attempt.isBefore(attempt)
   }
 
-  fileprivate var remarksIfSkipped: [String] { remarks + ["skipped the earlier submission \(pathSuffix(2).printable)"] }
+  fileprivate var remarksIfSkipped: [String] {
+    remarks + ["\(SubmissionList.skippedAttempt) \(pathSuffix(2).printable)"]
+  }
 
   fileprivate mutating func rename(_ new: String) { (name, attempt) = (new, attempt.renamed(new)) }
 

@@ -3,21 +3,27 @@ import Course
 import Foundation
 
 extension GradeReports {
-  /// The folder's manual points; nil if it has none.
+  /// What the instructor has entered in this folder; nil if it has no file, or only the template.
   func readManualFile(encoding: String?) throws -> ManualFile? {
     let path = output.url(ManualFile.name).relativePath
     let names = (try? FileManager.default.contentsOfDirectory(atPath: output.root.path)) ?? []
     if names.contains(ManualFile.name) {
-      return try ManualFile(output.bytes(of: ManualFile.name), at: path, encoding: encoding)
+      let file = try ManualFile(output.bytes(of: ManualFile.name), at: path, encoding: encoding)
+      if !file.isTemplate { return file }
     }
     let lookAlike = /(?i)manual(\.csv)?\.(csv|tsv|txt|xlsx?|ods|numbers)/
-    guard let other = names.sorted().first(where: { $0.wholeMatch(of: lookAlike) != nil }) else { return nil }
+    guard let other = names.sorted().first(where: { $0 != ManualFile.name && $0.wholeMatch(of: lookAlike) != nil })
+    else { return nil }
     throw CommandError.usage("the points in \(other) would be ignored; save them as CSV in \(path)")
   }
 
-  /// Copies the file of a merged folder, unless this folder has its own.
-  func adopt(_ file: ManualFile) throws {
-    guard !output.exists(ManualFile.name) else { return }
-    try Data(file.bytes).write(to: output.url(ManualFile.name), options: .atomic)
+  /// Writes `manual.csv`, unless something has been entered in it.
+  func writeManualFile(_ bytes: [UInt8]) throws {
+    // The instructor may have saved the file since it was read.
+    if output.exists(ManualFile.name) {
+      let current = try output.bytes(of: ManualFile.name)
+      guard current != bytes, (try? ManualFile(current, at: ""))?.isTemplate == true else { return }
+    }
+    try Data(bytes).write(to: output.makeFolder(".").appending(path: ManualFile.name), options: .atomic)
   }
 }

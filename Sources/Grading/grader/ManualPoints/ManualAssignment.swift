@@ -15,29 +15,24 @@ struct ManualAssignment {
   /// A message for each row that cannot be assigned.
   private(set) var problems: [String] = []
   private var rows: [Owner: [ManualFile.Row]] = [:]
-  private let matcher: RosterMatcher?
-  /// The owners of each submission, by its name, author and account, first as written and then as keys.
-  private var exact: [String: Set<Set<Owner>>] = [:]
-  private var loose: [String: Set<Set<Owner>>] = [:]
+  private var arrangements: [Owner: Arrangements] = [:]
 
   init(_ file: ManualFile, entries: [Gradebook.Entry], matcher: RosterMatcher?) {
-    (self.file, self.matcher) = (file, matcher)
-    for entry in entries {
-      let owners = entry.students.isEmpty ? [Owner(entry.author)] : Set(entry.students.map(Owner.student))
-      exact[entry.name, default: []].insert(owners)
-      for case let name? in [entry.author.student, entry.author.account] {
-        exact[name, default: []].insert(owners)
-        loose[Self.key(of: name), default: []].insert(owners)
-      }
-    }
+    self.file = file
+    let owners = ManualOwners(entries: entries, matcher: matcher)
     for row in file.rows {
       do throws(Unreadable) {
-        for owner in try owners(named: row.student) { try add(row, to: owner) }
+        for owner in try owners.owners(named: row.student) { try add(row, to: owner) }
+        if row.arrangements.team != nil, matcher?.match(name: row.student).students.isEmpty != false {
+          throw Unreadable("has a team, which needs a name or ID from a --roster")
+        }
       } catch {
         problems.append("\(file.path), line \(row.line): \(row.student.quoted) \(error.reason)")
       }
     }
   }
+
+  func arrangements(of owner: Owner) -> Arrangements { arrangements[owner] ?? Arrangements() }
 
   subscript(owner: Owner) -> ManualPoints {
     let all = rows[owner, default: []].map(\.points)
@@ -45,26 +40,6 @@ struct ManualAssignment {
       answers: all.compactMap(\.answers).first, maxAnswers: file.maxAnswers,
       adjustment: all.compactMap(\.adjustment).first,
       comment: all.map(\.comment).filter { !$0.isEmpty }.joined(separator: "\n"))
-  }
-
-  /// Punctuation stays significant, because `a_one` and `aone` are two accounts.
-  private static func key(of name: String) -> String { name.isDigits ? name.identifierKey : name.lowercased() }
-
-  private func owners(named name: String) throws(Unreadable) -> Set<Owner> {
-    var matches = exact[name] ?? loose[Self.key(of: name)] ?? []
-    switch matcher?.match(name: name) {
-    case .students(let students):
-      let owners = Set(students.map(Owner.student))
-      matches = matches.filter { !$0.isSubset(of: owners) }.union([owners])
-    case .unmatched(let reason, let candidates) where !candidates.isEmpty:
-      throw Unreadable("is \(reason); use an ID")
-    default: break
-    }
-    guard let owners = matches.first else {
-      throw Unreadable("matches no student or submission; use an ID, or a name from \(GradeReports.tableFile)")
-    }
-    guard matches.count == 1 else { throw Unreadable("is ambiguous; use an ID or the submission's name") }
-    return owners
   }
 
   /// A student can have several rows, such as the team's answers and their own adjustment, unless they overlap.
@@ -75,6 +50,10 @@ struct ManualAssignment {
         throw Unreadable("already has points on line \(other.line); combine the rows")
       }
     }
+    guard let combined = arrangements(of: owner).combined(with: row.arrangements) else {
+      throw Unreadable("already has a lateness, extension or team on an earlier line; combine the rows")
+    }
+    arrangements[owner] = combined
     rows[owner, default: []].append(row)
   }
 }

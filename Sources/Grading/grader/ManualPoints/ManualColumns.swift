@@ -3,7 +3,7 @@ import Console
 /// The header of `manual.csv`. Unknown headings are refused, because a misspelled one would lose points silently.
 struct ManualColumns {
   enum Role: String {
-    case student, answers, adjustment, comment, notes
+    case student, answers, adjustment, comment, notes, lateness, `extension`, team
 
     init?(heading: String) {
       let identities = [
@@ -12,21 +12,31 @@ struct ManualColumns {
       switch heading.key {
       case "adjustment", "adjustments": self = .adjustment
       case "comment", "comments": self = .comment
-      case "note", "notes": self = .notes
+      case "note", "notes", "nameignored": self = .notes
+      case "extension", "extensions", "extensiondays": self = .extension
+      case "team", "group": self = .team
       case let key where key.hasPrefix("answers") || key.hasPrefix("writtenanswers"): self = .answers
       case let key where identities.contains { $0.contains(key) }: self = .student
+      case _ where Lateness.isHeading(heading): self = .lateness
       default: return nil
       }
     }
   }
 
-  static let example = "student,answers (max 10),adjustment,comment"
+  static let example = "student,answers (max 10),adjustment,comment,days late,extension (days),team"
+  /// The heading of the answers in a new file. They count once the instructor has replaced the N.
+  static let unsetAnswers = "answers (max N)"
+
+  /// The columns that hold numbers.
+  static let numeric: [Role?] = [.answers, .adjustment, .lateness, .extension]
 
   /// Nil for a column without a heading.
   let roles: [Role?]
   private(set) var maxAnswers: Double?
+  private let headings: [String]
 
   init(_ headings: [String]) throws(Unreadable) {
+    self.headings = headings
     roles = headings.map(Role.init(heading:))
     for (index, heading) in headings.enumerated() where !heading.trimmed.isEmpty {
       guard let role = roles[index] else {
@@ -35,7 +45,7 @@ struct ManualColumns {
       guard role == .notes || roles.firstIndex(of: role) == index else {
         throw Unreadable("\(heading.quoted) is a second \(role.rawValue) column; remove one, or name it \"notes\"")
       }
-      guard role == .answers else { continue }
+      guard role == .answers, heading.key != Self.unsetAnswers.key else { continue }
       guard let text = ResultHeading(heading).maximum, !text.mayGroupThousands, let max = text.number, max > 0 else {
         throw Unreadable("\(heading.quoted) must state its maximum, as in \"answers (max 10)\"")
       }
@@ -55,6 +65,9 @@ struct ManualColumns {
     let points = ManualPoints(
       answers: try number(.answers, in: row), maxAnswers: maxAnswers, adjustment: try number(.adjustment, in: row),
       comment: cell(.comment, in: row).withLineFeeds)
+    if points.answers != nil, maxAnswers == nil {
+      throw Unreadable("the answers have points, but no maximum; replace the N in \(Self.unsetAnswers.quoted)")
+    }
     if let answers = points.answers, let maxAnswers, !(0...maxAnswers).contains(answers) {
       throw Unreadable("answers must be from 0 to \(maxAnswers.compact), not \(cell(.answers, in: row).quoted)")
     }
@@ -62,6 +75,25 @@ struct ManualColumns {
       throw Unreadable("an adjustment must be from -100 to 100, not \(cell(.adjustment, in: row).quoted)")
     }
     return points
+  }
+
+  func arrangements(in row: [String]) throws(Unreadable) -> Arrangements {
+    var arrangements = Arrangements()
+    if let column = roles.firstIndex(of: .lateness) {
+      let text = cell(.lateness, in: row)
+      arrangements.lateness = Lateness(text, heading: headings[column])
+      if case .unknown(let reason) = arrangements.lateness { throw Unreadable("the lateness \(text.quoted) \(reason)") }
+    }
+    let days = cell(.extension, in: row)
+    if !days.isBlank {
+      guard case .days(let count) = Lateness(days, heading: "days"), count > 0 || days.number == 0 else {
+        throw Unreadable("expected a whole number of days, or an empty cell, for the extension; found \(days.quoted)")
+      }
+      arrangements.extensionDays = count > 0 ? count : nil
+    }
+    let team = cell(.team, in: row)
+    arrangements.team = team.isEmpty ? nil : team
+    return arrangements
   }
 
   private func number(_ role: Role, in row: [String]) throws(Unreadable) -> Double? {
@@ -80,7 +112,7 @@ struct ManualColumns {
 
   /// An unquoted `7,5` is two cells. It shows in the length of the row, or as a number in a column for text.
   private func checkDecimalCommas(in row: [String]) throws(Unreadable) {
-    for index in roles.indices where [.answers, .adjustment].contains(roles[index]) && index + 1 < row.count {
+    for index in roles.indices where Self.numeric.contains(roles[index]) && index + 1 < row.count {
       guard row[index].trimmed.drop(while: "+-−".contains).isDigits, row[index + 1].isDigits,
         row.count != roles.count || roles[index + 1] == .comment
       else { continue }

@@ -1,11 +1,13 @@
 import Console
 
-/// A grade folder's `manual.csv`, in which the instructor enters points. The grader never changes it.
+/// A grade folder's `manual.csv`, in which the instructor enters points, extensions and teams. Once anything is
+/// entered, the grader never changes it.
 struct ManualFile {
   struct Row {
     let line: Int
     let student: String
     let points: ManualPoints
+    var arrangements = Arrangements()
   }
 
   static let name = "manual.csv"
@@ -19,6 +21,8 @@ struct ManualFile {
   private(set) var maxAnswers: Double?
   /// The rows in which something is entered.
   private(set) var rows: [Row] = []
+  /// Whether the file is a `ManualTemplate` in which nothing has been entered, not even a note.
+  private(set) var isTemplate = false
 
   init(_ bytes: [UInt8], at path: String, encoding: String? = nil) throws {
     (self.path, self.bytes) = (path, bytes)
@@ -31,16 +35,21 @@ struct ManualFile {
       line = table.lines[header]
       let columns = try ManualColumns(table.rows[header])
       maxAnswers = columns.maxAnswers
+      isTemplate = ManualTemplate.matches(table)
       for (index, row) in table.rows.enumerated() where row != table.rows[header] {
         line = table.lines[index]
         // Titles are skipped, but sorting a sheet can also move students above the header.
-        if index < header, [.answers, .adjustment].allSatisfy({ columns.cell($0, in: row).number == nil }) { continue }
-        let student = columns.cell(.student, in: row)
-        guard !student.contains(where: ";\t".contains) else { throw Unreadable("use the header's separator") }
+        let hasNumber = ManualColumns.numeric.compactMap(\.self).contains { columns.cell($0, in: row).number != nil }
+        if index < header, !hasNumber, columns.cell(.team, in: row).isEmpty { continue }
+        let student = ManualTemplate.unescaped(columns.cell(.student, in: row))
+        guard row.count >= columns.roles.count || !student.contains(where: ";\t".contains) else {
+          throw Unreadable("use the header's separator")
+        }
         let points = try columns.points(in: row, separator: table.separator)
-        guard !points.isBlank || row.count == 1 else { continue }
+        let arrangements = try columns.arrangements(in: row)
+        guard !points.isBlank || !arrangements.isBlank || row.count == 1 else { continue }
         guard !student.isEmpty else { throw Unreadable("the student is missing") }
-        rows.append(Row(line: table.lines[index], student: student, points: points))
+        rows.append(Row(line: table.lines[index], student: student, points: points, arrangements: arrangements))
       }
     } catch {
       throw CommandError.usage("\(path)\(line.map { ", line \($0)" } ?? ""): \(error.reason)")
@@ -74,7 +83,9 @@ struct ManualFile {
   /// Refuses to use this file instead of another one if that would lose anything.
   func requireContents(of other: ManualFile) throws {
     guard bytes != other.bytes else { return }
-    let lost = other.rows.first { row in !rows.contains { $0.student == row.student && $0.points == row.points } }
+    let lost = other.rows.first { row in
+      !rows.contains { $0.student == row.student && $0.points == row.points && $0.arrangements == row.arrangements }
+    }
     guard lost != nil || other.maxAnswers != nil && other.maxAnswers != maxAnswers else { return }
     throw CommandError.usage(
       "\(other.path)\(lost.map { ", line \($0.line)," } ?? "") differs from \(path); combine them in one of the"

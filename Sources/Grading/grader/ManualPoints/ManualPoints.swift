@@ -24,6 +24,9 @@ struct ManualPoints: Encodable, Equatable {
   /// Applies the adjustment. Learning systems may reject a mark that is negative or above the maximum.
   func adjusting(_ percent: Double) -> Double { adjustment.map { min(100, max(0, percent + $0)) } ?? percent }
 
+  /// An adjustment, even of 0, is the instructor's decision about a lab that was held for review.
+  func releasing(_ grade: SubmissionGrade) -> SubmissionGrade { adjustment == nil ? grade : grade.released }
+
   var answersText: String? {
     maxAnswers.map { max in answers.map { "\($0.compact) of \(max.compact) points" } ?? "not marked yet" }
   }

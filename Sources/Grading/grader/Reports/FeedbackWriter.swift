@@ -15,12 +15,15 @@ struct FeedbackWriter {
     let weights: [Int: Double]
     let lateRule: [Double?]
     let upload: FeedbackUpload?
+    /// The CRC-32 of the written questions, by which the answers are divided.
+    let questions: UInt32
   }
 
   private struct CacheEntry: Codable {
     let inputs: String
     /// The CRC-32 of the file for upload.
     let checksum: UInt32
+    let answers: [Int: WrittenAnswers]
   }
 
   private typealias Member = (path: String, source: String, checksum: UInt32)
@@ -29,19 +32,33 @@ struct FeedbackWriter {
 
   let gradebook: Gradebook
   let reports: GradeReports
+  /// The written questions, by lab number.
+  let questions: [Int: WrittenQuestions]
+  private let questionsChecksum: UInt32
 
   private var output: Checkout { reports.output }
 
-  func write() throws {
+  init(gradebook: Gradebook, reports: GradeReports, questions: [Int: WrittenQuestions]) {
+    self.gradebook = gradebook
+    self.reports = reports
+    self.questions = questions
+    questionsChecksum = CRC32.of(Array(questions.sorted { $0.key < $1.key }.flatMap(\.value.lines).joined().utf8))
+  }
+
+  /// Returns the written answers, by submission and lab.
+  func write() throws -> [String: [Int: WrittenAnswers]] {
     let (rows, uploads) = (Dictionary(grouping: gradebook.rows, by: \.grade?.submission), gradebook.uploads)
     var members: [FeedbackUpload.Service: [Member]] = [:]
+    var answers: [String: [Int: WrittenAnswers]] = [:]
     for grade in gradebook.entries.compactMap(\.grade) {
       let (folder, upload) = (GradeReports.folder(of: grade.submission), uploads[grade.submission])
-      let checksum = try update(grade, rows[grade.submission] ?? [], upload, in: folder).checksum
+      let entry = try update(grade, rows[grade.submission] ?? [], upload, in: folder)
+      answers[grade.submission] = entry.answers
       guard let upload else { continue }
-      members[upload.service, default: []].append((upload.path, "\(folder)/\(Self.uploadFile)", checksum))
+      members[upload.service, default: []].append((upload.path, "\(folder)/\(Self.uploadFile)", entry.checksum))
     }
     for service in FeedbackUpload.Service.allCases { try pack(members[service] ?? [], as: service.archive) }
+    return answers
   }
 
   private func update(
@@ -51,14 +68,16 @@ struct FeedbackWriter {
     let inputs = try Inputs(
       author: grade.author, students: rows.map(\.student), results: rows.map(\.result), daysLate: rows.map(\.daysLate),
       manual: rows.map(\.manual), weights: settings.weights,
-      lateRule: [settings.late?.percentPerDay, settings.late?.maxPercent], upload: upload
+      lateRule: [settings.late?.percentPerDay, settings.late?.maxPercent], upload: upload, questions: questionsChecksum
     ).jsonLine()
     let cache = ReportCache<CacheEntry>(
       folder: "\(output.root.path)/\(folder)", name: ".page.cache",
       files: [GradeReports.gradeFile, "index.html", "results.json", Self.uploadFile])
     if let cacheEntry = cache.read(), cacheEntry.inputs == inputs { return cacheEntry }
 
-    let page = GradePage(grade: try reports.unabridged(grade).withoutHiddenDetails, rows: rows, settings: settings)
+    var full = try reports.unabridged(grade).withoutHiddenDetails
+    if !rows.isEmpty, rows.allSatisfy({ $0.manual.adjustment != nil }) { full = full.released }
+    let page = GradePage(grade: full, rows: rows, settings: settings)
     let html = page.html
     try output.write(html, to: "\(folder)/index.html")
     // The file has one score, so it cannot include points that differ within a team.
@@ -67,10 +86,17 @@ struct FeedbackWriter {
     try output.write(results.json() + "\n", to: "\(folder)/results.json")
     let bytes = try upload?.contents(page: page.redacted?.html ?? html)
     if let bytes { try Data(bytes).write(to: output.url("\(folder)/\(Self.uploadFile)"), options: .atomic) }
-    let cacheEntry = CacheEntry(inputs: inputs, checksum: CRC32.of(bytes ?? []))
+    let cacheEntry = CacheEntry(inputs: inputs, checksum: CRC32.of(bytes ?? []), answers: answers(in: full))
     reports.cacheGrade(in: "\(folder)/\(GradeReports.gradeFile)")
     cache.write(cacheEntry)
     return cacheEntry
+  }
+
+  private func answers(in grade: SubmissionGrade) -> [Int: WrittenAnswers] {
+    grade.labs.reduce(into: [:]) { answers, lab in
+      guard let text = lab.answers else { return }
+      answers[lab.lesson] = questions[lab.lesson]?.answers(in: text.excerpt(of: AnswersPage.maxLength))
+    }
   }
 
   /// Replaces an archive. An outdated or partial one must never be left under its name.

@@ -25,8 +25,14 @@ extension LabGrade {
     let holes = "\(counted(openHoles.count, "hole is", "holes are")) not filled: \(listed(openHoles))."
     return [
       openHoles.isEmpty ? nil : holes, mark?.capNotice,
+      ownLabsPhrase.map { "It does not compile on the reference solutions, so it was \($0)." },
       publicMark.flatMap { $0 == points ? nil : "Without the hidden tests, the mark would be \($0)." },
     ].compactMap(\.self)
+  }
+
+  /// Names the student's earlier labs, if the lab had to be built on them.
+  var ownLabsPhrase: String? {
+    ownLabs.isEmpty ? nil : "built on the submission's own \(ownLabs.count == 1 ? "lab" : "labs") \(listed(ownLabs))"
   }
 
   /// Whether any of its tests was run.
@@ -59,9 +65,11 @@ extension SubmissionGrade {
   /// The items that the instructor should review: the remarks, and the labs whose grading was stopped.
   var reviewItems: [String] {
     let stopped = labs.filter { if case .stopped = $0.state { true } else { false } }
-    // The summary states once if a whole folder comes from older tests.
-    return reviewWarnings + allRemarks.filter { !$0.hasSuffix(LabGrade.olderTests) }
-      + stopped.map { "\($0.name): \($0.outcome)" }
+    // Resubmitting is ordinary, and the summary states once if a whole folder comes from older tests.
+    let remarks = allRemarks.filter {
+      !$0.hasPrefix(SubmissionList.skippedAttempt) && !$0.hasSuffix(LabGrade.olderTests)
+    }
+    return reviewWarnings + remarks + stopped.map { "\($0.name): \($0.outcome)" }
   }
 
   var seconds: Double { labs.reduce(0) { $0 + $1.seconds } }

@@ -93,7 +93,8 @@ struct GradePage {
 
   /// Describes which implementation of the earlier lessons the lab was built on.
   private func stackDescription(of lab: LabGrade) -> String {
-    switch lab.stack {
+    if let phrase = lab.ownLabsPhrase { return ", \(phrase)" }
+    return switch lab.stack {
     case .own: ", built on the submission's own earlier labs"
     case .reference:
       Lesson.all.contains { $0.number == lab.lesson && $0.requires.isEmpty }

@@ -36,11 +36,16 @@ struct GradeReports: Sendable {
     cacheGrade(in: "\(folder)/\(Self.gradeFile)")
   }
 
-  /// Writes the table and the page of the class, each student's final feedback, and the archives for upload.
-  func writeOverview(_ gradebook: Gradebook) throws {
+  /// Writes the table and the pages of the class, each student's final feedback, and the archives for upload.
+  ///
+  /// - Parameter questions: the written questions, by lab number.
+  func writeOverview(_ gradebook: Gradebook, questions: [Int: WrittenQuestions] = [:]) throws {
     try output.write(GradeTable(gradebook: gradebook).csv, to: Self.tableFile)
     try output.write(OverviewPage(gradebook: gradebook).html, to: Self.overviewFile)
-    try FeedbackWriter(gradebook: gradebook, reports: self).write()
+    let answers = try FeedbackWriter(gradebook: gradebook, reports: self, questions: questions).write()
+    try output.write(
+      AnswersPage(gradebook: gradebook, questions: questions.mapValues(\.texts), answers: answers).html,
+      to: AnswersPage.file)
   }
 
   /// Writes the import file, and returns its path.
@@ -84,6 +89,14 @@ struct GradeReports: Sendable {
     options.roster = options.roster.map { existing($0, "roster") }
     options.settings = options.settings.map { existing($0, "settings") }
     return options
+  }
+
+  /// The path of the folder's copy of the roster that it was last written with; nil if it has none.
+  func rosterCopy() throws -> String? {
+    let options: GradebookOptions? = try read(Self.optionsFile)
+    return options?.roster.map { Self.copy(of: $0, "roster") }.flatMap {
+      output.exists($0) ? output.url($0).relativePath : nil
+    }
   }
 
   private static func copy(of path: String, _ role: String) -> String {

@@ -5,6 +5,8 @@ struct GradeSummary {
   let terminal: Terminal
 
   private static let columns = 120
+  /// An item for review may take several rows, because it ends with its cause.
+  private static let maxItemLength = 4 * columns
 
   /// The progress line for a graded submission.
   func line(_ grade: SubmissionGrade, number: Int, of total: Int) -> String {
@@ -21,7 +23,8 @@ struct GradeSummary {
       return totals.failed.filter(names.indices.contains).map { names[$0] }
     }
     let tests = failed.isEmpty ? [] : ["\(counted(failed.count, "test")) failed: \(failed.joined(separator: ", "))"]
-    return (state + tests).joined(separator: "; ")
+    let stacks = grade.labs.compactMap { lab in lab.ownLabsPhrase.map { "\(lab.name): \($0)" } }
+    return (state + stacks + tests).joined(separator: "; ")
   }
 
   /// The summary that is printed after the last submission.
@@ -31,30 +34,42 @@ struct GradeSummary {
       terminal.styled(statistics.average, .bold) + ".",
       list("Most frequently failed tests:", statistics.mostFailed.map(\.description)),
       list("Needs review:", reviewItems(grades)),
-      olderSubmissions(grades),
+      list("Other differences from what the students saw (\(GradeReports.tableFile) has each):", gapGroups(grades)),
+      rareLabs(grades),
     ].filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 
-  private func olderSubmissions(_ grades: [SubmissionGrade]) -> String {
-    let count = grades.count { !$0.labsFailingNewerTests.isEmpty }
-    guard count > 0 else { return "" }
-    return """
-      \(counted(count, "submission")) from an older version of the course lost points, possibly in tests that it lacked.
-      To give the marks that the students saw, grade with that version, or enter adjustments in \(ManualFile.name).
-      """
+  /// One line for each cause of gaps that need no decision.
+  private func gapGroups(_ grades: [SubmissionGrade]) -> [String] {
+    var names: [String: [String]] = [:]
+    for grade in grades {
+      for group in Set(grade.gaps.compactMap(\.group)) { names[group, default: []].append(grade.displayName) }
+    }
+    return names.sorted { $0.key < $1.key }.map { "\(counted($1.count, "submission")) \($0): \(shortList($1))" }
+  }
+
+  /// Warns about each lab that most of a class lacks, since it may not have been assigned.
+  private func rareLabs(_ grades: [SubmissionGrade]) -> String {
+    LabColumn.columns(of: grades).filter { $0.stack == .reference && grades.count > 1 }.compactMap { column in
+      let count = grades.count { column.lab(of: $0)?.state == .missing }
+      guard 2 * count > grades.count else { return nil }
+      return "\(count) of \(grades.count) submissions lack \(column.name). Check that --labs lists what you assigned."
+    }.joined(separator: "\n")
   }
 
   private func list(_ heading: String, _ items: [String]) -> String {
-    items.isEmpty ? "" : ([heading] + items.map { "  \($0)".shortened(to: Self.columns) }).joined(separator: "\n")
+    items.isEmpty ? "" : ([heading] + items.map { "  \($0)".shortened(to: Self.maxItemLength) }).joined(separator: "\n")
   }
 
-  /// One line for each remark that needs the instructor's attention.
+  /// One line for each remark that needs the instructor's attention, or for all submissions if many share it.
   private func reviewItems(_ grades: [SubmissionGrade]) -> [String] {
-    let flagged = grades.filter { !$0.reviewItems.isEmpty }
-    let width = flagged.map(\.displayName.count).max() ?? 0
-    return flagged.flatMap { grade in
-      grade.reviewItems.map { "\(grade.displayName.padded(to: width))  \($0.singleLine)" }
-    }
+    let items = grades.flatMap { grade in grade.reviewItems.map { (name: grade.displayName, text: $0.singleLine) } }
+    let remarks = Set(grades.flatMap(\.allRemarks))
+    let shared = Dictionary(grouping: items, by: \.text).filter { $0.value.count > 3 && remarks.contains($0.key) }
+    let individual = items.filter { shared[$0.text] == nil }
+    let width = individual.map(\.name.count).max() ?? 0
+    return individual.map { "\($0.name.padded(to: width))  \($0.text)" }
+      + shared.sorted { $0.key < $1.key }.map { "\(shortList($1.map(\.name))): \($0)" }
   }
 }
 

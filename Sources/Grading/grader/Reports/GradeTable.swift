@@ -50,7 +50,7 @@ struct GradeTable {
     }
     let judged = grade.labs.filter(\.counts).map(\.totals)
     let points = grade.isWithheld ? "" : "\(grade.points)"
-    let remarks: [String] = row.remarks + grade.reviewWarnings + grade.allRemarks
+    let remarks: [String] = row.remarks + grade.reviewWarnings + grade.explainedGaps + grade.allRemarks
     cells += [points, "\(grade.of)", row.result?.twoDecimals ?? ""]
     cells += [grade.outcome, grade.submission, remarks.joined(separator: "; ")]
     if hasRubric {
@@ -63,7 +63,7 @@ struct GradeTable {
 extension String {
   /// The text with an apostrophe before anything that a spreadsheet could evaluate as a formula. In locales with a
   /// decimal comma, spreadsheets start a new cell after each semicolon.
-  fileprivate var escapingFormulas: String {
+  var escapingFormulas: String {
     // A sign and a combining mark after it form one character, so this works on scalars.
     let parts = sanitized.unicodeScalars.split(separator: ";", omittingEmptySubsequences: false)
     return parts.map { part in

@@ -35,16 +35,18 @@ extension GradescopeResults {
         ? "\($0.name): \($0.total)\($0.uncountedSuffix), \($0.outcome)"
         : "\($0.name): \($0.wasRun ? "compiled and tested" : $0.outcome)"
     }
+    // The compiler's output follows in full.
+    let gaps = grade.gaps(in: grade.labs.filter { $0.compilerOutput == nil || $0.isHeld })
     let remarks =
       visibility == .visible
-      ? grade.labs.filter(\.counts).flatMap(\.markNotices) + grade.unexpectedCaps + grade.allRemarks : grade.remarks
+      ? grade.labs.filter(\.counts).flatMap(\.markNotices) + gaps.map(\.text) + grade.allRemarks : grade.remarks
     let compiler = grade.labs.compactMap { lab in
       lab.compilerOutput.map { "\(lab.name), compiler output:\n\n\($0)" }
     }
     let scaling =
       grade.assignmentPoints.map { " The total of \(maximum.compact) is scaled to \($0.compact) points." } ?? ""
-    let notice =
-      grade.isInconclusive ? "Grading did not finish, so this is not a mark; please tell the course staff." : ""
+    let problem = grade.needsRetry ? "Grading did not finish" : "Your code does not compile with the grader's Swift"
+    let notice = grade.isInconclusive ? "\(problem), so this is not a mark; please tell the course staff." : ""
     return
       ([notice, labs.joined(separator: "\n"), LabMaxima(of: [grade]).text + scaling] + compiler + [
         remarks.joined(separator: "\n")

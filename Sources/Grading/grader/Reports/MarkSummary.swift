@@ -31,8 +31,9 @@ struct MarkSummary {
   private var onTimeResult: Double { settings.result(of: grade, daysLate: 0) }
 
   private var weights: [String] {
-    let weights = settings.weights.sorted { $0.key < $1.key }.map { "\($1.compact) for lab \($0)" }
-    return weights.isEmpty ? [] : ["The labs are weighted: \(listed(weights))."]
+    let graded = settings.weights.filter { grade.labs.map(\.lesson).contains($0.key) }
+    let weights = graded.sorted { $0.key < $1.key }.map { "\($1.compact) for lab \($0)" }
+    return weights.isEmpty || grade.labs.count == 1 ? [] : ["The labs are weighted: \(listed(weights))."]
   }
 
   private func recipient(_ row: Gradebook.Row) -> String { rows.count > 1 ? " for \(row.student)" : "" }
@@ -73,6 +74,7 @@ struct MarkSummary {
       (lab.state == .graded ? [] : ["This lab: \(lab.outcome.excerpt(of: 400))."]) + lab.markNotices
       + (blocked == 0 ? [] : ["\(counted(blocked, "test")) failed after reaching an unfilled hole."])
     var items: [Markup] = notices.map { "<li>\($0)</li>" }
+    if lab.shown?.result.mark != nil, let gap = lab.gap { items.append("<li>\(gap.text.withCodeSpans).</li>") }
     items += shown.map { cause -> Markup in
       """
       <li><a href="#\(lab.anchor(of: cause.example))">\(cause.title)</a>: \

@@ -19,7 +19,8 @@ struct OverviewPage {
         <h1>Grades</h1>
         <p class="total">\(statistics.average)</p>
         <p class="faint">\(LabMaxima(of: gradebook.grades).text.withCodeSpans)</p>
-        <p><a href="\(GradeReports.tableFile)">Download all grades as CSV</a></p>
+        <p><a href="\(GradeReports.tableFile)">Download all grades as CSV</a>, or \
+        <a href="\(AnswersPage.file)">read the written answers</a></p>
         <div class="wide"><table>
         \(heading)
         \(gradebook.rows.map(row))
@@ -53,8 +54,8 @@ struct OverviewPage {
     ].compactMap(\.self)
     let state = (grade.outcome == "graded" ? [] : [grade.outcome]) + manual
     let notices = grade.labs.filter(\.counts).flatMap(\.markNotices).map { String($0.dropLast()) }
-    let remarks = (state + row.remarks + notices + grade.allRemarks).joined(separator: "; ").excerpt(
-      of: 400)
+    let remarks = (state + row.remarks + grade.explainedGaps + notices + grade.allRemarks).joined(separator: "; ")
+      .excerpt(of: 400)
     let result: Markup = row.result.map { "<b>\($0.twoDecimals) %</b>" } ?? "<span class=\"bad\">review</span>"
     let warnings: [Markup] = grade.reviewWarnings.map { "<div class=\"bad\">review \($0.excerpt(of: 400))</div>" }
     return """

@@ -9,6 +9,8 @@ struct Roster {
     let names: [String]
     let displayName: String
     var groups: [String]
+    /// The group whose members share a submission.
+    var team: String?
   }
 
   let file: RosterFile
@@ -48,6 +50,11 @@ struct Roster {
       .filter { kind.isName ? !$0.key.isEmpty : !$0.isPlaceholder }
   }
 
+  /// The values that identify a student in any export, so not the number of a submission.
+  func identifiers(of index: Int) -> [String] {
+    [.account, .studentNumber, .login, .email, .participant].flatMap { values(of: students[index], $0) }
+  }
+
   /// The student's names, even if the settings say to match on other columns.
   func writtenNames(of student: Student) -> [String] {
     let name = columns.detectedNames.map { cell(student.rows[0], $0) }.joined(separator: " ")
@@ -75,9 +82,22 @@ struct Roster {
     let identifiers = columns.identities.map { cell(row, $0.column) }.filter { !$0.isEmpty }
     let group = columns.group.map { cell(row, $0) } ?? ""
     let groups = columns.groupsAreTeams ? [group] : group.split(separator: ",").map(\.trimmed)
+    let named = groups.filter(Self.namesGroup)
     return Student(
-      rows: [row], names: names, displayName: (names + identifiers)[0],
-      groups: groups.filter { !$0.isPlaceholder && !RosterTerms.noTeam.contains($0.key) })
+      rows: [row], names: names, displayName: (names + identifiers)[0], groups: named,
+      team: columns.groupsAreTeams ? named.first : nil)
+  }
+
+  private static func namesGroup(_ cell: String) -> Bool {
+    !cell.isPlaceholder && !RosterTerms.noTeam.contains(cell.key)
+  }
+
+  /// Moves a student to a team, or out of any if its name is a placeholder.
+  mutating func assign(_ index: Int, to team: String) {
+    let student = students[index]
+    let groups = Self.namesGroup(team) ? [team] : []
+    students[index].groups = student.groups.filter { $0 != student.team } + groups
+    students[index].team = groups.first
   }
 
   /// What two rows of the same student have in common. They need an identifier, because names are not unique.
@@ -99,6 +119,7 @@ struct Roster {
     }
     students[index].rows += repeated.rows
     students[index].groups += others
+    students[index].team = student.team ?? repeated.team
   }
 
   /// The position of rows in the file, for messages.

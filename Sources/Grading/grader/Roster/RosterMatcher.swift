@@ -9,6 +9,9 @@ struct RosterMatcher {
     case unmatched(String, candidates: Set<Int> = [])
     /// The settings exclude the submission.
     case ignored
+
+    /// The students that were matched, if any.
+    var students: Set<Int> { if case .students(let students) = self { students } else { [] } }
   }
 
   private typealias Identity = RosterColumns.Identity
@@ -23,6 +26,7 @@ struct RosterMatcher {
   private var emailLocalParts: [String: Set<Int>] = [:]
   private var submissions: [String: Set<Int>] = [:]
   private var groups: [String: Set<Int>] = [:]
+  private var teams: [String: Set<Int>] = [:]
   /// The students and columns that hold a number.
   private var numbers: [String: [(student: Int, column: Int, kind: Identity)]] = [:]
   /// The columns that hold the learning system's account numbers. A different number there is a different person.
@@ -73,6 +77,7 @@ struct RosterMatcher {
       }
     }
     for group in student.groups { groups[group.groupKey, default: []].insert(index) }
+    if let team = student.team { teams[team.groupKey, default: []].insert(index) }
   }
 
   /// Matches all submissions of a class. `assigned` holds the instructor's decisions, by submission name.
@@ -110,17 +115,18 @@ struct RosterMatcher {
 
   /// The students and the other members of their teams.
   func withTeammates(_ students: Set<Int>) -> Set<Int> {
-    guard roster.columns.groupsAreTeams else { return students }
-    return students.union(students.flatMap { roster.students[$0].groups }.flatMap { groups[$0.groupKey] ?? [] })
+    students.union(students.compactMap { roster.students[$0].team }.flatMap { teams[$0.groupKey] ?? [] })
   }
 
   func lists(username: String) -> Bool { !students(withUsername: username).isEmpty || isGroup(username) }
 
   func isGroup(_ name: String) -> Bool { groups[name.groupKey] != nil }
 
+  func isTeam(_ name: String) -> Bool { teams[name.groupKey] != nil }
+
   // MARK: Submissions with an account number
 
-  private func match(_ author: Attempt) -> Match {
+  func match(_ author: Attempt) -> Match {
     guard let account = author.account else { return match(name: author.student, isUsername: author.hasUsername) }
     let group = groups[author.student.groupKey] ?? []
     let named = names[author.student.key] ?? logins[author.student.lowercased()] ?? []

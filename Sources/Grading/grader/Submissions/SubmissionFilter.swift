@@ -45,7 +45,8 @@ struct SubmissionFilter {
         "the submission contains no lab" + (found.isEmpty ? "" : ", only \(shortList(found.map(\.path.text)))")
       ]
       if found.contains(where: { $0.path.components.prefix(2).contains { UploadName($0) != nil } }) {
-        noLabRemarks.append("if this is a whole class's download, grade it in a separate command")
+        noLabRemarks.append(
+          "if this is a whole class's download, grade it in a separate command, and don't name it after a student")
       }
     } else {
       for candidate in found { try extract(candidate) }

@@ -2,8 +2,8 @@ import Console
 import Course
 import Foundation
 
-/// The course that a submission claims to come from. Students can edit the claim, so it never changes the rules for one
-/// member of a class.
+/// The course that a submission claims to come from, and the results that it claims to have had there. Students can
+/// edit the claims, so they never change the rules for one member of a class.
 struct SubmissionOrigin: Equatable {
   /// The list of contents that `lab submit` puts into its archives.
   static let manifest = "submission.json"
@@ -11,12 +11,26 @@ struct SubmissionOrigin: Equatable {
   let version: CourseVersion
   /// Whether the student saw points instead of marks. An archive of version 4 does not record this.
   let lacksRubric: Bool
+  /// The labs that the student asked `lab submit` to pack; empty for a repository.
+  var lessons: [Int] = []
+  /// What `lab submit` showed, and the rubric and the compiler behind it. Archives before version 6 have none.
+  var results: [ShownResult] = []
+  var rubric: Rubric?
+  var swift: CompilerVersion?
 }
 
 extension SubmissionOrigin {
   private struct Record: Decodable {
     let course: String?
     let hasRubric: Bool?
+    let lessons: [Int]?
+  }
+
+  /// The part of the record that is ignored if it is damaged.
+  private struct Results: Decodable {
+    let results: [ShownResult]
+    let rubric: Rubric?
+    let swift: CompilerVersion?
   }
 
   /// Reads the outermost record of an archive or a repository; nil if the submission has only lab files.
@@ -46,6 +60,9 @@ extension SubmissionOrigin {
       let document = try? SettingsValue(parsing: String(decoding: settings, as: UTF8.self))
       hasRubric = document.map { $0.withoutNulls["rubric"] != nil }
     }
-    self.init(version: version, lacksRubric: version < .firstWithRubrics || hasRubric == false)
+    let shown = try? JSONDecoder().decode(Results.self, from: data)
+    self.init(
+      version: version, lacksRubric: version < .firstWithRubrics || hasRubric == false, lessons: record?.lessons ?? [],
+      results: shown?.results ?? [], rubric: shown?.rubric, swift: shown?.swift)
   }
 }

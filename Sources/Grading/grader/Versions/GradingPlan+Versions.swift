@@ -5,6 +5,7 @@ import Course
 extension GradingPlan {
   private enum Key: CodingKey {
     case testsVersion, labs, isCumulative, countsParts, seeds, seedBase, hasOwnSeeds, limits, course, tools, rubric
+    case revision
   }
 
   /// The fields that differ in version 1, where only two limits were options.
@@ -24,6 +25,7 @@ extension GradingPlan {
     seedBase = try fields.decode(UInt64.self, forKey: .seedBase)
     course = try fields.decode(String.self, forKey: .course)
     rubric = try fields.decodeIfPresent(Rubric.self, forKey: .rubric)
+    revision = try fields.decodeIfPresent(CourseRevision.self, forKey: .revision)
     if let first = try? FirstFormat(from: decoder) {
       (testsVersion, countsParts, hasOwnSeeds) = (.first, true, false)
       tools = Tools(compiler: first.tools.compiler, sandbox: first.tools.walls)
@@ -44,14 +46,6 @@ extension GradingPlan {
     guard testsVersion != .current else { return }
     throw CommandError.usage(
       "\(folder) contains grades from the tests of course version \(testsVersion), and this is version"
-        + " \(CourseVersion.current); nothing was changed.\n\(Self.adviceForOtherTests)")
+        + " \(CourseVersion.current); nothing was changed.\(revisionNote)\n\(adviceForOtherTests)")
   }
-
-  /// The ways to finish an assignment after the course has changed.
-  static let adviceForOtherTests = """
-    To finish the assignment with its original tests, check out the commit that graded it (`git reflog` lists your
-    earlier commits) with `git worktree add ../old-course COMMIT`, and run this command there.
-    Grade into a new folder only if the whole class should get the new tests, which can lower marks. In that case,
-    copy any \(ManualFile.name), and check the changes with `lab grade compare OLD NEW`.
-    """
 }

@@ -22,7 +22,7 @@ extension LabGrade {
     return lab
   }
 
-  var isWithheld: Bool { if case .withheld = state { true } else { false } }
+  var isWithheld: Bool { if case .withheld = state { true } else { isHeld } }
 
   /// The points and the maximum, as in `3 of 5`.
   var score: String { isWithheld ? "no mark" : "\(points) of \(of)" }
@@ -40,18 +40,4 @@ extension SubmissionGrade {
 
   /// The oldest version whose tests gave any of the points.
   var testsVersion: CourseVersion { labs.map(\.testsVersion).min() ?? .current }
-
-  /// The labs that lost points in newer tests than the student had.
-  var labsFailingNewerTests: [LabGrade] {
-    guard let submissionVersion else { return [] }
-    return labs.filter { $0.counts && $0.state != .missing && submissionVersion < $0.testsVersion && $0.points < $0.of }
-  }
-
-  /// A remark for each lab whose cap may come from a test that the student did not have.
-  var unexpectedCaps: [String] {
-    guard let submissionVersion else { return [] }
-    return labsFailingNewerTests.filter(\.totals.isCapped).map {
-      "\($0.name): capped, but written for version \(submissionVersion), whose tests may have shown a higher mark"
-    }
-  }
 }

@@ -84,7 +84,8 @@ struct GradePageTests {
       .map { $0.replacing(/<[^>]+>/, with: "|").replacing(/\|+/, with: "|") }
     #expect(
       rows.map(String.init) == [
-        "|alice|3 of 5|0 of 4|3 of 9|33.33 %|lab 2: does not compile; Labs/1-LeaderElection/notes.txt was left out: "
+        "|alice|3 of 5|0 of 4|3 of 9|33.33 %|review lab 2: does not compile: A.swift:1:1: error: what?|"
+          + "lab 2: does not compile; Labs/1-LeaderElection/notes.txt was left out: "
           + "it is not Swift; lab 1: the run took 4000 MiB of memory|",
         "|bob|5 of 5|4 of 4|4 of 4|9 of 9|100.00 %|",
         "|carol|0 of 5|0 of 4|0 of 9|review|lab 1: not graded to its end: it took more than 300 s; lab 2: no files "

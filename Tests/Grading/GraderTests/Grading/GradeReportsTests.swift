@@ -11,7 +11,7 @@ import Testing
 struct GradeReportsTests {
   private func files(in folder: Checkout) -> [String] { folder.entries(in: ".").filter { !$0.hasSuffix(".cache") } }
 
-  @Test("the folder has four files per submission and two for the class, and the grades can be read back")
+  @Test("the folder has four files per submission and three for the class, and the grades can be read back")
   func writesAndReads() throws {
     try withCheckout(of: []) { folder in
       let reports = GradeReports(in: folder.root)
@@ -20,7 +20,7 @@ struct GradeReportsTests {
       for grade in grades { try reports.write(grade) }
       try reports.writeOverview(Gradebook(grades))
       let own: [String] = ["", "/grade.json", "/index.html", "/junit.xml", "/results.json"]
-      var expected = ["grades.csv", "index.html", "submissions"]
+      var expected = ["answers.html", "grades.csv", "index.html", "submissions"]
       for name in ["alice", "bob", "carol"] { expected += own.map { "submissions/\(name)\($0)" } }
       #expect(files(in: folder) == expected)
       #expect(reports.readGrades() == grades)

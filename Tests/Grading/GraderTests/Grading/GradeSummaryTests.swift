@@ -40,12 +40,23 @@ struct GradeSummaryTests {
           1 of 2 failed Votes/late (lab 1)
 
         Needs review:
+          alice  lab 2: does not compile: A.swift:1:1: error: what?
           alice  Labs/1-LeaderElection/notes.txt was left out: it is not Swift
           alice  lab 1: the run took 4000 MiB of memory
           carol  lab 1: not graded to its end: it took more than 300 s
         """)
     #expect(summary.text(of: [SampleGrades.bob]) == "1 submission: mean 9.00, median 9.00, out of 9 points.")
     #expect(summary.text(of: []) == "0 submissions.")
+  }
+
+  @Test("resubmissions need no review, and a remark that many submissions share takes one line")
+  func keepsReviewShort() {
+    let grades = (1...40).map { number in
+      var grade = SampleClass.grade("s\(number)", 100)
+      grade.remarks = ["\(SubmissionList.skippedAttempt) s\(number).zip", "Tests: skipped"]
+      return grade
+    }
+    #expect(summary.text(of: grades).hasSuffix("Needs review:\n  s1, s2, s3 and 37 more: Tests: skipped"))
   }
 
   @Test("the five most frequently failed tests are sorted by failure count, then in suite order")

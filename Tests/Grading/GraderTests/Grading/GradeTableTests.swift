@@ -16,7 +16,7 @@ struct GradeTableTests {
     #expect(
       table.components(separatedBy: "\r\n") == [
         heading,
-        "alice,3,5,0,4,,,3,9,33.33,lab 2: does not compile,alice,"
+        "alice,3,5,0,4,,,3,9,33.33,lab 2: does not compile,alice,lab 2: does not compile: A.swift:1:1: error: what?; "
           + "Labs/1-LeaderElection/notes.txt was left out: it is not Swift; lab 1: the run took 4000 MiB of memory",
         "bob,5,5,4,4,4,4,9,9,100.00,graded,bob,",
         "carol,0,5,0,4,,,0,9,,lab 1: not graded to its end: it took more than 300 s; lab 2: no files of this lab,"

@@ -63,6 +63,36 @@ struct ClassDownloadTests {
     #expect(try students(in: ["ada.zip": forged, "ben.zip": download([Self.lab])]) == ["ada 0", "ben 1"])
   }
 
+  @Test(
+    "an archive or folder that is named after a student or team counts only for them",
+    arguments: [("4102", true), ("Ben Brook", true), ("red", true), ("class", false), ("Monday", false)], [true, false])
+  func keepsNamedStudent(name: (text: String, isStudent: Bool), isFolder: Bool) throws {
+    try withCheckout(of: [Self.lab]) { folder in
+      let path = name.text + (isFolder ? "" : ".zip")
+      let upload = "ada_4101_999_a.zip"
+      if isFolder {
+        try folder.write("", to: "\(path)/\(upload)")
+      } else {
+        try Data(download([upload])).write(to: folder.url(path))
+      }
+      let table = Array("id,name,groups\n4101,Ada,Monday\n4102,Ben Brook,Monday".utf8)
+      var roster = try Roster(RosterFile(table, named: "", settings: GradeSettings()), settings: GradeSettings())
+      roster.assign(1, to: "Red")
+      let students = StudentNames(on: RosterMatcher(roster, authors: []))
+      let list = try SubmissionList([folder.url(path).path], output: "", students: students, scratch: folder.url("new"))
+      #expect(list.entries.map(\.attempt.student) == [name.isStudent ? name.text : "ada"])
+    }
+  }
+
+  @Test("without a roster, the students are those who already have a grade")
+  func knowsGradedStudents() {
+    let grades = [SampleClass.grade("ben_4102_901_a", 50), SampleClass.grade("all", 0, state: .missing)]
+    let names = ["4102.zip", "Ben.tar.gz", "all.zip"].map {
+      StudentNames(grades: grades).contains(nameOf: URL(filePath: $0))
+    }
+    #expect(names == [true, true, false])
+  }
+
   @Test("a damaged download is rejected, so that no submission is silently lost")
   func refusesDamage() throws {
     let damaged = ZipBuilder.archive([.init(path: "ada_4101_901_a.zip", bytes: [1], checksum: 0)])

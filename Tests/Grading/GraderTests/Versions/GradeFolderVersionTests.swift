@@ -39,13 +39,8 @@ struct GradeFolderVersionTests {
   /// Lends a folder with copies of the fixtures, named after their versions.
   private func withFolders(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: ["bob/Labs/a.swift"]) { folder in
-      for version in 1...5 {
+      for version in 1...6 {
         try FileManager.default.copyContents(at: Fixture.url("grades-\(version)"), to: folder.url("\(version)"))
-      }
-      // Version 6 has the format of version 5.
-      for file in ["plan.json", "class.json", Fixture.gradeFile] {
-        let text = try folder.text(of: "5/\(file)").replacing(#"Version" : 5"#, with: #"Version" : 6"#)
-        try folder.write(text, to: "6/\(file)")
       }
       try body(folder)
     }
@@ -81,10 +76,12 @@ struct GradeFolderVersionTests {
     }
   }
 
-  @Test("current grades have no label")
+  @Test("current grades have no label, and keep the student's mark and the commit")
   func mergesCurrent() throws {
     try withFolders { folder throws in
-      #expect(try !run("merge @6 --output @new", in: folder).contains("tests of course"))
+      let report = try run("merge @6 --output @new", in: folder)
+      #expect(!report.contains("tests of course") && report.contains("showed 100, but the grader gives 60"))
+      #expect(refusal(of: "merge @5 --output @new", in: folder).contains("commit 0123456789ab, with local edits"))
     }
   }
 
@@ -122,7 +119,7 @@ struct GradeFolderVersionTests {
     }
     var grade = try Fixture.grade(ofVersion: 5)
     grade.submissionVersion = grade.testsVersion
-    #expect(grade.reviewWarnings.isEmpty && grade.labsFailingNewerTests.isEmpty)
+    #expect(grade.gaps.isEmpty)
   }
 
   @Test("a folder keeps its rules, unless it is merged into a new one with another rubric")

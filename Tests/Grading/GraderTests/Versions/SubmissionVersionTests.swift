@@ -55,8 +55,24 @@ struct SubmissionVersionTests {
 
   @Test("an archive shows its version, and whether it had no rubric", arguments: 2...5)
   func readsOrigin(version: Int) throws {
-    #expect(
-      try archive(version).origin == SubmissionOrigin(version: .init(rawValue: version), lacksRubric: version != 4))
+    let expected = SubmissionOrigin(version: .init(rawValue: version), lacksRubric: version != 4, lessons: [1])
+    #expect(try archive(version).origin == expected)
+  }
+
+  @Test("an archive of version 6 has the marks that the student saw, their rubric and the compiler")
+  func readsShownResults() throws {
+    let origin = try #require(try archive(6).origin)
+    #expect(origin.results.map(\.mark) == [60] && origin.results[0].isCurrent && !origin.results[0].failed.isEmpty)
+    #expect(origin.rubric == Rubric() && origin.swift?.version == "6.3.1")
+  }
+
+  @Test("damaged results are ignored, and the rest of the record is still read")
+  func ignoresDamagedResults() throws {
+    try withCheckout(of: ["ann/\(Self.election)"]) { folder in
+      try folder.write(#"{"courseVersion": 6, "hasRubric": false, "results": [7]}"#, to: "ann/submission.json")
+      let origin = try Submission(at: folder.url("ann"), of: .own).origin
+      #expect(origin == SubmissionOrigin(version: .init(rawValue: 6), lacksRubric: true))
+    }
   }
 
   @Test("a repository lacks a rubric only if it is complete, and its settings have none")

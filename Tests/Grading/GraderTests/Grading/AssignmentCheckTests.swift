@@ -1,0 +1,76 @@
+import Console
+import CourseTestSupport
+import Foundation
+import TestTraits
+import Testing
+
+@testable import Course
+@testable import grader
+
+@Suite("Checking that the submissions fit the graded labs", .deadline)
+struct AssignmentCheckTests {
+  /// The refusal for a class whose submissions contain these labs; nil if the class is accepted.
+  private func refusal(
+    of submissions: [[Int]], grading labs: String, areArchives: Bool = true, ignoring: [Int] = [], earlier: Int = 0
+  ) throws -> String? {
+    try withCheckout(of: submissions.indices.map { "class/\($0).zip" }) { folder in
+      let entries = try SubmissionList([folder.url("class").path], output: "", scratch: folder.root).entries
+      let grades = (0..<earlier).map { SampleClass.grade("s\($0)", 50) }
+      let check = AssignmentCheck(labs: try Lesson.list(labs), ignoredLabs: ignoring, earlier: grades)
+      do {
+        try check.check(entries) { .init(labs: submissions[Int($0.name) ?? 0], isArchive: areArchives) }
+        return nil
+      } catch let error as CommandError {
+        return error.message
+      }
+    }
+  }
+
+  @Test("a lab that nobody submitted is refused, with what the submissions contain")
+  func refusesMissingLab() throws {
+    let message = try #require(try refusal(of: [[1], [], [1]], grading: "1-2"))
+    #expect(message.hasPrefix("nobody submitted lab 2, but the command grades labs 1 and 2."))
+    #expect(message.contains("\n  2 submissions: lab 1\n  1 submission: no work on any lab\n"))
+    #expect(try refusal(of: [[1], [1]], grading: "2", areArchives: false) != nil)
+  }
+
+  @Test("the download of a later lab is refused, even in an existing folder, unless that lab has the weight 0")
+  func refusesLaterLab() throws {
+    let download = [[1], [1, 2], [1, 2]]
+    #expect(try refusal(of: download, grading: "1")?.contains(#""weights": { "1": 1, "2": 0 }"#) == true)
+    #expect(try refusal(of: download, grading: "1", earlier: 3) != nil)
+    #expect(try refusal(of: download, grading: "1", ignoring: [2]) == nil)
+    #expect(
+      try SampleClass(["ann": 80], "name\nann", settings: #"{ weights: { "1": 1, "2": 0 } }"#).marks() == ["80.00"])
+  }
+
+  @Test("an ordinary class is accepted")
+  func accepts() throws {
+    // Some students skip a lab, work ahead or do an elective, and late students have begun the next lab.
+    #expect(try refusal(of: [[1], [1], [], [1, 2]], grading: "1-2") == nil)
+    #expect(try refusal(of: [[1, 2], [1, 2, 3], [1], [1]], grading: "1") == nil)
+    #expect(try refusal(of: [[4, 9], [4, 9]], grading: "4") == nil)
+    #expect(try refusal(of: [[1, 2], [1, 2]], grading: "1", earlier: 20) == nil)
+    #expect(try refusal(of: [[1, 2], [1, 2]], grading: "1", areArchives: false) == nil)
+    #expect(try refusal(of: [[2]], grading: "1") == nil)
+  }
+
+  @Test("a repository's starter code does not count as submitted, but that in an archive does")
+  func readsContents() throws {
+    let course = try CourseCopy(of: .own, for: Lesson.list("1-2"))
+    let starters = course.files.filter { $0.key.hasPrefix("Labs/") }
+    let files = starters.merging(course.solutions(of: [Lesson.all[0]])) { $1 }.mapValues { Array($0.utf8) }
+    var submission = Submission(name: "ann", files: files, remarks: [])
+    #expect(AssignmentCheck.Contents(of: submission, in: course).labs == [1])
+    submission.origin = SubmissionOrigin(version: .current, lacksRubric: false, lessons: [2, 3])
+    #expect(AssignmentCheck.Contents(of: submission, in: course).labs == [1, 2])
+  }
+
+  @Test("the summary warns if most of a class lacks a lab")
+  func warns() {
+    let summary = GradeSummary(terminal: Terminal())
+    let (ann, missing) = (SampleClass.grade("ann", 50), SampleClass.grade("ben", 0, state: .missing))
+    #expect(summary.text(of: [ann, missing, missing]).contains("2 of 3 submissions lack lab 1."))
+    #expect(!summary.text(of: [ann, missing]).contains("lack"))
+  }
+}
