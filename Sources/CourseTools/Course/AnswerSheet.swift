@@ -15,7 +15,7 @@ struct AnswerSheet {
       guard line.contains(where: \.isNumber), let match = line.trimmed.wholeMatch(of: pattern) else { return nil }
       let isHeading = match.1.contains("#") || match.1.contains("**")
       guard isHeading || !match.4.isEmpty || match.2 != nil else { return nil }
-      numbers = match.3.split { !$0.isNumber }.compactMap { Int($0) }
+      numbers = Set(match.3.split { !$0.isNumber }.compactMap { Int($0) }).sorted()
       isListItem = !isHeading && (match.2 == nil || match.4.isEmpty && !match.5.isEmpty)
       rest = String(match.5)
     }
@@ -30,7 +30,7 @@ struct AnswerSheet {
   private var sections: [Int: [String]] = [:]
   /// The numbers that have a label other than a list item.
   private let numbersWithHeading: Set<Int>
-  /// Whether a list item returns to an earlier number, so that some items must be steps inside an answer.
+  /// Whether a label returns to a question that has an answer, so that some labels must be steps inside an answer.
   private var hasNestedList = false
 
   /// Divides the lines of a file. `questions` has the text of each question, by number.
@@ -44,7 +44,9 @@ struct AnswerSheet {
       if let label, label.numbers.allSatisfy({ questions[$0] != nil }),
         !label.isListItem || numbersWithHeading.isDisjoint(with: label.numbers)
       {
-        if label.isListItem, label.numbers.contains(where: sections.keys.contains) { hasNestedList = true }
+        // A label such as `**A1:**` may follow the heading and the quotation of its question.
+        let earlier = hasNestedList ? [] : label.numbers.flatMap { sections[$0, default: []] }
+        if earlier.contains(where: { !$0.trimmed.isEmpty && !$0.hasPrefix(">") }) { hasNestedList = true }
         (current, text) = (label.numbers, label.rest)
       }
       if current.isEmpty { preamble.append(text) }

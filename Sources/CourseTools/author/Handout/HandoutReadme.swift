@@ -42,7 +42,8 @@ struct HandoutReadme {
     your instructor collects repositories. In that case, commit your files in `Labs/` and push them.
 
     If the repository has `\(ClassroomWorkflow.path)`, GitHub tests the labs that a push changes, and the run's
-    summary shows your points. Each run takes minutes from a limited budget, so test on your own machine first.
+    summary shows your points. A newer push cancels the run; start it manually to test all of your labs. Each run takes
+    minutes from a limited budget, so test on your own machine first.
 
     Only your files in `Labs/` are graded, using the course's own tests. Don't edit files outside that folder.
     Write your answers to a lab's questions in its `answers.md`.\(settings.rubric == nil ? "" : Self.marksNote)

@@ -26,7 +26,7 @@ extension Gradebook {
     }
     try checkTeams(in: roster)
     try checkLatenessSource()
-    try checkLateness()
+    if settings.late != nil, let problem = latenessProblems.first { throw CommandError.usage(problem) }
     if missing == .zero { try checkThatAllOwnersAreKnown() }
   }
 
@@ -79,13 +79,6 @@ extension Gradebook {
     throw CommandError.usage(
       "the settings have a late rule, but there is no lateness data; fill in a column \"days late\" in the grade"
         + " folder's \(ManualFile.name), \(remedy) or remove the rule")
-  }
-
-  private func checkLateness() throws {
-    guard settings.late != nil else { return }
-    for student in outcomes.indices where outcomes[student] != .missing {
-      if case .unknown(let message) = arrangements(of: student).lateness { throw CommandError.usage(message) }
-    }
   }
 
   /// A student who seems to have no submission may own one that was not matched.

@@ -30,17 +30,19 @@ extension Gradebook {
       }
     }
     guard let (column, students) = lost.min(by: { $0.key < $1.key }) else { return }
-    let heading = previous.file.headings[column].quoted
-    let (destination, key) = column == teamColumn ? ("team", "group") : ("days late", "late")
+    let heading = previous.file.headings[column]
+    let isTeam = column == teamColumn
+    // The heading states the unit of the lateness.
+    let destination = isTeam ? "\"team\"" : Lateness.isHeading(heading) ? heading.quoted : "\"days late\", as days,"
     throw CommandError.usage(
-      "\(roster.file.name) lacks the column \(heading), which the last roster had, with values for \(shortList(students))."
-        + " Copy them from \(path) to the column \"\(destination)\" of \(ManualFile.name), where they outlast any roster."
-        + " To discard them instead, set \"columns\": { \"\(key)\": null }")
+      "\(roster.file.name) lacks the column \(heading.quoted), which the last roster had, with values for"
+        + " \(shortList(students)). Copy them from \(path) to a column \(destination) in \(ManualFile.name), where they"
+        + " outlast any roster. To discard them instead, set \"columns\": { \"\(isTeam ? "group" : "late")\": null }")
   }
 
   /// Whether the instructor has restated a student's lateness, or the new roster agrees with it.
   private func keeps(_ lateness: Lateness, of student: Int) -> Bool {
-    let entered = manual?.arrangements(of: .student(student)) ?? Arrangements()
+    let entered = entered(for: student)
     let grace = settings.late?.graceMinutes ?? 0
     return entered.lateness != .blank || entered.extensionDays != nil && lateness.days(graceMinutes: grace) == 0
       || arrangements(of: student).lateness.days(graceMinutes: grace) == lateness.days(graceMinutes: grace)

@@ -54,6 +54,8 @@ struct Gradebook {
   private(set) var outcomes: [Outcome] = []
   /// The students who are penalized for one day because Canvas does not record how late they were.
   private(set) var assumedOneDayLate: [String] = []
+  /// A message for each student with a submission whose lateness cannot be read.
+  private(set) var latenessProblems: [String] = []
   /// How an attempt was chosen for each student who has several.
   private(set) var choices: [(student: String, choice: AttemptChoice)] = []
 
@@ -111,8 +113,9 @@ struct Gradebook {
       let first = rows.count
       defer { for row in first..<rows.count { rows[row].studentIndex = index } }
       let points = manual?[.student(index)] ?? ManualPoints()
-      let arrangements = arrangements(of: index)
+      let arrangements = arrangements(of: index, for: entriesByStudent[index] ?? [])
       if let entries = entriesByStudent[index] {
+        if case .unknown(let message) = arrangements.lateness { latenessProblems.append(message) }
         outcomes.append(add(entries, of: student.displayName, arrangements, manual: points))
       } else {
         let noResultReason = reviewReasons[index] ?? "nothing was submitted"
@@ -123,15 +126,6 @@ struct Gradebook {
         outcomes.append(reason.map(Outcome.review) ?? .missing)
       }
     }
-  }
-
-  /// What `manual.csv` says about a student on the roster, with the roster's lateness if it has none.
-  func arrangements(of student: Int) -> Arrangements {
-    var arrangements = manual?.arrangements(of: .student(student)) ?? Arrangements()
-    if arrangements.lateness == .blank, let roster {
-      arrangements.lateness = roster.lateness(of: roster.students[student])
-    }
-    return arrangements
   }
 
   private mutating func addUnmatched() {
@@ -190,7 +184,7 @@ struct Gradebook {
     if settings.late != nil, selected.contains(where: \.isLatenessAssumed),
       roster == nil || !entries[0].students.isEmpty
     {
-      assumedOneDayLate.append(student)
+      assumedOneDayLate.append(student + (arrangements.extensionDays == nil ? "" : ", whose extension covers that day"))
     }
     return .mark(result)
   }

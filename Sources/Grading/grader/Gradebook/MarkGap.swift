@@ -36,10 +36,13 @@ extension LabGrade {
     }
     guard mark != graded else { return nil }
     let marks = "`lab submit` showed \(mark), but the grader gives \(graded)"
-    if publicMark == mark {
+    let agreeWithoutRubric =
+      rubric == nil && shown.rubric == nil && state == .graded && tests(differingFrom: shown).isEmpty
+    if publicMark == mark || agreeWithoutRubric && tests.contains(where: { $0.traits.contains(.hidden) && !$0.passed })
+    {
       return MarkGap(text: "\(marks), because of hidden tests", group: "lost or gained points in hidden tests")
     }
-    if rubric == nil, shown.rubric == nil, state == .graded, !tests.contains(where: \.isReported) {
+    if agreeWithoutRubric, !tests.contains(where: \.isReported) {
       return MarkGap(
         text: "\(marks) %, without the component tests", group: "showed points that include the component tests")
     }

@@ -6,7 +6,9 @@ struct RosterReport {
   /// Nil if no import file was written.
   var written: (path: String, file: ImportFile)?
 
-  var text: String { paragraphs([unweightedLabs, details] + AttemptReport(gradebook: gradebook).lists.map(list)) }
+  var text: String {
+    paragraphs([unweightedLabs, releasedLabs, details] + AttemptReport(gradebook: gradebook).lists.map(list))
+  }
 
   private var unweightedLabs: String {
     let weights = gradebook.settings.weights
@@ -14,6 +16,15 @@ struct RosterReport {
       $0.counts && !weights.isEmpty && weights[$0.lesson] == nil
     }
     return list("Graded, but not counted because the settings give them no weight", labs.map(\.name))
+  }
+
+  /// The adjustment may have been entered for another reason, so its effect is reported.
+  private var releasedLabs: String {
+    let held = Set(gradebook.entries.filter { $0.grade?.labs.contains(where: \.isHeld) == true }.map(\.name))
+    let rows = gradebook.rows.filter { $0.result != nil && held.contains($0.grade?.submission ?? "") }
+    return list(
+      "Held for review, and now counted as 0 plus the adjustment; remove that if you grade a correction",
+      rows.map { "\($0.student): \($0.manual.adjustmentText ?? "")" })
   }
 
   private var withoutGrace: String {

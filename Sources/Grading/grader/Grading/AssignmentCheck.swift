@@ -46,11 +46,11 @@ struct AssignmentCheck {
         + " \"weights\": { \(weights.joined(separator: ", ")) }.")
   }
 
-  /// The labs in an archive that are not graded, and build on the last one that is.
+  /// The labs in an archive that come after the last graded one.
   private func laterLabs(in submission: Contents) -> [Int] {
     guard submission.isArchive, let last = labs.last else { return [] }
-    return Lesson.all.filter { $0.prerequisites.contains(last) }.map(\.number)
-      .filter { submission.labs.contains($0) && !ignoredLabs.contains($0) }
+    let later = Lesson.all.drop { $0 != last }.dropFirst().map(\.number)
+    return later.filter { submission.labs.contains($0) && !ignoredLabs.contains($0) }
   }
 
   private func refusal(_ problem: String, of submissions: [Contents], remedy: String) -> CommandError {
@@ -70,11 +70,14 @@ struct AssignmentCheck {
 
 extension AssignmentCheck.Contents {
   /// A repository also has the starter code of labs that are not due, which does not count as submitted.
-  init(of submission: Submission, in course: CourseCopy) {
+  init(of submission: Submission, in course: CourseCopy, checkout: Checkout) {
     let packed = submission.origin?.lessons ?? []
     labs = Lesson.all.filter { lesson in
       let files = submission.files(of: lesson)
-      return packed.contains(lesson.number) ? !files.isEmpty : course.hasWork(in: files, of: lesson)
+      guard !packed.contains(lesson.number) else { return !files.isEmpty }
+      // The copy has only the labs that grading needs.
+      let edited = files.filter { path, text in course.files[path] != nil || text != (try? checkout.text(of: path)) }
+      return course.hasWork(in: edited, of: lesson)
     }.map(\.number)
     isArchive = !packed.isEmpty
   }

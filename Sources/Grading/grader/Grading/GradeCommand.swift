@@ -42,7 +42,7 @@ struct GradeCommand {
     try requireSolutions()
     let course = try CourseCopy(of: context.checkout, for: options.labs)
     try AssignmentCheck(labs: options.labs, ignoredLabs: writer.settings.ignoredLabs, earlier: earlier).check(all) {
-      AssignmentCheck.Contents(of: try submission(for: $0), in: course)
+      AssignmentCheck.Contents(of: try submission(for: $0), in: course, checkout: context.checkout)
     }
     let names = Set(all.map(\.name))
     let received =

@@ -19,6 +19,33 @@ struct Arrangements: Equatable {
   }
 }
 
+extension Gradebook {
+  /// What `manual.csv` says about a student on the roster, with the roster's lateness if it has none.
+  func arrangements(of student: Int) -> Arrangements {
+    var arrangements = entered(for: student)
+    if arrangements.lateness == .blank, let roster {
+      arrangements.lateness = roster.lateness(of: roster.students[student])
+    }
+    return arrangements
+  }
+
+  /// The same for a student with these submissions. If a teammate sent the latest, what was entered for them applies by
+  /// default. So does their lateness on the roster, if the learning system does not know the team.
+  func arrangements(of student: Int, for entries: [Entry]) -> Arrangements {
+    var result = arrangements(of: student)
+    guard let latest = entries.max(by: { $0.author.isBefore($1.author) }), !latest.students.contains(student),
+      let sender = latest.students.min()
+    else { return result }
+    let own = entered(for: student)
+    let theirs = own.team == nil ? entered(for: sender) : arrangements(of: sender)
+    if own.lateness == .blank, theirs.lateness != .blank { result.lateness = theirs.lateness }
+    result.extensionDays = own.extensionDays ?? theirs.extensionDays
+    return result
+  }
+
+  func entered(for student: Int) -> Arrangements { manual?.arrangements(of: .student(student)) ?? Arrangements() }
+}
+
 extension Roster {
   /// The roster with the teams that a manual file names.
   func withTeams(from file: ManualFile?) -> Roster {

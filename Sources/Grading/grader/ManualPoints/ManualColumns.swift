@@ -42,7 +42,7 @@ struct ManualColumns {
       guard let role = roles[index] else {
         throw Unreadable("expected the headings \(Self.example), found \(heading.quoted); name other columns \"notes\"")
       }
-      guard role == .notes || roles.firstIndex(of: role) == index else {
+      guard role == .notes || role == .lateness || roles.firstIndex(of: role) == index else {
         throw Unreadable("\(heading.quoted) is a second \(role.rawValue) column; remove one, or name it \"notes\"")
       }
       guard role == .answers, heading.key != Self.unsetAnswers.key else { continue }
@@ -79,8 +79,8 @@ struct ManualColumns {
 
   func arrangements(in row: [String]) throws(Unreadable) -> Arrangements {
     var arrangements = Arrangements()
-    if let column = roles.firstIndex(of: .lateness) {
-      let text = cell(.lateness, in: row)
+    for (column, text) in zip(roles.indices, row) where roles[column] == .lateness && !text.isBlank {
+      guard arrangements.lateness == .blank else { throw Unreadable("the lateness is in two columns; keep one") }
       arrangements.lateness = Lateness(text, heading: headings[column])
       if case .unknown(let reason) = arrangements.lateness { throw Unreadable("the lateness \(text.quoted) \(reason)") }
     }

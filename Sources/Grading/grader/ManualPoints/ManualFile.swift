@@ -39,7 +39,7 @@ struct ManualFile {
       for (index, row) in table.rows.enumerated() where row != table.rows[header] {
         line = table.lines[index]
         // Titles are skipped, but sorting a sheet can also move students above the header.
-        let hasNumber = ManualColumns.numeric.compactMap(\.self).contains { columns.cell($0, in: row).number != nil }
+        let hasNumber = zip(columns.roles, row).contains { ManualColumns.numeric.contains($0) && $1.number != nil }
         if index < header, !hasNumber, columns.cell(.team, in: row).isEmpty { continue }
         let student = ManualTemplate.unescaped(columns.cell(.student, in: row))
         guard row.count >= columns.roles.count || !student.contains(where: ";\t".contains) else {

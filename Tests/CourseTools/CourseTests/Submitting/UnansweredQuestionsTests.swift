@@ -94,6 +94,9 @@ struct UnansweredQuestionsTests {
       #expect(questions.answers(in: Self.filled("> A.", "", "C.")).byQuestion[3] == "C.")
       let nested = "1. Yes:\n1. S1 wins.\n2. S2 wins.\n2. Never.\n3. Two."
       #expect(questions.answers(in: nested) == WrittenAnswers(other: nested))
+      #expect(questions.answers(in: Self.filled("Yes.", "Never.", "**1.** S1 wins.")).byQuestion.isEmpty)
+      #expect(questions.answers(in: Self.filled("**A1:** Yes.")).byQuestion[1] == "Yes.")
+      #expect(questions.answers(in: "## 1, 1, 1\nYes.").byQuestion == [1: "Yes."])
     }
   }
 

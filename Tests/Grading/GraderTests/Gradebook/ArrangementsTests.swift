@@ -27,10 +27,25 @@ struct ArrangementsTests {
     try SampleFolder.with(Self.uploads, manual: manual) { folder in
       for roster in [Self.roster(adding: "days late", "9"), Self.roster()] {
         let report = try folder.merge(roster: roster, settings: Self.late, options: ["--missing", "zero"])
-        #expect(try marks(in: folder) == ["90.00", "70.00", "100.00", ""], "\(report)")
+        #expect(try marks(in: folder) == ["90.00", "90.00", "100.00", ""], "\(report)")
         #expect(report.contains("Dee: has an extension") && report.contains("teammate's submission:\n  Ben"))
         #expect(try folder.column("remarks")[0] == "late; an extension of 2 days was applied")
       }
+    }
+  }
+
+  @Test("in Moodle, students who have not submitted can have an extension, or share a teammate's lateness")
+  func moodle() throws {
+    let worksheet = """
+      Identifier,Full name,Status,Grade,Maximum grade
+      Participant 501,Ann,Submitted for grading - 1 day 3 hours late,,100.00
+      Participant 502,Ben,No submission,,100.00
+      Participant 503,Cy,No submission,,100.00
+      """
+    let manual = "student,extension,team\nAnn,,A\nBen,,A\nCy,3,"
+    try SampleFolder.with(["Ann_501_assignsubmission_file": 100], manual: manual) { folder in
+      let report = try folder.merge(roster: worksheet, settings: Self.late)
+      #expect(try folder.column() == ["80.00", "80.00", ""], "\(report)")
     }
   }
 
@@ -45,7 +60,8 @@ struct ArrangementsTests {
   @Test(
     "a fresh roster that would drop entered values is refused until they are in manual.csv",
     arguments: [
-      ("minutes late", "0", "days late", "0"), ("days late", "3", "hours late", "72"), ("group", "1", "team", "1"),
+      ("minutes late", "45", "days late,minutes late", ",45"), ("days late", "3", "hours late", "72"),
+      ("group", "1", "team", "1"),
     ])
   func keepsColumns(heading: String, value: String, manualHeading: String, manualValue: String) throws {
     try SampleFolder.with(Self.uploads) { folder in

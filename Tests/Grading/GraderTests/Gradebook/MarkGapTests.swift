@@ -91,6 +91,15 @@ struct MarkGapTests {
     #expect(GradeTable(gradebook: Gradebook([withHidden])).csv.contains("showed 100, but the grader gives 80"))
   }
 
+  @Test("without a rubric, the component tests explain a gap only if the other tests agree")
+  func comparesPoints() throws {
+    for (failed, group) in [(["A/b"], "showed points that include the component tests"), ([], nil)] {
+      var grade = try grade(shown: Self.shown(90, failed: failed), rubric: nil)
+      grade.labs[0].rubric = nil
+      #expect(grade.gaps.map(\.group) == [group])
+    }
+  }
+
   @Test("another rubric is reported even if the student ran no tests")
   func reportsUntestedRubric() throws {
     var lenient = Rubric()
@@ -127,7 +136,7 @@ struct MarkGapTests {
       #expect(try folder.text(of: "ann").contains("no mark yet"))
       for points in ["0", "90"] {
         try folder.files.write("student,adjustment\n1,\(points)", to: "grades/manual.csv")
-        try folder.merge()
+        #expect(try folder.merge().contains("grade a correction:\n  Ann: +\(points)"))
         #expect(try folder.column("Raft", in: "grades/roster.csv") == ["\(points).00"])
         #expect(try folder.text(of: "ann").contains("Mark: \(points) of 100"))
       }

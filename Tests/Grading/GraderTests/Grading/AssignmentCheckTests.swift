@@ -39,6 +39,7 @@ struct AssignmentCheckTests {
     let download = [[1], [1, 2], [1, 2]]
     #expect(try refusal(of: download, grading: "1")?.contains(#""weights": { "1": 1, "2": 0 }"#) == true)
     #expect(try refusal(of: download, grading: "1", earlier: 3) != nil)
+    #expect(try refusal(of: [[6, 7], [6, 7]], grading: "6") != nil)
     #expect(try refusal(of: download, grading: "1", ignoring: [2]) == nil)
     #expect(
       try SampleClass(["ann": 80], "name\nann", settings: #"{ weights: { "1": 1, "2": 0 } }"#).marks() == ["80.00"])
@@ -49,7 +50,7 @@ struct AssignmentCheckTests {
     // Some students skip a lab, work ahead or do an elective, and late students have begun the next lab.
     #expect(try refusal(of: [[1], [1], [], [1, 2]], grading: "1-2") == nil)
     #expect(try refusal(of: [[1, 2], [1, 2, 3], [1], [1]], grading: "1") == nil)
-    #expect(try refusal(of: [[4, 9], [4, 9]], grading: "4") == nil)
+    #expect(try refusal(of: [[4, 9], [4]], grading: "4") == nil)
     #expect(try refusal(of: [[1, 2], [1, 2]], grading: "1", earlier: 20) == nil)
     #expect(try refusal(of: [[1, 2], [1, 2]], grading: "1", areArchives: false) == nil)
     #expect(try refusal(of: [[2]], grading: "1") == nil)
@@ -58,12 +59,13 @@ struct AssignmentCheckTests {
   @Test("a repository's starter code does not count as submitted, but that in an archive does")
   func readsContents() throws {
     let course = try CourseCopy(of: .own, for: Lesson.list("1-2"))
-    let starters = course.files.filter { $0.key.hasPrefix("Labs/") }
+    let starters = Dictionary(
+      uniqueKeysWithValues: try Lesson.all.prefix(4).map(\.labFolder).flatMap(Checkout.own.sources))
     let files = starters.merging(course.solutions(of: [Lesson.all[0]])) { $1 }.mapValues { Array($0.utf8) }
     var submission = Submission(name: "ann", files: files, remarks: [])
-    #expect(AssignmentCheck.Contents(of: submission, in: course).labs == [1])
-    submission.origin = SubmissionOrigin(version: .current, lacksRubric: false, lessons: [2, 3])
-    #expect(AssignmentCheck.Contents(of: submission, in: course).labs == [1, 2])
+    #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .own).labs == [1])
+    submission.origin = SubmissionOrigin(version: .current, lacksRubric: false, lessons: [2, 5])
+    #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .own).labs == [1, 2])
   }
 
   @Test("the summary warns if most of a class lacks a lab")
