@@ -5,16 +5,18 @@ package struct WrittenQuestions {
   private let lesson: Lesson
   /// The handout's numbered list, with its indentation. Empty if the handout is missing or has no questions.
   package let lines: [String]
+  /// The contents of a new answers file, which quotes each question under a heading.
+  package private(set) var template = ""
 
   package init(of lesson: Lesson, in checkout: Checkout) {
     self.lesson = lesson
     let handout = (try? checkout.text(of: lesson.handout)) ?? ""
     let following = handout.lines.drop { !$0.trimmed.hasSuffix("in a few sentences each:") }.dropFirst()
     lines = following.filter { !$0.trimmed.isEmpty }.prefix { $0.first?.isWhitespace == true }.map { String($0) }
+    template = makeTemplate()
   }
 
-  /// The contents of a new answers file, which quotes each question under a heading.
-  package var template: String {
+  private func makeTemplate() -> String {
     guard let indentation = lines.first?.indentation else { return bareTemplate }
     let questions = lines.map { line in
       guard let start = line.dropFirst(indentation.count).wholeMatch(of: /(\d+)\. (.*)/) else {
