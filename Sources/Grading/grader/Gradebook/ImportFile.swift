@@ -40,7 +40,7 @@ struct ImportFile {
     let name = student.displayName
     let existing = student.rows.map { roster.cell($0, roster.result.index) }.first { !$0.isEmpty && $0 != "-" }
     switch outcome {
-    case .review(let reason): toReview.append("\(name): \(reason)")
+    case .review(let reason): toReview.append("\(name): \(reason)\(existing.map { "; kept \($0.quoted)" } ?? "")")
     case .mark(let percent):
       let mark = (percent * roster.result.maxPoints / 100).twoDecimals
       if let existing, ["ex", "excused", "exempt"].contains(existing.key) {

@@ -36,13 +36,14 @@ extension LabGrade {
     }
     guard mark != graded else { return nil }
     let marks = "`lab submit` showed \(mark), but the grader gives \(graded)"
-    let agreeWithoutRubric =
+    // Without a rubric there is no public mark, so the public tests are compared instead.
+    let publicPointsAgree =
       rubric == nil && shown.rubric == nil && state == .graded && tests(differingFrom: shown).isEmpty
-    if publicMark == mark || agreeWithoutRubric && tests.contains(where: { $0.traits.contains(.hidden) && !$0.passed })
-    {
+    let failsHiddenTest = tests.contains { $0.traits.contains(.hidden) && !$0.passed }
+    if publicMark == mark || publicPointsAgree && failsHiddenTest {
       return MarkGap(text: "\(marks), because of hidden tests", group: "lost or gained points in hidden tests")
     }
-    if agreeWithoutRubric, !tests.contains(where: \.isReported) {
+    if publicPointsAgree, !tests.contains(where: \.isReported) {
       return MarkGap(
         text: "\(marks) %, without the component tests", group: "showed points that include the component tests")
     }

@@ -83,6 +83,11 @@ struct SubmissionFilter {
       if isAnswers, locator.folders.count == 1, !path.components.contains("Labs") {
         return try extractAnswers(candidate, for: locator.folders[0].lesson)
       }
+      if path.name == SubmissionOrigin.manifest, !path.components.contains("Tests"), let bytes = try read(candidate),
+        SubmissionOrigin.isDamaged(Data(bytes))
+      {
+        omissions.record(path.text, .unreadable("it is damaged, so the marks that the student saw are unknown"))
+      }
       // The rubric never comes from a submission, so its copy of the settings is ignored.
       if path.name == SubmissionOrigin.manifest || path.text.hasSuffix(CourseSettings.file) { return }
       omissions.record(locator.distinguishingPrefix(of: path), .outsideLabs)

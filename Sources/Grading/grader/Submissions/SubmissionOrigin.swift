@@ -28,9 +28,15 @@ extension SubmissionOrigin {
 
   /// The part of the record that is ignored if it is damaged.
   private struct Results: Decodable {
-    let results: [ShownResult]
+    let results: [ShownResult]?
     let rubric: Rubric?
     let swift: CompilerVersion?
+  }
+
+  /// Whether the contents of a manifest hide what `lab submit` showed. A newer version may have changed its format.
+  static func isDamaged(_ manifest: Data) -> Bool {
+    CourseVersion(recordedIn: manifest) ?? .current <= .current
+      && (try? JSONDecoder().decode(Results.self, from: manifest)) == nil
   }
 
   /// Reads the outermost record of an archive or a repository; nil if the submission has only lab files.

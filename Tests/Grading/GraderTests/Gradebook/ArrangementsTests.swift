@@ -31,6 +31,8 @@ struct ArrangementsTests {
         #expect(report.contains("Dee: has an extension") && report.contains("teammate's submission:\n  Ben"))
         #expect(try folder.column("remarks")[0] == "late; an extension of 2 days was applied")
       }
+      let report = try folder.merge(roster: Self.roster(adding: "Raft", "", "", "", "0.00"))
+      #expect(report.contains("but no submission; kept \"0.00\""))
     }
   }
 

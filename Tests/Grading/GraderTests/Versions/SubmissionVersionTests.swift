@@ -66,12 +66,13 @@ struct SubmissionVersionTests {
     #expect(origin.rubric == Rubric() && origin.swift?.version == "6.3.1")
   }
 
-  @Test("damaged results are ignored, and the rest of the record is still read")
+  @Test("damaged results are reported, and the rest of the record is still read")
   func ignoresDamagedResults() throws {
     try withCheckout(of: ["ann/\(Self.election)"]) { folder in
       try folder.write(#"{"courseVersion": 6, "hasRubric": false, "results": [7]}"#, to: "ann/submission.json")
-      let origin = try Submission(at: folder.url("ann"), of: .own).origin
-      #expect(origin == SubmissionOrigin(version: .init(rawValue: 6), lacksRubric: true))
+      let submission = try Submission(at: folder.url("ann"), of: .own)
+      #expect(submission.origin == SubmissionOrigin(version: .init(rawValue: 6), lacksRubric: true))
+      #expect(submission.remarks.joined().contains("submission.json: skipped because it is damaged"))
     }
   }
 
