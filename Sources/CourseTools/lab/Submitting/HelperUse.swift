@@ -30,12 +30,24 @@ struct HelperUse {
   /// members.
   private static func additions(to lab: Lesson, in checkout: Checkout) throws -> [LabDeclaration] {
     let (code, starter) = try editedCode(of: lab, in: checkout)
+    guard mayAddDeclarations(code, to: starter) else { return [] }
+    let given = LabDeclaration.all(in: starter)
     var added = LabDeclaration.all(in: code).filter(\.isVisible)
-    for original in LabDeclaration.all(in: starter) {
+    for original in given {
       if let index = added.firstIndex(of: original) { added.remove(at: index) }
     }
-    let names = Set(added.map(\.name))
-    return added.filter { !names.contains($0.owner) }
+    // An empty server omits the members that its protocols make optional, and that the reference solution has.
+    let types = Set((added + (checkout.form(of: lab) == .open ? given : [])).map(\.name))
+    return added.filter { !types.contains($0.owner) }
+  }
+
+  /// A quick test that spares most labs the parsing, which would slow down every `lab test`.
+  private static func mayAddDeclarations(_ code: String, to starter: String) -> Bool {
+    func visibleLines(in text: String) -> [Substring] {
+      text.lines.filter { $0.containsBytes("public ") || $0.containsBytes("package ") }
+    }
+    let lines = visibleLines(in: code)
+    return lines != visibleLines(in: starter) || lines.contains { $0.containsBytes(" extension ") }
   }
 
   /// The text of the files that the student has edited or added, and their text when they were handed out. Both are

@@ -62,6 +62,16 @@ struct HelperUseTests {
     #expect(try withLabs(added, "func f() { \(use) }") { try HelperUse(by: Self.second, in: $0).notice } == nil)
   }
 
+  @Test("in open form, a new type is a helper, but a new member of the server is not")
+  func openForm() throws {
+    try withLabs("", "func f() { server.failure; Tally() }") { checkout in
+      try checkout.write("public struct Server {}", to: "\(Self.first.emptyServerFolder)/Server.swift")
+      let code = "public struct Server { public var failure = 0 }\npublic struct Tally {}"
+      try checkout.write(code, to: "\(Self.first.openFolder)/Server.swift")
+      #expect(try HelperUse(by: Self.second, in: checkout).helpers.map(\.name) == ["Tally"])
+    }
+  }
+
   @Test("submit warns, and adds the earlier lab without submitting it")
   func packsEarlierLabs() throws {
     try withLabs("public func median() {}", "func f() { median() }") { checkout in
