@@ -13,6 +13,8 @@
 // Known limits:
 // - A follower receives at most one window of entries per round trip. If a quorum is faster than that, a distant
 //   follower falls further behind for as long as the load lasts.
+// - A server that has lost its disk must not rejoin under its old ID. The leader notices and repairs its log, but the
+//   server has forgotten its vote and its acknowledgments, so it can help elect a leader that lacks committed entries.
 // - The host saves the whole state (until lesson 3), the log grows forever (lesson 4), and a retried command can be
 //   committed twice (lesson 6).
 

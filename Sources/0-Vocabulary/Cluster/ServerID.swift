@@ -1,5 +1,8 @@
 /// The identifier of a server: S1, S2, S3 and so on, as in the paper.
 ///
+/// An identifier stands for a server *and its disk*. Never reuse one after that disk is lost: the other servers rely on
+/// the votes and acknowledgments that it recorded, so committed entries could be lost (thesis §3.8).
+///
 /// There are at most 64 identifiers, so that a `ServerSet` fits in one machine word.
 public struct ServerID: Hashable, Comparable, Sendable {
   /// The range of valid server numbers.

@@ -1,8 +1,8 @@
 /// The sequence number of a request within a leader's term. A reply echoes the number of its request.
 ///
 /// An RPC library would match replies to requests automatically. Here messages can be delayed, duplicated and
-/// reordered, and a follower can lose its disk and rejoin within one term. Without the number, a leader could mistake a
-/// stale reply for a current one.
+/// reordered. Without the number, a leader could mistake a stale reply for a current one. The number also reveals a
+/// follower that has lost its disk, although that does not make it safe to rejoin (see `ServerID`).
 public struct RequestNumber: Hashable, Comparable, Sendable {
   /// The number as an integer, starting at 0.
   public let number: UInt64
