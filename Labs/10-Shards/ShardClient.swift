@@ -54,6 +54,8 @@ public struct ShardClient: ServiceClient {
   private var lastCall: CallID?
   /// Whether the retry timer is timing a `backOff` step instead of a request.
   private var isBackingOff = false
+  /// The latest step that the client performed.
+  private var lastStep: ClientStep?
 
   /// Creates a client for the store whose directory consists of these servers.
   public init(of directory: ServerSet, _ settings: ServiceSettings = ServiceSettings()) {
@@ -81,7 +83,7 @@ public struct ShardClient: ServiceClient {
     {
       perform(.report(.refused(reason)), into: &effects)
     } else if let outcome = connections.receive(response, from: server, into: &effects) {
-      perform(step(after: outcome), into: &effects)
+      perform(repeatedStep(after: response.answer) ?? step(after: outcome), into: &effects)
     }
     return effects
   }
@@ -124,6 +126,15 @@ public struct ShardClient: ServiceClient {
     }
   }
 
+  /// Returns the latest step again if its group has responded, but has lost the session or the result.
+  ///
+  /// A mover would mistake that for silence, and refuse its command or skip a move. All of its requests are safe to
+  /// repeat. A router backs off instead, because many clients that reopen sessions at once would evict each other.
+  private func repeatedStep(after answer: Response.Answer) -> ClientStep? {
+    if case .routing = activity { return nil }
+    return answer == .expired || answer == .resultNotKept ? lastStep : nil
+  }
+
   /// Returns the step that follows a request's outcome. An outcome without a reply counts as a timeout, even if it is
   /// `.refused`: an earlier request of the same call may have been executed.
   private mutating func step(after outcome: CallOutcome) -> ClientStep {
@@ -163,6 +174,7 @@ public struct ShardClient: ServiceClient {
   private mutating func perform(_ step: ClientStep, into effects: inout [ClientEffect]) {
     // A verification starts with a new session, and leaves nothing behind if it fails.
     if case .verifying(let join, _, _) = activity { connections.close(join.group.servers, into: &effects) }
+    lastStep = step
     switch step {
     case .ask(let group, let request): connections.send(request, to: group.servers, into: &effects)
     case .askDirectory(let request): connections.send(request, to: directory, into: &effects)

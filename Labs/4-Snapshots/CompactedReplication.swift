@@ -13,7 +13,11 @@ public struct CompactedReplication: Hashable, Sendable {
   public private(set) var outgoing: [OutgoingSnapshot] = []
   /// The number of heartbeats that must still pass before the log may be compacted.
   private var compactionDelay = 0
-  private let settings: SnapshotSettings
+  /// For each follower, the number of heartbeats that have passed during transfers since it last answered one.
+  private var silence: [ServerID: Int] = [:]
+  /// The configured settings, except that `maxLogSize` grows with the snapshot (`SnapshotSettings.logLimit`).
+  private var settings: SnapshotSettings
+  private let configured: SnapshotSettings
 
   /// How long compaction is postponed after an InstallSnapshot reply, in heartbeats.
   private static let maxDelay = 10
@@ -22,6 +26,7 @@ public struct CompactedReplication: Hashable, Sendable {
   public init(_ replication: Replication, settings: SnapshotSettings) {
     self.replication = replication
     self.settings = settings
+    configured = settings
   }
 
   /// The followers that are receiving a snapshot.
@@ -53,7 +58,17 @@ public struct CompactedReplication: Hashable, Sendable {
   public mutating func sendHeartbeats(from log: Log, into effects: inout Effects) {
     replication.sendHeartbeats(from: log, into: &effects)
     compactionDelay = max(0, compactionDelay - 1)
+    for transfer in outgoing { silence[transfer.follower, default: 0] += 1 }
+    // A follower that fails during its transfer must not keep a replaced snapshot in memory, or receive it on its
+    // return. A slow follower still replies, so its transfer continues.
+    outgoing = outgoing.filter { $0.snapshot.last >= log.base || !isSilent($0.follower) }
     for i in outgoing.indices where outgoing[i].heartbeatPassed() { sendChunk(at: i, into: &effects) }
+  }
+
+  /// Returns whether a follower seems to have failed: for `maxDelay` heartbeats, it has answered none of them, and no
+  /// reply to a chunk has arrived either.
+  private func isSilent(_ follower: ServerID) -> Bool {
+    silence[follower, default: 0] >= Self.maxDelay && compactionDelay == 0
   }
 
   /// Starts and cancels transfers to suit a log with this `base` (§7).
@@ -87,7 +102,14 @@ public struct CompactedReplication: Hashable, Sendable {
   ) {
     guard reply.term == replication.term else { return }
     replication.receive(reply, from: follower, &log, in: configuration, into: &effects)
-    sendSnapshots(snapshot, after: log.base, into: &effects)
+    guard let snapshot else { return }
+    settings.maxLogSize = configured.logLimit(snapshotSize: snapshot.data.count)
+    // A follower that returns need not wait for a retransmission. A new transfer resumes at the offset that it reports.
+    if isSilent(follower) { outgoing.removeAll { $0.follower == follower } }
+    silence[follower] = nil
+    // Only this follower's needs count. A transfer to one that is down would be outdated by the time that it returns.
+    let isLagging = followers.contains { $0.follower == follower && $0.nextIndex <= log.base.index }
+    if isLagging != snapshotReceivers.contains(follower) { sendSnapshots(snapshot, after: log.base, into: &effects) }
   }
 
   /// Handles an InstallSnapshot reply. A reply from another term has no effect. Every other reply, even a stale one or

@@ -11,9 +11,8 @@
 //
 // Known limits:
 // - A snapshot is held in memory, and is sent at one chunk per round trip.
-// - If the log grows faster than that, a follower can need one snapshot after another. Postponing compaction helps only
-//   while the log is below `SnapshotSettings.maxLogSize`, so it never helps with a snapshot larger than that. The real
-//   cluster's host keeps the log for longer.
+// - Compaction waits for a transfer only until the log is four times as large as the snapshot, or has reached
+//   `SnapshotSettings.maxLogSize` if that is more. If it grows faster, a follower can need one snapshot after another.
 
 import Holes
 import LogReplication

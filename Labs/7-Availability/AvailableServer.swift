@@ -124,6 +124,7 @@ public struct AvailableServer: LeadershipTransferring {
     case .heartbeat where elector.isLeader:
       elector.restartHeartbeatTimer(into: &effects)
       tenure?.leadership.sendHeartbeats(history, log, into: &effects)
+      if !configuration.voters.contains(elector.id) { tenure?.timeWithoutVote += settings.election.heartbeatInterval }
     case .stickiness: stickiness.timerFired()
     case .quorumCheck where elector.isLeader: checkQuorum(into: &effects)
     case .transfer: giveUpTransfer(into: &effects)
@@ -134,9 +135,10 @@ public struct AvailableServer: LeadershipTransferring {
   }
 
   /// Appends a command to the log and starts replicating it. Only the leader accepts commands, and it may postpone them
-  /// (`LeaderState.postponement`).
+  /// (`LeaderState.handover` and `postponement`).
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
     guard elector.isLeader else { return (.refused(leader: elector.election.role.followed), []) }
+    if let reason = tenure?.handover(in: configuration, settings.election) { return (.postponed(reason), []) }
     let entry = Entry(term: elector.term, .command(command))
     if let reason = tenure?.postponement(of: entry, settings.availability) { return (.postponed(reason), []) }
     var effects = Effects()
@@ -264,7 +266,7 @@ public struct AvailableServer: LeadershipTransferring {
       effects.append(.announce(outcome))
       tenure?.leadership.announced()
     case .stepDown:
-      // Hand over to the best successor, so that the cluster does not have to wait for an election timeout.
+      // The successor has the whole log (`LeaderState.handover`), so the cluster need not wait for an election timeout.
       if let successor = tenure?.successor(in: configuration) {
         effects.send(.timeoutNow(TimeoutNow(term: elector.term)), to: successor)
       }

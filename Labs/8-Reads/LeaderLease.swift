@@ -21,8 +21,8 @@ extension Timer {
 /// reveals a timeout, so only the host can check that. A server that restarts with a shorter timeout than before must
 /// first stay down for the old one.
 ///
-/// There are only two timers, so a lease also ends at the second heartbeat after its start: after 100 ms by default. If
-/// replies take too long, there are gaps between leases, in which reads need a confirmation round.
+/// Leases overlap: the server starts the next one when about half of a lease has passed, so two timers are enough. If a
+/// round trip takes longer than that overlap, there are gaps between leases, in which reads need a confirmation round.
 public struct LeaderLease: Hashable, Sendable {
   /// A lease whose timer has not expired yet.
   private struct Lease: Hashable, Sendable {

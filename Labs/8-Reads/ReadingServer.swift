@@ -99,7 +99,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     }
   }
 
-  /// Handles an expired timer. On each heartbeat, the leader starts a new lease if leases are enabled, and resends
+  /// Handles an expired timer. On each heartbeat, the leader starts a new lease if one is due, and resends
   /// ConfirmLeadership to the voters that have not replied.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
     let requested = service.timerFired(timer)
@@ -212,9 +212,17 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     for read in forwarded.removeAll() { leading?.rounds.add(read) }
   }
 
-  /// Starts a lease if the requested effects include heartbeats.
+  /// Starts a lease if the requested effects include heartbeats, and no later ones will be sent in the first half of
+  /// the newest lease.
+  ///
+  /// Each lease ends the one before last. If a short heartbeat interval set the pace, leases would end before a distant
+  /// quorum could acknowledge them. Starting fewer leases never makes one last longer than its timer, so it is safe.
   private mutating func beginLease(with requested: [Effect], into effects: inout Effects) {
-    if let round = heartbeats.add(requested) { leading?.lease.begin(with: round, into: &effects) }
+    let interval = settings.election.heartbeatInterval
+    heartbeats.untilRenewal -= interval
+    guard heartbeats.untilRenewal < interval, let round = heartbeats.add(requested) else { return }
+    leading?.lease.begin(with: round, into: &effects)
+    if case .arm(_, let duration)? = effects.list.last { heartbeats.untilRenewal = duration.lowerBound / 2 }
   }
 
   /// Handles a linearizable read at the leader, for its own client or for another server (thesis §6.4, §6.4.1).
@@ -291,8 +299,8 @@ extension ReadingServer: LeadershipTransferring {
   }
 }
 
-/// Numbers a leader's rounds of heartbeats. Request numbers cannot identify a round, because the wrapped server may
-/// count its requests to each follower separately.
+/// Numbers the rounds of heartbeats that start leases. Request numbers cannot identify a round, because the wrapped
+/// server may count its requests to each follower separately.
 private struct HeartbeatRounds: Hashable, Sendable {
   private struct Round: Hashable, Sendable {
     let number: RequestNumber
@@ -302,6 +310,8 @@ private struct HeartbeatRounds: Hashable, Sendable {
 
   /// The last two rounds. No earlier one still has a lease.
   private var rounds: [Round] = []
+  /// The time from the latest heartbeat until the newest lease is half over.
+  var untilRenewal = Duration.zero
 
   /// Records the heartbeats among these effects as the next round, and returns its number, or nil if there are none.
   mutating func add(_ effects: [Effect]) -> RequestNumber? {

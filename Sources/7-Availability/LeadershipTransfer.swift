@@ -33,8 +33,8 @@ public struct LeadershipTransfer: Hashable, Sendable {
   /// first in `followers`. Returns nil if no candidate is in `followers`.
   public static func successor(among candidates: ServerSet, _ followers: [Progress]) -> ServerID? {
     // hole 7.9: return nil
-    // The highest match index leaves the least to catch up on. It matters most to a removed leader, which does not wait
-    // for its successor to catch up.
+    // The highest match index leaves the least to catch up on. It matters most to a removed leader, which steps down as
+    // soon as its removal is committed. Only some of the voters may have its whole log by then.
     var best: Progress?
     for progress in followers where candidates.contains(progress.follower) {
       if let best, best.matchIndex >= progress.matchIndex { continue }

@@ -14,6 +14,8 @@ public struct LeaderState: Hashable, Sendable {
   public var transfer: LeadershipTransfer?
   /// The size of the uncommitted entries in the log.
   public var uncommitted: UncommittedSize
+  /// How long the leader has led without being a voter, in whole heartbeat intervals.
+  var timeWithoutVote = Duration.zero
 
   /// Creates the state of a newly elected leader.
   public init(_ leadership: Leadership, _ log: Log) {
@@ -56,6 +58,18 @@ public struct LeaderState: Hashable, Sendable {
   public func successor(in configuration: Configuration) -> ServerID? {
     let candidates = configuration.voters.intersection(quorumCheck.recentlyActive)
     return LeadershipTransfer.successor(among: candidates, leadership.replication.followers)
+  }
+
+  /// Returns the reason to postpone commands while the leader waits to commit its own removal, or else nil.
+  ///
+  /// If the log stops growing, the voters that commit the removal have the whole log, so one of them can take over at
+  /// once. Otherwise the successor could lose to a voter with a longer log. Like a transfer, the pause lasts for at most
+  /// the maximum election timeout.
+  func handover(in configuration: Configuration, _ settings: ElectionSettings) -> Postponement? {
+    guard !configuration.voters.contains(leadership.leader), timeWithoutVote < settings.timeout.upperBound else {
+      return nil
+    }
+    return successor(in: configuration).map { .leadershipTransfer(to: $0) }
   }
 
   /// Sends TimeoutNow to the transfer's target if the target is ready.

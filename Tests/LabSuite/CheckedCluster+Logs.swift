@@ -13,6 +13,11 @@ public func command(_ text: String) -> [UInt8] { Array(text.utf8) }
 /// Creates a command from a number, such as "c7".
 public func command(_ number: Int) -> [UInt8] { command("c\(number)") }
 
+/// Creates a command from a text, padded with spaces to `size` bytes.
+public func command(_ text: String, size: Int) -> [UInt8] {
+  command(text + String(repeating: " ", count: size - text.utf8.count))
+}
+
 /// A link with constant latency, which never reorders messages.
 public let inOrder = Link(latency: .milliseconds(2) ... .milliseconds(2))
 

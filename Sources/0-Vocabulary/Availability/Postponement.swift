@@ -1,6 +1,7 @@
 /// The reason why a leader temporarily accepts no commands (lesson 7 and later). The caller should retry shortly.
 public enum Postponement: Hashable, Sendable {
-  /// A leadership transfer to this server is in progress.
+  /// A leadership transfer to this server is in progress, or the leader is leaving the voters and expects this server
+  /// to succeed it.
   case leadershipTransfer(to: ServerID)
   /// The uncommitted entries would exceed `AvailabilitySettings.uncommittedBytes`.
   case tooMuchUncommitted

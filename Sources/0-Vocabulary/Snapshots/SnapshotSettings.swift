@@ -7,7 +7,8 @@ public struct SnapshotSettings: Hashable, Sendable {
   /// delay the heartbeats behind it. Values below 1 are treated as 1.
   public var chunkSize: Int
   /// The log size, in bytes, at which a leader stops postponing compaction for a follower that is receiving a snapshot.
-  /// That follower may then need another. Reaching this size does not itself trigger a snapshot.
+  /// That follower may then need another. A large snapshot raises the limit (see `logLimit`). Reaching this size does
+  /// not itself trigger a snapshot.
   public var maxLogSize: Int
 
   /// Creates snapshot settings. The defaults are a snapshot every 4 MiB, 64 KiB chunks, and a log limit of 256 MiB.
@@ -15,5 +16,15 @@ public struct SnapshotSettings: Hashable, Sendable {
     self.interval = interval
     self.chunkSize = chunkSize
     self.maxLogSize = maxLogSize
+  }
+
+  /// Returns the log size, in bytes, at which a leader with a snapshot of this size stops postponing compaction.
+  ///
+  /// A snapshot is not even due until the log is as large as `interval` and as the latest snapshot. A fixed limit would
+  /// therefore never help with a large state, so the log may grow to four times that size, or to `maxLogSize` if that is
+  /// more.
+  public func logLimit(snapshotSize: Int) -> Int {
+    let dueSize = max(interval ?? 0, snapshotSize)
+    return max(maxLogSize, dueSize > .max / 4 ? .max : 4 * dueSize)
   }
 }

@@ -157,6 +157,7 @@ package struct Lesson: Hashable, Sendable {
       suiteOrder: [
         "LogCompaction", "SnapshotTriggers", "IncomingSnapshots", "SnapshotStores", "OutgoingSnapshots",
         "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "Safety", "LongRuns",
+        "Outages",
       ],
       firstRun: FirstRun("Compacting/basic", holes: [1, 2, 5, 7, 11, 13, 16], goal: "the servers compact their logs"),
       sharedFiles: ["Durable+Compaction.swift"], requires: [3], runsWith: [3], components: [1, 2],
@@ -195,7 +196,7 @@ package struct Lesson: Hashable, Sendable {
       suiteOrder: [
         "PreCandidacies", "QuorumChecks", "UncommittedSizes", "TransferParts", "Tenures", "PreVotes", "LostQuorums",
         "Transfers", "Successors", "Learners", "Limits", "MixedClusters", "ForcedResets", "HealthyClusters",
-        "EarlierLessons", "Safety", "LongRuns", "Stalls", "Priorities",
+        "EarlierLessons", "Safety", "LongRuns", "Stalls", "Handovers", "Priorities",
       ],
       firstRun: FirstRun(
         "PreVotes/twoCandidates", holes: [1, 2, 3, 4, 6, 16, 17, 18], goal: "the servers elect a leader with PreVote"),
@@ -208,7 +209,7 @@ package struct Lesson: Hashable, Sendable {
       storyOrder: ["6-reads-in-the-log", "8-stale-read", "8-write-and-read", "8-lease", "8-unequal-clocks"],
       suiteOrder: [
         "ReadCommands", "Rounds", "LeaseParts", "ForwardedParts", "LeaderReading", "ReadingAnywhere", "Leases",
-        "StaleReads", "Safety", "LongRuns", "Detours", "Stalls", "Compositions",
+        "StaleReads", "Safety", "LongRuns", "Detours", "Stalls", "Renewals", "Compositions",
       ], sharedFiles: ["ReadableMachine.swift", "ReadingClient.swift", "ReadingServer+Service.swift"],
       requires: [6, 7],
       layer: .reads, runsWith: [3, 6, 7], components: [1, 5, 6, 7], tools: [.demo, .quiz, .cluster]),
@@ -233,6 +234,7 @@ package struct Lesson: Hashable, Sendable {
       suiteOrder: [
         "Maps", "Contents", "Slots", "Directories", "Owners", "Duplicates", "Versions", "Restarts", "Routers",
         "Clients", "Migrations", "Movers", "Reconfigurations", "Interruptions", "Safety", "LongRuns", "ServerLists",
+        "Evictions",
       ],
       firstRun: FirstRun(
         "Duplicates/moved", holes: [3, 4, 5, 6, 7, 8, 9, 10], goal: "a shard moves between two groups"),

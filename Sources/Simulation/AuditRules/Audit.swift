@@ -125,6 +125,12 @@ package struct Audit: Auditor {
     let reasons =
       (target.map { [Postponement.leadershipTransfer(to: $0)] } ?? []) + (isFull ? [.tooMuchUncommitted] : [])
     let actual: Postponement? = if case .postponed(let reason) = answer { reason } else { nil }
+    // A leader that is no longer a voter may stop its log for a successor, but need not.
+    if case .leadershipTransfer(let successor)? = actual, let voters = leader.configuration?.voters,
+      !voters.contains(id), voters.contains(successor)
+    {
+      return
+    }
     let isAboutSize = (actual ?? reasons.first) == .tooMuchUncommitted
     try conventions.require(
       actual.map(reasons.contains) ?? reasons.isEmpty,

@@ -68,7 +68,8 @@ extension CheckedCluster where Server: CompactedLog {
   /// Has a leader commit more entries, which the absent servers miss.
   fileprivate mutating func advance(_ leader: ServerID, without absent: ServerSet, _ work: Work) throws {
     try work(&self, leader)
-    try accept(command(coverage.events), by: leader)
+    // The command is four times as large as a snapshot, so that compaction does not wait for a follower.
+    try accept(command("c\(coverage.events)", size: 160), by: leader)
     let present = servers.subtracting(absent).subtracting([leader])
     try replicate(from: leader, to: present, expecting: "the followers to commit \(leader)'s log") { cluster in
       present.intersection([1, 2, 3, 4]).allSatisfy { cluster.commitIndex($0) == cluster.status(leader)?.last.index }

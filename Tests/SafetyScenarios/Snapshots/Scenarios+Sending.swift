@@ -60,7 +60,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// A transfer completes even if the leader takes newer snapshots.
   package func compactionDuringTransfer() {
-    // With `maxLogSize: 0`, compaction never waits for the follower.
+    // Each command is four times as large as the snapshot, so compaction never waits for the follower.
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
     lab.examine(servers: 3, seeds: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
@@ -70,7 +70,7 @@ extension Scenarios where Server: CompactedLog {
       try cluster.leaveBehind(last)
       cluster.reconnect()
       for number in 6...20 {
-        try cluster.commit(command(number), by: others)
+        try cluster.commit(command("c\(number)", size: 3200), by: others)
         try cluster.compact(leader)
         try cluster.run(for: .milliseconds(40))
       }

@@ -14,6 +14,7 @@ extension Scenarios where Server: CompactedLog {
 
   /// S1's transfer stops before any chunk, in one of several ways. Its chunks can arrive during the next transfer.
   package func everyInterruptedTransfer(also others: [Interruption] = []) {
+    // Compaction does not wait once the log has 160 bytes, which is four times the snapshot's size.
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
     lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [3])
@@ -53,7 +54,7 @@ extension Scenarios where Server: CompactedLog {
     return [
       electingThird(with: 1) { _ in }, electingThird(with: 2) { _ in }, electingThird(with: 2) { try $0.campaign(2) },
       { cluster in
-        try cluster.accept(command("b"), by: 1)
+        try cluster.accept(command("b", size: 160), by: 1)
         try cluster.takeNewerSnapshots()
         try cluster.loseHeartbeats(40)
         return 1
@@ -61,7 +62,7 @@ extension Scenarios where Server: CompactedLog {
       { cluster in
         for request in delayed { try cluster.deliver(request) }
         try cluster.deliverAll(.appendEntriesReply)
-        try cluster.accept(command("b"), by: 1)
+        try cluster.accept(command("b", size: 160), by: 1)
         try cluster.takeNewerSnapshots()
         return 1
       },

@@ -114,6 +114,9 @@ public struct AvailableServer: LeadershipTransferring {
   ///
   /// Entries from earlier terms count too, so a leader without a no-op could postpone commands forever. If all entries
   /// are committed, the leader accepts a command of any size.
+  ///
+  /// A leader that has appended its own removal may also postpone commands, naming a voter as the target of a transfer,
+  /// so that its successor has the whole log.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
 
   /// Compacts the log through `index`. `data` is the state machine's snapshot at that index.

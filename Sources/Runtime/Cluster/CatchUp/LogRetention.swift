@@ -92,6 +92,6 @@ struct LogRetention {
     let known = logSize?.base == base ? logSize : nil
     let bytes = (known?.bytes ?? 0) + log.size(after: known?.through ?? base, through: end)
     logSize = (bytes, base, end)
-    return bytes >= settings.maxLogSize && bytes / 4 >= max(settings.interval ?? 0, log.snapshot?.data.count ?? 0)
+    return bytes >= settings.logLimit(snapshotSize: log.snapshot?.data.count ?? 0)
   }
 }

@@ -1,0 +1,157 @@
+import Checkers
+import LabSuite
+import Simulator
+import Testing
+import Vocabulary
+
+/// Tests which snapshots the given code sends to a follower that fails or is slow, and how long compaction waits.
+@Suite("Outages", .ungraded)
+struct Outages {
+  /// A snapshot has 20 chunks. Its size alone limits the log, to 1,280 bytes.
+  private let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
+
+  /// Runs a scenario in which S1 leads, and S3 needs a snapshot but is down.
+  private func examine(servers: Int = 3, _ scenario: @escaping (inout Cluster) throws -> Void) {
+    lab.examine(servers: servers, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
+      for id in cluster.servers { cluster.world { $0.setSnapshotSize(320, of: id) } }
+      try cluster.startTerm(of: 1, with: cluster.servers.subtracting([1, 3]))
+      try cluster.crash(3)
+      for _ in 1...3 { try cluster.replaceSnapshot() }
+      try scenario(&cluster)
+    }
+  }
+
+  @Test(
+    "A follower that returns is sent only the current snapshot", .graded("§7"), arguments: [1, 3, 20, 100], [3, 5])
+  func returning(compactions: Int, servers: Int) {
+    examine(servers: servers) { cluster in
+      for _ in 1...compactions { try cluster.replaceSnapshot() }
+      try cluster.expectOneSnapshotAfterRestart()
+    }
+  }
+
+  @Test("A follower that fails during its transfer is not sent that snapshot again", .graded("§7"), arguments: 14...30)
+  func interrupted(compactions: Int) {
+    examine { cluster in
+      try cluster.startTransfer()
+      try cluster.crash(3)
+      for _ in 1...compactions { try cluster.replaceSnapshot() }
+      try cluster.expectOneSnapshotAfterRestart()
+    }
+  }
+
+  @Test("A transfer resumes as soon as a partition heals, where it stopped", .graded("§7"))
+  func resumes() {
+    examine { cluster in
+      try cluster.startTransfer()
+      // Retransmissions are 16 heartbeats apart by now.
+      for _ in 1...33 { try cluster.heartbeat(reaching: [2]) }
+      let chunks = try cluster.chunksToS3(during: .milliseconds(150))
+      try require(
+        cluster.base(3) == cluster.base(1) && chunks.count < 20, .convention(.snapshotSending),
+        """
+        S3 missed 33 heartbeats in the middle of a transfer of 20 chunks. Expected it to install the snapshot within \
+        150 ms and with fewer than 20 more chunks, but its base is \(cluster.base(3)) after \(chunks.count).
+        """)
+    }
+  }
+
+  @Test("A slow transfer finishes although the leader keeps compacting", .graded("§7"), arguments: [false, true])
+  func slow(answersHeartbeats: Bool) {
+    examine { cluster in
+      try cluster.startTransfer()
+      let first = cluster.base(1)
+      // A follower that answers heartbeats may take longer for a chunk than one that answers nothing else.
+      for _ in 1...100 where cluster.base(3) == .origin {
+        let chunk = cluster.interceptAll(.installSnapshot, from: 1, to: 3).last
+        try cluster.accept(Cluster.largeCommand, by: 1)
+        for _ in 1...(answersHeartbeats ? 15 : 9) { try cluster.heartbeat(reaching: answersHeartbeats ? [2, 3] : [2]) }
+        try cluster.compact(1)
+        guard let chunk else { break }
+        try cluster.deliver(chunk)
+        try cluster.deliverAll(.installSnapshotReply)
+      }
+      try require(
+        cluster.base(3) == first && cluster.base(1) > first, .progress(.snapshotSending),
+        """
+        S1 compacted its log after each chunk. Expected S3 to install the snapshot through \(first), but its base is \
+        \(cluster.base(3)), and S1's is \(cluster.base(1)).
+        """)
+    }
+  }
+
+  @Test("Compaction waits until the log is four times as large as the snapshot", .graded("§7"))
+  func largeSnapshot() {
+    examine { cluster in
+      try cluster.startTransfer()
+      let base = cluster.base(1)
+      // The entries have 1,279 bytes, and then 1,297.
+      for (size, isPostponed) in [(1279 - 17, true), (1, false)] {
+        try cluster.accept([UInt8](repeating: 0, count: size), by: 1)
+        try cluster.commitLog(of: 1, with: [2])
+        try cluster.compact(1)
+        let bytes = isPostponed ? 1279 : 1297
+        try require(
+          (cluster.base(1) == base) == isPostponed, .convention(.compaction),
+          """
+          S3 is receiving a snapshot of 320 bytes, and S1's log has \(bytes). Expected S1 to \
+          \(isPostponed ? "postpone compaction" : "compact its log"), but its base is \(cluster.base(1)).
+          """)
+      }
+      try cluster.recover()
+    }
+  }
+}
+
+extension Cluster {
+  /// A command that is too large for compaction to wait.
+  fileprivate static let largeCommand = [UInt8](repeating: 0, count: 1280)
+
+  /// Has S1 commit a command and compact its log, which takes 40 ms.
+  fileprivate mutating func replaceSnapshot() throws {
+    try accept(Self.largeCommand, by: 1)
+    try run(for: .milliseconds(40))
+    try compact(1)
+  }
+
+  /// Starts S3, and runs until it has acknowledged about half of the snapshot.
+  fileprivate mutating func startTransfer() throws {
+    try start(3)
+    try replicate(from: 1, to: [3], expecting: "S1 to send the middle of its snapshot") { cluster in
+      cluster.inFlight(.installSnapshot).contains { envelope in
+        if case .installSnapshot(let chunk) = envelope.message { chunk.offset >= 160 } else { false }
+      }
+    }
+  }
+
+  /// Has S1 send heartbeats. Only `followers` receive entries and reply, and every chunk is lost.
+  fileprivate mutating func heartbeat(reaching followers: ServerSet) throws {
+    try fire(.heartbeat, of: 1)
+    drop(.appendEntries, of: servers.subtracting(followers).subtracting([1]))
+    try deliverAll(.appendEntries)
+    try deliverAll(.appendEntriesReply)
+    drop(.installSnapshot)
+  }
+
+  /// Runs the cluster, and returns the chunks that are sent to S3.
+  fileprivate mutating func chunksToS3(during duration: Duration) throws -> [InstallSnapshot] {
+    let end = now + duration
+    var chunks: [InstallSnapshot] = []
+    while let step = try step(until: end) {
+      for case (.installSnapshot(let chunk), 3) in step.sent { chunks.append(chunk) }
+    }
+    return chunks
+  }
+
+  fileprivate mutating func expectOneSnapshotAfterRestart() throws {
+    drop(.installSnapshot)
+    try start(3)
+    let sent = Set(try chunksToS3(during: .milliseconds(200)).map(\.snapshot.last)).sorted()
+    try require(
+      sent == [base(1)] && base(3) == base(1), .convention(.snapshotSending),
+      """
+      S3 restarted, and S1's snapshot ends at \(base(1)). Expected S3 to install that one and be sent no other, but it \
+      was sent \(sent), and its base is \(base(3)).
+      """)
+  }
+}
