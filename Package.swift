@@ -370,7 +370,7 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
       .swiftLanguageMode(.v6), .unsafeFlags(["-index-ignore-system-modules"], .when(configuration: .debug)),
       // An incremental build can miss that a type in another module has changed its size. No code reads this flag: it
       // makes an upgrade recompile everything.
-      .define("COURSE_VERSION_\(courseVersion)"),
+      .define("BUILT_FOR_COURSE_\(courseVersion)"),
     ]
     // Warnings are errors only in CI, so that a newer compiler does not break the build for students or dependents.
     if environment.isStrict { settings.append(.treatAllWarnings(as: .error)) }

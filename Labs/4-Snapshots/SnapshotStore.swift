@@ -11,8 +11,8 @@
 //
 // Known limits:
 // - A snapshot is held in memory, and is sent at one chunk per round trip.
-// - Compaction waits for a transfer only until the log is four times as large as the snapshot, or has reached
-//   `SnapshotSettings.maxLogSize` if that is more. If it grows faster, a follower can need one snapshot after another.
+// - Compaction waits for a transfer only until the log reaches `SnapshotSettings.logLimit`, which grows with the
+//   snapshot. A follower needs one snapshot after another if the log reaches that limit during every transfer.
 
 import Holes
 import LogReplication

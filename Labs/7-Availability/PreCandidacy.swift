@@ -16,9 +16,9 @@
 // - A large command can starve beside small ones (see `UncommittedSize`).
 // - A voter that was demoted to a learner starts elections unless it knows that the demotion is committed, which it
 //   can forget in a restart. It may win, and then steps down after its first commit.
-// - An interrupted promotion can leave a connected majority without a leader. If a learner has the newest log, a voter
-//   that already counts it needs its vote and cannot get it, while the learner itself starts no elections. The cluster
-//   then waits for a failed voter to return, or for `resetPeers`.
+// - An interrupted promotion can leave a connected majority without a leader. A server that already counts the learner
+//   as a voter needs its vote, and cannot get it if the learner's log is newer. The learner itself starts no elections.
+//   The cluster then waits for a failed voter to return, or for `resetPeers`.
 
 import Holes
 import LeaderElection

@@ -52,13 +52,14 @@ public struct LeaderState: Hashable, Sendable {
   /// Returns the reason to postpone commands while the leader waits to commit its own removal, or else nil.
   ///
   /// If the log stops growing, the voters that commit the removal have the whole log, so one of them can take over at
-  /// once. Otherwise the successor could lose to a voter with a longer log. Like a transfer, the pause lasts for at most
-  /// the maximum election timeout.
+  /// once. Otherwise the successor could lose to a voter with a longer log. As in a transfer, the leader gives up after
+  /// about the maximum election timeout.
   func handover(in configuration: Configuration, _ settings: ElectionSettings) -> Postponement? {
     guard !configuration.voters.contains(leadership.leader), timeWithoutVote < settings.timeout.upperBound else {
       return nil
     }
-    return successor(in: configuration).map { .leadershipTransfer(to: $0) }
+    // A leader that inherited its removal may not have heard from any voter yet.
+    return (successor(in: configuration) ?? configuration.voters.min()).map { .leadershipTransfer(to: $0) }
   }
 
   /// Sends TimeoutNow to the transfer's target if the target is ready.

@@ -12,13 +12,11 @@ public struct CompactedReplication: Hashable, Sendable {
   public private(set) var outgoing: [OutgoingSnapshot] = []
   /// The number of heartbeats that must still pass before the log may be compacted.
   private var compactionDelay = 0
-  /// For each follower, the number of heartbeats that have passed during transfers since it last answered one.
-  private var silence: [ServerID: Int] = [:]
   /// The configured settings, except that `maxLogSize` grows with the snapshot (`SnapshotSettings.logLimit`).
   private var settings: SnapshotSettings
   private let configured: SnapshotSettings
 
-  /// How long compaction is postponed after an InstallSnapshot reply, in heartbeats.
+  /// How long compaction is postponed for the next InstallSnapshot reply, in heartbeats.
   private static let maxDelay = 10
 
   /// Adds snapshot transfers to `replication`.
@@ -57,17 +55,10 @@ public struct CompactedReplication: Hashable, Sendable {
   public mutating func sendHeartbeats(from log: Log, into effects: inout Effects) {
     replication.sendHeartbeats(from: log, into: &effects)
     compactionDelay = max(0, compactionDelay - 1)
-    for transfer in outgoing { silence[transfer.follower, default: 0] += 1 }
-    // A follower that fails during its transfer must not keep a replaced snapshot in memory, or receive it on its
-    // return. A slow follower still replies, so its transfer continues.
-    outgoing = outgoing.filter { $0.snapshot.last >= log.base || !isSilent($0.follower) }
+    for i in outgoing.indices { outgoing[i].silence += 1 }
+    // A follower that fails during its transfer must not keep a replaced snapshot in memory, or get it on its return.
+    outgoing.removeAll { $0.isSilent && $0.snapshot.last < log.base }
     for i in outgoing.indices where outgoing[i].heartbeatPassed() { sendChunk(at: i, into: &effects) }
-  }
-
-  /// Returns whether a follower seems to have failed: for `maxDelay` heartbeats, it has answered none of them, and no
-  /// reply to a chunk has arrived either.
-  private func isSilent(_ follower: ServerID) -> Bool {
-    silence[follower, default: 0] >= Self.maxDelay && compactionDelay == 0
   }
 
   /// Starts and cancels transfers to suit a log with this `base` (§7).
@@ -119,12 +110,28 @@ public struct CompactedReplication: Hashable, Sendable {
     replication.receive(reply, from: follower, &log, in: configuration, into: &effects)
     guard let snapshot else { return }
     settings.maxLogSize = configured.logLimit(snapshotSize: snapshot.data.count)
-    // A follower that returns need not wait for a retransmission. A new transfer resumes at the offset that it reports.
-    if isSilent(follower) { outgoing.removeAll { $0.follower == follower } }
-    silence[follower] = nil
-    // Only this follower's needs count. A transfer to one that is down would be outdated by the time that it returns.
-    let isLagging = followers.contains { $0.follower == follower && $0.nextIndex <= log.base.index }
-    if isLagging != snapshotReceivers.contains(follower) { sendSnapshots(snapshot, after: log.base, into: &effects) }
+    // Start over for a follower that has returned, instead of waiting for a retransmission. If the snapshot is still the
+    // same, the reply to the first chunk tells the leader where to resume.
+    outgoing.removeAll { $0.follower == follower && $0.isSilent }
+    for i in outgoing.indices where outgoing[i].follower == follower { outgoing[i].silence = 0 }
+    updateTransfer(to: follower, snapshot, after: log.base, into: &effects)
+  }
+
+  /// Starts or cancels the transfer to a follower that has just replied.
+  ///
+  /// No transfer starts to any other follower. It may be down, and the snapshot would be outdated when it returns.
+  private mutating func updateTransfer(
+    to follower: ServerID, _ snapshot: Snapshot, after base: LogPosition, into effects: inout Effects
+  ) {
+    let isLagging = followers.contains { $0.follower == follower && $0.nextIndex <= base.index }
+    guard isLagging != snapshotReceivers.contains(follower) else { return }
+    let responsive = snapshotReceivers.union([follower])
+    var chunks = Effects()
+    sendSnapshots(snapshot, after: base, into: &chunks)
+    outgoing.removeAll { !responsive.contains($0.follower) }
+    for case .send(let chunk, follower) in chunks.list { effects.send(chunk, to: follower) }
+    // The snapshot must also stay current until its first chunk is answered.
+    if isLagging { compactionDelay = Self.maxDelay }
   }
 
   /// Handles an InstallSnapshot reply. A reply from another term has no effect. Every other reply, even a stale one or
@@ -166,8 +173,9 @@ public struct CompactedReplication: Hashable, Sendable {
   /// Returns whether the leader must postpone compaction for the sake of a follower that is catching up from a
   /// snapshot. The paper has no such rule.
   ///
-  /// Compaction waits until `maxDelay` heartbeats have passed since the latest InstallSnapshot reply, and at no other
-  /// time. A log whose entries have reached `settings.maxLogSize` bytes in total never waits.
+  /// Compaction waits until `maxDelay` heartbeats have passed since the latest InstallSnapshot reply, or since
+  /// `updateTransfer` started a transfer, and at no other time. A log whose entries have reached `settings.maxLogSize`
+  /// bytes in total never waits.
   public func delaysCompaction(of log: Log) -> Bool {
     // hole 4.13: return false
     // After the snapshot, the follower needs the entries that follow it. If the leader had discarded them in the

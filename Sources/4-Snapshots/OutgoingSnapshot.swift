@@ -19,6 +19,11 @@ public struct OutgoingSnapshot: Hashable, Sendable {
   private var carriers: [Carrier] = []
   /// The number of the first request in this transfer. Replies to earlier requests are stale.
   private let firstNumber: RequestNumber
+  /// The number of heartbeats since the follower last answered one, or acknowledged a chunk.
+  var silence = 0
+  /// The longest silence that a slow link could explain, because heartbeats queue behind a chunk. It is generous until
+  /// a round trip has been measured.
+  private var maxSilence = 40
 
   private struct Carrier: Hashable, Sendable {
     let number: RequestNumber
@@ -54,9 +59,16 @@ public struct OutgoingSnapshot: Hashable, Sendable {
   /// Returns whether the request with this number was sent during this transfer.
   public func covers(_ number: RequestNumber) -> Bool { number >= firstNumber }
 
+  /// Whether the follower seems to have failed.
+  var isSilent: Bool { silence >= maxSilence }
+
   /// Records that the request with this number carries the current chunk.
   public mutating func sent(_ number: RequestNumber) {
     if age == 0 { carriers = [] }
+    if age == 0, offset > 0 {
+      silence = 0
+      maxSilence = max(8, patience)
+    }
     carriers.append(Carrier(number: number, age: age))
     if carriers.count > 16 { carriers.removeFirst() }
   }

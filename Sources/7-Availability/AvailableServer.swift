@@ -312,7 +312,7 @@ public struct AvailableServer: LeadershipTransferring {
       effects.append(.announce(outcome))
       tenure?.leadership.announced()
     case .stepDown:
-      // The successor has the whole log (`LeaderState.handover`), so the cluster need not wait for an election timeout.
+      // A successor with the whole log wins without an election timeout. `LeaderState.handover` arranges for one.
       if let successor = tenure?.successor(in: configuration) {
         effects.send(.timeoutNow(TimeoutNow(term: elector.term)), to: successor)
       }

@@ -115,7 +115,10 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     for effect in requested { effects.append(effect) }
     switch timer {
     case .heartbeat: leading?.rounds.ask(service.configuration, into: &effects)
-    case .firstLease, .secondLease: leading?.lease.timerFired(timer)
+    case .firstLease, .secondLease:
+      leading?.lease.timerFired(timer)
+      // Heartbeats can be late, so counting them may overestimate how much of the newest lease is left.
+      heartbeats.untilRenewal = .zero
     case .stickiness: mayHavePromised = false
     case .readRetry:
       expireForwardedReads(into: &effects)
@@ -239,8 +242,8 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     for read in forwarded.removeAll() { leading?.rounds.add(read) }
   }
 
-  /// Starts a lease if the requested effects include heartbeats, and no later ones will be sent in the first half of
-  /// the newest lease.
+  /// Starts a lease with the requested heartbeats, unless the next heartbeats are still in the first half of the newest
+  /// lease.
   ///
   /// Each lease ends the one before last. If a short heartbeat interval set the pace, leases would end before a distant
   /// quorum could acknowledge them. Starting fewer leases never makes one last longer than its timer, so it is safe.
@@ -249,6 +252,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     heartbeats.untilRenewal -= interval
     guard heartbeats.untilRenewal < interval, let round = heartbeats.add(requested) else { return }
     leading?.lease.begin(with: round, into: &effects)
+    // The lease's timer gives its duration.
     if case .arm(_, let duration)? = effects.list.last { heartbeats.untilRenewal = duration.lowerBound / 2 }
   }
 

@@ -21,22 +21,48 @@ struct Outages {
     }
   }
 
-  @Test(
-    "A follower that returns is sent only the current snapshot", .graded("§7"), arguments: [1, 3, 20, 100], [3, 5])
-  func returning(compactions: Int, servers: Int) {
-    examine(servers: servers) { cluster in
+  @Test("A follower that returns is sent only the current snapshot", .graded("§7"), arguments: [1, 3, 20, 100])
+  func returning(compactions: Int) {
+    examine { cluster in
       for _ in 1...compactions { try cluster.replaceSnapshot() }
       try cluster.expectOneSnapshotAfterRestart()
     }
   }
 
-  @Test("A follower that fails during its transfer is not sent that snapshot again", .graded("§7"), arguments: 14...30)
+  @Test("Another follower's transfer starts none to a follower that is down", .graded("§7"))
+  func twoOutages() {
+    examine(servers: 5) { cluster in
+      try cluster.crash(4)
+      for _ in 1...3 { try cluster.replaceSnapshot() }
+      try cluster.start(4)
+      try cluster.beginTransfer(from: 1, to: 4)
+      try cluster.replaceSnapshot()
+      try cluster.expectOneSnapshotAfterRestart()
+    }
+  }
+
+  @Test("A follower that fails during its transfer is not sent that snapshot again", .graded("§7"), arguments: 12...30)
   func interrupted(compactions: Int) {
     examine { cluster in
       try cluster.startTransfer()
       try cluster.crash(3)
       for _ in 1...compactions { try cluster.replaceSnapshot() }
       try cluster.expectOneSnapshotAfterRestart()
+    }
+  }
+
+  @Test("Compaction waits from the first chunk of a transfer", .graded("§7"))
+  func firstChunk() {
+    examine { cluster in
+      try cluster.commit(command("x"), by: [1, 2])
+      try cluster.start(3)
+      try cluster.beginTransfer(from: 1, to: 3)
+      let base = cluster.base(1)
+      try cluster.compact(1)
+      try require(
+        cluster.base(1) == base, .convention(.compaction),
+        "S1 has just sent S3 the first chunk. Expected its base to stay at \(base), but it is \(cluster.base(1)).")
+      try cluster.recover()
     }
   }
 
@@ -65,7 +91,7 @@ struct Outages {
       for _ in 1...100 where cluster.base(3) == .origin {
         let chunk = cluster.interceptAll(.installSnapshot, from: 1, to: 3).last
         try cluster.accept(Cluster.largeCommand, by: 1)
-        for _ in 1...(answersHeartbeats ? 15 : 9) { try cluster.heartbeat(reaching: answersHeartbeats ? [2, 3] : [2]) }
+        for _ in 1...(answersHeartbeats ? 15 : 7) { try cluster.heartbeat(reaching: answersHeartbeats ? [2, 3] : [2]) }
         try cluster.compact(1)
         guard let chunk else { break }
         try cluster.deliver(chunk)
@@ -76,6 +102,31 @@ struct Outages {
         """
         S1 compacted its log after each chunk. Expected S3 to install the snapshot through \(first), but its base is \
         \(cluster.base(3)), and S1's is \(cluster.base(1)).
+        """)
+    }
+  }
+
+  @Test("A transfer finishes although its chunks hold up the heartbeats", .graded("§7"), arguments: [12, 30])
+  func narrowLink(heartbeatsPerChunk: Int) {
+    let settings = Settings(
+      election: ElectionSettings(timeout: .seconds(20) ... .seconds(40)),
+      snapshots: SnapshotSettings(interval: nil, chunkSize: 1 << 14, maxLogSize: 0))
+    lab.examine(servers: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
+      cluster.world { $0.setSnapshotSize(6 << 14, of: 1) }
+      try cluster.startTerm(of: 1, with: [2])
+      try cluster.crash(3)
+      for _ in 1...3 { try cluster.replaceSnapshot() }
+      cluster.world { $0.network[1, 3].bytesPerSecond = (1 << 14) * 20 / heartbeatsPerChunk }
+      try cluster.start(3)
+      try cluster.beginTransfer(from: 1, to: 3)
+      let first = cluster.base(1)
+      // The compaction delay expires during each chunk.
+      for _ in 1...1500 where cluster.base(3) == .origin { try cluster.replaceSnapshot() }
+      try require(
+        cluster.base(3) == first && cluster.base(1) > first, .progress(.snapshotSending),
+        """
+        Each of six chunks takes \(heartbeatsPerChunk) heartbeats, and S1 keeps compacting. Expected S3 to install the \
+        snapshot through \(first) within a minute, but its base is \(cluster.base(3)), and S1's is \(cluster.base(1)).
         """)
     }
   }

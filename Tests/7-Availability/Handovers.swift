@@ -61,6 +61,21 @@ struct Handovers {
     }
   }
 
+  @Test("A leader that is elected with its removal in its log postpones commands from the start", .graded("§6"))
+  func inherited() {
+    lab.examine(servers: 3, settings: Self.settings(.singleServer), link: inOrder) { cluster in
+      try cluster.elect(1, with: [2])
+      try cluster.run(for: .milliseconds(100))
+      try cluster.change(.remove(1), at: 1)
+      cluster.dropAll()
+      for id in cluster.servers { try cluster.restart(id) }
+      try cluster.elect(1, with: [2, 3])
+      try cluster.expectProposal(isAccepted: false, "S1 was reelected before its removal was committed")
+      try cluster.run(for: .milliseconds(30))
+      try cluster.expectStays(2, in: 3, .convention(.leadershipTransfer), "S1 had 30 ms to hand over")
+    }
+  }
+
   @Test("A leader that remains a voter accepts commands throughout a change", .graded("§6"))
   func stays() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in

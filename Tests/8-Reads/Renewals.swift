@@ -37,4 +37,27 @@ struct Renewals {
         "\(leader) has been isolated for 1,350 ms. Expected it to have no lease, but it answered a read.")
     }
   }
+
+  @Test(
+    "An expired lease is renewed with the next heartbeat, however late the heartbeats are", .graded("Thesis §6.4.1"))
+  func lateHeartbeats() {
+    let election = ElectionSettings(heartbeatInterval: .milliseconds(10))
+    lab.examine(servers: 3, settings: Settings(election: election, reads: ReadSettings(mode: .lease)), link: inOrder) {
+      cluster in
+      let leader = try cluster.begin()
+      for number in 1...6 as ClosedRange<UInt64> {
+        try cluster.run(for: .milliseconds(100 + 10 * number))
+        // This is what the leader sees if its heartbeats are so late that its leases expire first.
+        for timer in [Timer("first lease"), Timer("second lease")]
+        where cluster.simulation.world.deadline(of: timer, at: leader) != nil {
+          try cluster.fire(timer, of: leader)
+        }
+        try cluster.run(for: .milliseconds(15))
+        try require(
+          !cluster.read(as: number, at: leader).served.isEmpty, .convention(.lease),
+          "The leases of \(leader) expired before its latest heartbeat. Expected it to have a new one, but it has none."
+        )
+      }
+    }
+  }
 }

@@ -7,8 +7,8 @@ public struct SnapshotSettings: Hashable, Sendable {
   /// delay the heartbeats behind it. Values below 1 are treated as 1.
   public var chunkSize: Int
   /// The log size, in bytes, at which a leader stops postponing compaction for a follower that is receiving a snapshot.
-  /// That follower may then need another. A large snapshot raises the limit (see `logLimit`). Reaching this size does
-  /// not itself trigger a snapshot.
+  /// That follower may then need another. A large snapshot or `interval` raises the limit (see `logLimit`). Reaching
+  /// this size does not itself trigger a snapshot.
   public var maxLogSize: Int
 
   /// Creates snapshot settings. The defaults are a snapshot every 4 MiB, 64 KiB chunks, and a log limit of 256 MiB.

@@ -104,15 +104,19 @@ extension LogRules {
       """)
   }
 
-  /// Records that a leader received a reply to a snapshot chunk.
+  /// Records that a leader sent a snapshot chunk, or received a reply to one.
   mutating func recordTransfer(in step: Step) {
+    let serverIndex = step.server.number - 1
+    for case .send(.installSnapshot(let chunk), _) in step.effects {
+      transferTerms[serverIndex] = max(transferTerms[serverIndex], chunk.term)
+    }
     guard case .message(.installSnapshotReply(let reply), _) = step.event else { return }
     // A reply from an earlier term may arrive late.
-    transferTerms[step.server.number - 1] = max(transferTerms[step.server.number - 1], reply.term)
+    transferTerms[serverIndex] = max(transferTerms[serverIndex], reply.term)
   }
 
-  /// A leader may postpone compaction once it has received an InstallSnapshot reply in its term, because the follower
-  /// will need the entries after the snapshot. Individual tests check how long it postpones.
+  /// A leader may postpone compaction once a transfer has started in its term, because the follower will need the
+  /// entries after the snapshot. Individual tests check how long it postpones.
   private func mayPostponeCompaction(_ id: ServerID, in after: ServerView) -> Bool {
     after.isLeader && transferTerms[id.number - 1] == after.term
   }

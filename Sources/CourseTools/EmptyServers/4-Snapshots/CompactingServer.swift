@@ -80,8 +80,8 @@ public struct CompactingServer: CompactedLog {
   /// snapshot, whichever is larger. The host may also call this method without a request.
   ///
   /// A leader postpones compaction for ten heartbeats after every InstallSnapshot reply, including the last reply of a
-  /// transfer, unless its log has reached `settings.snapshots.maxLogSize` bytes. With a large snapshot, it may wait
-  /// until the log has reached `settings.snapshots.logLimit`, as the reference solution does.
+  /// transfer, unless its log has reached `settings.snapshots.maxLogSize` bytes. Like the reference solution, it may
+  /// also wait after it starts a transfer, and until the log has reached `settings.snapshots.logLimit`.
   public mutating func compact(through index: Index, _ data: [UInt8]) -> (Compaction, [Effect]) {
     (.outdated(by: base), [])
   }

@@ -116,7 +116,7 @@ public struct AvailableServer: LeadershipTransferring {
   /// are committed, the leader accepts a command of any size.
   ///
   /// A leader that has appended its own removal may also postpone commands, naming a voter as the target of a transfer,
-  /// so that its successor has the whole log.
+  /// so that its successor has the whole log. As in a transfer, it should give up after the maximum election timeout.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { (.refused(leader: nil), []) }
 
   /// Compacts the log through `index`. `data` is the state machine's snapshot at that index.
