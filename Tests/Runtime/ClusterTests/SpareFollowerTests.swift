@@ -27,9 +27,21 @@ struct SpareFollowerTests {
       }, "a leader")
     self.cluster = cluster
     leader = try #require(cluster.leader.flatMap { cluster.nodes[$0] })
+    try passImminentProbes()
     try sendHeartbeats()
     try commit()
     try awaitAllFollowers()
+  }
+
+  /// Advances the clock until no connection probe is due during a test, because a probe flushes the delayed entries.
+  private func passImminentProbes() throws {
+    try cluster.run(
+      until: {
+        let end = clock.now() + delay * 4
+        guard cluster.nodes.values.contains(where: { $0.network.deadline ?? end < end }) else { return true }
+        clock.advance(by: .milliseconds(1))
+        return false
+      }, "the next probes")
   }
 
   private func sendHeartbeats() throws {
