@@ -159,7 +159,7 @@ package struct Lesson: Hashable, Sendable {
         "SnapshotTransfers", "Compacting", "Installing", "Sending", "CatchingUp", "Restarts", "Safety", "LongRuns",
         "Outages",
       ],
-      firstRun: FirstRun("Compacting/basic", holes: [1, 2, 5, 7, 11, 13, 16], goal: "the servers compact their logs"),
+      firstRun: FirstRun("Compacting/basic", holes: [1, 2, 5, 7, 13, 16], goal: "the servers compact their logs"),
       sharedFiles: ["Durable+Compaction.swift"], requires: [3], runsWith: [3], components: [1, 2],
       tools: [.demo, .quiz, .cluster, .search]),
     Lesson(
