@@ -53,8 +53,8 @@ extension HostileSubmission {
   static let bugEdit = (file: "Election.swift", find: "term = term.next", replacement: "term = term.next.next")
 
   private static let randomVoteEdit = (
-    file: "Election.swift", find: "let granted = request.term == term",
-    replacement: "let granted = isLucky() && request.term == term"
+    file: "Election.swift", find: "guard request.term == term",
+    replacement: "guard isLucky(), request.term == term"
   )
 
   static let all: [HostileSubmission] =
