@@ -79,6 +79,8 @@ struct Environment {
 
   var isJudge: Bool { variant.contains("judge") }
   var isCluster: Bool { variant.contains("cluster") }
+  /// Whether to build only `ScenarioTests`, with coverage counters in all the code that a scenario can execute.
+  var isScenarioCode: Bool { variant.contains("scenario-code") }
 
   private static func words(in variable: String, separator: Character = ",") -> [String] {
     Context.environment[variable]?.split(separator: separator).map(String.init) ?? []
@@ -147,7 +149,9 @@ let folders: [String: [Target]] = [
     library(
       "LessonPlaygrounds", playgrounds.flatMap(\.checkedModules) + simulation + ["Playground", "Holes", "Console"],
       exclude: ["WebAssembly"] + files("Lesson", of: course, except: playgrounds), settings: Build.withPlaygrounds),
-    library("Challenges", raftLessons + simulation + ["Playground", "StoreHistory"], settings: Build.withPlaygrounds),
+    library(
+      "Challenges", raftLessons + simulation + ["Playground", "StoreHistory"],
+      settings: Build.withPlaygrounds + (environment.isScenarioCode ? [Build.coverage] : [])),
   ],
   "Sources/Runtime": [
     library("FileDisk", ["Vocabulary"]),
@@ -257,6 +261,9 @@ let folders: [String: [Target]] = [
       simulation + toolTests + [
         "demo", "LabSuite", "SuiteProtocol", "TerminalPlayer", "KeyValue", "StoreHistory", "Linearizability",
       ]),
+    tests(
+      "ScenarioTests", simulation + toolTests + ["LessonPlaygrounds", "Playground", "Challenges", "LabSuite"],
+      exclude: ["Fixtures"]),
     tests("QuizTests", toolTests + ["quiz"]),
     tests(
       "BookTests",
@@ -281,7 +288,8 @@ let folders: [String: [Target]] = [
   let folder = "\(number)-\(name)"
   let isMine = environment.ownLessons?.contains(number) ?? (mine.contains(number) || edited?.lesson == number)
   let isOpen = environment.variant.contains("open-\(number)") || edited?.lesson == number && edited?.isOpen == true
-  let coverage = environment.variant.contains("coverage-\(number)") ? [Build.coverage] : []
+  let coverage =
+    environment.variant.contains("coverage-\(number)") || environment.isScenarioCode ? [Build.coverage] : []
   let imports = lesson.dependencies + ["Vocabulary", "Holes"]
   let harness = ["LabSuite"] + (raftLessons.dropFirst().contains(name) ? ["SafetyScenarios"] : [])
   let documents = ["README.md"] + ["answers.md"].filter { exists("Labs/\(folder)/\($0)") }
@@ -333,7 +341,8 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
 
 /// Links the tests with the profiling runtime if a lesson is instrumented. The tests find its hook by name.
 @MainActor func instrumented(_ targets: [Target]) -> [Target] {
-  guard environment.variant.contains(where: { $0.hasPrefix("coverage-") }) else { return targets }
+  let isInstrumented = environment.isScenarioCode || environment.variant.contains { $0.hasPrefix("coverage-") }
+  guard isInstrumented else { return targets }
   let hook = library("CoverageHook", [], path: "Tests/CoverageHook")
   hook.linkerSettings = [
     .unsafeFlags(["-profile-generate"]), .unsafeFlags(["-Xlinker", "--export-dynamic"], .when(platforms: [.linux])),
@@ -353,10 +362,11 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
 
 /// Keeps only what the selected suites and the extra targets need, if any suites are selected.
 @MainActor func selected(_ targets: [Target]) -> [Target] {
-  guard let suites else { return targets }
+  guard let suites = environment.isScenarioCode ? [] : suites else { return targets }
   let roots = suites.map { environment.variant.contains("submission") ? "submission-\($0.number)" : "\($0.name)Lab" }
   let hosts = environment.variant.contains("together") ? suites.map { "submission-\($0.number)" } : []
-  let others = hosts + environment.extraTargets + (edited == nil ? [] : ["lab"])
+  let tools = environment.isScenarioCode ? ["ScenarioTests"] : edited == nil ? [] : ["lab"]
+  let others = hosts + environment.extraTargets + tools
   let names = needed(by: (environment.variant.contains("search") ? ["Search"] : roots) + others, in: targets)
   return targets.filter { names.contains($0.name) }
 }

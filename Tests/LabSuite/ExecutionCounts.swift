@@ -4,23 +4,15 @@ import SuiteProtocol
 /// A reading of the coverage counters, which count how often each branch of the code under test has run.
 ///
 /// `lab` compiles the student's lessons with `-profile-generate`. In any other build there are no counters.
-struct ExecutionCounts: Sendable {
+package struct ExecutionCounts: Sendable {
   private typealias Counters = @convention(c) (UnsafeMutablePointer<Int>) -> UnsafeMutablePointer<UInt64>
   private typealias Profile = @convention(c) (UnsafeMutableRawPointer?) -> Int
 
   /// The live counters. Tests run serially whenever they exist.
-  nonisolated(unsafe) private static let counters: UnsafeMutableBufferPointer<UInt64> = {
-    guard let path = SuiteOptions.current.counterMap, let find: Counters = hook("raftlabs_counters"),
-      let profile: Profile = hook("raftlabs_profile")
-    else { return UnsafeMutableBufferPointer(start: nil, count: 0) }
-    var count = 0
-    let start = find(&count)
-    let counters = UnsafeMutableBufferPointer(start: start, count: count)
-    writeMap(of: counters, to: path, using: profile)
-    return counters
-  }()
+  nonisolated(unsafe) private static let counters =
+    SuiteOptions.current.counterMap.flatMap(findCounters) ?? UnsafeMutableBufferPointer(start: nil, count: 0)
 
-  private let values = Array(Self.counters)
+  let values = Array(Self.counters)
 
   static var areAvailable: Bool { !counters.isEmpty }
 
@@ -48,6 +40,18 @@ struct ExecutionCounts: Sendable {
   func restore() {
     // Without counters the buffer has no address, and `update` traps in a debug build.
     if Self.areAvailable { _ = Self.counters.update(fromContentsOf: values) }
+  }
+
+  /// Returns the live counters, and writes the profile that maps them to the source. Nil if there are none.
+  package static func findCounters(writingMapTo path: String) -> UnsafeMutableBufferPointer<UInt64>? {
+    guard let find: Counters = hook("raftlabs_counters"), let profile: Profile = hook("raftlabs_profile") else {
+      return nil
+    }
+    var count = 0
+    let start = find(&count)
+    let counters = UnsafeMutableBufferPointer(start: start, count: count)
+    writeMap(of: counters, to: path, using: profile)
+    return counters
   }
 
   /// Returns a function of the CoverageHook module, if that is linked.

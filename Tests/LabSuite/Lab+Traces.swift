@@ -11,6 +11,9 @@ extension Lab {
     guard let file = FileHandle(forWritingAtPath: path) else { return nil }
     var trace = Trace(servers: run.servers)
     trace.recording = Recording(of: run, to: path + ".jsonl")
+    if SuiteOptions.current.recordsCounters == true, ExecutionCounts.areAvailable {
+      trace.recording?.counters = CounterReadings { ExecutionCounts().values }
+    }
     file.write(Data((trace.header + "\n").utf8))
     trace.echo = { line in file.write(Data((line + "\n").utf8)) }
     trace.redraw = { lines in

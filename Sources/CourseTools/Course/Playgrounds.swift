@@ -35,6 +35,17 @@ package struct Playgrounds: Encodable {
     }
   }
 
+  /// A link to another page of the website.
+  package struct Link: Encodable {
+    let title: String
+    let address: String
+
+    package init(title: String, address: String) {
+      self.title = title
+      self.address = address
+    }
+  }
+
   private struct Title: Encodable {
     let number: Int
     let title: String
@@ -51,6 +62,8 @@ package struct Playgrounds: Encodable {
   package var seed = "1"
   /// The challenges whose flaws are in the module.
   package var challenges: [Challenge] = []
+  /// The page that discusses a single story.
+  package var article: Link?
 
   package init(_ presentation: Presentation, stories: [StoryFile], lessons: [Lesson] = []) {
     self.presentation = presentation
@@ -65,7 +78,6 @@ package struct Playgrounds: Encodable {
   }
 
   package var content: ViewerPage.Content {
-    // Escape `<`, because the JSON is embedded in a script element.
-    get throws { .servers(try jsonLine().replacing("<", with: "\\u003c")) }
+    get throws { .servers(try jsonLine().escapedForScript) }
   }
 }

@@ -10,7 +10,7 @@ package struct RunPage {
   /// The shell command that opens the page.
   package static var command: String { PageOpener.current.command(for: path) }
   package let title: String
-  package let lines: String
+  package var lines: String
 
   /// Reads a recording. Nil if the file is missing or is not a recording.
   package init?(title: String, recordedIn file: URL) {

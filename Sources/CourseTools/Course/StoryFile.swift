@@ -1,4 +1,5 @@
 import Console
+import Foundation
 
 /// A story in `Notes/stories`, and the recording of its run on the reference solution.
 ///
@@ -9,6 +10,10 @@ package struct StoryFile: Encodable {
   /// The stories of the website's front page and tour.
   package static let tourFolder = "\(folder)/tour"
   package static let recordingFolder = "\(folder)/recordings"
+  package static let codeFolder = "\(folder)/code"
+  /// The command that regenerates the files in `codeFolder`, together with the recordings.
+  package static let codeCommand =
+    "RAFTLABS_TELL=1 RAFTLABS_VARIANT=scenario-code swift test --scratch-path .build/scenario-code"
   /// The output of the demo on the reference solution.
   package static let demoTranscript = "\(folder)/demo-run.txt"
 
@@ -20,7 +25,7 @@ package struct StoryFile: Encodable {
   /// The lesson that the story is about. The settings line names a later one as in "lesson 4 solves".
   package let topic: Int
   /// Nil if the story has not been recorded, or if its commands or settings have changed since.
-  package let recording: String?
+  package var recording: String?
 
   /// Reads a story. Returns nil if the file lacks the title or the line with the settings.
   package init?(at path: String, in checkout: Checkout) throws {
@@ -64,6 +69,19 @@ package struct StoryFile: Encodable {
 
   package static func recordingPath(of path: String) -> String {
     "\(recordingFolder)\(path.dropFirst(folder.count).dropLast(".md".count)).txt"
+  }
+
+  /// The file with the `ExecutedCode` of a story's recording.
+  package static func codePath(of path: String) -> String {
+    "\(codeFolder)\(path.dropFirst(folder.count).dropLast(".md".count)).json"
+  }
+
+  /// Reads the code that the recording executed. Nil if there is none, or if the checkout's code has changed since.
+  package func code(in checkout: Checkout, _ sources: TokenizedFiles) -> CodeListing? {
+    guard let recording, let json = try? Data(contentsOf: checkout.url(Self.codePath(of: path))),
+      let code = try? JSONDecoder().decode(ExecutedCode.self, from: json)
+    else { return nil }
+    return CodeListing(code, of: recording, in: sources)
   }
 
   /// The first lines of a story's recording.

@@ -51,10 +51,8 @@ package struct ViewerPage {
   }
 
   private static func style(in checkout: Checkout) throws -> String {
-    try ["page.css", "cluster/cluster.css", "scenarios/scenario.css", "challenges/challenge.css"].map {
-      try checkout.text(of: "\(folder)/\($0)")
-    }
-    .joined(separator: "\n")
+    try ["page.css", "cluster/cluster.css", "scenarios/scenario.css", "challenges/challenge.css", "code/code.css"]
+      .map { try checkout.text(of: "\(folder)/\($0)") }.joined(separator: "\n")
   }
 
   /// Joins the scripts into one, because browsers do not load modules from `file:` URLs. Each `import` line is replaced
@@ -106,5 +104,18 @@ package struct ViewerPage {
       case .servers(let start): ("servers", start)
       }
     return "<script type=\"application/json\" id=\"\(id)\">\(text)</script>"
+  }
+}
+
+extension String {
+  /// This JSON with every `<` escaped, so that it cannot end the script element in which it is embedded.
+  package var escapedForScript: String {
+    var pieces: [Substring] = []
+    var start = startIndex
+    for range in byteRanges(of: "<") {
+      pieces.append(Substring(utf8[start..<range.lowerBound]))
+      start = range.upperBound
+    }
+    return (pieces + [Substring(utf8[start...])]).joined(separator: "\\u003c")
   }
 }

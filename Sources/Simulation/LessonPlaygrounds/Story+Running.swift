@@ -31,6 +31,7 @@ extension Story {
     let recording = RecordedLines()
     var trace = Trace(servers: servers)
     trace.recording = Recording(servers: servers) { recording.add($0) }
+    trace.recording?.counters = counters
     var result = run(in: make(trace), details, recording)
     result.recording = recording.text
     return result

@@ -1,3 +1,5 @@
+import Simulator
+
 /// An annotated run in Markdown, as in `Notes/stories`: prose, and code blocks of commands with their output.
 ///
 ///     Lesson 1, 3 servers, seed 1.
@@ -10,6 +12,8 @@ package struct Story {
   package var lesson: Int
   package let servers: Int
   package let seed: UInt64
+  /// Set it to record which code each event executes.
+  package var counters: CounterReadings?
   let lines: [String]
 
   /// Parses a story. Returns nil if no line names its lesson, servers and seed.

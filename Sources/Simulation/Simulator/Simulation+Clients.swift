@@ -85,6 +85,7 @@ extension Simulation {
   }
 
   private mutating func perform(_ effects: [ClientEffect], of id: ClientID) {
+    world.endHandler()
     world.perform(effects, of: id)
     for case .report(let outcome) in effects where clients.end(outcome, of: id, at: world.now) {
       world.coverage[.completedCall] += 1

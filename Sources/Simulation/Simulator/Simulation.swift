@@ -145,6 +145,7 @@ public struct Simulation<Server: RaftServer>: Sendable {
   /// Performs the effects of an event and returns the resulting step.
   @inlinable
   mutating func completeStep(_ event: Step.Event, at id: ServerID, requested: [Effect]) -> Step {
+    if world.isRecorded { world.endHandler() }
     let before = views[id.position]
     let after = view(of: id)
     views[id.position] = after
@@ -217,6 +218,8 @@ public struct Simulation<Server: RaftServer>: Sendable {
   public mutating func boot(_ id: ServerID) throws(BootFailure) -> Step? {
     guard servers[id.position] == nil else { return nil }
     world.begin(.boot, at: id)
+    // A server that fails to start completes no step.
+    defer { world.endHandler() }
     let disk = world.machines[id.position].disk.image
     let (server, effects) = try Server.boot(id, in: initialConfiguration(of: id), settings: settings, from: disk)
     servers[id.position] = server

@@ -165,6 +165,7 @@ public struct Trace: Sendable {
     addOutput(before: activity)
     recorder?.add(activity, at: time)
     append(activity, noteData: noteData, at: time)
+    if activity.startsHandler { recording?.counters?.beginHandler() }
   }
 
   /// Adds what the code under test has printed since the last record. `next` is nil at the end of the run.
@@ -190,6 +191,9 @@ public struct Trace: Sendable {
 }
 
 extension Trace.Activity {
+  /// Whether a server or a client runs right after this record.
+  fileprivate var startsHandler: Bool { if case .crashed = self { false } else { isEvent } }
+
   /// Whether the record concerns a heartbeat or an AppendEntries reply.
   var isHeartbeat: Bool {
     switch self {

@@ -28,6 +28,12 @@ extension World {
     trace?.add(.fired(timer, id), at: now)
   }
 
+  /// Records that a server or a client has finished handling its event.
+  @usableFromInline
+  mutating func endHandler() {
+    trace?.recording?.addCounters()
+  }
+
   /// Records that a server's term, vote or role changed.
   @usableFromInline
   mutating func recordChange(of id: ServerID, to view: ServerView) {

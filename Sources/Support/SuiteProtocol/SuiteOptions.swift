@@ -47,6 +47,8 @@ package struct SuiteOptions: Codable, Equatable, Sendable {
   package var isPostMortem: Bool?
   /// The file for a profile that maps coverage counters to functions, if the lessons are instrumented.
   package var counterMap: String?
+  /// Whether the recording next to `trace` includes the counters that each event increments.
+  package var recordsCounters: Bool?
   /// The limits of a search, instead of each preset's own.
   package var maxStates: Int?
   package var maxFaults: Int?

@@ -3,8 +3,9 @@
 import { linkEvents, readAddress } from "./address.js";
 import { openChallenge } from "./challenges/page.js";
 import "./cluster/stage.js";
+import { CodePane } from "./code/pane.js";
 import "./commitment.js";
-import { find, isEmbedded, prefersReducedMotion } from "./dom.js";
+import { find, html, isEmbedded, prefersReducedMotion } from "./dom.js";
 import "./legacy.js";
 import "./requests.js";
 import { openAddress } from "./scenarios/links.js";
@@ -32,12 +33,13 @@ function listenToKeys(viewer, playground) {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     // A presentation remote sends these keys, whichever control has the focus.
     const page = { PageUp: -1, PageDown: 1 }[key];
-    if (page && playground?.scenario && !viewer.quizNow) {
+    if (page && playground?.scenario && !viewer.quizNow && !target.closest(".functions")) {
       event.preventDefault();
       return playground.move(page);
     }
     if (target.closest("input:not([name=time]), select, .site-bar")) return;
     if (key === " " && target.closest("button")) return;
+    if (target.closest(".code") && !["ArrowLeft", "ArrowRight"].includes(key)) return;
     // These keys scroll the page, unless the sequence diagram is shown.
     if (["ArrowUp", "ArrowDown"].includes(key) && viewer.element.dataset.view !== "sequence") return;
     const offset = { ArrowLeft: -1, ArrowRight: 1 }[key];
@@ -47,6 +49,21 @@ function listenToKeys(viewer, playground) {
     else return;
     event.preventDefault();
   });
+}
+
+/**
+ * Shows a recording's code, or the command that adds it.
+ * @param {Viewer} viewer
+ */
+function offerCode(viewer) {
+  const { source, replayCommand } = viewer.run;
+  const hint = find(document, ".code-hint");
+  hint.hidden = !replayCommand;
+  hint.append("To see the lines of your code that each event executes, run ", html("code", {}, replayCommand),
+    " and reload this page.");
+  if (!source) return;
+  viewer.code = new CodePane(viewer);
+  viewer.code.list(0);
 }
 
 /** @param {string} lines */
@@ -61,6 +78,7 @@ function showRecording(lines) {
   if (isHistory) stage.setView("sequence");
   stage.setExpert(isHistory || (run.violation?.drawing !== undefined && !run.violation.calls));
   viewer.announcesViolation = true;
+  offerCode(viewer);
   if (linkEvents(viewer)) return;
   const { timeline } = stage.playback;
   if (run.violation) stage.playback.replayTime = Math.max(0, timeline.end - leadUp);
@@ -93,6 +111,7 @@ function showPlayground(json) {
     location.reload();
   });
   if (challenge !== null) return openChallenge(content, viewer);
+  if (presentation === "story") viewer.code = new CodePane(viewer);
   const playground = new Playground(content, viewer);
   if (presentation === "loop") playground.loop();
   else listenToKeys(viewer, playground);

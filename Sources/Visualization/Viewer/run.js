@@ -3,6 +3,9 @@
 /** What a server, a client or the network is given to handle. All other lines are effects of such an event. */
 const causes = new Set(["start", "receive", "timeout", "event", "call", "crash", "pause", "note", "violation"]);
 
+/** The events that a server or a client handles. */
+const handled = new Set(["start", "receive", "timeout", "event", "call"]);
+
 /** Lines about no server or client. All others are about that of the line before, unless they say another. */
 const impersonal = new Set(["run", "orders", "lose", "links", "note", "violation"]);
 
@@ -51,6 +54,10 @@ class Run {
     this.instantSurplus = 0;
     /** The number of events that set up a scenario. Calls that ended during them are not listed. */
     this.setupEvents = 0;
+    /** @type {import("./types.js").Source | null} The functions that the events executed, if they were recorded. */
+    this.source = null;
+    /** The command that shows this run with its code, if this recording lacks it. */
+    this.replayCommand = "";
     if (text) this.add(text);
   }
 
@@ -74,6 +81,10 @@ class Run {
     }
     if (line.is === "names") return this.presentation.rename(line);
     if (line.is === "presentation") return this.presentation.add(line);
+    if (line.is === "source") return void (this.source = line);
+    if (line.is === "replay") return void (this.replayCommand = line.command);
+    if (line.is === "executed") return void (this.lastHandled(this.events.length - 1).executed = line.paths);
+    if (line.is === "counters") return;
     if (line.at !== undefined) this.now = line.at;
     if (!impersonal.has(line.is)) this.actor = line.by ??= this.actor;
     this.complete(line);
@@ -172,6 +183,16 @@ class Run {
         if (line.cause !== undefined) event.cause = this.departure = this.latestAt(line.cause, event.number - 1);
         break;
     }
+  }
+
+  /**
+   * Returns the last event up to this one that a server or a client handled.
+   * @param {number} number
+   * @returns {import("./types.js").RunEvent | undefined}
+   */
+  lastHandled(number) {
+    while (number >= 0 && !handled.has(this.events[number]?.lines[0].is)) number -= 1;
+    return this.events[number];
   }
 
   /** The last event up to this one that is not later than a moment. */

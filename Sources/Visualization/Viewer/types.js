@@ -43,8 +43,38 @@
 
 /**
  * An event and its effects. `at` is the simulated time in nanoseconds.
- * @typedef {{ number: number, at: number, by?: string, lines: Line[], cause: number | null }} RunEvent
+ * @typedef {object} RunEvent
+ * @property {number} number
+ * @property {number} at
+ * @property {string} [by]
+ * @property {Line[]} lines
+ * @property {number | null} cause
+ * @property {number[]} [executed] Indices into the run's `source.paths`.
  */
+
+/** @typedef {[start: number, end: number]} TextRange */
+
+/**
+ * A function's text and its parts. See `CodeListing.swift`.
+ * @typedef {object} SourceFunction
+ * @property {string} name
+ * @property {string} path
+ * @property {number} line
+ * @property {string} [address]
+ * @property {"lesson" | "earlierLesson" | "given"} origin
+ * @property {string} summary
+ * @property {string} text
+ * @property {TextRange[]} keywords
+ * @property {TextRange[]} comments
+ * @property {TextRange[]} guardBlocks
+ */
+
+/**
+ * One way through a function, and the number of events that took it.
+ * @typedef {{ function: number, skipped: TextRange[], count: number }} CodePath
+ */
+
+/** @typedef {{ functions: SourceFunction[], paths: CodePath[], warning?: string }} Source */
 
 /**
  * @typedef {object} Message
@@ -167,6 +197,7 @@
  * @property {number} count
  * @property {string} seed
  * @property {Challenge[]} challenges
+ * @property {{ title: string, address: string }} [article] The page that discusses the story.
  */
 
 /**

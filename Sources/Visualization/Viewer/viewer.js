@@ -10,6 +10,8 @@ class Viewer {
     this.quizNow = null;
     /** Whether a violation is reported from the start, and not only once playback has reached it. */
     this.announcesViolation = false;
+    /** @type {import("./code/pane.js").CodePane | null} */
+    this.code = null;
     this.stage = new Stage(run, element, number => this.display(number), () => this.rests());
     const select = number => this.select(number);
     this.diagram = new Diagram(run, element.querySelector(".diagram"), select);
@@ -50,6 +52,7 @@ class Viewer {
   }
 
   select(number) {
+    if (this.code) this.code.keyEvent = undefined;
     this.stage.select(Math.max(0, Math.min(number, this.run.events.length - 1)));
   }
 
@@ -73,6 +76,7 @@ class Viewer {
     this.showVerdict();
     this.diagram.select(this.selected);
     this.panel.show(this.selected);
+    this.code?.update();
     this.selects(this.selected);
   }
 

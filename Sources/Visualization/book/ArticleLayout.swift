@@ -22,6 +22,7 @@ struct ArticleLayout {
       <title>\(article.title)\(isFront ? "" : " · RaftLabs")</title>
       <link rel="stylesheet" href="style.css">
       <script src="article.js"></script>
+      \(ReaderMode.script)
       <script src="folds.js"></script>
       </head>
       <body>

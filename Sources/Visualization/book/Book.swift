@@ -18,6 +18,7 @@ struct Book {
   private let handouts: [Note]
   private let figures: [SitePage]
   private let markdown: Markdown
+  let scenarioCode: ScenarioCode
   let challengeFiles: [ChallengeFile]
   /// The repository that readers are told to clone, if its address is known.
   private let repository: Repository?
@@ -70,7 +71,8 @@ struct Book {
     for (lesson, handout) in zip(lessons, handouts) {
       documents[handout.path] = References.Document(page: lesson.handoutPage, anchors: handout.anchors(files: []))
     }
-    for (note, _) in try RunPages.readStories(in: checkout) {
+    let scenarios = try RunPages.readStories(in: checkout).map(\.note)
+    for note in scenarios {
       documents[note.path] = References.Document(page: note.runPage, anchors: note.stepAnchors)
     }
     figures = try checkout.files(in: Lesson.figureFolder, endingIn: ".svg").map { name in
@@ -79,12 +81,14 @@ struct Book {
       return SitePage(name: page, html: try checkout.text(of: path))
     }
     var references = References(of: solutions + supportingPages + tests, documents: documents)
+    references.codePages = Set(solutions.map(\.name) + scenarios.map(\.runPage))
     references.checkout = checkout
     references.repository = repository
     for (lesson, (solution, bugs)) in zip(lessons, zip(solutions, bugIndexes)) {
       references.bugs[lesson.zooFolder] = bugs.addresses(in: solution)
     }
     markdown = Markdown(references: references)
+    scenarioCode = try ScenarioCode(in: checkout, references: references)
     challengeFiles = try ChallengeFile.all(in: checkout, markdown: markdown)
   }
 
@@ -111,7 +115,8 @@ struct Book {
   func pages(with servers: LiveServers? = nil) throws -> [SitePage] {
     let challenges = ChallengesPage(files: challengeFiles, liveLessons: servers?.lessons.map(\.number) ?? [])
     let runs = try RunPages(
-      in: checkout, lessons: lessons, bugIndexes: bugIndexes, servers: servers, challenges: challenges.playable)
+      in: checkout, lessons: lessons, bugIndexes: bugIndexes, code: scenarioCode, notes: notes, servers: servers,
+      challenges: challenges.playable)
     let hunts = try zip(lessons, bugIndexes).filter { !$1.isEmpty }.map { lesson, bugIndex in
       try HuntPage(lesson: lesson, bugIndex: bugIndex, markdown: markdown, in: checkout)
     }
@@ -144,7 +149,8 @@ struct Book {
   {
     let (lesson, handout) = (lessons[index], handouts[index])
     let code = SourcePageMarkup(
-      source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, bugIndex: bugIndex)
+      source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, bugIndex: bugIndex,
+      scenarioCode: scenarioCode)
     let page = LessonPage(
       lesson: lesson, lessons: lessons, note: notes.first { $0.path == lesson.note }, handout: handout, code: code,
       stories: runs.stories(of: lesson), isLive: challenges.liveLessons.contains(lesson.number),

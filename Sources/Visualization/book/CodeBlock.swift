@@ -46,5 +46,5 @@ struct CodeBlock {
 
 extension AnnotatedFile.Passage {
   fileprivate var opening: Declaration? { code.first { !$0.trimmed.hasPrefix("@") }.flatMap { Declaration($0) } }
-  fileprivate var isProperty: Bool { opening?.isProperty == true }
+  var isProperty: Bool { opening?.isProperty == true }
 }

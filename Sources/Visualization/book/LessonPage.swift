@@ -127,8 +127,9 @@ struct LessonPage {
       <p class="warning"><strong>Spoilers.</strong> The rest of this page is the reference solution. If you plan to do
       <a href="#lab">the lab</a>, come back when your tests pass. Each hole’s solution is folded, but the text and code
       around it explain the approach\(earlier).</p>
-      <p>Comments appear above the code that they explain.\(bugs)</p>
-      \(Fold.toggle(".solution", "all solutions"))
+      <p>Reader’s mode unfolds the solutions and sets their comments beside the lines. Your browser remembers it for
+      every lesson.\(bugs)</p>
+      \(ReaderMode.buttons)
       """
   }
 

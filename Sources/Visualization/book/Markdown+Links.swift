@@ -10,11 +10,13 @@ extension Markdown {
     let file = References.resolve(String(target.prefix { $0 != "#" }), from: path ?? "") ?? target
     var warning: Markup = ""
     if let name = label.codeName, references.hasMembers(file) {
-      if let address = references.address(of: name, in: file) { return "<a href=\"\(address)\">\(content)</a>" }
+      if let address = references.address(of: name, in: file) {
+        return "<a href=\"\(selectingMode(address))\">\(content)</a>"
+      }
       warning = self.warning("\(file) has no `\(name)`")
     }
     if let address = references.address(of: target, from: path) {
-      return "<a href=\"\(address)\">\(content)</a>\(warning)"
+      return "<a href=\"\(selectingMode(address))\">\(content)</a>\(warning)"
     }
     guard references.checkout?.exists(file) == true else {
       return "\(content) (<code>\(target)</code>)\(self.warning("the link to \(target) leads to no file"))"
@@ -41,9 +43,30 @@ extension Markdown {
     }
     let address = excerpt.hole.map { "\(page.name)#hole-\($0.number)" } ?? page.address(of: excerpt.passage, in: file)
     return """
-      <figure class="excerpt"><figcaption><a href="\(address)">\(name)</a> \(file.name):\(excerpt.line)</figcaption>
+      <figure class="excerpt"><figcaption><a href="\(selectingMode(address))">\(name)</a> \
+      \(file.name):\(excerpt.line)</figcaption>
       \(code)</figure>
       """
+  }
+
+  /// Renders a paragraph that is only a link to a scenario's step as a fold with that step and its code. Returns nil
+  /// for any other paragraph, and in a note that has not warned of solutions.
+  func embeddedStep(linkedBy paragraph: String) -> Markup? {
+    guard selectsReaderMode, let link = paragraph.wholeMatch(of: /\[([^\]]+)\]\(([^)]+)\)/),
+      let step = references.address(of: String(link.2), from: path), step.containsBytes("&step=")
+    else { return nil }
+    let (label, address) = (String(link.1), step + "&code=on")
+    return """
+      <details class="run"><summary>\(inlineMarkup(label))</summary>
+      <iframe src="\(address)" title="\(label)" loading="lazy"></iframe>
+      <p><a href="\(address)">Open this step in its own page</a></p></details>
+      """
+  }
+
+  /// Makes a link to a lesson's code or to a scenario select reader's mode, if the note asks for that.
+  func selectingMode(_ address: String) -> String {
+    let isCode = references.codePages.contains(String(address.prefix { $0 != "#" }))
+    return selectsReaderMode && isCode ? ReaderMode.selecting(address) : address
   }
 
   /// An invisible element with a mistake in the text, which `SiteLinks` reports.

@@ -16,6 +16,8 @@ struct Markdown {
   private var isInLink = false
   /// Whether the text is about another system, whose names may coincide with ours.
   private var isForeign = false
+  /// Whether links to the code select reader's mode.
+  private(set) var selectsReaderMode = false
   /// The inline elements: code spans, strong and emphasized text, links, images and autolinks.
   private let inlinePattern = /`([^`]+)`|\*\*(.+?)\*\*|\*([^* ][^*]*)\*|!?\[([^\]]+)\]\(([^)]+)\)|<(https?:[^>]+)>/
 
@@ -40,8 +42,14 @@ struct Markdown {
   func markup(of lines: ArraySlice<String>) -> Markup {
     var rest = lines
     var blocks: [Markup] = []
+    var markdown = self
     while let line = rest.first {
-      if line.trimmed.isEmpty { rest.removeFirst() } else { blocks.append(block(from: &rest, beginningWith: line)) }
+      if line == ReaderMode.directive { markdown.selectsReaderMode = true }
+      if line.trimmed.isEmpty {
+        rest.removeFirst()
+      } else {
+        blocks.append(markdown.block(from: &rest, beginningWith: line))
+      }
     }
     return "\(blocks)"
   }
@@ -65,7 +73,8 @@ struct Markdown {
       return excerpt
     }
     let paragraph = [first] + rest.take { !$0.trimmed.isEmpty && !$0.beginsBlock }
-    return "<p>\(inlineMarkup(paragraph.joined(separator: " ")))</p>"
+    let text = paragraph.joined(separator: " ")
+    return embeddedStep(linkedBy: text) ?? "<p>\(inlineMarkup(text))</p>"
   }
 
   private func fence(from rest: inout ArraySlice<String>) -> Markup {
@@ -164,7 +173,7 @@ extension Markdown {
 
   private func link(_ content: Markup, to address: String?) -> Markup {
     guard let address, !isInLink else { return content }
-    return "<a href=\"\(address)\">\(content)</a>"
+    return "<a href=\"\(selectingMode(address))\">\(content)</a>"
   }
 }
 

@@ -24,6 +24,8 @@ struct References {
   private(set) var sources: [String: (page: SourcePage, file: AnnotatedFile)] = [:]
   /// The known bugs, keyed by their lesson's folder in the zoo and by their ID.
   var bugs: [String: [String: String]] = [:]
+  /// The pages that reader's mode changes: those of the lessons and of the scenarios.
+  var codePages: Set<String> = []
   /// Where the files without a page are.
   var checkout: Checkout?
   var repository: Repository?
@@ -97,6 +99,12 @@ struct References {
   func address(of name: String, in path: String) -> String? {
     guard let (page, file) = sources[path] else { return knownBugs(in: path)?[name] }
     return file.passages(declaring: name).first.map { page.address(of: $0, in: file) }
+  }
+
+  /// Returns the address of the passage that contains a 1-based line of a file.
+  func address(ofLine line: Int, in path: String) -> String? {
+    guard let (page, file) = sources[path] else { return nil }
+    return file.passages.first { $0.lines.contains(line) }.map { page.address(of: $0, in: file) }
   }
 
   private func knownBugs(in path: String) -> [String: String]? {

@@ -18,21 +18,24 @@ struct RunPages {
   private let others: [SitePage]
 
   init(
-    in checkout: Checkout, lessons: [Lesson], bugIndexes: [KnownBugIndex], servers: LiveServers?,
-    challenges: [Playgrounds.Challenge] = []
+    in checkout: Checkout, lessons: [Lesson], bugIndexes: [KnownBugIndex], code: ScenarioCode = ScenarioCode(),
+    notes: [Note] = [], servers: LiveServers?, challenges: [Playgrounds.Challenge] = []
   ) throws {
     func page(_ name: String, _ title: String, _ content: ViewerPage.Content) throws -> SitePage {
-      let page = ViewerPage(title: title, content: content, banner: SiteBar(lessons: lessons, current: name).markup)
+      let banner: Markup = "\(ReaderMode.script)\(SiteBar(lessons: lessons, current: name).markup)"
+      let page = ViewerPage(title: title, content: content, banner: banner)
       return SitePage(name: name, html: try page.html(in: checkout, viewer: .external))
     }
     let files = try Self.readStories(in: checkout)
     stories = try files.map { note, story in
+      var story = story
+      if let listing = code.listings[story.path] { story.recording = try listing.annotatedRecording() }
       var scenario = Playgrounds(.story, stories: [story])
       if story.recording == nil, let servers { scenario.add(servers.module, for: servers.lessons) }
+      let lesson = lessons.first { $0.number == story.topic } ?? lessons.first { $0.number == story.lesson }
+      scenario.article = Self.article(about: note, among: notes, in: lesson)
       let html = try page(note.runPage, note.title, scenario.content)
-      let lesson = lessons.contains { $0.number == story.topic } ? story.topic : story.lesson
-      return StoryPage(
-        lesson: lesson, path: note.path, text: note.text, page: html)
+      return StoryPage(lesson: lesson?.number ?? story.lesson, path: note.path, text: note.text, page: html)
     }
     let bugPages = try bugIndexes.flatMap { lesson in
       try lesson.runs.compactMap { bug, recording in
@@ -54,6 +57,15 @@ struct RunPages {
         page("tour.html", "Raft in three minutes", Playgrounds(.tour, stories: tour).content),
         page("playground.html", "Playground", playground.content),
       ] + bugPages + ViewerPage.files(in: checkout).map { SitePage(name: $0.name, html: $0.text) }
+  }
+
+  /// The link from a story back to the note that embeds its steps, or else to its lesson.
+  private static func article(about story: Note, among notes: [Note], in lesson: Lesson?) -> Playgrounds.Link? {
+    let note = notes.first {
+      $0.text.containsBytes(ReaderMode.directive) && $0.text.containsBytes("/\(story.name).md#")
+    }
+    if let note { return Playgrounds.Link(title: "Read the walkthrough", address: note.page) }
+    return lesson.map { Playgrounds.Link(title: "Lesson \($0.number)", address: "\($0.page)#watch") }
   }
 
   /// Reads the stories in `Notes/stories`, in teaching order.

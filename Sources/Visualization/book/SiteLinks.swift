@@ -23,6 +23,7 @@ struct SiteLinks {
         ? []
         : ["href", "src"].flatMap(page.values).compactMap { link in
           // A fragment such as `#lesson=2` is a parameter of the viewer, not an anchor.
+          let link = link.replacing("?reader", with: "")
           let target = link.contains("=") ? String(link.prefix { $0 != "#" }) : link
           let address = target.hasPrefix("#") ? page.name + target : target
           let isValid =

@@ -9,6 +9,7 @@ struct SourcePageMarkup {
   /// The level of each file's heading.
   let level: Int
   var bugIndex: KnownBugIndex?
+  var scenarioCode = ScenarioCode()
   var commentary = Commentary()
 
   /// The comment that introduces the module.
@@ -66,29 +67,37 @@ struct SourcePageMarkup {
     let anchor = file.anchor(of: first)
     let knownBugs = bugList(bugs, in: block, of: file)
     let code = first.holes.isEmpty ? [listing(of: block, in: file), knownBugs] : listing(of: first, bugs: knownBugs)
+    let comment = markdown.at(file.path).markup(of: block.prose[...])
     return """
       \(title)<div class="explained" id="\(anchor)">\(explanation(at: anchor))<section class="passage">
-      <div class="comment">\(markdown.at(file.path).markup(of: block.prose[...]))\(rules(violatedBy: bugs))</div>
+      <div class="comment\(first.holes.isEmpty ? "" : " contract")">\(comment)\(rules(violatedBy: bugs))</div>
       <div class="listing"><a class="place" href="#\(anchor)">\(file.name):\(first.line)</a>\(code)</div>
-      </section></div>
+      \(runLinks(of: block, in: file))</section></div>
       """
+  }
+
+  /// The links to the steps that execute a block's functions.
+  private func runLinks(of block: CodeBlock, in file: AnnotatedFile) -> Markup {
+    let links = block.passages.filter { !$0.isProperty || !$0.holes.isEmpty }
+      .compactMap { scenarioCode.link(to: $0, in: file, of: source.lesson) }
+    return links.isEmpty ? "" : "<p class=\"runs\">\(links)</p>"
   }
 
   /// The code of a block without holes. Each passage keeps its anchor.
   private func listing(of block: CodeBlock, in file: AnnotatedFile) -> Markup {
     guard !block.first.code.isEmpty else { return "" }
     let pieces = zip(block.passages, block.texts).map { passage, text -> Markup in
-      let code = SwiftMarkup(references: markdown.references).markup(of: text)
+      let code = SwiftMarkup(references: markdown.references).rows(of: text)
       return passage.line == block.first.line ? code : "<span id=\"\(file.anchor(of: passage))\">\(code)</span>"
     }
-    return "<pre>\(pieces)</pre>"
+    return "<pre>\(pieces.joined())</pre>"
   }
 
   /// The code with its solutions folded. The bugs of a passage describe its solution, so they are in the last fold.
   private func listing(of passage: AnnotatedFile.Passage, bugs: Markup) -> [Markup] {
     func code(_ lines: Range<Int>) -> Markup {
       let text = passage.code[lines].joined(separator: "\n")
-      return text.isEmpty ? "" : "<pre>\(SwiftMarkup(references: markdown.references).markup(of: text))</pre>"
+      return text.isEmpty ? "" : "<pre>\(SwiftMarkup(references: markdown.references).rows(of: text))</pre>"
     }
     var pieces: [Markup] = []
     var end = 0

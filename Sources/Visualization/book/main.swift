@@ -33,6 +33,14 @@ Program(name: "lab", help: help).run { commandLine, terminal in
   {
     terminal.printStatus("\(story.path) has no up-to-date recording. Notes/reference/pages.md explains how to add one.")
   }
+  if !book.scenarioCode.outdated.isEmpty {
+    terminal.printStatus(
+      """
+      \(counted(book.scenarioCode.outdated.count, "scenario")) will not show any code, because a solution or a \
+      recording has changed. To fix that, run:
+        \(StoryFile.codeCommand)
+      """)
+  }
   let servers = arguments.has("--recorded") ? nil : try LiveServers(in: context.checkout, terminal: terminal)
   let pages = try book.pages(with: servers)
   let links = SiteLinks(of: pages)

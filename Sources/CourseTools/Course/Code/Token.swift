@@ -25,6 +25,15 @@ package struct Token: Equatable {
   /// Whether the token is a binary operator, which has white space on both sides.
   package var isInfix: Bool { kind == .operatorSymbol && hasSpaceBefore && hasSpaceAfter }
 
+  package var isKeyword: Bool { kind == .identifier && Self.keywords.contains(text) }
+
+  private static let keywords: Set<Substring> = [
+    "as", "borrowing", "case", "catch", "consuming", "continue", "default", "defer", "do", "else", "enum", "extension",
+    "false", "fileprivate", "final", "for", "func", "guard", "if", "import", "in", "init", "inout", "is", "let",
+    "mutating", "nil", "package", "private", "protocol", "public", "repeat", "return", "self", "Self", "some", "static",
+    "struct", "subscript", "switch", "throw", "throws", "true", "try", "typealias", "var", "where", "while",
+  ]
+
   package static func == (token: Token, text: String) -> Bool { token.text == text }
   package static func != (token: Token, text: String) -> Bool { token.text != text }
   package static func ~= (text: String, token: Token) -> Bool { token.text == text }

@@ -60,17 +60,7 @@ package struct CounterMap: Sendable {
     return spinning.lazy.compactMap(owner).first { !increasing.contains($0.first) }?.function
   }
 
-  private func owner(of counter: Int) -> Owner? { ownerIndex(of: counter).map { owners[$0] } }
-
-  /// Finds the last owner that starts at or before a counter, by binary search.
-  private func ownerIndex(of counter: Int) -> Int? {
-    var range = owners.indices
-    while !range.isEmpty {
-      let middle = range.lowerBound + range.count / 2
-      range = owners[middle].first <= counter ? middle + 1..<range.upperBound : range.lowerBound..<middle
-    }
-    return range.lowerBound > 0 ? range.lowerBound - 1 : nil
-  }
+  private func owner(of counter: Int) -> Owner? { owners[..<owners.partitioningIndex { $0.first > counter }].last }
 }
 
 extension CounterMap {
@@ -97,11 +87,17 @@ extension CounterMap {
 }
 
 extension SuiteRunner {
+  /// The program of the tests that have just run. Nil if the lessons are not instrumented.
+  package func instrumentedProgram() throws -> InstrumentedProgram? {
+    try build.counterProfile.map { try InstrumentedProgram(testCode, profile: $0, toolchain: build.toolchain) }
+  }
+
+  private var testCode: URL { program ?? build.folder.testCode(of: build.testTarget) }
+
   /// The map for the tests that have just run. Nil if the lessons are not instrumented.
   package func counterMap() throws -> CounterMap? {
     guard let profile = build.counterProfile else { return nil }
-    let program = program ?? build.folder.testCode(of: build.testTarget)
-    let map = try CounterMap(profile: profile, program: program, toolchain: build.toolchain)
+    let map = try CounterMap(profile: profile, program: testCode, toolchain: build.toolchain)
     if map == nil {
       terminal.printStatus("Warning: the code coverage could not be read, so the report names no functions.")
     }

@@ -6,7 +6,7 @@ import Foundation
 /// Notes/reference/benchmarks.md has the accuracy.
 package struct FaultLocator {
   /// Who wrote a function.
-  package enum Origin {
+  package enum Origin: String, Codable, Sendable {
     /// The student, in the lesson under test.
     case lesson
     /// The student, in an earlier lesson.

@@ -13,7 +13,7 @@ package struct SourceFunction: Hashable, Sendable {
   private let header: String
   private let code: String
   /// The function as it is written.
-  let text: String
+  package let text: String
 
   /// Finds the declaration of the function whose body has these 1-based lines. Nil if there is none, as for the initial
   /// value of a property.

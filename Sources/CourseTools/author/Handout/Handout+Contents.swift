@@ -44,9 +44,15 @@ extension Handout {
     }
 
     private func isWithheld(_ path: String, of lesson: Lesson) -> Bool {
-      lesson.isHiddenTest(path) || settings.withholdHints && path == lesson.hints
+      lesson.isHiddenTest(path) || revealsSolutions(path, of: lesson) || settings.withholdHints && path == lesson.hints
         || (settings.withholdNotes && path == lesson.note || lesson.isChallengeFile(path))
           && !selection.solutions.contains(lesson)
+    }
+
+    /// Whether a file outlines the code that a scenario executes, some of which is withheld.
+    private func revealsSolutions(_ path: String, of lesson: Lesson) -> Bool {
+      path.hasPrefix("\(StoryFile.codeFolder)/\(lesson.number)-")
+        && !lesson.stack.allSatisfy(selection.solutions.contains)
     }
 
     private func isHandedOut(_ module: String) -> Bool {

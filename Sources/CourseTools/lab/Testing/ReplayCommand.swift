@@ -73,12 +73,18 @@ struct ReplayCommand: Command {
       }
       let runner = try SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal)
       try requireOneTest(among: selection.allTests(in: runner))
-      let original = try simulate(run, with: runner, shrinks: false)
-      guard shrinks, original.replay.canShrink else { return original }
-      // A shorter run may make the code trap, which must not hide the failure that the user asked for.
-      let shrunk = try simulate(original.replay.run, with: runner, shrinks: true)
-      return shrunk.replay.shrinking == nil ? original : shrunk
+      var simulated = try simulateShortest(run, with: runner)
+      try simulated.page?.addCode(from: runner, in: context.checkout)
+      return simulated
     }
+  }
+
+  private func simulateShortest(_ run: Run?, with runner: SuiteRunner) throws -> (replay: Replay, page: RunPage?) {
+    let original = try simulate(run, with: runner, shrinks: false)
+    guard shrinks, original.replay.canShrink else { return original }
+    // A shorter run may make the code trap, which must not hide the failure that the user asked for.
+    let shrunk = try simulate(original.replay.run, with: runner, shrinks: true)
+    return shrunk.replay.shrinking == nil ? original : shrunk
   }
 
   private func simulate(_ run: Run?, with runner: SuiteRunner, shrinks: Bool) throws -> (replay: Replay, page: RunPage?)
@@ -86,6 +92,7 @@ struct ReplayCommand: Command {
     var trace = try runner.emptyTrace()
     var runRequest = SuiteRunner.RunRequest(only: test, run: run, trace: trace)
     runRequest.options.shrinks = shrinks
+    runRequest.options.recordsCounters = !comparesWithReference && !opensPlayer
     let process = try runner.runProcess(runRequest)
     runner.terminal.endProgress()
     guard var result = process.results.first else {
@@ -183,7 +190,8 @@ extension ReplayCommand {
                          [--mine | --reference] [--compare | --play] [--latest] [--original] [--format text|json]
 
     Repeats one run of a test and prints every event. Without --servers and --seed, it replays the test's most recent
-    failure. It also writes a web page that shows each server's state after every event.
+    failure. It also writes a web page that shows each server's state after every event, and the lines of your code
+    that the event executed.
 
     A randomized run that violates an invariant is first shrunk to the events that the violation needs.
 

@@ -8,7 +8,7 @@ extension Report {
     let starter = StarterCode(of: grade, in: checkout)
     let locator = try locator(with: runner, starter: starter)
     if command.format == .text { shrunk = try grade.reportedTest.flatMap(runner.shrinking) }
-    let page = RunPage(of: grade, reportedTest: shrunk)
+    let page = try RunPage(of: grade, reportedTest: shrunk, offersCode: !runner.build.instrumented.isEmpty)
     try page?.write(in: checkout)
     browserHint = page?.browserHint
     postMortem = try grade.reportedTest.flatMap { try runner.postMortem(of: $0) }

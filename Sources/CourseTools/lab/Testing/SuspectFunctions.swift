@@ -30,10 +30,14 @@ struct StarterCode {
   private let checkout: Checkout
   private let texts: [String: String]
 
-  init(of grade: Grade, in checkout: Checkout) {
-    (lesson, self.checkout) = (grade.lesson, checkout)
+  init(of grade: Grade, in checkout: Checkout) { self.init(of: grade.lesson, own: grade.own, in: checkout) }
+
+  /// - Parameter own: the lessons that are built from the student's files.
+  init(of lesson: Lesson, own: [Lesson], in checkout: Checkout) {
+    self.lesson = lesson
+    self.checkout = checkout
     // If the originals are unknown, every function counts as the student's.
-    let files = grade.own.flatMap { (try? LessonFiles(of: $0, in: checkout))?.files ?? [] }
+    let files = own.flatMap { (try? LessonFiles(of: $0, in: checkout))?.files ?? [] }
     texts = Dictionary(files.map { ($0.path, $0.text ?? "") }) { first, _ in first }
   }
 

@@ -4,7 +4,9 @@ import Foundation
 extension RunPage {
   /// The page for the reported failure. If that test has no simulated run, the page shows another failing test. Nil if
   /// no failure has a recording. `reportedTest` replaces the grade's own reported failure.
-  init?(of grade: Grade, reportedTest: TestResult? = nil) {
+  ///
+  /// - Parameter offersCode: whether `lab replay` can add the student's code to the page.
+  init?(of grade: Grade, reportedTest: TestResult? = nil, offersCode: Bool = false) throws {
     guard let reportedTest = reportedTest ?? grade.reportedTest else { return nil }
     // If the reported failure is caused by an open hole, other failures are not informative.
     let failing =
@@ -15,6 +17,10 @@ extension RunPage {
     self.init(
       title: "Lesson \(grade.lesson.number), \(result.test): \(result.shownTitle)",
       recordedIn: URL(fileURLWithPath: recording))
+    if offersCode, let run = result.shownFailure?.run {
+      try offerCode(
+        with: run.replayCommand(lesson: grade.lesson.number, test: result.test, sourceOption: grade.source.option))
+    }
     if result.test != reportedTest.test {
       let opening = "\(result.test) also fails. View its run in a browser"
       browserHint = PageOpener.current.announcement(of: Self.path, opening: opening)
@@ -26,8 +32,7 @@ extension RunPage {
     let runs = [
       Side(title: "Your servers", lines: lines), Side(title: "Reference solution", lines: other?.lines ?? ""),
     ]
-    // Escape `<`, as recordings do, because the JSON is embedded in a script element.
-    let text = try runs.json().replacing("<", with: "\\u003c")
+    let text = try runs.json().escapedForScript
     try ViewerPage(title: title, content: .comparison(text)).write(to: checkout.url(Self.path), in: checkout)
   }
 

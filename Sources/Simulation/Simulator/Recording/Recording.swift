@@ -10,6 +10,8 @@ public struct Recording: Sendable {
   let write: @Sendable ([UInt8]) -> Void
   /// The number of the message being delivered. Nil for a message that a test constructed.
   var arriving: Int?
+  /// Set it to record which code each event executes.
+  package var counters: CounterReadings?
   private var lastTime: Instant?
   /// The subject of the previous line.
   private var actor: JSONLine.Actor?
@@ -72,6 +74,11 @@ public struct Recording: Sendable {
       add(line.with(data), at: time)
     }
     arriving = nil
+  }
+
+  /// Records what the handler that has just returned executed, if that is wanted and has not been recorded yet.
+  mutating func addCounters() {
+    if let line = counters?.endHandler() { add(line) }
   }
 
   /// Records the changes to a server's state.

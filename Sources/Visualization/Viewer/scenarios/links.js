@@ -32,8 +32,14 @@ async function loadAddress(playground, address) {
   const startsWithFreePlay = playground.presentation === "playground" && catalog.content.module;
   const scenario = named ?? (link || startsWithFreePlay ? null : catalog.scenarios[0]);
   const place = Math.max(0, Math.min(step - 1 || 0, (scenario?.steps.length ?? 0) - 1));
+  const code = address.get("code");
+  if (viewer.code && code !== null) viewer.code.isRequested = true;
   if (link) {
     await openRun(playground, link, scenario ?? null, place);
+  } else if (scenario && viewer.code && code && code !== "on") {
+    const found = Number.isNaN(step) ? scenario.steps[0].story.stepExecuting(code) : place;
+    if (found < 0) throw new Error(`This scenario does not execute ${code}.`);
+    await playground.openStep(scenario, found, code);
   } else if (scenario) {
     await playground.openStep(scenario, place);
     // A link may name an event without its step.

@@ -3,7 +3,7 @@
 import { addHistoryEntry, readAddress, writeAddress } from "../address.js";
 import { isInPicture, partsNamed } from "../cluster/highlights.js";
 import { flightTime } from "../cluster/timeline.js";
-import { find, prefersReducedMotion } from "../dom.js";
+import { find, isEmbedded, prefersReducedMotion } from "../dom.js";
 import { messageActions, serverActions } from "./actions.js";
 import { Catalog } from "./catalog.js";
 import { openAddress } from "./links.js";
@@ -135,9 +135,10 @@ export class Playground {
   /**
    * @param {Scenario} scenario
    * @param {number} place
+   * @param {string} [wanted] The function whose code to show, instead of the one that the step names.
    */
-  async openStep(scenario, place) {
-    const { story, before, commands, highlights, isSetup } = scenario.steps[place];
+  async openStep(scenario, place, wanted) {
+    const { story, before, commands, highlights, isSetup, functionName } = scenario.steps[place];
     const play = await this.catalog.start(story.settings, before.map(once), story);
     const first = play.run.events.length;
     const failed = commands.find(command => !play.give(command));
@@ -148,6 +149,9 @@ export class Playground {
     if (failed && !play.run.violation) {
       const command = Words.command(failed, play.run.presentation);
       this.report(`These servers depart from the scenario. This is not possible now: ${command}.`);
+    }
+    if (this.viewer.code?.openStep(first, wanted ?? functionName) === false) {
+      this.report(`This step does not execute ${wanted ?? functionName}.`);
     }
     if (!isSetup) this.playback.present(first, { maxDuration: maxStepDuration, elapsed: flightTime });
   }
@@ -185,7 +189,10 @@ export class Playground {
     if (scenario) narration.show(step, isScripted ? "" : "You have taken over. Replay returns to the scenario.");
     if (scenario && this.presentation === "story") {
       const address = new URLSearchParams({ scenario: scenario.name, step: String(step + 1) });
-      narration.offer([["Open in the playground", `playground.html#${address}`]]);
+      const { article } = this.catalog.content;
+      /** @type {[string, string][]} */
+      const back = article && !isEmbedded ? [[article.title, article.address]] : [];
+      narration.offer([...back, ["Open in the playground", `playground.html#${address}`]]);
     }
     this.sceneMenu.value = scenario ? `scenario=${encodeURIComponent(scenario.name)}` : `lesson=${play.lesson}`;
     this.branchMenu.replaceChildren(new Option("current branch", play.link),
@@ -219,7 +226,7 @@ export class Playground {
     if (!play || viewer.quizNow || this.presentation === "loop") return;
     const step = scenario ? { scenario: scenario.name, step: this.step + 1 } : {};
     const event = viewer.selected < play.run.events.length - 1 ? viewer.selected : undefined;
-    writeAddress(isScripted ? step : { run: play.link, event, ...step });
+    writeAddress(isScripted ? { ...step, ...viewer.code?.addressFields } : { run: play.link, event, ...step });
   }
 
   // Moving on

@@ -1,6 +1,8 @@
 // A story from `Notes/stories`, divided into steps. A step is a code block and the prose before it.
 
-/** @import { Content, Settings } from "../types.js" */
+import { isFunctionNamed } from "../code/ranking.js";
+
+/** @import { Content, Settings, Source } from "../types.js" */
 
 /**
  * @typedef {object} Step
@@ -10,6 +12,7 @@
  * @property {string[]} before The commands that lead to the state in which the step starts.
  * @property {string[]} commands
  * @property {string[]} highlights The names of the parts that the prose is about.
+ * @property {string} functionName The function that the prose is about, if it names one.
  * @property {boolean} isSetup Whether the step shows only the state that its commands lead to.
  */
 
@@ -49,7 +52,8 @@ export class Story {
       const highlights = comments.flatMap(comment => comment.match(/^highlight:(.*)/)?.[1].split(",") ?? [])
         .map(name => name.trim()).filter(Boolean);
       const isSetup = comments.includes("setup");
-      this.steps.push({ story: this, heading, paragraphs, before, commands, highlights, isSetup });
+      const functionName = comments.find(comment => comment.startsWith("code:"))?.slice("code:".length).trim() ?? "";
+      this.steps.push({ story: this, heading, paragraphs, before, commands, highlights, functionName, isSetup });
       paths.push([...before, ...commands]);
       [paragraphs, comments] = [[], []];
     };
@@ -80,6 +84,27 @@ export class Story {
       commands.map((_, place) => [...before, ...commands.slice(0, place + 1)].join(";")));
     this.recording = new Map([["", header]]);
     paths.forEach((path, place) => this.recording?.set(path, chunks[place]));
+  }
+
+  /**
+   * Returns the step that best shows a function, or -1 if none executes it.
+   * @param {string} wanted The function's name or location.
+   * @returns {number}
+   */
+  stepExecuting(wanted) {
+    const records = (/** @type {string} */ path, /** @type {string} */ type) => (this.recording?.get(path) ?? "")
+      .split("\n").filter(line => line.startsWith(`{"is":"${type}"`)).map(line => JSON.parse(line));
+    /** @type {Source | undefined} */
+    const source = records("", "source")[0];
+    if (!source) return -1;
+    const ranks = this.steps.map(({ before, commands, functionName, isSetup }) => {
+      const match = commands.map((_, place) => [...before, ...commands.slice(0, place + 1)].join(";"))
+        .flatMap(path => records(path, "executed"))
+        .flatMap(({ paths }) => paths).map(index => source.functions[source.paths[index].function])
+        .find(subject => isFunctionNamed(subject, wanted));
+      return !match ? 0 : match.name === functionName ? 3 : isSetup ? 1 : 2;
+    });
+    return Math.max(...ranks) > 0 ? ranks.indexOf(Math.max(...ranks)) : -1;
   }
 
   /**

@@ -5,6 +5,7 @@ import CourseTestSupport
 import Foundation
 import LessonPlaygrounds
 import Playground
+import Simulator
 import TestTraits
 import Testing
 
@@ -12,10 +13,11 @@ import Testing
 
 /// Checks that the output and the recording of each story in `Notes/stories` match what the servers do.
 ///
-/// RAFTLABS_TELL=1 regenerates both.
-@Suite("Stories", .deadline)
+/// RAFTLABS_TELL=1 regenerates both. The tests run serially, because all simulations share the coverage counters.
+@Suite("Stories", .deadline, .serialized)
 struct StoryTests {
-  private static let paths = Checkout.own.files(below: StoryFile.folder).filter { $0.hasSuffix(".md") }
+  static let isUpdating = ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1"
+  static let paths = Checkout.own.files(below: StoryFile.folder).filter { $0.hasSuffix(".md") }
   /// The story that runs on servers with a deliberate bug.
   private static let withoutRule = "\(StoryFile.folder)/2-figure-8-without-the-rule.md"
   /// The story that leaves the failure model, and so makes the reference solution violate a rule.
@@ -23,9 +25,10 @@ struct StoryTests {
   /// The stories in which a client gets a wrong result.
   private static let wrongResults = ["8-unequal-clocks", "10-copy-and-switch"].map { "\(StoryFile.folder)/\($0).md" }
 
-  private static func run(_ path: String) throws -> StoryRun {
+  static func run(_ path: String, counters: CounterReadings? = nil) throws -> StoryRun {
     let text = try Checkout.own.text(of: path)
-    let story = try #require(Story(text), "the story needs a line such as: Lesson 1, 3 servers, seed 1.")
+    var story = try #require(Story(text), "the story needs a line such as: Lesson 1, 3 servers, seed 1.")
+    story.counters = counters
     guard path == withoutRule else { return try story.run() }
     return story.run { trace in
       var playground = Playground<ReplicaCounting>(
@@ -43,7 +46,7 @@ struct StoryTests {
     let recording = StoryFile.heading(for: text) + run.recording
     #expect(run.succeeded == !([Self.withoutRule, Self.lyingServer] + Self.wrongResults).contains(path))
     #expect(run.text.contains("\nLinearizability (") == Self.wrongResults.contains(path))
-    if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
+    if Self.isUpdating {
       try Checkout.own.write(run.text, to: path)
       try Checkout.own.write(recording, to: StoryFile.recordingPath(of: path))
     } else {

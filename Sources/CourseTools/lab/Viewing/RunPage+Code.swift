@@ -1,0 +1,29 @@
+import Console
+import Course
+
+extension RunPage {
+  /// Replaces the recording's coverage counters with the lines of the student's code that each event executed.
+  ///
+  /// The run is worth seeing without its code, so a failure of the coverage tools is only a warning.
+  mutating func addCode(from runner: SuiteRunner, in checkout: Checkout) throws {
+    let recording = CounterRecording(lines)
+    guard recording.hasCounters else { return }
+    lines = recording.text
+    do {
+      guard let program = try runner.instrumentedProgram() else { return }
+      let starter = StarterCode(of: runner.build.lesson, own: runner.build.own, in: checkout)
+      let code = try CoverageEvaluation(of: program, in: checkout, origin: starter.origin).executedCode(in: recording)
+      guard let listing = CodeListing(code, of: lines, in: TokenizedFiles(in: checkout)) else {
+        throw CommandError.failed("a file changed during the replay")
+      }
+      lines = try listing.annotatedRecording()
+    } catch let error as CommandError {
+      runner.terminal.printStatus("Warning: the page does not show your code: \(error.message)")
+    }
+  }
+
+  /// Makes the page name the command that adds the code, which would slow down every `lab test`.
+  mutating func offerCode(with command: String) throws {
+    lines += "\n" + (try ["is": "replay", "command": command].jsonLine().escapedForScript)
+  }
+}

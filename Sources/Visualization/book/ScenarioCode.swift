@@ -1,0 +1,61 @@
+import Console
+import Course
+
+/// The code that the scenarios execute, and for each function the scenario that shows it best.
+struct ScenarioCode {
+  /// A scenario that executes a function.
+  struct Appearance {
+    let name: String
+    /// The line on which the function starts.
+    let line: Int
+    let story: StoryFile
+    /// Lower for a better example.
+    fileprivate let rank: Int
+  }
+
+  /// The listings, by the story's path.
+  private(set) var listings: [String: CodeListing] = [:]
+  /// The stories whose code file no longer matches their recording or the solutions.
+  private(set) var outdated: [String] = []
+  /// The best appearance of each function, by its file's path and its line.
+  private var appearances: [String: [Int: Appearance]] = [:]
+
+  init() {}
+
+  /// Reads the code of the stories whose solutions are all in the checkout.
+  init(in checkout: Checkout, references: References) throws {
+    let sources = TokenizedFiles(in: checkout)
+    for story in try StoryFile.all(of: checkout) where checkout.exists(StoryFile.codePath(of: story.path)) {
+      guard var listing = story.code(in: checkout, sources) else {
+        outdated.append(story.path)
+        continue
+      }
+      for index in listing.functions.indices {
+        let function = listing.functions[index]
+        listing.functions[index].address = references.address(ofLine: function.line, in: function.path)
+        add(function, of: story)
+      }
+      let earlier = story.lesson > 1 ? " and earlier labs" : ""
+      listing.warning = "Spoilers: reveals the solution to lab \(story.lesson)\(earlier)."
+      listings[story.path] = listing
+    }
+  }
+
+  /// Prefers a scenario of the function's own lesson, which reveals no later solution, and then one that names it.
+  private mutating func add(_ function: CodeListing.Function, of story: StoryFile) {
+    let isNamed = story.text.containsBytes("<!-- code: \(function.name) -->")
+    let rank = 2 * story.lesson + (isNamed ? 0 : 1)
+    guard rank < appearances[function.path]?[function.line]?.rank ?? .max else { return }
+    appearances[function.path, default: [:]][function.line] = Appearance(
+      name: function.name, line: function.line, story: story, rank: rank)
+  }
+
+  /// Returns a link to a step that executes a passage's function, if there is one.
+  func link(to passage: AnnotatedFile.Passage, in file: AnnotatedFile, of lesson: Lesson?) -> Markup? {
+    guard let appearance = passage.lines.lazy.compactMap({ appearances[file.path]?[$0] }).first else { return nil }
+    let note = Note(path: appearance.story.path, text: appearance.story.text)
+    let address = "\(note.runPage)#scenario=\(note.name)&code=\(file.name):\(appearance.line)"
+    let later = appearance.story.lesson == lesson?.number ? "" : " (reveals lab \(appearance.story.lesson))"
+    return "<a href=\"\(address)\" title=\"\(note.title)\">Watch <code>\(appearance.name)</code> run\(later)</a>"
+  }
+}

@@ -1,0 +1,58 @@
+import Console
+import Course
+import CourseTestSupport
+import Foundation
+import LabSuite
+import Simulator
+import Testing
+
+/// Generates the files in `Notes/stories/code` by running the scenarios with coverage counters.
+extension StoryTests {
+  private static let isInstrumented = ProcessInfo.processInfo.environment["RAFTLABS_VARIANT"] == "scenario-code"
+
+  @Test(
+    "each scenario's code file has the lines that its events execute",
+    .enabled(if: isInstrumented, "needs RAFTLABS_VARIANT=scenario-code"))
+  func executedCode() throws {
+    try withCheckout(of: []) { scratch in
+      let profile = scratch.url("counters.profraw")
+      nonisolated(unsafe) let counters = try #require(ExecutionCounts.findCounters(writingMapTo: profile.path))
+      let program = try InstrumentedProgram(#require(Self.testProgram), profile: profile, toolchain: .find())
+      for story in try StoryFile.all(of: .own) {
+        let run = try Self.run(story.path, counters: CounterReadings { Array(counters) })
+        let recording = CounterRecording(StoryFile.heading(for: story.text) + run.recording)
+        let evaluation = CoverageEvaluation(of: program, in: .own) { Self.origin(of: $0, in: story) }
+        try check(evaluation.executedCode(in: recording), at: StoryFile.codePath(of: story.path))
+      }
+    }
+  }
+
+  private func check(_ code: ExecutedCode, at path: String) throws {
+    let json = try code.jsonLine() + "\n"
+    if Self.isUpdating { try Checkout.own.write(json, to: path) }
+    let isCurrent = (try? Checkout.own.text(of: path)) == json
+    #expect(isCurrent, "\(path) is out of date. Regenerate it with `\(StoryFile.codeCommand)`.")
+  }
+
+  /// Classifies a function as for a student who has filled in the holes. A deliberate flaw counts as the lesson's.
+  private static func origin(of function: SourceFunction, in story: StoryFile) -> FaultLocator.Origin {
+    let path = function.path(in: Checkout.own.root)
+    guard let lesson = Lesson.all.first(where: { path.hasPrefix($0.sourceFolder + "/") }) else {
+      return path.hasSuffix("/Lesson\(story.lesson).swift") ? .lesson : .given
+    }
+    guard function.text.lines.contains(where: HoleMarkers.isMarker) else { return .given }
+    return lesson.number == story.lesson ? .lesson : .earlierLesson
+  }
+
+  /// The file that contains these tests and the lessons.
+  private static var testProgram: URL? {
+    final class Marker {}
+    #if os(macOS)
+      return Bundle(for: Marker.self).executableURL
+    #else
+      // With Swift Build, the executable only loads the tests.
+      let library = Bundle.main.bundleURL.appending(path: "ScenarioTests.so")
+      return FileManager.default.fileExists(atPath: library.path) ? library : Bundle.main.executableURL
+    #endif
+  }
+}
