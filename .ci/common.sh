@@ -78,7 +78,7 @@ swift_test() {
   # That total includes skipped tests.
   grep -qE 'Test ("|\w+\().* passed after' "$log" || fail "every test was skipped: swift test $*"
   { grep -oE '(Suite|Test) ".*" skipped.*' "$log" || true; } |
-    { grep -vE 'optional exercise|RAFTLABS_(HOSTILE|PLAY_PAGE|SITE|FULL_SIZE)' || true; } >>"$CI_SKIPPED"
+    { grep -vE 'optional exercise|RAFTLABS_(HOSTILE|PLAY_PAGE|SITE|FULL_SIZE|VARIANT)' || true; } >>"$CI_SKIPPED"
 }
 
 # test_targets TARGETS OPTION...: builds and runs only these comma-separated test targets.

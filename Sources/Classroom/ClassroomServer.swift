@@ -1,7 +1,7 @@
 // The Classroom module is Raft as Figure 2 of the paper states it, in one file and with the paper's names.
 //
 // It elects leaders and replicates a log, and has none of the optimizations of the lessons. Read it with the figure
-// open: the sections below are the figure's boxes, and the numbered comments are its steps.
+// open (<https://raft.github.io/raft.pdf>): the sections below are its boxes, and the numbered comments its steps.
 // `Notes/reference/figure-2.md` links each rule to the lessons, and `Notes/guides/reading.md` explains what lesson 2
 // adds, and why.
 //

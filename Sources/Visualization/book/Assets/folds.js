@@ -3,11 +3,23 @@
   /** @param {string} hash */
   const elementAt = hash => [...document.querySelectorAll("[id]")].find(({ id }) => `#${encodeURI(id)}` === hash);
 
+  /**
+   * A passage of code has its line number in its ID, which an edit can change. The nearest passage stands in.
+   * @param {string} hash
+   * @returns {Element | undefined}
+   */
+  const passageNear = hash => {
+    const [, file, line] = hash.match(/^#(.*\.swift-)(\d+)$/) ?? [];
+    const distance = (/** @type {Element} */ { id }) => Math.abs(Number(id.slice(file.length)) - Number(line));
+    return [...document.querySelectorAll("[id]")].filter(({ id }) => file && id.startsWith(file))
+      .sort((one, other) => distance(one) - distance(other))[0];
+  };
+
   /** Opens the folds around the element that the address names, and scrolls to it if the browser could not. */
   const revealTarget = () => {
     const exact = elementAt(location.hash);
     // Paragraphs are numbered within their section, so an edit can remove a paragraph's ID. Its section stands in.
-    const target = exact ?? elementAt(location.hash.replace(/-p\d+$/, ""));
+    const target = exact ?? elementAt(location.hash.replace(/-p\d+$/, "")) ?? passageNear(location.hash);
     if (!target) return;
     const folds = [...document.querySelectorAll("details")].filter(fold => !fold.open && fold.contains(target));
     for (const fold of folds) fold.open = true;
