@@ -60,7 +60,12 @@ expect 1 'was shrunk from' lab test 2 --only LongRuns/churn
 shows '^ +print: replicas'
 [ "$(grep -c -v -E '^  [0-9]+ s  ' "$CI_WORK/output.txt")" -le 40 ] || fail "the report has more than 40 lines"
 read -ra replay < <(sed -n 's/^Replay:  swift run //p' "$CI_WORK/output.txt")
+if grep -q '^{"is":"source"' .build/lab/run.html; then fail "lab test spends time on the page's code"; fi
+grep -q '^{"command":"swift run lab replay 2 ' .build/lab/run.html || fail "the page does not name the replay"
 expect 1 'This run was shrunk' "${replay[@]}"
+grep '^{"is":"source"' .build/lab/run.html >"$CI_WORK/source.json" || fail "the replay's page has no code"
+grep -qF 'return replicas.count >= 2' "$CI_WORK/source.json" || fail "the replay's page lacks the student's code"
+if grep -qF '"path":"Sources/' "$CI_WORK/source.json"; then fail "the replay's page has a reference solution"; fi
 expect 1 '^The run with .* failed' "${replay[@]}" --original
 if grep 'was shrunk' "$CI_WORK/output.txt"; then fail "--original shrank the run"; fi
 

@@ -20,6 +20,7 @@
  * @property {number} [index]
  * @property {number} [term]
  * @property {string} [to]
+ * @property {Message} [message] The message that arrives.
  * @property {[name: string, term: number]} [clientRole]
  * @property {[text: string, version: number]} [clientState]
  * @property {string} [kind]

@@ -52,7 +52,7 @@ class Viewer {
   }
 
   select(number) {
-    if (this.code) this.code.keyEvent = undefined;
+    if (this.code) this.code.mainEvent = undefined;
     this.stage.select(Math.max(0, Math.min(number, this.run.events.length - 1)));
   }
 

@@ -147,7 +147,7 @@ struct LessonPage {
       <h2 id="step">What changed in the server</h2>
       <p>The diff from <code>\(names[0])</code> to <code>\(names[1])</code>, ignoring comments: \
       \(counted(serverDiff.added, "line")) added, \(serverDiff.removed) removed.</p>
-      \(Fold.solution("The diff, which includes solutions", DiffMarkup(lines: serverDiff.lines).markup))
+      \(Fold.solution("The diff, which includes solutions", DiffMarkup(lines: serverDiff.lines).markup, id: "diff"))
       """
   }
 }

@@ -55,7 +55,8 @@ extension Markdown {
     guard selectsReaderMode, let link = paragraph.wholeMatch(of: /\[([^\]]+)\]\(([^)]+)\)/),
       let step = references.address(of: String(link.2), from: path), step.containsBytes("&step=")
     else { return nil }
-    let (label, address) = (String(link.1), step + "&code=on")
+    let label = String(link.1)
+    let address = "\(step)&code=\(quotedName ?? "on")"
     return """
       <details class="run"><summary>\(inlineMarkup(label))</summary>
       <iframe src="\(address)" title="\(label)" loading="lazy"></iframe>

@@ -18,6 +18,8 @@ struct Markdown {
   private var isForeign = false
   /// Whether links to the code select reader's mode.
   private(set) var selectsReaderMode = false
+  /// The first declaration that the current section quotes.
+  private(set) var quotedName: String?
   /// The inline elements: code spans, strong and emphasized text, links, images and autolinks.
   private let inlinePattern = /`([^`]+)`|\*\*(.+?)\*\*|\*([^* ][^*]*)\*|!?\[([^\]]+)\]\(([^)]+)\)|<(https?:[^>]+)>/
 
@@ -45,6 +47,10 @@ struct Markdown {
     var markdown = self
     while let line = rest.first {
       if line == ReaderMode.directive { markdown.selectsReaderMode = true }
+      if line.beginsHeading { markdown.quotedName = nil }
+      if markdown.quotedName == nil, rest.dropFirst().first == "```swift" {
+        markdown.quotedName = line.prefixMatch(of: /\[`([\w.]+)/).map { String($0.1) }
+      }
       if line.trimmed.isEmpty {
         rest.removeFirst()
       } else {

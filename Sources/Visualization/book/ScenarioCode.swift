@@ -10,7 +10,7 @@ struct ScenarioCode {
     let line: Int
     let story: StoryFile
     /// Lower for a better example.
-    fileprivate let rank: Int
+    fileprivate let rank: (Int, Int)
   }
 
   /// The listings, by the story's path.
@@ -36,16 +36,15 @@ struct ScenarioCode {
         add(function, of: story)
       }
       let earlier = story.lesson > 1 ? " and earlier labs" : ""
-      listing.warning = "Spoilers: reveals the solution to lab \(story.lesson)\(earlier)."
+      listing.warning = "Spoilers: the code solves lab \(story.lesson)\(earlier)."
       listings[story.path] = listing
     }
   }
 
-  /// Prefers a scenario of the function's own lesson, which reveals no later solution, and then one that names it.
+  /// Prefers a scenario of the function's own lesson, which reveals no later solution, and then one that names it often.
   private mutating func add(_ function: CodeListing.Function, of story: StoryFile) {
-    let isNamed = story.text.containsBytes("<!-- code: \(function.name) -->")
-    let rank = 2 * story.lesson + (isNamed ? 0 : 1)
-    guard rank < appearances[function.path]?[function.line]?.rank ?? .max else { return }
+    let rank = (story.lesson, -story.text.byteRanges(of: "<!-- code: \(function.name) -->").count)
+    if let best = appearances[function.path]?[function.line], best.rank <= rank { return }
     appearances[function.path, default: [:]][function.line] = Appearance(
       name: function.name, line: function.line, story: story, rank: rank)
   }
@@ -54,7 +53,9 @@ struct ScenarioCode {
   func link(to passage: AnnotatedFile.Passage, in file: AnnotatedFile, of lesson: Lesson?) -> Markup? {
     guard let appearance = passage.lines.lazy.compactMap({ appearances[file.path]?[$0] }).first else { return nil }
     let note = Note(path: appearance.story.path, text: appearance.story.text)
-    let address = "\(note.runPage)#scenario=\(note.name)&code=\(file.name):\(appearance.line)"
+    // In a query, a plus stands for a space.
+    let location = "\(file.name.replacing("+", with: "%2B")):\(appearance.line)"
+    let address = "\(note.runPage)#scenario=\(note.name)&code=\(location)"
     let later = appearance.story.lesson == lesson?.number ? "" : " (reveals lab \(appearance.story.lesson))"
     return "<a href=\"\(address)\" title=\"\(note.title)\">Watch <code>\(appearance.name)</code> run\(later)</a>"
   }

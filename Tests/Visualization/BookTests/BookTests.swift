@@ -26,8 +26,8 @@ struct BookTests {
   @Test(
     "each rule of Figure 2 has its lines, function, test and bug, and each step of the walkthrough its lines and moment",
     arguments: [
-      ("figure-2", ["code-Classroom.html#", "lesson-\\d.html#sources", "tests-\\d.html#", "lesson-\\d.html#bug-"]),
-      ("walkthrough", ["run-8-write-and-read.html#scenario=8-write-and-read&amp;step=\\d"]),
+      ("figure-2", ["code-Classroom.html#", #"lesson-\d.html\?reader#sources"#, "tests-\\d.html#", "lesson.*#bug-"]),
+      ("walkthrough", ["run-8-write-and-read.html#scenario=8-write-and-read&amp;step=\\d+&amp;code=[A-Z]"]),
     ])
   func readersPages(name: String, links: [String]) throws {
     let sections = try html(of: "note-\(name).html").components(separatedBy: "<h3").dropFirst()
@@ -37,6 +37,17 @@ struct BookTests {
       let counts = ["<pre>", "class=\"excerpt\""].map { section.byteRanges(of: $0).count }
       #expect(counts[0] > 0 && counts[0] == counts[1], "\(section.prefix(60))")
     }
+  }
+
+  @Test("a function links to a scenario that executes it, which has only its own code, behind a warning")
+  func executedCode() throws {
+    let link = /href="run-2-figure-8.html#scenario=2-figure-8&amp;code=Replication.swift:\d+"[^>]*>Watch <code>(.*?)</
+    #expect(try html(of: "lesson-2.html").matches(of: link).contains { $0.1 == "Replication.commitIndex" })
+    #expect(try html(of: "lesson-2.html").containsBytes("code=Log%2BCompaction.swift:"))
+    let page = try html(of: "run-1-split-vote.html")
+    #expect(page.containsBytes("Spoilers: the code solves lab 1.") && !page.containsBytes("Replication.swift"))
+    #expect(try html(of: "run-8-write-and-read.html").containsBytes("note-walkthrough.html"))
+    #expect(try !html(of: "playground.html").containsBytes("Election.swift"))
   }
 
   @Test("the home page and the lessons link to the challenges, and those to their rules and their code")

@@ -46,6 +46,9 @@ struct HandoutSiteTests {
     #expect(starts.allSatisfy { $0.html.containsBytes("lab start 2") })
     for secret in ["StudentsOwn", "HiddenExam"] { #expect(pageNames(containing: secret).isEmpty) }
     #expect(!handout.files.contains { $0.path.hasPrefix("\(StoryFile.recordingFolder)/3-") })
+    let code = handout.files.map(\.path).filter { $0.hasPrefix(StoryFile.codeFolder) }
+    #expect(code == ["1-even-partition", "1-split-vote"].map { "\(StoryFile.codeFolder)/\($0).json" })
+    #expect(pageNames(containing: #"{\"is\":\"source\""#) == ["run-1-split-vote.html", "run-1-even-partition.html"])
     let challenges = handout.files.compactMap { $0.path.firstMatch(of: /hallenges\/((?:Lesson)?\d.*)/)?.1 }
     #expect(challenges == ["1-forgotten-vote.md", "1-old-vote.md", "Lesson1.swift"])
     #expect(pageNames(containing: "The forgotten vote").contains("challenges.html"))

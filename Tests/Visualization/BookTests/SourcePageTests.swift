@@ -51,7 +51,26 @@ struct SourcePageTests {
     let html = SourcePageMarkup(source: source, markdown: markdown, level: 3).lessonFiles.joined().text
     let block = html.split(separator: "</pre>")[0]
     #expect(block.contains("<p>A vote.</p>") && block.contains("id=\"v-vote.swift-6\""))
-    #expect(block.plainText.hasSuffix("var term = 0\n  /// How many.\n  let count: Int"))
+    #expect(block.plainText.hasSuffix("var term = 0\n  /// How many.\n  let count: Int\n"))
+  }
+
+  @Test("a comment in a listing is one paragraph of prose, and a copy of the listing is still valid code")
+  func commentedRows() {
+    let code = """
+      // One `x`,
+      //   continued.
+      // - An <item>.
+      let text = \"""
+        // Not a comment.
+        \"""  // Trailing.
+
+      // Last.
+      """
+    let html = SwiftMarkup(references: References()).rows(of: code).text
+    let remarks = html.matches(of: /(?s)class="remark".*?>(.*?)\n<\/span>/).map(\.1.plainText)
+    #expect(remarks == ["// One x, continued.\n// - An <item>.", "// Last."])
+    #expect(html.contains("<code>x</code>"))
+    #expect(html[...].plainText == code.replacing("`x`,\n//  ", with: "x,") + "\n")
   }
 
   @Test("an explanation precedes its declaration, and stays in its subsection if there is none")

@@ -17,8 +17,10 @@ struct SpoilerTests {
       passage.holes.map { "Solution to hole \($0.number)\n" + passage.code[$0.lines].joined(separator: "\n") }
     }
     let folds = pieces.map { $0.split(separator: "</details>")[0].drop { $0 != "<" }.plainText }
+    // The comments are reflowed.
+    func words(_ text: String) -> [Substring] { text.split { $0.isWhitespace || $0 == "`" }.filter { $0 != "//" } }
     #expect(!folds.isEmpty)
-    #expect(folds == solutions)
+    #expect(folds.map(words) == solutions.map(words))
   }
 
   @Test("a hunt's excerpt has whole declarations, and is the same wherever in it the bug is")

@@ -4,6 +4,7 @@ import CourseTestSupport
 import Foundation
 import LabSuite
 import Simulator
+import Synchronization
 import Testing
 
 /// Generates the files in `Notes/stories/code` by running the scenarios with coverage counters.
@@ -18,6 +19,8 @@ extension StoryTests {
       let profile = scratch.url("counters.profraw")
       nonisolated(unsafe) let counters = try #require(ExecutionCounts.findCounters(writingMapTo: profile.path))
       let program = try InstrumentedProgram(#require(Self.testProgram), profile: profile, toolchain: .find())
+      // Otherwise, a lazy global's initializer would count for whichever scenario happens to run first.
+      for path in Self.paths { _ = try Self.run(path) }
       for story in try StoryFile.all(of: .own) {
         let run = try Self.run(story.path, counters: CounterReadings { Array(counters) })
         let recording = CounterRecording(StoryFile.heading(for: story.text) + run.recording)
@@ -25,6 +28,17 @@ extension StoryTests {
         try check(evaluation.executedCode(in: recording), at: StoryFile.codePath(of: story.path))
       }
     }
+  }
+
+  @Test("a recording has one record of counters for each event that a server or a client handles")
+  func counterRecords() throws {
+    let reads = Atomic<UInt64>(0)
+    let counters = CounterReadings { [7, reads.add(1, ordering: .relaxed).newValue] }
+    let path = "\(StoryFile.folder)/6-lost-response.md"
+    let recording = try Self.run(path, counters: counters).recording
+    let handled = recording.lines.count { $0.contains(/^\{"is":"(start|receive|timeout|event|call)"/) }
+    #expect(recording.lines.count { $0 == #"{"is":"counters","increments":[1,1]}"# } == handled)
+    #expect(try CounterRecording(recording).text == Self.run(path).recording)
   }
 
   private func check(_ code: ExecutedCode, at path: String) throws {

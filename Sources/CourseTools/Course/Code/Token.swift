@@ -76,16 +76,25 @@ package struct Tokenizer {
       } else if rest.hasPrefix("//") {
         position = rest.firstIndex(where: \.isNewline) ?? code.endIndex
       } else if rest.hasPrefix("/*") {
-        position = rest.firstRange(of: "*/")?.upperBound ?? code.endIndex
+        skipBlockComment()
       } else {
         return
       }
     }
   }
 
+  private mutating func skipBlockComment() {
+    var depth = 0
+    repeat {
+      let change = rest.hasPrefix("/*") ? 1 : rest.hasPrefix("*/") ? -1 : 0
+      depth += change
+      position = code.index(position, offsetBy: change == 0 ? 1 : 2)
+    } while depth > 0 && position < code.endIndex
+  }
+
   private mutating func scan() -> Token.Kind {
     let first = code[position]
-    if first == "\"" {
+    if first == "\"" || first == "#" && rest.drop(while: { $0 == "#" }).first == "\"" {
       scanStringLiteral()
       return .stringLiteral
     }
@@ -119,19 +128,23 @@ package struct Tokenizer {
     position = rest.firstIndex { !isIncluded($0) } ?? code.endIndex
   }
 
-  /// Skips a single-line or multiline string literal, including its interpolations.
+  /// Skips a string literal of any kind, including its interpolations.
   private mutating func scanStringLiteral() {
-    let quote = rest.hasPrefix("\"\"\"") ? "\"\"\"" : "\""
-    position = code.index(position, offsetBy: quote.count)
-    while position < code.endIndex, !rest.hasPrefix(quote) {
-      if rest.hasPrefix("\\(") {
+    let hashes = String(rest.prefix { $0 == "#" })
+    let quote = rest.dropFirst(hashes.count).hasPrefix("\"\"\"") ? "\"\"\"" : "\""
+    let closing = quote + hashes
+    position = code.index(position, offsetBy: closing.count)
+    while position < code.endIndex, !rest.hasPrefix(closing) {
+      // A quotation mark in a regular expression must not turn the rest of the file into a string.
+      if quote.count == 1, code[position].isNewline { return }
+      let isEscape = hashes.isEmpty && code[position] == "\\"
+      if isEscape, rest.hasPrefix("\\(") {
         skipInterpolation()
       } else {
-        let length = code[position] == "\\" ? 2 : 1
-        position = code.index(position, offsetBy: length, limitedBy: code.endIndex) ?? code.endIndex
+        position = code.index(position, offsetBy: isEscape ? 2 : 1, limitedBy: code.endIndex) ?? code.endIndex
       }
     }
-    position = code.index(position, offsetBy: quote.count, limitedBy: code.endIndex) ?? code.endIndex
+    position = code.index(position, offsetBy: closing.count, limitedBy: code.endIndex) ?? code.endIndex
   }
 
   private mutating func skipInterpolation() {

@@ -18,6 +18,8 @@ package struct CoverageEvaluation {
   private let program: InstrumentedProgram
   private let checkout: Checkout
   private let sources: TokenizedFiles
+  /// Maps each accessor of a property to the last one, whose lines include the others, and a function to itself.
+  private var declarations: [SourceFunction: SourceFunction] = [:]
   private let origin: (SourceFunction) -> FaultLocator.Origin
 
   package init(
@@ -27,6 +29,9 @@ package struct CoverageEvaluation {
     self.checkout = checkout
     self.origin = origin
     sources = TokenizedFiles(in: checkout)
+    for accessors in Dictionary(grouping: program.map.functions, by: { "\($0.path):\($0.line)" }).values {
+      for accessor in accessors { declarations[accessor] = accessors.max { $0.lastLine < $1.lastLine } }
+    }
   }
 
   /// Returns the code that the last `maxEvents` events of a recording executed.
@@ -49,7 +54,9 @@ package struct CoverageEvaluation {
   private func samples(of event: CounterRecording.Event) -> [Sample] {
     var counts: [SourceFunction: [Int: Int]] = [:]
     for (counter, count) in event.counts {
-      if let function = program.map.function(of: counter) { counts[function, default: [:]][counter] = count }
+      if let function = program.map.function(of: counter).flatMap({ declarations[$0] }) {
+        counts[function, default: [:]][counter] = count
+      }
     }
     return counts.map(Sample.init).sorted {
       ($0.function.path, $0.function.lastLine) < ($1.function.path, $1.function.lastLine)
@@ -68,8 +75,7 @@ package struct CoverageEvaluation {
 
   /// Returns the tokens of each sample's function that did not run, counted from the function's first.
   private func skippedTokens(in samples: Set<Sample>) throws -> [Sample: [Range<Int>]] {
-    // A property's getter and setter are separate functions, but the setter's lines include the getter.
-    var waiting = Array(Dictionary(grouping: samples) { "\($0.function.path):\($0.function.line)" }.values)
+    var waiting = Array(Dictionary(grouping: samples, by: \.function).values)
     var skipped: [Sample: [Range<Int>]] = [:]
     while case let batch = waiting.indices.compactMap({ waiting[$0].popLast() }), !batch.isEmpty {
       let counts = batch.reduce(into: [:]) { $0.merge($1.counts, uniquingKeysWith: +) }
@@ -106,11 +112,12 @@ extension TokenizedFile {
       let inFile =
         firstToken(atLine: start.line, column: start.column)..<firstToken(atLine: end.line, column: end.column)
       let range = inFile.clamped(to: whole)
-      // An operator that is passed as a value, as in `bytes[...]`, is a closure that need not be called.
-      guard tokens[range].contains(where: { $0.kind != .operatorSymbol }) else { continue }
+      guard !range.isEmpty else { continue }
       let continued = ranges.last?.upperBound == range.lowerBound ? ranges.removeLast() : range
       ranges.append(continued.lowerBound..<range.upperBound)
     }
+    // An operator that is passed as a value, as in `bytes[...]`, is a closure that need not be called.
+    ranges.removeAll { tokens[$0].allSatisfy { $0.kind == .operatorSymbol } }
     return ranges.map { $0.lowerBound - whole.lowerBound..<$0.upperBound - whole.lowerBound }
   }
 }

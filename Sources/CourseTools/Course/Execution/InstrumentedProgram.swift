@@ -10,7 +10,7 @@ package struct InstrumentedProgram {
   struct Segment: Decodable {
     let line: Int
     let column: Int
-    /// Whether it is executable code that did not run.
+    /// Whether it is code that did not run.
     let isSkipped: Bool
 
     init(from decoder: any Decoder) throws {
@@ -18,7 +18,10 @@ package struct InstrumentedProgram {
       line = try values.decode(Int.self)
       column = try values.decode(Int.self)
       let count = try values.decode(Int.self)
-      isSkipped = try values.decode(Bool.self) && count == 0
+      let hasCount = try values.decode(Bool.self)
+      // A region without a count was not compiled, like an inactive `#if` block.
+      let startsRegion = try values.decode(Bool.self)
+      isSkipped = hasCount ? count == 0 : startsRegion
     }
   }
 

@@ -18,10 +18,16 @@ package struct SourceFunction: Hashable, Sendable {
   /// Finds the declaration of the function whose body has these 1-based lines. Nil if there is none, as for the initial
   /// value of a property.
   package init?(body: ClosedRange<Int>, in lines: [Substring], at path: String) {
-    guard lines.indices.contains(body.upperBound - 1), body.lowerBound > 0,
-      let (index, name) = lines.indices[..<body.lowerBound].reversed().lazy
-        .compactMap({ index in Self.name(declaredIn: lines[index]).map { (index, $0) } }).first,
-      lines[body.lowerBound - 1].contains("{")
+    guard lines.indices.contains(body.upperBound - 1), body.lowerBound > 0 else { return nil }
+    // The lines before a setter may declare the getter's local variables.
+    let opening = lines[body.lowerBound - 1]
+    let isSetter = ["set ", "set(", "didSet", "willSet"].contains(where: opening.trimmed.hasPrefix)
+    let candidates = lines.indices[..<body.lowerBound].reversed().lazy
+      .filter { !isSetter || lines[$0].indentation.count <= opening.indentation.count }
+    guard
+      let (index, name) = candidates.compactMap({ index in Self.name(declaredIn: lines[index]).map { (index, $0) } })
+        .first,
+      opening.contains("{")
     else { return nil }
     (self.path, self.name, line, lastLine) = (path, name, index + 1, body.upperBound)
     text = lines[index..<body.upperBound].joined(separator: "\n")

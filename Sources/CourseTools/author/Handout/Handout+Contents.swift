@@ -32,6 +32,7 @@ extension Handout {
       guard Lesson.all.filter({ $0.owns(path) }).allSatisfy(selection.lessons.contains) else { return false }
       guard !Lesson.all.contains(where: { isWithheld(path, of: $0) }) else { return false }
       guard path != Handout.legacyRecord, hasCluster || path != "Notes/guides/cluster.md" else { return false }
+      if path.hasPrefix(StoryFile.codeFolder + "/") { return hasSolutions(forScenarioCode: path) }
       let folders = path.split(separator: "/").map(String.init)
       return switch folders[0] {
       case "Sources": Layout.module(containing: path).map(isHandedOut) ?? (path != "Sources/README.md")
@@ -44,15 +45,16 @@ extension Handout {
     }
 
     private func isWithheld(_ path: String, of lesson: Lesson) -> Bool {
-      lesson.isHiddenTest(path) || revealsSolutions(path, of: lesson) || settings.withholdHints && path == lesson.hints
+      lesson.isHiddenTest(path) || settings.withholdHints && path == lesson.hints
         || (settings.withholdNotes && path == lesson.note || lesson.isChallengeFile(path))
           && !selection.solutions.contains(lesson)
     }
 
-    /// Whether a file outlines the code that a scenario executes, some of which is withheld.
-    private func revealsSolutions(_ path: String, of lesson: Lesson) -> Bool {
-      path.hasPrefix("\(StoryFile.codeFolder)/\(lesson.number)-")
-        && !lesson.stack.allSatisfy(selection.solutions.contains)
+    /// Whether all the code that a scenario can execute is handed out. Its code file outlines that code.
+    private func hasSolutions(forScenarioCode path: String) -> Bool {
+      selection.solutions.contains {
+        path.hasPrefix("\(StoryFile.codeFolder)/\($0.number)-") && $0.stack.allSatisfy(selection.solutions.contains)
+      }
     }
 
     private func isHandedOut(_ module: String) -> Bool {

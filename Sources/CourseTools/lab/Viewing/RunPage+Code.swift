@@ -14,11 +14,12 @@ extension RunPage {
       let starter = StarterCode(of: runner.build.lesson, own: runner.build.own, in: checkout)
       let code = try CoverageEvaluation(of: program, in: checkout, origin: starter.origin).executedCode(in: recording)
       guard let listing = CodeListing(code, of: lines, in: TokenizedFiles(in: checkout)) else {
-        throw CommandError.failed("a file changed during the replay")
+        throw CommandError.failed("your files do not match the build; save them, and replay again")
       }
       lines = try listing.annotatedRecording()
-    } catch let error as CommandError {
-      runner.terminal.printStatus("Warning: the page does not show your code: \(error.message)")
+    } catch let error where !(error is Interrupted) {
+      let reason = (error as? CommandError)?.message ?? "the coverage data is unreadable (\(error))"
+      runner.terminal.printStatus("Warning: the page does not show your code: \(reason)")
     }
   }
 

@@ -84,7 +84,7 @@ function guardLabel({ text, guardBlocks, comments }, { skipped }, range) {
   while (/[\s;]/.test(text[next] ?? "") || isInRanges(comments, next)) next += 1;
   // One event can reach a guard several times, in a loop or in separate calls.
   const hasPassed = text[next] !== "}" && !isInRanges(skipped, next);
-  return hasPassed ? "guard failed at least once" : "guard failed";
+  return hasPassed ? "guard ran several times: it both failed and passed" : "guard failed";
 }
 
 /**

@@ -3,12 +3,12 @@
 import { captionOf } from "../cluster/caption.js";
 import { find, html, isEmbedded } from "../dom.js";
 import { functionFold } from "./listing.js";
-import { isFunctionNamed, keyEvent, rankedPaths } from "./ranking.js";
+import { isFunctionNamed, isOwnDecision, mainEvent, rankedPaths } from "./ranking.js";
 
 /** @import { CodePath, RunEvent, Source } from "../types.js" */
 
-/** How many of an event's functions are unfolded. */
-const maxOpenFunctions = 3;
+/** How many of an event's functions are unfolded, whichever lesson they are from. */
+const minOpenFunctions = 3;
 
 export class CodePane {
   /** @param {Viewer} viewer */
@@ -22,8 +22,8 @@ export class CodePane {
     this.isRequested = !isEmbedded && document.documentElement.classList.contains("reader");
     /** @type {RunEvent[]} The events that the menu lists. */
     this.events = [];
-    /** @type {RunEvent | undefined} The event to show once the step has ended, unless the reader selects another. */
-    this.keyEvent = undefined;
+    /** @type {RunEvent | undefined} The event that the step is about, until the reader selects another. */
+    this.mainEvent = undefined;
     /** The name or location of the function to show first. */
     this.wanted = "";
     /** @type {RunEvent | undefined | null} Null if nothing has been drawn. */
@@ -42,7 +42,6 @@ export class CodePane {
     }
     find(this.toggle, "button").addEventListener("click", () => {
       this.isRequested = !this.isRequested;
-      this.update();
       viewer.rests();
     });
   }
@@ -56,7 +55,7 @@ export class CodePane {
   get addressFields() {
     if (!this.isVisible) return {};
     const isLast = this.viewer.selected === this.viewer.run.events.length - 1;
-    const isDefault = isLast && (this.keyEvent || !this.events.length);
+    const isDefault = isLast && (this.mainEvent || !this.events.length);
     return { code: this.wanted || "on", event: isDefault ? undefined : this.viewer.selected };
   }
 
@@ -66,9 +65,12 @@ export class CodePane {
    */
   list(first) {
     this.events = this.eventsFrom(first);
-    const words = new Words(this.viewer.run);
+    const { run } = this.viewer;
+    const words = new Words(run);
+    const { serverName, groups } = run.presentation;
+    find(this.element, ".notation").hidden = serverName !== null || groups.length > 1;
     this.menu.replaceChildren(...this.events.map((event, place) =>
-      new Option(`${place + 1} of ${this.events.length}: ${words.event(event)}`, String(event.number))));
+      new Option(`${place + 1} of ${this.events.length}: ${words.event(event)}${replyOf(event)}`, `${event.number}`)));
     this.shown = null;
     this.update();
   }
@@ -85,9 +87,9 @@ export class CodePane {
     if (!source) return true;
     const own = this.eventsFrom(first);
     this.wanted = wanted;
-    this.keyEvent = keyEvent(source, own.length || !wanted ? own : this.eventsFrom(0), wanted);
+    this.mainEvent = mainEvent(source, own.length || !wanted ? own : this.eventsFrom(0), wanted);
     this.list(first);
-    const path = this.keyEvent && rankedPaths(source, this.keyEvent, wanted)[0];
+    const path = this.mainEvent && rankedPaths(source, this.mainEvent, wanted)[0];
     return !wanted || (path !== undefined && isFunctionNamed(source.functions[path.function], wanted));
   }
 
@@ -115,8 +117,9 @@ export class CodePane {
 
   /** @returns {RunEvent | undefined} Events such as a lost message run no code, so the one before them stays. */
   currentEvent() {
-    const { run, selected } = this.viewer;
-    if (this.keyEvent && selected === run.events.length - 1) return this.keyEvent;
+    const { run, selected, stage } = this.viewer;
+    // Nobody could read the code of each event in an animation.
+    if (this.mainEvent && (stage.playback.isPlaying || selected === run.events.length - 1)) return this.mainEvent;
     /** @type {RunEvent | undefined} */
     const event = run.lastHandled(selected);
     const isBeforeStep = run.isScripted && (event?.number ?? 0) < (this.events[0]?.number ?? Infinity);
@@ -133,8 +136,9 @@ export class CodePane {
     find(element, ".code-events").hidden = events.length < 2;
     find(element, "[name=earlier]").setAttribute("aria-disabled", String(menu.selectedIndex <= 0));
     find(element, "[name=later]").setAttribute("aria-disabled", String(menu.selectedIndex === events.length - 1));
-    const caption = event ? captionOf({ run, event: event.number, state: run.worldAfter(event.number) }) : "";
-    find(element, "h2").textContent = event?.executed && !events.includes(event) ? `Earlier: ${caption}` : caption;
+    const place = `${event?.executed && !events.includes(event) ? "Earlier, on" : "On"} ${event?.by}`;
+    const caption = event && captionOf({ run, event: event.number, state: run.worldAfter(event.number) });
+    find(element, "h2").replaceChildren(...event ? [html("span", {}, place), ` ${caption}${replyOf(event)}`] : []);
     const functions = find(element, ".functions");
     if (event?.executed?.length) functions.replaceChildren(...this.folds(source, event));
     else functions.replaceChildren(html("p", {}, this.reasonForNoCode(event)));
@@ -148,13 +152,14 @@ export class CodePane {
    */
   folds(source, event) {
     const paths = rankedPaths(source, event, this.wanted);
-    const open = paths.slice(0, maxOpenFunctions);
-    const rest = paths.slice(maxOpenFunctions);
+    const open = paths.filter((path, place) =>
+      place < minOpenFunctions || isOwnDecision(source.functions[path.function]));
+    const rest = paths.filter(path => !open.includes(path));
     const label = `${rest.length} more function${rest.length === 1 ? "" : "s"} ran`;
     const fold = (/** @type {CodePath} */ path) =>
       functionFold(source.functions[path.function], path, open.includes(path));
-    const plumbing = html("details", { class: "plumbing" }, html("summary", {}, label), ...rest.map(fold));
-    return rest.length ? [...open.map(fold), plumbing] : open.map(fold);
+    const others = html("details", { class: "others" }, html("summary", {}, label), ...rest.map(fold));
+    return rest.length ? [...open.map(fold), others] : open.map(fold);
   }
 
   /**
@@ -165,7 +170,16 @@ export class CodePane {
     if (!event) return this.events.length ? "No code has run yet." : "No server or client runs any code in this step.";
     if (event.executed) return "This event runs none of the lesson’s code.";
     return event.number < (this.events[0]?.number ?? 0)
-      ? `Only the last ${this.events.length} events of a long run have their code.`
+      ? "A long run has the code of its last events only."
       : "The code did not return from this event, so its lines are unknown. The terminal shows where it stopped.";
   }
+}
+
+/**
+ * @param {RunEvent} event
+ * @returns {string} A suffix with the reply to the event's message, if there is exactly one.
+ */
+function replyOf({ lines: [cause, ...effects] }) {
+  const replies = effects.filter(({ is, to }) => is === "send" && to === cause.message?.by);
+  return replies.length === 1 ? ` ⇒ ${replies[0].text}` : "";
 }

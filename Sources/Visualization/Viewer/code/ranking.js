@@ -22,6 +22,18 @@ export function isFunctionNamed(subject, wanted) {
 export function locationOf({ path, line }) { return `${path.replace(/^.*\//, "")}:${line}`; }
 
 /**
+ * @param {SourceFunction} subject
+ * @returns {boolean} Whether it is so short that it can only fetch or forward a value.
+ */
+function isOneLine({ text }) { return !text.includes("\n"); }
+
+/**
+ * @param {SourceFunction} subject
+ * @returns {boolean}
+ */
+export function isOwnDecision(subject) { return subject.origin === "lesson" && !isOneLine(subject); }
+
+/**
  * @param {Source} source
  * @param {CodePath} path
  * @param {string} wanted
@@ -30,8 +42,7 @@ export function locationOf({ path, line }) { return `${path.replace(/^.*\//, "")
 function rankOf(source, path, wanted) {
   const subject = source.functions[path.function];
   if (isFunctionNamed(subject, wanted)) return 0;
-  // A function of one line only fetches or forwards a value.
-  return path.count * originWeights[subject.origin] * (subject.text.includes("\n") ? 1 : originWeights.given);
+  return path.count * originWeights[subject.origin] * (isOneLine(subject) ? originWeights.given : 1);
 }
 
 /**
@@ -51,7 +62,7 @@ export function rankedPaths(source, event, wanted) {
  * @param {string} wanted
  * @returns {RunEvent | undefined} The last of the events with the most important path.
  */
-export function keyEvent(source, events, wanted) {
+export function mainEvent(source, events, wanted) {
   const ranks = events.map(({ executed = [] }) =>
     Math.min(...executed.map(index => rankOf(source, source.paths[index], wanted))));
   return events[ranks.lastIndexOf(Math.min(...ranks))];

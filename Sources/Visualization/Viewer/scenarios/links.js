@@ -81,6 +81,7 @@ async function openRun(playground, link, scenario, place) {
   const play = await playground.catalog.start(settings, orders, story);
   const step = story?.stepOf(settings, commands) ?? place;
   playground.show(play, scenario ?? story ?? null, step, story !== undefined);
+  playground.viewer.code?.list(0);
   playground.viewer.last();
   const skipped = play.skipped.join(", ");
   if (skipped) playground.report(`The link has commands that are not possible: ${skipped}.`);

@@ -85,7 +85,10 @@ export class Playground {
       button.addEventListener("click", () => this.perform(button.getAttribute("data-order") ?? "", false));
     }
     viewer.selects = () => { this.seen = Math.max(this.seen, viewer.selected); };
-    viewer.rests = () => this.updateAddress();
+    viewer.rests = () => {
+      viewer.code?.update();
+      this.updateAddress();
+    };
     viewer.play = () => {
       const hasNextStep = this.isScripted && this.presentation !== "loop" && this.scenario?.steps[this.step + 1];
       if (hasNextStep && this.playback.isOver && !this.playback.isPlaying) this.move(1);

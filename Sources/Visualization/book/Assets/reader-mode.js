@@ -32,6 +32,15 @@
     for (const button of document.querySelectorAll("[data-reader-mode]")) button.ariaPressed = String(isOn);
   };
 
+  /** @param {() => void} change Changes the layout of the whole page. */
+  const keepingPlace = change => {
+    const blocks = [...document.querySelectorAll("main > *")];
+    const anchor = blocks.find(block => block.getBoundingClientRect().bottom > innerHeight / 4);
+    const top = Math.max(0, anchor?.getBoundingClientRect().top ?? 0);
+    change();
+    if (anchor) scrollBy(0, anchor.getBoundingClientRect().top - top);
+  };
+
   if (new URLSearchParams(location.search).has("reader")) select(true);
   else root.classList.toggle("reader", isRemembered());
 
@@ -40,8 +49,10 @@
       if (!button.matches("[data-reader-mode]")) continue;
       button.hidden = false;
       button.addEventListener("click", () => {
-        select(!root.classList.contains("reader"));
-        updatePage();
+        keepingPlace(() => {
+          select(!root.classList.contains("reader"));
+          updatePage();
+        });
       });
     }
     if (!root.classList.contains("reader")) return;

@@ -23,6 +23,13 @@ struct MutationTests {
   }
 
   @Test(
+    "unusual literals and comments do not swallow the next line",
+    arguments: [##"#"say "hi"#"##, ##"#"\"#"##, "/\"/", "/* a /* b */ \" */", "#\"\"\"\n\"\"\"\n\"\"\"#"])
+  func unusualLiterals(literal: String) {
+    #expect(Tokenizer.tokens(of: "\(literal)\nreturn x").suffix(2).map(\.text) == ["return", "x"])
+  }
+
+  @Test(
     "a bound is shifted by one",
     arguments: [
       ("a = b < c", ["a = b <= c"]),
