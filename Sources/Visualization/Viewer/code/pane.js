@@ -180,6 +180,6 @@ export class CodePane {
  * @returns {string} A suffix with the reply to the event's message, if there is exactly one.
  */
 function replyOf({ lines: [cause, ...effects] }) {
-  const replies = effects.filter(({ is, to }) => is === "send" && to === cause.message?.by);
+  const replies = effects.filter(({ to, kind = "" }) => to === cause.message?.by && /(Reply|Response)$/.test(kind));
   return replies.length === 1 ? ` ⇒ ${replies[0].text}` : "";
 }
