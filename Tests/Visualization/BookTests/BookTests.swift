@@ -43,7 +43,7 @@ struct BookTests {
   func executedCode() throws {
     let link = /href="run-2-figure-8.html#scenario=2-figure-8&amp;code=Replication.swift:\d+"[^>]*>Watch <code>(.*?)</
     #expect(try html(of: "lesson-2.html").matches(of: link).contains { $0.1 == "Replication.commitIndex" })
-    #expect(try html(of: "lesson-2.html").containsBytes("code=Log%2BCompaction.swift:"))
+    #expect(try html(of: "lesson-4.html").containsBytes("code=Log%2BCompaction.swift:"))
     let page = try html(of: "run-1-split-vote.html")
     #expect(page.containsBytes("Spoilers: the code solves lab 1.") && !page.containsBytes("Replication.swift"))
     #expect(try html(of: "run-8-write-and-read.html").containsBytes("note-walkthrough.html"))
