@@ -39,9 +39,9 @@ struct SwiftMarkup {
     return pieces + [(code[end...], "")]
   }
 
-  /// Renders whitespace or a comment.
+  /// Renders a comment, or white space, which needs no escaping.
   private func trivia(_ text: Substring) -> Markup {
-    text.contains("/") ? "<i>\(String(text))</i>" : "\(String(text))"
+    text.utf8.contains(UInt8(ascii: "/")) ? "<i>\(String(text))</i>" : Markup(stringLiteral: String(text))
   }
 
   private func markup(of token: Token, linking names: [String: String]) -> Markup {
