@@ -97,6 +97,7 @@ export class Story {
     /** @type {Source | undefined} */
     const source = records("", "source")[0];
     if (!source) return -1;
+    /** @type {number[]} A step that names the function is best, and one that only sets the scene is worst. */
     const ranks = this.steps.map(({ before, commands, functionName, isSetup }) => {
       const match = commands.map((_, place) => [...before, ...commands.slice(0, place + 1)].join(";"))
         .flatMap(path => records(path, "executed"))
