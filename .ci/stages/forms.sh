@@ -6,14 +6,15 @@ install_lab
 for folder in Sources/CourseTools/EmptyServers/*; do
   name=$(basename "$folder")
   lesson=${name%%-*}
-  step "Lesson $lesson: the empty server compiles and passes no test that has points"
+  step "Lesson $lesson: the empty server compiles and passes no test that adds to the mark"
   lab start "$lesson" --open >/dev/null
   expect 1 '^[0-9]+ of [0-9]+ tests passed, [0-9]+ failed. Mark: 0 of 100 points' lab test "$lesson"
-  # An empty wrapper does nothing unsafe, so it may pass tests of the suite Safety.
+  # An empty wrapper does nothing unsafe, so it may pass the suite Safety, and the baseline tests.
   { lab test "$lesson" --format json || true; } | python3 -c '
 import json, sys
-passed = [test["test"] for test in json.load(sys.stdin)["tests"] if test["passed"]]
-sys.exit(", ".join(f"{name} passed" for name in passed if not name.startswith("Safety/")) or None)'
+baseline = [line.split()[0] for line in open(sys.argv[1]) if "baseline" in line.split("#")[0].split()]
+passed = [test["test"] for test in json.load(sys.stdin)["tests"] if test["passed"] and test["test"] not in baseline]
+sys.exit(", ".join(f"{name} passed" for name in passed if not name.startswith("Safety/")) or None)' "Tests/$name/points.txt"
   if [ -d "Tests/Grading/OtherDesigns/$name" ]; then
     step "Lesson $lesson: another design earns all points"
     cp "Tests/Grading/OtherDesigns/$name"/*.swift "Labs/$name/Open/"
