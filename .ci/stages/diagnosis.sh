@@ -45,6 +45,12 @@ expect 1 '^Hole 2.9 is done' lab test 2
 solve Progress.swift "/^    unacknowledged = \[\]/d; $open_hole"
 expect 1 'Every short sequence of calls to Progress' lab test 2 --only Followers
 
+step "A replay's page unfolds a function whose hole is still open"
+cp Sources/2-LogReplication/*.swift $lab_folder
+git checkout --quiet $lab_folder/Replication.swift
+expect 1 'View the run in a browser' lab replay 2 LongRuns/churn
+grep -qF '"name":"Replication.receive","origin":"lesson"' .build/lab/run.html || fail "the page folds the open hole"
+
 step "A leftover call, a warning and a missing brace are reported with their lines"
 solve Progress.swift 's/^import Vocabulary/import Holes; &/; s|// hole 2.10|hole("2.10")|'
 expect 1 '^Delete the call to .hole. at .*Progress.swift:[0-9]+' lab test 2 --only Followers

@@ -12,7 +12,11 @@ extension RunPage {
     do {
       guard let program = try runner.instrumentedProgram() else { return }
       let starter = StarterCode(of: runner.build.lesson, own: runner.build.own, in: checkout)
-      let code = try CoverageEvaluation(of: program, in: checkout, origin: starter.origin).executedCode(in: recording)
+      // A function with an unfilled hole is unchanged, but it is the student's to write.
+      let evaluation = CoverageEvaluation(of: program, in: checkout) {
+        $0.text.containsBytes("hole(\"") ? .lesson : starter.origin(of: $0)
+      }
+      let code = try evaluation.executedCode(in: recording)
       guard let listing = CodeListing(code, of: lines, in: TokenizedFiles(in: checkout)) else {
         throw CommandError.failed("your files do not match the build; save them, and replay again")
       }
