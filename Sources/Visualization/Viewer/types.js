@@ -71,7 +71,7 @@
  */
 
 /**
- * One way through a function, and the number of events that took it.
+ * An execution path through a function, and the number of events that took it.
  * @typedef {{ function: number, skipped: TextRange[], count: number }} CodePath
  */
 

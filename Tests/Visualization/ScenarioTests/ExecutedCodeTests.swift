@@ -48,7 +48,8 @@ struct ExecutedCodeTests {
     let current = try StoryFile.all(of: .own).filter { $0.code(in: .own, sources) != nil }
     let outdated = Set(Checkout.own.files(below: StoryFile.codeFolder))
       .subtracting(current.map { StoryFile.codePath(of: $0.path) })
-    #expect(outdated.isEmpty, "Regenerate them with `\(StoryFile.codeCommand)`.")
+    #expect(
+      outdated.isEmpty, "Delete those of removed scenarios. Regenerate the others with `\(StoryFile.codeCommand)`.")
   }
 
   @Test("a granted vote passes every guard, and a second vote in the term stops at the second one")

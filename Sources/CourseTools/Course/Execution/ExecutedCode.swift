@@ -21,7 +21,7 @@ package struct ExecutedCode: Codable, Equatable, Sendable {
     let origin: FaultLocator.Origin
   }
 
-  /// One way in which an event executed a function. It combines all calls during that event.
+  /// An execution path through a function. It combines all calls during one event.
   struct Path: Codable, Hashable, Sendable {
     /// An index into `functions`.
     let function: Int

@@ -1,12 +1,12 @@
 import Console
 import Foundation
 
-/// A program with coverage counters, and the toolchain's means of telling which code a set of counts stands for.
+/// A program with coverage counters. It maps the counters' values to the regions of source code that ran.
 ///
 /// Only some branches have a counter. The compiler describes the others as sums and differences, which `llvm-cov`
 /// evaluates.
 package struct InstrumentedProgram {
-  /// The start of a stretch of a file, as `llvm-cov export` reports it. It lasts until the next one.
+  /// A coverage segment, as `llvm-cov export` reports it. It extends from its position to the next segment.
   struct Segment: Decodable {
     let line: Int
     let column: Int
@@ -19,8 +19,8 @@ package struct InstrumentedProgram {
       column = try values.decode(Int.self)
       let count = try values.decode(Int.self)
       let hasCount = try values.decode(Bool.self)
-      // A region without a count was not compiled, like an inactive `#if` block.
       let startsRegion = try values.decode(Bool.self)
+      // A region without a count was not compiled, like an inactive `#if` block.
       isSkipped = hasCount ? count == 0 : startsRegion
     }
   }
