@@ -40,6 +40,9 @@ public struct FileDisk: Disk, Sendable {
   /// The path of the folder.
   public var folder: String { directory.path }
 
+  /// The space on the folder's file system, if the system reports it.
+  package var space: DiskSpace? { directory.space }
+
   private let directory: Folder
   private let lock: FolderLock
   /// The files open for writing, and whether each has changed since the last sync.

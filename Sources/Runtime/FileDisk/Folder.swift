@@ -1,3 +1,4 @@
+import Synchronization
 import Vocabulary
 
 #if canImport(Darwin)
@@ -12,10 +13,11 @@ import Vocabulary
 /// even if its path changes.
 ///
 /// A file counts as missing only if the lookup returns `ENOENT`. Any other error is thrown.
-struct Folder: Sendable {
+final class Folder: Sendable {
   let path: String
   private let calls: SystemCalls
   private let descriptor: Descriptor
+  private let lastSync = Mutex(Result<Void, DiskFailure>.success(()))
 
   /// Opens the folder, creating it if necessary.
   init(path: String, _ calls: SystemCalls) throws(DiskFailure) {
@@ -79,8 +81,17 @@ struct Folder: Sendable {
     }
   }
 
-  /// Makes the directory entries durable.
-  func sync() throws(DiskFailure) { try descriptor.sync() }
+  /// Makes the directory entries durable. The kernel reports a failure to only one of the threads that share the
+  /// descriptor, so the folder repeats it to the others.
+  func sync() throws(DiskFailure) {
+    try lastSync.withLock { result throws(DiskFailure) in
+      try result.get()
+      result = Result { () throws(DiskFailure) in try descriptor.sync() }
+      try result.get()
+    }
+  }
+
+  var space: DiskSpace? { calls.space?(descriptor.number) }
 
   private func allNames() throws(DiskFailure) -> [String] {
     let listing = try attempt(to: "list", path) { () throws(SystemError) in try calls.list(descriptor.number) }

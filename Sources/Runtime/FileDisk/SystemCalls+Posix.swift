@@ -39,6 +39,12 @@ extension SystemCalls {
     syncDevice: syncDeviceIfSeparate,
     dropCache: dropCacheIfPossible,
     isLastReference: isLastReferenceIfKnown,
+    space: { number in
+      var status = statvfs()
+      guard fstatvfs(number, &status) == 0, status.f_blocks > 0 else { return nil }
+      let bytes = [status.f_blocks, status.f_bavail].map { Int(min(Double($0) * Double(status.f_frsize), 0x1p60)) }
+      return DiskSpace(capacity: bytes[0], free: bytes[1])
+    },
     rename: { name, other, folder throws(SystemError) in try check(renameat(folder, name, folder, other)) },
     remove: { name, folder throws(SystemError) in try check(unlinkat(folder, name, 0)) },
     lock: { number throws(SystemError) in try check(flock(number, LOCK_EX | LOCK_NB)) },

@@ -29,6 +29,8 @@ package struct SystemCalls: Sendable {
   package var dropCache: (@Sendable (Int32) -> Void)?
   /// Whether a file has no name and no other descriptor (`fstat`, `F_SETLEASE`). Nil on systems that cannot tell.
   package var isLastReference: (@Sendable (Int32) -> Bool)?
+  /// The size and the free space of an open file's file system, or nil if they are unknown (`fstatvfs`).
+  package var space: (@Sendable (Int32) -> DiskSpace?)?
   /// Renames a file within a folder (`renameat`).
   package var rename: @Sendable (_ name: String, _ other: String, _ folder: Int32) throws(SystemError) -> Void
   /// Removes a file's name from a folder (`unlinkat`).
@@ -50,6 +52,12 @@ package struct SystemCalls: Sendable {
       self.end = end
     }
   }
+}
+
+/// The size of a file system and the space that an ordinary user can still write, in bytes.
+package struct DiskSpace: Sendable {
+  package let capacity: Int
+  package let free: Int
 }
 
 /// The error number of a system call.

@@ -85,6 +85,7 @@ final class NodeLoop<Machine: ReplicatedStateMachine>: Sendable {
       stateObservers.deliver(node.server().server.executor.machine.machine, version)
       throttle.recordDelivery(at: .now)
     }
+    try node.handOverLeadership()
   }
 
   /// The log line for an initial state that `init()` no longer creates. A property that is not restored is no reason to

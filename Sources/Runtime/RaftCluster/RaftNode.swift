@@ -18,8 +18,9 @@ public struct RaftNode<Machine: ReplicatedStateMachine>: Sendable {
 
   /// Runs a server for the duration of `body`, on a thread of its own.
   ///
-  /// When `body` ends, for example because the task is cancelled, the node fails its pending calls, closes its ports
-  /// and unlocks its folder before this method returns. If the server fails, `body` is cancelled.
+  /// When `body` ends, for example because the task is cancelled, the node hands over any leadership, fails its
+  /// pending calls, closes its ports and unlocks its folder before this method returns. If the server fails, `body` is
+  /// cancelled.
   ///
   /// - Parameter log: receives the server's log lines. By default, they go to standard error, each with its time.
   /// - Throws: `ClusterFailure` if the server cannot start or must stop, and any error from `body`.

@@ -63,6 +63,7 @@ struct ServeCommand {
 
   func run() throws {
     configureAllocator()
+    StopSignals.install()
     if exitsWithParent { Thread.detachNewThread(exitWhenInputCloses) }
     try LessonServers.eventLoop(of: configuration.lesson)?(self)
   }
@@ -71,7 +72,13 @@ struct ServeCommand {
     var configuration = configuration
     if LessonServers.hasOwnFormat { configuration.ownFormat = try OwnFormat() }
     let node = try Node<Server>(configuration) { LogOutput.print($0) }
-    while true { try node.turn() }
+    StopSignals.isServing.store(true, ordering: .relaxed)
+    // A signal that another thread handles does not interrupt the wait.
+    while StopSignals.received.load(ordering: .relaxed) == 0 { try node.turn(waitingAtMost: .milliseconds(100)) }
+    try node.handOverLeadership()
+    LogOutput.print("\(configuration.id) is exiting on request")
+    // Releasing the node would wait for a snapshot.
+    withExtendedLifetime(node) { StopSignals.terminate() }
   }
 }
 

@@ -48,14 +48,14 @@ struct HostedServerTests {
     leader.handleMessages()
     settle(&leader)
     leader.snapshots.request()
-    var disk = try runSnapshotJob(of: &leader)
+    try runSnapshotJob(of: &leader)
     // The follower sends nothing more. So by now the server itself would agree to a compaction.
     for _ in 1...20 {
       leader.timers = [.heartbeat: .now]
       leader.fireTimers(at: .now)
     }
     settle(&leader)
-    #expect(try leader.advanceSnapshot(on: &disk, at: .now) == .postponed)
+    #expect(leader.advanceSnapshot(at: .now) == .postponed)
     #expect(leader.effects.isEmpty)
     #expect(leader.updateSnapshotWork(at: .now + .seconds(1)), "Expected another attempt.")
   }
@@ -70,11 +70,11 @@ struct HostedServerTests {
     follower.messages = [(.installSnapshot(chunk), from: 1)]
     follower.handleMessages()
     settle(&follower)
-    var disk = try runSnapshotJob(of: &follower)
+    try runSnapshotJob(of: &follower)
     follower.messages = [(.appendEntries(AppendEntries(term: 9, previous: .origin, commitIndex: .zero)), from: 3)]
     follower.handleMessages()
     while follower.snapshots.job != nil {
-      _ = try follower.advanceSnapshot(on: &disk, at: .now)
+      _ = follower.advanceSnapshot(at: .now)
       settle(&follower)
     }
     #expect(follower.server.status.term == 9)

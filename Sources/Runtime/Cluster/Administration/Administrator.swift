@@ -2,6 +2,8 @@
 public struct Administrator {
   private let connection: Connection
   private let address: Address
+  /// The resolved addresses that have failed, and the one in use.
+  private let attempts: String
   private let password: Password?
   /// The timeout for each reply.
   private let timeout: Duration
@@ -20,10 +22,21 @@ public struct Administrator {
     self.address = address
     self.password = password
     self.timeout = timeout
-    guard let socket = Socket.connecting(to: try address.resolved()) else {
-      throw ClusterFailure("cannot open a connection to \(address)")
+    var failures: [String] = []
+    let candidates = try address.allResolved()
+    for (index, candidate) in candidates.enumerated() {
+      do {
+        let socket = try Socket.startConnecting(to: candidate)
+        // A failure of the last address is reported by the first command.
+        if index < candidates.count - 1 { try socket.awaitConnection(atMost: min(timeout, Peer.connectTimeout)) }
+        connection = Connection(socket)
+        attempts = failures.map { "\($0); " }.joined() + "at \(candidate)"
+        return
+      } catch {
+        failures.append("at \(candidate): \(error)")
+      }
     }
-    connection = Connection(socket)
+    throw ClusterFailure("cannot open a connection to \(address) (\(failures.joined(separator: "; ")))")
   }
 
   /// Executes an admin command on a cluster. `arguments` are the arguments of `RAFT`, such as `["ADD", "4"]`.
@@ -65,9 +78,13 @@ public struct Administrator {
     }
     var call = AdminCall(command, mayHaveEffect: mayHaveEffect)
     while true {
+      var failures: [String] = []
       for address in addresses {
-        let server = try? Administrator(at: address, password: password, timeout: AdminCall.resultTimeout)
-        let step = try? server?.attempt(&call, arguments, in: group)
+        var step: AdminCall.Step?
+        do {
+          let server = try Administrator(at: address, password: password, timeout: AdminCall.resultTimeout)
+          step = try server.attempt(&call, arguments, in: group)
+        } catch { failures.append("\n  \(error)") }
         if case .end(let result)? = step { return result }
         guard let retryReason = call.retryReason else { continue }
         guard MonotonicInstant.now < deadline else { return call.resultAtDeadline }
@@ -76,7 +93,8 @@ public struct Administrator {
       }
       // If no server has ever responded, the addresses are probably wrong.
       guard call.retryReason != nil else {
-        throw ClusterFailure("no response from \(addresses.map(\.description).joined(separator: ", "))")
+        throw ClusterFailure(
+          "no response from \(addresses.map(\.description).joined(separator: ", "))\(failures.joined())")
       }
     }
   }
@@ -110,7 +128,7 @@ public struct Administrator {
     let authentication = password.map { RedisReply.array([.text("AUTH"), .bulk($0.bytes)]) }
     for setupCommand in [authentication, request(["SELECT", "\(group)"])].compactMap(\.self) {
       guard let answer = reply(to: setupCommand) else {
-        throw ClusterFailure("no response from \(address)")
+        throw ClusterFailure("no response from \(address) (\(attempts): \(connection.closeReason))")
       }
       guard answer.kind == .done else { return answer }
     }
@@ -162,7 +180,7 @@ public struct Administrator {
       if let reply = takeReply() { return reply }
     }
     // A late reply must not be mistaken for the next command's.
-    connection.close()
+    if connection.isOpen { connection.close(because: "the server did not reply in time") }
     return nil
   }
 

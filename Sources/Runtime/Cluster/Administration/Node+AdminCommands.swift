@@ -80,12 +80,19 @@ extension Node {
     guard servers[group].pendingCommands.change == nil else {
       return report(.tooEarly("\(ChangeAnswer.Refusal.anotherChange)"), to: client)
     }
+    // Lesson 7 has the same guard, but counts a failed voter as active for up to two election timeouts.
+    let voters = servers[group].server.configuration.voters
+    let target = change.voters(after: voters)
+    let missing = target.intersection(voters).subtracting(network.reachable)
+    if target != voters, !target.isEmpty, !Configuration(voters: target).canDecide(with: target.subtracting(missing)) {
+      return report(.tooEarly("\(ChangeAnswer.Refusal.noVoterLeft): the leader cannot reach \(missing)"), to: client)
+    }
     let (answer, effects) = servers[group].server.change(change)
     servers[group].effects.add(effects)
     switch answer {
     case .accepted: servers[group].pendingCommands.change = client
     case .refused(let reason):
-      let isTemporary = reason.isTemporary(for: change, voters: servers[group].server.configuration.voters)
+      let isTemporary = reason.isTemporary(leaving: target)
       report(isTemporary ? .tooEarly("\(reason)") : .failed("\(reason)"), to: client)
     }
   }
@@ -127,7 +134,8 @@ extension Node {
     servers[group].pendingCommands.change = nil
     switch outcome {
     case .done: report(.done("\(outcome)"), to: client)
-    case .notCaughtUp: report(.tooEarly("\(outcome)"), to: client)
+    case .notCaughtUp(let late):
+      report(.tooEarly((["\(outcome)"] + late.compactMap(connectionFailure)).joined(separator: "; ")), to: client)
     case .undecided: report(.unknown("\(outcome)"), to: client)
     }
   }
@@ -181,23 +189,24 @@ extension MembershipChange {
     }
   }
 
-  fileprivate func removesAll(of voters: ServerSet) -> Bool {
+  /// The voters that the change would leave.
+  fileprivate func voters(after voters: ServerSet) -> ServerSet {
     switch self {
-    case .add: false
-    case .remove(let id): voters == [id]
-    case .replace(let servers): servers.isEmpty
-    case .setLearners(let learners): voters.subtracting(learners).isEmpty
+    case .add(let id): voters.union([id])
+    case .remove(let id): voters.subtracting([id])
+    case .replace(let servers): servers
+    case .setLearners(let learners): voters.subtracting(learners)
     }
   }
 }
 
 extension ChangeAnswer.Refusal {
   /// Whether the same change may be accepted later, so that the administrator should retry.
-  fileprivate func isTemporary(for change: MembershipChange, voters: ServerSet) -> Bool {
+  fileprivate func isTemporary(leaving voters: ServerSet) -> Bool {
     switch self {
     case .notLeader, .tooEarly, .anotherChange, .leadershipTransfer: true
     // If voters would remain, too few of them have replied recently.
-    case .noVoterLeft: !change.removesAll(of: voters)
+    case .noVoterLeft: !voters.isEmpty
     case .alreadyMember, .notMember, .unchanged, .moreThanOne, .leaderIsAlive: false
     }
   }

@@ -1,7 +1,8 @@
-/// Serves the status over HTTP/1.1: HTML at `/`, JSON at `/status.json`, and Prometheus metrics at `/metrics`.
+/// Serves the status over HTTP/1.1: HTML at `/`, JSON at `/status.json`, Prometheus metrics at `/metrics`, and a
+/// check for load balancers at `/health`.
 ///
-/// The first two describe one group, selected as in `/?group=7`; the metrics cover all groups. Each connection serves
-/// one request.
+/// The first two describe one group, selected as in `/?group=7`. The metrics cover all groups, and so does the check
+/// unless a group is selected. Each connection serves one request.
 struct StatusServer {
   private struct Exchange {
     enum Phase { case reading, writing, done }
@@ -16,7 +17,7 @@ struct StatusServer {
     let body: String
   }
 
-  typealias Source = (Range<GroupID>) -> [NodeStatus]
+  typealias Source = (status: (Range<GroupID>) -> [NodeStatus], hasLeader: (GroupID) -> Bool)
 
   private let listener: Socket
   private let groups: Range<GroupID>
@@ -41,8 +42,8 @@ struct StatusServer {
   }
 
   /// Serves pending requests and accepts new connections. A group's status is computed only on request.
-  mutating func receive(_ sockets: WatchedSockets, describing status: Source) {
-    if !exchanges.isEmpty { serve(sockets, status) }
+  mutating func receive(_ sockets: WatchedSockets, describing source: Source) {
+    if !exchanges.isEmpty { serve(sockets, source) }
     guard sockets.isReadable(listener) else { return }
     // Limit the accepts per round, so that each new connection is read before a later one can evict it.
     for _ in 0..<max(1, Self.maxConnections / 8) {
@@ -52,7 +53,7 @@ struct StatusServer {
     }
   }
 
-  private mutating func serve(_ sockets: WatchedSockets, _ status: Source) {
+  private mutating func serve(_ sockets: WatchedSockets, _ source: Source) {
     let end = MonotonicInstant.now + Self.timeSlice
     let hadWork = hasWork
     hasWork = false
@@ -65,7 +66,7 @@ struct StatusServer {
           hasWork = true
           continue
         }
-        if respond(connection, status) { exchanges[index].phase = .writing }
+        if respond(connection, source) { exchanges[index].phase = .writing }
       }
       connection.flush()
       // Closing with unread input, such as the body of a POST, would reset the connection and could lose the response.
@@ -80,7 +81,7 @@ struct StatusServer {
   }
 
   /// Sends the response if the request headers are complete. Returns whether it sent a response.
-  private func respond(_ connection: Connection, _ status: Source) -> Bool {
+  private func respond(_ connection: Connection, _ source: Source) -> Bool {
     let input = connection.input.drop { $0 == 0x0D || $0 == 0x0A }
     let lines = input.split(separator: 0x0A, omittingEmptySubsequences: false)
     let isComplete = lines.dropLast().contains { $0.isEmpty || $0.elementsEqual([0x0D]) }
@@ -88,7 +89,7 @@ struct StatusServer {
     let requestLine = lines[0].split { $0 == 0x20 || $0 == 0x0D }.map { String(decoding: $0, as: UTF8.self) }
     let response =
       isComplete
-      ? response(to: requestLine, status)
+      ? response(to: requestLine, source)
       : Response(status: "431 Request Header Fields Too Large", body: "The request headers exceed 16 KiB.\n")
     let head = [
       "HTTP/1.1 \(response.status)", "Date: \(httpDate())", "Allow: GET, HEAD", "Content-Type: \(response.contentType)",
@@ -99,7 +100,7 @@ struct StatusServer {
     return true
   }
 
-  private func response(to requestLine: [String], _ status: Source) -> Response {
+  private func response(to requestLine: [String], _ source: Source) -> Response {
     guard (2...3).contains(requestLine.count), requestLine.count == 2 || requestLine[2].hasPrefix("HTTP/") else {
       return Response(status: "400 Bad Request", body: "The request line is malformed.\n")
     }
@@ -108,19 +109,23 @@ struct StatusServer {
     }
     let (path, query) = Self.parse(target: requestLine[1])
     if path == "/metrics" {
-      let text = Metrics(of: status(groups)).text
+      let text = Metrics(of: source.status(groups)).text
       return Response(status: "200 OK", contentType: "text/plain; version=0.0.4; charset=utf-8", body: text)
     }
-    guard path == "/" || path == "/status.json" else {
-      return Response(status: "404 Not Found", body: "Not found. Try /, /status.json or /metrics.\n")
+    guard ["/", "/status.json", "/health"].contains(path) else {
+      return Response(status: "404 Not Found", body: "Not found. Try /, /status.json, /metrics or /health.\n")
     }
     let values = Set(query.filter { $0.name == "group" }.map(\.value))
     guard values.count <= 1, let group = GroupID(values.first ?? "0") else {
       return Response(status: "400 Bad Request", body: "The group parameter must be a single number.\n")
     }
-    guard groups.contains(group), let status = status(group..<group + 1).first else {
-      return Response(status: "404 Not Found", body: "There is no such group.\n")
+    guard groups.contains(group) else { return Response(status: "404 Not Found", body: "There is no such group.\n") }
+    if path == "/health" {
+      let leaderless = (values.isEmpty ? groups : group..<group + 1).first { !source.hasLeader($0) }
+      return leaderless.map { Response(status: "503 Service Unavailable", body: "Group \($0) has no leader.\n") }
+        ?? Response(status: "200 OK", body: "OK\n")
     }
+    let status = source.status(group..<group + 1)[0]
     return path == "/"
       ? Response(status: "200 OK", contentType: "text/html; charset=utf-8", body: status.html(group, of: groups))
       : Response(status: "200 OK", contentType: "application/json", body: status.json)

@@ -10,8 +10,8 @@ struct LogRetention {
 
   private struct Follower {
     var matchIndex: Index
-    /// The bytes of a snapshot that it has acknowledged.
-    var snapshotBytes = 0
+    /// The most that it has acknowledged of a snapshot. Receiving the same bytes again is no progress.
+    var received = (snapshot: LogPosition.origin, bytes: 0)
     var hasAdvanced = false
     /// When it counts as stalled, unless it advances.
     var deadline: MonotonicInstant
@@ -44,9 +44,11 @@ struct LogRetention {
 
   /// Records a message that the server is about to receive.
   mutating func observe(_ message: Message, from sender: ServerID) {
-    guard case .installSnapshotReply(let reply) = message, case .received(_, let bytes) = reply.outcome else { return }
-    if bytes > followers[sender]?.snapshotBytes ?? 0 { followers[sender]?.hasAdvanced = true }
-    followers[sender]?.snapshotBytes = bytes
+    guard case .installSnapshotReply(let reply) = message, case .received(let last, let bytes) = reply.outcome,
+      let follower = followers[sender], (last, bytes) > follower.received
+    else { return }
+    followers[sender]?.hasAdvanced = true
+    followers[sender]?.received = (last, bytes)
   }
 
   /// Accounts for the followers' progress, and returns those that are no longer awaited.
@@ -92,6 +94,8 @@ struct LogRetention {
     let known = logSize?.base == base ? logSize : nil
     let bytes = (known?.bytes ?? 0) + log.size(after: known?.through ?? base, through: end)
     logSize = (bytes, base, end)
-    return bytes >= settings.logLimit(snapshotSize: log.snapshot?.data.count ?? 0)
+    let snapshotSize = log.snapshot?.data.count ?? 0
+    // A small state is cheaper to send again than a long log is to keep.
+    return bytes >= min(settings.logLimit(snapshotSize: snapshotSize), max(settings.maxLogSize / 4, 16 * snapshotSize))
   }
 }

@@ -6,7 +6,7 @@ extension Node {
   /// Updates a leader's view of its followers, and logs when it starts or stops keeping its log for one.
   func monitorFollowers(of hosted: HostedServer<Server>, at now: MonotonicInstant) {
     guard Server.compactsLog, let status = hosted.durable, status.isLeader else {
-      return hosted.retention = LogRetention(configuration.settings.snapshots)
+      return hosted.retention = LogRetention(configuration.groupSettings.snapshots)
     }
     let before = hosted.retention.awaited
     let endings = hosted.retention.update(status, log: hosted.server.persistent, connected: network.connected, at: now)

@@ -24,7 +24,7 @@ extension Node {
   /// The most up-to-date voter that replies to this leader and is not busy. One that lacks many entries is of no use,
   /// because a transfer blocks writes while it waits for them.
   func readySuccessor(of hosted: HostedServer<Server>, at now: MonotonicInstant) -> Status.Follower? {
-    let voters = hosted.server.configuration.voters.intersection(network.connected).subtracting(network.silent)
+    let voters = hosted.server.configuration.voters.intersection(network.reachable)
     let ready = voters.subtracting(hosted.backlog.busyServers(at: now))
     let log = hosted.server.persistent
     let maxLag = 4 << 20

@@ -62,10 +62,8 @@ struct DataFolder {
     try self.init(found, for: configuration)
   }
 
-  /// Frees the contents of the journals, once the servers have recovered their state.
-  mutating func releaseJournals() {
-    for name in files.keys where Self.group(ofJournal: name) != nil { files[name] = [] }
-  }
+  /// Frees the contents of a journal, once its server has recovered its state.
+  mutating func releaseJournal(of group: GroupID) { files[Self.journal(of: group)]?.removeAll() }
 
   /// When a folder's lock file was created, or nil if the file system does not record that.
   static func lockTime(in folder: String) -> Int? { birthTime(of: "\(folder)/\(DiskWrite.lockFile)") }

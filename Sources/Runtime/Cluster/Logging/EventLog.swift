@@ -4,8 +4,8 @@ import Vocabulary
 final class EventLog {
   /// Each topic has its own limit, so that a frequent event cannot hide a rare one.
   enum Topic: Hashable {
-    case disk, leader, backlog, snapshot, slowSnapshot
-    case connection(ServerID), catchUp(ServerID), givenUp(ServerID), transfer(ServerID)
+    case disk, leader, backlog, snapshot, slowSnapshot, failedSnapshot, diskSpace
+    case connection(ServerID), connectionFailure(ServerID), catchUp(ServerID), givenUp(ServerID), transfer(ServerID)
   }
 
   private let write: (String) -> Void

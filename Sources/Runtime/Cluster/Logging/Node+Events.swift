@@ -18,8 +18,39 @@ extension Node {
     report("is getting replies again from", loggedPeers.silent.subtracting(silent).intersection(connected))
     report("lost its connection to", loggedPeers.connected.subtracting(connected))
     report("connected to", connected.subtracting(loggedPeers.connected))
-    for id in connected.subtracting(loggedPeers.connected) { for hosted in servers { hosted.snapshots.sent[id] = nil } }
+    for id in connected.subtracting(loggedPeers.connected) {
+      loggedFailures[id] = nil
+      for hosted in servers { hosted.snapshots.sent[id] = nil }
+    }
     loggedPeers = (connected, silent)
+    for id in network.known.subtracting(connected) {
+      guard let failure = connectionFailure(of: id), loggedFailures[id, default: []].insert(failure).inserted else {
+        continue
+      }
+      log(failure, topic: .connectionFailure(id))
+    }
+  }
+
+  /// Why the latest connection to a peer failed, with its resolved addresses.
+  func connectionFailure(of id: ServerID) -> String? {
+    guard let peer = network.peers[id], let failure = peer.failure else { return nil }
+    let name = failure.contains("at \(peer.address):") ? "" : " (\(peer.address.description.printable))"
+    return "\(configuration.id) has no connection to \(id)\(name) \(failure)"
+  }
+
+  /// Warns once about each address that only works within one machine. A peer's name may be resolved at any time.
+  func logUnusableAddresses() {
+    let own = network.listener.localAddress
+    for (id, peer) in network.peers where !checkedAddresses.contains(id) {
+      guard let address = peer.socketAddress else { continue }
+      checkedAddresses.insert(id)
+      if let warning = configuration.wildcardWarning(for: id, at: peer.address) { log(warning) }
+      guard own.isLoopback, !address.isLoopback, !address.isWildcard else { continue }
+      log(
+        "warning: \(configuration.id) is listening on the loopback address \(own), so \(id) at \(address) cannot reach "
+          + "it from another machine; set \(configuration.optionNames.listen) to an external address or to "
+          + "0.0.0.0:\(own.port)")
+    }
   }
 
   /// Logs the start of a transfer, but not the retransmissions of its first chunk.

@@ -39,6 +39,14 @@ extension NodeConfiguration {
       + "anyone on that network can connect; use \(optionNames.password), and note that there is no TLS"
   }
 
+  /// A warning if a server's address is a wildcard, which leads each peer to its own machine.
+  func wildcardWarning(for server: ServerID, at address: Address?) -> String? {
+    guard let address, address.numeric?.isWildcard == true else { return nil }
+    return
+      "warning: other machines cannot reach \(server) at the wildcard address \(address); give its real address in "
+      + "\(optionNames.servers), and the wildcard in \(optionNames.listen)"
+  }
+
   /// The listening addresses and their purposes.
   var ports: String {
     var ports = ["\(listeningAddress?.description ?? "no port") for peers"]

@@ -63,26 +63,29 @@ public struct Address: Hashable, Sendable {
     return addresses
   }
 
-  /// Resolves the host name. This can block.
+  /// Resolves the host name to its first address. This can block.
   ///
   /// - Throws: `ClusterFailure` if the host cannot be resolved.
-  package func resolved() throws(ClusterFailure) -> SocketAddress { try resolved(by: 0) }
+  package func resolved() throws(ClusterFailure) -> SocketAddress { try allResolved()[0] }
 
   /// The socket address if the host is a numeric IP address, or nil. This never blocks.
-  var numeric: SocketAddress? { try? resolved(by: AI_NUMERICHOST) }
+  var numeric: SocketAddress? { try? allResolved(flags: AI_NUMERICHOST)[0] }
 
-  private func resolved(by flags: Int32) throws(ClusterFailure) -> SocketAddress {
+  /// Returns all addresses of the host, of which there is at least one, in the system's order of preference.
+  func allResolved(flags: Int32 = 0) throws(ClusterFailure) -> [SocketAddress] {
     var hints = addrinfo()
     hints.ai_flags = flags
     hints.ai_socktype = Socket.stream
     var list: UnsafeMutablePointer<addrinfo>?
     let code = getaddrinfo(host, String(port), &hints, &list)
     defer { if let list { freeaddrinfo(list) } }
-    guard code == 0, let first = list?.pointee, let address = first.ai_addr else {
+    guard code == 0, let first = list?.pointee else {
       throw ClusterFailure("cannot resolve the host \(host): \(String(cString: gai_strerror(code)))")
     }
-    let bytes = UnsafeRawBufferPointer(start: address, count: Int(first.ai_addrlen))
-    return SocketAddress(family: first.ai_family, bytes: Array(bytes))
+    return sequence(first: first) { $0.ai_next?.pointee }.map {
+      SocketAddress(
+        family: $0.ai_family, bytes: Array(UnsafeRawBufferPointer(start: $0.ai_addr, count: Int($0.ai_addrlen))))
+    }
   }
 }
 
@@ -106,9 +109,12 @@ extension Address {
 }
 
 /// A resolved address, as the bytes of a `sockaddr`.
-package struct SocketAddress: Hashable, Sendable {
+package struct SocketAddress: Hashable, Sendable, CustomStringConvertible {
   let family: Int32
   let bytes: [UInt8]
+
+  /// IPv4 and IPv6 addresses both store the port in the third and fourth bytes.
+  var port: UInt16 { UInt16(bytes[2]) << 8 | UInt16(bytes[3]) }
 
   /// Whether only this machine can reach the address.
   var isLoopback: Bool {
@@ -116,6 +122,17 @@ package struct SocketAddress: Hashable, Sendable {
     let host = bytes.dropFirst(8).prefix(16)
     let isMappedLoopback = host.starts(with: [UInt8](repeating: 0, count: 10) + [0xFF, 0xFF, 127])
     return isMappedLoopback || host.elementsEqual([UInt8](repeating: 0, count: 15) + [1])
+  }
+
+  /// Whether the address stands for all interfaces, as `0.0.0.0` does. Connecting to it reaches the local machine.
+  var isWildcard: Bool { bytes[family == AF_INET ? 4..<8 : 8..<24].allSatisfy { $0 == 0 } }
+
+  /// The IP address and the port.
+  package var description: String {
+    var host = [CChar](repeating: 0, count: 128)
+    _ = withPointer { getnameinfo($0, $1, &host, 128, nil, 0, NI_NUMERICHOST) }
+    let text = String(decoding: host.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
+    return Address(host: text, port: port).description
   }
 
   func withPointer<Result>(_ body: (UnsafePointer<sockaddr>, socklen_t) -> Result) -> Result {

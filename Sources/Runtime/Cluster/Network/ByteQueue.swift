@@ -9,6 +9,8 @@ struct ByteQueue {
 
   var bytes: ArraySlice<UInt8> { storage[start...] }
   var count: Int { storage.count - start }
+  /// The bytes allocated for the contents. What an empty queue retains is not counted.
+  var memory: Int { storage.isEmpty ? 0 : storage.capacity }
 
   /// Calls `add` to append bytes.
   mutating func append(_ add: (inout [UInt8]) -> Void) {

@@ -7,10 +7,10 @@ package final class Connection {
   package private(set) var isOpen = true
   /// Whether the peer has closed its sending side.
   private(set) var isAtEOF = false
+  /// Why the connection is closed, once it is.
+  private(set) var closeReason = "the other end closed the connection"
 
-  /// The read buffer. It starts small and grows under load, so that an idle connection uses little memory.
-  private var readBuffer = [UInt8](repeating: 0, count: 1 << 10)
-  private static let maxChunkBytes = 1 << 16
+  private static let readSize = 1 << 16
 
   package init(_ socket: Socket) {
     self.socket = socket
@@ -29,6 +29,9 @@ package final class Connection {
   /// The number of unsent bytes.
   package var backlog: Int { output.count }
 
+  /// The bytes allocated for input and output.
+  var memory: Int { received.memory + output.memory }
+
   /// Reads from the socket until `limit` bytes are buffered. Closes the connection at the end of the stream.
   package func receive(limit: Int) {
     receiveRequests(limit: limit)
@@ -38,16 +41,16 @@ package final class Connection {
   /// Reads from the socket until `limit` bytes are buffered. The connection stays open at the end of the stream,
   /// because the peer may still be waiting for the reply to its last request.
   func receiveRequests(limit: Int) {
-    while isOpen, received.count < limit {
-      switch readBuffer.withUnsafeMutableBytes({ socket.read(into: $0) }) {
-      case .bytes(let count):
-        received.append { $0 += readBuffer[..<count] }
-        guard count == readBuffer.count else { return }
-        if count < Self.maxChunkBytes { readBuffer += readBuffer }
-      case .end:
-        isAtEOF = true
-        return
-      case .failure: close()
+    // The buffer is temporary, so that an idle connection uses little memory.
+    withUnsafeTemporaryAllocation(byteCount: Self.readSize, alignment: 1) { buffer in
+      while isOpen, received.count < limit {
+        switch socket.read(into: buffer) {
+        case .bytes(let count):
+          received.append { $0 += UnsafeBufferPointer(rebasing: buffer.assumingMemoryBound(to: UInt8.self)[..<count]) }
+          guard count == buffer.count else { return }
+        case .end: return isAtEOF = true
+        case .failure: close(because: Socket.lastError.description)
+        }
       }
     }
   }
@@ -66,10 +69,15 @@ package final class Connection {
   /// Sends as many buffered bytes as the socket accepts.
   package func flush() {
     while isOpen, backlog > 0 {
-      guard let count = socket.write(output.bytes) else { return close() }
+      guard let count = socket.write(output.bytes) else { return close(because: Socket.lastError.description) }
       guard count > 0 else { return }
       output.removeFirst(count)
     }
+  }
+
+  func close(because reason: String) {
+    closeReason = reason
+    close()
   }
 
   /// Marks the connection as closed and discards unsent bytes.

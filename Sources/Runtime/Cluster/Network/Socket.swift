@@ -1,3 +1,5 @@
+import FileDisk
+
 #if canImport(Darwin)
   import Darwin
 #elseif canImport(Musl)
@@ -7,7 +9,7 @@
 #endif
 
 /// A non-blocking TCP socket. It is closed when it is deallocated.
-package final class Socket {
+package final class Socket: Sendable {
   let descriptor: Int32
 
   private init(_ descriptor: Int32) {
@@ -22,31 +24,47 @@ package final class Socket {
 
   // MARK: Creating sockets
 
-  /// Returns a socket that listens on an address.
+  /// Returns a socket that listens on the first of a host's addresses that this machine has.
   ///
   /// - Throws: `ClusterFailure` if the address cannot be bound, usually because it is in use.
   package static func listening(at address: Address) throws(ClusterFailure) -> Socket {
-    let socketAddress = try address.resolved()
-    guard let socket = make(socketAddress.family) else { throw failure("create a socket for", address) }
-    socket.set(SOL_SOCKET, SO_REUSEADDR)
-    guard socketAddress.withPointer({ bind(socket.descriptor, $0, $1) }) == 0 else {
-      throw failure("listen on", address)
+    var error = SystemError(EADDRNOTAVAIL)
+    for candidate in try address.allResolved() where [EADDRNOTAVAIL, EAFNOSUPPORT].contains(error.code) {
+      let socket = make(candidate.family)
+      socket?.set(SOL_SOCKET, SO_REUSEADDR)
+      if let socket, candidate.withPointer({ bind(socket.descriptor, $0, $1) }) == 0,
+        listen(socket.descriptor, 1024) == 0
+      {
+        return socket
+      }
+      error = withExtendedLifetime(socket) { lastError }
     }
-    guard listen(socket.descriptor, 1024) == 0 else { throw failure("listen on", address) }
+    let remedy = error.code == EADDRINUSE ? ". Stop the process that is using this port, or choose another port" : ""
+    throw ClusterFailure("cannot listen on \(address): \(error)\(remedy)")
+  }
+
+  /// The error of this thread's latest system call.
+  static var lastError: SystemError { SystemError(errno) }
+
+  /// Starts connecting to an address. Throws an immediate error, such as no free descriptor or no route.
+  static func startConnecting(to socketAddress: SocketAddress) throws(SystemError) -> Socket {
+    guard let socket = make(socketAddress.family) else { throw lastError }
+    defer { withExtendedLifetime(socket) {} }
+    guard socketAddress.withPointer({ connect(socket.descriptor, $0, $1) }) == 0 || errno == EINPROGRESS else {
+      throw lastError
+    }
     return socket
   }
 
-  private static func failure(_ action: String, _ address: Address) -> ClusterFailure {
-    let code = errno
-    let remedy = code == EADDRINUSE ? ". Stop the process that is using this port, or choose another port" : ""
-    return ClusterFailure("cannot \(action) \(address): \(String(cString: strerror(code)))\(remedy)")
-  }
+  /// Like `startConnecting`, but returns nil on an error.
+  package static func connecting(to socketAddress: SocketAddress) -> Socket? { try? startConnecting(to: socketAddress) }
 
-  /// Starts connecting to an address. Returns nil on an immediate error, such as no free descriptor or no route.
-  package static func connecting(to socketAddress: SocketAddress) -> Socket? {
-    guard let socket = make(socketAddress.family) else { return nil }
-    let result = socketAddress.withPointer { connect(socket.descriptor, $0, $1) }
-    return result == 0 || errno == EINPROGRESS ? socket : nil
+  /// Blocks until a connection attempt has succeeded, or throws its error.
+  func awaitConnection(atMost limit: Duration) throws(SystemError) {
+    var sockets = WatchedSockets()
+    sockets.add(self, toRead: false, toWrite: true)
+    sockets.wait(atMost: limit)
+    if let error = sockets.isWritable(self) ? connectionError : SystemError(ETIMEDOUT) { throw error }
   }
 
   /// Returns two local sockets that are connected to each other, or nil if there are no free descriptors.
@@ -109,23 +127,26 @@ package final class Socket {
 
   // MARK: Reading and writing
 
-  /// The local port of the socket.
-  package var port: UInt16 {
+  /// The address to which the socket is bound.
+  var localAddress: SocketAddress {
     var storage = sockaddr_storage()
     var length = socklen_t(MemoryLayout<sockaddr_storage>.size)
-    let result = withUnsafeMutablePointer(to: &storage) { pointer in
-      pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { getsockname(descriptor, $0, &length) }
+    withUnsafeMutablePointer(to: &storage) { pointer in
+      pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) { _ = getsockname(descriptor, $0, &length) }
     }
-    guard result == 0 else { return 0 }
-    // IPv4 and IPv6 addresses both store the port in the third and fourth bytes.
-    return withUnsafeBytes(of: storage) { UInt16($0[2]) << 8 | UInt16($0[3]) }
+    return SocketAddress(
+      family: Int32(storage.ss_family), bytes: withUnsafeBytes(of: storage) { Array($0.prefix(Int(length))) })
   }
 
-  /// Whether the connection attempt succeeded. Valid once the socket is writable.
-  var isConnected: Bool {
+  /// The local port of the socket.
+  package var port: UInt16 { localAddress.port }
+
+  /// Why the connection attempt failed, or nil if it succeeded. Valid once the socket is writable, and only once.
+  var connectionError: SystemError? {
     var code: Int32 = 0
     var length = socklen_t(MemoryLayout<Int32>.size)
-    return getsockopt(descriptor, SOL_SOCKET, SO_ERROR, &code, &length) == 0 && code == 0
+    guard getsockopt(descriptor, SOL_SOCKET, SO_ERROR, &code, &length) == 0 else { return Self.lastError }
+    return code == 0 ? nil : SystemError(code)
   }
 
   /// The result of a read.

@@ -84,7 +84,9 @@ final class HostedServer<Server: ProcessServer> {
       conflict = conflict ?? contradiction(in: message, from: sender)
       guard conflict == nil else { return }
       retention.observe(message, from: sender)
-      if case .installSnapshot(let chunk) = message, !(Server.self is any HasOwnFiles.Type) {
+      if let step = decline(message, from: sender) {
+        effects.add(step)
+      } else if case .installSnapshot(let chunk) = message, !(Server.self is any HasOwnFiles.Type) {
         collect(chunk, from: sender)
       } else {
         effects.add(server.receive(message, from: sender))
@@ -174,6 +176,12 @@ final class HostedServer<Server: ProcessServer> {
   func markSynced() -> Status {
     precondition(effects.isEmpty, "a pending effect may be a write")
     let status = server.statusWithoutCopy()
+    if case let applied = durable?.commitIndex ?? .zero, applied < status.commitIndex {
+      let bytes = server.persistentWithoutCopy().size(after: applied, through: status.commitIndex)
+      snapshots.logBytes += bytes
+      snapshots.unmeasuredBytes += bytes
+      backlog.growth = max(0, backlog.growth - bytes)
+    }
     durable = status
     return status
   }
@@ -215,6 +223,9 @@ extension ProcessServer {
 
   /// The configuration, also read without a copy.
   fileprivate mutating func configurationWithoutCopy() -> Configuration { configuration }
+
+  /// The persistent state, also read without a copy.
+  fileprivate mutating func persistentWithoutCopy() -> PersistentState { persistent }
 
   /// The state machine's failure, also read without a copy.
   fileprivate mutating func failureWithoutCopy() -> String? { stateMachineFailure }

@@ -13,10 +13,12 @@ extension Node {
       do throws(BootFailure) {
         let image = folder.image(of: group)
         let (server, effects) = try Server.boot(
-          configuration.id, in: folder.record.initialConfiguration, settings: configuration.settings, from: image)
+          configuration.id, in: folder.record.initialConfiguration, settings: configuration.groupSettings, from: image)
+        folder.releaseJournal(of: group)
         let committed = folder.record.watermarks[configuration.id]?[group]?.index ?? .zero
         servers.append(
           HostedServer(of: group, server, effects, committedThrough: committed, settings: configuration.settings))
+        servers[group].retention = LogRetention(configuration.groupSettings.snapshots)
         servers[group].storeLimit.maxSize = configuration.maxStoreSize
       } catch {
         throw failure(error.description)
@@ -25,7 +27,6 @@ extension Node {
     for hosted in servers {
       try folder.check(hosted.server.persistent, endingAt: LogEnd(recovered: hosted.server.status), of: hosted.group)
     }
-    folder.releaseJournals()
     for hosted in servers where hosted.server.base != .origin && hosted.effects.supersedes(.work) {
       // This step restores the snapshot of a `PacedServer`.
       hosted.work(until: .now)

@@ -50,6 +50,10 @@ public final class Node<Server: ProcessServer> {
   private var unreachable: ServerSet = []
   /// The state of the connections, as last logged.
   var loggedPeers = (connected: ServerSet(), silent: ServerSet())
+  /// The connection failures that have been logged since each peer was last connected.
+  var loggedFailures: [ServerID: Set<String>] = [:]
+  /// The peers whose addresses have been checked for mistakes.
+  var checkedAddresses: ServerSet = []
   /// The followers that have been logged as preventing leases.
   var leaseBlockers: ServerSet = []
   private var nextMonitoring: MonotonicInstant?
@@ -103,9 +107,16 @@ public final class Node<Server: ProcessServer> {
     network = try NodeNetwork(configuration, registry, takesBatches: Server.self is any TakesBatches.Type, log: log)
     clients = try RedisClients(configuration, hasKeys: Server.self is any HasKeySpace.Type)
     if let address = configuration.status { statusServer = try StatusServer(at: address, groups: servers.indices) }
+    // An unfinished snapshot may have filled the disk.
+    for group in servers.indices { PreparedJournal(of: group, on: disk).remove() }
     try performDiskIO { () throws(DiskFailure) in try folder.prepare(registry.record, on: &disk) }
+    clients.hasLeader = { [unowned self] in hasLeader(in: $0) }
     log("\(configuration.id) is listening on \(configuration.ports)")
     if let warning = configuration.exposureWarning { log(warning) }
+    if let warning = configuration.wildcardWarning(for: configuration.id, at: configuration.addresses[configuration.id])
+    {
+      log(warning)
+    }
     if folder.isCopy { beginQuarantine() }
     network.connect(at: configuration.now())
     try drain()
@@ -152,7 +163,7 @@ public final class Node<Server: ProcessServer> {
     clients.fireTimers(at: arrival, connected: network.connected.union([configuration.id]))
     monitor(at: arrival)
     try drain()
-    statusServer?.receive(sockets, describing: status)
+    statusServer?.receive(sockets, describing: (status, hasLeader))
   }
 
   /// Runs the periodic checks, at most once per heartbeat interval.
@@ -164,6 +175,8 @@ public final class Node<Server: ProcessServer> {
       monitorBacklog(of: hosted, at: now)
       logSlowSnapshot(of: hosted, at: now)
     }
+    enforceLogBudget()
+    logUnusableAddresses()
     log.flush()
   }
 
@@ -229,6 +242,15 @@ public final class Node<Server: ProcessServer> {
     log("\(configuration.id) took \(Int(time / .milliseconds(1))) ms to write and sync its disk", topic: .disk)
   }
 
+  /// Whether a group has a working leader, as far as this process can tell. A learner never stops following its last
+  /// leader, and before lesson 7 a leader never notices that it has lost its quorum, so the role is not enough.
+  func hasLeader(in group: GroupID) -> Bool {
+    let server = servers[group].server
+    let reachable = network.reachable
+    if server.status.isLeader { return server.configuration.canDecide(with: reachable) }
+    return server.status.role.followed.map(reachable.contains) == true && server.membership?.isSticky != false
+  }
+
   /// The status of each group in a range.
   func status(of groups: Range<GroupID>) -> [NodeStatus] {
     let process = NodeStatus.process(network, clients, registry)
@@ -282,6 +304,7 @@ public final class Node<Server: ProcessServer> {
   private func drain() throws(ClusterFailure) {
     let end = MonotonicInstant.now + Self.maxRoundDuration
     repeat {
+      applyBackpressure()
       for hosted in servers { hosted.handleMessages() }
       if .now >= end { fireHeartbeats() }
       try performEffects()

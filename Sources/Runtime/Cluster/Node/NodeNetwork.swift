@@ -49,8 +49,8 @@ final class NodeNetwork {
   private let log: (String) -> Void
   /// Whether the state machine's commands are batches.
   private let takesBatches: Bool
-  private let listener: Socket
-  private var peers: [ServerID: Peer] = [:]
+  let listener: Socket
+  private(set) var peers: [ServerID: Peer] = [:]
   private var inbound: [InboundConnection] = []
   /// The admitted inbound connections, by sender.
   private var servers: [ServerID: Connection] = [:]
@@ -110,6 +110,9 @@ final class NodeNetwork {
 
   /// The peers that have stopped replying, whether or not their connections have timed out yet.
   var silent: ServerSet { ServerSet(peers.lazy.filter { $0.value.isSilent }.map { $0.key }) }
+
+  /// This server, and the connected peers that are replying.
+  var reachable: ServerSet { connected.subtracting(silent).union([configuration.id]) }
 
   /// Whether a freshly restored server has yet to try a server in its list, which may belong to another cluster. Until
   /// then it drops requests, and the clients retry.

@@ -9,6 +9,7 @@ struct OptionNames {
   var cluster: String { option("--cluster", "cluster") }
   var folder: String { option("--data", "folder") }
   var servers: String { option("--servers", "addresses") }
+  var listen: String { option("--listen", "listen") }
   var join: String { option("--join", "isJoining") }
   var trust: String { option("--trust-folder", "trustsFolder") }
   var password: String { option("--password-file", "password") }

@@ -26,6 +26,12 @@ final class Peer {
   private var isAddressSuspect = false
   /// The host is resolved again for each connection, because its IP address may have changed.
   private var lookup: HostLookup?
+  /// The address of the latest attempt, the host's addresses that are left to try, and why the others failed.
+  private(set) var socketAddress: SocketAddress?
+  private var untried: [SocketAddress] = []
+  private var causes: Set<String> = []
+  /// Why there is no connection, for each of the host's addresses. Nil until all have failed, and once one answers.
+  private(set) var failure: String?
   /// Creates the greeting for a new connection.
   private let greeting: () -> PeerFrame
   private let id: ServerID
@@ -58,7 +64,7 @@ final class Peer {
   private var maxUnansweredProbes = 5
 
   private static let minBackoff = Duration.milliseconds(20), maxBackoff = Duration.seconds(1)
-  private static let connectTimeout = Duration.seconds(1)
+  static let connectTimeout = Duration.seconds(1)
   /// The timeout for the exchange of greetings.
   static let greetingTimeout = Duration.seconds(10)
   /// How long sent data may remain unacknowledged.
@@ -109,20 +115,22 @@ final class Peer {
       address = nextAddress(address)
       isAddressSuspect = false
     }
-    let lookup = lookup ?? HostLookup(address)
-    guard let outcome = lookup.outcome else {
-      self.lookup = lookup
+    if untried.isEmpty { lookup = lookup ?? HostLookup(address) }
+    guard let outcome = untried.isEmpty ? lookup?.outcome : .found(untried) else {
       nextAttempt = now + Self.lookupPollInterval
       return nil
     }
-    self.lookup = nil
+    lookup = nil
     latestAttempt = now
-    guard case .found(let socketAddress) = outcome else {
-      fail(at: now)
+    guard case .found(let addresses) = outcome else {
+      fail(at: now, because: nil)
       return .unknownHost
     }
-    guard let socket = Socket.connecting(to: socketAddress) else {
-      fail(at: now)
+    socketAddress = addresses[0]
+    untried = Array(addresses.dropFirst())
+    let socket: Socket
+    do { socket = try Socket.startConnecting(to: addresses[0]) } catch {
+      fail(at: now, because: error.description)
       return nil
     }
     socket.setUserTimeout(to: Self.maxSilence)
@@ -142,12 +150,14 @@ final class Peer {
     deliver: (PeerFrame) -> Void
   ) throws(Undecodable) {
     if let connection, sockets.isWritable(connection.socket) { advance(at: now) }
-    if connection != nil, !hasAnswered, let deadline, deadline <= now { fail(at: now) }
+    if connection != nil, !hasAnswered, let deadline, deadline <= now {
+      fail(at: now, because: isConnected ? "the greeting was not answered" : "the connection attempt timed out")
+    }
     defer { probe(at: now) }
     guard let connection, sockets.isReadable(connection.socket) else { return }
     unansweredProbes = 0
     connection.receive(limit: 2 * PeerFrame.maxLength)
-    defer { if !connection.isOpen { fail(at: now) } }
+    defer { if !connection.isOpen { fail(at: now, because: connection.closeReason) } }
     do throws(Undecodable) {
       while let frame = try PeerFrame.take(
         from: connection, maxLength: hasAnswered ? PeerFrame.maxLength : PeerFrame.maxGreetingLength)
@@ -163,6 +173,9 @@ final class Peer {
           hasAnswered = true
           wasTried = true
           held = []
+          untried = []
+          causes = []
+          failure = nil
         }
         switch Notice(frame) {
         case .alive(let tolerance)?: startProbing(tolerance, at: now)
@@ -172,7 +185,7 @@ final class Peer {
       }
       wasRejected = !hasAnswered && !connection.isOpen
     } catch {
-      connection.close()
+      connection.close(because: "the connection was rejected")
       wasRejected = false
       throw error
     }
@@ -189,14 +202,15 @@ final class Peer {
     guard let due = nextProbe, due <= now else { return }
     nextProbe = now + Self.probeInterval
     unansweredProbes += 1
-    if unansweredProbes > maxUnansweredProbes { fail(at: now) } else { send(Notice.alive(tolerance: 0).frame()) }
+    guard unansweredProbes <= maxUnansweredProbes else { return fail(at: now, because: "the server stopped replying") }
+    send(Notice.alive(tolerance: 0).frame())
   }
 
   /// Handles a socket that has become writable or broken.
   private func advance(at now: MonotonicInstant) {
     guard let connection else { return }
     if !isConnected {
-      guard connection.socket.isConnected else { return fail(at: now) }
+      if let error = connection.socket.connectionError { return fail(at: now, because: error.description) }
       isConnected = true
     }
     flush(at: now)
@@ -219,26 +233,30 @@ final class Peer {
     guard isConnected, let connection, flushDeadline ?? now <= now else { return }
     flushDeadline = nil
     connection.flush()
-    if !connection.isOpen { fail(at: now) }
+    if !connection.isOpen { fail(at: now, because: connection.closeReason) }
   }
 
   /// Drops a connection that has reached the wrong server.
   func reject(at now: MonotonicInstant) {
-    fail(at: now)
+    fail(at: now, because: nil)
     isAddressSuspect = true
   }
 
-  /// Drops the connection and schedules the next attempt.
-  private func fail(at now: MonotonicInstant) {
+  /// Drops the connection and schedules the next attempt, which is due at once if the host has another address.
+  private func fail(at now: MonotonicInstant, because cause: String?) {
+    if let cause, let socketAddress { causes.insert("at \(socketAddress): \(cause)") }
     connection = nil
-    isAddressSuspect = !hasAnswered
+    isAddressSuspect = !hasAnswered && untried.isEmpty
     isConnected = false
     hasAnswered = false
     flushDeadline = nil
-    wasTried = true
     held = []
     nextProbe = nil
     electionTimeout = nil
+    guard untried.isEmpty else { return }
+    wasTried = true
+    failure = causes.isEmpty ? nil : causes.sorted().joined(separator: "; ")
+    causes = []
     if now - latestAttempt > Self.maxBackoff { backoff = Self.minBackoff }
     nextAttempt = now + backoff
     backoff = min(backoff * 2, Self.maxBackoff)

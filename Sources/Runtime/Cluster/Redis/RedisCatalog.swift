@@ -35,7 +35,7 @@ enum RedisCatalog {
     "AUTH": Entry(arity: -2, parse: RedisCommand.authenticate),
     "HELLO": Entry(arity: -1, parse: RedisCommand.parseHello),
     "CLIENT": Entry(arity: -2, parse: RedisCommand.client), "CONFIG": Entry(arity: -2, parse: RedisCommand.config),
-    "COMMAND": Entry(arity: -1, parse: command), "INFO": Entry(arity: -1) { _ in .admin(.status, isInfo: true) },
+    "COMMAND": Entry(arity: -1, parse: command), "INFO": Entry(arity: -1, parse: RedisCommand.info),
     "RAFT": Entry(arity: -2, parse: RedisCommand.parseAdmin),
   ]
 

@@ -8,6 +8,8 @@ final class RedisClients {
     let session: RedisSession
     var isQueued = false
     var memory = 0
+    /// Until when its commands fail at once without a leader, because they are the rest of a pipeline that timed out.
+    var failsUntil: MonotonicInstant?
 
     init(_ session: RedisSession) { self.session = session }
   }
@@ -16,6 +18,12 @@ final class RedisClients {
   private let password: Password?
   private let hasKeys: Bool
   private var clients: [ClientID: Client] = [:]
+  /// The clients whose sockets the event loop polls. The others are idle.
+  private var active: [ClientID: Client] = [:]
+  private let idle: IdleSockets?
+  /// Whether commands that add data are refused. They are refused here, because the leader's refusal takes a log entry.
+  var isDiskFull = false
+  var hasLeader: (GroupID) -> Bool = { _ in true }
   /// The number of connections closed because of a protocol error.
   private(set) var refusals = 0
   /// The number of connections closed to enforce the memory limit.
@@ -39,6 +47,8 @@ final class RedisClients {
   private static let commandTimeout = Duration.seconds(60)
   /// The time slice of `serve`, and the maximum numbers of admin commands and new connections in a round.
   private static let timeSlice = Duration.milliseconds(5), adminCommandsPerRound = 4, connectionsPerRound = 256
+  /// A client that has sent nothing for this long is idle, and its next command is not part of the same pipeline.
+  private static let idleTime = Duration.milliseconds(50)
   /// Above the soft limit, clients that have stalled for a second are closed; above the hard limit, any are.
   private static let memoryLimit = (soft: 1 << 26, hard: 1 << 28)
 
@@ -53,6 +63,7 @@ final class RedisClients {
       RequestBatcher(of: $0, at: configuration.servers, configuration.settings.service)
     }
     if let address = configuration.redis { listener = try Socket.listening(at: address) } else { listener = nil }
+    idle = listener == nil ? nil : IdleSockets()
   }
 
   /// The number of connected clients.
@@ -73,7 +84,8 @@ final class RedisClients {
 
   func watch(_ sockets: inout WatchedSockets, atMost maxClients: Int) {
     if let listener { sockets.add(listener, toRead: count < maxClients || oldestUnauthenticated != nil) }
-    for client in clients.values {
+    if let idle { sockets.add(idle.wakeUp) }
+    for client in active.values {
       let session = client.session
       sockets.add(session.connection.socket, toRead: session.wantsToRead, toWrite: session.connection.backlog > 0)
     }
@@ -140,7 +152,14 @@ final class RedisClients {
     let session = client.session
     client.isQueued = false
     switch session.takeTurn() {
-    case .store(let pipeline)?:
+    case .store? where client.failsUntil.map { .now < $0 } == true && !hasLeader(session.group):
+      session.complete(.refused(StoreFailure.noLeader))
+      client.failsUntil = .now + Self.idleTime
+      enqueue(client)
+    case .store(var pipeline)?:
+      if isDiskFull {
+        pipeline = pipeline.refusingAdditions(because: "the disk is nearly full: delete keys, or add space")
+      }
       let batchers = pipeline.commands.allSatisfy(\.isRead) ? reads : writes
       batchers[session.group].add(StoreWork(pipeline: pipeline, client: session.id))
     case .admin(let command)?: queuedAdminCommands.append((command, session.group, session.id))
@@ -156,6 +175,8 @@ final class RedisClients {
   private func remove(_ client: Client) {
     let session = client.session
     guard clients.removeValue(forKey: session.id) != nil else { return }
+    active[session.id] = nil
+    idle?.remove(session.id)
     session.connection.close()
     if session.isInvalid { refusals += 1 }
     if session.isWaiting { for batchers in [reads, writes] { batchers[session.group].cancelWork(of: session.id) } }
@@ -175,7 +196,8 @@ final class RedisClients {
 
   /// Accepts new clients, and queues those whose sockets are ready.
   func receive(_ sockets: WatchedSockets, using clientIDs: inout ClientIDAllocator, atMost maxClients: Int) {
-    for client in clients.values {
+    let now = MonotonicInstant.now
+    for client in active.values {
       let connection = client.session.connection
       if sockets.isReadable(connection.socket) {
         // Otherwise `poll` would report the socket in every round, because nothing reads the error.
@@ -183,6 +205,16 @@ final class RedisClients {
         client.session.isReadable = true
         enqueue(client)
       } else if connection.backlog > 0, sockets.isWritable(connection.socket) {
+        enqueue(client)
+      } else if let idle, !client.isQueued, client.session.isIdle, now - client.session.lastProgress > Self.idleTime {
+        active[client.session.id] = nil
+        idle.add(connection.socket, of: client.session.id)
+      }
+    }
+    if let idle, sockets.isReadable(idle.wakeUp) {
+      for case let client? in idle.takeReady().map({ clients[$0] }) {
+        active[client.session.id] = client
+        client.session.isReadable = true
         enqueue(client)
       }
     }
@@ -193,6 +225,7 @@ final class RedisClients {
       let id = clientIDs.allocate()
       let session = RedisSession(id, Connection(socket), groups: reads.count, password: password, hasKeys: hasKeys)
       clients[id] = Client(session)
+      active[id] = clients[id]
     }
   }
 
@@ -213,7 +246,7 @@ final class RedisClients {
   func fireTimers(at now: MonotonicInstant, connected: @autoclosure () -> ServerSet) {
     guard let deadline, deadline <= now else { return }
     let connected = connected()
-    for batcher in reads + writes { complete(batcher.fireTimers(at: now, connected: connected)) }
+    for batcher in reads + writes { timeOut(batcher.fireTimers(at: now, connected: connected), in: batcher) }
     for (clientID, command) in activeAdminCommands where command.end <= now {
       complete(.unknown("the command timed out but may still take effect; check RAFT STATUS"), for: clientID)
     }
@@ -221,6 +254,17 @@ final class RedisClients {
     nextMemoryCheck = now + .milliseconds(100)
     evict(downTo: Self.memoryLimit.soft) { !$0.isWaiting && now - $0.lastProgress >= .seconds(1) }
     evict(downTo: 0) { $0.isBlocked && now - $0.lastProgress >= .seconds(30) }
+  }
+
+  /// Reports calls that have timed out. Without a leader, the commands behind them fail too, instead of each batch
+  /// waiting for a timeout of its own.
+  private func timeOut(_ outcomes: [(ClientID, StoreOutcome)], in batcher: RequestBatcher) {
+    guard !outcomes.isEmpty, !hasLeader(batcher.group) else { return complete(outcomes) }
+    let all = outcomes + batcher.takeWaitingClients().map { ($0, .refused(StoreFailure.noLeader)) }
+    for (id, _) in all where clients[id]?.session.hasMoreCommands == true {
+      clients[id]?.failsUntil = .now + .seconds(1)
+    }
+    complete(all)
   }
 
   private func complete(_ outcomes: [(ClientID, StoreOutcome)]) {

@@ -17,6 +17,8 @@ enum RedisCommand {
   case setName([UInt8]), getName
   /// Selects another database, that is, another group.
   case select(GroupID)
+  /// `CONFIG GET`, with the names in upper case.
+  case parameters(Set<String>)
   /// An admin command.
   case admin(AdminCommand, isInfo: Bool)
   case quit
@@ -172,13 +174,27 @@ extension RedisCommand {
     return .error("ERR Client names cannot contain spaces, newlines or special characters.")
   }
 
-  /// Supports only the two parameters that redis-benchmark queries.
+  /// Supports only the parameters that redis-benchmark and `redis-cli --stat` query.
   static func config(_ arguments: [[UInt8]]) -> RedisCommand {
     guard arguments[0].keyword == "GET" else { return .unknown("subcommand", arguments[0]) }
     guard arguments.count > 1 else { return .rejected(arityError("CONFIG|GET")) }
     let names = Set(arguments.dropFirst().map(\.keyword))
-    let parameters = [("save", ""), ("appendonly", "yes")].filter { names.contains($0.0.uppercased()) }
-    return .reply(.map(parameters.flatMap { [.text($0), .text($1)] }))
+    return .parameters(names)
+  }
+
+  /// The Redis version that the replies imitate. Client libraries choose commands by it.
+  static let redisVersion = "7.0.0"
+  static let serverInfo = "redis_version:\(redisVersion)\r\nredis_mode:standalone\r\n"
+
+  /// Answers the two sections that client libraries check, and anything else with the Raft status. Every server accepts
+  /// writes, so each is a master to Redis clients.
+  static func info(_ arguments: [[UInt8]]) -> RedisCommand {
+    let sections = [
+      "SERVER": "# Server\r\n\(serverInfo)", "REPLICATION": "# Replication\r\nrole:master\r\nconnected_slaves:0\r\n",
+    ]
+    let names = Set(arguments.map(\.keyword))
+    guard !names.isEmpty, names.isSubset(of: sections.keys) else { return .admin(.status, isInfo: true) }
+    return .reply(.verbatim(names.sorted(by: >).compactMap { sections[$0] }.joined(separator: "\r\n")))
   }
 
   static func parseAdmin(_ arguments: [[UInt8]]) -> RedisCommand {

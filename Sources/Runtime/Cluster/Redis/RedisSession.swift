@@ -72,12 +72,18 @@ final class RedisSession {
   var isWaiting: Bool { if case nil = pending { false } else { true } }
 
   /// The approximate memory used by the session, in bytes.
-  var memory: Int { connection.input.count + parser.memory + commandBytes + transaction.memory + connection.backlog }
+  var memory: Int { connection.memory + parser.memory + commandBytes + transaction.memory }
+
+  /// Whether the client has sent more than the commands in progress.
+  var hasMoreCommands: Bool { if case nil = next { !connection.input.isEmpty } else { true } }
 
   /// Whether to read more input. This applies backpressure to a client that sends faster than its commands execute.
   var wantsToRead: Bool {
     !connection.isAtEOF && connection.input.count < Self.maxBuffer
   }
+
+  /// Whether only new input can give the session work.
+  var isIdle: Bool { !isWaiting && wantsToRead && connection.backlog == 0 }
 
   /// Whether both buffers are full. A client that sends its whole pipeline before reading is then deadlocked.
   var isBlocked: Bool { connection.backlog >= Self.maxBuffer && connection.input.count >= Self.maxBuffer }
@@ -137,7 +143,7 @@ final class RedisSession {
     guard case .admin(let isInfo)? = pending else { return }
     pending = nil
     guard outcome.kind == .done else { return reply(.error("\(outcome.kind.rawValue) \(outcome.text)")) }
-    reply(isInfo ? .verbatim(outcome.text) : .text(outcome.text))
+    reply(isInfo ? .verbatim(outcome.text + RedisCommand.serverInfo) : .text(outcome.text))
   }
 
   // MARK: Reading commands
@@ -235,6 +241,7 @@ final class RedisSession {
     switch command {
     case .store(let command): reply(transaction.queue(command))
     case .reply(let answer): queue(answer)
+    case .parameters(let names): queue(parameters(names))
     case .unwatch, .select(group): queue(.ok)
     case .multi: reply(.error("ERR MULTI calls can not be nested"))
     case .watch: reply(.error("ERR WATCH inside MULTI is not allowed"))
@@ -262,6 +269,7 @@ final class RedisSession {
     case .setName(let name):
       self.name = name.isEmpty ? nil : name
       reply(.ok)
+    case .parameters(let names): reply(parameters(names))
     case .getName: reply(.bulk(name))
     case .select(let group): reply(select(group))
     case .admin(let adminCommand, let isInfo):
@@ -280,6 +288,11 @@ final class RedisSession {
     }
     add(command)
     pending = .watch(keys)
+  }
+
+  private func parameters(_ names: Set<String>) -> RedisReply {
+    let all = [("save", ""), ("appendonly", "yes"), ("databases", "\(groups)")]
+    return .map(all.filter { names.contains($0.0.uppercased()) }.flatMap { [.text($0), .text($1)] })
   }
 
   private func select(_ group: GroupID) -> RedisReply {
@@ -308,9 +321,9 @@ final class RedisSession {
     guard isAuthenticated else { return .error("NOAUTH HELLO must be called with AUTH, or after it") }
     self.version = version ?? self.version
     if let name { self.name = name.isEmpty ? nil : name }
-    // Report the Redis version that these replies imitate, because client libraries choose commands by it.
     return .map([
-      .text("server"), .text("raft"), .text("version"), .text("7.0.0"), .text("proto"), .integer(self.version),
+      .text("server"), .text("raft"), .text("version"), .text(RedisCommand.redisVersion), .text("proto"),
+      .integer(self.version),
       .text("id"), .integer(id.number), .text("mode"), .text("standalone"), .text("role"), .text("master"),
       .text("modules"), .array([]),
     ])

@@ -22,11 +22,13 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     case unusable(String)
     /// No background work was needed.
     case none
+    /// The new journal could not be written. The old one is unchanged.
     case failed(DiskFailure)
   }
 
   /// Whether the work installs a leader's snapshot, instead of taking the server's own.
   let isInstalling: Bool
+  let journal: PreparedJournal
   /// That snapshot, until the background thread takes it.
   private let received: Mutex<SnapshotChunkBuffer?>
   /// The outcome, or nil until the work has finished.
@@ -39,11 +41,6 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   /// The serial queue that runs the work.
   private let queue: DispatchQueue
 
-  /// The number of bytes written between syncs. This bounds how long the server's own syncs are delayed.
-  private static var syncInterval: Int { 1 << 21 }
-  /// The size of one write, which is copied from the snapshot first, and so should fit in the processor's cache.
-  private static var writeSize: Int { 1 << 17 }
-
   /// Queues the work with a copy of the server: installing `received`, or taking a snapshot if that is nil. All earlier
   /// writes to the disk must have been synced.
   init(
@@ -52,20 +49,19 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
   ) {
     self.queue = queue
     isInstalling = received != nil
+    journal = PreparedJournal(of: group, on: disk)
     self.received = Mutex(received)
     replaced = Mutex((server, try? disk.hold(DiskWrite.remove(CourseJournal.file).inFiles(of: group).file)))
-    queue.async { [disk = disk.forAnotherThread] in
+    queue.async {
       LargeStack.run {
-        var disk = disk
-        let outcome =
-          self.isInstalling
-          ? self.install(on: server, in: group, disk) : self.takeSnapshot(of: server, in: group, on: &disk)
+        let outcome = self.isInstalling ? self.install(on: server) : self.takeSnapshot(of: server)
+        if case .failed = outcome { self.journal.remove() }
         self.outcome.withLock { $0 = outcome }
       }
     }
   }
 
-  private func takeSnapshot(of server: Server, in group: GroupID, on disk: inout FileDisk) -> Outcome {
+  private func takeSnapshot(of server: Server) -> Outcome {
     var server = server
     // An outdated snapshot changes nothing, but shows whether a real one would be wasted.
     if server.compact(through: server.base.index, []).0 == .postponed { return .postponed }
@@ -78,23 +74,20 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     digest.withLock { $0 = checked?.digest }
     let (answer, writes) = server.prepareCompaction(through: last, data)
     switch answer {
-    case .done: return Self.perform(writes, in: group, on: &disk, then: .compacted(server))
+    case .done: return perform(writes, then: .compacted(server))
     case .postponed: return .postponed
     case .tooLarge: return .unusable("\(answer)")
     case .outdated, .beyondCommitted: return .taken(last: last, data: data)
     }
   }
 
-  private func install(on server: Server, in group: GroupID, _ disk: FileDisk) -> Outcome {
+  private func install(on server: Server) -> Outcome {
     var copy = server
     guard case (let writes, var rest)? = deliverSnapshot(to: &copy) else { return .none }
     // A `PacedServer` restores its state machine in its next step, which can run while the journal is written.
     let written = Mutex(Outcome.none)
     let writer = DispatchQueue(label: "snapshot writer")
-    writer.async {
-      var disk = disk
-      written.withLock { $0 = Self.perform(writes, in: group, on: &disk, then: .none) }
-    }
+    writer.async { written.withLock { $0 = self.perform(writes, then: .none) } }
     if rest.contains(.requestWork) { rest += copy.timerFired(.work) }
     if case .failed(let failure) = writer.sync(execute: { written.withLock { $0 } }) { return .failed(failure) }
     return copy.stateMachineFailure.map { .unusable($0) } ?? .installed(copy, rest)
@@ -113,34 +106,20 @@ final class BackgroundSnapshot<Server: ProcessServer>: Sendable {
     return preparing.prepareInstallation(whole, from: sender)
   }
 
-  private static func perform(
-    _ writes: [DiskWrite], in group: GroupID, on disk: inout FileDisk, then outcome: Outcome
-  ) -> Outcome {
-    do throws(DiskFailure) {
-      for write in writes { try perform(write.inFiles(of: group), on: &disk) }
-      try disk.sync()
-      return outcome
-    } catch {
-      return .failed(error)
-    }
+  /// Writes to the new journal. Returns `outcome`, or the failure.
+  func perform(_ writes: [DiskWrite], then outcome: Outcome) -> Outcome {
+    do { try journal.perform(writes) } catch { return .failed(error) }
+    return outcome
   }
 
-  private static func perform(_ write: DiskWrite, on disk: inout FileDisk) throws(DiskFailure) {
-    guard case .bytes(let bytes, let file, let offset) = write else { return try disk.perform(write) }
-    for start in stride(from: 0, to: bytes.count, by: writeSize) {
-      let part = Array(bytes[start..<min(start + writeSize, bytes.count)])
-      try disk.perform(.bytes(part, of: file, at: offset + start))
-      if (start + part.count).isMultiple(of: syncInterval) { try disk.sync() }
-    }
-  }
-
-  /// Releases the copy and the replaced state on the background thread.
+  /// Releases the copy, the replaced state and any unused new journal on the background thread.
   func releaseResources() {
     queue.async {
       LargeStack.run {
         self.outcome.withLock { $0 = nil }
-        let journal = self.replaced.withLock { $0.take()?.journal }
-        journal?.shrinkIfReplaced()
+        self.journal.remove()
+        let old = self.replaced.withLock { $0.take()?.journal }
+        old?.shrinkIfReplaced()
       }
     }
   }

@@ -61,6 +61,9 @@ extension HostedServer {
     precondition(effects.isEmpty, "the copy must not be ahead of the journal")
     precondition(snapshots.job == nil, "two jobs would write the same file")
     let received = snapshots.incoming?.isComplete == true ? snapshots.incoming.take() : nil
+    snapshots.logBytes = 0
+    snapshots.storeSize = received == nil ? storeSize : nil
+    snapshots.reclaimableBytes = 0
     if received == nil {
       snapshots.isDue = false
       snapshots.lastStart = server.status.commitIndex
@@ -75,14 +78,17 @@ extension HostedServer {
   /// Takes the next step once the background thread has finished, and removes the job after the last one.
   ///
   /// - Returns: the result of a compaction, if one has ended.
-  func advanceSnapshot(on disk: inout FileDisk, at now: MonotonicInstant) throws(DiskFailure) -> Compaction? {
+  func advanceSnapshot(at now: MonotonicInstant) -> Compaction? {
     guard let job = snapshots.job, let outcome = job.outcome.withLock({ $0 }) else { return nil }
-    if case .failed(let failure) = outcome { throw failure }
+    if case .failed(let failure) = outcome {
+      snapshots.recordFailure(failure, at: now)
+      return .postponed
+    }
     if job.isInstalling {
       install(outcome)
       return nil
     }
-    guard let (answer, effects) = try compact(outcome, on: &disk) else { return nil }
+    guard let (answer, effects) = compact(outcome) else { return nil }
     self.effects.add(effects)
     snapshots.job = nil
     if case .unusable(let reason) = outcome {
@@ -98,32 +104,34 @@ extension HostedServer {
   }
 
   /// Compacts the log, or returns nil if it is too early.
-  private func compact(
-    _ outcome: BackgroundSnapshot<Server>.Outcome, on disk: inout FileDisk
-  ) throws(DiskFailure) -> (Compaction, [Effect])? {
+  private func compact(_ outcome: BackgroundSnapshot<Server>.Outcome) -> (Compaction, [Effect])? {
     switch outcome {
     case .compacted(let copy) where !retention.postponesCompaction:
-      if try extendJournal(of: copy, on: &disk) { return nil }
+      snapshots.tail = snapshots.tail ?? JournalTail(after: copy.base.index)
+      if let index = snapshots.tail?.nextStep(in: server.persistent) {
+        extendJournal(of: copy, through: index)
+        return nil
+      }
       if retention.awaitsEntries(through: copy.base.index, in: server.status) { return nil }
-      return server.compact(like: copy)
+      // Write the last entries here too, because a failed effect is fatal. Only the rename is left.
+      return extendJournal(of: copy, through: server.status.last.index).map { server.compact(like: $0) }
     case .taken(let last, let data): return server.compact(through: last, data)
     case .compacted, .postponed, .unusable: return (.postponed, [])
     case .none, .installed, .failed: return (.outdated(by: server.base), [])
     }
   }
 
-  /// Adds some of the missing entries to a copy's journal. Returns false if few enough remain to finish in one step.
-  private func extendJournal(of copy: Server, on disk: inout FileDisk) throws(DiskFailure) -> Bool {
-    guard var preparing = copy as? any PreparesJournal else { return false }
-    let state = server.persistent
-    snapshots.tail = snapshots.tail ?? JournalTail(after: copy.base.index)
-    guard let index = snapshots.tail?.nextStep(in: state) else { return false }
+  /// Adds missing entries to a copy's journal, and updates the job's outcome. Returns the new copy, or nil on failure.
+  @discardableResult
+  private func extendJournal(of copy: Server, through index: Index) -> Server? {
+    guard var preparing = copy as? any PreparesJournal, let job = snapshots.job else { return copy }
     // This bypasses the shared journal, whose writes could otherwise reach the file of a later attempt.
-    if let write = preparing.extendJournal(through: index, of: state) { try disk.perform(write.inFiles(of: group)) }
-    try disk.sync()
-    let extended = preparing as? Server
-    snapshots.job?.outcome.withLock { $0 = extended.map { .compacted($0) } }
-    return true
+    let write = preparing.extendJournal(through: index, of: server.persistent)
+    let extended = preparing as? Server ?? copy
+    let outcome = write.map { job.perform([$0], then: .compacted(extended)) } ?? .compacted(extended)
+    job.outcome.withLock { $0 = outcome }
+    if case .failed = outcome { return nil }
+    return extended
   }
 
   /// Replaces the server with the copy that installed the snapshot, discarding the events handled since the copy was

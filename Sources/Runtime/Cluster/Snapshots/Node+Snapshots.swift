@@ -15,6 +15,7 @@ extension Node {
   /// Starts the background work that is ready, and sends the chunks that are due.
   func beginSnapshotWork() {
     let now = configuration.now()
+    if servers.contains(where: { $0.snapshots.unmeasuredBytes >= 1 << 16 }) { enforceLogBudget() }
     for hosted in servers {
       if hosted.updateSnapshotWork(at: now), servers.count(where: { $0.snapshots.job != nil }) < Self.maxSnapshotJobs {
         hosted.beginSnapshot(on: disk, by: snapshotQueue)
@@ -36,9 +37,7 @@ extension Node {
     precondition(hosted.messages.isEmpty, "the server may be replaced by a copy, so this must precede new events")
     let base = hosted.server.base
     var compaction: Compaction?
-    try performDiskIO { () throws(DiskFailure) in
-      compaction = try hosted.advanceSnapshot(on: &disk, at: configuration.now())
-    }
+    try performDiskIO { compaction = hosted.advanceSnapshot(at: configuration.now()) }
     guard hosted.snapshots.job == nil else { return }
     // The events of this round could not share a sync if their effects followed the rename.
     try performEffects()
@@ -51,7 +50,7 @@ extension Node {
   private func report(_ compaction: Compaction, _ digest: StateDigest?, of hosted: HostedServer<Server>) {
     if let failure = hosted.snapshots.failure {
       let reason = "\(name(of: hosted)) keeps its log, because its snapshot is unusable: \(failure.printable)"
-      log("warning: \(reason)")
+      log("warning: \(reason)", topic: .failedSnapshot)
       for client in hosted.pendingCommands.snapshot { report(.failed(reason), to: client) }
       hosted.pendingCommands.snapshot = []
     }

@@ -2,7 +2,7 @@ import Vocabulary
 
 /// What the host keeps about one server's snapshots.
 struct SnapshotState<Server: ProcessServer> {
-  /// Whether the server needs a new snapshot, and when to try again if compaction was postponed.
+  /// Whether the server needs a new snapshot, and when to try again if compaction was postponed or has failed.
   var isDue = false
   var retry: MonotonicInstant?
   /// Whether the server takes snapshots without being asked.
@@ -11,6 +11,14 @@ struct SnapshotState<Server: ProcessServer> {
   var lastStart: Index?
   /// The snapshot that was last sent to each follower on its current connection.
   var sent: [ServerID: LogPosition] = [:]
+  /// When the server accepts a leader's snapshot again, if it has failed to store one.
+  var installationRetry: MonotonicInstant?
+  /// The bytes of entries applied since the latest snapshot began, and the size of the key-value store at that time.
+  var logBytes = 0
+  var storeSize: Int?
+  /// What a new snapshot would free, as of the latest measurement, and the bytes of entries applied since then.
+  var reclaimableBytes = 0
+  var unmeasuredBytes = 0
   var incoming: SnapshotChunkBuffer?
   var progress: InstallationProgress?
   /// The work in progress on the background thread.
@@ -33,6 +41,17 @@ struct SnapshotState<Server: ProcessServer> {
 
   /// The background activity, using braft's names.
   var status: String { job.map { $0.isInstalling ? "loading" : "saving" } ?? "idle" }
+
+  /// Ends a job that could not write its journal, and schedules the next attempt so that attempts take little time.
+  mutating func recordFailure(_ error: DiskFailure, at now: MonotonicInstant) {
+    let time = now + max(.seconds(5), (now - (jobTime?.start ?? now)) * 10)
+    if job?.isInstalling == true { installationRetry = time } else { retry = time }
+    isDue = isDue || job?.isInstalling == false
+    job = nil
+    // The advice is meant for errors that stop the server.
+    failure = error.description.replacing(" and restart the server", with: "")
+      .replacing(", then restart the server", with: "")
+  }
 
   /// Requests a snapshot, unless one is already being taken.
   mutating func request() {

@@ -25,7 +25,7 @@ enum StoreOutcome {
 /// the next call, which needs only one request, one log entry and one response. Many clients therefore cost little more
 /// than one, and an idle connection needs no session.
 final class RequestBatcher {
-  private let group: GroupID
+  let group: GroupID
   private let servers: ServerSet
   private let settings: ServiceSettings
   /// Each caller, with the work in its current call.
@@ -53,6 +53,12 @@ final class RequestBatcher {
 
   /// Drops the unsent work of a closed connection.
   func cancelWork(of client: ClientID) { waiting.removeAll { $0.client == client } }
+
+  /// Drops all unsent work, and returns its clients.
+  func takeWaitingClients() -> [ClientID] {
+    defer { waiting = [] }
+    return waiting.map(\.client)
+  }
 
   /// Whether there is a request to send, or work to start and a caller to start it.
   var canBegin: Bool {

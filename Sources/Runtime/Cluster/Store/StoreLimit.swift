@@ -59,12 +59,17 @@ struct StoreLimit {
     guard command.first == BatchedRequest.writeTag, let call = try? BatchedRequest(decoding: command) else {
       return nil
     }
-    let refusal = KeyCommand(.reply, [Array("-OOM \(reason)\r\n".utf8)])
-    let pipelines = call.pipelines.map { pipeline in
-      BatchedRequest.Pipeline(version: pipeline.version, commands: pipeline.commands.map { $0.addsData ? refusal : $0 })
-    }
+    let pipelines = call.pipelines.map { $0.refusingAdditions(because: reason) }
     // It remains a write, so that the session returns the true result if an earlier copy was executed.
     return [BatchedRequest.writeTag] + BatchedRequest(pipelines: pipelines).bytes.dropFirst()
+  }
+}
+
+extension BatchedRequest.Pipeline {
+  /// The pipeline with an `OOM` error in place of each command that adds data.
+  func refusingAdditions(because reason: String) -> Self {
+    let refusal = KeyCommand(.reply, [Array("-OOM \(reason)\r\n".utf8)])
+    return Self(version: version, commands: commands.map { $0.addsData ? refusal : $0 })
   }
 }
 

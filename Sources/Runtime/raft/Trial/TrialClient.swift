@@ -55,7 +55,7 @@ final class TrialClient {
     connection.receive(limit: 1 << 20)
     if let reply = Self.takeReply(connection) {
       if reply.hasPrefix("-UNKNOWN") { return abandonCall() }
-      if reply == "-ERR \(StoreFailure.noLeader)" { return withdraw(from: &history) }
+      if reply == "-ERR \(StoreFailure.noLeader)" || reply.hasPrefix("-OOM") { return withdraw(from: &history) }
       guard let output = Self.output(reply, for: pending.input) else {
         throw ClusterFailure("unexpected reply \"\(reply)\" to \(pending.input)")
       }
