@@ -30,13 +30,12 @@ struct HostedServerTests {
   }
 
   /// Has another thread handle what takes long, and waits until it has. The server has not seen the outcome yet.
-  private func runSnapshotJob(of hosted: inout Hosted) throws -> FileDisk {
+  private func runSnapshotJob(of hosted: inout Hosted) throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "hosted-\(UUID())")
     let disk = try FileDisk(folder: folder.path)
     hosted.beginSnapshot(on: disk, by: queue)
     queue.sync {}
     try FileManager.default.removeItem(at: folder)
-    return disk
   }
 
   @Test("a leader postpones compaction that began while a follower was receiving a snapshot")

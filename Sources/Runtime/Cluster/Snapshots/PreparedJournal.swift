@@ -35,12 +35,11 @@ struct PreparedJournal: Sendable {
   private static func perform(_ write: DiskWrite, on disk: inout FileDisk) throws(DiskFailure) {
     guard case .bytes(let bytes, let file, let offset) = write else { return try disk.perform(write) }
     for start in stride(from: 0, to: bytes.count, by: writeSize) {
-      // A full disk would stop the server at its next write to the log. A small snapshot may use the reserve, because
-      // that is how the space of deleted keys is freed.
-      if let space = disk.space, case let needed = bytes.count - start + min(bytes.count, space.reserve),
-        space.free < needed
-      {
-        throw DiskFailure("it needs \(needed) more bytes in \(disk.folder), but \(space.free) are free")
+      // A full disk would stop the server at its next write to the log. A small journal may use some of the reserve,
+      // because that is how the space of deleted keys is freed.
+      let needed = bytes.count - start + min(offset + bytes.count, disk.space?.reserve ?? 0)
+      if let free = disk.space?.free, free < needed {
+        throw DiskFailure("it needs \(needed) free bytes in \(disk.folder), but there are only \(free)")
       }
       let part = Array(bytes[start..<min(start + writeSize, bytes.count)])
       try disk.perform(.bytes(part, of: file, at: offset + start))
