@@ -233,7 +233,7 @@ let folders: [String: [Target]] = [
       raftLessons + simulation + toolTests + [
         "Cluster", "raft", "HostConformance", "SimulatedSystem", "FileDisk", "Bytes", "Linearizability", "Digest",
       ],
-      exclude: ["full-disk", "redis", "redis_compatibility.py", "Fixtures"]),
+      exclude: ["full-disk", "processes.py", "redis", "redis_compatibility.py", "Fixtures"]),
     tests(
       "RaftClusterTests", raftLessons + simulation + ["RaftCluster", "RaftTesting", "Cluster", "Bytes", "TestTraits"],
       exclude: ["Fixtures"]

@@ -10,13 +10,18 @@ step "Backups, restores, replacements, resets and moves keep the data and the ma
 swift run lab cluster trial --rounds 6 --servers 5 --always operator --seed "$CI_SAMPLE"
 swift run lab cluster trial --rounds 2 --servers 5 --always reset
 
-step "A server with a full disk stops, and loses nothing"
+step "A server with a full disk refuses writes or stops, and loses nothing"
 if unshare --map-root-user --mount true; then
   swift build --product raft
   unshare --map-root-user --mount Tests/Runtime/ClusterTests/full-disk "$CI_WORK/full"
   unshare --map-root-user --mount swift run lab cluster trial --rounds 3 --always full-disk
+
+  step "A leader hands over when it is stopped, and a failed connection is explained"
+  if need ip iproute2; then
+    unshare --map-root-user --mount --net Tests/Runtime/ClusterTests/processes.py .build/debug/raft
+  fi
 else
-  skip "full disks: the kernel does not allow user and mount namespaces"
+  skip "full disks, signals and host names: the kernel does not allow user and mount namespaces"
 fi
 
 step "redis-cli and redis-benchmark work"

@@ -48,13 +48,30 @@ private struct Model {
 
 @Suite("Keeping the log for a lagging follower", .deadline)
 struct LogRetentionTests {
-  @Test("the log is kept until a follower that is faster than the clients has caught up", arguments: [0, 400])
+  @Test("the log is kept until a follower that is faster than the clients has caught up", arguments: [200, 400])
   func converges(snapshot: Int) {
     var model = Model(snapshot: snapshot, entries: 600 - snapshot)
     model.run(seconds: 10, speed: 250)
     #expect(model.retention.postponesCompaction && model.endings == [])
     model.run(seconds: 3, speed: 250)
     #expect(!model.retention.postponesCompaction && model.endings == [.caughtUp])
+  }
+
+  @Test("a long log is not kept in place of a small snapshot")
+  func smallState() {
+    var model = Model(snapshot: 1, entries: 599)
+    model.run(seconds: 3, speed: 250)
+    #expect(!model.retention.postponesCompaction && model.endings == [.logTooLong])
+  }
+
+  @Test("receiving the same part of a snapshot again is no progress")
+  func repeatedTransfer() {
+    var model = Model(snapshot: 400, entries: 0)
+    for _ in 1...32 {
+      model.received = 0
+      model.run(speed: 100, writes: false)
+    }
+    #expect(model.endings == [.stalled])
   }
 
   @Test("a follower that keeps up holds only the entries that it is about to receive")

@@ -120,6 +120,22 @@ struct RecoveryTests {
     #expect(try #require(caller.retry) >= start + .seconds(1))
   }
 
+  @Test("a late answer from the old leader does not send the next call there")
+  func lateAnswer() throws {
+    let caller = StoreCaller(1, of: 0, at: [1, 2, 3], ServiceSettings())
+    func respond(_ answer: Response.Answer, to sent: StoreRequest?) throws -> CallOutcome? {
+      caller.receive(Response(to: try #require(sent).request.number, answer, members: [], asOf: 0), from: 1)
+    }
+    caller.call([1], isBatched: false)
+    _ = try respond(.opened(1), to: caller.takeRequest())
+    let command = caller.takeRequest()
+    caller.receive(.leader(3, 5))
+    #expect(caller.takeRequest()?.to == 3)
+    #expect(try respond(.done([]), to: command) == .done([]))
+    caller.call([2], isBatched: false)
+    #expect(caller.takeRequest()?.to == 3)
+  }
+
   @Test("a follower waits for a slow frame from its leader, but not forever")
   func slowFrame() throws {
     let cluster = try TestCluster.onTestClock(of: 3, starts: false)

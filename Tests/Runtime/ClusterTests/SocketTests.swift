@@ -31,6 +31,16 @@ struct SocketTests {
     #expect(left + queue.bytes == Array(0..<252))
   }
 
+  @Test("a byte queue counts its whole allocation until it is empty")
+  func memory() {
+    var queue = ByteQueue()
+    queue.append { $0 += repeatElement(0, count: 1 << 20) }
+    queue.removeFirst(1 << 18)
+    #expect(queue.memory >= 1 << 20)
+    queue.removeFirst(queue.count)
+    #expect(queue.memory == 0)
+  }
+
   @Test("deadline arithmetic is exact and does not overflow")
   func distantDeadlines() {
     let now = MonotonicInstant.now

@@ -53,7 +53,7 @@ struct StoreTests {
       calls.add(StoreWork(pipeline: BatchedRequest.Pipeline(commands: [KeyCommand(.count)]), client: 9))
       var caller: ClientID?
       var requests: [StoreRequest] = []
-      calls.takeRequests(into: &requests, using: &names)
+      calls.takeRequests(into: &requests, using: &names, isDiskFull: false)
       var limit = LoopLimit(100)
       while let request = requests.popLast() {
         try limit.check()
@@ -63,7 +63,7 @@ struct StoreTests {
         let response = Response(
           to: request.request.number, isOpening ? .opened(7) : .done(result), members: [1], asOf: .zero)
         _ = calls.receive(response, from: 1, to: request.from)
-        calls.takeRequests(into: &requests, using: &names)
+        calls.takeRequests(into: &requests, using: &names, isDiskFull: false)
       }
       return try #require(caller)
     }

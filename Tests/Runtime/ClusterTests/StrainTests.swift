@@ -51,10 +51,9 @@ struct StrainTests {
     for id in [1, 2] as [ServerID] {
       #expect(try cluster.reply(to: "RAFT SNAPSHOT", of: cluster.connect(to: id)) == "OK")
     }
-    // What a crash has left of an earlier attempt.
-    let left = URL(filePath: try cluster.configuration(3).folder).appending(path: "journal.prepared")
-    try Data(repeating: 1, count: 100_000).write(to: left)
     try cluster.start(3)
+    // What is left of an earlier attempt, if it could not be removed.
+    try Data(repeating: 1, count: 100_000).write(to: cluster.folder(of: 3).appending(path: "journal.prepared"))
     try cluster.run(until: { disk.isBlocked }, "S3 to start writing the snapshot")
     #expect(cluster.nodes[3]?.status.text.contains("snapshot_status:loading") == true)
     for _ in 1...3 {
@@ -125,6 +124,27 @@ struct StrainTests {
     let client = try cluster.connect(to: 1)
     for number in 1...100 { #expect(try cluster.reply(to: "INCR n", of: client) == ":\(number)") }
     #expect(try cluster.reply(to: "GET n", of: idle[999]) == "100")
+  }
+
+  @Test("the event loop does not poll idle clients, but notices their commands and their departure")
+  func parkedClients() throws {
+    let cluster = try TestCluster(of: 1)
+    let clients = try #require(cluster.nodes[1]).clients
+    func polledSockets() -> Int {
+      var sockets = WatchedSockets()
+      clients.watch(&sockets, atMost: .max)
+      return sockets.list.count
+    }
+    let withoutClients = polledSockets()
+    var idle = try (1...20).map { _ in try cluster.connect(to: 1) }
+    for round in 1...3 {
+      for client in idle { client.send("ECHO \(round)") }
+      try cluster.run(until: { idle.count { $0.receive() == 1 } == idle.count }, "all replies")
+      #expect(idle.allSatisfy { $0.takeReply() == "\(round)" })
+      try cluster.run(until: { polledSockets() == withoutClients }, "the clients to become idle")
+    }
+    idle = []
+    try cluster.run(until: { clients.count == 0 }, "the connections to close")
   }
 
   @Test("a client that requests large values without reading them does not block other clients")

@@ -1,8 +1,8 @@
 #!/usr/bin/env -S python3 -B
 """Measures three RaftLabs servers and three etcd servers in turn, and prints a table of medians.
 
-It needs Linux, the ports 26000 to 26039, and Debian's etcd-server, golang-go and golang-etcd-server-dev.
-Notes/reference/benchmarks.md describes the workloads.
+It needs Linux, the ports 26000 to 26039, etcd 3.5, and Debian 12's golang-go and golang-etcd-server-dev.
+Notes/reference/benchmarks.md describes the setup and the workloads.
 """
 import argparse
 import os
@@ -12,6 +12,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -74,6 +75,32 @@ def failover(cluster: Cluster) -> Samples:
             time.sleep(0.6)  # A restarted server may ignore candidates for one election timeout.
 
 
+def planned_stop(cluster: Cluster) -> Samples:
+    def write_for(seconds: float) -> None:
+        end = time.monotonic() + seconds
+        while time.monotonic() < end:
+            # As in `failover`, the writer retries every 50 ms.
+            until(lambda: cluster.put(survivor, 0.05), "a write", pause=0.001)
+            writes.append(time.monotonic())
+
+    with cluster.running():
+        for _ in range(9):
+            leader = cluster.leader()
+            survivor = random.choice([server for server in FOUNDERS if server != leader])
+            writes: list[float] = []
+            write_for(0.1)
+            del writes[:-1]
+            # The signal arrives at any point of a write.
+            threading.Timer(random.uniform(0, 0.01), cluster.servers[leader].terminate).start()
+            write_for(1)
+            gap = max(after - before for before, after in zip(writes, writes[1:]))
+            yield "Longest gap between writes when the leader gets SIGTERM, ms", 1e3 * gap
+            cluster.kill(leader)
+            cluster.start(leader)
+            cluster.await_catch_up(leader)
+            time.sleep(0.6)
+
+
 def slow_follower(cluster: Cluster) -> Samples:
     def starve() -> None:
         for _ in range(100):
@@ -112,7 +139,7 @@ def compare(program: str, runs: int, megabytes: int, folder: str) -> None:
     rows: dict[str, tuple[list[float], list[float]]] = {}
     for run in range(runs):
         print(f"Run {run + 1} of {runs}", file=sys.stderr)
-        for workload in (lambda cluster: recovery(cluster, megabytes), failover, slow_follower, throughput):
+        for workload in (lambda c: recovery(c, megabytes), failover, planned_stop, slow_follower, throughput):
             for column, cluster in enumerate((RaftLabs(raft, generator), Etcd(etcd, generator))):
                 for name, value in workload(cluster):
                     rows.setdefault(name, ([], []))[column].append(value)

@@ -1,7 +1,8 @@
 import Foundation
-import RaftCluster
 import TestTraits
 import Testing
+
+@testable import RaftCluster
 
 @Suite("RaftNode", .deadline)
 struct NodeTests {
@@ -28,6 +29,16 @@ struct NodeTests {
       await #expect(throws: RaftError.notExecuted(.stopped)) { try await first.submit(.append("late")) }
       #expect(await first.leadership.reduce(0) { count, _ in count + 1 } == 1)
       #expect(try await service.start(1).submit(.append("b"), timeout: timeout) == "21")
+    }
+  }
+
+  @Test("a leader hands over its leadership before it stops")
+  func handover() async throws {
+    try await TestService.with(3) { service in
+      let old = try await leader(of: service.startAll())
+      try await old.submit(.append("a"), timeout: timeout)
+      try await service.stop(old.status.id)
+      #expect(service.log.withLock { $0 }.contains { $0.hasPrefix("\(old.status.id) is transferring leadership") })
     }
   }
 

@@ -23,12 +23,6 @@ extension Node {
       for hosted in servers { hosted.snapshots.sent[id] = nil }
     }
     loggedPeers = (connected, silent)
-    for id in network.known.subtracting(connected) {
-      guard let failure = connectionFailure(of: id), loggedFailures[id, default: []].insert(failure).inserted else {
-        continue
-      }
-      log(failure, topic: .connectionFailure(id))
-    }
   }
 
   /// Why the latest connection to a peer failed, with its resolved addresses.
@@ -38,12 +32,15 @@ extension Node {
     return "\(configuration.id) has no connection to \(id)\(name) \(failure)"
   }
 
-  /// Warns once about each address that only works within one machine. A peer's name may be resolved at any time.
-  func logUnusableAddresses() {
-    let own = network.listener.localAddress
-    for (id, peer) in network.peers where !checkedAddresses.contains(id) {
-      guard let address = peer.socketAddress else { continue }
+  /// Logs each cause of a failed connection once, and warns once about each address that works only within one machine.
+  func logConnectionProblems() {
+    for (id, peer) in network.peers {
+      if let failure = connectionFailure(of: id), loggedFailures[id, default: []].insert(failure).inserted {
+        log(failure, topic: .connectionFailure(id))
+      }
+      guard let address = peer.socketAddress, !checkedAddresses.contains(id) else { continue }
       checkedAddresses.insert(id)
+      let own = network.listener.localAddress
       if let warning = configuration.wildcardWarning(for: id, at: peer.address) { log(warning) }
       guard own.isLoopback, !address.isLoopback, !address.isWildcard else { continue }
       log(

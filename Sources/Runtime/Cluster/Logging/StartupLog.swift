@@ -40,8 +40,8 @@ extension NodeConfiguration {
   }
 
   /// A warning if a server's address is a wildcard, which leads each peer to its own machine.
-  func wildcardWarning(for server: ServerID, at address: Address?) -> String? {
-    guard let address, address.numeric?.isWildcard == true else { return nil }
+  func wildcardWarning(for server: ServerID, at advertised: Address? = nil) -> String? {
+    guard let address = advertised ?? addresses[server], address.numeric?.isWildcard == true else { return nil }
     return
       "warning: other machines cannot reach \(server) at the wildcard address \(address); give its real address in "
       + "\(optionNames.servers), and the wildcard in \(optionNames.listen)"

@@ -8,7 +8,7 @@
 
 /// A set of sockets to wait for with `poll`.
 package struct WatchedSockets: Sendable {
-  private var list: [pollfd] = []
+  private(set) var list: [pollfd] = []
   /// The position of each descriptor in the list, indexed by descriptor.
   private var positions: [Int] = []
 

@@ -203,6 +203,7 @@ final class HostedServer<Server: ProcessServer> {
     else { return nil }
     reportedTerm = status.term
     termStart = status.last.index
+    snapshots.installationRetry = nil
     return .leader(leader, status.term)
   }
 

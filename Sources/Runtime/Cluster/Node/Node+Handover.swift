@@ -23,7 +23,10 @@ extension Node {
     let voters = hosted.server.configuration.voters.intersection(network.reachable)
     let fallback = status.followers.filter { voters.contains($0.id) }.max { $0.matchIndex < $1.matchIndex }
     guard let successor = readySuccessor(of: hosted, at: configuration.now()) ?? fallback else { return false }
+    let answer = transferLeadership(of: hosted, to: successor.id)
+    // If the transfer fails, the next one prefers another voter.
+    if case .accepted = answer { hosted.backlog.markBusy(successor.id, at: configuration.now() + .seconds(1)) }
     // A server without lesson 7 never has a candidate.
-    return transferLeadership(of: hosted, to: successor.id) != .refused(.noCandidate)
+    return answer != .refused(.noCandidate)
   }
 }

@@ -113,10 +113,7 @@ public final class Node<Server: ProcessServer> {
     clients.hasLeader = { [unowned self] in hasLeader(in: $0) }
     log("\(configuration.id) is listening on \(configuration.ports)")
     if let warning = configuration.exposureWarning { log(warning) }
-    if let warning = configuration.wildcardWarning(for: configuration.id, at: configuration.addresses[configuration.id])
-    {
-      log(warning)
-    }
+    if let warning = configuration.wildcardWarning(for: configuration.id) { log(warning) }
     if folder.isCopy { beginQuarantine() }
     network.connect(at: configuration.now())
     try drain()
@@ -176,7 +173,7 @@ public final class Node<Server: ProcessServer> {
       logSlowSnapshot(of: hosted, at: now)
     }
     enforceLogBudget()
-    logUnusableAddresses()
+    logConnectionProblems()
     log.flush()
   }
 

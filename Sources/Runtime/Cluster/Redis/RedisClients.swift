@@ -110,8 +110,8 @@ final class RedisClients {
   func takeRequests(using clientIDs: inout ClientIDAllocator) -> [StoreRequest] {
     var requests: [StoreRequest] = []
     for group in reads.indices {
-      reads[group].takeRequests(into: &requests, using: &clientIDs)
-      writes[group].takeRequests(into: &requests, using: &clientIDs)
+      reads[group].takeRequests(into: &requests, using: &clientIDs, isDiskFull: false)
+      writes[group].takeRequests(into: &requests, using: &clientIDs, isDiskFull: isDiskFull)
     }
     return requests
   }
@@ -156,10 +156,7 @@ final class RedisClients {
       session.complete(.refused(StoreFailure.noLeader))
       client.failsUntil = .now + Self.idleTime
       enqueue(client)
-    case .store(var pipeline)?:
-      if isDiskFull {
-        pipeline = pipeline.refusingAdditions(because: "the disk is nearly full: delete keys, or add space")
-      }
+    case .store(let pipeline)?:
       let batchers = pipeline.commands.allSatisfy(\.isRead) ? reads : writes
       batchers[session.group].add(StoreWork(pipeline: pipeline, client: session.id))
     case .admin(let command)?: queuedAdminCommands.append((command, session.group, session.id))

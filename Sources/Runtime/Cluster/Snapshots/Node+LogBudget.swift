@@ -5,7 +5,7 @@ import Vocabulary
 
 extension Node {
   /// Requests snapshots from the groups with the most to free, until the others fit the budget. If the disk is nearly
-  /// full even so, the process refuses its Redis clients' new data. Swift clients are not refused.
+  /// full even so, the process refuses its Redis clients' new data. Swift clients and a leader can still fill the disk.
   func enforceLogBudget() {
     let space = disk.space
     if let space, (space.free < space.reserve) != clients.isDiskFull {

@@ -35,9 +35,9 @@ struct PreparedJournal: Sendable {
   private static func perform(_ write: DiskWrite, on disk: inout FileDisk) throws(DiskFailure) {
     guard case .bytes(let bytes, let file, let offset) = write else { return try disk.perform(write) }
     for start in stride(from: 0, to: bytes.count, by: writeSize) {
-      // A full disk would stop the server at its next write to the log. A small journal may use some of the reserve,
+      // A full disk would stop the server at its next write to the log. A snapshot may use most of the reserve,
       // because that is how the space of deleted keys is freed.
-      let needed = bytes.count - start + min(offset + bytes.count, disk.space?.reserve ?? 0)
+      let needed = bytes.count - start + min(offset + bytes.count, (disk.space?.reserve ?? 0) / 4)
       if let free = disk.space?.free, free < needed {
         throw DiskFailure("it needs \(needed) free bytes in \(disk.folder), but there are only \(free)")
       }

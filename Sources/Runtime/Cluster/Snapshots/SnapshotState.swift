@@ -11,7 +11,7 @@ struct SnapshotState<Server: ProcessServer> {
   var lastStart: Index?
   /// The snapshot that was last sent to each follower on its current connection.
   var sent: [ServerID: LogPosition] = [:]
-  /// When the server accepts a leader's snapshot again, if it has failed to store one.
+  /// When the server listens to its leader again, if it has failed to store a snapshot. A new leader need not wait.
   var installationRetry: MonotonicInstant?
   /// The bytes of entries applied since the latest snapshot began, and the size of the key-value store at that time.
   var logBytes = 0

@@ -101,6 +101,8 @@ package final class StoreCaller {
     guard case .leader(let leader, let term) = notice, term > announced.term else { return }
     announced = (term, leader)
     if let latest { _ = perform([.armRetry(timeout), .send(latest, to: leader)]) }
+    // The old leader may still answer this call, but the next one must not go there.
+    announced.untried = leader
   }
 
   /// Handles an expired retry timer. If no session was opened, the command was never sent.

@@ -1,0 +1,55 @@
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+/// `processes.py` has the cases that need a hosts file, and the warnings about addresses.
+@Suite("Connections that fail", .deadline, .serialized, .blocking)
+struct ConnectionFailureTests {
+  @Test("a failure is logged with its address and cause, once for each outage")
+  func loggedOnce() throws {
+    let cluster = try TestCluster.onTestClock(of: 2, starts: false)
+    let line = "S1 has no connection to S2 at \(try #require(cluster.addresses[2])): Connection refused"
+    try cluster.start(1)
+    try cluster.run(turns: 500)
+    #expect(cluster.logLines.filter { $0.contains("no connection") } == [line])
+
+    try cluster.start(2)
+    try cluster.awaitLogLine("S1 connected to S2")
+    cluster.kill(2)
+    try cluster.run(turns: 500)
+    #expect(cluster.logLines.count { $0 == line } == 2)
+  }
+
+  @Test("a cluster on loopback draws no warning about its addresses")
+  func loopback() throws {
+    let cluster = try TestCluster.onTestClock(of: 3)
+    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+    #expect(!cluster.logLines.contains { $0.hasPrefix("warning") })
+  }
+
+  @Test("the leader postpones a removal that would leave it dependent on a server that has just died")
+  func removal() throws {
+    let cluster = try TestCluster.onTestClock(of: 3)
+    _ = try cluster.ask(leader: 1, "SET a 1")
+    try cluster.awaitReplication()
+    cluster.kill(3)
+    try cluster.awaitLogLine("S1 lost its connection to S3")
+    for command in ["REMOVE 2", "REMOVE 1", "REPLACE 1 3"] {
+      let reply = try cluster.ask(1, "RAFT \(command)")
+      #expect(reply.hasPrefix("-TRYAGAIN") && reply.hasSuffix("the leader cannot reach {S3}"), "\(reply)")
+    }
+    #expect(try cluster.ask(1, "RAFT REMOVE 3") == "done, the voters are {S1, S2}")
+  }
+
+  @Test("the leader accepts a removal after which a majority is still reachable")
+  func safeRemoval() throws {
+    let cluster = try TestCluster.onTestClock(of: 5)
+    _ = try cluster.ask(leader: 1, "SET a 1")
+    try cluster.awaitReplication()
+    cluster.kill(5)
+    try cluster.awaitLogLine("S1 lost its connection to S5")
+    #expect(try cluster.ask(1, "RAFT REMOVE 2") == "done, the voters are {S1, S3, S4, S5}")
+  }
+}

@@ -1,0 +1,72 @@
+import TestTraits
+import Testing
+import Vocabulary
+
+@testable import Cluster
+
+/// `processes.py` tests the signals that start a handover.
+@Suite("Handing over leadership before a stop", .deadline, .serialized, .blocking)
+struct HandoverTests {
+  /// Runs the steps of `handOverLeadership`, whose own loop would keep the other servers from running, and then stops
+  /// the server.
+  private func stop(_ id: ServerID, in cluster: TestCluster) throws {
+    let node = try #require(cluster.nodes[id])
+    var pending = node.servers.filter { $0.server.status.isLeader }
+    try cluster.run(
+      until: {
+        pending = pending.filter(node.continueHandover)
+        return pending.isEmpty
+      }, "the handover")
+    cluster.kill(id)
+  }
+
+  @Test("every group has a new leader when the server stops")
+  func allGroups() throws {
+    let cluster = try TestCluster.onTestClock(of: 3, groups: 6)
+    try cluster.run(until: { cluster.nodes.values.allSatisfy { (0..<6).allSatisfy($0.hasLeader) } }, "six leaders")
+    try stop(try #require(cluster.leader), in: cluster)
+    #expect(cluster.nodes.values.flatMap(\.servers).count { $0.server.status.isLeader } == 6)
+  }
+
+  @Test("the successor is a server that is running")
+  func deadFollower() throws {
+    let cluster = try TestCluster.onTestClock(of: 5)
+    _ = try cluster.ask(leader: 1, "INCR n")
+    try cluster.awaitReplication()
+    cluster.kill(2)
+    try cluster.awaitLogLine("S1 lost its connection to S2")
+    try stop(1, in: cluster)
+    #expect(cluster.leader != nil && !cluster.logLines.contains("S1 is transferring leadership to S2"))
+    #expect(try cluster.ask(3, "INCR n") == ":2")
+  }
+
+  @Test("if the successor does not take over, the leader tries the other voter", arguments: [2, 3] as [ServerID])
+  func unusableFollower(unusable: ServerID) throws {
+    let cluster = try TestCluster.onTestClock(of: 3)
+    _ = try cluster.ask(leader: 1, "INCR n")
+    try cluster.awaitReplication()
+    // A server in quarantine stays connected, but ignores TimeoutNow.
+    cluster.nodes[unusable]?.servers[0].quarantine = Quarantine(NodeConfiguration.settings)
+    try stop(1, in: cluster)
+    #expect(cluster.leader != nil && cluster.leader != unusable)
+  }
+
+  @Test("a leader without a successor does not wait", arguments: [1, 3])
+  func noSuccessor(count: Int) throws {
+    let cluster = try TestCluster.onTestClock(of: count)
+    _ = try cluster.ask(leader: 1, "INCR n")
+    for id in cluster.servers where id != 1 { cluster.kill(id) }
+    try cluster.run(turns: 3)
+    let node = try #require(cluster.nodes[1])
+    #expect(node.server.status.isLeader && !node.continueHandover(of: node.servers[0]))
+  }
+
+  @Test("a leader gives up if its successor does not respond")
+  func silentSuccessor() throws {
+    let cluster = try TestCluster.onTestClock(of: 3)
+    _ = try cluster.ask(leader: 1, "INCR n")
+    try cluster.awaitReplication()
+    try cluster.nodes[1]?.handOverLeadership()
+    #expect(cluster.logLines.last == "warning: S1 could not hand over its leadership in time")
+  }
+}
