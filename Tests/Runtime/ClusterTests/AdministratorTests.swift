@@ -26,7 +26,8 @@ struct AdministratorTests {
     #expect(try run("remove", "\(leader.number)") == .done("done, the voters are \(ServerSet(others))\n"))
     #expect(try run("remove", "9") == .problem(.failed("S9 is not a voter")))
     // What is about one server is not for the next one.
-    #expect(try run("snapshot") == .problem(.environment("no response from \(addresses[0])")))
+    let failure = "no response from \(addresses[0]) (at \(addresses[0]): Connection refused)"
+    #expect(try run("snapshot") == .problem(.environment(failure)))
   }
 
   @Test("a change without an active quorum is worth retrying")
@@ -37,7 +38,7 @@ struct AdministratorTests {
     cluster.kill(first)
     let survivor = try #require(cluster.servers.first { $0 != first })
     #expect(try cluster.ask(survivor, "SET a 2") == "+OK")
-    let reason = "no voter or no active quorum would be left"
+    let reason = "no voter or no active quorum would be left: the leader cannot reach {\(first)}"
     #expect(try cluster.ask(survivor, "RAFT REMOVE \(survivor.number)") == "-TRYAGAIN \(reason)")
     #expect(try cluster.adminCommand(survivor, "REMOVE \(first.number)").contains("done"))
     #expect(try cluster.ask(survivor, "SET a 3") == "+OK")

@@ -196,7 +196,7 @@ struct ClusterTests {
       JSONSerialization.jsonObject(with: Data(page("/status.json").utf8)) as? [String: Any])
     #expect(json["leader"] as? String == "\(leader)" && (json["match_index"] as? [String: Int])?.count == 2)
     #expect(try page("/metrics").contains("raft_is_leader{cluster=\"test\",server=\"\(leader)\",group=\"0\"} 1\n"))
-    #expect(try page("/other").contains("Try /, /status.json or /metrics."))
+    #expect(try page("/other").contains("Try /, /status.json, /metrics or /health."))
     #expect(try page("/metrics").contains("role=\"leader\",leader=\"\(leader)\",configuration=\"{S1, S2, S3}\""))
   }
 

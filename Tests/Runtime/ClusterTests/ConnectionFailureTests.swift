@@ -22,6 +22,20 @@ struct ConnectionFailureTests {
     #expect(cluster.logLines.count { $0 == line } == 2)
   }
 
+  @Test("a server reconnects to a restarted peer without waiting for its backoff")
+  func restartedPeer() throws {
+    let clock = TestClock()
+    let cluster = try TestCluster(of: 2, clock: clock, starts: false)
+    try cluster.start(1)
+    for _ in 1...10 {
+      clock.advance(by: .seconds(1))
+      try cluster.run(turns: 3)
+    }
+    clock.advance(by: .milliseconds(20))
+    try cluster.start(2)
+    try cluster.awaitLogLine("S1 connected to S2")
+  }
+
   @Test("a cluster on loopback draws no warning about its addresses")
   func loopback() throws {
     let cluster = try TestCluster.onTestClock(of: 3)

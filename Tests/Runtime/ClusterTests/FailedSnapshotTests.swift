@@ -88,6 +88,33 @@ struct FailedSnapshotTests {
     #expect(clients.count { $0.takeReply().hasPrefix("-OOM") } == 8)
   }
 
+  @Test("a log does not grow while a snapshot is using the reserve", arguments: [1, 2] as [ServerID])
+  func sharedReserve(id: ServerID) throws {
+    let blocking = BlockingDisk()
+    var calls = blocking.calls
+    calls.space = disk.calls.space
+    let cluster = try TestCluster(
+      of: 3, on: id == 1 ? [calls] : [.posix, calls], clock: clock, tick: .milliseconds(10))
+    defer { withExtendedLifetime(cluster) { blocking.release() } }
+    #expect(try cluster.ask(leader: 1, "SET n 0") == "+OK")
+    cluster.nodes[id]?.execute(.snapshot, in: 0, from: 1)
+    try cluster.run(until: { blocking.isBlocked }, "the snapshot to begin")
+    #expect(try cluster.ask(3, "INCR n") == ":1")
+    try cluster.awaitReplication()
+
+    disk.free = 1 << 25
+    let last = cluster.nodes[id]?.server.status.last
+    let client = try cluster.connect(to: 3)
+    client.send("INCR n")
+    _ = client.receive()
+    try cluster.run(turns: 50)
+    #expect(cluster.nodes[id]?.server.status.last == last)
+    blocking.release()
+    try cluster.run(until: { client.receive() > 0 }, "the write")
+    #expect(client.takeReply() == ":2")
+    try cluster.awaitReplication()
+  }
+
   @Test("a follower that cannot store a snapshot keeps running, causes no election, and installs one later")
   func installation() throws {
     let cluster = try TestCluster(of: 3, on: [.posix, .posix, disk.calls], clock: clock, tick: .milliseconds(10))

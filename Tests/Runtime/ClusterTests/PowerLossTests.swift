@@ -227,7 +227,8 @@ private final class OtherServer {
         try server.run {
           connection.flush()
           try receive()
-          return received.count > number
+          // A snapshot that cannot be stored is not answered.
+          return received.count > number || server.node.servers[0].snapshots.failure != nil
         }
       }
     } catch is ClusterFailure {

@@ -36,7 +36,7 @@ public struct Administrator {
         failures.append("at \(candidate): \(error)")
       }
     }
-    throw ClusterFailure("cannot open a connection to \(address) (\(failures.joined(separator: "; ")))")
+    throw ClusterFailure("no response from \(address) (\(failures.joined(separator: "; ")))")
   }
 
   /// Executes an admin command on a cluster. `arguments` are the arguments of `RAFT`, such as `["ADD", "4"]`.
@@ -84,7 +84,7 @@ public struct Administrator {
         do {
           let server = try Administrator(at: address, password: password, timeout: AdminCall.resultTimeout)
           step = try server.attempt(&call, arguments, in: group)
-        } catch { failures.append("\n  \(error)") }
+        } catch { failures.append("\(error)") }
         if case .end(let result)? = step { return result }
         guard let retryReason = call.retryReason else { continue }
         guard MonotonicInstant.now < deadline else { return call.resultAtDeadline }
@@ -92,10 +92,7 @@ public struct Administrator {
         if case .retry(let delay)? = step { sleep(for: delay) } else { sleep(for: AdminCall.retryInterval) }
       }
       // If no server has ever responded, the addresses are probably wrong.
-      guard call.retryReason != nil else {
-        throw ClusterFailure(
-          "no response from \(addresses.map(\.description).joined(separator: ", "))\(failures.joined())")
-      }
+      guard call.retryReason != nil else { throw ClusterFailure(failures.joined(separator: "\n")) }
     }
   }
 

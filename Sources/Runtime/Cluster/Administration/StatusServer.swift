@@ -82,7 +82,7 @@ struct StatusServer {
 
   /// Sends the response if the request headers are complete. Returns whether it sent a response.
   private func respond(_ connection: Connection, _ source: Source) -> Bool {
-    let input = connection.input.drop { $0 == 0x0D || $0 == 0x0A }
+    let input = connection.input.prefix(Self.maxRequestLength).drop { $0 == 0x0D || $0 == 0x0A }
     let lines = input.split(separator: 0x0A, omittingEmptySubsequences: false)
     let isComplete = lines.dropLast().contains { $0.isEmpty || $0.elementsEqual([0x0D]) }
     guard isComplete || connection.input.count >= Self.maxRequestLength else { return false }

@@ -7,9 +7,15 @@ extension Node {
   /// The bytes by which the backlogs of all groups together may grow.
   private static var maxBacklogGrowth: Int { 1 << 25 }
 
+  /// Whether the logs must not grow, because a snapshot needs the disk's reserve. It returns the space when it ends.
+  var isWaitingForSpace: Bool {
+    servers.contains { $0.snapshots.job != nil } && disk.space.map { $0.free < $0.reserve } == true
+  }
+
   /// Decides which servers decline the messages that are waiting for them.
   func applyBackpressure() {
     let growth = servers.reduce(0) { $0 + ($1.hasWork ? $1.backlog.growth : 0) }
+    let isWaitingForSpace = isWaitingForSpace
     for hosted in servers where !hosted.messages.isEmpty {
       if let retry = hosted.snapshots.installationRetry, retry <= configuration.now() {
         hosted.snapshots.installationRetry = nil
@@ -17,8 +23,8 @@ extension Node {
       // The leader will resend a whole window, so wait until there is room for one, unless the quorum is waiting.
       let wasFull = hosted.backlog.isFull
       let limit = wasFull && !hosted.isNeededForQuorum ? Self.maxBacklogGrowth / 2 : Self.maxBacklogGrowth
-      hosted.backlog.isFull = hosted.hasWork && growth > limit
-      guard hosted.backlog.isFull, !wasFull else { continue }
+      hosted.backlog.isFull = isWaitingForSpace || (hosted.hasWork && growth > limit)
+      guard hosted.backlog.isFull, !wasFull, !isWaitingForSpace else { continue }
       log("\(name(of: hosted)) is declining new entries until it has applied more of its backlog", topic: .backlog)
     }
   }

@@ -310,7 +310,7 @@ public final class Node<Server: ProcessServer> {
       dispatchClientRequests()
       if network.isCheckingRestore { for hosted in servers { hosted.requests = [] } }
       try saveRecord()
-      for hosted in servers { hosted.handleRequests() }
+      if !isWaitingForSpace { for hosted in servers { hosted.handleRequests() } }
       if .now >= end { fireHeartbeats() }
       try performEffects()
     } while (clients.hasWork && .now < end) || servers.contains { !$0.effects.isEmpty }

@@ -370,6 +370,7 @@ final class NodeNetwork {
     servers[sender]?.close()
     inbound[index].sender = .server(sender)
     servers[sender] = connection
+    peers[sender]?.skipBackoff()
     connection.retainBuffers()
     connection.socket.setUserTimeout(to: Peer.maxSilence)
   }

@@ -107,6 +107,9 @@ final class Peer {
     return latestAttempt + (isConnected ? Self.greetingTimeout : Self.connectTimeout)
   }
 
+  /// Makes the next attempt due soon, because the server has connected to this one and is therefore up.
+  func skipBackoff() { nextAttempt = min(nextAttempt, latestAttempt + Self.minBackoff) }
+
   /// Starts a connection attempt if one is due. Returns nil if there is nothing to report.
   @discardableResult
   func connect(at now: MonotonicInstant) -> Attempt? {

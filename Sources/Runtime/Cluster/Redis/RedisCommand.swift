@@ -178,8 +178,7 @@ extension RedisCommand {
   static func config(_ arguments: [[UInt8]]) -> RedisCommand {
     guard arguments[0].keyword == "GET" else { return .unknown("subcommand", arguments[0]) }
     guard arguments.count > 1 else { return .rejected(arityError("CONFIG|GET")) }
-    let names = Set(arguments.dropFirst().map(\.keyword))
-    return .parameters(names)
+    return .parameters(Set(arguments.dropFirst().map(\.keyword)))
   }
 
   /// The Redis version that the replies imitate. Client libraries choose commands by it.

@@ -323,9 +323,8 @@ final class RedisSession {
     if let name { self.name = name.isEmpty ? nil : name }
     return .map([
       .text("server"), .text("raft"), .text("version"), .text(RedisCommand.redisVersion), .text("proto"),
-      .integer(self.version),
-      .text("id"), .integer(id.number), .text("mode"), .text("standalone"), .text("role"), .text("master"),
-      .text("modules"), .array([]),
+      .integer(self.version), .text("id"), .integer(id.number), .text("mode"), .text("standalone"), .text("role"),
+      .text("master"), .text("modules"), .array([]),
     ])
   }
 }

@@ -63,7 +63,7 @@ extension HostedServer {
     let received = snapshots.incoming?.isComplete == true ? snapshots.incoming.take() : nil
     snapshots.logBytes = 0
     snapshots.storeSize = received == nil ? storeSize : nil
-    snapshots.reclaimableBytes = 0
+    snapshots.savings = 0
     if received == nil {
       snapshots.isDue = false
       snapshots.lastStart = server.status.commitIndex

@@ -13,18 +13,17 @@ extension Node {
       let state = clients.isDiskFull ? "warning: \(configuration.id) is" : "\(configuration.id) is no longer"
       log("\(state) low on disk space: \(space.free) bytes are free in \(configuration.folder)", topic: .diskSpace)
     }
-    for hosted in servers where hosted.snapshots.unmeasuredBytes > 0 { hosted.measureReclaimableBytes() }
+    for hosted in servers where hosted.snapshots.unmeasuredBytes > 0 { hosted.measureSavings() }
     // The replicas of a typed service take their snapshots at the same entry, in order to compare them.
     guard let interval = configuration.settings.snapshots.interval, configuration.service != .typed else { return }
     // A single group keeps the lesson's trigger, which comes first unless data is deleted. Several groups get half an
     // interval, because a restart briefly holds both the journals and the entries.
     let budget = min(servers.count > 1 ? interval / 2 : min(interval, .max / 2) * 2, (space?.free ?? .max) / 2)
     let groups = servers.filter { $0.snapshots.isAutomatic && !$0.snapshots.isDue && $0.snapshots.job == nil }
-    var total = groups.reduce(0) { $0 + $1.snapshots.reclaimableBytes }
+    var total = groups.reduce(0) { $0 + $1.snapshots.savings }
     guard total > budget else { return }
-    for hosted in groups.sorted(by: { $0.snapshots.reclaimableBytes > $1.snapshots.reclaimableBytes })
-    where total > budget {
-      total -= hosted.snapshots.reclaimableBytes
+    for hosted in groups.sorted(by: { $0.snapshots.savings > $1.snapshots.savings }) where total > budget {
+      total -= hosted.snapshots.savings
       hosted.snapshots.request()
     }
   }
@@ -36,11 +35,11 @@ extension HostedServer {
 
   /// Measures what a snapshot would free: the applied entries, and the deleted data in the latest snapshot. It counts
   /// only if it is at least as much as the snapshot would write, which keeps the cost per entry constant (lesson 4).
-  fileprivate func measureReclaimableBytes() {
+  fileprivate func measureSavings() {
     let snapshotSize = server.persistent.snapshot?.data.count ?? 0
     let deleted = storeSize.map { max(0, (snapshots.storeSize ?? snapshotSize) - $0) } ?? 0
     let bytes = snapshots.logBytes + deleted
-    snapshots.reclaimableBytes = bytes >= snapshotSize - deleted ? bytes : 0
+    snapshots.savings = bytes >= snapshotSize - deleted ? bytes : 0
     snapshots.unmeasuredBytes = 0
   }
 }

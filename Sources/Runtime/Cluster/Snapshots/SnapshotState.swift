@@ -16,8 +16,8 @@ struct SnapshotState<Server: ProcessServer> {
   /// The bytes of entries applied since the latest snapshot began, and the size of the key-value store at that time.
   var logBytes = 0
   var storeSize: Int?
-  /// What a new snapshot would free, as of the latest measurement, and the bytes of entries applied since then.
-  var reclaimableBytes = 0
+  /// The bytes that a new snapshot would free, when last measured, and the bytes of entries applied since then.
+  var savings = 0
   var unmeasuredBytes = 0
   var incoming: SnapshotChunkBuffer?
   var progress: InstallationProgress?
