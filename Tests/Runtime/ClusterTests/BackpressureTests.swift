@@ -34,9 +34,7 @@ struct BackpressureTests {
 
   @Test("the quorum commits without a follower that declines, and the follower catches up without an election")
   func quorum() throws {
-    let cluster = try TestCluster.onTestClock(of: 3)
-    _ = try cluster.ask(leader: 1, "SET n 0")
-    try cluster.awaitReplication()
+    let cluster = try TestCluster.ledByS1(of: 3)
     let before = try #require(cluster.nodes[3]).server.status
     let client = try cluster.connect(to: 1)
     for number in 1...10 {
@@ -51,9 +49,7 @@ struct BackpressureTests {
 
   @Test("a leader whose only follower declines keeps its leadership, and commits once there is room")
   func neededFollower() throws {
-    let cluster = try TestCluster.onTestClock(of: 3)
-    _ = try cluster.ask(leader: 1, "SET n 0")
-    try cluster.awaitReplication()
+    let cluster = try TestCluster.ledByS1(of: 3)
     cluster.kill(2)
     let term = cluster.nodes[1]?.server.status.term
     let client = try cluster.connect(to: 1)

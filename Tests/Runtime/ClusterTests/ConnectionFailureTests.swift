@@ -45,9 +45,7 @@ struct ConnectionFailureTests {
 
   @Test("the leader postpones a removal that would leave it dependent on a server that has just died")
   func removal() throws {
-    let cluster = try TestCluster.onTestClock(of: 3)
-    _ = try cluster.ask(leader: 1, "SET a 1")
-    try cluster.awaitReplication()
+    let cluster = try TestCluster.ledByS1(of: 3)
     cluster.kill(3)
     try cluster.awaitLogLine("S1 lost its connection to S3")
     for command in ["REMOVE 2", "REMOVE 1", "REPLACE 1 3"] {
@@ -59,9 +57,7 @@ struct ConnectionFailureTests {
 
   @Test("the leader accepts a removal after which a majority is still reachable")
   func safeRemoval() throws {
-    let cluster = try TestCluster.onTestClock(of: 5)
-    _ = try cluster.ask(leader: 1, "SET a 1")
-    try cluster.awaitReplication()
+    let cluster = try TestCluster.ledByS1(of: 5)
     cluster.kill(5)
     try cluster.awaitLogLine("S1 lost its connection to S5")
     #expect(try cluster.ask(1, "RAFT REMOVE 2") == "done, the voters are {S1, S3, S4, S5}")

@@ -30,21 +30,17 @@ struct HandoverTests {
 
   @Test("the successor is a server that is running")
   func deadFollower() throws {
-    let cluster = try TestCluster.onTestClock(of: 5)
-    _ = try cluster.ask(leader: 1, "INCR n")
-    try cluster.awaitReplication()
+    let cluster = try TestCluster.ledByS1(of: 5)
     cluster.kill(2)
     try cluster.awaitLogLine("S1 lost its connection to S2")
     try stop(1, in: cluster)
     #expect(cluster.leader != nil && !cluster.logLines.contains("S1 is transferring leadership to S2"))
-    #expect(try cluster.ask(3, "INCR n") == ":2")
+    #expect(try cluster.ask(3, "INCR n") == ":1")
   }
 
   @Test("if the successor does not take over, the leader tries the other voter", arguments: [2, 3] as [ServerID])
   func unusableFollower(unusable: ServerID) throws {
-    let cluster = try TestCluster.onTestClock(of: 3)
-    _ = try cluster.ask(leader: 1, "INCR n")
-    try cluster.awaitReplication()
+    let cluster = try TestCluster.ledByS1(of: 3)
     // A server in quarantine stays connected, but ignores TimeoutNow.
     cluster.nodes[unusable]?.servers[0].quarantine = Quarantine(NodeConfiguration.settings)
     try stop(1, in: cluster)
@@ -53,8 +49,7 @@ struct HandoverTests {
 
   @Test("a leader without a successor does not wait", arguments: [1, 3])
   func noSuccessor(count: Int) throws {
-    let cluster = try TestCluster.onTestClock(of: count)
-    _ = try cluster.ask(leader: 1, "INCR n")
+    let cluster = try TestCluster.ledByS1(of: count)
     for id in cluster.servers where id != 1 { cluster.kill(id) }
     try cluster.run(turns: 3)
     let node = try #require(cluster.nodes[1])
@@ -63,9 +58,7 @@ struct HandoverTests {
 
   @Test("a leader gives up if its successor does not respond")
   func silentSuccessor() throws {
-    let cluster = try TestCluster.onTestClock(of: 3)
-    _ = try cluster.ask(leader: 1, "INCR n")
-    try cluster.awaitReplication()
+    let cluster = try TestCluster.ledByS1(of: 3)
     try cluster.nodes[1]?.handOverLeadership()
     #expect(cluster.logLines.last == "warning: S1 could not hand over its leadership in time")
   }

@@ -12,9 +12,7 @@ struct NoLeaderTests {
 
   @Test("only /health fails, on a former leader and on a follower", arguments: [1, 2] as [ServerID])
   func health(survivor: ServerID) throws {
-    let cluster = try TestCluster.onTestClock(of: 3)
-    _ = try cluster.ask(leader: 1, "SET a 1")
-    try cluster.awaitReplication()
+    let cluster = try TestCluster.ledByS1(of: 3)
     for id in cluster.servers { #expect(try statusCode("/health", of: id, in: cluster) == 200) }
 
     let others = cluster.servers.subtracting([survivor])

@@ -11,6 +11,14 @@ extension TestCluster {
     try TestCluster(of: count, groups: groups, clock: TestClock(), tick: .milliseconds(10), starts: starts)
   }
 
+  /// A cluster on a test clock that S1 leads, with the same log on every server.
+  static func ledByS1(of count: Int) throws -> TestCluster {
+    let cluster = try onTestClock(of: count)
+    _ = try cluster.ask(leader: 1, "SET n 0")
+    try cluster.awaitReplication()
+    return cluster
+  }
+
   func backup(of id: ServerID) -> URL { folder(of: id).appendingPathExtension("backup") }
 
   func backUp(_ id: ServerID) throws { try Self.copy(folder(of: id), to: backup(of: id)) }
