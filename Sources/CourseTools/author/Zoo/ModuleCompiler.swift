@@ -148,7 +148,9 @@ extension ModuleCompiler {
   private mutating func command(for source: String, of module: CompilePlan.Module) throws -> [String] {
     if let cached = commands[source] { return cached }
     let list = folder.appending(path: "commands.txt")
-    let arguments = module.settings + ["-c", "-driver-print-jobs"] + module.sources
+    // Above 128 files, the driver would list them in a temporary file, in which an edited copy cannot be substituted.
+    let query = ["-c", "-driver-print-jobs", "-driver-filelist-threshold", "1000000"]
+    let arguments = module.settings + query + module.sources
     _ = try ChildProcess(program: URL(filePath: module.command[0]), arguments: arguments, output: .stdoutFile(list))
       .run()
     for line in ((try? String(contentsOf: list, encoding: .utf8)) ?? "").lines {
