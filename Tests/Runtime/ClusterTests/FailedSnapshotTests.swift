@@ -115,6 +115,29 @@ struct FailedSnapshotTests {
     try cluster.awaitReplication()
   }
 
+  @Test("a log also waits until a finished snapshot has freed its space")
+  func slowDeletion() throws {
+    let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
+    let node = try #require(cluster.nodes[1])
+    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+    node.execute(.snapshot, in: 0, from: 1)
+    node.beginSnapshotWork()
+    // The old journal is deleted on the same queue, after this block.
+    let gate = DispatchSemaphore(value: 0)
+    node.snapshotQueue.async { gate.wait() }
+    defer { withExtendedLifetime(cluster) { _ = gate.signal() } }
+    try cluster.run(until: { node.servers[0].snapshots.job == nil }, "the snapshot to end")
+
+    disk.free = 1 << 25
+    let client = try cluster.connect(to: 1)
+    client.sendWithoutReading("DEL a", times: 1)
+    try cluster.run(turns: 50)
+    #expect(client.receive() == 0)
+    gate.signal()
+    try cluster.run(until: { client.receive() > 0 }, "the deletion")
+    #expect(client.takeReply() == ":1")
+  }
+
   @Test("a follower that cannot store a snapshot keeps running, causes no election, and installs one later")
   func installation() throws {
     let cluster = try TestCluster(of: 3, on: [.posix, .posix, disk.calls], clock: clock, tick: .milliseconds(10))

@@ -56,6 +56,20 @@ struct HandoverTests {
     #expect(node.server.status.isLeader && !node.continueHandover(of: node.servers[0]))
   }
 
+  @Test("a leader that has stepped down does not wait for servers that have stopped too")
+  func wholeCluster() throws {
+    let cluster = try TestCluster.ledByS1(of: 2)
+    let node = try #require(cluster.nodes[1])
+    #expect(node.continueHandover(of: node.servers[0]))
+    try node.turn(waitingAtMost: .zero)
+    while cluster.nodes[2]?.server.status.term == node.server.status.term { try cluster.nodes[2]?.turn() }
+    while node.server.status.isLeader { try node.turn() }
+    #expect(node.continueHandover(of: node.servers[0]))
+    cluster.kill(2)
+    try cluster.awaitLogLine("S1 lost its connection to S2")
+    #expect(!node.continueHandover(of: node.servers[0]))
+  }
+
   @Test("a leader gives up if its successor does not respond")
   func silentSuccessor() throws {
     let cluster = try TestCluster.ledByS1(of: 3)

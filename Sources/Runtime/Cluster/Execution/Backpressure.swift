@@ -7,9 +7,9 @@ extension Node {
   /// The bytes by which the backlogs of all groups together may grow.
   private static var maxBacklogGrowth: Int { 1 << 25 }
 
-  /// Whether the logs must not grow, because a snapshot needs the disk's reserve. It returns the space when it ends.
+  /// Whether the logs must not grow, because a snapshot needs the disk's reserve. That space is freed when it ends.
   var isWaitingForSpace: Bool {
-    servers.contains { $0.snapshots.job != nil } && disk.space.map { $0.free < $0.reserve } == true
+    servers.contains { $0.snapshots.unreleasedJob != nil } && disk.space.map { $0.free < $0.reserve } == true
   }
 
   /// Decides which servers decline the messages that are waiting for them.
@@ -34,9 +34,7 @@ extension HostedServer {
   /// Whether a waiting request shows that the leader has committed nothing without this server.
   fileprivate var isNeededForQuorum: Bool {
     guard let last = durable?.last.index else { return false }
-    return messages.contains {
-      if case .appendEntries(let request) = $0.0 { request.commitIndex <= last } else { false }
-    }
+    return messages.contains { if case .appendEntries(let sent) = $0.0 { sent.commitIndex <= last } else { false } }
   }
 
   /// Passes a leader's request to the server without its data, so that the server keeps following that leader. Returns

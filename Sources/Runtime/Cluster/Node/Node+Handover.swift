@@ -17,8 +17,8 @@ extension Node {
   /// Starts a transfer unless one is in progress. Returns false if there is nothing to wait for.
   func continueHandover(of hosted: HostedServer<Server>) -> Bool {
     let status = hosted.server.status
-    // The successor may need this server's vote.
-    guard status.isLeader else { return status.role.followed == nil }
+    // The successor may need this server's vote, unless the other servers are stopping too.
+    guard status.isLeader else { return status.role.followed == nil && network.reachable.count > 1 }
     // Even a voter that is behind or busy is better than an election timeout.
     let voters = hosted.server.configuration.voters.intersection(network.reachable)
     let fallback = status.followers.filter { voters.contains($0.id) }.max { $0.matchIndex < $1.matchIndex }

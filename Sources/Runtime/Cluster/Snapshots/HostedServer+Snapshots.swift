@@ -71,6 +71,7 @@ extension HostedServer {
     snapshots.hasWritten = false
     snapshots.tail = nil
     snapshots.job = BackgroundSnapshot(installing: received, of: server, in: group, on: disk, by: queue)
+    snapshots.unreleasedJob = snapshots.job
   }
 
   // MARK: Finishing

@@ -23,6 +23,8 @@ struct SnapshotState<Server: ProcessServer> {
   var progress: InstallationProgress?
   /// The work in progress on the background thread.
   var job: BackgroundSnapshot<Server>?
+  /// The latest job, until it has also deleted the journal that is no longer needed.
+  weak var unreleasedJob: BackgroundSnapshot<Server>?
   /// When that job began, and the age at which it is next reported as slow.
   var jobTime: (start: MonotonicInstant, limit: Duration)?
   /// The progress of that job's journal, once the event loop is adding the entries.
@@ -49,8 +51,7 @@ struct SnapshotState<Server: ProcessServer> {
     isDue = isDue || job?.isInstalling == false
     job = nil
     // The advice is meant for errors that stop the server.
-    failure = error.description.replacing(" and restart the server", with: "")
-      .replacing(", then restart the server", with: "")
+    failure = error.description.replacing(/( and|, then) restart the server/, with: "")
   }
 
   /// Requests a snapshot, unless one is already being taken.
