@@ -1,8 +1,8 @@
 import Console
 import Foundation
 
-/// The root folder of the package, with access to its files by relative path.
-package struct Checkout: Sendable {
+/// The root folder of the course, of a student repository, or of a copy of either.
+package struct Checkout: FolderProtocol {
   package let root: URL
 
   package init(root: URL) { self.root = root }
@@ -26,114 +26,9 @@ package struct Checkout: Sendable {
     (try? text(of: "Package.swift"))?.replacing(".package(name:", with: "").contains("name: \"RaftLabs\"") ?? false
   }
 
-  package func url(_ path: String) -> URL { root.appending(path: path) }
-
-  package func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: url(path).path) }
-
-  package func isFolder(_ path: String) -> Bool {
-    var folder = ObjCBool(false)
-    return FileManager.default.fileExists(atPath: url(path).path, isDirectory: &folder) && folder.boolValue
-  }
-
-  private func isFile(_ path: String) -> Bool { exists(path) && !isFolder(path) }
-}
-
-// MARK: Reading
-
-extension Checkout {
-  /// Reads a text file and converts CRLF line endings, which git and editors on Windows may write, to LF.
-  package func text(of path: String) throws -> String {
-    try reading(path) { try String(contentsOf: url(path), encoding: .utf8) }.withLineFeeds
-  }
-
-  package func bytes(of path: String) throws -> [UInt8] { try reading(path) { Array(try Data(contentsOf: url(path))) } }
-
-  private func reading<Contents>(_ path: String, _ read: () throws -> Contents) throws -> Contents {
-    do {
-      return try read()
-    } catch {
-      throw CommandError.environment("cannot read \(path): \(error.localizedDescription)")
-    }
-  }
-
-  /// Everything below a folder, including folders and hidden files, in alphabetical order, relative to the folder.
-  package func entries(in folder: String) -> [String] {
-    let all = (try? FileManager.default.subpathsOfDirectory(atPath: url(folder).path)) ?? []
-    return all.filter { !$0.hasSuffix(".DS_Store") }.sorted()
-  }
-
-  /// The files below a folder whose names have a suffix, in alphabetical order, relative to the folder.
-  ///
-  /// Like SwiftPM, it skips hidden files and broken links, such as Emacs's lock `.#Election.swift`.
-  package func files(in folder: String, endingIn suffix: String) -> [String] {
-    entries(in: folder).filter { name in
-      name.hasSuffix(suffix) && !name.hasPrefix(".") && !name.contains("/.") && isFile("\(folder)/\(name)")
-    }
-  }
-
-  /// The files below a folder, relative to the checkout, without editors' lock, swap and backup files.
-  package func files(below folder: String) -> [String] {
-    entries(in: folder).map { folder.isEmpty ? $0 : "\(folder)/\($0)" }.filter { isFile($0) && !Self.isEditorFile($0) }
-  }
-
-  private static func isEditorFile(_ path: String) -> Bool {
-    let name = path.split(separator: "/").last ?? ""
-    return [".#", "._"].contains(where: name.hasPrefix)
-      || ["~", "#", ".swp", ".swo", ".swn", ".kate-swp", ".bak", ".orig", ".save"].contains(where: name.hasSuffix)
-  }
-
-  /// The Swift files of a folder with their texts, by their paths in the checkout.
-  package func sources(in folder: String) throws -> [(path: String, text: String)] {
-    try files(in: folder, endingIn: ".swift").map { ("\(folder)/\($0)", try text(of: "\(folder)/\($0)")) }
-  }
-}
-
-// MARK: Writing
-
-extension Checkout {
-  package func write(_ text: String, to path: String) throws {
-    do {
-      try FileManager.default.createDirectory(
-        at: url(path).deletingLastPathComponent(), withIntermediateDirectories: true)
-      try Data(text.utf8).write(to: url(path), options: .atomic)
-    } catch {
-      throw CommandError.environment("cannot write \(path): \(error.localizedDescription)")
-    }
-  }
-
-  /// Writes a file in a copy of the package, unless it already has this text.
-  ///
-  /// The build system can miss an edit made immediately after a build. The modification time is therefore set two
-  /// seconds ahead, which is later than both the end of any build and the previous edit.
-  package func writeIfChanged(_ text: String, to path: String) throws {
-    if exists(path), try self.text(of: path) == text { return }
-    try write(text, to: path)
-    do {
-      let date = Date(timeIntervalSinceNow: 2)
-      try FileManager.default.setAttributes([.modificationDate: date], ofItemAtPath: url(path).path)
-    } catch {
-      throw CommandError.environment("cannot set the modification time of \(path): \(error.localizedDescription)")
-    }
-  }
-
   /// The path of an unused folder for files that a command replaces. Git ignores it.
   package func newBackupFolder(named name: String) -> String {
     ".replaced/\(name)/\((1...).first { !exists(".replaced/\(name)/\($0)") } ?? 1)"
-  }
-
-  /// Creates a folder and its parents, and checks that it is writable.
-  package func makeFolder(_ path: String) throws -> URL {
-    let folder = url(path)
-    let name = path == "." ? root.path : path
-    do {
-      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    } catch {
-      throw CommandError.environment("cannot create the folder \(name): \(error.localizedDescription)")
-    }
-    guard FileManager.default.isWritableFile(atPath: folder.path) else {
-      throw CommandError.environment("the folder \(name) is not writable")
-    }
-    return folder
   }
 }
 

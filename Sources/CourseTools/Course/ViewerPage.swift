@@ -42,7 +42,7 @@ package struct ViewerPage {
 
   /// Writes the page, replacing any existing file.
   package func write(to file: URL, in checkout: Checkout) throws {
-    try Checkout(root: file.deletingLastPathComponent()).write(html(in: checkout), to: file.lastPathComponent)
+    try Folder(containing: file).write(html(in: checkout), to: file.lastPathComponent)
   }
 
   /// The viewer as separate files, for pages that do not inline it.

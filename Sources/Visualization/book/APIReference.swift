@@ -11,10 +11,10 @@ struct APIReference {
   let terminal: Terminal
 
   /// Builds the package and writes the reference into a subfolder of the site.
-  func write(into site: Checkout) throws {
+  func write(into site: Folder) throws {
     let work = FileManager.default.temporaryDirectory.appending(path: "reference-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: work) }
-    let symbols = try Checkout(root: work).makeFolder("symbols")
+    let symbols = try Folder(work).makeFolder("symbols")
     // Unlike `swift package`, this build discards stale products. The next step reports any compile error.
     let environment = ProcessInfo.processInfo.environment
     _ = try PackageBuild(of: checkout.root, in: BuildFolder(checkout.url(".build")), environment: environment)

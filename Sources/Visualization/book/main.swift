@@ -23,7 +23,7 @@ Program(name: "lab", help: help).run { commandLine, terminal in
     }
     let url = URL(fileURLWithPath: file)
     let picture = try ClusterPicture(in: context.checkout)
-    try Checkout(root: url.deletingLastPathComponent()).write(picture.svg, to: url.lastPathComponent)
+    try Folder(containing: url).write(picture.svg, to: url.lastPathComponent)
     try terminal.printLine("Wrote \(file).")
     return ExitCode(isSuccess: true)
   }
@@ -46,7 +46,7 @@ Program(name: "lab", help: help).run { commandLine, terminal in
   let links = SiteLinks(of: pages)
   for warning in links.warnings { terminal.printStatus(warning) }
   guard links.broken.isEmpty else { throw CommandError.failed(links.broken.joined(separator: "\n")) }
-  let site = Checkout(root: URL(fileURLWithPath: folder, isDirectory: true))
+  let site = Folder(URL(fileURLWithPath: folder, isDirectory: true))
   for page in pages { try site.write(page.html, to: page.name) }
   let count = pages.count { $0.name.hasSuffix(".html") }
   try terminal.printLine("Wrote \(count) pages. Open \(folder)/index.html in a browser.")

@@ -6,7 +6,8 @@ import Synchronization
 /// Runs `body` with a temporary checkout that contains these empty files.
 package func withCheckout<Result>(of files: [String], _ body: (Checkout) throws -> Result) throws -> Result {
   let root = FileManager.default.temporaryDirectory.appending(path: "checkout-\(UUID().uuidString)")
-  let checkout = Checkout(root: try Checkout(root: root).makeFolder("."))
+  let checkout = Checkout(root: root)
+  try checkout.create()
   defer { try? FileManager.default.removeItem(at: root) }
   for file in files { try checkout.write("", to: file) }
   return try body(checkout)

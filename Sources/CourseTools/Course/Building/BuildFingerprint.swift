@@ -60,7 +60,7 @@ struct BuildFingerprint {
   }
 
   private func record(_ files: [String: Data], for module: Module) throws {
-    _ = try Checkout(root: recordFile(of: module).deletingLastPathComponent()).makeFolder(".")
+    try Folder(containing: recordFile(of: module)).create()
     try JSONEncoder().encode(files).write(to: recordFile(of: module))
   }
 

@@ -75,7 +75,7 @@ extension BuildFolder {
 
   private var recordedProducts: URL? {
     guard let path = try? String(contentsOf: productsRecord, encoding: .utf8) else { return nil }
-    return Checkout(root: root).isFolder(path) ? root.appending(path: path) : nil
+    return Folder(root).isFolder(path) ? root.appending(path: path) : nil
   }
 
   /// Records the folder that holds the products, unless it is already known for this toolchain.
@@ -172,7 +172,7 @@ extension BuildFolder {
   }
 
   private func intermediateFiles(of module: String, endingIn suffix: String) -> [URL] {
-    intermediates(of: module).map(Checkout.init).flatMap { $0.files(in: "", endingIn: suffix).map($0.url) }
+    intermediates(of: module).map { Folder($0) }.flatMap { $0.files(in: "", endingIn: suffix).map($0.url) }
   }
 
   private static func contents(of folder: URL) -> [URL] {

@@ -51,7 +51,7 @@ package struct PackageBuild: Sendable {
   }
 
   private func attempt(_ arguments: [String], on terminal: Terminal) throws -> CompilerOutput? {
-    _ = try Checkout(root: folder.log.deletingLastPathComponent()).makeFolder(".")
+    try Folder(containing: folder.log).create()
     let child = ChildProcess(
       program: toolchain.swift, arguments: ["build"] + arguments + options + speedOptions, environment: environment,
       output: .file(folder.log))

@@ -19,7 +19,7 @@ package struct SuiteBuild: Sendable {
   /// The lessons that are built from `Labs/`, lowest first.
   package private(set) var own: [Lesson]
   /// The package that is built: the checkout itself, or a copy.
-  package let package: URL
+  package let package: Checkout
   package let folder: BuildFolder
   /// The folder for the suite's output files.
   package let scratch: URL
@@ -58,12 +58,12 @@ package struct SuiteBuild: Sendable {
   /// A build of a copy of the package, or of one grader executable in that copy. The grader and the zoo read object
   /// files and the build plan, so they use the native build system.
   package init(
-    ofCopy package: URL, lesson: Lesson, source: CodeSource = .reference, scratch: URL,
+    ofCopy package: Checkout, lesson: Lesson, source: CodeSource = .reference, scratch: URL,
     program: GradingProgram? = nil
   ) throws {
     // One judge runs the tests for all submissions, so it is worth its longer build.
     let folder = BuildFolder(scratch, configuration: program == .judge ? .release : .debug, system: .native)
-    try self.init(Checkout(root: package), lesson, source, folder, scratch: scratch, program: program)
+    try self.init(package, lesson, source, folder, scratch: scratch, program: program)
   }
 
   private init(
@@ -75,14 +75,14 @@ package struct SuiteBuild: Sendable {
     self.folder = folder
     self.scratch = scratch
     self.program = program
-    package = checkout.root
+    package = checkout
     own = checkout.ownLessons(for: lesson, source)
     suites = [lesson]
     toolchain = try Toolchain.find()
   }
 
   /// Whether this build tests a student's code in a checkout that also has the reference solution.
-  var canBeCompared: Bool { source.isOwn && Checkout(root: package).exists(lesson.sourceFolder) }
+  var canBeCompared: Bool { source.isOwn && package.exists(lesson.sourceFolder) }
 
   /// The module that contains the tests.
   var testTarget: String { isSearch ? "Search" : lesson.testTarget }
@@ -95,7 +95,7 @@ package struct SuiteBuild: Sendable {
     var environment = PackageBuild.inheritedEnvironment
     environment["RAFTLABS_MINE"] = own.map { "\($0.number)" }.joined(separator: ",")
     environment["RAFTLABS_SUITES"] = suites.map { "\($0.number)" }.joined(separator: ",")
-    let open = suites.filter { Checkout(root: package).form(of: $0, from: source) == .open }.map { "open-\($0.number)" }
+    let open = suites.filter { package.form(of: $0, from: source) == .open }.map { "open-\($0.number)" }
     let variant = [program?.rawValue, isSearch ? "search" : nil, source == .latest ? "latest-\(lesson.number)" : nil]
       .compactMap(\.self)
     let coverage = instrumented.map { "coverage-\($0.number)" }
@@ -108,7 +108,7 @@ package struct SuiteBuild: Sendable {
   }
 
   /// The options that the build and its tests share.
-  package var options: [String] { ["--package-path", package.path] + folder.options }
+  package var options: [String] { ["--package-path", package.root.path] + folder.options }
 }
 
 // MARK: Building
@@ -118,10 +118,10 @@ extension SuiteBuild {
   ///
   /// - Throws: a `CommandError`, if the build fails for any other reason.
   package func build(on terminal: Terminal) throws -> CompilerOutput? {
-    let build = try PackageBuild(of: package, in: folder, environment: environment)
+    let build = try PackageBuild(of: package.root, in: folder, environment: environment)
     let fingerprint = fingerprint
     return try FolderLock.withLock(folder.root, on: terminal) {
-      if source == .latest { try Checkout(root: package).stageLatestServer(for: lesson) }
+      if source == .latest { try package.stageLatestServer(for: lesson) }
       for _ in 1...2 {
         let sources = try fingerprint.sources()
         try fingerprint.discardAll(but: sources)
@@ -133,8 +133,8 @@ extension SuiteBuild {
         // In a copy of the package, a known bug may be in any module.
         if isShared {
           try output?.requireEvidence(
-            against: isReference ? suites.withPrerequisites : own, in: Checkout(root: package))
-          output?.locateUnmatchedBrace(in: Checkout(root: package))
+            against: isReference ? suites.withPrerequisites : own, in: package)
+          output?.locateUnmatchedBrace(in: package)
         }
         return output
       }
@@ -153,10 +153,9 @@ extension SuiteBuild {
   /// The fingerprint of the code that users edit between builds: the lessons, and their own tests.
   private var fingerprint: BuildFingerprint {
     let modules = suites.withPrerequisites.map(module)
-    let checkout = Checkout(root: package)
-    let hasOwnTests = isShared && (try? OwnTestFiles(of: lesson, in: checkout).hasTests) == true
+    let hasOwnTests = isShared && (try? OwnTestFiles(of: lesson, in: package).hasTests) == true
     let tests = hasOwnTests ? [BuildFingerprint.Module(name: lesson.testTarget, path: lesson.testFolder)] : []
-    return BuildFingerprint(package: checkout, folder: folder, modules: modules + tests)
+    return BuildFingerprint(package: package, folder: folder, modules: modules + tests)
   }
 
   private func module(of other: Lesson) -> BuildFingerprint.Module {
@@ -172,7 +171,7 @@ extension SuiteBuild {
   }
 
   private func recordWarnings(for sources: BuildFingerprint.Sources) throws {
-    lazy var log = CompilerOutput(contentsOf: folder.log, of: package.path)
+    lazy var log = CompilerOutput(contentsOf: folder.log, of: package.root.path)
     for cache in warningCaches { try cache.record(log, for: sources[cache.module] ?? [:]) }
   }
 
@@ -184,7 +183,7 @@ extension SuiteBuild {
     }
     guard isShared, let testProgram else { return }
     // A search is linked to the same path. A link of its own keeps this program from being replaced.
-    _ = try Checkout(root: testProgram.deletingLastPathComponent()).makeFolder(".")
+    try Folder(containing: testProgram).create()
     try? FileManager.default.removeItem(at: testProgram)
     let binary = folder.testBinary(of: testTarget)
     if link(binary.path, testProgram.path) != 0 { try FileManager.default.copyItem(at: binary, to: testProgram) }

@@ -26,7 +26,7 @@ struct WarningCache {
   func record(_ output: CompilerOutput, for sources: [String: Data]) throws {
     let all = Set(warnings + output.warnings.filter { $0.path.hasPrefix(module.path + "/") })
     let sorted = all.sorted { ($0.path, $0.line, $0.message) < ($1.path, $1.line, $1.message) }
-    _ = try Checkout(root: file.deletingLastPathComponent()).makeFolder(".")
+    try Folder(containing: file).create()
     try JSONEncoder().encode(Record(sources: sources, warnings: sorted)).write(to: file)
   }
 

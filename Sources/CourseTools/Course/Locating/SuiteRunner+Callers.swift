@@ -32,7 +32,7 @@ extension SuiteRunner {
       let symbols = try? JSONDecoder().decode([Symbol].self, from: Data(json.utf8))
     else { return [:] }
     let symbolsByAddress = Dictionary(uniqueKeysWithValues: zip(addresses, symbols))
-    let root = build.package.path + "/"
+    let root = build.package.root.path + "/"
     return stacks.reduce(into: [:]) { statements, stack in
       // As one expression, this takes the type checker seconds of a student's first build.
       let frames: [Symbol.Frame] = stack.addresses.flatMap { symbolsByAddress[$0]?.frames ?? [] }

@@ -6,7 +6,7 @@ extension SuiteRunner {
   /// Creates a runner for a finished build that may contain the student's own tests.
   package init(findingOwnTestsIn build: SuiteBuild, terminal: Terminal) throws {
     self.init(build: build, terminal: terminal)
-    let files = try OwnTestFiles(of: build.lesson, in: Checkout(root: build.package))
+    let files = try OwnTestFiles(of: build.lesson, in: build.package)
     guard files.hasTests else { return }
     let list = build.scratch.appending(path: "list.txt")
     let child = try build.launcher().child(
@@ -59,7 +59,7 @@ extension SuiteBuild {
     ownTestsAreOptional isOptional: Bool, on terminal: Terminal
   ) throws -> (errors: CompilerOutput?, ownTestErrors: CompilerOutput?) {
     guard let output = try build(on: terminal) else { return (nil, nil) }
-    let paths = try OwnTestFiles(of: lesson, in: Checkout(root: package)).paths
+    let paths = try OwnTestFiles(of: lesson, in: package).paths
     guard isOptional, !paths.isEmpty, output.files.allSatisfy({ $0.hasPrefix(lesson.testFolder + "/") }) else {
       return (output, nil)
     }

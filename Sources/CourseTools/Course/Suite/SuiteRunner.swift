@@ -157,7 +157,8 @@ package struct SuiteRunner: Sendable {
     let printed = Self.tail(of: output)
     var events = try text.events()
     if let records, let test = request.only {
-      events = try TestingRecords(records.text, of: build.package).events(of: test, around: events, output: printed)
+      events = try TestingRecords(records.text, of: build.package.root).events(
+        of: test, around: events, output: printed)
     }
     return TestProcessResult(
       events: events, exitStatus: exitStatus, output: printed, killReason: monitor.killReason,

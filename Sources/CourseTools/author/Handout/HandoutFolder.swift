@@ -23,7 +23,8 @@ struct HandoutFolder {
   }
 
   func write(_ handout: Handout) throws {
-    let repository = Checkout(root: try Checkout(root: root).makeFolder("."))
+    let repository = Checkout(root: root)
+    try repository.create()
     for file in handout.files { try repository.write(file.text, to: file.path) }
     try repository.write(handout.record.json() + "\n", to: HandoutRecord.file)
   }

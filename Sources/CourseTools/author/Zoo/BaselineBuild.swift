@@ -16,7 +16,7 @@ struct BaselineBuild: Sendable {
     checkout = zoo.checkout
     package = try zoo.copy().root.resolvingSymlinksInPath()
     var build = try SuiteBuild(
-      ofCopy: package, lesson: zoo.lesson, scratch: try checkout.makeFolder(".build/lab/zoo/build"))
+      ofCopy: Checkout(root: package), lesson: zoo.lesson, scratch: try checkout.makeFolder(".build/lab/zoo/build"))
     if isInstrumented, build.toolchain.hasCoverageTools { build.instrumented = zoo.lesson.stack }
     build.isSearch = isSearch
     self.build = build

@@ -98,7 +98,7 @@ struct BugRunner: Sendable {
   private func runInPackage(
     _ texts: [String: String], until shouldStop: (@Sendable (TestResult) -> Bool)?
   ) throws -> Outcome {
-    let package = Checkout(root: baseline.build.package)
+    let package = baseline.build.package
     let originals = try texts.map { (path: $0.key, text: try package.text(of: $0.key)) }
     defer { for (path, text) in originals { try? package.writeIfChanged(text, to: path) } }
     for (path, text) in texts { try package.writeIfChanged(text, to: path) }

@@ -75,7 +75,7 @@ struct ModuleCompiler {
       try? FileManager.default.removeItem(at: folder)
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     }
-    let checkout = Checkout(root: edits)
+    let checkout = Folder(edits)
     var replacements: [String: String] = [:]
     for (path, text) in texts.sorted(by: { $0.key < $1.key }) {
       let source = package.appending(path: path).path

@@ -152,7 +152,7 @@ extension Tool {
     if let folder = try? checkout.makeFolder(path) { return folder }
     let caches = FileManager.default.urls(for: .cachesDirectory, in: .userDomainMask)
     let digest = SHA256.hexadecimal(of: Array(checkout.root.path.utf8)).prefix(16)
-    return try Checkout(root: caches.first ?? FileManager.default.temporaryDirectory).makeFolder("RaftLabs/\(digest)")
+    return try Folder(caches.first ?? FileManager.default.temporaryDirectory).makeFolder("RaftLabs/\(digest)")
   }
 
   /// The settings of the terminal, if there is one.

@@ -131,16 +131,16 @@ extension SuiteRunner {
       result: result, lesson: build.lesson.number, source: build.source,
       rerun: process.terminatedEarly ? .terminated(trace: lines) : .completed)
     postMortem.holes = Trace.holes(during: trace)
-    postMortem.stack = CallStack(in: process.output, of: build.package)
+    postMortem.stack = CallStack(in: process.output, of: build.package.root)
     if let frame = postMortem.stack.testFrame {
       postMortem.testCall = TestCall(
-        at: frame.line, in: try Checkout(root: build.package).text(of: frame.path), cases: Trace.cases(during: trace)
+        at: frame.line, in: try build.package.text(of: frame.path), cases: Trace.cases(during: trace)
       ) { try? String(contentsOfFile: $0, encoding: .utf8) }
     }
     postMortem.printed = Array(Trace.printed(during: trace).dropFirst(lines.count(where: Trace.isOutput)))
     if !result.spinning.isEmpty, let function = try counterMap()?.loopingFunction(spinning: result.spinning) {
       postMortem.loop = CallStack.StackFrame(
-        function: function.name, path: function.path(in: build.package), line: function.line)
+        function: function.name, path: function.path(in: build.package.root), line: function.line)
     }
     return postMortem
   }

@@ -54,7 +54,7 @@ struct CourseSource {
 extension CourseSource {
   /// Puts the course below an empty folder, and returns it.
   func fetch(into staging: URL, on terminal: Terminal) throws -> Checkout {
-    let folder = try Checkout(root: staging).makeFolder("course")
+    let folder = try Folder(staging).makeFolder("course")
     let log = staging.appending(path: "log.txt")
     switch kind {
     case .repository: try clone(to: folder, log: log, on: terminal)

@@ -16,7 +16,7 @@ struct InitCommand: Equatable {
     let source = try CourseSource(source)
     let destination = URL(filePath: folder).resolvingSymlinksInPath()
     try requireEmpty(destination)
-    let staging = try Checkout(root: FileManager.default.temporaryDirectory).makeFolder("lab-init-\(UUID().uuidString)")
+    let staging = try Folder(FileManager.default.temporaryDirectory).makeFolder("lab-init-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: staging) }
     let course = try source.fetch(into: staging, on: terminal)
     try move(course, to: destination)
@@ -46,7 +46,7 @@ struct InitCommand: Equatable {
   private func move(_ course: Checkout, to destination: URL) throws {
     let files = FileManager.default
     let isNew = !files.fileExists(atPath: destination.path)
-    _ = try Checkout(root: destination).makeFolder(".")
+    try Folder(destination).create()
     let names = try files.contentsOfDirectory(atPath: course.root.path)
     do {
       for name in names { try files.moveItem(at: course.url(name), to: destination.appending(path: name)) }

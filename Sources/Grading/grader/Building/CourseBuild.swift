@@ -28,7 +28,7 @@ struct CourseBuild: Sendable {
 
   /// The build as it runs a lesson's tests.
   func build(of lesson: Lesson, from source: CodeSource = .reference) throws -> SuiteBuild {
-    try SuiteBuild(ofCopy: package.root, lesson: lesson, source: source, scratch: scratch, program: program)
+    try SuiteBuild(ofCopy: package, lesson: lesson, source: source, scratch: scratch, program: program)
   }
 
   /// The commands that compiled and linked the build.

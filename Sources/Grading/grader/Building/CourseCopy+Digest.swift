@@ -14,7 +14,7 @@ extension CourseCopy {
   /// A digest of everything that can affect a result. It does not change when text for people is corrected.
   ///
   /// - Parameter cache: a folder that keeps the digest for these exact files, because computing it takes seconds.
-  func behaviorDigest(with checkout: Checkout, cache: Checkout) throws -> String {
+  func behaviorDigest(with checkout: Checkout, cache: Folder) throws -> String {
     let grader = Dictionary(uniqueKeysWithValues: try Self.graderFolders.flatMap(checkout.sources))
     let entry = "digests/\(digest)-\(Self.digest(of: grader))"
     if let cached = try? cache.text(of: entry), !cached.isEmpty { return cached }

@@ -30,7 +30,7 @@ struct LabBuild {
 
   /// The path of a program; nil if it was not built.
   func url(of program: Program) -> URL? {
-    Checkout(root: folder).exists(program.rawValue) ? folder.appending(path: program.rawValue) : nil
+    Folder(folder).exists(program.rawValue) ? folder.appending(path: program.rawValue) : nil
   }
 
   /// The object files of the submitted code.
@@ -41,7 +41,7 @@ struct LabBuild {
   /// - Parameter reference: the build of the reference solution; nil if this is that build.
   /// - Throws: a `BuildFailure`, or a `MachineFailure`.
   mutating func build(_ programs: [Program], from files: [String: String], reference: LabBuild?) throws {
-    for (path, text) in files { try Checkout(root: folder).write(text, to: path) }
+    for (path, text) in files { try Folder(folder).write(text, to: path) }
     let form = modules.target.lesson.form(of: files)
     if form == .guided {
       do {
@@ -61,7 +61,7 @@ struct LabBuild {
   mutating func buildWithoutReuse(_ programs: [Program], from files: [String: String], needsHiddenTests: Bool = false)
     throws
   {
-    for (path, text) in files { try Checkout(root: folder).write(text, to: path) }
+    for (path, text) in files { try Folder(folder).write(text, to: path) }
     try compileSubmission(withEvolution: false)
     for program in programs {
       do {
@@ -91,7 +91,7 @@ struct LabBuild {
   private mutating func compileSubmission(withEvolution: Bool) throws {
     replaced = [:]
     for (lesson, module) in modules.submitted {
-      let lab = Checkout(root: folder.appending(path: lesson.labFolder))
+      let lab = Folder(folder.appending(path: lesson.labFolder))
       try? FileManager.default.removeItem(at: interface(of: module))
       let evolution = [
         "-enable-library-evolution", "-no-verify-emitted-module-interface", "-emit-module-interface",
@@ -108,7 +108,7 @@ struct LabBuild {
 
   /// Compiles a module into one object file. It can import only the modules that the course's version depends on.
   private mutating func compile(_ module: CompilePlan.Module, _ inputs: [String], as name: String) throws {
-    let imports = try Checkout(root: folder).makeFolder("imports-\(UUID().uuidString)")
+    let imports = try Folder(folder).makeFolder("imports-\(UUID().uuidString)")
     var settings = module.settings.filter { $0 != "-warnings-as-errors" }
     for dependency in modules.plan.modules where module.imports.contains(dependency.name) {
       guard let original = dependency.product else { continue }

@@ -45,7 +45,7 @@ struct LinkerCheck {
 extension LinkerCheck {
   /// Checks all object files below the folders that follow the command's name.
   init(parsing commandLine: [String]) {
-    let folders = commandLine.dropFirst().map { Checkout(root: URL(filePath: $0)) }
+    let folders = commandLine.dropFirst().map { Folder(URL(filePath: $0)) }
     self.init(objectFiles: folders.flatMap { $0.files(in: "", endingIn: ".o").map($0.url) })
   }
 

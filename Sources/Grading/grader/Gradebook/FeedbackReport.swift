@@ -4,7 +4,7 @@ import Course
 /// Tells the instructor which manual points were read, and whom the feedback archives reach.
 struct FeedbackReport {
   let gradebook: Gradebook
-  let folder: Checkout
+  let folder: Folder
 
   private var hasAnswers: Bool { gradebook.grades.contains { $0.labs.contains(where: \.totals.hasAnswers) } }
 

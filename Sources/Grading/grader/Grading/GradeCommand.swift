@@ -52,7 +52,7 @@ struct GradeCommand {
     try writer.makeGradebook(earlier, received: received, isShard: options.shard != nil, on: terminal)
 
     try lock(reports.makeFolder())
-    let folder = Checkout(root: try context.checkout.makeFolder(Workspace.path))
+    let folder = Folder(try context.checkout.makeFolder(Workspace.path))
     try lock(folder.root)
     try FolderAccess.require(toReach: context.checkout.root)
     warnAboutIsolation()

@@ -33,7 +33,8 @@ extension LabTester {
     let conditions = [
       "plan": try plan.withoutRevision.json(), "isolation": Isolation.current.description, "user": "\(geteuid())",
     ]
-    let (folder, file) = (Checkout(root: referenceBuild.folder), "results-\(CourseCopy.digest(of: conditions)).json")
+    let folder = Folder(referenceBuild.folder)
+    let file = "results-\(CourseCopy.digest(of: conditions)).json"
     if let cached = try? JSONDecoder().decode(ReferenceResults.self, from: Data(folder.bytes(of: file))) {
       return cached
     }

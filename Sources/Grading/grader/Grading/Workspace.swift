@@ -14,10 +14,10 @@ struct Workspace: Sendable {
   /// The modules that submissions are linked with.
   let shared: CourseBuild
   let compilePlan: CompilePlan
-  let folder: Checkout
+  let folder: Folder
 
   /// Brings the builds up to date, and removes what an interrupted command has left.
-  init(at folder: Checkout, for course: CourseCopy, countsParts: Bool, on terminal: Terminal) throws {
+  init(at folder: Folder, for course: CourseCopy, countsParts: Bool, on terminal: Terminal) throws {
     (self.folder, self.course) = (folder, course)
     // A process of that command may still be writing there.
     try? FolderTree(folder.url("temporary")).remove()

@@ -24,6 +24,6 @@ extension GradeReports {
       let current = try output.bytes(of: ManualFile.name)
       guard current != bytes, (try? ManualFile(current, at: ""))?.isTemplate == true else { return }
     }
-    try Data(bytes).write(to: output.makeFolder(".").appending(path: ManualFile.name), options: .atomic)
+    try Data(bytes).write(to: makeFolder().appending(path: ManualFile.name), options: .atomic)
   }
 }

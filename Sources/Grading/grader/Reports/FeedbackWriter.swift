@@ -36,7 +36,7 @@ struct FeedbackWriter {
   let questions: [Int: WrittenQuestions]
   private let questionsChecksum: UInt32
 
-  private var output: Checkout { reports.output }
+  private var output: Folder { reports.output }
 
   init(gradebook: Gradebook, reports: GradeReports, questions: [Int: WrittenQuestions]) {
     self.gradebook = gradebook

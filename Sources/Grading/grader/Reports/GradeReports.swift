@@ -13,15 +13,18 @@ struct GradeReports: Sendable {
   private static let receivedFile = "received.json"
   private static let submissionsFolder = "submissions"
 
-  let output: Checkout
+  let output: Folder
 
-  init(in folder: URL) { output = Checkout(root: folder) }
+  init(in folder: URL) { output = Folder(folder) }
 
   /// A submission's folder, relative to the grade folder.
   static func folder(of submission: String) -> String { "\(submissionsFolder)/\(FolderName(of: submission).text)" }
 
   /// Creates the grade folder if necessary.
-  func makeFolder() throws -> URL { try output.makeFolder(".") }
+  func makeFolder() throws -> URL {
+    try output.create()
+    return output.root
+  }
 
   /// Writes the four files of one submission.
   func write(_ grade: SubmissionGrade) throws {

@@ -26,7 +26,7 @@ struct SetupCommand {
   }
 
   func run(in context: Context) throws {
-    let output = Checkout(root: URL(filePath: folder))
+    let output = Folder(URL(filePath: folder))
     if let file = service.files.first(where: { output.exists($0.path) }) {
       throw CommandError.usage("\(folder)/\(file.path) already exists; remove it, or use a different folder")
     }
@@ -42,19 +42,21 @@ struct SetupCommand {
   }
 
   /// Archives the course's committed files, with the current rubric and hidden tests, which may be uncommitted.
-  private func pack(_ course: Checkout, into output: Checkout) throws {
+  private func pack(_ course: Checkout, into output: Folder) throws {
     guard let git = Git(of: course) else {
       throw CommandError.environment("archiving the course needs git on the PATH")
     }
-    let scratch = Checkout(root: FileManager.default.temporaryDirectory.appending(path: "setup-\(UUID().uuidString)"))
+    let scratch = Folder(FileManager.default.temporaryDirectory.appending(path: "setup-\(UUID().uuidString)"))
     defer { try? FileManager.default.removeItem(at: scratch.root) }
     // The private settings need a roster, which the service does not have.
     try scratch.write(course.settings.json() + "\n", to: CourseSettings.file)
     let hidden = Lesson.all.flatMap { course.files(below: $0.testFolder).filter($0.isHiddenTest) }
-    let additions = ([(CourseSettings.file, scratch)] + hidden.map { ($0, course) }).flatMap { path, folder in
-      ["--prefix=\(path.dropLast(folder.url(path).lastPathComponent.count))", "--add-file=\(folder.url(path).path)"]
+    let files = [(CourseSettings.file, scratch.url(CourseSettings.file))] + hidden.map { ($0, course.url($0)) }
+    let additions = files.flatMap { path, file in
+      ["--prefix=\(path.dropLast(file.lastPathComponent.count))", "--add-file=\(file.path)"]
     }
-    let archive = try output.makeFolder(".").appending(path: GradingService.course).standardizedFileURL.path
+    try output.create()
+    let archive = output.url(GradingService.course).standardizedFileURL.path
     _ = try git.requiredOutput(
       of: ["archive", "--format=tar", "--output=\(archive)"] + additions + ["--prefix=", "HEAD"])
   }

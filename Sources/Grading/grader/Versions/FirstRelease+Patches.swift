@@ -12,7 +12,7 @@ extension FirstRelease {
     let old: String
     let new: String
 
-    func apply(in package: Checkout) throws {
+    func apply(in package: Folder) throws {
       let text = try package.text(of: path)
       guard text.ranges(of: old).count == 1 else {
         throw CommandError.environment(

@@ -17,8 +17,8 @@ final class FirstRelease: Sendable {
 
   init(in checkout: Checkout, on terminal: Terminal) { (self.checkout, self.terminal) = (checkout, terminal) }
 
-  private var cache: Checkout { Checkout(root: checkout.url(".build/lab/grade/version-1")) }
-  private var package: Checkout { Checkout(root: cache.url("package")) }
+  private var cache: Folder { checkout.subfolder(".build/lab/grade/version-1") }
+  private var package: Folder { cache.subfolder("package") }
 
   /// Grades these labs of a submission with the options of a plan.
   ///
@@ -59,7 +59,7 @@ final class FirstRelease: Sendable {
   }
 
   private func run(_ lab: URL, _ options: [String], on submission: Submission, _ limits: Limits) throws -> [LabGrade] {
-    let work = Checkout(root: cache.url("work"))
+    let work = cache.subfolder("work")
     try FolderTree(work.root).remove()
     for lesson in Lesson.all {
       for (path, text) in submission.files(of: lesson) { try work.write(text, to: "submission/\(path)") }
@@ -113,7 +113,7 @@ final class FirstRelease: Sendable {
 
   private func extract() throws {
     try FolderTree(cache.root).remove()
-    let folder = try package.makeFolder(".")
+    try package.create()
     let archive = cache.url("release.tar").path
     guard try Git(of: checkout)?.output(of: ["archive", "--output", archive, Self.commit]) != nil else {
       throw CommandError.environment(
@@ -121,7 +121,7 @@ final class FirstRelease: Sendable {
           + " is a shallow clone, or else use a full `git clone` of the course; then run `lab grade` there again")
     }
     guard let tar = Toolchain.onPath("tar"),
-      try ChildProcess.output(of: tar, ["-xf", archive, "-C", folder.path]) != nil
+      try ChildProcess.output(of: tar, ["-xf", archive, "-C", package.root.path]) != nil
     else { throw CommandError.environment("`tar` cannot unpack \(archive). Install it, or free some disk space") }
     for patch in Self.patches { try patch.apply(in: package) }
   }

@@ -232,7 +232,7 @@ struct UpdateTests {
   func migrates() throws {
     try withHandout { course, handout in
       try FileManager.default.removeItem(at: handout.root)
-      let fixture = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures/handout-2").standardized)
+      let fixture = Folder(URL(filePath: #filePath).appending(path: "../../Fixtures/handout-2").standardized)
       for path in fixture.files(below: "") {
         try handout.write(fixture.text(of: path), to: String(path.dropLast(".txt".count)))
       }

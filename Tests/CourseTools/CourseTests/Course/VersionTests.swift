@@ -10,7 +10,7 @@ import Testing
 @Suite("Data from other versions", .deadline)
 struct VersionTests {
   private let lesson = Lesson.all[0]
-  private let fixtures = Checkout(root: URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)
+  private let fixtures = Folder(URL(filePath: #filePath).appending(path: "../../Fixtures").standardized)
 
   /// Runs the body in a checkout with the tests of lesson 1, a lab without open holes, and this progress file.
   private func withProgress(_ json: String, _ body: (Checkout) throws -> Void) throws {

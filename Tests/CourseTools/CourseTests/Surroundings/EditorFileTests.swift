@@ -22,7 +22,7 @@ struct EditorFileTests {
       try checkout.write("solved", to: "\(lesson.labFolder)/A.swift")
       for name in litter {
         let file = checkout.url("\(lesson.labFolder)/\(name)")
-        _ = try Checkout(root: file.deletingLastPathComponent()).makeFolder(".")
+        try Folder(containing: file).create()
         try Data([0xFF, 0xFE] + #"hole("1.1")"#.utf8).write(to: file)
       }
       for folder in [lesson.labFolder, lesson.sourceFolder] {

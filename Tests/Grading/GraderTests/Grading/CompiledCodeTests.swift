@@ -42,7 +42,7 @@ struct CompiledCodeTests {
     try withCheckout(of: []) { folder in
       var limits = Limits()
       limits.seconds = script.contains("sleep") ? 1 : 60
-      var compiler = CompilerRunner(in: try folder.makeFolder("."), package: folder.root, limits: limits)
+      var compiler = CompilerRunner(in: folder.root, package: folder.root, limits: limits)
       try compiler.run(["/bin/sh", "-c", script], writing: folder.url("product"))
     }
   }

@@ -51,7 +51,7 @@ struct CourseCopyTests {
   func digests(path: String, text: String, isSame: Bool) throws {
     try withCheckout(of: ["Package.swift"]) { checkout in
       func digest() throws -> String {
-        try CourseCopy(of: checkout, for: [Lesson.all[0]]).behaviorDigest(with: checkout, cache: checkout)
+        try CourseCopy(of: checkout, for: [Lesson.all[0]]).behaviorDigest(with: checkout, cache: Folder(checkout.root))
       }
       let test = #"@Test("Old") func a() { check(1, "x", "It is wrong.") }"#
       try checkout.write(test, to: "Tests/1-LeaderElection/Hidden/A.swift")

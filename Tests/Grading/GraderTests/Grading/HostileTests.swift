@@ -37,7 +37,7 @@ struct HostileTests {
   {
     let folder = FileManager.default.temporaryDirectory.appending(path: "hostile-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: folder) }
-    let submissions = Checkout(root: folder.appending(path: "submissions"))
+    let submissions = Folder(folder.appending(path: "submissions"))
     let solution = try solution()
     for hostile in hostiles {
       for (path, text) in hostile.files(from: solution) { try submissions.write(text, to: "\(hostile.name)/\(path)") }
