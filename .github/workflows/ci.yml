@@ -59,7 +59,7 @@ jobs:
   newest-swift:
     runs-on: ubuntu-latest
     container: swift:latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
       # The checkout belongs to the runner's user, and not to the container's.
@@ -67,12 +67,17 @@ jobs:
       - run: swift --version
       - run: swift test
       - run: swift run lab test all --reference
+      - run: .ci/run toolchain
       - run: swift run lab start 1
       - run: (swift run lab test 1 || true) | grep "Fill hole 1.1 first"
 
   macos:
-    runs-on: macos-26
-    timeout-minutes: 45
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 75
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-26, xcode-27]
     steps:
       - uses: actions/checkout@v6
       - run: swift --version
@@ -85,3 +90,5 @@ jobs:
           cp Sources/1-LeaderElection/*.swift Labs/1-LeaderElection/
           sed -i '' 's|^    !groups.isEmpty|precondition(groups.count != 2); return &|' Labs/1-LeaderElection/Quorum.swift
           (swift run lab test 1 || true) | grep "Location:"
+      # .ci/run needs GNU tools, so the stage runs in the checkout itself.
+      - run: CI_WORK=$RUNNER_TEMP CI_SKIPPED=/dev/null bash .ci/stages/toolchain.sh

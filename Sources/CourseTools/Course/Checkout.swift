@@ -9,10 +9,10 @@ package struct Checkout: FolderProtocol {
 
   /// Finds the checkout that contains a folder: the nearest ancestor whose `Package.swift` declares RaftLabs.
   package static func containing(_ folder: URL) throws -> Checkout {
-    var candidate = folder.standardizedFileURL
+    var candidate = folder.real
     while true {
       if Checkout(root: candidate).isCourse { return Checkout(root: candidate) }
-      let parent = candidate.deletingLastPathComponent().standardizedFileURL
+      let parent = candidate.deletingLastPathComponent()
       guard parent.path.count < candidate.path.count else { break }
       candidate = parent
     }

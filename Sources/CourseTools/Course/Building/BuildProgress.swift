@@ -48,7 +48,7 @@ package struct BuildProgress {
     defer { try? file.close() }
     let size = (try? file.seekToEnd()) ?? 0
     try? file.seek(toOffset: size - min(size, Self.tailSize))
-    let tail = String(decoding: (try? file.readToEnd()) ?? Data(), as: UTF8.self)
+    let tail = String(decoding: (try? file.readToEnd()) ?? Data(), as: UTF8.self).withoutEscapeSequences
     for line in tail.split(whereSeparator: \.isNewline).reversed() {
       if line.hasPrefix("["), line.dropFirst().first?.isNumber == true { return String(line).singleLine }
       if line.hasPrefix("Another instance of SwiftPM") { return "Waiting for another `swift` command to finish" }

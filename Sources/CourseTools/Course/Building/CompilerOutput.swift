@@ -3,7 +3,7 @@ import Foundation
 
 /// The output of a build, with duplicate errors removed and errors in the student's files listed first.
 package struct CompilerOutput {
-  /// The output, with paths made relative to the package.
+  /// The output without colors, and with paths made relative to the package.
   private let text: String
   /// The distinct errors, starting with those in the student's files.
   let errors: [String]
@@ -15,9 +15,10 @@ package struct CompilerOutput {
   /// The maximum number of bytes to read. Source code can make the compiler print unbounded output.
   private static let maxBytes = 512 << 10
 
-  package init(_ output: String, of package: String) {
-    let beginning = String(decoding: output.utf8.prefix(Self.maxBytes), as: UTF8.self)
-    text = beginning.replacing(package.hasSuffix("/") ? package : package + "/", with: "")
+  /// - Parameter folders: the folders that paths are made relative to.
+  package init(_ output: String, of folders: String...) {
+    let beginning = String(decoding: output.utf8.prefix(Self.maxBytes), as: UTF8.self).withoutEscapeSequences
+    text = folders.reduce(beginning) { PathShortener(URL(filePath: $1)).shorteningPaths(in: $0) }
     toolErrors = Self.toolErrors(in: text)
     let errors = Self.errors(in: text)
     self.errors = errors.filter { $0.hasPrefix("Labs/") } + errors.filter { !$0.hasPrefix("Labs/") }
@@ -25,7 +26,8 @@ package struct CompilerOutput {
 
   /// Reads a build's log, which may quote a source file that is not valid UTF-8.
   package init(contentsOf log: URL, of package: String) {
-    let lines = String(decoding: FileManager.default.contents(atPath: log.path) ?? Data(), as: UTF8.self).lines
+    let text = String(decoding: FileManager.default.contents(atPath: log.path) ?? Data(), as: UTF8.self)
+    let lines = text.withoutEscapeSequences.lines
     // In a copied folder, Swift Build first warns about every product of the original.
     self.init(lines.filter { !$0.hasPrefix("warning: Stale file") }.joined(separator: "\n"), of: package)
   }
@@ -103,5 +105,12 @@ package struct CompilerOutput {
     }
     finish()
     return errors
+  }
+}
+
+extension String {
+  /// The text without a terminal's colors and hyperlinks. Swift Build 6.4 writes them to files too.
+  var withoutEscapeSequences: String {
+    utf8.contains(0x1B) ? replacing(/\e\[[0-9;?]*[A-Za-z]|\e\]8;[^\e\a\n]*(?:\e\\|\a)/, with: "") : self
   }
 }

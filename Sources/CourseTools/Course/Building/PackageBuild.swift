@@ -81,7 +81,7 @@ package struct PackageBuild: Sendable {
     guard !output.isTestingMissing else {
       throw CommandError.environment(
         "this toolchain has no Swift Testing, which the tests need. On a Mac, the Command Line Tools are not enough:"
-          + " install Xcode 26.4 or later and select it with `xcode-select`, or install Swift with swiftly"
+          + " install Xcode and select it with `xcode-select`, or install Swift with swiftly"
           + " (https://www.swift.org/install)")
     }
   }

@@ -41,10 +41,7 @@ package struct SourceFunction: Hashable, Sendable {
   }
 
   /// Returns the file's path relative to a folder, or its absolute path if it is elsewhere.
-  package func path(in folder: URL) -> String {
-    let (file, root) = (URL(filePath: path).resolvingSymlinksInPath().path, folder.resolvingSymlinksInPath().path + "/")
-    return file.hasPrefix(root) ? String(file.dropFirst(root.count)) : path
-  }
+  package func path(in folder: URL) -> String { PathShortener(folder).relativePath(of: path) ?? path }
 
   /// Returns whether another version of the file contains this function unchanged, apart from whitespace.
   package func isUnchanged(in text: String) -> Bool { Self.compact(text).containsBytes(code) }

@@ -32,13 +32,13 @@ extension SuiteRunner {
       let symbols = try? JSONDecoder().decode([Symbol].self, from: Data(json.utf8))
     else { return [:] }
     let symbolsByAddress = Dictionary(uniqueKeysWithValues: zip(addresses, symbols))
-    let root = build.package.root.path + "/"
+    let shortener = PathShortener(build.package.root)
     return stacks.reduce(into: [:]) { statements, stack in
       // As one expression, this takes the type checker seconds of a student's first build.
       let frames: [Symbol.Frame] = stack.addresses.flatMap { symbolsByAddress[$0]?.frames ?? [] }
       let packageFrames = frames.compactMap { frame -> CallStack.StackFrame? in
-        guard frame.file.hasPrefix(root), frame.line > 0 else { return nil }
-        return CallStack.StackFrame(function: "", path: String(frame.file.dropFirst(root.count)), line: frame.line)
+        guard frame.line > 0, let path = shortener.relativePath(of: frame.file) else { return nil }
+        return CallStack.StackFrame(function: "", path: path, line: frame.line)
       }
       statements[stack.test] = CallStack(packageFrames).testFrame?.location
     }

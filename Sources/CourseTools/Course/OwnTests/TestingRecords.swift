@@ -88,7 +88,7 @@ struct TestingRecords {
   private func all(_ kind: String) -> [Payload] { payloads.filter { $0.kind == kind } }
 
   private func fileAndLine(_ location: Location) -> String {
-    "\(location.filePath.trimmingPrefix(package.path + "/")):\(location.line)"
+    "\(PathShortener(package).relativePath(of: location.filePath) ?? location.filePath):\(location.line)"
   }
 
   private func failure(_ event: Payload, printed: String) -> Failure {

@@ -31,12 +31,12 @@ package struct CallStack: Equatable {
   ///
   ///     3 [ra] 0x00005587c69e2049 Log.receive(_:) + 40 in tests at /package/Labs/2-LogReplication/Log.swift:88:19
   package init(in output: String, of package: URL) {
-    let root = package.path + "/"
+    let shortener = PathShortener(package)
     frames = output.lines.compactMap { line in
       guard let match = line.firstMatch(of: /^ *\d+ .*?0x[0-9a-f]+ (.+?)(?: \+ \d+)? in \S+ at (.+?):(\d+)(?::\d+)?$/),
-        match.2.hasPrefix(root), let number = Int(match.3)
+        let path = shortener.relativePath(of: match.2), let number = Int(match.3)
       else { return nil }
-      return StackFrame(function: String(match.1), path: String(match.2.dropFirst(root.count)), line: number)
+      return StackFrame(function: String(match.1), path: path, line: number)
     }
   }
 

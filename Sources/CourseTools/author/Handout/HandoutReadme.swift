@@ -22,8 +22,9 @@ struct HandoutReadme {
 
     You need Swift \(Toolchain.minimumVersion) or later, and nothing else. The course is tested and graded on Linux \
     with Swift \(Toolchain.pinnedVersion).
-    macOS is untested: it needs macOS 15 or later, and either the full Xcode 26.4 or later or a toolchain from swiftly.
-    On macOS, `lab play` needs the toolchain from swiftly.
+    macOS is untested. On macOS 26.2 or later, install the full Xcode 26.4 or later and use its Swift. On macOS 15.6 to
+    26.1, install Xcode 26.3, and then run `swiftly install --use \(Toolchain.pinnedVersion)`. `lab play` needs a \
+    toolchain from swiftly that is no older than Xcode's.
 
     ## Where to start
 

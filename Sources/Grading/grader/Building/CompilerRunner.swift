@@ -89,6 +89,6 @@ struct CompilerRunner {
     let file = try FileHandle(forReadingFrom: log)
     defer { try? file.close() }
     let text = String(decoding: try file.read(upToCount: 512 << 10) ?? Data(), as: UTF8.self)
-    return CompilerOutput(text.replacing(package.path + "/", with: ""), of: folder.path)
+    return CompilerOutput(text, of: package.path, folder.path)
   }
 }

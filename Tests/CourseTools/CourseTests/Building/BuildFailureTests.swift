@@ -35,6 +35,8 @@ struct BuildFailureTests {
       "\(file):1: error: undefined reference to 'helper'",
       "error: couldn't build .build/LogReplication.build/Log.swift.o because of multiple producers: Compiling",
       "error: 'raft': target at 'Labs/2-LogReplication' contains mixed language source files",
+      "\u{1B}[1m\(file):1:1: \u{1B}[1;31merror: \u{1B}[1;39mexpected expression\u{1B}[0;0m",
+      "ld.lld: \u{1B}[0;31merror: \u{1B}[0mundefined symbol: $s14LogReplication0A0V4lastSivg",
       "error: compile command failed due to signal 6\n3.\tWhile type-checking 'append' (at \(file):3:5)",
     ])
   func student(text: String) {
@@ -58,6 +60,7 @@ struct BuildFailureTests {
       ("Sources/Simulation/Simulator/World.swift:1:1: error: ambiguous", "failed in Sources/Simulation"),
       ("Sources/1-LeaderElection/Quorum.swift:1:1: error: ambiguous", "failed in Sources/1-"),
       ("Tests/LabSuite/Lab.swift:1:1: error: ambiguous", "failed in Tests/LabSuite"),
+      ("\u{1B}[1m<unknown>:0: \u{1B}[1;31merror: \u{1B}[0mclosing 'Log.o': Disk quota exceeded", "the disk quota"),
       (moved, "module cache path"), ("something new", "something new"), ("", "printed nothing"),
     ])
   func environment(text: String, cause: String) throws {
