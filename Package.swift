@@ -168,14 +168,15 @@ let folders: [String: [Target]] = [
   ],
   "Sources/CourseTools": [
     library("Course", ["SuiteProtocol", "Console"]),
+    library("CompilerDriver", tooling + ["Digest"]),
     library("KnownBugs", tooling),
     program("lab", tooling + ["Digest"], embed: []),
-    program("author", tooling + ["KnownBugs"], embed: [], exclude: ["Help"]),
+    program("author", tooling + ["CompilerDriver", "KnownBugs"], embed: [], exclude: ["Help"]),
   ],
   "Sources/Grading": [
     library("ServerHost", ["Wire", "Vocabulary", "Bytes", "Holes"], settings: Build.optimized),
     library("RemoteServer", ["ServerHost", "SuiteProtocol", "Wire", "Vocabulary", "Bytes", "Holes"]),
-    program("grader", tooling + ["Digest"]),
+    program("grader", tooling + ["CompilerDriver", "Digest"]),
   ],
   "Sources/Visualization": [
     library("ServerTable", simulation + ["Console"]),
@@ -241,7 +242,7 @@ let folders: [String: [Target]] = [
   ],
   "Tests/CourseTools": [
     tests("CourseTests", toolTests + ["lab"], exclude: ["Fixtures"]),
-    tests("AuthorTests", toolTests + ["author", "KnownBugs", "lab"], exclude: ["Fixtures"]),
+    tests("AuthorTests", toolTests + ["author", "CompilerDriver", "KnownBugs", "lab"], exclude: ["Fixtures"]),
   ],
   "Tests/Grading": [
     program(
@@ -253,7 +254,8 @@ let folders: [String: [Target]] = [
         "CourseTestSupport", "RemoteServer", "ServerHost", "submission-1", "strange-submission", "LeaderElection",
         "LogReplication", "Persistence", "TestTraits",
       ]),
-    tests("GraderTests", toolTests + ["grader", "Digest"], exclude: ["Fixtures", "teach-one-term.sh"]),
+    tests(
+      "GraderTests", toolTests + ["grader", "CompilerDriver", "Digest"], exclude: ["Fixtures", "teach-one-term.sh"]),
   ],
   "Tests/Visualization": [
     tests(
@@ -363,11 +365,9 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
 /// Keeps only what the selected suites and the extra targets need, if any suites are selected.
 @MainActor func selected(_ targets: [Target]) -> [Target] {
   guard let suites = environment.isScenarioCode ? [] : suites else { return targets }
-  let roots = suites.map { environment.variant.contains("submission") ? "submission-\($0.number)" : "\($0.name)Lab" }
-  let hosts = environment.variant.contains("together") ? suites.map { "submission-\($0.number)" } : []
+  let roots = environment.variant.contains("search") ? ["Search"] : suites.map { "\($0.name)Lab" }
   let tools = environment.isScenarioCode ? ["ScenarioTests"] : edited == nil ? [] : ["lab"]
-  let others = hosts + environment.extraTargets + tools
-  let names = needed(by: (environment.variant.contains("search") ? ["Search"] : roots) + others, in: targets)
+  let names = needed(by: roots + environment.extraTargets + tools, in: targets)
   return targets.filter { names.contains($0.name) }
 }
 

@@ -67,7 +67,7 @@ def check_machine_faults(work: Path) -> None:
         stall(grader.wait_for(program), seconds)
         send(grader.wait_for(program), signal.SIGKILL)
     assert grader.finish()["stalled"]["mark"] == 100
-    shared = [file for file in Path(".build/lab/grade/builds").rglob("*") if "ModuleCache" not in file.parts]
+    shared = [file for file in Path(".build/lab/grade/modules").rglob("*") if "ModuleCache" not in file.parts]
     start = (work / "stalled").stat().st_mtime
     assert not [file for file in shared if file.is_file() and file.stat().st_mtime > start], "a shared file changed"
 
@@ -79,7 +79,7 @@ def check_machine_faults(work: Path) -> None:
     assert Grader(work / "killed", work / "grades", "--time-limit", "900").finish()["killed"]["mark"] == 100
 
     write(work / "unlucky", solution())
-    module = Path(".build/lab/grade/builds/together/debug/Modules/Vocabulary.swiftmodule")
+    module = Path(".build/lab/grade/modules/shared/Vocabulary/Vocabulary.swiftmodule")
     moved = module.rename(module.with_suffix(".moved"))
     assert Grader(work / "unlucky", work / "grades").finish()["unlucky"]["points"] is None
     moved.rename(module)

@@ -93,19 +93,9 @@ extension FolderProtocol {
     }
   }
 
-  /// Writes a file in a copy of the package, unless it already has this text.
-  ///
-  /// The build system can miss an edit made immediately after a build. The modification time is therefore set two
-  /// seconds ahead, which is later than both the end of any build and the previous edit.
+  /// Writes a file, unless it already has this text.
   package func writeIfChanged(_ text: String, to path: String) throws {
-    if exists(path), try self.text(of: path) == text { return }
-    try write(text, to: path)
-    do {
-      let date = Date(timeIntervalSinceNow: 2)
-      try FileManager.default.setAttributes([.modificationDate: date], ofItemAtPath: url(path).path)
-    } catch {
-      throw CommandError.environment("cannot set the modification time of \(path): \(error.localizedDescription)")
-    }
+    if !exists(path) || (try? self.text(of: path)) != text { try write(text, to: path) }
   }
 
   /// Creates this folder and its parents, and checks that it is writable.

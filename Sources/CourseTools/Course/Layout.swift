@@ -17,7 +17,7 @@ package enum Layout {
   /// The modules that belong to no lesson.
   private static let groups = [
     "Analysis": ["bench", "fuzz", "history"],
-    "CourseTools": ["lab", "author", "Course", "KnownBugs", "EmptyServers"],
+    "CourseTools": ["lab", "author", "Course", "CompilerDriver", "KnownBugs", "EmptyServers"],
     "Grading": ["grader", "submissions", "ServerHost", "RemoteServer"],
     "Runtime": ["Cluster", "FileDisk", "RaftCluster", "RaftTesting", "raft", "visits"],
     "Simulation": [

@@ -34,8 +34,7 @@ struct BuildFingerprint {
   func discardAll(but sources: Sources) throws {
     for (module, current) in sources {
       guard let built = recorded(module), built != current else { continue }
-      // Only a student's edits are incremental.
-      if folder.isInteractive, Set(built.keys) == Set(current.keys) {
+      if Set(built.keys) == Set(current.keys) {
         folder.discard(current.keys.filter { built[$0] != current[$0] }, of: module.name)
       } else {
         folder.discard(module.name)

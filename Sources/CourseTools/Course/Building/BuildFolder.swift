@@ -141,7 +141,7 @@ extension BuildFolder {
   }
 
   /// The object files of a module.
-  package func objectFiles(of module: String) -> [URL] { intermediateFiles(of: module, endingIn: ".o") }
+  func objectFiles(of module: String) -> [URL] { intermediateFiles(of: module, endingIn: ".o") }
 
   /// Removes everything that SwiftPM has built. The locks, which are hidden files, and `lab`'s own folder stay.
   func discardAll() throws {
@@ -178,21 +178,5 @@ extension BuildFolder {
   private static func contents(of folder: URL) -> [URL] {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     return names.map { folder.appending(path: $0) }
-  }
-
-  /// The compile and link commands of the last build, in llbuild's YAML format.
-  package func plan() throws -> String {
-    let file = root.appending(path: "\(configuration).yaml")
-    guard system == .native, let text = try? String(contentsOf: file, encoding: .utf8) else {
-      throw CommandError.environment(
-        "there is no build plan \(file.path); this command needs SwiftPM's native build system")
-    }
-    return text
-  }
-
-  /// The path of an object file of the plan within its module's folder, such as `Log.swift.o`. Nil if the object
-  /// belongs to another module.
-  package static func path(ofObject object: String, in module: String) -> Substring? {
-    object.firstRange(of: "/\(module).build/").map { object[$0.upperBound...] }
   }
 }

@@ -75,8 +75,8 @@ package struct PackageBuild: Sendable {
   private func throwIfToolchainIsIncomplete(_ output: CompilerOutput) throws {
     if output.files.isEmpty, folder.system == .native, try toolchain.lacksNativeBuildSystem() {
       throw CommandError.environment(
-        "this toolchain's SwiftPM has no native build system. Unset RAFTLABS_BUILD_SYSTEM to use Swift Build. To grade"
-          + " or to inject bugs, install Swift \(Toolchain.pinnedVersion)")
+        "this toolchain's SwiftPM has no native build system. Unset RAFTLABS_BUILD_SYSTEM to use Swift Build, or"
+          + " install Swift \(Toolchain.pinnedVersion)")
     }
     guard !output.isTestingMissing else {
       throw CommandError.environment(

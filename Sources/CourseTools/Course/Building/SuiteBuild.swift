@@ -1,16 +1,6 @@
 import Console
 import Foundation
 
-/// The executables that the grader builds.
-package enum GradingProgram: String, Sendable {
-  /// The trusted test process, which decides the verdicts. It contains no submitted code.
-  case judge
-  /// The servers of a submission, which receive events and return effects.
-  case submission
-  /// The servers, and the tests that are linked with a submission because they call its functions.
-  case together
-}
-
 /// Builds the package so that a lesson's suite can run.
 package struct SuiteBuild: Sendable {
   /// The lesson to test, which must be one of `suites`.
@@ -24,8 +14,6 @@ package struct SuiteBuild: Sendable {
   /// The folder for the suite's output files.
   package let scratch: URL
   package let toolchain: Toolchain
-  /// The grader executable to build, if this build is for the grader.
-  package let program: GradingProgram?
   /// The lessons whose suites are linked into the test program.
   package var suites: [Lesson]
   /// Whether all lessons are the checkout's own solutions. A copy contains a submission or a known bug instead.
@@ -47,7 +35,7 @@ package struct SuiteBuild: Sendable {
     let folder = try BuildFolder(
       checkout.makeFolder(BuildFolder.lessons), configuration: release ? .release : .debug, selecting: .selected(),
       of: .find())
-    try self.init(checkout, lesson, source, folder, scratch: checkout.makeFolder(".build/lab/suites"), program: nil)
+    try self.init(checkout, lesson, source, folder, scratch: checkout.makeFolder(".build/lab/suites"))
     suites = Lesson.all.filter { $0 == lesson || others.contains($0) }
     own = Lesson.all.filter((labs ?? suites.flatMap { checkout.ownLessons(for: $0, source) }).contains)
     isReference = own.isEmpty
@@ -55,26 +43,17 @@ package struct SuiteBuild: Sendable {
     if !release, source != .latest, toolchain.hasCoverageTools { instrumented = own }
   }
 
-  /// A build of a copy of the package, or of one grader executable in that copy. The grader and the zoo read object
-  /// files and the build plan, so they use the native build system.
-  package init(
-    ofCopy package: Checkout, lesson: Lesson, source: CodeSource = .reference, scratch: URL,
-    program: GradingProgram? = nil
-  ) throws {
-    // One judge runs the tests for all submissions, so it is worth its longer build.
-    let folder = BuildFolder(scratch, configuration: program == .judge ? .release : .debug, system: .native)
-    try self.init(package, lesson, source, folder, scratch: scratch, program: program)
+  /// Describes a suite that `CompilerDriver` builds from a copy of the package, so that `SuiteRunner` can run it.
+  package init(ofCopy package: Checkout, lesson: Lesson, source: CodeSource = .reference, scratch: URL) throws {
+    try self.init(package, lesson, source, BuildFolder(scratch), scratch: scratch)
   }
 
-  private init(
-    _ checkout: Checkout, _ lesson: Lesson, _ source: CodeSource, _ folder: BuildFolder, scratch: URL,
-    program: GradingProgram?
-  ) throws {
+  private init(_ checkout: Checkout, _ lesson: Lesson, _ source: CodeSource, _ folder: BuildFolder, scratch: URL) throws
+  {
     self.lesson = lesson
     self.source = source
     self.folder = folder
     self.scratch = scratch
-    self.program = program
     package = checkout
     own = checkout.ownLessons(for: lesson, source)
     suites = [lesson]
@@ -85,18 +64,18 @@ package struct SuiteBuild: Sendable {
   var canBeCompared: Bool { source.isOwn && package.exists(lesson.sourceFolder) }
 
   /// The module that contains the tests.
-  var testTarget: String { isSearch ? "Search" : lesson.testTarget }
+  package var testTarget: String { isSearch ? "Search" : lesson.testTarget }
 
   /// The file in which the tests describe their coverage counters; nil if there are none.
   var counterProfile: URL? { instrumented.isEmpty ? nil : scratch.appending(path: "counters.profraw") }
 
   /// The environment of the build and its tests: which lessons come from `Labs/`, and which suites are built.
-  var environment: [String: String] {
+  package var environment: [String: String] {
     var environment = PackageBuild.inheritedEnvironment
     environment["RAFTLABS_MINE"] = own.map { "\($0.number)" }.joined(separator: ",")
     environment["RAFTLABS_SUITES"] = suites.map { "\($0.number)" }.joined(separator: ",")
     let open = suites.filter { package.form(of: $0, from: source) == .open }.map { "open-\($0.number)" }
-    let variant = [program?.rawValue, isSearch ? "search" : nil, source == .latest ? "latest-\(lesson.number)" : nil]
+    let variant = [isSearch ? "search" : nil, source == .latest ? "latest-\(lesson.number)" : nil]
       .compactMap(\.self)
     let coverage = instrumented.map { "coverage-\($0.number)" }
     environment["RAFTLABS_VARIANT"] = (open + variant + coverage).joined(separator: ",")
@@ -126,16 +105,12 @@ extension SuiteBuild {
         let sources = try fingerprint.sources()
         try fingerprint.discardAll(but: sources)
         for cache in warningCaches { cache.prepare(for: sources[cache.module] ?? [:]) }
-        var output = try build.run(arguments, on: terminal)
+        var output = try build.run(["--build-tests"], on: terminal)
         guard try fingerprint.confirm(sources) else { continue }
         try recordWarnings(for: sources)
         if output == nil { try finish(on: terminal) }
-        // In a copy of the package, a known bug may be in any module.
-        if isShared {
-          try output?.requireEvidence(
-            against: isReference ? suites.withPrerequisites : own, in: package)
-          output?.locateUnmatchedBrace(in: package)
-        }
+        try output?.requireEvidence(against: isReference ? suites.withPrerequisites : own, in: package)
+        output?.locateUnmatchedBrace(in: package)
         return output
       }
       throw CommandError.failed(
@@ -144,16 +119,10 @@ extension SuiteBuild {
     }
   }
 
-  private var arguments: [String] {
-    // No editor or debugger reads the grader's programs, but SwiftPM needs the index to discover tests.
-    let debugInfoOptions = program == nil ? [] : ["-debug-info-format", "none"]
-    return (program == .submission ? ["--disable-index-store"] : ["--build-tests"]) + debugInfoOptions
-  }
-
   /// The fingerprint of the code that users edit between builds: the lessons, and their own tests.
   private var fingerprint: BuildFingerprint {
     let modules = suites.withPrerequisites.map(module)
-    let hasOwnTests = isShared && (try? OwnTestFiles(of: lesson, in: package).hasTests) == true
+    let hasOwnTests = (try? OwnTestFiles(of: lesson, in: package).hasTests) == true
     let tests = hasOwnTests ? [BuildFingerprint.Module(name: lesson.testTarget, path: lesson.testFolder)] : []
     return BuildFingerprint(package: package, folder: folder, modules: modules + tests)
   }
@@ -167,7 +136,7 @@ extension SuiteBuild {
   package var warnings: [CompilerWarning] { warningCaches.reversed().flatMap(\.warnings) }
 
   private var warningCaches: [WarningCache] {
-    isShared ? own.map { WarningCache(module: module(of: $0), folder: folder) } : []
+    own.map { WarningCache(module: module(of: $0), folder: folder) }
   }
 
   private func recordWarnings(for sources: BuildFingerprint.Sources) throws {
@@ -181,7 +150,7 @@ extension SuiteBuild {
         "Warning: the layout of \(folder.root.path) is unknown, so `lab` cannot verify that your latest edit was"
           + " compiled. If a result looks out of date, save the file again.")
     }
-    guard isShared, let testProgram else { return }
+    guard let testProgram else { return }
     // A search is linked to the same path. A link of its own keeps this program from being replaced.
     try Folder(containing: testProgram).create()
     try? FileManager.default.removeItem(at: testProgram)
@@ -189,8 +158,8 @@ extension SuiteBuild {
     if link(binary.path, testProgram.path) != 0 { try FileManager.default.copyItem(at: binary, to: testProgram) }
   }
 
-  /// Whether other commands build in the same folder.
-  var isShared: Bool { folder.root != scratch }
+  /// Whether the package is a copy of the checkout.
+  var isCopy: Bool { folder.root == scratch }
 }
 
 // MARK: Products
@@ -202,7 +171,7 @@ extension SuiteBuild {
     let binary = folder.testBinary(of: testTarget)
     // A debugger may be configured to run the lesson's tests from here, so a search must not replace them.
     let subfolder = "\(isSearch ? "search/" : "")\(folder.configuration)"
-    return isShared ? scratch.appending(path: "\(subfolder)/\(binary.lastPathComponent)") : binary
+    return scratch.appending(path: "\(subfolder)/\(binary.lastPathComponent)")
   }
 
   /// A command that starts the tests without `swift test`, which would lock the build folder, write to it, and give the
@@ -214,10 +183,12 @@ extension SuiteBuild {
     package var environment: [String: String] = [:]
   }
 
-  /// Returns the command that starts the built tests, or `replacement`. Throws if only `swift test` can start them.
+  /// Returns the command that starts the built tests, or the executable `replacement`. Throws if only `swift test` can
+  /// start them.
   package func launcher(of replacement: URL? = nil) throws -> Launcher {
-    let binary = replacement ?? testProgram ?? folder.testBinary(of: testTarget)
     let arguments = ["--testing-library", "swift-testing"]
+    if let program = replacement ?? testProgram { return Launcher(program: program, arguments: arguments) }
+    let binary = folder.testBinary(of: testTarget)
     #if os(macOS)
       guard let helper = Toolchain.testingHelper else {
         throw CommandError.environment("this command needs swiftpm-testing-helper, which the toolchain does not have")

@@ -65,7 +65,7 @@ package struct Toolchain: Sendable {
   }
 
   /// Whether the toolchain includes LLVM's linker for this platform, which is faster than the default one.
-  package var hasLLD: Bool {
+  var hasLLD: Bool {
     #if os(Linux)
       bundled("ld.lld") != nil
     #else
@@ -118,15 +118,36 @@ extension Toolchain {
   func findTestingHelper() -> (program: URL, environment: [String: String])? {
     let helper = root.appending(path: "libexec/swift/pm/swiftpm-testing-helper")
     guard FileManager.default.isExecutableFile(atPath: helper.path) else { return nil }
-    let platform = Self.xcrun("--sdk", "macosx", "--show-sdk-platform-path")
-    let frameworks = ["Developer/Library/Frameworks", "Developer/Library/PrivateFrameworks"]
-      .compactMap { platform?.appending(path: $0) }
-    let libraries = [root.appending(path: "lib/swift/macosx/testing"), platform?.appending(path: "Developer/usr/lib")]
-    let environment = [
-      "DYLD_FRAMEWORK_PATH": frameworks.map(\.path).joined(separator: ":"),
-      "DYLD_LIBRARY_PATH": libraries.compactMap { $0?.path }.joined(separator: ":"),
-    ]
-    return (helper, environment)
+    let (frameworks, libraries) = testingFolders
+    let paths = ["DYLD_FRAMEWORK_PATH": frameworks, "DYLD_LIBRARY_PATH": libraries]
+    return (helper, paths.mapValues { $0.joined(separator: ":") })
+  }
+
+  /// The folders that may hold Swift Testing on macOS: it is a framework in Xcode, and a library in other toolchains.
+  private var testingFolders: (frameworks: [String], libraries: [String]) {
+    let developer = Self.xcrun("--sdk", "macosx", "--show-sdk-platform-path")?.appending(path: "Developer")
+    let frameworks = ["Library/Frameworks", "Library/PrivateFrameworks"].compactMap { developer?.appending(path: $0) }
+    let libraries = [root.appending(path: "lib/swift/macosx/testing"), developer?.appending(path: "usr/lib")]
+    return (frameworks.map(\.path), libraries.compactMap { $0?.path })
+  }
+
+  /// The options that SwiftPM adds for this platform, when it compiles and when it links.
+  package var platformOptions: (compiler: [String], linker: [String]) {
+    #if os(macOS)
+      #if arch(arm64)
+        let target = ["-target", "arm64-apple-macosx15.0"]
+      #else
+        let target = ["-target", "x86_64-apple-macosx15.0"]
+      #endif
+      let (frameworks, libraries) = testingFolders
+      let sdk = Self.xcrun("--sdk", "macosx", "--show-sdk-path").map { ["-sdk", $0.path] } ?? []
+      let searchPaths = libraries.flatMap { ["-I", $0, "-L", $0] } + frameworks.flatMap { ["-F", $0] }
+      let macros = ["-plugin-path", root.appending(path: "lib/swift/host/plugins/testing").path]
+      let runPaths = (libraries + frameworks).flatMap { ["-Xlinker", "-rpath", "-Xlinker", $0] }
+      return (target + sdk + searchPaths + macros, runPaths)
+    #else
+      return ([], hasLLD ? ["-use-ld=lld"] : [])
+    #endif
   }
 
   /// The path that `xcrun` prints; nil if it fails or is not installed.

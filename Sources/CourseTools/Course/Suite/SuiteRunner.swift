@@ -231,7 +231,7 @@ package struct SuiteRunner: Sendable {
     options.columns = terminal.reportColumns
     options.mine = build.own.map(\.number)
     // A copy of the package does not tell which code the reader of a report has.
-    if build.isShared { (options.sourceOption, options.hasSolution) = (build.source.option, build.canBeCompared) }
+    if !build.isCopy { (options.sourceOption, options.hasSolution) = (build.source.option, build.canBeCompared) }
     (options.isReference, options.counterMap) = (build.isReference, build.counterProfile?.path)
     if let sandbox {
       (options.memoryLimit, options.serverCommand) = (sandbox.limits.mebibytes, try sandbox.serverCommand())

@@ -49,7 +49,7 @@ struct StepsCommand {
         case .completed(let results): return results
         case .doesNotCompile(let output):
           throw CommandError.failed(
-            "the lab does not compile with \(counted(filled.count, "hole")) filled:\n\(output.summary)")
+            "the lab does not compile with \(counted(filled.count, "hole")) filled:\n\(output)")
         }
       }
     }

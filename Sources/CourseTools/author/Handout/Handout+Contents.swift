@@ -10,7 +10,7 @@ extension Handout {
     /// The grader, the authors' tools, and the modules that need or reveal the solutions.
     private static let excludedModules: Set = [
       "grader", "submissions", "ServerHost", "RemoteServer", "author", "bench", "fuzz", "visits", "Classroom",
-      "RaftCluster", "RaftTesting",
+      "RaftCluster", "RaftTesting", "CompilerDriver",
     ]
     /// The real cluster's modules. They are handed out with the service, without which no cluster runs.
     private static let cluster: Set = ["Wire", "Cluster", "raft"]

@@ -1,3 +1,4 @@
+import CompilerDriver
 import Console
 import Course
 import Foundation
@@ -6,13 +7,11 @@ import Foundation
 struct BugRunner: Sendable {
   /// The result of testing an edit.
   enum Outcome {
-    case doesNotCompile(CompilerOutput)
+    case doesNotCompile(errors: String)
     case completed([TestResult])
   }
 
   let baseline: BaselineBuild
-  /// Nil on platforms where the tests are not a standalone executable.
-  let linker: Linker?
   /// The kind of every test in the lesson, keyed by name.
   let tests: [String: TestResult.Kind]
   let quickTests: [String]
@@ -20,8 +19,8 @@ struct BugRunner: Sendable {
   /// Whether to skip the runs that depend on the seed base.
   var onlyFixedSeeds = false
 
-  private var lesson: Lesson { baseline.build.lesson }
-  private var program: URL { compiler.folder.appending(path: "tests") }
+  private var lesson: Lesson { baseline.suite.lesson }
+  private var program: URL { compiler.folder.url("tests") }
 
   /// The tests to run for an edit.
   enum TestScope: Equatable {
@@ -47,10 +46,10 @@ struct BugRunner: Sendable {
     until shouldStop: @escaping @Sendable (TestResult) -> Bool
   ) throws -> Outcome {
     let stopCondition = scope == .untilSettled ? shouldStop : nil
-    guard let linker else { return try runInPackage(texts, until: stopCondition) }
-    switch try compiler.compile(texts) {
-    case .broken(let output): return .doesNotCompile(output)
-    case .compiled(let objects): try linker.link(objects, to: program)
+    do {
+      try compiler.build(baseline.modules.module(baseline.suite.testTarget), with: texts, to: program)
+    } catch BuildFailure.errors(let errors) {
+      return .doesNotCompile(errors: errors)
     }
     let runner = try suiteRunner()
     if case .only(let test) = scope { return .completed(try runner.run(SuiteRunner.RunRequest(only: test)).results) }
@@ -84,26 +83,14 @@ struct BugRunner: Sendable {
     return runRequest
   }
 
-  /// The coverage map of the latest edit. Nil if the build is not instrumented, or the edit has already been undone.
-  func counterMap() throws -> CounterMap? { linker == nil ? nil : try suiteRunner().counterMap() }
+  /// The coverage map of the latest edit. Nil if the build is not instrumented.
+  func counterMap() throws -> CounterMap? { try suiteRunner().counterMap() }
 
-  /// The runner of the standalone test executable with the latest edit.
+  /// The runner of the test executable with the latest edit.
   func suiteRunner() throws -> SuiteRunner {
-    var build = try SuiteBuild(ofCopy: baseline.build.package, lesson: lesson, scratch: compiler.folder)
-    (build.instrumented, build.isSearch) = (baseline.build.instrumented, baseline.build.isSearch)
+    var build = try SuiteBuild(ofCopy: baseline.suite.package, lesson: lesson, scratch: compiler.folder.root)
+    build.instrumented = baseline.suite.instrumented
+    build.isSearch = baseline.suite.isSearch
     return SuiteRunner(build: build, terminal: .silent, program: program)
-  }
-
-  /// Builds and tests the whole copy of the package, on platforms where the tests are not a standalone executable.
-  private func runInPackage(
-    _ texts: [String: String], until shouldStop: (@Sendable (TestResult) -> Bool)?
-  ) throws -> Outcome {
-    let package = baseline.build.package
-    let originals = try texts.map { (path: $0.key, text: try package.text(of: $0.key)) }
-    defer { for (path, text) in originals { try? package.writeIfChanged(text, to: path) } }
-    for (path, text) in texts { try package.writeIfChanged(text, to: path) }
-    if let output = try baseline.build.build(on: .silent) { return .doesNotCompile(output) }
-    let runner = SuiteRunner(build: baseline.build, terminal: .silent)
-    return .completed(lesson.inOrder(try runner.run(runRequest(until: shouldStop)).results))
   }
 }

@@ -49,7 +49,6 @@ struct BugSurvey {
     terminal.printStatus("Building the package for lesson \(lesson.number) …")
     let baseline = try BaselineBuild(zoo, isInstrumented: true, isSearch: metric == .search, on: terminal)
     let runners = try baseline.runners(request.jobs, terminal)
-    guard runners[0].linker != nil else { throw CommandError.environment("\(metric.rawValue) requires Linux") }
     if metric == .hints { return try repairSolutions(with: selected, in: zoo, runners) }
     let queue = WorkQueue<Bug, Observation>(bugs) { bug, observation in
       if !observation.text.isEmpty {
@@ -59,7 +58,7 @@ struct BugSurvey {
     return try queue.run(with: runners) { runner, bug in
       let scope = metric == .search ? BugRunner.TestScope.untilSettled : .allRandom
       switch try runner.runTests(try zoo.edited(bug), on: scope, until: { _ in true }) {
-      case .doesNotCompile(let output): throw CommandError.failed("\(bug.id) does not compile:\n\(output.summary)")
+      case .doesNotCompile(let output): throw CommandError.failed("\(bug.id) does not compile:\n\(output)")
       case .completed(let results):
         return metric == .search ? Self.finding(in: results) : try Self.shrink(results, with: runner.suiteRunner())
       }

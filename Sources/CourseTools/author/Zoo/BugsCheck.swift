@@ -1,3 +1,4 @@
+import CompilerDriver
 import Console
 import Course
 import Foundation
@@ -67,7 +68,7 @@ struct BugsCheck {
       terminal.progress(group.entries.map(\.id).joined(separator: " "))
       try report(errors)
     }
-    let compilers = try (1...request.jobs).map { try baseline.compiler(number: $0) }
+    let compilers = (1...request.jobs).map(baseline.compiler)
     let broken = try queue.run(with: compilers) { compiler, group in try Self.errors(in: group, zoo, &compiler) }
     terminal.endProgress()
     return Document(lesson: lesson.number, bugs: entries.count, faults: unreadable + duplicates + broken.joined())
@@ -98,14 +99,18 @@ struct BugsCheck {
   /// The bugs of a group that do not compile. If the group does not compile, each half is compiled alone.
   private static func errors(in group: BugGroup, _ zoo: Zoo, _ compiler: inout ModuleCompiler) throws -> [BugFileError]
   {
-    guard let output = try compiler.check(group.texts) else { return [] }
-    if group.entries.count == 1 {
+    do {
+      try compiler.check(group.texts)
+      return []
+    } catch BuildFailure.errors(let output) where group.entries.count == 1 {
       let entry = group.entries[0]
-      return [BugFileError(file: entry.path, message: "\(entry.id) does not compile\n\(output.summary)")]
+      return [BugFileError(file: entry.path, message: "\(entry.id) does not compile\n\(output)")]
+    } catch BuildFailure.errors {
+      let half = group.entries.count / 2
+      let halves = [group.entries.prefix(half), group.entries.dropFirst(half)]
+      let groups = halves.flatMap { BugGroup.groups(of: Array($0), in: zoo) }
+      return try groups.flatMap { try errors(in: $0, zoo, &compiler) }
     }
-    let half = group.entries.count / 2
-    let halves = [group.entries.prefix(half), group.entries.dropFirst(half)]
-    return try halves.flatMap { BugGroup.groups(of: Array($0), in: zoo) }.flatMap { try errors(in: $0, zoo, &compiler) }
   }
 }
 

@@ -24,7 +24,7 @@ struct BugsCommand {
     init(_ bug: Bug, _ outcome: BugRunner.Outcome, isExhaustive: Bool) {
       self.bug = bug
       switch outcome {
-      case .doesNotCompile(let output): (verdict, failing) = (.doesNotCompile(output.summary), nil)
+      case .doesNotCompile(let output): (verdict, failing) = (.doesNotCompile(output), nil)
       case .completed(let results):
         verdict = BugVerdict(of: bug, from: results, isExhaustive: isExhaustive)
         failing = results.first { $0.shownFailure?.recording != nil } ?? results.first { !$0.passed }

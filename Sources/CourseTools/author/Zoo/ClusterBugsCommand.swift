@@ -1,3 +1,4 @@
+import CompilerDriver
 import Console
 import Course
 import Foundation
@@ -20,14 +21,13 @@ struct ClusterBugsCommand {
     let folder = try checkout.makeFolder(".build/lab/zoo/cluster")
     let caught = try FolderLock.withLock(folder, on: terminal) {
       terminal.printStatus("Building the tests …")
-      var tests = try PackageTests(of: checkout.root, in: folder, on: terminal)
-      try tests.edit([:])
+      var tests = try ClusterTests(of: checkout, in: Folder(folder), on: terminal)
       if let failing = try Set(bugs.map(\.test)).sorted().first(where: { try !tests.passes($0) }) {
-        throw CommandError.failed("\(failing) does not exist, or fails even without a bug")
+        let targets = ClusterTests.targets.joined(separator: ", ")
+        throw CommandError.failed("\(failing) does not exist, or fails even without a bug (searched: \(targets))")
       }
       return try bugs.count { known in
-        try tests.edit(known.texts)
-        let isCaught = try !tests.passes(known.test)
+        let isCaught = try !tests.passes(known.test, with: known.texts)
         let id = terminal.styled(known.bug.id.padded(to: 4), isCaught ? .green : .red)
         try terminal.printLine("\(id)  \(known.bug.name)\n      \(isCaught ? "caught" : "NOT caught") by \(known.test)")
         return isCaught
@@ -47,38 +47,41 @@ struct ClusterBugsCommand {
   }
 }
 
-/// The package's test executable, relinked with edited files. The package's own files are not modified.
-private struct PackageTests {
+/// The test executables that catch the cluster's bugs. The package's own files are not modified.
+private struct ClusterTests {
+  static let targets = ["ClusterTests", "FileDiskTests", "WireTests", "PersistenceLab"]
+
+  private let build: ModuleBuild
   private var compiler: ModuleCompiler
-  private let linker: Linker
 
-  private var program: URL { compiler.folder.appending(path: "tests") }
-
-  init(of package: URL, in folder: URL, on terminal: Terminal) throws {
+  init(of package: Checkout, in folder: Folder, on terminal: Terminal) throws {
     let environment = PackageBuild.inheritedEnvironment.merging(["RAFTLABS_MINE": ""]) { $1 }
-    let build = try PackageBuild(
-      of: package, in: BuildFolder(package.appending(path: ".build")), environment: environment)
-    if let output = try build.run(["--build-tests"], on: terminal) {
-      throw CommandError.failed("the tests do not compile:\n\(output.summary)")
-    }
-    let plan = try CompilePlan(parsing: try build.folder.plan())
-    compiler = ModuleCompiler(plan: plan, package: package.resolvingSymlinksInPath(), folder: folder)
-    linker = try Linker(of: plan, in: folder)
+    build = try ModuleBuild(Self.targets, of: package, environment: environment, in: folder.subfolder("modules"))
+    try build.update(on: terminal) { .failed("the tests do not compile:\n\($0)") }
+    compiler = ModuleCompiler(above: build, of: package, in: folder)
   }
 
-  mutating func edit(_ texts: [String: String]) throws {
-    switch try compiler.compile(texts) {
-    case .compiled(let objects): try linker.link(objects, to: program)
-    case .broken(let output): throw CommandError.failed("a bug does not compile:\n\(output.summary)")
+  /// Runs a test, such as `DiskTests/durability`, with the given contents in place of the package's files.
+  mutating func passes(_ test: String, with texts: [String: String] = [:]) throws -> Bool {
+    guard let main = try module(of: test) else { return false }
+    let program = texts.isEmpty ? build.program(main.name) : compiler.folder.url("tests")
+    do {
+      if !texts.isEmpty { try compiler.build(main, with: texts, to: program) }
+    } catch BuildFailure.errors(let errors) {
+      throw CommandError.failed("a bug does not compile:\n\(errors)")
     }
-  }
-
-  func passes(_ test: String) throws -> Bool {
     let arguments = ["--testing-library", "swift-testing", "--filter", "\\.\(test)\\("]
-    let output = compiler.folder.appending(path: "output.txt")
+    let output = compiler.folder.url("output.txt")
     // Run the tests at full size, because a sample may miss the case that exposes the bug.
     let environment = ProcessInfo.processInfo.environment.merging(["RAFTLABS_FULL_SIZE": "1"]) { $1 }
     let child = ChildProcess(program: program, arguments: arguments, environment: environment, output: .file(output))
     return try child.run() == .exited(0)
+  }
+
+  private func module(of test: String) throws -> Module? {
+    let suite = "struct \(test.prefix { $0 != "/" }) "
+    return try Self.targets.map(build.module).first { module in
+      try module.sources.contains { try String(contentsOfFile: $0, encoding: .utf8).containsBytes(suite) }
+    }
   }
 }

@@ -98,7 +98,7 @@ struct FaultySolution: Sendable {
     switch try runner.runTests(texts(with: bugs), on: scope, until: { _ in false }) {
     case .completed(let results): return results
     case .doesNotCompile(let output):
-      throw CommandError.failed("\(listed(bugs.map(\.id))) do not compile together:\n\(output.summary)")
+      throw CommandError.failed("\(listed(bugs.map(\.id))) do not compile together:\n\(output)")
     }
   }
 }

@@ -1,159 +1,122 @@
+import CompilerDriver
 import Console
 import Course
 import Foundation
 
-/// Compiles edited versions of a package's files into a separate folder.
+/// Compiles edited versions of a package's files into a layer of its own, above the unedited build.
 ///
-/// The output always reflects the given text, because the folder is emptied first and no build system decides what is
-/// out of date. An edit inside a function body recompiles one file. An edit that changes the file's interface
-/// recompiles the module and every module that imports it.
+/// An edit inside a function body recompiles one file. An edit that changes the file's interface recompiles the module
+/// and every module that imports it. Code that does not compile is reported as `BuildFailure.errors`.
 struct ModuleCompiler {
-  let plan: CompilePlan
-  /// The package that the plan describes.
-  let package: URL
-  /// The output folder.
-  let folder: URL
+  /// The folder for the edited files and all products.
+  let folder: Folder
   /// Whether warnings are tolerated, as they are in a student's files.
   var allowsWarnings = false
+  private let package: Checkout
+  private let baseline: ModuleBuild
+  private var runner: CompilerRunner
   /// The single-file compile command and the unedited interface of each file, keyed by path.
   private var commands: [String: [String]] = [:]
-  private var interfaces: [String: Data] = [:]
+  private var interfaces: [String: [UInt8]] = [:]
 
-  init(plan: CompilePlan, package: URL, folder: URL) {
-    self.plan = plan
-    // The compiler writes paths in their shortest form.
-    self.package = package.standardizedFileURL
-    self.folder = folder.standardizedFileURL
+  init(above baseline: ModuleBuild, of package: Checkout, in folder: Folder) {
+    self.baseline = baseline
+    self.package = package
+    self.folder = folder
+    runner = CompilerRunner(in: folder, sources: folder.url("edits"))
   }
 
-  /// The result of compiling an edit.
-  enum Outcome {
-    /// The edit compiles. These are the object files of the whole executable.
-    case compiled([String])
-    case broken(CompilerOutput)
-  }
+  private var build: ModuleBuild { baseline.adding(layers: [folder.subfolder("products")]) }
 
-  /// Thrown when compilation fails.
-  private struct CompileFailure: Error {
-    let output: CompilerOutput
-  }
-
-  private var edits: URL { folder.appending(path: "edits") }
-  private var products: URL { folder.appending(path: "products") }
-  private var temporaries: URL { folder.appending(path: "temporaries") }
-
-  /// Compiles the given contents, keyed by path, in place of the package's files.
-  mutating func compile(_ texts: [String: String]) throws -> Outcome {
+  /// Builds a test program with the given contents, keyed by path, in place of the package's files.
+  mutating func build(_ main: Module, with texts: [String: String], to program: URL) throws {
     let replacements = try write(texts)
-    do {
-      return .compiled(try compile(replacing: replacements))
-    } catch let failure as CompileFailure {
-      return .broken(failure.output)
-    }
-  }
-
-  /// Checks the edited modules for errors, including missing returns, without generating code. Nil if there are none.
-  func check(_ texts: [String: String]) throws -> CompilerOutput? {
-    let replacements = try write(texts)
-    do {
-      for module in plan.modules where module.sources.contains(where: { replacements[$0] != nil }) {
-        let sources = module.sources.map { replacements[$0] ?? $0 }
-        try run(
-          [module.command[0]] + module.settings + [
-            "-whole-module-optimization", "-emit-sil", "-o", "/dev/null",
-          ] + sources)
-      }
-      return nil
-    } catch let failure as CompileFailure {
-      return failure.output
-    }
-  }
-
-  /// Writes the edited files to the output folder, and returns a map from each original path to its replacement.
-  private func write(_ texts: [String: String]) throws -> [String: String] {
-    for folder in [edits, products, temporaries] {
-      try? FileManager.default.removeItem(at: folder)
-      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    }
-    let checkout = Folder(edits)
-    var replacements: [String: String] = [:]
-    for (path, text) in texts.sorted(by: { $0.key < $1.key }) {
-      let source = package.appending(path: path).path
-      guard plan.modules.contains(where: { $0.sources.contains(source) }) else {
-        throw CommandError.environment("\(path) does not belong to any module in the build")
-      }
-      try checkout.write(text, to: path)
-      replacements[source] = checkout.url(path).path
-    }
-    return replacements
-  }
-
-  private mutating func compile(replacing replacements: [String: String]) throws -> [String] {
-    var objects = plan.tests?.objects ?? []
     var changed: Set<String> = []
-    for module in plan.modules {
-      let edited = module.sources.filter { replacements[$0] != nil }
-      // With more than a few edited files, compiling the whole module is just as fast.
-      if module.imports.isDisjoint(with: changed), edited.count <= 3 {
-        var isChanged = false
-        for source in edited {
-          let (object, interface) = try compile(source, of: module, replacing: replacements, to: products)
-          objects = objects.map { module.compiles(source, to: $0) ? object : $0 }
-          if try interface != originalInterface(of: source, in: module) { isChanged = true }
-        }
-        guard isChanged else { continue }
-      }
+    for module in baseline.dependencies(of: main) + [main] {
+      if module.imports.isDisjoint(with: changed), try compileFiles(of: module, replacements) { continue }
       changed.insert(module.name)
-      objects.removeAll { module.owns($0) }
-      objects.append(try compile(module, replacing: replacements))
+      try build.compile(edited(module, replacements), with: &runner)
     }
-    return objects
+    try build.link(main, to: program, with: &runner)
+  }
+
+  /// Checks the edited modules for errors, including missing returns, without generating code.
+  mutating func check(_ texts: [String: String]) throws {
+    let replacements = try write(texts)
+    for module in baseline.modules where module.sources.contains(where: { replacements[$0] != nil }) {
+      let module = edited(module, replacements)
+      let options = ["-Onone", "-whole-module-optimization", "-emit-sil", "-o", "/dev/null"]
+      try runner.run(baseline.command(for: module) + options + module.sources)
+    }
+  }
+
+  /// Discards the last edit, writes the files of the next, and returns the path of each by that of its original.
+  private func write(_ texts: [String: String]) throws -> [String: String] {
+    for name in ["edits", "products"] { try folder.subfolder(name).recreate() }
+    return try texts.sorted { $0.key < $1.key }.reduce(into: [:]) { replacements, file in
+      let source = package.url(file.key).path
+      guard baseline.modules.contains(where: { $0.sources.contains(source) }) else {
+        throw CommandError.environment("\(file.key) does not belong to any module in the build")
+      }
+      try folder.write(file.value, to: "edits/\(file.key)")
+      replacements[source] = folder.url("edits/\(file.key)").path
+    }
+  }
+
+  private func edited(_ module: Module, _ replacements: [String: String]) -> Module {
+    var module = module
+    module.sources = module.sources.map { replacements[$0] ?? $0 }
+    if allowsWarnings { module.settings.removeAll { $0 == "-warnings-as-errors" } }
+    return module
   }
 }
 
 // MARK: One file
 
 extension ModuleCompiler {
-  /// Compiles one file of a module. Returns the object file's path, and the file's interface as bytes that change
-  /// whenever a declaration that other files depend on changes.
-  private mutating func compile(
-    _ source: String, of module: CompilePlan.Module, replacing replacements: [String: String], to target: URL
-  ) throws -> (object: String, interface: Data) {
-    let name = URL(filePath: source).deletingPathExtension().lastPathComponent
-    let folder = target.appending(path: "\(module.name).build")
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    let (object, interface) = (folder.appending(path: "\(name).o"), folder.appending(path: "\(name).swiftmodule"))
-    let command = try command(for: source, of: module).map { replacements[$0] ?? $0 }
-    try run(command + ["-emit-module-path", interface.path, "-o", object.path])
-    guard let data = FileManager.default.contents(atPath: interface.path) else {
-      throw CommandError.environment("the compiler did not produce \(interface.path)")
+  /// Compiles the edited files of a module one by one. Returns false if the whole module has to be compiled instead.
+  private mutating func compileFiles(of module: Module, _ replacements: [String: String]) throws -> Bool {
+    let edited = module.sources.filter { replacements[$0] != nil }
+    // With more than a few edited files, compiling the whole module is just as fast.
+    guard edited.count <= 3 else { return false }
+    return try edited.allSatisfy { source in
+      let original = try interfaces[source] ?? compileOriginal(source, of: module)
+      return try compile(source, of: module, replacements, into: build.folder(of: module)) == original
     }
-    return (object.path, data)
   }
 
-  private mutating func originalInterface(of source: String, in module: CompilePlan.Module) throws -> Data {
-    if let cached = interfaces[source] { return cached }
+  private mutating func compileOriginal(_ source: String, of module: Module) throws -> [UInt8] {
     do {
-      let originals = folder.appending(path: "originals")
-      let interface = try compile(source, of: module, replacing: [:], to: originals).interface
+      let interface = try compile(source, of: module, [:], into: folder.subfolder("original"))
       interfaces[source] = interface
       return interface
-    } catch let failure as CompileFailure {
-      throw CommandError.failed("\(module.name) does not compile even without edits:\n\(failure.output.summary)")
+    } catch BuildFailure.errors(let errors) {
+      throw CommandError.failed("\(module.name) does not compile even without edits:\n\(errors)")
     }
+  }
+
+  /// Compiles one file of a module, and returns its interface: bytes that change whenever a declaration that other
+  /// files depend on changes.
+  private mutating func compile(
+    _ source: String, of module: Module, _ replacements: [String: String], into output: Folder
+  ) throws -> [UInt8] {
+    let object = output.url(URL(filePath: source).deletingPathExtension().lastPathComponent + ".o")
+    let command = try command(for: source, of: module).filter { !allowsWarnings || $0 != "-warnings-as-errors" }
+    try output.create()
+    try runner.run(
+      command.map { replacements[$0] ?? $0 } + ["-emit-module-path", output.url("interface").path, "-o", object.path])
+    return try output.bytes(of: "interface")
   }
 
   /// The command that compiles one file, without its output path. The driver's commands are cached, because querying it
   /// takes as long as compiling a small file.
-  private mutating func command(for source: String, of module: CompilePlan.Module) throws -> [String] {
+  private mutating func command(for source: String, of module: Module) throws -> [String] {
     if let cached = commands[source] { return cached }
-    let list = folder.appending(path: "commands.txt")
-    // Above 128 files, the driver would list them in a temporary file, in which an edited copy cannot be substituted.
-    let query = ["-c", "-driver-print-jobs", "-driver-filelist-threshold", "1000000"]
-    let arguments = module.settings + query + module.sources
-    _ = try ChildProcess(program: URL(filePath: module.command[0]), arguments: arguments, output: .stdoutFile(list))
-      .run()
-    for line in ((try? String(contentsOf: list, encoding: .utf8)) ?? "").lines {
+    // The interface of optimized code changes with every edit. Above 128 files, the driver would list them in a
+    // temporary file, in which an edited copy cannot be substituted.
+    let options = ["-Onone", "-c", "-driver-print-jobs", "-driver-filelist-threshold", "1000000"]
+    let query = baseline.command(for: module) + options + module.sources
+    for line in try ChildProcess.output(of: URL(filePath: query[0]), Array(query.dropFirst()))?.lines ?? [] {
       var jobArguments = line.shellWords
       guard let file = jobArguments.firstIndex(of: "-primary-file"), let output = jobArguments.lastIndex(of: "-o")
       else { continue }
@@ -164,35 +127,5 @@ extension ModuleCompiler {
       throw CommandError.environment("the compiler driver did not report a command for \(source)")
     }
     return command
-  }
-}
-
-// MARK: A whole module
-
-extension ModuleCompiler {
-  /// Compiles a module and returns its object file's path. Modules that are compiled later import this version.
-  private func compile(_ module: CompilePlan.Module, replacing replacements: [String: String]) throws -> String {
-    let object = products.appending(path: "\(module.name).o").path
-    try run(
-      [module.command[0], "-I", products.path] + module.settings + [
-        "-whole-module-optimization", "-no-emit-module-separately-wmo", "-c", "-emit-module", "-emit-module-path",
-        products.appending(path: "\(module.name).swiftmodule").path, "-o", object,
-      ] + module.sources.map { replacements[$0] ?? $0 })
-    return object
-  }
-
-  private func run(_ command: [String]) throws {
-    let command = command.filter { !allowsWarnings || $0 != "-warnings-as-errors" }
-    let log = folder.appending(path: "compiler.txt")
-    // Give the compiler a private temporary folder, which no other process cleans up.
-    let environment = ProcessInfo.processInfo.environment.merging(["TMPDIR": temporaries.path]) { $1 }
-    let compiler = ChildProcess(
-      program: URL(filePath: command[0]), arguments: Array(command.dropFirst()), environment: environment,
-      output: .file(log))
-    let ending = try compiler.run()
-    guard ending != .exited(0) else { return }
-    let output = CompilerOutput(contentsOf: log, of: edits.path)
-    try output.throwIfMachineFailed(ending, in: folder)
-    throw CompileFailure(output: output)
   }
 }

@@ -22,7 +22,7 @@ struct ShownFailure: Sendable {
       return
     }
     // Only a traced run prints a backtrace. Its files are in the copy of the package and in the worker's folder.
-    let (trace, folder) = (runner.compiler.folder.appending(path: "trace.txt"), zoo.checkout.root)
+    let (trace, folder) = (runner.compiler.folder.url("trace.txt"), zoo.checkout.root)
     let process = try runner.suiteRunner().runProcess(.init(only: result.test, run: result.lastRun, trace: trace))
     suspects = locator.suspects(ofTerminated: result, stack: CallStack(in: process.output, of: folder), in: folder)
   }

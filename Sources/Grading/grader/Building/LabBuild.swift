@@ -1,13 +1,13 @@
+import CompilerDriver
 import Console
 import Course
 import Foundation
 
 /// Builds the programs for one lab of one submission, in a folder that contains nothing of any other submission.
 ///
-/// It calls the compiler directly, with the commands of a `CourseBuild`. Compiling the tests takes longest, so the
-/// submission is first compiled with library evolution, where clients depend only on a module's interface. If that
-/// matches the reference solution's, the submission is linked with the tests that were compiled for the reference.
-/// Otherwise, and after any error, everything is compiled as in `lab test`.
+/// Compiling the tests takes longest, so the submission is first compiled with library evolution, where clients depend
+/// only on a module's interface. If that matches the reference solution's, the submission is linked with the tests that
+/// were compiled for the reference. Otherwise, and after any error, everything is compiled as in `lab test`.
 struct LabBuild {
   enum Program: String, CaseIterable {
     /// Hosts the servers for the judge.
@@ -17,37 +17,41 @@ struct LabBuild {
     case hiddenTests
   }
 
-  let folder: URL
+  let folder: Folder
   private let modules: LabModules
   private var compiler: CompilerRunner
-  /// The modules that replace those of the course's build, each with the folder that has its object file.
-  private var replaced: [String: URL] = [:]
+  /// The object files of the submitted code.
+  private(set) var submittedObjects: [URL] = []
 
-  init(of modules: LabModules, in folder: URL, limits: Limits) {
-    (self.modules, self.folder) = (modules, folder)
-    compiler = CompilerRunner(in: folder, package: modules.package.root, limits: limits)
+  init(of modules: LabModules, in folder: Folder, limits: Limits) {
+    self.modules = modules
+    self.folder = folder
+    compiler = CompilerRunner(in: folder, sources: modules.shared.package, limits: limits)
   }
 
   /// The path of a program; nil if it was not built.
-  func url(of program: Program) -> URL? {
-    Folder(folder).exists(program.rawValue) ? folder.appending(path: program.rawValue) : nil
-  }
+  func url(of program: Program) -> URL? { folder.exists(program.rawValue) ? folder.url(program.rawValue) : nil }
 
-  /// The object files of the submitted code.
-  var submittedObjects: [URL] { modules.submitted.map { folder.appending(path: "\($0.module.name).o") } }
+  /// The layer with the submitted modules and those that import them.
+  private var moduleLayer: Folder { folder.subfolder("modules") }
+
+  /// The layer with a program's main module.
+  private func layer(of program: Program) -> Folder { folder.subfolder("main/\(program)") }
+
+  private var layers: ModuleBuild { modules.shared.adding(layers: [moduleLayer]) }
 
   /// Builds programs from the labs' files. The hidden tests are left out if only they do not compile.
   ///
   /// - Parameter reference: the build of the reference solution; nil if this is that build.
   /// - Throws: a `BuildFailure`, or a `MachineFailure`.
   mutating func build(_ programs: [Program], from files: [String: String], reference: LabBuild?) throws {
-    for (path, text) in files { try Folder(folder).write(text, to: path) }
+    for (path, text) in files { try folder.write(text, to: path) }
     let form = modules.target.lesson.form(of: files)
     if form == .guided {
       do {
         try compileSubmission(withEvolution: true)
         if try reference.map(hasInterface) ?? true {
-          for program in programs { try build(program, form, reusing: reference?.folder) }
+          for program in programs { try build(program, form, reusing: reference) }
           return
         }
       } catch BuildFailure.errors {
@@ -61,7 +65,7 @@ struct LabBuild {
   mutating func buildWithoutReuse(_ programs: [Program], from files: [String: String], needsHiddenTests: Bool = false)
     throws
   {
-    for (path, text) in files { try Folder(folder).write(text, to: path) }
+    for (path, text) in files { try folder.write(text, to: path) }
     try compileSubmission(withEvolution: false)
     for program in programs {
       do {
@@ -74,8 +78,8 @@ struct LabBuild {
 
   // MARK: Compiling
 
-  private func interface(of module: CompilePlan.Module) -> URL {
-    folder.appending(path: "\(module.name).package.swiftinterface")
+  private func interface(of module: Module, suffix: String = "package.swiftinterface") -> URL {
+    folder.url("\(module.name).\(suffix)")
   }
 
   private func hasInterface(of reference: LabBuild) throws -> Bool {
@@ -89,70 +93,44 @@ struct LabBuild {
   }
 
   private mutating func compileSubmission(withEvolution: Bool) throws {
-    replaced = [:]
-    for (lesson, module) in modules.submitted {
-      let lab = Folder(folder.appending(path: lesson.labFolder))
+    try moduleLayer.recreate()
+    submittedObjects = []
+    for (lesson, var module) in modules.submitted {
+      let lab = folder.subfolder(lesson.labFolder)
+      module.sources = lab.files(in: "", endingIn: ".swift").map { lab.url($0).path }
+      // Package.swift gives a student's code none of the reference solution's settings.
+      module.settings = []
       try? FileManager.default.removeItem(at: interface(of: module))
       let evolution = [
-        "-enable-library-evolution", "-no-verify-emitted-module-interface", "-emit-module-interface",
-        "-emit-package-module-interface-path", interface(of: module).path,
+        "-enable-library-evolution", "-no-verify-emitted-module-interface", "-emit-module-interface-path",
+        interface(of: module, suffix: "swiftinterface").path, "-emit-package-module-interface-path",
+        interface(of: module).path,
       ]
-      let sources = lab.files(in: "", endingIn: ".swift").map { lab.url($0).path }
-      try compile(module, (withEvolution ? evolution : []) + sources, as: module.name)
-      replaced[module.name] = folder
+      submittedObjects.append(try compile(module, in: layers, options: withEvolution ? evolution : []))
     }
     if let diagnostic = try LinkerCheck(objectFiles: submittedObjects).diagnostic() {
       throw BuildFailure.errors(diagnostic)
     }
   }
 
-  /// Compiles a module into one object file. It can import only the modules that the course's version depends on.
-  private mutating func compile(_ module: CompilePlan.Module, _ inputs: [String], as name: String) throws {
-    let imports = try Folder(folder).makeFolder("imports-\(UUID().uuidString)")
-    var settings = module.settings.filter { $0 != "-warnings-as-errors" }
-    for dependency in modules.plan.modules where module.imports.contains(dependency.name) {
-      guard let original = dependency.product else { continue }
-      let (file, searchPath) = (original.lastPathComponent, original.deletingLastPathComponent().path)
-      try FileManager.default.createSymbolicLink(
-        at: imports.appending(path: file),
-        withDestinationURL: replaced[dependency.name]?.appending(path: file) ?? original)
-      settings.replace([searchPath], with: [imports.path])
-    }
-    // With source information, the compiler would quote whichever file a `#sourceLocation` directive names.
-    let options = [
-      "-whole-module-optimization", "-no-emit-module-separately-wmo", "-suppress-warnings", "-c",
-      "-avoid-emit-module-source-info", "-emit-module-path", folder.appending(path: "\(name).swiftmodule").path,
-    ]
-    try compiler.run([module.command[0]] + settings + options + inputs, writing: folder.appending(path: "\(name).o"))
+  @discardableResult
+  private mutating func compile(_ module: Module, in build: ModuleBuild, options: [String] = []) throws -> URL {
+    try build.compile(module, options: ["-suppress-warnings"] + options, with: &compiler)
   }
 
-  // MARK: Linking
-
-  /// Compiles the rest of a program, or takes it from the folder of another build, and links it.
-  private mutating func build(_ program: Program, _ form: Form, reusing other: URL?) throws {
-    guard let main = program == .servers ? modules.host : modules.tests,
-      let link = program == .servers ? modules.plan.programs[main.name] : modules.plan.tests
-    else { throw CommandError.environment("the build plan has no command that links the \(program)") }
-    for module in modules.dependents(below: main) where replaced[module.name] == nil {
-      if other == nil { try compile(module, module.sources, as: module.name) }
-      replaced[module.name] = other ?? folder
+  /// Compiles the rest of a program, or takes it from another build, and links it.
+  private mutating func build(_ program: Program, _ form: Form, reusing other: LabBuild?) throws {
+    let main = try program == .servers ? modules.host : modules.tests(for: form, withHidden: program == .hiddenTests)
+    let build: ModuleBuild
+    if let other {
+      build = modules.shared.adding(layers: [moduleLayer, other.layer(of: program), other.moduleLayer])
+    } else {
+      for module in modules.dependents(below: main) where !layers.hasCompiled(module) {
+        try compile(module, in: layers)
+      }
+      build = layers.adding(layers: [layer(of: program)])
+      try compile(main, in: build)
     }
-    if other == nil {
-      let tests = modules.testSources(for: form, withHidden: program == .hiddenTests)
-      try compile(main, program == .servers ? main.sources : tests, as: program.rawValue)
-    }
-    // The other lessons and their tests must not be linked, because submitted code could call them.
-    let linked = modules.plan.modules.filter { main.imports.contains($0.name) || $0.isTestEntryPoint }
-    let objects = linked.flatMap { module in
-      replaced[module.name].map { [$0.appending(path: "\(module.name).o").path] } ?? link.objects.filter(module.owns)
-    }
-    // The driver writes a list of libraries next to the first object, which must not be in a folder that jobs share.
-    let submitted = submittedObjects.map(\.path).filter(objects.contains)
-    let ordered = submitted + objects.filter { !submitted.contains($0) }
-    let linker = try Toolchain.find().hasLLD ? ["-use-ld=lld"] : []
-    try compiler.run(
-      link.command.filter { !$0.hasSuffix(".LinkFileList") } + linker + ordered
-        + [(other ?? folder).appending(path: "\(program.rawValue).o").path],
-      writing: folder.appending(path: program.rawValue))
+    try build.link(main, to: folder.url(program.rawValue), with: &compiler)
   }
 }

@@ -1,48 +1,43 @@
-import Console
+import CompilerDriver
 import Course
 import Foundation
 
-/// The modules of a `CourseBuild` from which a lab's programs are made.
+/// The modules from which a lab's programs are made.
 struct LabModules: Sendable {
   let target: GradingTarget
-  let plan: CompilePlan
-  let package: Checkout
+  /// The build with the reference solutions, which all submissions share.
+  let shared: ModuleBuild
   /// The modules that a submission replaces, in dependency order.
-  let submitted: [(lesson: Lesson, module: CompilePlan.Module)]
+  let submitted: [(lesson: Lesson, module: Module)]
   /// The main module of the program that hosts the servers.
-  let host: CompilePlan.Module
+  let host: Module
   /// The lab's tests; nil if only the judge runs tests.
-  let tests: CompilePlan.Module?
+  let tests: Module?
 
-  init(of target: GradingTarget, in plan: CompilePlan, package: Checkout) throws {
-    func module(_ name: String) throws -> CompilePlan.Module {
-      guard let module = plan.modules.first(where: { $0.name == name }) else {
-        throw CommandError.environment("the build plan has no module \(name)")
-      }
-      return module
-    }
-    (self.target, self.plan, self.package) = (target, plan, package)
-    submitted = try target.submittedLessons.map { ($0, try module($0.name)) }
-    host = try module(target.lesson.submissionTarget.replacing("-", with: "_"))
-    tests = try? module(target.lesson.testTarget)
+  init(of target: GradingTarget, in shared: ModuleBuild) throws {
+    self.target = target
+    self.shared = shared
+    submitted = try target.submittedLessons.map { ($0, try shared.module($0.name)) }
+    host = try shared.module(target.lesson.submissionTarget)
+    tests = try? shared.module(target.lesson.testTarget)
   }
 
   /// The course's modules that `main` imports, and that import a submitted module themselves.
-  func dependents(below main: CompilePlan.Module) -> [CompilePlan.Module] {
+  func dependents(below main: Module) -> [Module] {
     let names = Set(submitted.map(\.module.name))
-    return plan.modules.filter {
-      main.imports.contains($0.name) && !names.contains($0.name) && !$0.imports.isDisjoint(with: names)
-    }
+    return shared.dependencies(of: main).filter { !names.contains($0.name) && !$0.imports.isDisjoint(with: names) }
   }
 
-  /// The test files for a lab in this form.
-  func testSources(for form: Form, withHidden: Bool) -> [String] {
+  /// The tests for a lab in this form.
+  func tests(for form: Form, withHidden: Bool) throws -> Module {
     let folder = target.lesson.testFolder
-    return (tests?.sources ?? []).filter { source in
+    var module = try shared.module(target.lesson.testTarget)
+    module.sources = module.sources.filter { source in
       let path = String(source[(source.ranges(of: folder + "/").last?.lowerBound ?? source.startIndex)...])
       return (withHidden || !target.lesson.isHiddenTest(path))
         && (form == .guided || !path.hasPrefix(folder + "/Parts/"))
     }
+    return module
   }
 
   /// The text of all files of the course that use the submitted modules.

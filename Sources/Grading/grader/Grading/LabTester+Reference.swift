@@ -1,3 +1,4 @@
+import CompilerDriver
 import Console
 import Course
 import Foundation
@@ -11,12 +12,11 @@ extension LabTester {
     var build = referenceBuild
     let grader = try FileManager.default.attributesOfItem(atPath: Sandbox.currentExecutable.path)
     let inputs = [
-      workspace.course.digest, "\(plan.countsParts)", try Toolchain.find().identity, build.folder.path,
+      workspace.course.digest, "\(plan.countsParts)", try Toolchain.find().identity, build.folder.root.path,
       "\(grader[.size] ?? 0) \(grader[.modificationDate] ?? 0)",
     ]
-    try BuildStamp(in: build.folder).update(from: inputs.joined(separator: " ")) {
+    try BuildStamp(in: build.folder, from: inputs).update {
       terminal.printStatus("Preparing \(target.title) with the reference solution …")
-      try FolderTree(build.folder).remove()
       let tests: [LabBuild.Program] = suite.hidden.isEmpty ? [.tests] : [.tests, .hiddenTests]
       do {
         try build.build(
@@ -33,7 +33,7 @@ extension LabTester {
     let conditions = [
       "plan": try plan.withoutRevision.json(), "isolation": Isolation.current.description, "user": "\(geteuid())",
     ]
-    let folder = Folder(referenceBuild.folder)
+    let folder = referenceBuild.folder
     let file = "results-\(CourseCopy.digest(of: conditions)).json"
     if let cached = try? JSONDecoder().decode(ReferenceResults.self, from: Data(folder.bytes(of: file))) {
       return cached

@@ -1,3 +1,4 @@
+import CompilerDriver
 import Console
 import Course
 import Foundation
@@ -26,8 +27,8 @@ struct LabTester: Sendable {
 
   init(of target: GradingTarget, in workspace: Workspace, plan: GradingPlan, limits: Limits) throws {
     (self.target, self.workspace, self.plan, self.limits) = (target, workspace, plan, limits)
-    suite = try workspace.shared.package.pointsTable(of: target.lesson)
-    modules = try LabModules(of: target, in: workspace.compilePlan, package: workspace.shared.package)
+    suite = try workspace.package.pointsTable(of: target.lesson)
+    modules = try LabModules(of: target, in: workspace.shared)
   }
 
   /// Builds and tests a lab with a submission's files.
@@ -38,7 +39,7 @@ struct LabTester: Sendable {
     let groups = groups(of: reference)
     let programs = LabBuild.Program.allCases.filter(groups.map(\.program).contains)
     return try workspace.withTemporaryFolder { folder in
-      var build = LabBuild(of: modules, in: folder, limits: limits)
+      var build = LabBuild(of: modules, in: Folder(folder), limits: limits)
       return try workspace.guardingSharedFiles {
         do {
           let sources = workspace.course.addingStarterFiles(files, of: target.submittedLessons)
@@ -60,7 +61,7 @@ struct LabTester: Sendable {
   /// Throws unless the reference solution still builds, so that a broken toolchain gives nobody a zero.
   private func requireWorkingCompiler(for programs: [LabBuild.Program]) throws {
     try workspace.withTemporaryFolder { folder in
-      var build = LabBuild(of: modules, in: folder, limits: limits)
+      var build = LabBuild(of: modules, in: Folder(folder), limits: limits)
       do {
         try build.build(
           programs, from: workspace.course.solutions(of: target.submittedLessons), reference: referenceBuild)
@@ -110,11 +111,12 @@ struct LabTester: Sendable {
     choice.options.timeLimit = min(20, max(2, plan.limits.seconds / 8))
 
     let (isJudged, url) = (program == .servers, build.url(of: program))
-    let base =
-      try isJudged
-      ? workspace.judge.build(of: target.lesson) : workspace.shared.build(of: target.lesson, from: target.source)
+    let executable = isJudged ? workspace.judge.program(target.lesson.testTarget) : url
     return try workspace.withTemporaryFolder { folder in
-      let runner = SuiteRunner(build: base, terminal: Terminal(), program: isJudged ? nil : url) { [limits] in
+      let suite = try SuiteBuild(
+        ofCopy: workspace.package, lesson: target.lesson, source: isJudged ? .reference : target.source, scratch: folder
+      )
+      let runner = SuiteRunner(build: suite, terminal: Terminal(), program: executable) { [limits] in
         try Sandbox(in: folder, servers: isJudged ? url : nil, limits: limits)
       }
       let outcome = try runner.run(choice)

@@ -37,7 +37,7 @@ struct SubmissionGrader: Sendable {
     let ownFiles = target.submittedLessons.reduce(into: [:]) { $0.merge(submission.files(of: $1)) { $1 } }
     if plan.countsParts || plan.rubric != nil {
       reference = try reference.adjusted(
-        target.lesson.form(of: ownFiles), of: target.lesson, at: tester.workspace.shared.package)
+        target.lesson.form(of: ownFiles), of: target.lesson, at: tester.workspace.package)
     }
     let startTime = ContinuousClock.now
     var labResult: LabTester.LabResult

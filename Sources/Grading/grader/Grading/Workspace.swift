@@ -1,3 +1,4 @@
+import CompilerDriver
 import Console
 import Course
 import Foundation
@@ -10,28 +11,41 @@ struct Workspace: Sendable {
   let course: CourseCopy
   /// The tests in a program that contains no submitted code. The submitted servers run in processes of their own, where
   /// they receive events and return effects, so they learn nothing about a test and write no result.
-  let judge: CourseBuild
+  let judge: ModuleBuild
   /// The modules that submissions are linked with.
-  let shared: CourseBuild
-  let compilePlan: CompilePlan
+  let shared: ModuleBuild
+  let package: Checkout
   let folder: Folder
 
   /// Brings the builds up to date, and removes what an interrupted command has left.
   init(at folder: Folder, for course: CourseCopy, countsParts: Bool, on terminal: Terminal) throws {
-    (self.folder, self.course) = (folder, course)
+    self.folder = folder
+    self.course = course
     // A process of that command may still be writing there.
     try? FolderTree(folder.url("temporary")).remove()
-    let package = Checkout(root: try folder.makeFolder("package"))
+    package = Checkout(root: try folder.makeFolder("package"))
     try course.install(in: package)
-    func build(_ program: GradingProgram) throws -> CourseBuild {
-      try CourseBuild(program, of: course, in: package, scratch: folder.makeFolder("builds/\(program)"), on: terminal)
-    }
-    (judge, shared) = (try build(.judge), try build(countsParts ? .together : .submission))
-    compilePlan = try shared.plan()
+    var environment = PackageBuild.inheritedEnvironment.merging(["RAFTLABS_MINE": ""]) { $1 }
+    environment["RAFTLABS_STRICT"] = nil
+    let suites = course.lessons.map(\.testTarget)
+    let programs = course.lessons.map(\.submissionTarget) + (countsParts ? suites : [])
+    shared = try ModuleBuild(programs, of: package, environment: environment, in: folder.subfolder("modules/shared"))
+    environment["RAFTLABS_VARIANT"] = "judge"
+    // One judge runs the tests for all submissions, so it is worth optimizing.
+    judge = try ModuleBuild(
+      suites, of: package, environment: environment, configuration: .release, in: folder.subfolder("modules/judge"))
+    try judge.update(status: "Building the tests …", on: terminal, failure: Self.failure)
+    try shared.update(
+      includesPrograms: false, status: "Building the modules that all submissions share …", on: terminal,
+      failure: Self.failure)
+  }
+
+  private static func failure(_ errors: String) -> CommandError {
+    .environment("the course does not compile:\n\(errors)")
   }
 
   /// The folder with the reference solution's build and results for a lab.
-  func referenceFolder(of target: GradingTarget) -> URL { folder.url("references/\(target.name)") }
+  func referenceFolder(of target: GradingTarget) -> Folder { folder.subfolder("references/\(target.name)") }
 
   /// Runs `body` with a new folder, which is removed afterwards.
   func withTemporaryFolder<Result>(_ body: (URL) throws -> Result) throws -> Result {
@@ -48,7 +62,7 @@ struct Workspace: Sendable {
   /// Runs submitted code. If the sandbox cannot protect the shared files and they change, they are discarded.
   func guardingSharedFiles<Result>(_ body: () throws -> Result) throws -> Result {
     guard Isolation.current.landlock == 0 else { return try body() }
-    let folders = ["package", "builds", "references"].map(folder.url)
+    let folders = ["package", "modules", "references"].map(folder.url)
     let before = FolderSnapshot(of: folders)
     let result = Swift.Result(catching: body)
     if FolderSnapshot(of: folders) == before { return try result.get() }

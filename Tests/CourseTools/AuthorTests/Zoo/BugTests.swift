@@ -140,22 +140,18 @@ struct BugTests {
     #expect(parts.flatMap { $0 }.sorted() == list)
     #expect(Sample(every: 5, from: 1).select(list) == [1, 6, 11])
   }
-  @Test("an edited file gets a future modification time to force a rebuild, and an unchanged file is not touched")
-  func datesAhead() throws {
+
+  @Test("a copy's file is rewritten only if its text has changed")
+  func writesOnlyChanges() throws {
     try withCheckout(of: ["A.swift"]) { checkout in
-      func date() throws -> Date {
-        let attributes = try FileManager.default.attributesOfItem(atPath: checkout.url("A.swift").path)
-        return try #require(attributes[.modificationDate] as? Date)
+      func inode() throws -> Int? {
+        try FileManager.default.attributesOfItem(atPath: checkout.url("A.swift").path)[.systemFileNumber] as? Int
       }
-      let created = try date()
+      let created = try #require(try inode())
       try checkout.writeIfChanged("", to: "A.swift")
-      #expect(try date() == created)
+      #expect(try inode() == created)
       try checkout.writeIfChanged("edited", to: "A.swift")
-      let edited = try date()
-      #expect(edited > created.addingTimeInterval(1.5))
-      try checkout.writeIfChanged("edited again", to: "A.swift")
-      #expect(try date() > edited)
-      #expect(try checkout.text(of: "A.swift") == "edited again")
+      #expect(try checkout.text(of: "A.swift") == "edited")
     }
   }
 }

@@ -1,84 +1,130 @@
+import CompilerDriver
 import Console
+import Course
 import CourseTestSupport
 import Foundation
 import TestTraits
 import Testing
 
-@testable import Course
 @testable import author
 
-@Suite("Compiling edited files of a package", .deadline)
+@Suite("Building a package and its edits without a build system", .deadline)
 struct ModuleCompilerTests {
+  private static let path = "Sources/A/A.swift"
   private static let original = "public struct A {\n  public init() {}\n  public func a() -> Int { 1 }\n}\n"
 
-  /// A package with a module A, and a module B that imports it; A is compiled already.
-  private func withPackage(_ body: (inout ModuleCompiler) throws -> Void) throws {
+  /// A program that prints a number from module B, which imports A. Nothing depends on C.
+  private static let files = [
+    "Package.swift": """
+    // swift-tools-version: 6.2
+    import PackageDescription
+    let package = Package(name: "Toy", targets: [
+      .target(name: "A", path: "Sources/A", exclude: ["Draft.swift"], swiftSettings: [.unsafeFlags(["-O"])]),
+      .target(name: "C", path: "Sources/C"),
+      .target(name: "B", dependencies: ["A"], path: "Sources/B", swiftSettings: [
+        .define("WANTED"), .define("UNWANTED", .when(configuration: .release)),
+      ]),
+      .executableTarget(name: "print-b", dependencies: ["B"], path: "Sources/Main"),
+    ])
+    """,
+    path: original,
+    "Sources/A/Ten.swift": "package func ten() -> Int { 10 }",
+    "Sources/A/Draft.swift": "struct {",
+    "Sources/B/B.swift": "import A\n#if WANTED && !UNWANTED\npublic func b() -> Int { A().a() + ten() }\n#endif",
+    "Sources/C/C.swift": "",
+    "Sources/Main/main.swift": "import B\nprint(b())",
+  ]
+
+  private func withPackage(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: []) { package in
-      try package.write(Self.original, to: "Sources/A/A.swift")
-      try package.write("import A\n\npublic func b() -> Int { A().a() }\n", to: "Sources/B/B.swift")
-      let built = try package.makeFolder("built")
-      let swiftc = try #require(Toolchain.onPath("swiftc")).path
-      func module(_ name: String, importing imports: Set<String>) -> CompilePlan.Module {
-        CompilePlan.Module(
-          name: name, sources: [package.url("Sources/\(name)/\(name).swift").standardizedFileURL.path],
-          command: [swiftc, "-module-name", name, "-parse-as-library", "-I", built.path], imports: imports)
+      for (path, text) in Self.files { try package.write(text, to: path) }
+      try body(package)
+    }
+  }
+
+  private func build(_ package: Checkout) throws -> ModuleBuild {
+    let environment = PackageBuild.inheritedEnvironment
+    let build = try ModuleBuild(["print-b"], of: package, environment: environment, in: package.subfolder("built"))
+    try build.update(on: .silent) { .failed($0) }
+    return build
+  }
+
+  private func output(of program: URL) throws -> String? { try ChildProcess.output(of: program, [])?.trimmed }
+
+  @Test("an edit recompiles one file, or its module and the dependents, and leaves the package's build alone")
+  func edits() throws {
+    try withPackage { package in
+      let build = try build(package)
+      var compiler = ModuleCompiler(above: build, of: package, in: package.subfolder("worker"))
+      func expect(_ old: String, _ new: String, prints expected: String, compiling objects: [String]) throws {
+        let program = package.url("worker/program")
+        try compiler.build(
+          build.module("print-b"), with: [Self.path: Self.original.replacing(old, with: new)], to: program)
+        #expect(try output(of: program) == expected)
+        #expect(package.files(in: "worker/products", endingIn: ".o") == objects)
       }
-      let plan = CompilePlan(
-        modules: [module("A", importing: []), module("B", importing: ["A"])],
-        tests: CompilePlan.Link(
-          command: [], objects: ["/old/A.build/A.swift.o", "/old/A.build/Other.swift.o", "/old/B.build/B.swift.o"]))
-      let ending = try ChildProcess(
-        program: URL(filePath: swiftc),
-        arguments: [
-          "-module-name", "A", "-parse-as-library", "-emit-module", "-o", built.appending(path: "A.swiftmodule").path,
-          package.url("Sources/A/A.swift").path,
-        ], output: .file(package.url("log.txt"))
-      ).run()
-      #expect(ending == .exited(0))
-      var compiler = ModuleCompiler(plan: plan, package: package.root, folder: try package.makeFolder("worker"))
-      try body(&compiler)
-      #expect(try package.text(of: "Sources/A/A.swift") == Self.original)
+      try expect("{ 1 }", "{ 2 }", prints: "12", compiling: ["A/A.o"])
+      try expect("{ 1 }", "{ i }\n  var i = 3", prints: "13", compiling: ["A/A.o", "B/B.o", "print-b/print-b.o"])
+      try expect("{ 1 }", "{ 4 }", prints: "14", compiling: ["A/A.o"])
+      #expect(try output(of: build.program("print-b")) == "11")
     }
   }
 
-  /// The objects that were compiled, by the name of the file, among those that were there before.
-  private func objects(_ outcome: ModuleCompiler.Outcome) -> [String]? {
-    guard case .compiled(let objects) = outcome else { return nil }
-    return objects.map { $0.hasPrefix("/old/") ? $0 : URL(filePath: $0).lastPathComponent }.sorted()
-  }
-
-  @Test("editing a body recompiles one file, and editing an interface recompiles the module and its dependents")
-  func compiles() throws {
-    try withPackage { compiler in
-      func objects(with text: String) throws -> [String]? {
-        self.objects(try compiler.compile(["Sources/A/A.swift": text]))
+  @Test("an edit that does not compile, or that belongs to no module, is an error")
+  func brokenEdits() throws {
+    try withPackage { package in
+      let build = try build(package)
+      var compiler = ModuleCompiler(above: build, of: package, in: package.subfolder("worker"))
+      for (text, expected) in [
+        (Self.original.replacing("1", with: "true"), "\(Self.path):3:"),
+        (Self.original.replacing("a()", with: "c()"), "has no member 'a'"), ("import C", "no such module 'C'"),
+      ] {
+        let failure = #expect(throws: BuildFailure.self) {
+          try compiler.build(build.module("print-b"), with: [Self.path: text], to: package.url("program"))
+        }
+        if case .errors(let errors) = failure { #expect(errors.contains(expected)) }
       }
-      let body = try objects(with: Self.original.replacing("1", with: "2"))
-      let interface = try objects(with: Self.original.replacing("public init", with: "var i = 3\n  public init"))
-      let again = try objects(with: Self.original.replacing("1", with: "4"))
-      #expect(body == ["/old/A.build/Other.swift.o", "/old/B.build/B.swift.o", "A.o"])
-      // What the file was compiled to alone is not linked beside its module.
-      #expect(interface == ["A.o", "B.o"])
-      #expect(again == body)
+      #expect(throws: CommandError.self) { try compiler.check(["Sources/C/C.swift": ""]) }
     }
   }
 
-  @Test("a compile error is reported with the file's path in the package")
-  func breaks() throws {
-    try withPackage { compiler in
-      let outcome = try compiler.compile(["Sources/A/A.swift": Self.original.replacing("1", with: "\"\"")])
-      guard case .broken(let output) = outcome else { return #expect(Bool(false), "it compiles") }
-      #expect(output.files == ["Sources/A/A.swift"])
-      // What another module calls is not there any more.
-      let other = try compiler.compile(["Sources/A/A.swift": Self.original.replacing("a()", with: "c()")])
-      #expect(objects(other) == nil)
+  @Test("only a module whose text has changed is rebuilt, with its dependents, whatever the modification times")
+  func staleness() throws {
+    try withPackage { package in
+      let files = FileManager.default
+      _ = try build(package)
+      for name in ["A", "B"] { try package.write("", to: "built/\(name)/marker") }
+      let edited = "import A\npublic func b() -> Int { 7 }"
+      try package.write(edited, to: "Sources/B/B.swift")
+      try files.setAttributes(
+        [.modificationDate: Date(timeIntervalSince1970: 1)], ofItemAtPath: package.url("Sources/B/B.swift").path)
+      try package.write(Self.original, to: Self.path)
+      #expect(try output(of: build(package).program("print-b")) == "7")
+      #expect(package.exists("built/A/marker") && !package.exists("built/B/marker"))
+
+      try package.write("struct {", to: Self.path)
+      let error = #expect(throws: CommandError.self) { try build(package) }
+      #expect(error?.message.hasPrefix("\(Self.path):1:") == true)
     }
   }
 
-  @Test("a file outside every module is an error")
-  func strange() throws {
-    try withPackage { compiler in
-      #expect(throws: CommandError.self) { _ = try compiler.compile(["Sources/C/C.swift": ""]) }
+  @Test("a setting that the driver does not know is refused, not ignored")
+  func unknownSetting() throws {
+    try withPackage { package in
+      let manifest = try package.text(of: "Package.swift")
+      try package.write(manifest.replacing(#".define("WANTED")"#, with: ".strictMemorySafety()"), to: "Package.swift")
+      let error = #expect(throws: CommandError.self) { try build(package) }
+      #expect(error?.message.contains("cannot be compiled directly") == true)
+    }
+  }
+
+  @Test("Package.swift gives a student's code no settings, which is what the grader assumes")
+  func studentSettings() throws {
+    try withCheckout(of: []) { scratch in
+      let environment = PackageBuild.inheritedEnvironment.merging(["RAFTLABS_MINE": "1"]) { $1 }
+      let build = try ModuleBuild(["submission-1"], of: .own, environment: environment, in: Folder(scratch.root))
+      let lab = try build.module("LeaderElection")
+      #expect(lab.settings.isEmpty && lab.sources.allSatisfy { $0.contains("/Labs/") } && !lab.sources.isEmpty)
     }
   }
 }

@@ -1,3 +1,4 @@
+import CompilerDriver
 import CourseTestSupport
 import Foundation
 import TestTraits
@@ -42,8 +43,8 @@ struct CompiledCodeTests {
     try withCheckout(of: []) { folder in
       var limits = Limits()
       limits.seconds = script.contains("sleep") ? 1 : 60
-      var compiler = CompilerRunner(in: folder.root, package: folder.root, limits: limits)
-      try compiler.run(["/bin/sh", "-c", script], writing: folder.url("product"))
+      var compiler = CompilerRunner(in: Folder(folder.root), sources: folder.root, limits: limits)
+      try compiler.run(["/bin/sh", "-c", script, "-o", folder.url("product").path])
     }
   }
 

@@ -2,48 +2,49 @@ import Console
 import Course
 import Foundation
 
-/// The reason why a submission could not be built.
-enum BuildFailure: Error, Equatable {
+/// The reason why code could not be built.
+package enum BuildFailure: Error, Equatable {
   /// The compiler or the linker reported these errors.
   case errors(String)
   /// The build exceeded a resource limit, which the text describes.
   case limit(String)
 }
 
-/// Runs the compiler on untrusted code, within limits that all steps of one build share.
-struct CompilerRunner {
-  /// The folder with the submitted files. It also receives the compiler's output and temporary files.
-  let folder: URL
-  /// The course, whose path is removed from messages.
-  let package: URL
-  let limits: Limits
+/// Runs the compiler and the linker. For untrusted code, it enforces limits that all steps of one build share.
+package struct CompilerRunner: Sendable {
+  /// The folder that receives the compiler's output and temporary files. Its path is removed from messages.
+  private let folder: Folder
+  /// Another folder whose path is removed from messages.
+  private let sources: URL
+  private let limits: Limits?
   private var clock = ActivityClock()
 
-  init(in folder: URL, package: URL, limits: Limits) {
-    (self.folder, self.package, self.limits) = (folder, package, limits)
+  package init(in folder: Folder, sources: URL, limits: Limits? = nil) {
+    self.folder = folder
+    self.sources = sources
+    self.limits = limits
   }
 
-  private var log: URL { folder.appending(path: "compiler.txt") }
+  private var log: URL { folder.url("compiler.txt") }
 
-  /// Runs a command that writes `product`. A failure that no source location explains is tried three times, because
-  /// the compiler driver occasionally fails on a busy machine.
+  /// Runs a command. A failure that no source location explains is tried three times, because the compiler driver
+  /// occasionally fails on a busy machine.
   ///
   /// - Throws: a `BuildFailure`, or a `MachineFailure`.
-  mutating func run(_ command: [String], writing product: URL) throws {
-    let environment = ProcessInfo.processInfo.environment.merging(["TMPDIR": folder.path]) { $1 }
+  package mutating func run(_ command: [String]) throws {
+    let environment = ProcessInfo.processInfo.environment.merging(["TMPDIR": folder.root.path]) { $1 }
     let child = ChildProcess(
-      program: URL(filePath: command[0]), arguments: command.dropFirst() + ["-o", product.path],
-      environment: environment, output: .file(log))
+      program: URL(filePath: command[0]), arguments: Array(command.dropFirst()), environment: environment,
+      output: .file(log))
     for attempt in 1... {
       var problem: (any Error)?
       let exitStatus = try child.run(while: { process in
         problem = check(process)
         return problem == nil
       })
-      if let problem { throw problem }
-      if exceedsDiskLimit { throw diskLimitFailure }
+      if let problem = problem ?? checkDiskUsage() { throw problem }
       if exitStatus == .exited(0) { return }
-      try MachineFailure.requireFreeSpace(at: folder)
+      try MachineFailure.requireFreeSpace(at: folder.root)
       let output = try output()
       if output.files.isEmpty, attempt < 3 { continue }
       guard case .exited = exitStatus else { throw MachineFailure.killed }
@@ -53,13 +54,9 @@ struct CompilerRunner {
     }
   }
 
-  private var diskLimitFailure: BuildFailure {
-    .limit("the compiler wrote more than \(limits.diskMebibytes) MiB to disk")
-  }
-
   /// Returns the reason to terminate the compiler, if there is one.
   private mutating func check(_ process: pid_t) -> (any Error)? {
-    guard clock.nextSample <= .now else { return nil }
+    guard let limits, clock.nextSample <= .now else { return nil }
     let statuses = ProcessTree(root: process).statuses
     clock.sample(statuses)
     if clock.stalled > MachineFailure.maxStall { return MachineFailure.stall }
@@ -72,12 +69,14 @@ struct CompilerRunner {
     if Self.size(of: log.path) > limits.buildOutputMebibytes << 20 {
       return BuildFailure.limit("the compiler wrote more than \(limits.buildOutputMebibytes) MiB of errors")
     }
-    return exceedsDiskLimit ? diskLimitFailure : nil
+    return checkDiskUsage()
   }
 
-  private var exceedsDiskLimit: Bool {
-    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
-    return names.reduce(0) { $0 + Self.size(of: "\(folder.path)/\($1)") } > limits.diskMebibytes << 20
+  private func checkDiskUsage() -> BuildFailure? {
+    guard let limits else { return nil }
+    let bytes = folder.entries(in: "").reduce(0) { $0 + Self.size(of: folder.url($1).path) }
+    guard bytes > limits.diskMebibytes << 20 else { return nil }
+    return .limit("the compiler wrote more than \(limits.diskMebibytes) MiB to disk")
   }
 
   private static func size(of path: String) -> Int {
@@ -89,6 +88,6 @@ struct CompilerRunner {
     let file = try FileHandle(forReadingFrom: log)
     defer { try? file.close() }
     let text = String(decoding: try file.read(upToCount: 512 << 10) ?? Data(), as: UTF8.self)
-    return CompilerOutput(text, of: package.path, folder.path)
+    return CompilerOutput(text, of: sources.path, folder.root.path)
   }
 }
