@@ -1,38 +1,11 @@
 // swift-tools-version: 6.2
 
+// This manifest lists the targets, then the settings that select and compile them, and then assembles the package.
+
 import Foundation
 import PackageDescription
 
-// The tools read and rewrite the next four declarations as text, so keep each on one line, in this form.
-
-/// The lab that editors and `swift test` use instead of the whole package. Set by `lab edit`.
-let editing: (lesson: Int, isOpen: Bool)? = nil
-
-/// The lessons to build from your files in `Labs/` instead of the solutions in `Sources/`, such as `[1, 2]`. The
-/// environment variable `RAFTLABS_MINE`, such as `1,2`, overrides this setting.
-let mine: Set<Int> = []
-
-/// The solutions and labs in a student repository, or nil in the full repository. Set by `lab handout`.
-let handout: (solutions: [Int], labs: [Int])? = nil
-
-/// Must equal `CourseVersion.current`. An installed `lab` reads it to detect a version mismatch.
-let courseVersion = 6
-
-// MARK: Lessons
-
-struct Lesson {
-  let number: Int
-  let name: String
-  /// The modules that its code may import, besides `Vocabulary` and `Holes`.
-  var dependencies: [String] = []
-  /// The further modules that check its servers, in its tests and its playground.
-  var checkers: [String] = []
-  /// Whether `Tests/Search` has presets for it.
-  var hasSearch = false
-
-  var modules: [String] { [name] + dependencies }
-  var checkedModules: [String] { modules + checkers }
-}
+// MARK: Targets
 
 let course = [
   Lesson(number: 1, name: "LeaderElection", hasSearch: true),
@@ -62,56 +35,6 @@ let course = [
     checkers: ["ShardRules", "StoreHistory", "Linearizability"]),
 ]
 
-/// The lessons in this repository.
-let lessons = course.filter { handout?.labs.contains($0.number) ?? true }
-
-// MARK: Environment
-
-/// What `lab` or the grader asks to build. See `Notes/reference/environment.md`.
-struct Environment {
-  let ownLessons = Self.numbers(in: "RAFTLABS_MINE")
-  let suites = Self.numbers(in: "RAFTLABS_SUITES")
-  let playgrounds = Self.numbers(in: "RAFTLABS_PLAYED")
-  let extraTargets = Self.words(in: "RAFTLABS_ALSO")
-  let variant = Self.words(in: "RAFTLABS_VARIANT")
-  let excludedFiles = Self.words(in: "RAFTLABS_EXCLUDE", separator: "\n")
-  let isStrict = Context.environment["RAFTLABS_STRICT"] == "1"
-
-  var isJudge: Bool { variant.contains("judge") }
-  var isCluster: Bool { variant.contains("cluster") }
-  /// Whether to build only `ScenarioTests`, with coverage counters in all the code that a scenario can execute.
-  var isScenarioCode: Bool { variant.contains("scenario-code") }
-
-  private static func words(in variable: String, separator: Character = ",") -> [String] {
-    Context.environment[variable]?.split(separator: separator).map(String.init) ?? []
-  }
-
-  private static func numbers(in variable: String) -> [Int]? {
-    guard let list = Context.environment[variable] else { return nil }
-    return words(in: variable).map { word in
-      guard let lesson = course.first(where: { $0.number == Int(word) }) else {
-        fatalError("\(variable) is a list of lessons from 1 to \(course.count), not \"\(list)\"")
-      }
-      return lesson.number
-    }
-  }
-}
-
-let environment = Environment()
-
-/// A build that selects its own lessons, as those of `lab` do, ignores `editing`.
-let edited = environment.ownLessons == nil && environment.suites == nil ? editing : nil
-/// The lessons whose suites are built, or nil to build the whole package.
-let suites = (environment.suites ?? edited.map { [$0.lesson] }).map(lookUp)
-/// The lessons to compile into the demo and the quiz. Limiting them lets `lab demo 1` build without later lessons.
-let playgrounds = environment.playgrounds.map(lookUp) ?? lessons
-/// The lessons that `lab cluster` leaves out, because the student has not reached them.
-let omitted = course.filter { environment.isCluster && !playgrounds.map(\.number).contains($0.number) }
-/// The lessons whose search presets are compiled.
-let searches = (suites ?? lessons).filter(\.hasSearch)
-
-// MARK: Targets
-
 let raftLessons = [
   "LeaderElection", "LogReplication", "Persistence", "Snapshots", "Membership", "KeyValue", "Availability", "Reads",
 ]
@@ -119,170 +42,175 @@ let simulation = ["Checkers", "Simulator", "Vocabulary"]
 let tooling = ["Course", "Console"]
 let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
 
-let folders: [String: [Target]] = [
-  "Sources": [
-    library("Vocabulary", [], path: "0-Vocabulary", settings: Build.optimized),
-    library("Classroom", ["Vocabulary"]),
-  ],
-  "Sources/Support": [
-    library("Bytes", [], settings: Build.optimized),
-    library("Holes", [], settings: Build.optimized),
-    library("Wire", ["Vocabulary", "Bytes"], settings: Build.optimized),
-    library("JournalProtocol", ["Vocabulary", "Bytes"], settings: Build.optimized),
-    library("ShardProtocol", ["Vocabulary", "Bytes"], settings: Build.optimized),
-    library("Format1", ["Vocabulary", "Bytes"]),
-    library("Console", []),
-    library("Digest", [], settings: Build.optimized),
-    library("SuiteProtocol", []),
-  ],
-  "Sources/Simulation": [
-    library("Simulator", ["Vocabulary", "Bytes"], settings: Build.optimized),
-    library("Linearizability", [], settings: Build.optimized(ifRunning: "KeyValue")),
-    library("Checkers", ["Linearizability", "Simulator", "Vocabulary"], settings: Build.optimized),
-    library("AuditRules", simulation, settings: Build.optimized(ifRunning: "Membership")),
-    library("JournalRules", simulation + ["JournalProtocol"], settings: Build.optimized),
-    library("ShardRules", simulation + ["ShardProtocol", "Bytes"], settings: Build.optimized),
-    library("Schedules", simulation, settings: Build.optimized),
-    library("ScheduleSearch", simulation + ["Schedules"], settings: Build.optimized),
-    library("StoreHistory", simulation + ["KeyValue", "Linearizability", "Bytes"]),
-    library("Playground", simulation + ["Holes"]),
-    library(
-      "LessonPlaygrounds", playgrounds.flatMap(\.checkedModules) + simulation + ["Playground", "Holes", "Console"],
-      exclude: ["WebAssembly"] + files("Lesson", of: course, except: playgrounds), settings: Build.withPlaygrounds),
-    library(
-      "Challenges", raftLessons + simulation + ["Playground", "StoreHistory"],
-      settings: Build.withPlaygrounds + (environment.isScenarioCode ? [Build.coverage] : [])),
-  ],
-  "Sources/Runtime": [
-    library("FileDisk", ["Vocabulary"]),
-    library(
-      "Cluster", raftLessons + ["FileDisk", "Wire", "Digest", "Vocabulary", "Bytes"], settings: Build.cluster),
-    library("RaftCluster", ["Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Vocabulary", "Bytes"]),
-    library(
-      "RaftTesting",
-      simulation + ["RaftCluster", "Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Bytes"]),
-    program(
-      "raft", raftLessons + ["Cluster", "FileDisk", "Linearizability", "Vocabulary", "Console"],
-      settings: Build.cluster),
-    program("visits", ["Cluster"], embed: []),
-  ],
-  "Sources/CourseTools": [
-    library("Course", ["SuiteProtocol", "Console"]),
-    library("CompilerDriver", tooling + ["Digest"]),
-    library("KnownBugs", tooling),
-    program("lab", tooling + ["Digest"], embed: []),
-    program("author", tooling + ["CompilerDriver", "KnownBugs"], embed: [], exclude: ["Help"]),
-  ],
-  "Sources/Grading": [
-    library("ServerHost", ["Wire", "Vocabulary", "Bytes", "Holes"], settings: Build.optimized),
-    library("RemoteServer", ["ServerHost", "SuiteProtocol", "Wire", "Vocabulary", "Bytes", "Holes"]),
-    program("grader", tooling + ["CompilerDriver", "Digest"]),
-  ],
-  "Sources/Visualization": [
-    library("ServerTable", simulation + ["Console"]),
-    library("TerminalPlayer", ["Playground", "ServerTable", "Console"]),
-    program(
-      "demo",
-      simulation + tooling + playgrounds.flatMap(\.checkedModules) + [
-        "LessonPlaygrounds", "Playground", "TerminalPlayer", "ServerTable", "Linearizability",
-      ], settings: Build.withPlaygrounds),
-    program("quiz", simulation + tooling + ["LessonPlaygrounds", "Playground"]),
-    program("book", tooling + ["Checkers", "KnownBugs"], embed: ["help.txt", "hunt.js"], exclude: ["Assets"]),
-  ],
-  "Sources/Analysis": [
-    program("bench", raftLessons + simulation + ["Linearizability", "Console"]),
-    program("fuzz", ["Cluster", "Wire", "Persistence", "Simulator", "Vocabulary", "Console"]),
-    program("history", tooling + ["Linearizability"]),
-  ],
+/// Returns the targets other than the lessons.
+@MainActor func targetsByFolder() -> [String: [Target]] {
+  [
+    "Sources": [
+      library("Vocabulary", [], path: "0-Vocabulary", settings: Build.optimized),
+      library("Classroom", ["Vocabulary"]),
+    ],
+    "Sources/Support": [
+      library("Bytes", [], settings: Build.optimized),
+      library("Holes", [], settings: Build.optimized),
+      library("Wire", ["Vocabulary", "Bytes"], settings: Build.optimized),
+      library("JournalProtocol", ["Vocabulary", "Bytes"], settings: Build.optimized),
+      library("ShardProtocol", ["Vocabulary", "Bytes"], settings: Build.optimized),
+      library("Format1", ["Vocabulary", "Bytes"]),
+      library("Console", []),
+      library("Digest", [], settings: Build.optimized),
+      library("SuiteProtocol", []),
+    ],
+    "Sources/Simulation": [
+      library("Simulator", ["Vocabulary", "Bytes"], settings: Build.optimized),
+      library("Linearizability", [], settings: Build.optimized(ifRunning: "KeyValue")),
+      library("Checkers", ["Linearizability", "Simulator", "Vocabulary"], settings: Build.optimized),
+      library("AuditRules", simulation, settings: Build.optimized(ifRunning: "Membership")),
+      library("JournalRules", simulation + ["JournalProtocol"], settings: Build.optimized),
+      library("ShardRules", simulation + ["ShardProtocol", "Bytes"], settings: Build.optimized),
+      library("Schedules", simulation, settings: Build.optimized),
+      library("ScheduleSearch", simulation + ["Schedules"], settings: Build.optimized),
+      library("StoreHistory", simulation + ["KeyValue", "Linearizability", "Bytes"]),
+      library("Playground", simulation + ["Holes"]),
+      library(
+        "LessonPlaygrounds", playgrounds.flatMap(\.checkedModules) + simulation + ["Playground", "Holes", "Console"],
+        exclude: ["WebAssembly"] + files("Lesson", of: course, except: playgrounds), settings: Build.withPlaygrounds),
+      library(
+        "Challenges", raftLessons + simulation + ["Playground", "StoreHistory"],
+        settings: Build.withPlaygrounds + (environment.isScenarioCode ? [Build.coverage] : [])),
+    ],
+    "Sources/Runtime": [
+      library("FileDisk", ["Vocabulary"]),
+      library(
+        "Cluster", raftLessons + ["FileDisk", "Wire", "Digest", "Vocabulary", "Bytes"], settings: Build.cluster),
+      library("RaftCluster", ["Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Vocabulary", "Bytes"]),
+      library(
+        "RaftTesting",
+        simulation + ["RaftCluster", "Cluster", "Persistence", "KeyValue", "Availability", "Reads", "Bytes"]),
+      program(
+        "raft", raftLessons + ["Cluster", "FileDisk", "Linearizability", "Vocabulary", "Console"],
+        settings: Build.cluster),
+      program("visits", ["Cluster"], embed: []),
+    ],
+    "Sources/CourseTools": [
+      library("Course", ["SuiteProtocol", "Console"]),
+      library("CompilerDriver", tooling + ["Digest"]),
+      library("KnownBugs", tooling),
+      program("lab", tooling + ["Digest"], embed: []),
+      program("author", tooling + ["CompilerDriver", "KnownBugs"], embed: [], exclude: ["Help"]),
+    ],
+    "Sources/Grading": [
+      library("ServerHost", ["Wire", "Vocabulary", "Bytes", "Holes"], settings: Build.optimized),
+      library("RemoteServer", ["ServerHost", "SuiteProtocol", "Wire", "Vocabulary", "Bytes", "Holes"]),
+      program("grader", tooling + ["CompilerDriver", "Digest"]),
+    ],
+    "Sources/Visualization": [
+      library("ServerTable", simulation + ["Console"]),
+      library("TerminalPlayer", ["Playground", "ServerTable", "Console"]),
+      program(
+        "demo",
+        simulation + tooling + playgrounds.flatMap(\.checkedModules) + [
+          "LessonPlaygrounds", "Playground", "TerminalPlayer", "ServerTable", "Linearizability",
+        ], settings: Build.withPlaygrounds),
+      program("quiz", simulation + tooling + ["LessonPlaygrounds", "Playground"]),
+      program("book", tooling + ["Checkers", "KnownBugs"], embed: ["help.txt", "hunt.js"], exclude: ["Assets"]),
+    ],
+    "Sources/Analysis": [
+      program("bench", raftLessons + simulation + ["Linearizability", "Console"]),
+      program("fuzz", ["Cluster", "Wire", "Persistence", "Simulator", "Vocabulary", "Console"]),
+      program("history", tooling + ["Linearizability"]),
+    ],
 
-  "Tests": [
-    library(
-      "LabSuite",
-      simulation + [
-        "AuditRules", "Linearizability", "Schedules", "SuiteProtocol", "Playground", "TerminalPlayer", "ServerTable",
-        "Holes",
-      ] + (environment.isJudge ? ["RemoteServer"] : []),
-      settings: environment.isJudge ? Build.standard + [.define("JUDGE")] : Build.standard),
-    library("SafetyScenarios", simulation + ["LabSuite"]),
-    tests(
-      "Search",
-      searches.flatMap(\.modules) + simulation + [
-        "AuditRules", "LabSuite", "Schedules", "ScheduleSearch", "SuiteProtocol",
-      ],
-      exclude: files("Search", of: lessons.filter(\.hasSearch), except: searches)),
-  ],
-  "Tests/Support": [
-    library("CourseTestSupport", tooling),
-    library("TestTraits", []),
-    library("HostConformance", ["Vocabulary"]),
-    tests("WireTests", ["Wire", "Simulator", "Vocabulary", "Bytes", "TestTraits"]),
-  ],
-  "Tests/Simulation": [
-    tests(
-      "ClassroomTests",
-      course.flatMap(\.checkedModules) + simulation + [
-        "LabSuite", "HostConformance", "Topologies", "LessonPlaygrounds", "Playground", "Holes", "AuditRules",
-        "Schedules", "ScheduleSearch", "SuiteProtocol", "Classroom", "ServerTable", "TestTraits",
-      ]),
-    tests("LinearizabilityTests", ["Linearizability", "Checkers", "Simulator", "TestTraits"]),
-  ],
-  "Tests/Runtime": [
-    library("SimulatedSystem", ["FileDisk"]),
-    tests("FileDiskTests", raftLessons + ["SimulatedSystem", "FileDisk", "Simulator", "Vocabulary", "TestTraits"]),
-    tests(
-      "ClusterTests",
-      raftLessons + simulation + toolTests + [
-        "Cluster", "raft", "HostConformance", "SimulatedSystem", "FileDisk", "Bytes", "Linearizability", "Digest",
-      ],
-      exclude: ["full-disk", "processes.py", "redis", "redis_compatibility.py", "Fixtures"]),
-    tests(
-      "RaftClusterTests", raftLessons + simulation + ["RaftCluster", "RaftTesting", "Cluster", "Bytes", "TestTraits"],
-      exclude: ["Fixtures"]
-    ),
-  ],
-  "Tests/CourseTools": [
-    tests("CourseTests", toolTests + ["lab"], exclude: ["Fixtures"]),
-    tests("AuthorTests", toolTests + ["author", "CompilerDriver", "KnownBugs", "lab"], exclude: ["Fixtures"]),
-  ],
-  "Tests/Grading": [
-    program(
-      "strange-submission", ["ServerHost", "LeaderElection", "LogReplication", "Vocabulary"], path: "StrangeSubmission",
-      embed: []),
-    tests(
-      "RemoteServerTests",
-      simulation + [
-        "CourseTestSupport", "RemoteServer", "ServerHost", "submission-1", "strange-submission", "LeaderElection",
-        "LogReplication", "Persistence", "TestTraits",
-      ]),
-    tests(
-      "GraderTests", toolTests + ["grader", "CompilerDriver", "Digest"], exclude: ["Fixtures", "teach-one-term.sh"]),
-  ],
-  "Tests/Visualization": [
-    tests(
-      "DemoTests",
-      simulation + toolTests + [
-        "demo", "LabSuite", "SuiteProtocol", "TerminalPlayer", "KeyValue", "StoreHistory", "Linearizability",
-      ]),
-    tests(
-      "ScenarioTests", simulation + toolTests + ["LessonPlaygrounds", "Playground", "Challenges", "LabSuite"],
-      exclude: ["Fixtures"]),
-    tests("QuizTests", toolTests + ["quiz"]),
-    tests(
-      "BookTests",
-      simulation + toolTests + ["book", "author", "LessonPlaygrounds", "Playground", "Challenges", "KnownBugs"]),
-    tests(
-      "ViewerTests",
-      simulation + toolTests + ["lab", "book", "LessonPlaygrounds", "Playground", "KeyValue", "LogReplication"],
-      exclude: ["Fixtures"]),
-  ],
-  "Tests/Analysis": [
-    library("Topologies", ["LogReplication", "Simulator", "Vocabulary"]),
-    library(
-      "SeededRun", ["Persistence", "Membership", "KeyValue", "Simulator", "Vocabulary"], exclude: ["WebAssembly"]),
-    program("embedded", ["SeededRun", "Simulator"], path: "Embedded", embed: [], exclude: ["check"]),
-    tests("HistoryTests", toolTests + ["history", "Linearizability"]),
-  ],
-]
+    "Tests": [
+      library(
+        "LabSuite",
+        simulation + [
+          "AuditRules", "Linearizability", "Schedules", "SuiteProtocol", "Playground", "TerminalPlayer", "ServerTable",
+          "Holes",
+        ] + (environment.isJudge ? ["RemoteServer"] : []),
+        settings: environment.isJudge ? Build.standard + [.define("JUDGE")] : Build.standard),
+      library("SafetyScenarios", simulation + ["LabSuite"]),
+      tests(
+        "Search",
+        searches.flatMap(\.modules) + simulation + [
+          "AuditRules", "LabSuite", "Schedules", "ScheduleSearch", "SuiteProtocol",
+        ],
+        exclude: files("Search", of: lessons.filter(\.hasSearch), except: searches)),
+    ],
+    "Tests/Support": [
+      library("CourseTestSupport", tooling),
+      library("TestTraits", []),
+      library("HostConformance", ["Vocabulary"]),
+      tests("WireTests", ["Wire", "Simulator", "Vocabulary", "Bytes", "TestTraits"]),
+    ],
+    "Tests/Simulation": [
+      tests(
+        "ClassroomTests",
+        course.flatMap(\.checkedModules) + simulation + [
+          "LabSuite", "HostConformance", "Topologies", "LessonPlaygrounds", "Playground", "Holes", "AuditRules",
+          "Schedules", "ScheduleSearch", "SuiteProtocol", "Classroom", "ServerTable", "TestTraits",
+        ]),
+      tests("LinearizabilityTests", ["Linearizability", "Checkers", "Simulator", "TestTraits"]),
+    ],
+    "Tests/Runtime": [
+      library("SimulatedSystem", ["FileDisk"]),
+      tests("FileDiskTests", raftLessons + ["SimulatedSystem", "FileDisk", "Simulator", "Vocabulary", "TestTraits"]),
+      tests(
+        "ClusterTests",
+        raftLessons + simulation + toolTests + [
+          "Cluster", "raft", "HostConformance", "SimulatedSystem", "FileDisk", "Bytes", "Linearizability", "Digest",
+        ],
+        exclude: ["full-disk", "processes.py", "redis", "redis_compatibility.py", "Fixtures"]),
+      tests(
+        "RaftClusterTests",
+        raftLessons + simulation + ["RaftCluster", "RaftTesting", "Cluster", "Bytes", "TestTraits"],
+        exclude: ["Fixtures"]
+      ),
+    ],
+    "Tests/CourseTools": [
+      tests("CourseTests", toolTests + ["lab"], exclude: ["Fixtures"]),
+      tests("AuthorTests", toolTests + ["author", "CompilerDriver", "KnownBugs", "lab"], exclude: ["Fixtures"]),
+    ],
+    "Tests/Grading": [
+      program(
+        "strange-submission", ["ServerHost", "LeaderElection", "LogReplication", "Vocabulary"],
+        path: "StrangeSubmission",
+        embed: []),
+      tests(
+        "RemoteServerTests",
+        simulation + [
+          "CourseTestSupport", "RemoteServer", "ServerHost", "submission-1", "strange-submission", "LeaderElection",
+          "LogReplication", "Persistence", "TestTraits",
+        ]),
+      tests(
+        "GraderTests", toolTests + ["grader", "CompilerDriver", "Digest"], exclude: ["Fixtures", "teach-one-term.sh"]),
+    ],
+    "Tests/Visualization": [
+      tests(
+        "DemoTests",
+        simulation + toolTests + [
+          "demo", "LabSuite", "SuiteProtocol", "TerminalPlayer", "KeyValue", "StoreHistory", "Linearizability",
+        ]),
+      tests(
+        "ScenarioTests", simulation + toolTests + ["LessonPlaygrounds", "Playground", "Challenges", "LabSuite"],
+        exclude: ["Fixtures"]),
+      tests("QuizTests", toolTests + ["quiz"]),
+      tests(
+        "BookTests",
+        simulation + toolTests + ["book", "author", "LessonPlaygrounds", "Playground", "Challenges", "KnownBugs"]),
+      tests(
+        "ViewerTests",
+        simulation + toolTests + ["lab", "book", "LessonPlaygrounds", "Playground", "KeyValue", "LogReplication"],
+        exclude: ["Fixtures"]),
+    ],
+    "Tests/Analysis": [
+      library("Topologies", ["LogReplication", "Simulator", "Vocabulary"]),
+      library(
+        "SeededRun", ["Persistence", "Membership", "KeyValue", "Simulator", "Vocabulary"], exclude: ["WebAssembly"]),
+      program("embedded", ["SeededRun", "Simulator"], path: "Embedded", embed: [], exclude: ["check"]),
+      tests("HistoryTests", toolTests + ["history", "Linearizability"]),
+    ],
+  ]
+}
 
 /// Returns a lesson's module, its test suite, and the program that hosts its servers for the grader.
 @MainActor func targets(of lesson: Lesson) -> [Target] {
@@ -317,9 +245,119 @@ let folders: [String: [Target]] = [
   ]
 }
 
+// MARK: Settings
+
+// The tools read and rewrite the next four declarations as text, so keep each on one line, in this form.
+
+/// The lab that editors and `swift test` use instead of the whole package. Set by `lab edit`.
+let editing: (lesson: Int, isOpen: Bool)? = nil
+
+/// The lessons to build from your files in `Labs/` instead of the solutions in `Sources/`, such as `[1, 2]`. The
+/// environment variable `RAFTLABS_MINE`, such as `1,2`, overrides this setting.
+let mine: Set<Int> = []
+
+/// The solutions and labs in a student repository, or nil in the full repository. Set by `lab handout`.
+let handout: (solutions: [Int], labs: [Int])? = nil
+
+/// Must equal `CourseVersion.current`. An installed `lab` reads it to detect a version mismatch.
+let courseVersion = 6
+
+/// What `lab` or the grader asks to build. See `Notes/reference/environment.md`.
+struct Environment {
+  let ownLessons = Self.numbers(in: "RAFTLABS_MINE")
+  let suites = Self.numbers(in: "RAFTLABS_SUITES")
+  let playgrounds = Self.numbers(in: "RAFTLABS_PLAYED")
+  let extraTargets = Self.words(in: "RAFTLABS_ALSO")
+  let variant = Self.words(in: "RAFTLABS_VARIANT")
+  let excludedFiles = Self.words(in: "RAFTLABS_EXCLUDE", separator: "\n")
+  let isStrict = Context.environment["RAFTLABS_STRICT"] == "1"
+
+  var isJudge: Bool { variant.contains("judge") }
+  var isCluster: Bool { variant.contains("cluster") }
+  /// Whether to build only `ScenarioTests`, with coverage counters in all the code that a scenario can execute.
+  var isScenarioCode: Bool { variant.contains("scenario-code") }
+
+  private static func words(in variable: String, separator: Character = ",") -> [String] {
+    Context.environment[variable]?.split(separator: separator).map(String.init) ?? []
+  }
+
+  private static func numbers(in variable: String) -> [Int]? {
+    guard let list = Context.environment[variable] else { return nil }
+    return words(in: variable).map { word in
+      guard let lesson = course.first(where: { $0.number == Int(word) }) else {
+        fatalError("\(variable) is a list of lessons from 1 to \(course.count), not \"\(list)\"")
+      }
+      return lesson.number
+    }
+  }
+}
+
+let environment = Environment()
+
+/// The lessons in this repository.
+let lessons = course.filter { handout?.labs.contains($0.number) ?? true }
+
+/// A build that selects its own lessons, as those of `lab` do, ignores `editing`.
+let edited = environment.ownLessons == nil && environment.suites == nil ? editing : nil
+/// The lessons whose suites are built, or nil to build the whole package.
+let suites = (environment.suites ?? edited.map { [$0.lesson] }).map(lookUp)
+/// The lessons to compile into the demo and the quiz. Limiting them lets `lab demo 1` build without later lessons.
+let playgrounds = environment.playgrounds.map(lookUp) ?? lessons
+/// The lessons that `lab cluster` leaves out, because the student has not reached them.
+let omitted = course.filter { environment.isCluster && !playgrounds.map(\.number).contains($0.number) }
+/// The lessons whose search presets are compiled.
+let searches = (suites ?? lessons).filter(\.hasSearch)
+
+/// The compiler flags.
+@MainActor enum Build {
+  /// The default settings. Commands that share a build folder must use the same debug flags to avoid recompilation.
+  static var standard: [SwiftSetting] {
+    var settings: [SwiftSetting] = [
+      .swiftLanguageMode(.v6), .unsafeFlags(["-index-ignore-system-modules"], .when(configuration: .debug)),
+      // An incremental build can miss that a type in another module has changed its size. No code reads this flag: it
+      // makes an upgrade recompile everything.
+      .define("BUILT_FOR_COURSE_\(courseVersion)"),
+    ]
+    // Warnings are errors only in CI, so that a newer compiler does not break the build for students or dependents.
+    if environment.isStrict { settings.append(.treatAllWarnings(as: .error)) }
+    // Cross-module optimization specializes the generic servers. Exclusive access is still checked in test builds.
+    if environment.isJudge || environment.variant.contains("fast") {
+      let flags = ["-cross-module-optimization", "-enforce-exclusivity=unchecked"]
+      settings.append(.unsafeFlags(flags, .when(configuration: .release)))
+    }
+    return settings
+  }
+
+  /// Settings that enable optimization in debug builds while keeping assertions. They slow down compilation, so they
+  /// are used only for performance-critical modules, such as those that process every simulated event.
+  static var optimized: [SwiftSetting] {
+    let flags = ["-O", "-assert-config", "Debug", "-Xfrontend", "-gline-tables-only"]
+    return standard + [.unsafeFlags(flags, .when(configuration: .debug))]
+  }
+
+  /// Like `optimized`, for a module that runs only with one lesson and the lessons that build on it.
+  static func optimized(ifRunning lesson: String) -> [SwiftSetting] {
+    let isUsed = (suites ?? playgrounds).contains { $0.modules.contains(lesson) }
+    return isUsed || !environment.extraTargets.isEmpty ? optimized : standard
+  }
+
+  /// Counts how often each branch runs. `lab test` uses the counts to locate a bug.
+  static var coverage: SwiftSetting { .unsafeFlags(["-profile-generate", "-profile-coverage-mapping"]) }
+
+  /// Tells the cluster which lessons are omitted, and which are in open form.
+  static var cluster: [SwiftSetting] {
+    let open = course.filter { environment.variant.contains("open-\($0.number)") }
+    return standard + omitted.map { .define("WITHOUT_LESSON_\($0.number)") }
+      + open.map { .define("OPEN_LESSON_\($0.number)") }
+  }
+
+  /// Tells the code which lessons' playgrounds are compiled.
+  static var withPlaygrounds: [SwiftSetting] { standard + playgrounds.map { .define("LESSON_\($0.number)") } }
+}
+
 // MARK: Package
 
-let all = selected(available(instrumented(course.flatMap(targets(of:)) + placed(folders))))
+let all = selected(available(instrumented(course.flatMap(targets(of:)) + placed(targetsByFolder()))))
 let built = Set(all.map(\.name))
 
 let programs: [Product] = ["lab", "raft", "history"].filter(built.contains).map { .executable(name: $0, targets: [$0]) }
@@ -371,55 +409,21 @@ func placed(_ folders: [String: [Target]]) -> [Target] {
   return targets.filter { names.contains($0.name) }
 }
 
-// MARK: Compiler flags
-
-@MainActor enum Build {
-  /// The default settings. Commands that share a build folder must use the same debug flags to avoid recompilation.
-  static var standard: [SwiftSetting] {
-    var settings: [SwiftSetting] = [
-      .swiftLanguageMode(.v6), .unsafeFlags(["-index-ignore-system-modules"], .when(configuration: .debug)),
-      // An incremental build can miss that a type in another module has changed its size. No code reads this flag: it
-      // makes an upgrade recompile everything.
-      .define("BUILT_FOR_COURSE_\(courseVersion)"),
-    ]
-    // Warnings are errors only in CI, so that a newer compiler does not break the build for students or dependents.
-    if environment.isStrict { settings.append(.treatAllWarnings(as: .error)) }
-    // Cross-module optimization specializes the generic servers. Exclusive access is still checked in test builds.
-    if environment.isJudge || environment.variant.contains("fast") {
-      let flags = ["-cross-module-optimization", "-enforce-exclusivity=unchecked"]
-      settings.append(.unsafeFlags(flags, .when(configuration: .release)))
-    }
-    return settings
-  }
-
-  /// Settings that enable optimization in debug builds while keeping assertions. They slow down compilation, so they
-  /// are used only for performance-critical modules, such as those that process every simulated event.
-  static var optimized: [SwiftSetting] {
-    let flags = ["-O", "-assert-config", "Debug", "-Xfrontend", "-gline-tables-only"]
-    return standard + [.unsafeFlags(flags, .when(configuration: .debug))]
-  }
-
-  /// Like `optimized`, for a module that runs only with one lesson and the lessons that build on it.
-  static func optimized(ifRunning lesson: String) -> [SwiftSetting] {
-    let isUsed = (suites ?? playgrounds).contains { $0.modules.contains(lesson) }
-    return isUsed || !environment.extraTargets.isEmpty ? optimized : standard
-  }
-
-  /// Counts how often each branch runs. `lab test` uses the counts to locate a bug.
-  static var coverage: SwiftSetting { .unsafeFlags(["-profile-generate", "-profile-coverage-mapping"]) }
-
-  /// Tells the cluster which lessons are omitted, and which are in open form.
-  static var cluster: [SwiftSetting] {
-    let open = course.filter { environment.variant.contains("open-\($0.number)") }
-    return standard + omitted.map { .define("WITHOUT_LESSON_\($0.number)") }
-      + open.map { .define("OPEN_LESSON_\($0.number)") }
-  }
-
-  /// Tells the code which lessons' playgrounds are compiled.
-  static var withPlaygrounds: [SwiftSetting] { standard + playgrounds.map { .define("LESSON_\($0.number)") } }
-}
-
 // MARK: Helpers
+
+struct Lesson {
+  let number: Int
+  let name: String
+  /// The modules that its code may import, besides `Vocabulary` and `Holes`.
+  var dependencies: [String] = []
+  /// The further modules that check its servers, in its tests and its playground.
+  var checkers: [String] = []
+  /// Whether `Tests/Search` has presets for it.
+  var hasSearch = false
+
+  var modules: [String] { [name] + dependencies }
+  var checkedModules: [String] { modules + checkers }
+}
 
 @MainActor func library(
   _ name: String, _ dependencies: [String], path: String? = nil, exclude: [String] = [],
