@@ -4,7 +4,7 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
-@Suite("Search: lesson 1")
+@Suite("Search: lesson 1", Presets())
 struct Search1 {
   private let lab = Lab<ElectingServer>(lesson: 1)
 

@@ -4,7 +4,7 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
-@Suite("Search: lesson 2")
+@Suite("Search: lesson 2", Presets())
 struct Search2 {
   private let lab = Lab<ReplicatingServer>(lesson: 2)
 

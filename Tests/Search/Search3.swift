@@ -5,7 +5,7 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
-@Suite("Search: lesson 3")
+@Suite("Search: lesson 3", Presets())
 struct Search3 {
   private let lab = Lab<Durable<ReplicatingServer>>(lesson: 3)
 

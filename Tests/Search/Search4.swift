@@ -6,7 +6,7 @@ import Snapshots
 import Testing
 import Vocabulary
 
-@Suite("Search: lesson 4")
+@Suite("Search: lesson 4", Presets())
 struct Search4 {
   private let lab = Lab<Durable<CompactingServer>>(lesson: 4)
   /// A snapshot takes two chunks.

@@ -5,7 +5,7 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
-@Suite("Search: lesson 5")
+@Suite("Search: lesson 5", Presets())
 struct Search5 {
   private let lab = Lab<ReconfigurableServer>(lesson: 5).auditing([])
 

@@ -5,7 +5,7 @@ import ScheduleSearch
 import Testing
 import Vocabulary
 
-@Suite("Search: lesson 7")
+@Suite("Search: lesson 7", Presets())
 struct Search7 {
   private let lab = Lab<AvailableServer>(lesson: 7).auditing(.availability)
 

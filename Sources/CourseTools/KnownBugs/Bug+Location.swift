@@ -19,9 +19,16 @@ extension Zoo {
 extension Bug.Edit {
   /// The name of the function or property that contains the edit's first change.
   package func function(in text: String) -> String? {
-    line(in: text).flatMap { FunctionName.at(line: $0, in: text) }
+    line(in: text).flatMap(text.functionName)
   }
 
   /// The 1-based line of the edit's first change.
   package func line(in text: String) -> Int? { try? AppliedEdit(self, in: text).originalLine }
+}
+
+extension String {
+  /// The name of the function or computed property that contains a 1-based line of this code.
+  func functionName(atLine line: Int) -> String? {
+    Declaration.cached(in: self).function(containing: line...line)?.name
+  }
 }

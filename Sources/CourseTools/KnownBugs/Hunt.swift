@@ -30,7 +30,7 @@ package struct Hunt: Equatable {
     else { return nil }
     self.bug = bug
     file = edit.file
-    function = FunctionName.at(line: applied.originalLine, in: original)
+    function = original.functionName(atLine: applied.originalLine)
     text = applied.text
     lines = applied.changedLines
   }
@@ -42,6 +42,6 @@ package struct Hunt: Equatable {
     guard parts[0] == file || parts[0] + ".swift" == file || parts[0].hasSuffix("/\(file)") else { return .elsewhere }
     // If lines are missing, accept either side of the gap.
     if (lines.lowerBound - 1...lines.upperBound + 1).contains(line) { return .found }
-    return function != nil && FunctionName.at(line: line, in: text) == function ? .rightFunction : .rightFile
+    return function != nil && text.functionName(atLine: line) == function ? .rightFunction : .rightFile
   }
 }

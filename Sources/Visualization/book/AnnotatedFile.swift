@@ -19,11 +19,13 @@ struct AnnotatedFile {
     var line = 0
     /// The holes whose solutions are in the code.
     var holes: [Hole] = []
+    /// The declarations that begin in the code, except for extensions and for those in a hole's solution.
+    var declarations: [Declaration] = []
 
     /// The lines that the code occupies in the file, including the marks of its holes.
     var lines: Range<Int> { line..<(line + code.count + 2 * holes.count) }
     /// The name of the first declaration in the code.
-    var declaration: String? { code.lazy.compactMap { Declaration($0)?.name }.first }
+    var declaration: String? { declarations.first?.name }
     var isTest: Bool { code.contains { $0.containsBytes("@Test") } }
   }
 
@@ -37,11 +39,13 @@ struct AnnotatedFile {
     self.path = path
     let marks = HoleMarkers(in: text).holes
     let lines = text.lines.map { String($0) }
+    let declarations = Declaration.cached(in: text).filter { $0.keyword != "extension" }
+    let declarationsByLine = Dictionary(grouping: declarations, by: \.lines.lowerBound)
     for (number, line) in lines.enumerated() {
       if let mark = marks.first(where: { $0.lines.lowerBound == number }) {
         passages[passages.count - 1].add(lines[mark.lines].dropFirst().dropLast(), asSolutionOf: mark.hole)
       } else if !marks.contains(where: { $0.lines.contains(number) }) {
-        read(line, at: number + 1)
+        read(line, at: number + 1, declaring: declarationsByLine[number + 1] ?? [])
       }
     }
     passages = passages.map { $0.withoutTrailingBlankLines }.filter { !$0.onlyImports }
@@ -53,15 +57,14 @@ struct AnnotatedFile {
     let parts = name.split { "():".contains($0) }
     guard let base = parts.first?.split(whereSeparator: "./".contains).last.map(String.init) else { return [] }
     let matches = passages.compactMap { passage -> (passage: Passage, isProperty: Bool)? in
-      let declarations = passage.code.filter { $0.containsBytes(base) }.compactMap { Declaration($0) }
-      guard let declaration = declarations.first(where: { $0.name == base }) else { return nil }
+      guard let declaration = passage.declarations.first(where: { $0.name == base }) else { return nil }
       let signature = passage.code.joined().prefix { $0 != "{" }
       return parts.dropFirst().allSatisfy { signature.contains($0) } ? (passage, declaration.isProperty) : nil
     }
     return (matches.filter { !$0.isProperty } + matches.filter(\.isProperty)).map(\.passage)
   }
 
-  private mutating func read(_ line: String, at number: Int) {
+  private mutating func read(_ line: String, at number: Int, declaring declarations: [Declaration]) {
     let trimmed = line.trimmed
     if trimmed.hasPrefix("// MARK:") {
       passages.append(Passage(title: trimmed.dropFirst("// MARK:".count).trimmed))
@@ -72,11 +75,12 @@ struct AnnotatedFile {
     } else {
       // A function without a comment has a passage too, so that it can be linked to.
       let previous = passages[passages.count - 1].code.last
-      let beginsFunction = previous == "" && line.indentation.count <= 2 && Declaration(line)?.kind == "func"
+      let beginsFunction = previous == "" && line.indentation.count <= 2 && declarations.first?.keyword == "func"
       if beginsFunction || trimmed.hasPrefix("@Test(") && previous != nil { passages.append(Passage()) }
       guard !trimmed.isEmpty || !passages[passages.count - 1].code.isEmpty else { return }
       if passages[passages.count - 1].code.isEmpty { passages[passages.count - 1].line = number }
       passages[passages.count - 1].code.append(line)
+      passages[passages.count - 1].declarations += declarations
     }
   }
 }
@@ -95,33 +99,5 @@ extension AnnotatedFile.Passage {
     var passage = self
     while passage.code.last?.isEmpty == true { passage.code.removeLast() }
     return passage
-  }
-}
-
-/// The declaration that a line of Swift begins.
-struct Declaration {
-  let kind: String
-  let name: String
-  /// Whether the declaration is at the top level of its file.
-  let isTopLevel: Bool
-
-  private static let kinds: Set = ["func", "struct", "enum", "class", "protocol", "typealias", "var", "let", "case"]
-  private static let modifiers: Set = [
-    "public", "package", "private", "fileprivate", "static", "mutating", "final", "indirect", "borrowing", "consuming",
-    "set",
-  ]
-  private static let types: Set = ["struct", "enum", "class", "protocol", "typealias"]
-
-  var isType: Bool { Self.types.contains(kind) }
-  /// Whether it declares a variable, a constant or a case.
-  var isProperty: Bool { ["var", "let", "case"].contains(kind) }
-
-  init?(_ line: some StringProtocol) {
-    let words = line.split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map { String($0) }
-      .drop { Self.modifiers.contains($0) }
-    guard let kind = words.first, kind == "init" || Self.kinds.contains(kind) else { return nil }
-    self.kind = kind
-    name = kind == "init" ? kind : words.dropFirst().first ?? kind
-    isTopLevel = line.first != " "
   }
 }

@@ -1,4 +1,5 @@
 import Console
+import Course
 
 /// Consecutive passages that are shown as one listing.
 ///
@@ -40,11 +41,15 @@ struct CodeBlock {
     guard next.title == nil, next.holes.isEmpty, first.holes.isEmpty, !first.code.isEmpty else { return false }
     if next.comment.isEmpty { return !next.isTest }
     let isFunction = first.isTest || first.opening.map { !$0.isType && !$0.isProperty } == true
-    return !isFunction && (next.isProperty || next.opening.map { $0.isType && !$0.isTopLevel } == true)
+    return !isFunction && (next.isProperty || next.opening.map { $0.isType && !$0.owners.isEmpty } == true)
   }
 }
 
 extension AnnotatedFile.Passage {
-  fileprivate var opening: Declaration? { code.first { !$0.trimmed.hasPrefix("@") }.flatMap { Declaration($0) } }
+  /// The declaration with which the code begins.
+  fileprivate var opening: Declaration? {
+    let attributeLines = code.prefix { $0.trimmed.hasPrefix("@") }.count
+    return declarations.first { $0.lines.lowerBound <= line + attributeLines }
+  }
   var isProperty: Bool { opening?.isProperty == true }
 }

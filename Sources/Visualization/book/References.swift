@@ -51,17 +51,17 @@ struct References {
 
   private mutating func add(_ passage: AnnotatedFile.Passage, of file: AnnotatedFile, in source: SourcePage) {
     let address = source.address(of: passage, in: file)
-    for declaration in passage.code.compactMap({ Declaration($0) }) {
-      if source.isTestSuite, let lesson = source.lesson, declaration.kind == "func" {
+    for declaration in passage.declarations {
+      if source.isTestSuite, let lesson = source.lesson, declaration.keyword == "func" {
         let suite = file.name.prefix { $0 != "." && $0 != "+" }
         tests[lesson, default: [:]]["\(suite)/\(declaration.name)"] = address
         if suite == "Scenarios", scenarios[".\(declaration.name)"] == nil {
           scenarios[".\(declaration.name)"] = address
         }
-      } else if source.isTestSuite, declaration.kind == "typealias" {
+      } else if source.isTestSuite, declaration.keyword == "typealias" {
         // Each lesson's tests define their own aliases, such as `Cluster`.
         continue
-      } else if declaration.isType, declaration.isTopLevel, types[declaration.name] == nil {
+      } else if declaration.isType, declaration.owners.isEmpty, types[declaration.name] == nil {
         types[declaration.name] = address
         if source.lesson != nil || Layout.module(containing: file.path) == "Vocabulary" {
           lessonTypePaths[declaration.name] = file.path

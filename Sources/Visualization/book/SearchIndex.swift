@@ -108,12 +108,12 @@ extension SearchIndex {
       // Test helpers would crowd out the code that readers look for.
       let items = file.passages.filter { !source.isTestSuite || $0.isTest }.flatMap { passage in
         let suffix = String(file.anchor(of: passage).dropFirst(file.anchor.count))
-        return passage.declarationsOutsideHoles.enumerated().compactMap { index, declaration -> [String]? in
+        return passage.declarations.enumerated().compactMap { index, declaration -> [String]? in
           // The lessons' comments teach the algorithm. Elsewhere, only the types' comments are worth their size.
           let isExplained = index == 0 && !source.isTestSuite && (source.lesson != nil || declaration.isType)
           let text = isExplained ? passage.plainComment : ""
-          guard declaration.isType || declaration.kind == "func" || !text.isEmpty else { return nil }
-          return [suffix, text, declaration.name, declaration.kind]
+          guard declaration.isType || declaration.keyword == "func" || !text.isEmpty else { return nil }
+          return [suffix, text, declaration.name, String(declaration.keyword)]
         }
       }
       return Section(
@@ -126,10 +126,5 @@ extension AnnotatedFile.Passage {
   fileprivate var plainComment: String {
     let text = comment.filter { !$0.isEmpty }.joined(separator: " ").replacingOccurrences(of: "`", with: "")
     return text.containsBytes("*") ? text.replacing(/\*+(\w[^*]*)\*+/) { $0.1 } : text
-  }
-
-  /// A hole is inside the declaration that begins its passage, so whatever is nested there may be part of a solution.
-  fileprivate var declarationsOutsideHoles: [Declaration] {
-    code.filter { holes.isEmpty || $0.indentation.count <= code[0].indentation.count }.compactMap { Declaration($0) }
   }
 }

@@ -1,8 +1,8 @@
 import Console
 
-/// A Swift token, as used for mutation testing. White space and comments are not tokens.
-package struct Token: Equatable {
-  package enum Kind {
+/// A Swift token. White space and comments are not tokens.
+package struct Token: Equatable, Sendable {
+  package enum Kind: Sendable {
     /// An identifier or keyword, including any leading dot: `term`, `guard`, `.next`.
     case identifier
     case number

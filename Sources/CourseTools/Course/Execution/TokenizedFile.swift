@@ -25,22 +25,9 @@ package struct TokenizedFile {
   /// Returns the 1-based line on which a token starts.
   func line(ofToken index: Int) -> Int { lines.partitioningIndex { $0.startIndex > tokens[index].range.lowerBound } }
 
-  /// Returns the name of the innermost type or extension around a 1-based line, judging by indentation.
+  /// Returns the name of the type or extension of the function that is declared on a 1-based line.
   func typeName(atLine line: Int) -> String? {
-    var depth = lines[line - 1].indentation.count
-    for index in lines.indices.prefix(line).reversed() where lines[index].indentation.count < depth {
-      let header = tokens[firstToken(atLine: index + 1)..<firstToken(atLine: index + 2)]
-      if let name = Self.typeName(declaredBy: header) { return name }
-      // A header may continue on further lines, and end with a brace on its own.
-      if header.last?.text == "{", header.count > 1 { depth = lines[index].indentation.count }
-    }
-    return nil
-  }
-
-  private static func typeName(declaredBy header: ArraySlice<Token>) -> String? {
-    let rest = header.drop { !["struct", "enum", "class", "actor", "extension"].contains($0.text) }.dropFirst()
-    let name = rest.prefix { !["{", ":", "<", "where"].contains($0.text) }.map(\.text).joined()
-    return name.isEmpty ? nil : name
+    Declaration.cached(in: text).function(containing: line...line)?.owners.last
   }
 }
 

@@ -28,12 +28,14 @@ package struct CounterMap: Sendable {
     let valid = records.filter { $0.count > 0 && !$0.filenames.isEmpty && $0.regions.first?.count ?? 0 >= 4 }
     var owners: [Owner] = []
     for (path, records) in Dictionary(grouping: valid, by: { $0.filenames[0] }) {
-      let lines = read(path)?.lines ?? []
+      let text = read(path) ?? ""
+      let lines = text.lines
+      let declarations = Declaration.all(in: text)
       var outer: (end: [Int], function: SourceFunction?)?
       for record in records.sorted(by: { $0.start.lexicographicallyPrecedes($1.start) }) {
         if outer?.end.lexicographicallyPrecedes(record.end) != false {
           let body = record.start[0]...max(record.start[0], record.end[0])
-          outer = (record.end, SourceFunction(body: body, in: lines, at: path))
+          outer = (record.end, SourceFunction(body: body, among: declarations, in: lines, at: path))
         }
         owners.append(Owner(first: record.count - 1, function: outer?.function))
       }

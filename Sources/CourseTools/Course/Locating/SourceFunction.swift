@@ -15,22 +15,17 @@ package struct SourceFunction: Hashable, Sendable {
   /// The function as it is written.
   package let text: String
 
-  /// Finds the declaration of the function whose body has these 1-based lines. Nil if there is none, as for the initial
-  /// value of a property.
-  package init?(body: ClosedRange<Int>, in lines: [Substring], at path: String) {
-    guard lines.indices.contains(body.upperBound - 1), body.lowerBound > 0 else { return nil }
-    // The lines before a setter may declare the getter's local variables.
-    let opening = lines[body.lowerBound - 1]
-    let isSetter = ["set ", "set(", "didSet", "willSet"].contains(where: opening.trimmed.hasPrefix)
-    let candidates = lines.indices[..<body.lowerBound].reversed().lazy
-      .filter { !isSetter || lines[$0].indentation.count <= opening.indentation.count }
-    guard
-      let (index, name) = candidates.compactMap({ index in Self.name(declaredIn: lines[index]).map { (index, $0) } })
-        .first,
-      opening.contains("{")
-    else { return nil }
-    (self.path, self.name, line, lastLine) = (path, name, index + 1, body.upperBound)
-    text = lines[index..<body.upperBound].joined(separator: "\n")
+  /// Finds the function whose body has these 1-based lines. Nil if there is none, as for the initial value of a property.
+  init?(body: ClosedRange<Int>, among declarations: [Declaration], in lines: [Substring], at path: String) {
+    guard let declaration = declarations.function(containing: body), lines[body.lowerBound - 1].contains("{") else {
+      return nil
+    }
+    self.path = path
+    name =
+      declaration.tokens.first?.kind == .operatorSymbol && declaration.keyword == "func" ? "operator" : declaration.name
+    line = declaration.lines.lowerBound
+    lastLine = body.upperBound
+    text = lines[(line - 1)..<lastLine].joined(separator: "\n")
     code = Self.compact(text)
     header = String(code.prefix { $0 != "{" }) + "{"
   }
@@ -63,15 +58,5 @@ package struct SourceFunction: Hashable, Sendable {
 
   private static func compact(_ text: some StringProtocol) -> String {
     String(decoding: text.utf8.filter { $0 > 0x20 }, as: UTF8.self)
-  }
-
-  private static let keywords: Set<Substring> = ["func", "var", "let", "init", "subscript"]
-
-  private static func name(declaredIn line: Substring) -> String? {
-    guard !line.trimmed.hasPrefix("//") else { return nil }
-    let words = line.prefix { $0 != "(" && $0 != ":" }.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
-    guard let index = words.firstIndex(where: { keywords.contains($0) }) else { return nil }
-    if words[index] == "init" || words[index] == "subscript" { return String(words[index]) }
-    return words.dropFirst(index + 1).first.map(String.init) ?? "operator"
   }
 }

@@ -32,29 +32,13 @@ struct Member {
 // MARK: Parsing
 
 extension Member {
-  private static let keywords: Set<Substring> = ["func", "var", "let"]
-  private static let modifiers: Set<Substring> = [
-    "public", "package", "internal", "fileprivate", "private", "static", "mutating",
-  ]
-  private static let otherKeywords: Set<Substring> = ["init", "subscript", "struct", "enum", "class", "typealias"]
-
-  /// The members in the body of a type or an extension.
-  static func all(in body: ArraySlice<Token>) -> [Member] {
-    let outer = body.outermostIndices
-    let starts = outer.filter { keywords.contains(body[$0].text) || otherKeywords.contains(body[$0].text) }
-    return zip(starts, starts.dropFirst() + [body.endIndex]).flatMap { start, end -> [Member] in
-      guard keywords.contains(body[start].text) else { return [] }
-      let (introducer, rest) = (introducer(endingAt: start, in: body), body[start + 1..<end])
-      return body[start] == "func" ? [method(rest, after: introducer)] : properties(rest, after: introducer)
-    }
-  }
-
-  private static func introducer(endingAt keyword: Int, in body: ArraySlice<Token>) -> [Token] {
-    var start = keyword
-    while true {
-      if body[..<start].suffix(3).map(\.text) == ["(", "set", ")"] { start -= 3 }
-      guard let token = body[..<start].last, modifiers.contains(token.text) else { return Array(body[start...keyword]) }
-      start -= 1
+  /// The methods and properties that a declaration declares. One `var` may declare several.
+  static func all(in declaration: Declaration) -> [Member] {
+    let introducer = Array(declaration.introducer)
+    return switch declaration.keyword {
+    case "func": [method(declaration.tokens, after: introducer)]
+    case "var", "let": properties(declaration.tokens, after: introducer)
+    default: []
     }
   }
 

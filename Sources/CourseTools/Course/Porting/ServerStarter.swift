@@ -35,7 +35,7 @@ struct ServerStarter {
   private static func requirement(in paragraph: Substring) -> Requirement? {
     let comment = paragraph.split(separator: "\n").prefix { $0.hasPrefix("  ///") }.map { "\($0)\n" }.joined()
     let code = String(paragraph.dropFirst(comment.count))
-    return Member.all(in: Tokenizer.tokens(of: code)[...]).first.map {
+    return Declaration.all(in: code).flatMap(Member.all).first.map {
       Requirement(member: $0, comment: comment, code: code)
     }
   }

@@ -1,54 +1,48 @@
 /// The conformances and instance members of a type, collected from all of its declarations in a module.
 struct TypeOutline {
   /// A top-level type, extension or type alias.
-  private struct Declaration {
+  private struct Part {
     let file: String
     let name: Substring
     /// The protocols that it lists, or the type that it is an alias for.
     let bases: [Substring]
-    var members: [Member] = []
-    var isPublicExtension = false
+    let members: [Member]
+    let isPublicExtension: Bool
   }
 
-  private var declarations: [Declaration] = []
+  private var parts: [Part] = []
 
   /// Finds a type in files that are keyed by name. It follows type aliases, and the module's own protocols.
   init(of name: String, in files: [String: String]) {
-    var others = files.sorted { $0.key < $1.key }.flatMap(Self.declarations)
+    var others = files.sorted { $0.key < $1.key }.flatMap(Self.parts)
     while let index = others.firstIndex(where: { $0.name == name || lists($0.name) }) {
-      declarations.append(others.remove(at: index))
+      parts.append(others.remove(at: index))
     }
   }
 
-  var exists: Bool { !declarations.isEmpty }
+  var exists: Bool { !parts.isEmpty }
 
   /// Whether one of the type's declarations lists a protocol.
-  func lists(_ name: some StringProtocol) -> Bool { declarations.contains { $0.bases.contains { $0 == name } } }
+  func lists(_ name: some StringProtocol) -> Bool { parts.contains { $0.bases.contains { $0 == name } } }
 
   /// The instance members with a signature.
   func members(_ signature: String) -> [(member: Member, file: String, isPublic: Bool)] {
-    declarations.flatMap { declaration in
-      declaration.members.filter { $0.signature == signature }.compactMap { member in
+    parts.flatMap { part in
+      part.members.filter { $0.signature == signature }.compactMap { member in
         let modifiers = member.introducer.map(\.text)
-        let isPublic = modifiers.contains("public") || declaration.isPublicExtension && !modifiers.contains("private")
-        return modifiers.contains("static") ? nil : (member, declaration.file, isPublic)
+        let isPublic = modifiers.contains("public") || part.isPublicExtension && !modifiers.contains("private")
+        return modifiers.contains("static") ? nil : (member, part.file, isPublic)
       }
     }
   }
 
-  private static func declarations(in file: String, _ code: String) -> [Declaration] {
-    let tokens = Tokenizer.tokens(of: code)[...]
-    return tokens.outermostIndices.dropLast().compactMap { start in
-      let (keyword, name, rest) = (tokens[start].text, tokens[start + 1].text, tokens[(start + 2)...])
-      if keyword == "typealias" { return Declaration(file: file, name: name, bases: rest.prefix(2).map(\.text)) }
-      guard ["struct", "class", "enum", "extension"].contains(keyword), rest.first?.text.first != "." else {
-        return nil
-      }
-      var body = rest.drop { $0 != "{" }.dropFirst()
-      return Declaration(
-        file: file, name: name, bases: rest.prefix { $0 != "{" && $0 != "where" }.map(\.text),
-        members: Member.all(in: body.takeEnclosed(by: "{", "}")),
-        isPublicExtension: keyword == "extension" && tokens[..<start].last?.text == "public")
+  private static func parts(in file: String, _ code: String) -> [Part] {
+    let declarations = Declaration.all(in: code)
+    return declarations.filter { $0.isType && $0.owners.isEmpty && $0.keyword != "protocol" }.map { type in
+      let bases = type.tokens.dropFirst().prefix { $0 != "{" && $0 != "where" }.map(\.text)
+      return Part(
+        file: file, name: type.name[...], bases: bases, members: declarations.members(of: type).flatMap(Member.all),
+        isPublicExtension: type.keyword == "extension" && type.has("public"))
     }
   }
 }

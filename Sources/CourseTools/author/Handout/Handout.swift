@@ -50,11 +50,8 @@ struct Handout: Equatable {
     let table = try course.pointsTable(of: lesson)
     let paths = Set(files.map(\.path))
     for (path, text) in try course.sources(in: lesson.testFolder) where !paths.contains(path) {
-      let listed = table.names.first { test in
-        let parts = test.split(separator: "/")
-        return !table.hidden.contains(test) && text.containsBytes("func \(parts[parts.count - 1])(")
-          && text.matches(of: /(?:struct|class|extension) (\w+)/).contains { $0.1 == parts[0] }
-      }
+      let tests = Declaration.all(in: text).compactMap(\.testName)
+      let listed = table.names.first { tests.contains($0) && !table.hidden.contains($0) }
       guard let listed else { continue }
       throw CommandError.failed(
         "the students' \(PointsTable.fileName) would list \(listed), but they would not receive \(path). Either add that"

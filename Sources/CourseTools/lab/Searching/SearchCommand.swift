@@ -84,21 +84,15 @@ struct SearchCommand: Command {
   private func search(_ presets: [String], with runner: SuiteRunner, in context: Context) throws -> SearchReport {
     defer { context.terminal.endProgress() }
     var report = SearchReport(command: self, own: runner.build.own, terminal: context.terminal)
-    for preset in presets where report.finding == nil {
-      var runRequest = self.runRequest(of: "\(lesson.searchSuite)/\(preset)")
-      var process = try runner.runProcess(runRequest)
-      if process.terminatedEarly {
-        // The code may have trapped only while a finding was being shrunk.
-        runRequest.options.shrinks = false
-        process = try runner.runProcess(runRequest)
-      }
-      guard let result = process.results.first else {
-        throw CommandError.environment(
-          "the search exited before it started. Its last output was:\n\(process.outputTail)")
+    for (index, preset) in presets.enumerated() where report.finding == nil {
+      guard let result = try run(preset, with: runner) else {
+        context.terminal.printStatus("Skipped \(preset), which is disabled or was not compiled.")
+        continue
       }
       report.results.append(result)
+      report.skipped = result.passed ? [] : Array(presets.dropFirst(index + 1))
     }
-    report.skipped = Array(presets.dropFirst(report.results.count))
+    guard !report.results.isEmpty else { throw CommandError.usage("no preset of lesson \(lesson.number) ran") }
     guard let finding = report.finding else { return report }
     report.postMortem = try runner.postMortem(of: finding, options: runRequest(of: finding.test).options)
     let page = finding.shownFailure?.recording.flatMap {
@@ -107,6 +101,22 @@ struct SearchCommand: Command {
     try page?.write(in: context.checkout)
     report.hasPage = page != nil
     return report
+  }
+
+  /// Runs one preset. Returns nil if a trait disables it, or if `#if` has left it out.
+  private func run(_ preset: String, with runner: SuiteRunner) throws -> TestResult? {
+    var runRequest = self.runRequest(of: "\(lesson.searchSuite)/\(preset)")
+    var process = try runner.runProcess(runRequest)
+    if process.terminatedEarly {
+      // The code may have trapped only while a finding was being shrunk.
+      runRequest.options.shrinks = false
+      process = try runner.runProcess(runRequest)
+    }
+    // Swift Testing exits with 69 if no test matches.
+    guard process.results.isEmpty, ![.exited(0), .exited(69)].contains(process.exitStatus) else {
+      return process.results.first
+    }
+    throw CommandError.environment("the search exited before it started. Its last output was:\n\(process.outputTail)")
   }
 
   private func runRequest(of test: String) -> SuiteRunner.RunRequest {
@@ -140,9 +150,13 @@ struct SearchCommand: Command {
 }
 
 extension Checkout {
-  /// The names of a lesson's search presets, which are the tests in its file.
+  /// The names of a lesson's search presets, which are the tests in its suite.
   func presets(of lesson: Lesson) throws -> [String] {
-    try text(of: lesson.searchPresets).matches(of: /(?s)@Test\(.*?\bfunc (\w+)\(\)/).map { String($0.1) }
+    let others = try sources(in: "Tests/Search").filter { $0.path != lesson.searchPresets }.map(\.text)
+    let tests = try ([text(of: lesson.searchPresets)] + others).flatMap(Declaration.all).compactMap(\.testName)
+    return tests.filter { $0.hasPrefix(lesson.searchSuite + "/") }.map {
+      String($0.dropFirst(lesson.searchSuite.count + 1))
+    }
   }
 }
 

@@ -12,19 +12,14 @@ struct FunctionBody {
   /// The bodies in a file, which need not compile.
   static func all(in text: String) -> [FunctionBody] {
     // The tokenizer recurses into string interpolations, which a submission may nest to any depth.
-    var rest = Tokenizer.tokens(of: text.replacing("\\(", with: "("))[...]
-    var bodies: [FunctionBody] = []
-    var name: Substring?
-    while let token = rest.popFirst() {
-      switch token {
-      case "func", "var", "let": name = rest.first?.text
-      case "init", "subscript": name = token.text
-      case "struct", "class", "enum", "extension", "protocol": name = nil
-      case "{": if let name { bodies.append(FunctionBody(name, rest.takeEnclosed(by: "{", "}"))) }
-      default: break
+    Declaration.all(in: text.replacing("\\(", with: "(")).filter(\.hasBody).flatMap { declaration in
+      var rest = declaration.tokens
+      var bodies: [FunctionBody] = []
+      while let token = rest.popFirst() {
+        if token == "{" { bodies.append(FunctionBody(declaration.name[...], rest.takeEnclosed(by: "{", "}"))) }
       }
+      return bodies
     }
-    return bodies
   }
 
   private init(_ name: Substring, _ code: ArraySlice<Token>) {

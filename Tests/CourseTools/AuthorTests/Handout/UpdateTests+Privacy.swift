@@ -58,7 +58,7 @@ extension UpdateTests {
   @Test("hidden tests are never handed out, and a public table must not list a private test", .requires("git"))
   func hidesTests() throws {
     try withHandout { course, handout in
-      let code = "struct Exam { func nine() {} }"
+      let code = "struct Exam { @Test func nine() {} }"
       try course.write(code, to: "\(lesson.testFolder)/Hidden/Exam.swift")
       try course.write("Exam/nine 5", to: "\(lesson.testFolder)/Hidden/points.txt")
       try track(course)
