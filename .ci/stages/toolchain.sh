@@ -14,8 +14,9 @@ for name in correct broken; do
   cp -R Sources/1-LeaderElection "$CI_WORK/submissions/$name/Labs"
 done
 echo 'let votes: Int = "none"' | tee {Labs,"$CI_WORK"/submissions/broken/Labs}/1-LeaderElection/Votes.swift
+bug=$(sed -n 's/^==== \([^:]*\):.*/\1/p' Tests/Zoo/1-LeaderElection/Quorum.bugs | sed -n 1p)
 
-for system in native swiftbuild; do
+for system in swiftbuild native; do
   if ! swift build --version --build-system $system; then
     skip "the build system $system, which this SwiftPM does not have"
     continue
@@ -30,4 +31,7 @@ for system in native swiftbuild; do
   expect 0 "broken  lab 1: does not compile: .*cannot convert" "${lab[@]}" grade "$CI_WORK/submissions" --labs 1 \
     --seeds 2 --output "$CI_WORK/grades-$system"
   expect 0 '^correct,.*,100\.00,graded' cat "$CI_WORK/grades-$system/grades.csv"
+
+  step "$system: a known bug is compiled, and the tests catch it"
+  expect 0 "1 of 1" "${lab[@]}" bugs 1 "$bug"
 done

@@ -17,12 +17,13 @@ struct APIReference {
     let symbols = try Folder(work).makeFolder("symbols")
     // Unlike `swift package`, this build discards stale products. The next step reports any compile error.
     let environment = ProcessInfo.processInfo.environment
-    _ = try PackageBuild(of: checkout.root, in: BuildFolder(checkout.url(".build")), environment: environment)
+    let folder = try BuildFolder(checkout.url(".build"), configuration: .debug, selecting: nil, of: .find())
+    _ = try PackageBuild(of: checkout.root, in: folder, environment: environment)
       .run(["--target", "Vocabulary"], on: terminal)
     let output = try run(
       "swift",
       [
-        "package", "--package-path", checkout.root.path, "--build-system", BuildFolder.System.native.rawValue,
+        "package", "--package-path", checkout.root.path, "--build-system", folder.system.rawValue,
         "dump-symbol-graph", "--skip-synthesized-members", "--minimum-access-level", "public",
       ], in: work)
     guard let found = output.firstMatch(of: /Files written to (.+)/) else {
