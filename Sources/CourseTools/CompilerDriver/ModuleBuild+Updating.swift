@@ -17,6 +17,8 @@ extension ModuleBuild {
     includesPrograms: Bool = true, status: String? = nil, on terminal: Terminal,
     failure: @escaping @Sendable (String) -> CommandError
   ) throws {
+    // The compiler rejects a cache that was copied or moved.
+    try BuildStamp(in: moduleCache, from: [moduleCache.root.path, toolchain.identity]).update {}
     let stamps = try stamps()
     let stale = modules.filter { (includesPrograms || !$0.isMain) && stamps[$0.name]?.isCurrent == false }
     if let status, !stale.isEmpty { terminal.printStatus(status) }

@@ -79,13 +79,16 @@ package struct ModuleBuild: Sendable {
 // MARK: Compiling
 
 extension ModuleBuild {
+  /// The compiler's cache of system modules, which all layers share.
+  var moduleCache: Folder { layers[layers.count - 1].subfolder("ModuleCache") }
+
   /// The compiler and the options that SwiftPM would use for a module. It can import only its dependencies.
   package func command(for module: Module) -> [String] {
     let mode = configuration == .debug ? ["-Onone", "-enable-testing", "-DDEBUG"] : ["-O"]
     let common = [
       "-swift-version", "6", "-package-name", "RaftLabs", "-DSWIFT_PACKAGE",
       "-DSWIFT_MODULE_RESOURCE_BUNDLE_UNAVAILABLE", "-Xcc", "-fno-omit-frame-pointer", "-module-cache-path",
-      layers[layers.count - 1].url("ModuleCache").path,
+      moduleCache.root.path,
     ]
     let searchPaths = dependencies(of: module).flatMap { ["-I", layers[level(of: $0)].url($0.name).path] }
     return swiftc + mode + common + module.options + module.settings + searchPaths

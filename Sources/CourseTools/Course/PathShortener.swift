@@ -24,8 +24,9 @@ package struct PathShortener {
       [folder, folder.real, folder.resolvingSymlinksInPath()].map { $0.path == "/" ? "/" : $0.path + "/" })
   }
 
-  /// Returns a file's path relative to the folder, or nil if the file is elsewhere.
+  /// Returns a file's path relative to the folder, or nil unless it is an absolute path in the folder.
   package func relativePath(of file: some StringProtocol) -> String? {
+    guard file.hasPrefix("/") else { return nil }
     for path in [String(file), URL(filePath: String(file)).real.path] {
       if let prefix = prefixes.first(where: path.hasPrefix) { return String(path.dropFirst(prefix.count)) }
     }

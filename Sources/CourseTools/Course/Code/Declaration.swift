@@ -35,11 +35,11 @@ package struct Declaration: Sendable {
 
   package var keyword: Substring { introducer[introducer.endIndex - 1].text }
 
-  /// The name without backticks. That of an extension may be qualified, and that of an initializer is `init`.
+  /// The name, including any backticks. That of an extension may be qualified, and that of an initializer is `init`.
   package var name: String {
     if ["init", "deinit", "subscript"].contains(keyword) { return String(keyword) }
     let members = keyword == "extension" ? tokens.dropFirst().prefix { $0.text.hasPrefix(".") } : []
-    return (tokens.prefix(1) + members).map(\.text).joined().filter { $0 != "`" }
+    return (tokens.prefix(1) + members).map(\.text).joined()
   }
 
   /// Whether it declares, extends or renames a type.

@@ -29,6 +29,8 @@ struct DeclarationScanner {
   /// The types whose bodies are being scanned, outermost first.
   private var types: [(start: Start, name: String)] = []
   private var current: Start?
+  /// The position after the last declaration that has ended.
+  private var lastEnd = 0
   private var conditions = CompilationConditions()
 
   var declarations: [Declaration] { found.sorted { $0.introducer.startIndex < $1.introducer.startIndex } }
@@ -51,7 +53,7 @@ struct DeclarationScanner {
       leaveType(before: index + 1)
     case "#if", "#elseif", "#else", "#endif":
       finish(before: index)
-      let condition = tokens[(index + 1)...].prefix { line(of: $0) == line(of: tokens[index]) }
+      let condition = tokens[(index + 1)...].prefix(3).prefix { line(of: $0) == line(of: tokens[index]) }
       conditions.apply(tokens[index].text, condition: condition.map(\.text).joined())
     case _ where startsDeclaration(at: index):
       let start = start(ofKeyword: index)
@@ -80,8 +82,10 @@ struct DeclarationScanner {
   }
 
   private mutating func finish(before end: Int) {
-    if let current, tokens[current.keyword] != "import" { found.append(declaration(current, endingBefore: end)) }
+    guard let start = current else { return }
+    if tokens[start.keyword] != "import" { found.append(declaration(start, endingBefore: end)) }
     current = nil
+    lastEnd = end
   }
 
   private func declaration(_ start: Start, endingBefore end: Int) -> Declaration {
@@ -121,7 +125,7 @@ extension DeclarationScanner {
 
   /// Steps back over the words that satisfy a predicate, each of which may have arguments in parentheses.
   private func position(before end: Int, over isIncluded: (Int) -> Bool) -> Int {
-    let limit = current.map { $0.keyword + 2 } ?? found.last?.tokens.endIndex ?? 0
+    let limit = current.map { $0.keyword + 2 } ?? lastEnd
     var start = end
     while true {
       var word = start - 1
@@ -140,11 +144,12 @@ extension DeclarationScanner {
 private struct CompilationConditions {
   private var blocks: [(isFalse: Bool, hasTrueBranch: Bool)] = []
 
-  var areFalse: Bool { blocks.contains { $0.isFalse } }
+  var areFalse: Bool { blocks.last?.isFalse ?? false }
 
   mutating func apply(_ directive: Substring, condition: String) {
     let hasTrueBranch = directive != "#if" && blocks.popLast()?.hasTrueBranch == true
     guard directive != "#endif" else { return }
-    blocks.append((hasTrueBranch || condition == "false", hasTrueBranch || condition == "true"))
+    let isFalse = areFalse || hasTrueBranch || ["false", "!true"].contains(condition)
+    blocks.append((isFalse, hasTrueBranch || ["true", "!false"].contains(condition)))
   }
 }

@@ -102,6 +102,10 @@ package struct Tokenizer {
       skip { $0.isHexDigit || $0 == "_" || $0 == "x" || $0 == "b" || $0 == "o" }
       return .number
     }
+    if first == "`", let end = rest.dropFirst().firstIndex(where: { $0 == "`" || $0.isNewline }), code[end] == "`" {
+      position = code.index(after: end)
+      return .identifier
+    }
     if Self.isIdentifierCharacter(first) || first == "." && isBeforeIdentifier {
       position = code.index(after: position)
       skip(while: Self.isIdentifierCharacter)

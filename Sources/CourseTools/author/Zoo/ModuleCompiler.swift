@@ -37,7 +37,11 @@ struct ModuleCompiler {
       changed.insert(module.name)
       try build.compile(edited(module, replacements), with: &runner)
     }
-    try build.link(main, to: program, with: &runner)
+    do {
+      try build.link(main, to: program, with: &runner)
+    } catch BuildFailure.errors(let errors) {
+      throw CommandError.environment("cannot link the tests:\n\(errors)")
+    }
   }
 
   /// Checks the edited modules for errors, including missing returns, without generating code.

@@ -154,9 +154,10 @@ extension Checkout {
   func presets(of lesson: Lesson) throws -> [String] {
     let others = try sources(in: "Tests/Search").filter { $0.path != lesson.searchPresets }.map(\.text)
     let tests = try ([text(of: lesson.searchPresets)] + others).flatMap(Declaration.all).compactMap(\.testName)
-    return tests.filter { $0.hasPrefix(lesson.searchSuite + "/") }.map {
-      String($0.dropFirst(lesson.searchSuite.count + 1))
-    }
+    let prefix = lesson.searchSuite + "/"
+    // Each branch of an `#if` may declare the same test.
+    var seen: Set<String> = []
+    return tests.filter { $0.hasPrefix(prefix) && seen.insert($0).inserted }.map { String($0.trimmingPrefix(prefix)) }
   }
 }
 

@@ -13,10 +13,11 @@ struct FunctionBody {
   static func all(in text: String) -> [FunctionBody] {
     // The tokenizer recurses into string interpolations, which a submission may nest to any depth.
     Declaration.all(in: text.replacing("\\(", with: "(")).filter(\.hasBody).flatMap { declaration in
+      let name = declaration.name[...]
       var rest = declaration.tokens
       var bodies: [FunctionBody] = []
       while let token = rest.popFirst() {
-        if token == "{" { bodies.append(FunctionBody(declaration.name[...], rest.takeEnclosed(by: "{", "}"))) }
+        if token == "{" { bodies.append(FunctionBody(name, rest.takeEnclosed(by: "{", "}"))) }
       }
       return bodies
     }

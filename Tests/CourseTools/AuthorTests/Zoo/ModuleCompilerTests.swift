@@ -108,6 +108,18 @@ struct ModuleCompilerTests {
     }
   }
 
+  @Test("a build that was moved with its package is repeated")
+  func moved() throws {
+    try withCheckout(of: []) { scratch in
+      let destination = Checkout(root: scratch.url("a moved package"))
+      try withPackage { package in
+        _ = try build(package)
+        try FileManager.default.moveItem(at: package.root, to: destination.root)
+      }
+      #expect(try output(of: build(destination).program("print-b")) == "11")
+    }
+  }
+
   @Test("a setting that the driver does not know is refused, not ignored")
   func unknownSetting() throws {
     try withPackage { package in

@@ -40,7 +40,7 @@ struct ToolOutputTests {
 
   @Test(
     "a path that only contains the package's path is kept",
-    arguments: ["/other/course/Labs/A.swift", "/course-2/Labs/A.swift", "/usr/course/course/A.swift"])
+    arguments: ["/other/course/Labs/A.swift", "/course-2/Labs/A.swift", "/usr/course/course/A.swift", "course/A.swift"])
   func otherFolders(path: String) {
     #expect(CompilerOutput("\(path):1:1: error: wrong", of: "/course").files == [path])
     #expect(PathShortener(URL(filePath: "/course")).relativePath(of: path) == nil)

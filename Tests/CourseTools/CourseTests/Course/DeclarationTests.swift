@@ -32,7 +32,7 @@ struct DeclarationTests {
     let declarations = Declaration.all(in: code)
     #expect(
       names(in: code) == [
-        "Log", "Log.Kind", "Log.Kind.noop", "Log.count", "Log.init", "Log.last", "Log.Kind", "Log.Kind.default",
+        "Log", "Log.Kind", "Log.Kind.noop", "Log.count", "Log.init", "Log.last", "Log.Kind", "Log.Kind.`default`",
       ])
     #expect(declarations.map(\.lines) == [2...13, 3...3, 3...3, 5...5, 6...6, 7...11, 14...14, 14...14])
     #expect(declarations[3].has("public") && !declarations[3].has("private"))
@@ -68,6 +68,8 @@ struct DeclarationTests {
         ["on"]
       ),
       ("#if true\n@Test func on() {}\n#elseif DEBUG\n@Test func off() {}\n#endif", ["on"]),
+      ("#if DEBUG\n@Test func both() {}\n#else\n@Test func both() {}\n#endif", ["both"]),
+      ("@Test func `two leaders`() {}", ["`two leaders`"]),
       ("}\nstruct Other { @Test(\"A\") func other() {}", []),
     ])
   func presets(code: String, expected: [String]) throws {
