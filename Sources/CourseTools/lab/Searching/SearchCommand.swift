@@ -145,7 +145,9 @@ struct SearchCommand: Command {
   /// The command line that repeats one preset with the same options.
   func commandLine(for preset: String) -> String {
     let limits = [maxFaults.map { " --faults \($0)" }, maxStates.map { " --states \($0)" }].compactMap(\.self)
-    return "swift run lab search \(lesson.number) --only \(preset)\(limits.joined())\(source.option)"
+    // A name in backticks may contain anything, and a shell would execute it.
+    let name = preset.contains("`") ? "'\(preset.replacing("'", with: #"'\''"#))'" : preset
+    return "swift run lab search \(lesson.number) --only \(name)\(limits.joined())\(source.option)"
   }
 }
 

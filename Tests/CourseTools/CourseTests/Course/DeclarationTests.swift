@@ -80,4 +80,11 @@ struct DeclarationTests {
       #expect(presets == ["first"] + expected + ["added"])
     }
   }
+
+  @Test("the command that repeats a preset quotes a name in backticks")
+  func quotedPreset() throws {
+    let command = try SearchCommand(parsing: ["1"])
+    #expect(command.commandLine(for: "losses").hasSuffix("--only losses"))
+    #expect(command.commandLine(for: "`S1's vote`").hasSuffix(#"--only '`S1'\''s vote`'"#))
+  }
 }
