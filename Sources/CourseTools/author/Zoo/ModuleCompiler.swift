@@ -15,8 +15,7 @@ struct ModuleCompiler {
   private let package: Checkout
   private let baseline: ModuleBuild
   private var runner: CompilerRunner
-  /// The single-file compile command and the unedited interface of each file, keyed by path.
-  private var commands: [String: [String]] = [:]
+  /// The unedited interface of each file, keyed by path.
   private var interfaces: [String: [UInt8]] = [:]
 
   init(above baseline: ModuleBuild, of package: Checkout, in folder: Folder) {
@@ -80,56 +79,32 @@ struct ModuleCompiler {
 extension ModuleCompiler {
   /// Compiles the edited files of a module one by one. Returns false if the whole module has to be compiled instead.
   private mutating func compileFiles(of module: Module, _ replacements: [String: String]) throws -> Bool {
-    let edited = module.sources.filter { replacements[$0] != nil }
+    let sources = module.sources.filter { replacements[$0] != nil }
     // With more than a few edited files, compiling the whole module is just as fast.
-    guard edited.count <= 3 else { return false }
-    return try edited.allSatisfy { source in
-      let original = try interfaces[source] ?? compileOriginal(source, of: module)
-      return try compile(source, of: module, replacements, into: build.folder(of: module)) == original
+    guard sources.count <= 3 else { return false }
+    return try sources.allSatisfy { source in
+      do {
+        if interfaces[source] == nil {
+          interfaces[source] = try compile(source, of: edited(module, [:]), into: folder.subfolder("original"))
+        }
+      } catch BuildFailure.errors {
+        // The frontend alone cannot expand macros, for example.
+        return false
+      }
+      let file = replacements[source] ?? source
+      return try compile(file, of: edited(module, replacements), into: build.folder(of: module)) == interfaces[source]
     }
   }
 
-  private mutating func compileOriginal(_ source: String, of module: Module) throws -> [UInt8] {
-    do {
-      let interface = try compile(source, of: module, [:], into: folder.subfolder("original"))
-      interfaces[source] = interface
-      return interface
-    } catch BuildFailure.errors(let errors) {
-      throw CommandError.failed("\(module.name) does not compile even without edits:\n\(errors)")
-    }
-  }
-
-  /// Compiles one file of a module, and returns its interface: bytes that change whenever a declaration that other
-  /// files depend on changes.
-  private mutating func compile(
-    _ source: String, of module: Module, _ replacements: [String: String], into output: Folder
-  ) throws -> [UInt8] {
+  /// Compiles one file of a module with the compiler's frontend, and returns its interface: bytes that change whenever a
+  /// declaration that other files depend on changes. With optimization, they would change with every edit.
+  private mutating func compile(_ source: String, of module: Module, into output: Folder) throws -> [UInt8] {
+    let command = baseline.command(for: module).filter { $0 != "-Xfrontend" }
+    let inputs = module.sources.flatMap { $0 == source ? ["-primary-file", $0] : [$0] }
     let object = output.url(URL(filePath: source).deletingPathExtension().lastPathComponent + ".o")
-    let command = try command(for: source, of: module).filter { !allowsWarnings || $0 != "-warnings-as-errors" }
+    let outputs = ["-emit-module-path", output.url("interface").path, "-o", object.path]
     try output.create()
-    try runner.run(
-      command.map { replacements[$0] ?? $0 } + ["-emit-module-path", output.url("interface").path, "-o", object.path])
+    try runner.run([command[0], "-frontend", "-c"] + command.dropFirst() + ["-Onone"] + inputs + outputs)
     return try output.bytes(of: "interface")
-  }
-
-  /// The command that compiles one file, without its output path. The driver's commands are cached, because querying it
-  /// takes as long as compiling a small file.
-  private mutating func command(for source: String, of module: Module) throws -> [String] {
-    if let cached = commands[source] { return cached }
-    // The interface of optimized code changes with every edit. Above 128 files, the driver would list them in a
-    // temporary file, in which an edited copy cannot be substituted.
-    let options = ["-Onone", "-c", "-driver-print-jobs", "-driver-filelist-threshold", "1000000"]
-    let query = baseline.command(for: module) + options + module.sources
-    for line in try ChildProcess.output(of: URL(filePath: query[0]), Array(query.dropFirst()))?.lines ?? [] {
-      var jobArguments = line.shellWords
-      guard let file = jobArguments.firstIndex(of: "-primary-file"), let output = jobArguments.lastIndex(of: "-o")
-      else { continue }
-      jobArguments.removeSubrange(output...output + 1)
-      commands[jobArguments[file + 1]] = jobArguments
-    }
-    guard let command = commands[source] else {
-      throw CommandError.environment("the compiler driver did not report a command for \(source)")
-    }
-    return command
   }
 }

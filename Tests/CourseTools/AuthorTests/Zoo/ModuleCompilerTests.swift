@@ -70,6 +70,19 @@ struct ModuleCompilerTests {
     }
   }
 
+  @Test("a file that uses a macro can be edited too")
+  func macro() throws {
+    try withPackage { package in
+      let original = Self.original + "enum Context { @TaskLocal static var depth = 0 }\n"
+      try package.write(original, to: Self.path)
+      let build = try build(package)
+      var compiler = ModuleCompiler(above: build, of: package, in: package.subfolder("worker"))
+      let texts = [Self.path: original.replacing("{ 1 }", with: "{ 2 + Context.depth }")]
+      try compiler.build(build.module("print-b"), with: texts, to: package.url("program"))
+      #expect(try output(of: package.url("program")) == "12")
+    }
+  }
+
   @Test("an edit that does not compile, or that belongs to no module, is an error")
   func brokenEdits() throws {
     try withPackage { package in
