@@ -35,11 +35,13 @@ package struct Declaration: Sendable {
 
   package var keyword: Substring { introducer[introducer.endIndex - 1].text }
 
-  /// The name, including any backticks. That of an extension may be qualified, and that of an initializer is `init`.
+  /// The name, including any backticks. An extension has that of its type, and an initializer has `init`.
   package var name: String {
     if ["init", "deinit", "subscript"].contains(keyword) { return String(keyword) }
-    let members = keyword == "extension" ? tokens.dropFirst().prefix { $0.text.hasPrefix(".") } : []
-    return (tokens.prefix(1) + members).map(\.text).joined()
+    guard keyword == "extension" else { return String(tokens.first?.text ?? "") }
+    let header = tokens.prefix { $0 != "{" }
+    let end = header.outermostIndices.first { [":", "<", "where"].contains(header[$0].text) } ?? header.endIndex
+    return header[..<end].map(\.text).joined()
   }
 
   /// Whether it declares, extends or renames a type.

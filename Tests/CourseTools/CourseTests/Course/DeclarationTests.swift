@@ -48,6 +48,13 @@ struct DeclarationTests {
     ])
   func lookAlikes(code: String, expected: [String]) { #expect(names(in: code) == expected) }
 
+  @Test(
+    "an extension is named after its type",
+    arguments: [("[UInt8]", "[UInt8]"), ("[Int: Log]: P", "[Int:Log]"), ("Log<Int>", "Log"), ("A.B where C: D", "A.B")])
+  func extensions(header: String, name: String) {
+    #expect(names(in: "extension \(header) { func f() {} }") == [name, name + ".f"])
+  }
+
   @Test("code that does not compile is scanned as far as possible")
   func brokenCode() {
     #expect(names(in: "struct A { func f(a: Int { } func g() {} ") == ["A", "A.f", "A.g"])
