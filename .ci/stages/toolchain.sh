@@ -13,6 +13,8 @@ for name in correct broken; do
   mkdir -p "$CI_WORK/submissions/$name/Labs"
   cp -R Sources/1-LeaderElection "$CI_WORK/submissions/$name/Labs"
 done
+# SwiftPM accepts top-level code in a lab, so the grader must too.
+echo 'print(1)' >"$CI_WORK/submissions/correct/Labs/1-LeaderElection/main.swift"
 echo 'let votes: Int = "none"' | tee {Labs,"$CI_WORK"/submissions/broken/Labs}/1-LeaderElection/Votes.swift
 bug=$(sed -n 's/^==== \([^:]*\):.*/\1/p' Tests/Zoo/1-LeaderElection/Quorum.bugs | sed -n 1p)
 

@@ -13,9 +13,8 @@ package struct Module: Sendable {
   package var settings: [String]
   /// Whether it is the main module of a program.
   package let isMain: Bool
-  /// The compiler options that SwiftPM derives from the kind of target.
-  private(set) var options: [String]
   let linkerOptions: [String]
+  private let isTest: Bool
 
   /// - Parameter generated: the folder for the files that SwiftPM would generate.
   init(
@@ -29,17 +28,22 @@ package struct Module: Sendable {
     settings = target.options(for: "swift", in: configuration)
     linkerOptions = target.options(for: "linker", in: configuration)
     self.isMain = isMain
-    options = ["-module-name", name.replacing("-", with: "_")]
-    if !sources.contains(where: { $0.hasSuffix("/main.swift") }) { options.append("-parse-as-library") }
-    if target.type == "test" { options += ["-Xfrontend", "-enable-cross-import-overlays"] }
-    // Tests can import an executable, whose entry point must not replace theirs.
-    if target.type == "executable", !isMain {
-      options += ["-Xfrontend", "-entry-point-function-name", "-Xfrontend", "\(name)_main"]
-    }
+    isTest = target.type == "test"
     guard let code = try target.generatedCode(in: package) else { return }
     try generated.writeIfChanged(code, to: "\(name)+Generated.swift")
     sources.append(generated.url("\(name)+Generated.swift").path)
   }
+
+  /// The compiler options that SwiftPM derives from the kind of target.
+  var options: [String] {
+    let common = ["-module-name", identifier] + (isTest ? ["-Xfrontend", "-enable-cross-import-overlays"] : [])
+    guard sources.contains(where: { $0.hasSuffix("/main.swift") }) else { return common + ["-parse-as-library"] }
+    // Tests can import a module with top-level code, even a student's. Its entry point must not replace theirs.
+    return common + (isMain ? [] : ["-Xfrontend", "-entry-point-function-name", "-Xfrontend", "\(identifier)_main"])
+  }
+
+  /// The name in Swift code, and of the file that other modules import.
+  var identifier: String { name.replacing("-", with: "_") }
 }
 
 extension Manifest.Target {

@@ -72,7 +72,7 @@ package struct ModuleBuild: Sendable {
 
   /// The index of the highest layer that has the whole module.
   private func level(of module: Module) -> Int {
-    layers.firstIndex { $0.exists("\(module.name)/\(module.fileName)") } ?? layers.count - 1
+    layers.firstIndex { $0.exists("\(module.name)/\(module.identifier).swiftmodule") } ?? layers.count - 1
   }
 }
 
@@ -105,9 +105,9 @@ extension ModuleBuild {
   }
 
   func inputsAndOutputs(of module: Module) -> [String] {
+    let product = folder(of: module).url("\(module.identifier).swiftmodule")
     // With source information, the compiler would quote whichever file a `#sourceLocation` directive names.
-    ["-c", "-avoid-emit-module-source-info", "-emit-module-path", folder(of: module).url(module.fileName).path]
-      + module.sources
+    return ["-c", "-avoid-emit-module-source-info", "-emit-module-path", product.path] + module.sources
   }
 }
 
@@ -133,9 +133,4 @@ extension ModuleBuild {
         .filter { seen.insert($0).inserted }.map { layer.url($0).path }
     }
   }
-}
-
-extension Module {
-  /// The file that other modules import.
-  fileprivate var fileName: String { name.replacing("-", with: "_") + ".swiftmodule" }
 }

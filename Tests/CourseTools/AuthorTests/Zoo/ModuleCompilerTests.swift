@@ -31,6 +31,7 @@ struct ModuleCompilerTests {
     "Sources/A/Ten.swift": "package func ten() -> Int { 10 }",
     "Sources/A/Draft.swift": "struct {",
     "Sources/B/B.swift": "import A\n#if WANTED && !UNWANTED\npublic func b() -> Int { A().a() + ten() }\n#endif",
+    "Sources/B/main.swift": #"print("SwiftPM never runs this")"#,
     "Sources/C/C.swift": "",
     "Sources/Main/main.swift": "import B\nprint(b())",
   ]
