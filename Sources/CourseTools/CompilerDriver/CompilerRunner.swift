@@ -44,7 +44,7 @@ package struct CompilerRunner: Sendable {
       })
       if let problem = problem ?? checkDiskUsage() { throw problem }
       if exitStatus == .exited(0) { return }
-      try MachineFailure.requireFreeSpace(at: folder.root)
+      if limits != nil { try MachineFailure.requireFreeSpace(at: folder.root) }
       let output = try output()
       if output.files.isEmpty, attempt < 3 { continue }
       guard case .exited = exitStatus else { throw MachineFailure.killed }

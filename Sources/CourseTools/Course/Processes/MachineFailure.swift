@@ -16,6 +16,6 @@ package struct MachineFailure: LocalizedError, Equatable {
 
   /// Throws if the disk is so full that a write may have failed.
   package static func requireFreeSpace(at folder: URL) throws {
-    guard Platform.freeMebibytes(at: folder) > 64 else { throw MachineFailure("the disk is full") }
+    guard Platform.freeMebibytes(at: folder) > 64 else { throw MachineFailure("the grader's disk is full") }
   }
 }
