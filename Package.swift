@@ -144,7 +144,7 @@ let toolTests = ["CourseTestSupport", "TestTraits", "Course", "Console"]
     ],
     "Tests/Simulation": [
       tests(
-        "ClassroomTests",
+        "SimulationTests",
         course.flatMap(\.checkedModules) + simulation + [
           "LabSuite", "HostConformance", "Topologies", "LessonPlaygrounds", "Playground", "Holes", "AuditRules",
           "Schedules", "ScheduleSearch", "SuiteProtocol", "Classroom", "ServerTable", "TestTraits",

@@ -8,7 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-VARIANTS = Path("Tests/Grading/DesignVariants")
+VARIANTS = Path("Tests/Grading/Fixtures/DesignVariants")
 CHOICES = re.findall(r"^  case (\w+)$", (VARIANTS / "Choice.swift").read_text(), re.MULTILINE)
 MIN_DESIGN_SCORE = 85
 MAX_CHOICE_COST = 8

@@ -45,7 +45,9 @@ SUBMISSIONS = {
     "small-quorum": edited(solution(), ".count > $0.count", ".count >= $0.count"),
     "hangs": edited(solution([10]), 'hole("1.10")', "while true {}"),
     "traps": edited(solution(), "request.last >= last", "(request.last >= last || { fatalError() }())"),
-    "open-form": {f"Open/{file.name}": file.read_text() for file in Path("Tests/Grading/OtherDesigns", LAB).iterdir()},
+    "open-form": {
+        f"Open/{file.name}": file.read_text() for file in Path("Tests/Grading/Fixtures/OtherDesigns", LAB).iterdir()
+    },
 }
 
 

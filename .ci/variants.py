@@ -14,8 +14,8 @@ from typing import NamedTuple
 
 from designs import install
 
-SOLUTION = Path("Tests/Grading/OpenSolution")
-JOURNAL_SOLUTION = Path("Tests/Grading/OtherDesigns/9-QuorumJournal")
+SOLUTION = Path("Tests/Grading/Fixtures/OpenSolution")
+JOURNAL_SOLUTION = Path("Tests/Grading/Fixtures/OtherDesigns/9-QuorumJournal")
 STARTERS = Path("Sources/CourseTools/EmptyServers")
 LABS_WITH_RAFT_CORE = [1, 2, 4, 5, 7]
 LABS_WITH_TEXTBOOK_LEADER = [2, 4, 5, 7]

@@ -22,7 +22,7 @@ if grep -E 'Expected|Where to look' "$CI_WORK/output.txt"; then fail "swift test
 solve 1
 expect 0 'Test run with [0-9]{2} tests .* passed' swift test
 lab start 1 --open >/dev/null
-cp Tests/Grading/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open
+cp Tests/Grading/Fixtures/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open
 expect 0 'Test run with [0-9]{2} tests .* passed' swift test
 lab start 1 --guided >/dev/null
 lab edit --off

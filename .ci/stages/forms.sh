@@ -15,9 +15,9 @@ import json, sys
 baseline = [line.split()[0] for line in open(sys.argv[1]) if "baseline" in line.split("#")[0].split()]
 passed = [test["test"] for test in json.load(sys.stdin)["tests"] if test["passed"] and test["test"] not in baseline]
 sys.exit(", ".join(f"{name} passed" for name in passed if not name.startswith("Safety/")) or None)' "Tests/$name/points.txt"
-  if [ -d "Tests/Grading/OtherDesigns/$name" ]; then
+  if [ -d "Tests/Grading/Fixtures/OtherDesigns/$name" ]; then
     step "Lesson $lesson: another design earns all points"
-    cp "Tests/Grading/OtherDesigns/$name"/*.swift "Labs/$name/Open/"
+    cp "Tests/Grading/Fixtures/OtherDesigns/$name"/*.swift "Labs/$name/Open/"
     expect 0 '100 of 100 points' lab test "$lesson"
     if [ -f Tests/Search/"Search$lesson.swift" ]; then expect 0 '^No violation' lab search "$lesson"; fi
   fi

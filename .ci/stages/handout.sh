@@ -11,7 +11,7 @@ lab handout "$handout" --labs 1
 cd "$handout"
 without_shared_builds
 lab start 1 --open >/dev/null
-cp "$course"/Tests/Grading/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open/
+cp "$course"/Tests/Grading/Fixtures/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open/
 expect 0 "run your code for lesson 1" lab demo --plain
 lab start 1 --guided >/dev/null
 

@@ -4,7 +4,7 @@ source .ci/common.sh
 install_lab
 course=$PWD compiler=$SWIFT_EXEC
 student=$CI_WORK/student
-solution=$course/Tests/Grading/OpenSolution
+solution=$course/Tests/Grading/Fixtures/OpenSolution
 export RAFTLABS_TIME_LIMIT=120
 
 in_course() { (cd "$course" && SWIFT_EXEC=$compiler "$@"); }
@@ -22,7 +22,7 @@ without_shared_builds
 
 step "Lab 1's server is carried through lab 5, and still compiles and passes lab 1"
 lab start 1 --open >/dev/null
-cp "$course"/Tests/Grading/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open/
+cp "$course"/Tests/Grading/Fixtures/OtherDesigns/1-LeaderElection/*.swift Labs/1-LeaderElection/Open/
 expect 0 "Carried over your server from lab 1" lab start 2 --open
 solve 3
 expect 0 "Carried over your server from lab 2" lab start 4 --open

@@ -3,11 +3,11 @@
 source .ci/common.sh
 
 RAFTLABS_SUITES=$(seq -s , "$last_lesson")
-export RAFTLABS_SUITES RAFTLABS_ALSO=ClassroomTests,LinearizabilityTests,fuzz
+export RAFTLABS_SUITES RAFTLABS_ALSO=SimulationTests,LinearizabilityTests,fuzz
 options=(-c release -Xswiftc -enable-testing -debug-info-format none --scratch-path .build/release-tests)
 
 step "A seed gives the same run as in a debug build"
-swift_test "${options[@]}" --filter 'ClassroomTests|LinearizabilityTests'
+swift_test "${options[@]}" --filter 'SimulationTests|LinearizabilityTests'
 
 step "The solutions pass on other seeds"
 export RAFTLABS_SEED_BASE=100000

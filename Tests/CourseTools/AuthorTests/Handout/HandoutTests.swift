@@ -45,7 +45,7 @@ struct HandoutTests {
       "Sources/Analysis/bench/",
       "Sources/Analysis/fuzz/", "Sources/Grading/grader/", "Sources/CourseTools/author/", "Tests/Zoo/",
       "Tests/CourseTools/CourseTests/", "Tests/Grading/GraderTests/",
-      "Tests/CourseTools/AuthorTests/", "Tests/Support/CourseTestSupport/", "Tests/Simulation/ClassroomTests/",
+      "Tests/CourseTools/AuthorTests/", "Tests/Support/CourseTestSupport/", "Tests/Simulation/SimulationTests/",
       "Tests/Runtime/FileDiskTests/",
       "Tests/Analysis/HistoryTests/", "Tests/Visualization/DemoTests/", ".ci/", ".build/", ".git/",
       ".github/workflows/ci.yml",

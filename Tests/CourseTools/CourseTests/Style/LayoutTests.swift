@@ -53,7 +53,7 @@ struct LayoutTests {
     let untested = checkout.files(in: "Tests", endingIn: ".swift").map { "Tests/\($0)" }.filter { path in
       // CoverageHook is a target only in instrumented builds.
       !tested.contains(where: path.hasPrefix)
-        && !path.contains(/\/(OtherDesigns|DesignVariants|OpenSolution|Dependent|CoverageHook)\//)
+        && !path.contains(/\/(Grading\/Fixtures|Dependent|CoverageHook)\//)
     }
     #expect(untested == [], "these files belong to no target")
     #expect(checkout.courseVersion == .current)

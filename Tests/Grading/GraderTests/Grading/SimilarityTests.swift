@@ -17,7 +17,9 @@ struct SimilarityTests {
   }
 
   private func reference() throws -> Files { try files(in: Lesson.all[0].sourceFolder) }
-  private func design() throws -> Files { try files(in: "Tests/Grading/OtherDesigns/1-LeaderElection", as: "Open/") }
+  private func design() throws -> Files {
+    try files(in: "Tests/Grading/Fixtures/OtherDesigns/1-LeaderElection", as: "Open/")
+  }
 
   private func disguised(_ files: Files) -> Files {
     files.mapValues {

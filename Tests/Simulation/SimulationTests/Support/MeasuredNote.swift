@@ -7,7 +7,7 @@ struct MeasuredNote {
 
   init(_ path: String) {
     url =
-      URL(fileURLWithPath: #filePath).deletingLastPathComponent().appending(path: "../../../\(path)")
+      URL(fileURLWithPath: #filePath).deletingLastPathComponent().appending(path: "../../../../\(path)")
       .standardizedFileURL
   }
 

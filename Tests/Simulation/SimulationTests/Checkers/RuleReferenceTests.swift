@@ -11,7 +11,7 @@ import Vocabulary
 @Suite("The rule reference", .deadline)
 struct RuleReferenceTests {
   private static let page = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .appending(path: "../../../Notes/reference/rules.md").standardizedFileURL
+    .appending(path: "../../../../Notes/reference/rules.md").standardizedFileURL
 
   private func section(_ heading: String, of kind: Property.Kind) -> String {
     let rows = Property.all.filter { $0.kind == kind }.map { rule in
