@@ -37,8 +37,9 @@ public struct ShardClient: ServiceClient {
     let taken: ServerSet
 
     func refusal(ifAnsweredBy voters: ServerSet) -> String? {
-      let (strangers, shared) = (group.servers.subtracting(voters), voters.intersection(taken))
-      guard strangers.isEmpty else { return "the group that answered has the voters \(voters), but not \(strangers)" }
+      let nonvoters = group.servers.subtracting(voters)
+      let shared = voters.intersection(taken)
+      guard nonvoters.isEmpty else { return "the group that answered has the voters \(voters), but not \(nonvoters)" }
       return shared.isEmpty ? nil : "the servers \(group.servers) are in one group with \(shared), which is in use"
     }
   }

@@ -25,7 +25,8 @@ public struct ShardRouter: Hashable, Sendable {
     public func possibleOwners(of shard: Int) -> [ShardGroup] {
       // hole 10.13: return []
       // A shard is served by its new owner as soon as it is installed, long before the pending map becomes current.
-      let (old, new) = (maps.current.owner(of: shard), maps.pending?.owner(of: shard))
+      let old = maps.current.owner(of: shard)
+      let new = maps.pending?.owner(of: shard)
       guard let new, new != old else { return old.map { [$0] } ?? [] }
       guard let old else { return [new] }
       // A call that succeeds does not refresh the maps. Without `lastOwners`, every later call would start at the old

@@ -30,7 +30,9 @@ public struct ShardSlot: Hashable, Sendable {
     // Clients may have written since the first copy arrived, so a repetition must not touch the contents.
     guard version > self.version else { return state == .serving ? .ok : .rejected }
     guard state == .absent else { return .rejected }
-    (state, self.version, contents) = (.serving, version, incoming)
+    state = .serving
+    self.version = version
+    contents = incoming
     return .ok
     // end of hole 10.6
   }
@@ -62,7 +64,8 @@ public struct ShardSlot: Hashable, Sendable {
     guard version >= self.version else { return .stale }
     if version > self.version {
       guard state == .serving else { return .rejected }
-      (state, self.version) = (.frozen, version)
+      state = .frozen
+      self.version = version
     }
     switch state {
     case .frozen: return .contents(contents.serialized)
@@ -82,7 +85,8 @@ public struct ShardSlot: Hashable, Sendable {
     guard version >= self.version else { return .stale }
     guard version == self.version, state != .serving else { return .rejected }
     // The version stays. It is all that keeps a delayed `install` from bringing old contents back.
-    (state, contents) = (.absent, ShardContents())
+    state = .absent
+    contents = ShardContents()
     return .ok
     // end of hole 10.10
   }
@@ -99,7 +103,8 @@ extension ShardSlot: ShardValue {
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     let status = try SlotStatus(from: &reader)
-    (state, version) = (status.state, status.version)
+    state = status.state
+    version = status.version
     contents = try ShardContents(serialized: try reader.block())
   }
 }

@@ -113,7 +113,8 @@ public struct Leadership: Hashable, Sendable {
     // Nothing is in the log during catch-up, so aborting leaves nothing to undo.
     if case .failed(let servers) = catchUp?.verdict { return .announce(.notCaughtUp(servers)) }
     if let catchUp, catchUp.verdict == .ready {
-      let (current, target) = (history.current, catchUp.target)
+      let current = history.current
+      let target = catchUp.target
       switch settings.membership.method {
       // Servers switch configurations at different times. Every quorum of C_old,new contains a majority of each group,
       // so it overlaps every quorum of a server that still uses C_old, and later of one that already uses C_new.

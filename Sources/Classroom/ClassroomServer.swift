@@ -163,7 +163,8 @@ public struct ClassroomServer: ReplicatedLog {
     currentTerm = term
     votedFor = nil
     role = .follower(of: nil)
-    (nextIndex, matchIndex) = ([:], [:])
+    nextIndex = [:]
+    matchIndex = [:]
   }
 
   // MARK: Rules for candidates

@@ -56,12 +56,12 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
 
   /// Passes a message to the inner server.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
-    handle { server in ((), server.receive(message, from: sender)) }.1
+    forward { server in server.receive(message, from: sender) }
   }
 
   /// Passes an expired timer to the inner server.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
-    handle { server in ((), server.timerFired(timer)) }.1
+    forward { server in server.timerFired(timer) }
   }
 
   /// Proposes a command to the inner server.
@@ -71,12 +71,21 @@ public struct Durable<Server: ReplicatedLog>: ReplicatedLog {
 
   /// Passes a client request to the inner server.
   public mutating func receive(_ request: Request, from client: ClientID) -> [Effect] {
-    handle { server in ((), server.receive(request, from: client)) }.1
+    forward { server in server.receive(request, from: client) }
   }
 
   /// Runs an event on the inner server, and saves any changes to its persistent state.
   public mutating func handle<Answer>(_ event: (inout Server) -> (Answer, [Effect])) -> (Answer, [Effect]) {
     event(&server)
+  }
+
+  /// Runs an event that has no answer through `handle`, and returns its effects.
+  private mutating func forward(_ event: (inout Server) -> [Effect]) -> [Effect] {
+    let (_, effects) = handle { server in
+      let noAnswer: Void = ()
+      return (noAnswer, event(&server))
+    }
+    return effects
   }
 }
 

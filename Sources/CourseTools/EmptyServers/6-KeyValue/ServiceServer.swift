@@ -88,12 +88,12 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   /// To let a real host stop a failed server, report the reason in `stateMachineFailure`, and also fail once
   /// `machine.fatalErrorMessage` is set. Neither is graded.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
-    handle { server in ((), server.receive(message, from: sender)) }.1
+    forward { server in server.receive(message, from: sender) }
   }
 
   /// Handles an expired timer.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
-    handle { server in ((), server.timerFired(timer)) }.1
+    forward { server in server.timerFired(timer) }
   }
 
   /// Handles a client's request. The leader appends it to the log and responds when the entry is applied.
@@ -117,6 +117,15 @@ public struct ServiceServer<Machine: StateMachine, Server: Reconfigurable>: Serv
   /// Runs an arbitrary operation on the wrapped server. Any operation can commit entries.
   public mutating func handle<Answer>(_ event: (inout Server) -> (Answer, [Effect])) -> (Answer, [Effect]) {
     event(&server)
+  }
+
+  /// Runs an event that has no answer through `handle`, and returns its effects.
+  private mutating func forward(_ event: (inout Server) -> [Effect]) -> [Effect] {
+    let (_, effects) = handle { server in
+      let noAnswer: Void = ()
+      return (noAnswer, event(&server))
+    }
+    return effects
   }
 
   /// The index of the last applied entry, and a snapshot at that index. A server restored from the snapshot must behave

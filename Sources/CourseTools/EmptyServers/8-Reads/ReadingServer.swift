@@ -77,7 +77,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// ReadIndex has no refusal: a server that is not the leader ignores it, and the sender retries. A leader may serve
   /// or ignore a request from an earlier term. A reply stays valid for its read even if the term has changed since.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
-    handle { service in ((), service.receive(message, from: sender)) }.1
+    forward { service in service.receive(message, from: sender) }
   }
 
   /// Handles an expired timer.
@@ -93,7 +93,7 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
   /// A lease replaces the confirmation round for every read, including a `.linearizable` one and another server's
   /// ReadIndex. The leader must still have committed an entry from its own term.
   public mutating func timerFired(_ timer: Timer) -> [Effect] {
-    handle { service in ((), service.timerFired(timer)) }.1
+    forward { service in service.timerFired(timer) }
   }
 
   /// Handles a client's request.
@@ -123,6 +123,15 @@ public struct ReadingServer<Machine: ReadableMachine, Server: LeadershipTransfer
     _ event: (inout ServiceServer<Machine, Server>) -> (Answer, [Effect])
   ) -> (Answer, [Effect]) {
     event(&service)
+  }
+
+  /// Runs an event that has no answer through `handle`, and returns its effects.
+  private mutating func forward(_ event: (inout ServiceServer<Machine, Server>) -> [Effect]) -> [Effect] {
+    let (_, effects) = handle { service in
+      let noAnswer: Void = ()
+      return (noAnswer, event(&service))
+    }
+    return effects
   }
 }
 
