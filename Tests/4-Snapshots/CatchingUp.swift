@@ -13,8 +13,8 @@ struct CatchingUp {
 
   /// Proposes a command every 3 ms and compacts all logs every 90 ms, for at most `limit` milliseconds. Returns true as
   /// soon as `condition` is met.
-  private func work(
-    _ cluster: inout Cluster, for limit: Int, until condition: (Cluster) -> Bool = { _ in false }
+  private func runWorkload(
+    on cluster: inout Cluster, for limit: Int, until condition: (Cluster) -> Bool = { _ in false }
   ) throws -> Bool {
     for number in 1...limit / 3 {
       if let leader = cluster.leader { try cluster.propose(command(number), to: leader) }
@@ -31,22 +31,24 @@ struct CatchingUp {
   func underLoad(chunks: Int, absence: Int) {
     lab.examine(servers: 3, settings: manualSnapshots, link: link, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
-      let last = ServerID(leader.number % 3 + 1)
+      let follower = ServerID(leader.number % 3 + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(16 * chunks, of: id) } }
-      cluster.isolate(last)
-      _ = try work(&cluster, for: absence)
+      cluster.isolate(follower)
+      _ = try runWorkload(on: &cluster, for: absence)
       cluster.reconnect()
+
+      // One second, plus twice the time that the transfer needs at 10 ms per chunk.
       let limit = 1000 + 2 * 10 * chunks
-      let isDone = try work(&cluster, for: limit) { cluster in
+      let hasCaughtUp = try runWorkload(on: &cluster, for: limit) { cluster in
         guard let leader = cluster.leader, let end = cluster.status(leader)?.last.index else { return false }
-        return cluster.applied(last).distance(to: end) < 20
+        return cluster.applied(follower).distance(to: end) < 20
       }
       try require(
-        isDone, .progress(.snapshotSending),
+        hasCaughtUp, .progress(.snapshotSending),
         """
-        \(last) was partitioned for \(absence) ms and needs a snapshot of \(chunks) chunks, each with a round trip of \
-        10 ms. A command arrives every 3 ms, and logs are compacted every 90 ms. Expected \(last) to catch up within \
-        \(limit) ms, but it applied only \(cluster.applied(last)) of \(cluster.committed.count) entries.
+        \(follower) was partitioned for \(absence) ms and needs a snapshot of \(chunks) chunks, each with a round trip of \
+        10 ms. A command arrives every 3 ms, and logs are compacted every 90 ms. Expected \(follower) to catch up within \
+        \(limit) ms, but it applied only \(cluster.applied(follower)) of \(cluster.committed.count) entries.
         """)
     }
   }
@@ -61,20 +63,22 @@ struct CatchingUp {
   func goesDown() {
     lab.examine(servers: 3, seeds: 2, settings: manualSnapshots, link: link) { cluster in
       let leader = try cluster.awaitLeader()
-      let last = ServerID(leader.number % 3 + 1)
+      let follower = ServerID(leader.number % 3 + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(16 * 64, of: id) } }
-      cluster.isolate(last)
-      _ = try work(&cluster, for: 100)
+
+      cluster.isolate(follower)
+      _ = try runWorkload(on: &cluster, for: 100)
       cluster.reconnect()
-      _ = try work(&cluster, for: 300)
-      try cluster.crash(last)
-      _ = try work(&cluster, for: 1000)
-      let held = cluster.retainedTerms(leader).count
+      _ = try runWorkload(on: &cluster, for: 300)
+      try cluster.crash(follower)
+      _ = try runWorkload(on: &cluster, for: 1000)
+
+      let retainedCount = cluster.retainedTerms(leader).count
       try require(
-        held <= 50, .convention(.compaction),
+        retainedCount <= 50, .convention(.compaction),
         """
-        \(last) crashed during a snapshot transfer one second ago. A command arrives every 3 ms, and \(leader)'s state \
-        machine takes a snapshot every 90 ms. Expected at most 50 entries in \(leader)'s log, but found \(held).
+        \(follower) crashed during a snapshot transfer one second ago. A command arrives every 3 ms, and \(leader)'s state \
+        machine takes a snapshot every 90 ms. Expected at most 50 entries in \(leader)'s log, but found \(retainedCount).
         """,
         advice: "Stop postponing compaction when the follower stops replying.")
     }

@@ -15,13 +15,13 @@ struct Compacting {
       for round in 1...3 {
         for number in 1...4 { try cluster.commit(command(10 * round + number)) }
         for id in cluster.servers {
-          let before = cluster.log(id)
+          let originalLog = cluster.log(id)
           try cluster.compact(id)
           try cluster.expect(
             id, base: cluster.status(id)?.last ?? .origin, holding: [],
             after: "\(id) applied its whole log and compacted it")
           try require(
-            cluster.log(id) == before, .safety(.compaction),
+            cluster.log(id) == originalLog, .safety(.compaction),
             "Expected \(id)'s snapshot and log to represent the same entries after compaction, but they changed.")
         }
       }
@@ -69,6 +69,7 @@ struct Compacting {
     }
   }
 
+  /// `entry` and `snapshot` are the sizes of each entry and each snapshot, in bytes.
   @Test(
     "The snapshot threshold is the interval or the latest snapshot's size, whichever is larger", .graded("§7"),
     arguments: [20, 30], [0, 100, 400])
@@ -76,21 +77,24 @@ struct Compacting {
     lab.examine(servers: 1, absent: [1]) { _ in
       let settings = Settings(snapshots: SnapshotSettings(interval: 160))
       var leader = try StandaloneLeader(settings: settings)
-      let command = [UInt8](repeating: 7, count: entry - Entry(term: 1, .command([])).size)
-      var asked: [Index] = []
+      let entryOverhead = Entry(term: 1, .command([])).size
+      let command = [UInt8](repeating: 7, count: entry - entryOverhead)
+
+      var requestedIndexes: [Index] = []
       for _ in 1...100 {
         for case .takeSnapshot(let index) in try leader.commit(command) {
-          asked.append(index)
+          requestedIndexes.append(index)
           _ = leader.server.compact(through: index, [UInt8](repeating: 7, count: snapshot))
         }
       }
-      let found = zip(asked, asked.dropFirst()).map { $0.distance(to: $1) }
-      let expected = (max(160, snapshot) + entry - 1) / entry
+
+      let gaps = zip(requestedIndexes, requestedIndexes.dropFirst()).map { $0.distance(to: $1) }
+      let expectedGap = (max(160, snapshot) + entry - 1) / entry
       try require(
-        !found.isEmpty && found.allSatisfy { $0 == expected }, .convention(.compaction),
+        !gaps.isEmpty && gaps.allSatisfy { $0 == expectedGap }, .convention(.compaction),
         """
         The snapshot interval is 160 bytes, each snapshot has \(snapshot) bytes, and each entry has \(entry) bytes. \
-        Expected a snapshot request every \(expected) entries, but the gaps between requests were \(found).
+        Expected a snapshot request every \(expectedGap) entries, but the gaps between requests were \(gaps).
         """,
         advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
     }
@@ -101,6 +105,7 @@ struct Compacting {
     lab.enforcing(.compaction).examine(servers: 3, seeds: 8, settings: frequentSnapshots) {
       try $0.proposeUnderFaults()
     }
+
     lab.examine(servers: 1, absent: [1]) { _ in
       var leader = try StandaloneLeader(settings: frequentSnapshots)
       var applied = Index(1)
@@ -130,20 +135,22 @@ struct Compacting {
   @Test("Entries recovered at startup count toward the next snapshot", .graded("§7"))
   func restart() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      let kept = PersistentState(term: 1, entries: entries([Term](repeating: 1, count: 8)))
+      let savedState = PersistentState(term: 1, entries: entries([Term](repeating: 1, count: 8)))
       var server = try lab.start(
-        2, in: Configuration(voters: [1, 2, 3]), settings: frequentSnapshots, from: DiskImage(savedState: kept)
+        2, in: Configuration(voters: [1, 2, 3]), settings: frequentSnapshots, from: DiskImage(savedState: savedState)
       ).server
+
       let heartbeat = AppendEntries(term: 1, previous: at(1, 8), commitIndex: 8)
       let effects = server.receive(.appendEntries(heartbeat), from: 1)
-      var asked: [Index] = []
-      for case .takeSnapshot(let index) in effects { asked.append(index) }
+
+      var requestedIndexes: [Index] = []
+      for case .takeSnapshot(let index) in effects { requestedIndexes.append(index) }
       try require(
         effects.contains(.takeSnapshot(through: 8)), .convention(.compaction),
         """
         A server restarted with 8 entries of 20 bytes each and learned that they are committed. With an interval of \
         150 bytes, expected a snapshot request through index 8, but got \
-        \(asked.isEmpty ? "none" : "requests only at indexes \(asked)").
+        \(requestedIndexes.isEmpty ? "none" : "requests only at indexes \(requestedIndexes)").
         """,
         advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
     }
@@ -153,10 +160,10 @@ struct Compacting {
   func never() {
     lab.examine(servers: 3, settings: manualSnapshots) { cluster in
       for number in 1...30 { try cluster.commit(command(number)) }
-      let found = cluster.coverage[.snapshot]
+      let snapshotCount = cluster.coverage[.snapshot]
       try require(
-        found == 0, .convention(.compaction),
-        "Expected no snapshots because the interval is nil, but the servers took \(found).",
+        snapshotCount == 0, .convention(.compaction),
+        "Expected no snapshots because the interval is nil, but the servers took \(snapshotCount).",
         advice: "Never request a snapshot if `settings.snapshots.interval` is nil.")
     }
   }
@@ -165,15 +172,15 @@ struct Compacting {
   func again() {
     lab.examine(servers: 1, absent: [1]) { _ in
       var leader = try StandaloneLeader(settings: frequentSnapshots)
-      var asked: [Index] = []
+      var requestedIndexes: [Index] = []
       for number in 1...60 {
-        for case .takeSnapshot(let index) in try leader.commit(command(number)) { asked.append(index) }
+        for case .takeSnapshot(let index) in try leader.commit(command(number)) { requestedIndexes.append(index) }
       }
       try require(
-        asked.count >= 5, .convention(.compaction),
+        requestedIndexes.count >= 5, .convention(.compaction),
         """
         The leader committed 60 commands with a snapshot interval of 150 bytes, and the host \
-        ignored its snapshot requests. Expected at least five requests, but got requests only at indexes \(asked).
+        ignored its snapshot requests. Expected at least five requests, but got requests only at indexes \(requestedIndexes).
         """,
         advice: "Check which entries are counted, the threshold in bytes, and when the byte count is reset.")
     }
@@ -188,6 +195,7 @@ struct Compacting {
       for id in cluster.servers {
         cluster.world { $0.setApplyTime(.milliseconds(20) ... .milliseconds(60), of: id) }
       }
+
       for number in 1...40 {
         let leader = try cluster.awaitLeader()
         try cluster.propose(command(number), to: leader)
@@ -201,6 +209,7 @@ struct Compacting {
             """)
         }
       }
+
       for id in cluster.servers { try cluster.restart(id) }
       try cluster.recover()
       try cluster.awaitApplied(try cluster.commit(command("last")))

@@ -35,10 +35,12 @@ struct Installing {
 
   @Test("Every chunk from the current leader restarts the election timer", .graded("§5.2; Figure 13, caption"))
   func patience() {
+    // The conventions of labs 1 and 2, including those for the election timer, must also hold with snapshots.
     scenarios.earlierConventions(
       Property.ofElections + Property.ofReplication, settings: frequentSnapshots,
       work: { replay, cluster in try replay.sendSnapshot(in: &cluster) })
     scenarios.candidateReceivesSnapshot()
+
     scenarios.examineInstallation(chunkSize: 16) { cluster, chunks in
       for chunk in [chunks[0], chunks[0], chunks[2], chunks[1], chunks[2], chunks[2]] {
         let step = try cluster.inject(chunk, from: 1, to: 2)
@@ -70,20 +72,22 @@ struct Installing {
   @Test("A partial snapshot is dropped when a new term begins", .graded("Figure 13"))
   func leaderIsGone() {
     scenarios.examineInstallation(chunkSize: 16) { cluster, chunks in
-      guard let fresh = cluster.simulation.server(2) else { return }
+      guard let initialServer = cluster.simulation.server(2) else { return }
       useForeignInput("a snapshot in several chunks")
+
       // The two copies receive the same messages with different data, so they differ only if they retain that data.
       let servers = [UInt8(1), 2].map { byte in
-        var server = fresh
+        var server = initialServer
         for case .installSnapshot(let chunk) in chunks.dropLast() {
-          let other = InstallSnapshot(
+          let alteredChunk = InstallSnapshot(
             term: chunk.term, number: chunk.number, snapshot: chunk.snapshot, offset: chunk.offset,
             data: chunk.data.map { _ in byte }, isLast: chunk.isLast)
-          _ = server.receive(.installSnapshot(other), from: 1)
+          _ = server.receive(.installSnapshot(alteredChunk), from: 1)
         }
         _ = server.receive(cluster.append([], after: .origin, of: 2), from: 3)
         return server
       }
+
       try require(
         servers[0] == servers[1], .convention(.installation),
         """

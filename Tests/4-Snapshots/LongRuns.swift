@@ -16,30 +16,34 @@ struct LongRuns {
     ) {
       cluster in
       for id in cluster.servers {
-        var faults = MemoryDisk.Faults()
-        faults.tearsWrites = draw(&cluster)
-        faults.forgetsAnyWrite = draw(&cluster)
-        let isSlow = draw(&cluster)
+        var diskFaults = MemoryDisk.Faults()
+        diskFaults.tearsWrites = flipCoin(in: &cluster)
+        diskFaults.forgetsAnyWrite = flipCoin(in: &cluster)
+        let isSlow = flipCoin(in: &cluster)
         cluster.world { world in
-          world.setDiskFaults(faults, of: id)
+          world.setDiskFaults(diskFaults, of: id)
           if isSlow { world.setApplyTime(.zero ... .milliseconds(10), of: id) }
         }
       }
+
       let faults = cluster.simulation.world.drawFaults()
       var number = 0
       try cluster.run(for: .seconds(5), under: faults) { cluster throws(Violation) in
         number += 1
+        // Propose to the leader and to each server in turn. Every fourth command also schedules a crash.
         for id in [cluster.leader ?? 1, ServerID(1 + number % servers)] { try cluster.propose(command(number), to: id) }
         let victim = ServerID(1 + number / 2 % servers)
         if number % 4 == 0 { cluster.world { $0.crash(victim, afterEffects: number % 9) } }
       }
+
       try cluster.recover()
       // The faults may have blocked most commands, so commit enough to guarantee a snapshot.
       for number in 1...8 { try cluster.commit(command(1000 + number)) }
     }
   }
 
-  private func draw(_ cluster: inout CheckedCluster<Submitted<Durable<CompactingServer>>>) -> Bool {
+  /// Returns true or false with equal probability, from the simulation's seeded generator.
+  private func flipCoin(in cluster: inout CheckedCluster<Submitted<Durable<CompactingServer>>>) -> Bool {
     cluster.simulation.world.random.chance(0.5)
   }
 
@@ -50,13 +54,13 @@ struct LongRuns {
     ) { cluster in
       var number = 0
       for round in 1...8 {
-        let away = ServerID(1 + round % servers)
-        try cluster.crash(away)
+        let victim = ServerID(1 + round % servers)
+        try cluster.crash(victim)
         for _ in 1...8 {
           number += 1
           try cluster.commit(command(number))
         }
-        try cluster.start(away)
+        try cluster.start(victim)
         try cluster.run(for: .milliseconds(Int64(round % 3) * 60))
       }
       try cluster.recover()

@@ -13,7 +13,7 @@ struct Restarts {
   typealias DurableCluster = CheckedCluster<Submitted<Durable<CompactingServer>>>
 
   /// Crashes and restarts all servers, and requires that each recovers its log and its snapshot.
-  private func restartAll(_ cluster: inout DurableCluster, _ story: String) throws {
+  private func restartAll(_ cluster: inout DurableCluster, _ context: String) throws {
     for id in cluster.servers { try cluster.crash(id) }
     for id in cluster.servers {
       let log = cluster.log(id)
@@ -21,13 +21,13 @@ struct Restarts {
       try require(
         cluster.log(id).starts(with: log), .safety(.durability),
         """
-        \(id) restarted \(story). Expected it to recover its \(log.count) entries unchanged, but its log of \
+        \(id) restarted \(context). Expected it to recover its \(log.count) entries unchanged, but its log of \
         \(cluster.log(id).count) entries differs.
         """)
       try require(
         cluster.applied(id) >= cluster.base(id).index, .safety(.compaction),
         """
-        \(id) restarted \(story). Expected its state machine to have reached the log's base, \(cluster.base(id)), but \
+        \(id) restarted \(context). Expected its state machine to have reached the log's base, \(cluster.base(id)), but \
         it is at index \(cluster.applied(id)).
         """)
     }
@@ -63,33 +63,35 @@ struct Restarts {
       try cluster.start(2)
       try cluster.send(entries([1, 1]), committed: 2, to: 2)
       try cluster.endStickiness()
-      let first = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
+      let firstVote = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 1, to: 2)
       try cluster.expectVote(
-        true, in: first, "Expected S2 to vote for S1, the only candidate, but it \(first.verdict).")
+        true, in: firstVote, "Expected S2 to vote for S1, the only candidate, but it \(firstVote.verdict).")
+
       try cluster.compact(2)
       try cluster.restart(2)
-      let story = "S2 voted for S1 in term 5, compacted its log, and restarted"
+      let context = "S2 voted for S1 in term 5, compacted its log, and restarted"
       try require(
         cluster.term(2) >= 5, .safety(.monotonicTerms),
-        "\(story). Expected it to be in term 5, but it is in term \(cluster.term(2)).",
+        "\(context). Expected it to be in term 5, but it is in term \(cluster.term(2)).",
         advice: "Check that the rewritten journal includes the term and the vote.")
       try require(
         cluster.status(2)?.vote == 1, .safety(.oneVote),
         """
-        \(story). Expected it to remember that vote, but it has \
+        \(context). Expected it to remember that vote, but it has \
         \(cluster.status(2)?.vote.map { "a vote for \($0)" } ?? "no vote").
         """,
         advice: "Check that the rewritten journal includes the term and the vote.")
-      let step = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
+
+      let secondVote = try cluster.inject(cluster.request(of: 5, last: at(1, 2)), from: 3, to: 2)
       try cluster.expectVote(
-        false, in: step, by: .oneVote,
-        "S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it \(step.verdict).")
+        false, in: secondVote, by: .oneVote,
+        "S2 voted for S1 in term 5. Expected it to refuse S3's request in the same term, but it \(secondVote.verdict).")
     }
   }
 
-  /// Runs a scenario in which the cluster commits commands and compacts its logs while S3 is partitioned, so that S3
-  /// then needs a snapshot.
-  private func live(_ cluster: inout DurableCluster) throws {
+  /// Starts all servers, and has them commit commands and compact their logs while S3 is partitioned, so that S3 then
+  /// needs a snapshot.
+  private func runWorkload(on cluster: inout DurableCluster) throws {
     try cluster.startAll()
     try cluster.run(for: .milliseconds(350))
     for number in 1...2 {
@@ -118,7 +120,7 @@ struct Restarts {
           var copy = cluster
           try copy.start(victim)
           copy.world { $0.crash(victim, afterEffects: effects) }
-          try live(&copy)
+          try runWorkload(on: &copy)
           try copy.recover()
           cluster.simulation.world.coverage = copy.coverage
         }
@@ -126,6 +128,7 @@ struct Restarts {
     }
   }
 
+  /// `seed` selects one of the four combinations of two disk faults.
   @Test(
     "A crash at any point during compaction loses no state", .graded("Figure 2, §7"),
     arguments: [1, 2, 3, 4])
@@ -138,9 +141,11 @@ struct Restarts {
         cluster.world { $0.setDiskFaults(faults, of: id) }
       }
       for number in 1...4 { try cluster.commit(command(number)) }
+
       for effects in 0...7 {
         for id in cluster.servers {
-          let (log, term) = (cluster.log(id), cluster.term(id))
+          let log = cluster.log(id)
+          let term = cluster.term(id)
           cluster.world { $0.crash(id, afterEffects: effects) }
           try cluster.compact(id)
           try cluster.crash(id)
@@ -178,6 +183,7 @@ struct Restarts {
       let snapshot = try snapshotForS2(&cluster)
       // S2 already knows the term, so the snapshot is all that it has to save.
       try cluster.depose(2)
+
       for effects in 0...10 {
         var copy = cluster
         copy.world { $0.crash(2, afterEffects: effects) }
@@ -201,19 +207,23 @@ struct Restarts {
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.compactAll()
       try cluster.run(for: .milliseconds(200))
-      func writes(_ cluster: DurableCluster) -> Int {
+      func totalWrites(in cluster: DurableCluster) -> Int {
         cluster.servers.reduce(0) { $0 + cluster.simulation.world.disk(of: $1).writes }
       }
-      let before = writes(cluster)
+
+      let initialWrites = totalWrites(in: cluster)
       try cluster.run(for: .seconds(1))
+      let idleWrites = totalWrites(in: cluster) - initialWrites
       try require(
-        writes(cluster) == before, .convention(.cost),
-        "Expected no writes while the cluster was idle after compaction, but got \(writes(cluster) - before).")
+        idleWrites == 0, .convention(.cost),
+        "Expected no writes while the cluster was idle after compaction, but got \(idleWrites).")
+
       try cluster.commit(command("one"))
       try cluster.run(for: .milliseconds(200))
+      let commitWrites = totalWrites(in: cluster) - initialWrites
       try require(
-        writes(cluster) == before + 3, .convention(writes(cluster) > before + 3 ? .cost : .persistBeforeReply),
-        "Expected 3 writes when three servers store one entry, but got \(writes(cluster) - before).")
+        commitWrites == 3, .convention(commitWrites > 3 ? .cost : .persistBeforeReply),
+        "Expected 3 writes when three servers store one entry, but got \(commitWrites).")
     }
   }
 }

@@ -14,9 +14,9 @@ struct Sending {
     lab.examine(servers: servers, seeds: 5, settings: manualSnapshots, covering: .compaction, .installedSnapshot) {
       cluster in
       let leader = try cluster.awaitLeader()
-      let last = ServerID(leader.number % cluster.servers.count + 1)
-      try cluster.leaveBehind(last)
-      let others = cluster.servers.subtracting([last])
+      let follower = ServerID(leader.number % cluster.servers.count + 1)
+      try cluster.leaveBehind(follower)
+      let others = cluster.servers.subtracting([follower])
       for number in 6...8 { try cluster.commit(command(number), by: others) }
       cluster.reconnect()
       try cluster.recover()
@@ -28,6 +28,7 @@ struct Sending {
     lab.enforcing(.snapshotSending).examine(servers: 3, seeds: 8, settings: frequentSnapshots) {
       try $0.proposeUnderFaults()
     }
+
     lab.examine(servers: 3, seeds: 3, settings: manualSnapshots, link: inOrder, covering: .compaction) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.run(for: .milliseconds(200))
@@ -46,7 +47,9 @@ struct Sending {
 
   /// Runs a scenario in which the leader, S1, has just sent the first chunk of its snapshot to S3. S3 lacks five
   /// entries that S1 has compacted, and a sixth that is still in S1's log. S2 is up to date.
-  private func begin(settings: Settings = manualSnapshots, _ story: @escaping (inout Cluster) throws -> Void) {
+  private func examineTransfer(
+    settings: Settings = manualSnapshots, _ scenario: @escaping (inout Cluster) throws -> Void
+  ) {
     lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
@@ -56,21 +59,21 @@ struct Sending {
       try cluster.commitLog(of: 1, with: [2])
       cluster.drop(.appendEntries, of: [3])
       try cluster.beginTransfer(from: 1, to: 3)
-      try story(&cluster)
+      try scenario(&cluster)
     }
   }
 
-  private func chunks(from leader: ServerID, _ cluster: Cluster) -> [Envelope] {
+  private func chunksInFlight(from leader: ServerID, in cluster: Cluster) -> [Envelope] {
     cluster.inFlight(.installSnapshot).filter { $0.sender == leader }
   }
 
   @Test("Chunks have the configured size", .graded("Figure 13"), arguments: [0, 1, 16, 1000])
   func chunkSize(setting: Int) {
-    begin(settings: Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: setting))) { cluster in
+    examineTransfer(settings: Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: setting))) { cluster in
       let size = cluster.state(1)?.snapshot?.data.count ?? 0
       for start in stride(from: 0, to: size, by: max(1, setting)) {
         let expected = min(max(1, setting), size - start)
-        guard case .installSnapshot(let chunk)? = chunks(from: 1, cluster).first?.message else {
+        guard case .installSnapshot(let chunk)? = chunksInFlight(from: 1, in: cluster).first?.message else {
           throw Violation(
             .convention(.installation),
             "S3 has \(start) of \(size) snapshot bytes. Expected S1 to send the next chunk, but it sent none.")
@@ -83,7 +86,7 @@ struct Sending {
           \(chunk.offset).
           """,
           advice: "Check the offset and the maximum size of the next chunk. A chunk size below 1 counts as 1.")
-        try sendChunk(&cluster)
+        try deliverChunkAndReply(in: &cluster)
       }
     }
   }
@@ -93,16 +96,16 @@ struct Sending {
     try cluster.replicate(from: 1, to: [3], expecting: "S3 to install S1's snapshot") { $0.base(3) != .origin }
   }
 
-  /// Requires that S1's log has this base after a request to compact it.
-  private func expectCompaction(through base: LogPosition, _ cluster: inout Cluster, _ story: String) throws {
+  /// Asks S1 to compact its log, and requires that the log then has the given base.
+  private func compact(expectingBase base: LogPosition, in cluster: inout Cluster, _ context: String) throws {
     try cluster.compact(1)
     try require(
       cluster.base(1) == base, .convention(.compaction),
-      "S1 was asked to compact \(story). Expected its log to have base \(base), but it has base \(cluster.base(1)).")
+      "S1 was asked to compact \(context). Expected its log to have base \(base), but it has base \(cluster.base(1)).")
   }
 
   /// Delivers one chunk from S1 to S3, and then S3's reply.
-  private func sendChunk(_ cluster: inout Cluster) throws {
+  private func deliverChunkAndReply(in cluster: inout Cluster) throws {
     try cluster.deliver(.installSnapshot, from: 1, to: 3)
     try cluster.deliver(.installSnapshotReply, from: 3, to: 1)
   }
@@ -110,8 +113,9 @@ struct Sending {
   @Test("The leader postpones compaction after a transfer, unless its log is too large", .graded("§7"))
   func compactionWaits() {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 200))
-    begin(settings: settings) { cluster in
+    examineTransfer(settings: settings) { cluster in
       try finishTransfer(&cluster)
+      // S3's acknowledgment of the last chunk arrives after eight heartbeats, and then eight more pass.
       for _ in 1...2 {
         for _ in 1...8 {
           try cluster.fire(.heartbeat, of: 1)
@@ -119,10 +123,11 @@ struct Sending {
         }
         try cluster.deliverAll(.installSnapshotReply)
       }
-      try expectCompaction(through: at(1, 5), &cluster, "eight heartbeats after S3 acknowledged its snapshot")
+      try compact(expectingBase: at(1, 5), in: &cluster, "eight heartbeats after S3 acknowledged its snapshot")
+
       for number in 1...10 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
-      try expectCompaction(through: at(1, 16), &cluster, "a log that exceeds `maxLogSize` (200 bytes)")
+      try compact(expectingBase: at(1, 16), in: &cluster, "a log that exceeds `maxLogSize` (200 bytes)")
     }
   }
 
@@ -133,6 +138,7 @@ struct Sending {
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
       try cluster.compact(1)
+
       let step = try cluster.inject(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
         !step.sent.contains { $0.message.kind == .installSnapshot }, .convention(.roles),
@@ -148,23 +154,26 @@ struct Sending {
     lab.enforcing(.followerProgress, .requestNumbers).examine(servers: 3, seeds: 8, settings: frequentSnapshots) {
       try $0.proposeUnderFaults()
     }
-    begin { cluster in
+
+    examineTransfer { cluster in
       try finishTransfer(&cluster)
       cluster.drop(.installSnapshot)
       cluster.drop(.appendEntries)
       try cluster.deliverAll(.installSnapshotReply)
-      let match = cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero
+
+      let matchIndex = cluster.progress(of: 3, at: 1)?.matchIndex ?? .zero
       try require(
-        match == 5, .convention(.snapshotSending),
-        "Expected matchIndex 5 for S3 after it installed a snapshot through 1.5, but it is \(match)."
+        matchIndex == 5, .convention(.snapshotSending),
+        "Expected matchIndex 5 for S3 after it installed a snapshot through 1.5, but it is \(matchIndex)."
       )
       try require(
-        chunks(from: 1, cluster).isEmpty, .convention(.snapshotSending),
+        chunksInFlight(from: 1, in: cluster).isEmpty, .convention(.snapshotSending),
         "Expected no more chunks after S3 installed the snapshot, but S1 sent another.")
-      let next = cluster.inFlight(.appendEntries).first { $0.receiver == 3 }
+      let nextRequest = cluster.inFlight(.appendEntries).first { $0.receiver == 3 }
       try require(
-        next != nil, .convention(.snapshotSending),
+        nextRequest != nil, .convention(.snapshotSending),
         "Expected S1 to send the next entry after S3 installed the snapshot, but it did not.")
+
       try cluster.store(6, from: 1, at: 3)
       try cluster.expect(3, base: at(1, 5), holding: [1], after: "S3 installed a snapshot and received the next entry")
     }
@@ -172,7 +181,7 @@ struct Sending {
 
   @Test("A reelected leader does not resume transfers from its earlier term", .graded("§7"))
   func forgets() {
-    begin { cluster in
+    examineTransfer { cluster in
       try cluster.startTerm(of: 2, with: [3])
       try cluster.replicate(from: 2, to: [1])
       try cluster.restart(2)
@@ -181,7 +190,7 @@ struct Sending {
       cluster.dropAll()
       for _ in 1...5 { try cluster.fire(.heartbeat, of: 1) }
       try require(
-        chunks(from: 1, cluster).isEmpty, .convention(.snapshotSending),
+        chunksInFlight(from: 1, in: cluster).isEmpty, .convention(.snapshotSending),
         "S1 was reelected and has not heard from S3 yet. Expected it to send no chunk, but it sent one.")
     }
   }
@@ -192,45 +201,49 @@ struct Sending {
       cluster in
       let leader = try cluster.awaitLeader()
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(2000, of: id) } }
-      let away = cluster.servers.subtracting([leader]).prefix((servers - 1) / 2).reduce(into: ServerSet()) {
-        $0.insert($1)
-      }
-      for id in away { try cluster.crash(id) }
-      for number in 1...5 { try cluster.commit(command(number), by: cluster.servers.subtracting(away)) }
+      let crashed = ServerSet(cluster.servers.subtracting([leader]).prefix((servers - 1) / 2))
+      for id in crashed { try cluster.crash(id) }
+      for number in 1...5 { try cluster.commit(command(number), by: cluster.servers.subtracting(crashed)) }
       try cluster.compactAll()
-      for id in away { try cluster.start(id) }
-      let isServed = try cluster.run(
-        until: { cluster in away.allSatisfy { cluster.inFlight(.installSnapshot).map(\.receiver).contains($0) } },
+
+      for id in crashed { try cluster.start(id) }
+      let areTransfersConcurrent = try cluster.run(
+        until: { cluster in crashed.allSatisfy { cluster.inFlight(.installSnapshot).map(\.receiver).contains($0) } },
         within: .seconds(1))
       try require(
-        isServed, .convention(.snapshotSending),
-        "Expected concurrent snapshot transfers to \(away), but chunks were never in flight to all of them at once.")
-      try cluster.commit(command("meanwhile"), by: cluster.servers.subtracting(away))
+        areTransfersConcurrent, .convention(.snapshotSending),
+        "Expected concurrent snapshot transfers to \(crashed), but chunks were never in flight to all of them at once.")
+
+      try cluster.commit(command("meanwhile"), by: cluster.servers.subtracting(crashed))
       try cluster.expectNoElection(for: .seconds(2))
       try cluster.awaitSameLogs(of: cluster.servers)
     }
   }
 
+  /// `number` is how many chunks or replies are delivered before one is lost.
   @Test("A lost chunk or reply does not stop a transfer", .graded("§5.1, §7"), arguments: [0, 1, 2])
   func lost(number: Int) {
     for kind in [Message.Kind.installSnapshot, .installSnapshotReply] {
       lab.examine(servers: 3, settings: manualSnapshots, link: inOrder, covering: .installedSnapshot) { cluster in
         let leader = try cluster.awaitLeader()
-        let last = ServerID(leader.number % 3 + 1)
-        try cluster.leaveBehind(last)
+        let follower = ServerID(leader.number % 3 + 1)
+        try cluster.leaveBehind(follower)
         cluster.reconnect()
+
         for delivered in 0...number {
           let isSent = try cluster.run(until: { !$0.inFlight(kind).isEmpty }, within: .seconds(3))
           guard try cluster.reached(isSent, "a chunk or reply to be in flight") else { break }
           if delivered < number { try cluster.deliverAll(kind) }
         }
+
         if number == 1, kind == .installSnapshot {
           try cluster.branch { cluster in
             try cluster.loseEvery(kind)
-            try cluster.commit(command("later"), by: cluster.servers.subtracting([last]))
+            try cluster.commit(command("later"), by: cluster.servers.subtracting([follower]))
             try cluster.awaitSameLogs(of: cluster.servers, within: .seconds(30))
           }
         }
+
         cluster.drop(kind)
         try cluster.run(for: .seconds(2))
         try cluster.commit(command("after"))
@@ -243,14 +256,14 @@ struct Sending {
   func followerCrashes() {
     lab.examine(servers: 3, seeds: 5, settings: manualSnapshots, covering: .restart, .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
-      let last = ServerID(leader.number % 3 + 1)
+      let follower = ServerID(leader.number % 3 + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(400, of: id) } }
-      try cluster.leaveBehind(last)
+      try cluster.leaveBehind(follower)
       cluster.reconnect()
       for round in 1...4 {
         _ = try cluster.run(until: { !$0.inFlight(.installSnapshotReply).isEmpty }, within: .seconds(2))
         try cluster.run(for: .milliseconds(Int64(3 * round)))
-        try cluster.restart(last)
+        try cluster.restart(follower)
       }
       try cluster.recover()
     }
@@ -260,14 +273,14 @@ struct Sending {
   func leaderChanges(servers: Int) {
     lab.examine(servers: servers, seeds: 5, settings: manualSnapshots, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
-      let last = ServerID(leader.number % servers + 1)
+      let follower = ServerID(leader.number % servers + 1)
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(600, of: id) } }
-      try cluster.leaveBehind(last)
+      try cluster.leaveBehind(follower)
       cluster.reconnect()
       for _ in 1...2 {
         _ = try cluster.run(until: { !$0.inFlight(.installSnapshotReply).isEmpty }, within: .seconds(2))
         try cluster.run(for: .milliseconds(20))
-        guard let leader = cluster.leader, leader != last else { continue }
+        guard let leader = cluster.leader, leader != follower else { continue }
         cluster.isolate(leader)
         _ = try cluster.run(until: { $0.leader != leader }, within: .seconds(2))
         cluster.reconnect()
@@ -288,18 +301,22 @@ struct Sending {
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(150, of: id) } }
       for number in 1...3 { try cluster.commit(command(number)) }
       for round in 1...3 {
-        let away = ServerID(1 + round % servers)
-        try cluster.crash(away)
+        let victim = ServerID(1 + round % servers)
+        try cluster.crash(victim)
         for number in 1...3 { try cluster.commit(command(10 * round + number)) }
         try cluster.compactAll()
+
         cluster.world { world in
           world.network.changeAll { link in
-            (link.loss, link.duplication, link.delay) = (0.15, 0.3, 0.15)
+            link.loss = 0.15
+            link.duplication = 0.3
+            link.delay = 0.15
             link.maxDelay = .milliseconds(300)
           }
         }
-        try cluster.start(away)
+        try cluster.start(victim)
         try cluster.run(for: .milliseconds(1500))
+
         cluster.world { $0.heal() }
         try cluster.commit(command("round \(round)"))
       }
@@ -312,18 +329,19 @@ struct Sending {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 1 << 18))
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
-      let last = ServerID(leader.number % 3 + 1)
+      let follower = ServerID(leader.number % 3 + 1)
       cluster.world { $0.setSnapshotSize(64 << 20, of: leader) }
-      try cluster.crash(last)
-      try cluster.leaveBehind(last)
+      try cluster.crash(follower)
+      try cluster.leaveBehind(follower)
+
       // Each chunk takes longer than a heartbeat interval, and almost half an election timeout.
-      cluster.world { $0.network[leader, last].bytesPerSecond = 4 << 20 }
+      cluster.world { $0.network[leader, follower].bytesPerSecond = 4 << 20 }
       cluster.reconnect()
-      try cluster.start(last)
+      try cluster.start(follower)
       let elections = cluster.coverage[.election]
-      let isDone = try cluster.run(until: { $0.base(last).index > .zero }, within: .seconds(60))
+      let isInstalled = try cluster.run(until: { $0.base(follower).index > .zero }, within: .seconds(60))
       try require(
-        isDone, .progress(.snapshotSending),
+        isInstalled, .progress(.snapshotSending),
         """
         Sending 64 MiB at 4 MiB/s takes 16 seconds. Expected the snapshot to be installed within 60 seconds, but it \
         was not.
@@ -331,6 +349,7 @@ struct Sending {
       try require(
         cluster.coverage[.election] == elections, .convention(.stability),
         "Expected no elections during the snapshot transfer, but \(cluster.coverage[.election] - elections) started.")
+
       try cluster.commit(command("after"), within: .seconds(10))
     }
   }

@@ -5,24 +5,27 @@ import Vocabulary
 
 /// A leader without a host, so that the test decides what to do with its snapshot requests.
 ///
-/// It is the only voter, which works before a lab handles messages. A design that cannot run alone gets a follower.
+/// It is the only voter, so the tests can pass before the student's server handles any message. If the server cannot
+/// commit as a sole voter, it gets one follower, S2.
 struct StandaloneLeader {
   var server: Submitted<CompactingServer>
   private var follower: Submitted<CompactingServer>?
 
   init(settings: Settings) throws {
     server = try lab.startSoleVoter(settings: settings)
-    var trial = self
-    if server.status.isLeader, (try? trial.commit([])) != nil { return }
+    var copy = self
+    if server.status.isLeader, (try? copy.commit([])) != nil { return }
+
     server = try lab.start(1, in: Configuration(voters: [1, 2]), settings: settings).server
     follower = try lab.start(2, in: Configuration(voters: [1, 2]), settings: settings).server
     _ = deliver(server.timerFired(.election))
     try require(server.status.isLeader, .progress(.liveness), "Expected S1 to win an election, but it did not.")
   }
 
-  /// Commits a command, and returns all of the leader's effects on the way.
+  /// Commits a command, and returns all the effects that the leader emits until then.
   mutating func commit(_ command: [UInt8]) throws -> [Effect] {
-    var effects = deliver(server.propose(command).1)
+    let (_, proposalEffects) = server.propose(command)
+    var effects = deliver(proposalEffects)
     for _ in 1...5 where !isCommitted { effects += deliver(server.timerFired(.heartbeat)) }
     try require(isCommitted, .progress(.replication), "Expected S1 to commit a command, but it did not.")
     return effects
@@ -34,9 +37,9 @@ struct StandaloneLeader {
   private mutating func deliver(_ effects: [Effect]) -> [Effect] {
     var effects = effects
     // The limit ends an endless exchange.
-    for place in 0..<200 {
-      guard place < effects.count else { break }
-      guard case .send(let request, _) = effects[place] else { continue }
+    for offset in 0..<200 {
+      guard offset < effects.count else { break }
+      guard case .send(let request, _) = effects[offset] else { continue }
       for case .send(let reply, _) in follower?.receive(request, from: 1) ?? [] {
         effects += server.receive(reply, from: 2)
       }

@@ -4,31 +4,33 @@ import LogReplication
 import Snapshots
 import Vocabulary
 
-/// Checks every short sequence of calls to this lesson's components.
+/// Checks every short sequence of calls to this lesson's components against the expected results in `Tables/`.
 enum ExhaustiveChecks {
   private static func noops(_ count: Int) -> [Entry] { Array(repeating: Entry(term: 1, .noop), count: count) }
 
-  private struct Counter: Hashable {
+  /// A snapshot trigger and the log whose committed bytes it counts.
+  private struct TriggerState: Hashable {
     var trigger = SnapshotTrigger(interval: 18, after: .zero)
     var log = Log(noops(6))
   }
 
   static func trigger() throws {
-    var check = ExhaustiveCheck(depth: 6, from: [("The interval is 18 bytes, and each entry has 9", Counter())])
-    check.step("the log commits another entry") { counter, _ in
-      counter.log = Log(counter.log.entries, after: counter.log.base, commitIndex: counter.log.commitIndex.next)
+    var check = ExhaustiveCheck(depth: 6, from: [("The interval is 18 bytes, and each entry has 9", TriggerState())])
+    check.step("the log commits another entry") { state, _ in
+      state.log = Log(state.log.entries, after: state.log.base, commitIndex: state.log.commitIndex.next)
     }
-    check.step("the log is compacted through its commit index") { counter, _ in
-      counter.log = Log(noops(6), after: at(1, counter.log.commitIndex))
+    check.step("the log is compacted through its commit index") { state, _ in
+      state.log = Log(noops(6), after: at(1, state.log.commitIndex))
     }
     for size in [9, 27] {
-      check.call("becomesDue(latestSize: \(size))") { counter, _ in
-        counter.trigger.becomesDue(with: counter.log, latestSize: size)
+      check.call("becomesDue(latestSize: \(size))") { state, _ in
+        state.trigger.becomesDue(with: state.log, latestSize: size)
       }
     }
     try check.run(on: "SnapshotTrigger", against: .trigger, for: .compaction)
   }
 
+  /// A follower's snapshot store and log.
   private struct Follower: Hashable {
     var store = SnapshotStore(nil)
     var log: Log
@@ -52,11 +54,12 @@ enum ExhaustiveChecks {
         follower.store.dropObsoleteChunks(in: term, follower.log)
       }
       for last in [at(1, 2), at(2, 3)] {
-        let whole = snapshot([UInt8(term.number), UInt8(last.index.number)], through: last)
+        let wholeSnapshot = snapshot([UInt8(term.number), UInt8(last.index.number)], through: last)
         for offset in 0...1 {
           check.call("receive(byte \(offset) of the 2-byte snapshot through \(last), from term \(term))") {
             follower, effects in
-            follower.store.receive(chunk(offset..<offset + 1, of: whole, in: term), &follower.log, into: &effects)
+            follower.store.receive(
+              chunk(offset..<offset + 1, of: wholeSnapshot, in: term), &follower.log, into: &effects)
           }
         }
       }
@@ -64,15 +67,16 @@ enum ExhaustiveChecks {
     try check.run(on: "SnapshotStore", against: .store, for: .installation)
   }
 
+  /// A transfer to one follower, and the number of the latest request that carried a chunk.
   private struct Transfer: Hashable {
     var outgoing = OutgoingSnapshot(of: snapshot([1, 2, 3]), to: 2, next: 1)
-    var latest = RequestNumber.zero
+    var latestRequest = RequestNumber.zero
 
-    /// Sends the current chunk if it is due, as the leader does.
+    /// Sends the current chunk if it is due, as the leader does. Returns `isDue`.
     mutating func send(if isDue: Bool) -> Bool {
       guard isDue else { return false }
-      latest = latest.next
-      outgoing.sent(latest)
+      latestRequest = latestRequest.next
+      outgoing.sent(latestRequest)
       return true
     }
   }
@@ -90,27 +94,29 @@ enum ExhaustiveChecks {
     for bytes in [-1, 0, 1, 2, 4] {
       for isLatest in [true, false] {
         check.call("acknowledged(\(bytes), by: the \(isLatest ? "latest" : "first") request)") { transfer, _ in
-          transfer.send(if: transfer.outgoing.acknowledged(bytes, by: isLatest ? transfer.latest : 1))
+          transfer.send(if: transfer.outgoing.acknowledged(bytes, by: isLatest ? transfer.latestRequest : 1))
         }
       }
     }
     try check.run(on: "OutgoingSnapshot", against: .transfer, for: .chunkPacing)
   }
 
+  /// S1 as the leader of term 3, with a log that is compacted through 1.5.
   private struct Leader: Hashable {
     var log = Log([Entry(term: 3, .noop)], after: at(1, 5))
     var replication = CompactedReplication(
       Replication(by: 1, in: 3, to: [2, 3], after: at(1, 1), settings: ReplicationSettings()),
       settings: SnapshotSettings(chunkSize: 1))
     /// The number of each follower's latest chunk, which depends on the order in which transfers start.
-    var numbers: [ServerID: RequestNumber] = [:]
+    var latestChunkNumbers: [ServerID: RequestNumber] = [:]
 
     /// Handles an event, and describes the chunks that it sends.
     mutating func handle(_ event: (inout Leader, inout Effects) -> Void) -> [String] {
-      var (effects, chunks) = (Effects(), [String]())
+      var effects = Effects()
+      var chunks: [String] = []
       event(&self, &effects)
       for case .send(.installSnapshot(let chunk), let follower) in effects.list {
-        numbers[follower] = chunk.number
+        latestChunkNumbers[follower] = chunk.number
         chunks.append("the chunk at offset \(chunk.offset) to \(follower)")
       }
       return chunks.sorted()
@@ -118,31 +124,40 @@ enum ExhaustiveChecks {
   }
 
   static func transfers() throws {
-    let (whole, configuration) = (snapshot([1, 2, 3]), metadata().configuration)
+    let wholeSnapshot = snapshot([1, 2, 3])
+    let configuration = metadata().configuration
     var start = Leader()
     _ = start.handle { $0.replication.sendHeartbeats(from: $0.log, into: &$1) }
     var check = ExhaustiveCheck(
       depth: 4, from: [("S1 leads term 3. S2 and S3 need its 3-byte snapshot through 1.5, in chunks of 1 byte", start)])
+
     check.query("snapshotReceivers") { $0.replication.snapshotReceivers }
     check.query("the followers' match indices") { $0.replication.followers.map(\.matchIndex) }
     check.query("delaysCompaction") { $0.replication.delaysCompaction(of: $0.log) }
     check.call("sendSnapshots") { leader, _ in
-      leader.handle { $0.replication.sendSnapshots(whole, after: $0.log.base, into: &$1) }
+      leader.handle { $0.replication.sendSnapshots(wholeSnapshot, after: $0.log.base, into: &$1) }
     }
-    check.call("sendHeartbeats") { leader, _ in leader.handle { $0.replication.sendHeartbeats(from: $0.log, into: &$1) }
+    check.call("sendHeartbeats") { leader, _ in
+      leader.handle { $0.replication.sendHeartbeats(from: $0.log, into: &$1) }
     }
+
     let outcomes: [InstallSnapshot.Reply.Outcome] = [
-      .received(last: whole.last, bytes: 1), .received(last: at(1, 4), bytes: 1), .installed(through: 4),
+      .received(last: wholeSnapshot.last, bytes: 1), .received(last: at(1, 4), bytes: 1), .installed(through: 4),
       .installed(through: 5), .refused,
     ]
-    for (id, term, isLatest) in [(2, 3, true), (3, 3, true), (3, 3, false), (3, 2, true)] as [(ServerID, Term, Bool)] {
+    let replies: [(id: ServerID, term: Term, isLatest: Bool)] = [
+      (2, 3, true), (3, 3, true), (3, 3, false), (3, 2, true),
+    ]
+    for (id, term, isLatest) in replies {
       for outcome in outcomes {
         let request = isLatest ? "its latest chunk" : "a request from before the transfer"
-        check.call("receive(\(outcome), from: \(id), in term \(term), for \(request))", if: { $0.numbers[id] != nil }) {
-          leader, _ in
-          let reply = InstallSnapshot.Reply(
-            term: term, number: isLatest ? leader.numbers[id] ?? 0 : 1, outcome: outcome)
-          return leader.handle { $0.replication.receive(reply, from: id, &$0.log, in: configuration, whole, into: &$1) }
+        let wasSentChunk = { (leader: Leader) in leader.latestChunkNumbers[id] != nil }
+        check.call("receive(\(outcome), from: \(id), in term \(term), for \(request))", if: wasSentChunk) { leader, _ in
+          let number = isLatest ? leader.latestChunkNumbers[id] ?? 0 : 1
+          let reply = InstallSnapshot.Reply(term: term, number: number, outcome: outcome)
+          return leader.handle {
+            $0.replication.receive(reply, from: id, &$0.log, in: configuration, wholeSnapshot, into: &$1)
+          }
         }
       }
     }

@@ -9,10 +9,10 @@ import Vocabulary
 struct IncomingSnapshots {
   private let data = Array(UInt8(0)..<100)
 
-  private func expect(_ incoming: IncomingSnapshot, _ bytes: Int, _ story: String) throws {
+  private func expect(_ incoming: IncomingSnapshot, buffering bytes: Int, _ context: String) throws {
     try require(
       incoming.count == bytes, incoming.count < bytes ? .progress(.installation) : .convention(.installation),
-      "\(story). Expected \(count(bytes, "byte")) to be buffered, but got \(incoming.count).")
+      "\(context). Expected \(count(bytes, "byte")) to be buffered, but got \(incoming.count).")
   }
 
   @Test("Chunks that arrive in order are assembled into the snapshot", .graded("Figure 13 (2–4)"))
@@ -55,19 +55,21 @@ struct IncomingSnapshots {
     lab.inspect {
       let original = snapshot(data)
       var incoming = IncomingSnapshot()
-      func receive(_ range: Range<Int>, _ story: String, leaving count: Int) throws {
+      func receive(_ range: Range<Int>, _ context: String, expectingBuffered count: Int) throws {
         let isComplete = incoming.receive(chunk(range, of: original)) != nil
-        try require(!isComplete, .safety(.installation), "\(story). Expected nil, but got a complete snapshot.")
-        try expect(incoming, count, story)
+        try require(!isComplete, .safety(.installation), "\(context). Expected nil, but got a complete snapshot.")
+        try expect(incoming, buffering: count, context)
       }
-      try receive(20..<40, "The second chunk arrived before the first", leaving: 0)
-      try receive(0..<20, "The first chunk arrived after the second", leaving: 20)
-      try receive(0..<20, "The first chunk arrived twice", leaving: 20)
-      try receive(40..<60, "The third chunk arrived before the second was accepted", leaving: 20)
-      try receive(80..<100, "The last chunk arrived too early", leaving: 20)
-      try receive(20..<40, "The second chunk arrived in order", leaving: 40)
-      try receive(0..<20, "The first chunk arrived again after the second", leaving: 40)
-      try receive(40..<80, "The third chunk arrived in order", leaving: 80)
+
+      try receive(20..<40, "The second chunk arrived before the first", expectingBuffered: 0)
+      try receive(0..<20, "The first chunk arrived after the second", expectingBuffered: 20)
+      try receive(0..<20, "The first chunk arrived twice", expectingBuffered: 20)
+      try receive(40..<60, "The third chunk arrived before the second was accepted", expectingBuffered: 20)
+      try receive(80..<100, "The last chunk arrived too early", expectingBuffered: 20)
+      try receive(20..<40, "The second chunk arrived in order", expectingBuffered: 40)
+      try receive(0..<20, "The first chunk arrived again after the second", expectingBuffered: 40)
+      try receive(40..<80, "The third chunk arrived in order", expectingBuffered: 80)
+
       let result = incoming.receive(chunk(80..<100, of: original))
       try require(
         result == original, result == nil ? .progress(.installation) : .safety(.installation),
@@ -82,31 +84,35 @@ struct IncomingSnapshots {
     lab.inspect {
       let original = snapshot(data)
       let newer = snapshot(data.reversed(), through: at(1, 9))
-      let others: [(name: String, chunk: InstallSnapshot)] = [
+      let unrelatedChunks: [(name: String, chunk: InstallSnapshot)] = [
         ("of a newer snapshot", chunk(0..<10, of: newer)),
         ("from the leader of the next term", chunk(0..<10, of: original, in: 4)),
         (
           "of a snapshot with the same index but a different term", chunk(0..<10, of: snapshot(data, through: at(2, 5)))
         ),
       ]
-      for (name, other) in noted(others) {
+
+      for (name, unrelated) in noted(unrelatedChunks) {
         var incoming = IncomingSnapshot()
         _ = incoming.receive(chunk(0..<60, of: original))
-        _ = incoming.receive(other)
-        try expect(incoming, 10, "After 60 bytes of one snapshot, the next chunk was the first 10 bytes \(name)")
+        _ = incoming.receive(unrelated)
+        try expect(
+          incoming, buffering: 10, "After 60 bytes of one snapshot, the next chunk was the first 10 bytes \(name)")
+
         incoming = IncomingSnapshot()
         _ = incoming.receive(chunk(0..<10, of: original))
-        let further = InstallSnapshot(
-          term: other.term, snapshot: other.snapshot, offset: 10, data: Array(data[10..<100]), isLast: true)
+        let secondChunk = InstallSnapshot(
+          term: unrelated.term, snapshot: unrelated.snapshot, offset: 10, data: Array(data[10..<100]), isLast: true)
         // Snapshots are committed, so no two have different terms at the same index.
-        let isPossible = other.snapshot.last != at(2, 5)
+        let isPossible = unrelated.snapshot.last != at(2, 5)
         try require(
-          incoming.receive(further) == nil, isPossible ? .safety(.installation) : .convention(.installation),
+          incoming.receive(secondChunk) == nil, isPossible ? .safety(.installation) : .convention(.installation),
           """
           After 10 bytes of one snapshot, the next chunk was the second chunk \(name). Expected the two to be kept \
           apart, but they were combined into a complete snapshot.
           """)
-        try expect(incoming, 0, "After 10 bytes of one snapshot, the next chunk was the second chunk \(name)")
+        try expect(
+          incoming, buffering: 0, "After 10 bytes of one snapshot, the next chunk was the second chunk \(name)")
       }
     }
   }

@@ -14,26 +14,26 @@ struct LogCompaction {
   @Test("Compaction keeps later entries at their original indexes", .graded("§7, Figure 12"))
   func keepsTheRest() {
     lab.inspect {
-      for (index, kept) in noted(zip(Index(1)...4, [4, 3, 2, 1])) {
+      for (index, keptCount) in noted(zip(Index(1)...4, [4, 3, 2, 1])) {
         var log = log()
         let terms = (1...5).map { log.term(at: Index($0)) }
         log.compact(through: index)
         let base = at(terms[index.intValue - 1] ?? 0, index)
         try require(
-          log.base == base && log.entries.count == kept,
+          log.base == base && log.entries.count == keptCount,
           log.last == at(3, 5) ? .convention(.compaction) : .safety(.compaction),
           """
           After compacting a log of 5 entries through index \(index), expected base \(base) and \
-          \(count(kept, "entry", "entries")), but got base \(log.base) and \
+          \(count(keptCount, "entry", "entries")), but got base \(log.base) and \
           \(count(log.entries.count, "entry", "entries")).
           """)
-        for place in noted(index.intValue...5) {
-          let term = log.term(at: Index(UInt64(place)))
+        for laterIndex in noted(index.intValue...5) {
+          let term = log.term(at: Index(UInt64(laterIndex)))
           try require(
-            term == terms[place - 1], term == nil ? .progress(.compaction) : .safety(.compaction),
+            term == terms[laterIndex - 1], term == nil ? .progress(.compaction) : .safety(.compaction),
             """
-            After compaction through index \(index), expected the term at index \(place) to remain \
-            \(terms[place - 1] ?? 0), but it is \(term.map { "\($0)" } ?? "nil").
+            After compaction through index \(index), expected the term at index \(laterIndex) to remain \
+            \(terms[laterIndex - 1] ?? 0), but it is \(term.map { "\($0)" } ?? "nil").
             """)
         }
       }
@@ -67,14 +67,16 @@ struct LogCompaction {
         Expected `compact(through: 2)` on a log with terms [1, 1, 2, 2, 3] to leave base 1.2 and terms [2, 2, 3], but \
         got base \(log.base) and terms \(log.entries.map(\.term)).
         """)
-      let before = log
+
+      let original = log
       log.compact(through: 2)
       try require(
-        log == before, log.last == before.last ? .convention(.compaction) : .safety(.compaction),
+        log == original, log.last == original.last ? .convention(.compaction) : .safety(.compaction),
         """
         Expected compaction through index 2 to leave a log with base 1.2 unchanged, but it now has base \(log.base) \
         and terms \(log.entries.map(\.term)).
         """)
+
       log.compact(through: 4)
       try require(
         log.base == at(2, 4) && log.entries.map(\.term) == [3],
@@ -91,50 +93,57 @@ struct LogCompaction {
     lab.inspect {
       var log = log(committed: 5)
       log.compact(through: 5)
-      let story = "A log was compacted through its last entry, 3.5"
+
+      let context = "A log was compacted through its last entry, 3.5"
       try require(
         log.last == at(3, 5), .safety(.compaction),
-        "\(story). Expected it to still end at 3.5, but it ends at \(log.last).")
+        "\(context). Expected it to still end at 3.5, but it ends at \(log.last).")
       try require(
         log.contains(at(3, 5)), .progress(.compaction),
-        "\(story). Expected `contains` to be true for 3.5, but it is false.")
+        "\(context). Expected `contains` to be true for 3.5, but it is false.")
       try require(
-        log.entries.isEmpty, .convention(.compaction), "\(story). Expected no entries, but found \(log.entries.count).")
+        log.entries.isEmpty, .convention(.compaction),
+        "\(context). Expected no entries, but found \(log.entries.count).")
+
       log.append(Entry(term: 4, .noop))
       try require(
         log.last == at(4, 6), .safety(.compaction),
-        "\(story). Expected the next entry to be appended at 4.6, but it is at \(log.last).")
+        "\(context). Expected the next entry to be appended at 4.6, but it is at \(log.last).")
     }
   }
 
   /// A request's previous position and entry terms, the base of a log, and the expected request after trimming.
-  private static let requests:
-    [(previous: LogPosition, terms: [Term], base: LogPosition, left: (LogPosition, [Term]))] =
-      [
-        (at(1, 2), [1, 2, 2], at(1, 3), (at(1, 3), [2, 2])),
-        (at(1, 2), [1, 2, 2], at(2, 5), (at(2, 5), [])),
-        (at(1, 2), [1, 2], at(2, 9), (at(2, 9), [])),
-        (at(1, 2), [], at(2, 9), (at(2, 9), [])),
-        (at(1, 2), [1, 2], at(1, 2), (at(1, 2), [1, 2])),
-        (at(1, 2), [1, 2], at(1, 1), (at(1, 2), [1, 2])),
-        (.origin, [1, 1, 2], .origin, (.origin, [1, 1, 2])),
-        (.origin, [1, 1, 2], at(1, 2), (at(1, 2), [2])),
-      ]
+  private typealias TrimCase = (
+    previous: LogPosition, terms: [Term], base: LogPosition, expected: (previous: LogPosition, terms: [Term])
+  )
+
+  private static let requests: [TrimCase] = [
+    (at(1, 2), [1, 2, 2], at(1, 3), (at(1, 3), [2, 2])),
+    (at(1, 2), [1, 2, 2], at(2, 5), (at(2, 5), [])),
+    (at(1, 2), [1, 2], at(2, 9), (at(2, 9), [])),
+    (at(1, 2), [], at(2, 9), (at(2, 9), [])),
+    (at(1, 2), [1, 2], at(1, 2), (at(1, 2), [1, 2])),
+    (at(1, 2), [1, 2], at(1, 1), (at(1, 2), [1, 2])),
+    (.origin, [1, 1, 2], .origin, (.origin, [1, 1, 2])),
+    (.origin, [1, 1, 2], at(1, 2), (at(1, 2), [2])),
+  ]
 
   @Test("A request that starts before the base is trimmed to the entries after it", .graded("§7; Figure 2"))
   func trims() {
     lab.inspect {
-      for (previous, terms, base, left) in noted(Self.requests) {
+      for (previous, terms, base, expected) in noted(Self.requests) {
         let sent = entries(terms, after: previous.index)
         let request = AppendEntries(term: 4, number: 7, previous: previous, entries: sent, commitIndex: 3)
         let trimmed = request.trimmed(to: base)
+
         let isMisplaced = trimmed.entries != entries(trimmed.entries.map(\.term), after: trimmed.previous.index)
         try require(
-          trimmed.previous == left.0 && trimmed.entries == sent.suffix(left.1.count),
+          trimmed.previous == expected.previous && trimmed.entries == sent.suffix(expected.terms.count),
           isMisplaced ? .safety(.compaction) : .progress(.compaction),
           """
-          A request with terms \(terms) after \(previous) was trimmed to base \(base). Expected terms \(left.1) after \
-          \(left.0), but got \(trimmed.entries.map(\.term)) after \(trimmed.previous).
+          A request with terms \(terms) after \(previous) was trimmed to base \(base). Expected terms \
+          \(expected.terms) after \(expected.previous), but got \(trimmed.entries.map(\.term)) after \
+          \(trimmed.previous).
           """,
           advice: "Which of the request's entries come after the base, and which position precedes them?")
         try require(

@@ -9,6 +9,7 @@ import Vocabulary
 struct OutgoingSnapshots {
   private let data = Array(UInt8(0)..<100)
 
+  /// A new transfer of a 100-byte snapshot to S2, which starts with request 5.
   private var transfer: OutgoingSnapshot { OutgoingSnapshot(of: snapshot(data), to: 2, next: 5) }
 
   /// Acknowledges more bytes than before, which moves the transfer on to its next chunk.
@@ -23,9 +24,8 @@ struct OutgoingSnapshots {
       """)
   }
 
-  private func expect(
-    _ chunk: InstallSnapshot, from start: Int, of original: Snapshot, size: Int
-  ) throws {
+  /// Requires that `chunk` is request 9 of term 7, and holds up to `size` bytes of `original` from offset `start`.
+  private func expect(_ chunk: InstallSnapshot, from start: Int, of original: Snapshot, size: Int) throws {
     let advice = "Compare your chunk with the arguments of InstallSnapshot in Figure 13."
     try require(
       chunk.offset == start, .progress(.installation),
@@ -45,24 +45,26 @@ struct OutgoingSnapshots {
       metadata has \(chunk.snapshot.last) with \(chunk.snapshot.configuration).
       """,
       advice: advice)
-    let (total, most) = (original.data.count, max(1, size))
-    let end = min(total, start + most)
-    let story = "A snapshot of \(count(total, "byte")) is sent with chunk size \(size)"
+
+    let total = original.data.count
+    let end = min(total, start + max(1, size))
+    let context = "A snapshot of \(count(total, "byte")) is sent with chunk size \(size)"
+    let hasWrongBytes = !original.data[start...].starts(with: chunk.data)
+    let wrongLengthCheck: Check = chunk.data.isEmpty ? .progress(.installation) : .convention(.installation)
     try require(
-      chunk.data == Array(original.data[start..<end]),
-      !original.data[start...].starts(with: chunk.data)
-        ? .safety(.installation) : chunk.data.isEmpty ? .progress(.installation) : .convention(.installation),
+      chunk.data == Array(original.data[start..<end]), hasWrongBytes ? .safety(.installation) : wrongLengthCheck,
       """
-      \(story). Expected the \(count(end - start, "byte")) at offset \(start), but the chunk contains \
+      \(context). Expected the \(count(end - start, "byte")) at offset \(start), but the chunk contains \
       \(chunk.data.count == end - start ? "different bytes" : count(chunk.data.count, "byte")).
       """,
       advice: advice)
     try require(
       chunk.isLast == (end == total), chunk.isLast ? .safety(.installation) : .progress(.installation),
-      "\(story). Expected `isLast` to be \(end == total) for the chunk at offset \(start), but it is \(chunk.isLast).",
+      "\(context). Expected `isLast` to be \(end == total) for the chunk at offset \(start), but it is \(chunk.isLast).",
       advice: advice)
   }
 
+  /// Pairs of a snapshot size and a chunk size, in bytes. A chunk size below 1 counts as 1.
   private static let sizes = [
     (100, 30), (100, 50), (100, 100), (100, 1000), (100, 1), (0, 10), (1, 1), (5, 0), (5, -3),
   ]
@@ -75,6 +77,7 @@ struct OutgoingSnapshots {
         covered == [5, 6, 7, 8, 9], .convention(.chunkPacing),
         "A transfer started with request 5. Expected requests [5, 6, 7, 8, 9] to belong to it, but got \(covered)."
       )
+
       for (bytes, size) in noted(Self.sizes) {
         let original = snapshot(Array(data.prefix(bytes)))
         let transfer = OutgoingSnapshot(of: original, to: 2, next: 5)
@@ -103,13 +106,13 @@ struct OutgoingSnapshots {
   func retries() {
     lab.inspect {
       var transfer = transfer
-      let ages = (1...90).filter { _ in transfer.heartbeatPassed() }
+      let retransmissions = (1...90).filter { _ in transfer.heartbeatPassed() }
       let expected = [2, 4, 8, 16, 32, 48, 64, 80]
       try require(
-        ages == expected, ages.isEmpty ? .progress(.chunkPacing) : .convention(.chunkPacing),
+        retransmissions == expected, retransmissions.isEmpty ? .progress(.chunkPacing) : .convention(.chunkPacing),
         """
         The first chunk got no reply for 90 heartbeats. Expected retransmissions at heartbeats \(expected), but got \
-        them at \(ages).
+        them at \(retransmissions).
         """)
     }
   }
@@ -118,30 +121,43 @@ struct OutgoingSnapshots {
   func replies() {
     lab.inspect {
       var transfer = transfer
-      let replies: [(heartbeats: Int, bytes: Int, isNew: Bool, offset: Int, why: String)] = [
-        (0, 0, false, 0, "the first chunk is in flight"), (0, 30, true, 30, "the first chunk arrived"),
-        (0, 30, false, 30, "a duplicate reply"), (0, 60, true, 60, "the second chunk arrived"),
-        (1, 30, false, 60, "a stale reply"), (0, 0, false, 60, "a stale reply"),
+      // Each row has the heartbeats that pass before the reply, the bytes that it reports, whether it should trigger a
+      // chunk, and the expected offset afterward.
+      let replies: [(heartbeats: Int, bytes: Int, sendsChunk: Bool, offset: Int, reason: String)] = [
+        (0, 0, false, 0, "the first chunk is in flight"),
+        (0, 30, true, 30, "the first chunk arrived"),
+        (0, 30, false, 30, "a duplicate reply"),
+        (0, 60, true, 60, "the second chunk arrived"),
+        (1, 30, false, 60, "a stale reply"),
+        (0, 0, false, 60, "a stale reply"),
         (1, 0, true, 0, "the chunk is overdue, so the follower must have lost its data"),
-        (2, 0, false, 0, "a duplicate reply"), (0, 90, true, 90, "the follower has more than the leader knew"),
-        (0, 101, false, 90, "more than the snapshot's size"), (2, -1, false, 90, "a negative count"),
+        (2, 0, false, 0, "a duplicate reply"),
+        (0, 90, true, 90, "the follower has more than the leader knew"),
+        (0, 101, false, 90, "more than the snapshot's size"),
+        (2, -1, false, 90, "a negative count"),
         (0, 16, true, 16, "the chunk is overdue, so the follower must have started over"),
-        (0, 100, true, 100, "the follower has the last byte"), (0, 100, false, 100, "a duplicate reply"),
+        (0, 100, true, 100, "the follower has the last byte"),
+        (0, 100, false, 100, "a duplicate reply"),
       ]
-      var (age, start) = (0, 0)
-      for (heartbeats, bytes, isNew, offset, why) in noted(replies) {
+
+      var chunkAge = 0
+      var chunkOffset = 0
+      for (heartbeats, bytes, sendsChunk, offset, reason) in noted(replies) {
         for _ in 0..<heartbeats { _ = transfer.heartbeatPassed() }
-        age += heartbeats
+        chunkAge += heartbeats
         let isDue = transfer.acknowledged(bytes, by: 5)
         try require(
-          isDue == isNew && transfer.offset == offset,
-          isNew && transfer.offset == start ? .progress(.chunkPacing) : .convention(.chunkPacing),
+          isDue == sendsChunk && transfer.offset == offset,
+          sendsChunk && transfer.offset == chunkOffset ? .progress(.chunkPacing) : .convention(.chunkPacing),
           """
-          The follower reported \(count(bytes, "byte")) (\(why)), \(count(age, "heartbeat")) after the chunk at offset \
-          \(start) was sent. Expected `acknowledged` to return \(isNew) with offset \(offset), but it returned \
-          \(isDue) with offset \(transfer.offset).
+          The follower reported \(count(bytes, "byte")) (\(reason)), \(count(chunkAge, "heartbeat")) after the chunk \
+          at offset \(chunkOffset) was sent. Expected `acknowledged` to return \(sendsChunk) with offset \(offset), \
+          but it returned \(isDue) with offset \(transfer.offset).
           """)
-        if isNew { (age, start) = (0, offset) }
+        if sendsChunk {
+          chunkAge = 0
+          chunkOffset = offset
+        }
       }
     }
   }
@@ -152,60 +168,67 @@ struct OutgoingSnapshots {
   func patience() {
     lab.inspect {
       var transfer = transfer
-      func repetitions(in heartbeats: Int) -> [Int] { (1...heartbeats).filter { _ in transfer.heartbeatPassed() } }
-      _ = repetitions(in: 90)
+      /// Lets heartbeats pass, and returns the numbers of those at which the chunk is due for retransmission.
+      func passHeartbeats(_ heartbeats: Int) -> [Int] { (1...heartbeats).filter { _ in transfer.heartbeatPassed() } }
+
+      _ = passHeartbeats(90)
       advance(&transfer, to: 10, by: 5)
-      let slow = repetitions(in: 180)
+      let afterSlowReply = passHeartbeats(180)
       try require(
-        slow == [180], .convention(.chunkPacing),
+        afterSlowReply == [180], .convention(.chunkPacing),
         """
         A chunk was acknowledged after 90 heartbeats. Expected the next chunk to be retransmitted at heartbeats [180], \
-        but got \(slow).
+        but got \(afterSlowReply).
         """)
+
       advance(&transfer, to: 20, by: 5)
       advance(&transfer, to: 30, by: 5)
-      let quick = repetitions(in: 2)
+      let afterImmediateReply = passHeartbeats(2)
       try require(
-        quick == [2], .convention(.chunkPacing),
+        afterImmediateReply == [2], .convention(.chunkPacing),
         """
         A chunk was acknowledged immediately. Expected the next chunk to be retransmitted at heartbeats [2], but got \
-        \(quick).
+        \(afterImmediateReply).
         """)
+
       transfer.sent(6)
       advance(&transfer, to: 40, by: 6)
-      _ = repetitions(in: 60)
+      _ = passHeartbeats(60)
       transfer.sent(7)
-      _ = repetitions(in: 3)
+      _ = passHeartbeats(3)
       advance(&transfer, to: 50, by: 7)
-      let repeated = repetitions(in: 10)
+      let afterRetransmission = passHeartbeats(10)
       try require(
-        repeated == [6], .convention(.chunkPacing),
+        afterRetransmission == [6], .convention(.chunkPacing),
         """
         A chunk was retransmitted after 60 heartbeats, and that request was acknowledged 3 heartbeats later. Expected \
-        the next chunk to be retransmitted at heartbeats [6], but got \(repeated).
+        the next chunk to be retransmitted at heartbeats [6], but got \(afterRetransmission).
         """)
+
       for number in noted(8...40) {
-        _ = repetitions(in: 60)
+        _ = passHeartbeats(60)
         transfer.sent(RequestNumber(UInt64(number)))
       }
-      _ = repetitions(in: 3)
+      _ = passHeartbeats(3)
       advance(&transfer, to: 60, by: 40)
-      let last = repetitions(in: 10)
+      let afterManyRetransmissions = passHeartbeats(10)
       try require(
-        last == [6], .convention(.chunkPacing),
+        afterManyRetransmissions == [6], .convention(.chunkPacing),
         """
         A chunk was retransmitted 33 times, and the last request was acknowledged after 3 heartbeats. Expected the \
-        next chunk to be retransmitted at heartbeats [6], but got \(last).
+        next chunk to be retransmitted at heartbeats [6], but got \(afterManyRetransmissions).
         """)
+
       transfer.sent(41)
-      var latest: UInt64 = 41
+      var latestRequest: UInt64 = 41
+      // One hour, at 20 heartbeats per second.
       for _ in 1...72_000 where transfer.heartbeatPassed() {
-        latest += 1
-        transfer.sent(RequestNumber(latest))
+        latestRequest += 1
+        transfer.sent(RequestNumber(latestRequest))
       }
       advance(&transfer, to: 70, by: 41)
       try require(
-        !repetitions(in: 1200).isEmpty, .convention(.chunkPacing),
+        !passHeartbeats(1200).isEmpty, .convention(.chunkPacing),
         """
         A follower paused for an hour, and then acknowledged the first of many copies of a chunk. Expected the next \
         chunk to be retransmitted within a minute (1,200 heartbeats), but it was not.

@@ -14,18 +14,19 @@ struct SnapshotStores {
     stride(from: 0, to: 48, by: 16).map { chunk($0..<($0 + 16), of: snapshot(data)) }
   }
 
+  /// Requires the expected outcome. Acknowledging more than both that outcome and the `committed` index is unsafe.
   private func expect(
-    _ outcome: InstallSnapshot.Reply.Outcome, _ expected: InstallSnapshot.Reply.Outcome, _ story: String,
+    _ outcome: InstallSnapshot.Reply.Outcome, _ expected: InstallSnapshot.Reply.Outcome, _ context: String,
     committed: Index = .zero
   ) throws {
-    func installed(_ outcome: InstallSnapshot.Reply.Outcome) -> Index {
+    func installedIndex(of outcome: InstallSnapshot.Reply.Outcome) -> Index {
       if case .installed(let index) = outcome { index } else { .zero }
     }
     // Committed entries always match the leader's.
+    let acknowledgesTooMuch = installedIndex(of: outcome) > max(installedIndex(of: expected), committed)
     try require(
-      outcome == expected,
-      installed(outcome) > max(installed(expected), committed) ? .safety(.installation) : .convention(.installation),
-      "\(story). Expected the outcome \"\(expected)\", but got \"\(outcome)\".")
+      outcome == expected, acknowledgesTooMuch ? .safety(.installation) : .convention(.installation),
+      "\(context). Expected the outcome \"\(expected)\", but got \"\(outcome)\".")
   }
 
   // MARK: Local snapshots
@@ -41,19 +42,21 @@ struct SnapshotStores {
       for (index, expected) in noted(cases) {
         var log = Log(entries([1, 1, 1], after: 2), after: base, commitIndex: 4)
         var store = SnapshotStore(snapshot([9], through: base))
-        let before = (log, store)
-        let answer = store.compact(&log, through: index, data, configuration: metadata().configuration)
+        let originalLog = log
+        let originalStore = store
+
+        let result = store.compact(&log, through: index, data, configuration: metadata().configuration)
         try require(
-          answer == expected, .convention(.compaction),
+          result == expected, .convention(.compaction),
           """
           A log has base 1.2, ends at 1.5, and is committed through index 4. Expected compaction through index \
-          \(index) to return "\(expected)", but got "\(answer)".
+          \(index) to return "\(expected)", but got "\(result)".
           """)
         try require(
-          log == before.0 && store == before.1, .convention(.compaction),
+          log == originalLog && store == originalStore, .convention(.compaction),
           """
           Expected the refused snapshot through index \(index) to change nothing, but the \
-          \(log == before.0 ? "snapshot store" : "log") changed.
+          \(log == originalLog ? "snapshot store" : "log") changed.
           """)
       }
     }
@@ -65,29 +68,32 @@ struct SnapshotStores {
       var log = Log(entries([1, 1, 2, 2]), commitIndex: 4)
       var store = SnapshotStore(nil)
       let configuration = Configuration(voters: [2, 3, 4])
-      let answer = store.compact(&log, through: 3, data, configuration: configuration)
+
+      let result = store.compact(&log, through: 3, data, configuration: configuration)
       let expected = Snapshot(SnapshotMetadata(last: at(2, 3), configuration: configuration), data: data)
-      let story = "A committed log with terms [1, 1, 2, 2] was compacted through index 3"
+      let context = "A committed log with terms [1, 1, 2, 2] was compacted through index 3"
       try require(
-        answer == .done(through: at(2, 3)), .convention(.compaction),
-        "\(story). Expected \"\(Compaction.done(through: at(2, 3)))\", but got \"\(answer)\".")
+        result == .done(through: at(2, 3)), .convention(.compaction),
+        "\(context). Expected \"\(Compaction.done(through: at(2, 3)))\", but got \"\(result)\".")
       try require(
         log.base == at(2, 3), .convention(.compaction),
-        "\(story). Expected base 2.3, but got \(log.base).")
+        "\(context). Expected base 2.3, but got \(log.base).")
+      let hasNoVoters = store.latest?.metadata.configuration.voters.isEmpty ?? true
       try require(
-        store.latest == expected,
-        store.latest?.metadata.configuration.voters.isEmpty ?? true ? .progress(.compaction) : .safety(.compaction),
+        store.latest == expected, hasNoVoters ? .progress(.compaction) : .safety(.compaction),
         """
-        \(story). Expected the store to keep the 48-byte snapshot with position 2.3 and configuration \
+        \(context). Expected the store to keep the 48-byte snapshot with position 2.3 and configuration \
         \(configuration), but it has \(summary(for: store.latest, comparedWith: expected)).
         """)
+
       _ = store.compact(&log, through: 4, [7], configuration: configuration)
-      let next = Snapshot(SnapshotMetadata(last: at(2, 4), configuration: configuration), data: [7])
+      let secondSnapshot = Snapshot(SnapshotMetadata(last: at(2, 4), configuration: configuration), data: [7])
       try require(
-        store.latest == next, store.latest?.last == next.last ? .safety(.compaction) : .progress(.compaction),
+        store.latest == secondSnapshot,
+        store.latest?.last == secondSnapshot.last ? .safety(.compaction) : .progress(.compaction),
         """
-        \(story), and then through index 4. Expected the store to keep the second snapshot, but it has \
-        \(summary(for: store.latest, comparedWith: next)).
+        \(context), and then through index 4. Expected the store to keep the second snapshot, but it has \
+        \(summary(for: store.latest, comparedWith: secondSnapshot)).
         """)
     }
   }
@@ -97,11 +103,11 @@ struct SnapshotStores {
   /// Delivers all the chunks to a server whose log is empty.
   private func install(in store: inout SnapshotStore, _ log: inout Log, into effects: inout Effects) {
     for chunk in noted(chunks) { _ = store.receive(chunk, &log, into: &effects) }
-    let story = "A server with an empty log received all chunks of a snapshot through 1.5"
-    checkSetup(log.base == at(1, 5), "\(story). Expected base 1.5 after `receive`, but got \(log.base).")
+    let context = "A server with an empty log received all chunks of a snapshot through 1.5"
+    checkSetup(log.base == at(1, 5), "\(context). Expected base 1.5 after `receive`, but got \(log.base).")
     checkSetup(
       store.latest == snapshot(data),
-      "\(story). Expected `receive` to keep it, but the store has "
+      "\(context). Expected `receive` to keep it, but the store has "
         + "\(summary(for: store.latest, comparedWith: snapshot(data)))."
     )
   }
@@ -113,6 +119,7 @@ struct SnapshotStores {
         var log = Log(entries(terms), commitIndex: committed)
         var store = SnapshotStore(nil)
         var effects = Effects()
+
         for (chunk, bytes) in noted(zip(chunks.dropLast(), [16, 32])) {
           try expect(
             store.receive(chunk, &log, into: &effects), .received(last: at(1, 5), bytes: bytes),
@@ -124,26 +131,27 @@ struct SnapshotStores {
           Expected an incomplete snapshot to change nothing, but got \(store.latest == nil ? "no" : "a") stored \
           snapshot, \(count(effects.list.count, "effect")), and a log with base \(log.base).
           """)
-        let story = "A server with log terms \(terms) received a complete snapshot through 1.5"
-        try expect(store.receive(chunks[2], &log, into: &effects), .installed(through: 5), story)
+
+        let context = "A server with log terms \(terms) received a complete snapshot through 1.5"
+        try expect(store.receive(chunks[2], &log, into: &effects), .installed(through: 5), context)
         try require(
           log == Log(after: at(1, 5)),
           log.last == at(1, 5) && log.commitIndex <= 5 ? .convention(.installation) : .safety(.installation),
           """
-          \(story). Expected an empty log with base 1.5 and commit index 5, but got terms \(log.entries.map(\.term)), \
-          base \(log.base) and commit index \(log.commitIndex).
+          \(context). Expected an empty log with base 1.5 and commit index 5, but got terms \
+          \(log.entries.map(\.term)), base \(log.base) and commit index \(log.commitIndex).
           """)
         try require(
           store.latest == snapshot(data), store.latest == nil ? .progress(.installation) : .safety(.installation),
           """
-          \(story). Expected the store to keep it, but the store has \
+          \(context). Expected the store to keep it, but the store has \
           \(summary(for: store.latest, comparedWith: snapshot(data))).
           """)
         try require(
           effects.list == [.restore(snapshot(data))],
           effects.list.contains(.restore(snapshot(data))) ? .convention(.installation) : .safety(.installation),
           """
-          \(story). Expected exactly one effect, which restores the snapshot, but got \
+          \(context). Expected exactly one effect, which restores the snapshot, but got \
           \(effects.list.count == 1 ? "a different effect" : count(effects.list.count, "effect")).
           """)
       }
@@ -155,37 +163,43 @@ struct SnapshotStores {
   func keeps() {
     lab.inspect {
       for committed in noted([0, 3, 5, 6]) {
-        let story =
+        let context =
           "A server with seven entries from term 1 and commit index \(committed) received a snapshot through 1.5"
-        let all = entries([1, 1, 1, 1, 1, 1, 1])
-        var log = Log(all, commitIndex: Index(UInt64(committed)))
+        let allEntries = entries([1, 1, 1, 1, 1, 1, 1])
+        var log = Log(allEntries, commitIndex: Index(UInt64(committed)))
         var store = SnapshotStore(nil)
         var effects = Effects()
         for chunk in noted(chunks) {
           let outcome = store.receive(chunk, &log, into: &effects)
-          try expect(outcome, .installed(through: 5), story, committed: Index(UInt64(committed)))
+          try expect(outcome, .installed(through: 5), context, committed: Index(UInt64(committed)))
         }
-        let applied: [Effect] = committed < 5 ? (committed..<5).map { .apply(all[$0], at: Index(UInt64($0 + 1))) } : []
+
+        let newlyCommitted = min(committed, 5)..<5
+        let expectedEffects: [Effect] = newlyCommitted.map { .apply(allEntries[$0], at: Index(UInt64($0 + 1))) }
         try require(
-          log.entries == all && log.base == .origin,
+          log.entries == allEntries && log.base == .origin,
           log.last == at(1, 7) ? .convention(.installation) : .safety(.installation),
-          "\(story). Expected it to keep all seven entries, but it has \(log.entries.count) after base \(log.base).")
+          "\(context). Expected it to keep all seven entries, but it has \(log.entries.count) after base \(log.base).")
         try require(
           log.commitIndex.intValue == max(5, committed),
           log.commitIndex.intValue > max(5, committed) ? .safety(.replication) : .convention(.replication),
-          "\(story). Expected commit index \(max(5, committed)), but got \(log.commitIndex).")
+          "\(context). Expected commit index \(max(5, committed)), but got \(log.commitIndex).")
         try require(
-          effects.list == applied, effects.list.isEmpty ? .progress(.replication) : .convention(.replication),
+          effects.list == expectedEffects, effects.list.isEmpty ? .progress(.replication) : .convention(.replication),
           """
-          \(story). Expected it to apply \(count(applied.count, "entry", "entries")) and do nothing else, but got \
-          \(count(effects.list.count, effects.list.count == applied.count ? "different effect" : "effect")).
+          \(context). Expected it to apply \(count(expectedEffects.count, "entry", "entries")) and do nothing else, \
+          but got \
+          \(count(effects.list.count, effects.list.count == expectedEffects.count ? "different effect" : "effect")).
           """)
       }
+
       // A delayed AppendEntries can fill the log in the middle of a transfer.
       for received in noted(1..<chunks.count) {
-        var (store, effects) = (SnapshotStore(nil), Effects())
-        var (empty, log) = (Log(), Log(entries([1, 1, 1, 1, 1, 1, 1])))
-        for chunk in chunks.prefix(received) { _ = store.receive(chunk, &empty, into: &effects) }
+        var store = SnapshotStore(nil)
+        var effects = Effects()
+        var emptyLog = Log()
+        var log = Log(entries([1, 1, 1, 1, 1, 1, 1]))
+        for chunk in chunks.prefix(received) { _ = store.receive(chunk, &emptyLog, into: &effects) }
         for chunk in chunks.dropFirst(received) { _ = store.receive(chunk, &log, into: &effects) }
         try require(
           log.last == at(1, 7), .safety(.installation),
@@ -204,6 +218,7 @@ struct SnapshotStores {
       var effects = Effects()
       var log = Log()
       for chunk in noted(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
+
       store.dropObsoleteChunks(in: 3, Log(entries([1, 1, 1, 1, 1]), commitIndex: 5))
       try require(
         store == SnapshotStore(nil), .convention(.installation),
@@ -212,6 +227,7 @@ struct SnapshotStores {
         to drop those bytes, but it kept them.
         """,
         advice: "Drop a partial snapshot as soon as it can no longer be completed or is no longer needed.")
+
       install(in: &store, &log, into: &effects)
       store.dropObsoleteChunks(in: 3, log)
       try require(
@@ -227,9 +243,11 @@ struct SnapshotStores {
   func lateChunk() {
     lab.inspect {
       var store = SnapshotStore(nil)
-      var (log, effects) = (Log(), Effects())
+      var log = Log()
+      var effects = Effects()
       install(in: &store, &log, into: &effects)
       store.dropObsoleteChunks(in: 3, log)
+
       let newer = snapshot(data, through: at(1, 9))
       _ = store.receive(chunk(0..<16, of: newer), &log, into: &effects)
       try expect(
@@ -249,12 +267,15 @@ struct SnapshotStores {
   func leaderIsGone() {
     lab.inspect {
       var store = SnapshotStore(nil)
-      var (log, effects) = (Log(), Effects())
+      var log = Log()
+      var effects = Effects()
       for chunk in noted(chunks.dropLast()) { _ = store.receive(chunk, &log, into: &effects) }
+
       store.dropObsoleteChunks(in: 3, log)
       try expect(
         store.receive(chunks[1], &log, into: &effects), .received(last: at(1, 5), bytes: 32),
         "The second 16-byte chunk arrived twice within term 3")
+
       store.dropObsoleteChunks(in: 4, log)
       try require(
         store == SnapshotStore(nil), .convention(.installation),
