@@ -19,6 +19,7 @@ struct Changes {
     }
   }
 
+  /// `method` is 1 for joint consensus, and 2 for the single-server method.
   @Test(
     "Servers are added and removed one at a time, with or without joint consensus", .graded("§6, thesis §4.1"),
     arguments: [1, 2])
@@ -28,6 +29,7 @@ struct Changes {
     addAndRemove(startingWith: [1], seeds: 3, settings)
   }
 
+  /// Grows the cluster to five servers and then shrinks it to S4, one server at a time.
   private func addAndRemove(startingWith initial: ServerSet, seeds: Int, _ settings: Settings) {
     lab.excusingSoleVoter.examine(
       servers: 5, voters: initial, seeds: seeds, settings: settings, covering: .committedConfiguration
@@ -76,10 +78,12 @@ struct Changes {
       let leader = try cluster.awaitReadiness()
       let victim = ServerID(leader.number % 3 + 1)
       try cluster.crash(victim)
+
       let target = ServerSet([1, 2, 3, 4]).subtracting([victim])
       try cluster.make(.replace(with: target), of: target)
       try cluster.run(for: .milliseconds(300))
       try cluster.expectCluster(target)
+
       try cluster.start(victim)
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster(target)
@@ -112,24 +116,26 @@ struct Changes {
       let leader = try cluster.awaitReadiness()
       try cluster.begin(.replace(with: [3, 4, 5]), at: leader)
       _ = try cluster.run(until: { $0.configuration(leader) == voters([3, 4, 5]) }, within: .seconds(5))
+      let outcomes = cluster.simulation.world.outcomes
       try require(
-        cluster.simulation.world.outcomes.isEmpty,
-        cluster.simulation.world.outcomes.contains(.done(voters([3, 4, 5])))
-          ? .safety(.changesComplete) : .convention(.changesComplete),
+        outcomes.isEmpty,
+        outcomes.contains(.done(voters([3, 4, 5]))) ? .safety(.changesComplete) : .convention(.changesComplete),
         """
         Expected \(leader) to announce no outcome before C_new is committed, but it announced \
-        \(cluster.simulation.world.outcomes) while the committed configuration was \(cluster.committedConfiguration).
+        \(outcomes) while the committed configuration was \(cluster.committedConfiguration).
         """)
+
       _ = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(5))
-      let seen = cluster.committedChanges
+      let committedChanges = cluster.committedChanges
       let expected = [joint([1, 2, 3], [3, 4, 5]), voters([3, 4, 5])]
       try require(
-        seen == expected, .convention(.succession),
+        committedChanges == expected, .convention(.succession),
         """
         Expected the change from {S1, S2, S3} to {S3, S4, S5} to commit the configurations \(expected), but got \
-        \(seen).
+        \(committedChanges).
         """)
       try cluster.expectOutcome(.done(voters([3, 4, 5])))
+
       let snapshots = cluster.coverage[.snapshot]
       try cluster.conventions.require(
         snapshots == 0, .convention(.compaction),
@@ -144,13 +150,14 @@ struct Changes {
       let leader = try cluster.awaitReadiness()
       try cluster.begin(.add(4), at: leader)
       _ = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(5))
-      let count = cluster.committedChanges.count
+      let changeCount = cluster.committedChanges.count
       try require(
-        count == 1, .convention(.succession),
+        changeCount == 1, .convention(.succession),
         """
         Expected adding one server with the single-server method to commit 1 new configuration, but it committed \
-        \(count).
+        \(changeCount).
         """)
+
       try cluster.run(for: .seconds(1))
       let answer = try cluster.change(.replace(with: [1, 2]), at: try cluster.awaitReadiness())
       try require(

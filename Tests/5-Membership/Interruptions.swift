@@ -9,35 +9,39 @@ import Vocabulary
 /// Tests membership changes that are interrupted by crashes and leader changes (§6).
 @Suite("Interruptions")
 struct Interruptions {
+  /// `story` is the number of the change: 1 replaces two servers, 2 adds two, and 3 removes three.
   @Test(
     "The cluster recovers from a leader crash at any point in a change", .graded("§6"),
     arguments: [1, 2, 3])
   func everywhere(story: Int) {
-    let (from, to): (ServerSet, ServerSet) = [
+    let changes: [(old: ServerSet, new: ServerSet)] = [
       ([1, 2, 3], [3, 4, 5]), ([1, 2, 3], [1, 2, 3, 4, 5]), ([1, 2, 3, 4, 5], [4, 5]),
-    ][story - 1]
-    lab.examine(servers: 5, voters: from, link: inOrder, covering: .crash, .committedConfiguration) { cluster in
+    ]
+    let (oldVoters, newVoters) = changes[story - 1]
+    lab.examine(servers: 5, voters: oldVoters, link: inOrder, covering: .crash, .committedConfiguration) { cluster in
       let leader = try cluster.awaitReadiness()
       for effects in 0..<60 {
         var copy = cluster
-        try copy.begin(.replace(with: to), at: leader)
+        try copy.begin(.replace(with: newVoters), at: leader)
         copy.world { $0.crash(leader, afterEffects: effects) }
         try copy.run(for: .milliseconds(250))
         try copy.crash(leader)
         try copy.run(for: .seconds(1))
+
         try copy.start(leader)
         try copy.run(for: .seconds(1))
         try copy.awaitEndOfChange()
-        let found = copy.committedConfiguration
+        let configuration = copy.committedConfiguration
         try require(
-          found == voters(from) || found == voters(to), .progress(.changesComplete),
+          configuration == voters(oldVoters) || configuration == voters(newVoters), .progress(.changesComplete),
           """
-          The leader crashed after \(count(effects, "effect")). Expected the voters to be \(from) or \(to) after it \
-          restarted, but they are \(found).
+          The leader crashed after \(count(effects, "effect")). Expected the voters to be \(oldVoters) or \
+          \(newVoters) after it restarted, but they are \(configuration).
           """)
-        if found == voters(from) { try copy.make(.replace(with: to), of: to) }
+
+        if configuration == voters(oldVoters) { try copy.make(.replace(with: newVoters), of: newVoters) }
         try copy.run(for: .milliseconds(500))
-        try copy.expectCluster(to)
+        try copy.expectCluster(newVoters)
         cluster.simulation.world.coverage = copy.coverage
       }
     }
@@ -57,12 +61,13 @@ struct Interruptions {
         _ = try cluster.run(until: { $0.leader != leader }, within: .seconds(2))
         cluster.reconnect()
       }
+
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster([3, 4, 5])
-      let count = cluster.committedChanges.count
+      let changeCount = cluster.committedChanges.count
       try require(
-        count == 2, .convention(.succession),
-        "Expected 2 new configurations (C_old,new and C_new), but found \(count).")
+        changeCount == 2, .convention(.succession),
+        "Expected 2 new configurations (C_old,new and C_new), but found \(changeCount).")
     }
   }
 
@@ -73,26 +78,32 @@ struct Interruptions {
   @Test("A leader refuses new changes until an inherited change is complete", .graded("§6"))
   func foundAndRequested() {
     lab.examine(servers: 3, absent: [1], link: inOrder) { cluster in
-      func expect(_ expected: ChangeAnswer, _ story: String) throws {
+      func requestAddingS1(expecting expected: ChangeAnswer, _ context: String) throws {
         let answer = try cluster.change(.add(1), at: 2)
         try require(
           answer == expected, .convention(.oneChange),
           """
-          S2 inherited C_old,new from an earlier leader\(story). It was then asked to add S1. Expected the answer \
+          S2 inherited C_old,new from an earlier leader\(context). It was then asked to add S1. Expected the answer \
           "\(expected)", but got "\(answer?.description ?? "nothing")".
           """)
       }
-      let both = joint([1, 2, 3], [2, 3])
-      let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .configuration(both))]
+
+      let jointConfiguration = joint([1, 2, 3], [2, 3])
+      let log = [
+        Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .configuration(jointConfiguration)),
+      ]
       for id: ServerID in [2, 3] { try cluster.send(log, committed: 2, to: id) }
       try cluster.run(for: .milliseconds(150))
       cluster.dropAll()
+
       try cluster.startTerm(of: 2, with: [3])
-      try expect(.refused(.tooEarly), " and has not committed an entry from its own term")
+      try requestAddingS1(expecting: .refused(.tooEarly), " and has not committed an entry from its own term")
+
       try cluster.replicate(from: 2, to: [3], expecting: "S2 to append C_new") { !$0.configuration(2).isJoint }
-      try expect(.refused(.anotherChange), " and has appended C_new, but not committed it")
+      try requestAddingS1(expecting: .refused(.anotherChange), " and has appended C_new, but not committed it")
+
       try cluster.finishChange(to: [2, 3], at: 2, with: [3])
-      try expect(.accepted, " and has committed C_new")
+      try requestAddingS1(expecting: .accepted, " and has committed C_new")
     }
   }
 
@@ -105,12 +116,13 @@ struct Interruptions {
       try cluster.startTerm(of: 3, with: [1])
       try cluster.run(for: .milliseconds(100))
       try cluster.begin(.replace(with: [3, 4, 5]), at: 3)
-      let both = joint([1, 2, 3], [3, 4, 5])
-      _ = try cluster.run(until: { $0.committedConfiguration == both }, within: .seconds(2))
+      let jointConfiguration = joint([1, 2, 3], [3, 4, 5])
+      _ = try cluster.run(until: { $0.committedConfiguration == jointConfiguration }, within: .seconds(2))
+
       for id: ServerID in [1, 2] { try cluster.crash(id) }
-      let isMade = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(2))
+      let isCommitted = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(2))
       try require(
-        isMade, .progress(.changesComplete),
+        isCommitted, .progress(.changesComplete),
         """
         S1 and S2 crashed while they were being removed. Expected C_old,new to be committed before the crash and C_new \
         to be committed without them, but the committed configuration is \(cluster.committedConfiguration).

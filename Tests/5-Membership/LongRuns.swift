@@ -9,6 +9,7 @@ import Vocabulary
 struct LongRuns {
   @Test("The cluster survives random changes, commands and snapshots under random faults", .graded("§6"))
   func changes() {
+    // Seeds 32 and 48 expose rare safety bugs, so they run in addition to the 60 regular ones.
     durableLab.excusingSoleVoter.alwaysRunning(seeds: 32, 48).examineMix(servers: 5, seeds: 60) { cluster in
       try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
       try cluster.settle()
@@ -19,9 +20,12 @@ struct LongRuns {
 
   @Test("The cluster survives repeated leader changes during membership changes", .graded("§6"), arguments: [5])
   func churn(servers: Int) {
+    // Replication and compaction must still make progress in this lesson's server.
     scenarios.steadyLoad()
     scenarios.compactionWithLostReplies()
     scenarios.lateConflictAfterCompaction()
+
+    // Each leader is asked to change to a random set of voters, and is isolated at a random point in that change.
     durableLab.excusingSoleVoter.examine(
       servers: servers, voters: [1, 2, 3], seeds: 10, settings: compacting, covering: .committedConfiguration,
       .partition

@@ -9,20 +9,20 @@ import Vocabulary
 @Suite("New servers")
 struct NewServers {
   /// Runs a scenario in which S1 is the leader of {S1, S2, S3} and has committed its first entry with S2.
-  private func lead(
+  private func examineWithLeader(
     servers: Int = 4, absent: ServerSet = [], settings: Settings = Settings(),
-    _ story: @escaping (inout Cluster) throws -> Void
+    _ scenario: @escaping (inout Cluster) throws -> Void
   ) {
     lab.examine(servers: servers, voters: [1, 2, 3], absent: absent, settings: settings, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.commitLog(of: 1, with: [2])
-      try story(&cluster)
+      try scenario(&cluster)
     }
   }
 
   @Test("New servers receive the log before they become voters", .graded("§6; thesis §4.2.1"))
   func begins() {
-    lead { cluster in
+    examineWithLeader { cluster in
       try cluster.begin(.add(4), at: 1)
       try cluster.expect(
         1, inForce: voters([1, 2, 3]), "S1 was asked to add S4, whose log is still empty",
@@ -40,14 +40,15 @@ struct NewServers {
     "The leader appends C_old,new once a new server catches up, and aborts if the server is too slow",
     .graded("§6, Figure 11"))
   func caughtUp() {
-    lead { cluster in
+    examineWithLeader { cluster in
       try cluster.begin(.add(4), at: 1)
       try cluster.replicate(from: 1, to: [4], expecting: "S1 to append C_old,new") { $0.configuration(1).isJoint }
       try cluster.expect(
         1, inForce: joint([1, 2, 3], [1, 2, 3, 4]), "S4 has every entry that S1 had when the change started")
     }
-    // S4 always lags 190 ms behind S1.
-    lead(settings: Settings(membership: MembershipSettings(rounds: 2))) { cluster in
+
+    // S4 always lags 190 ms behind S1, so both catch-up rounds are too slow.
+    examineWithLeader(settings: Settings(membership: MembershipSettings(rounds: 2))) { cluster in
       try cluster.begin(.add(4), at: 1)
       guard try cluster.catchesUp(at: 1) else { return }
       for round in 1...2 {
@@ -75,10 +76,11 @@ struct NewServers {
 
   @Test("A new server must also catch up on uncommitted entries", .graded("Thesis §4.2.1"))
   func uncommitted() {
-    lead(settings: oneEntry) { cluster in
+    examineWithLeader(settings: oneEntry) { cluster in
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
       try cluster.begin(.add(4), at: 1)
       guard try cluster.catchesUp(at: 1) else { return }
+
       try cluster.replicate(from: 1, to: [4], expecting: "S1 to append C_old,new") { $0.configuration(1).isJoint }
       try require(
         cluster.log(4).count >= 4, .convention(.changesComplete),
@@ -91,11 +93,13 @@ struct NewServers {
     }
   }
 
+  /// `method` is 1 for joint consensus, and 2 for the single-server method.
   @Test("A server that is down or does not exist is not added", .graded("Thesis §4.2.1"), arguments: [1, 2])
   func absent(method: Int) {
     lab.examine(
       servers: 5, voters: [1, 2, 3], absent: [4], settings: method == 1 ? Settings() : oneAtATime
     ) { cluster in
+      // S4 is down, and S9 does not exist.
       for id: ServerID in [4, 9] {
         let leader = try cluster.awaitReadiness()
         try cluster.begin(.add(id), at: leader)
@@ -105,11 +109,13 @@ struct NewServers {
         try cluster.expectOutcome(.notCaughtUp([id]))
         try cluster.expectCluster([1, 2, 3])
       }
+
       if method == 1 {
         try cluster.begin(.replace(with: [1, 2, 3, 4, 5]), at: try cluster.awaitReadiness())
         try cluster.run(for: .seconds(3))
         try cluster.expectOutcome(.notCaughtUp([4]))
       }
+
       try cluster.start(4)
       try cluster.make(.add(4), of: [1, 2, 3, 4])
     }
@@ -120,10 +126,11 @@ struct NewServers {
     "A change is aborted if a new server replies but makes no progress", .graded("Thesis §4.2.1"),
     arguments: [0, 1] as [Index])
   func stuck(held: Index) {
-    lead(settings: oneEntry) { cluster in
+    examineWithLeader(settings: oneEntry) { cluster in
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
       try cluster.begin(.add(4), at: 1)
       guard try cluster.catchesUp(at: 1) else { return }
+
       for heartbeat in 1...60 where cluster.simulation.world.outcomes.isEmpty {
         try cluster.fire(.heartbeat, of: 1)
         try cluster.replicate(from: 1, to: [2])
@@ -142,6 +149,7 @@ struct NewServers {
           Expected S1 to abort the change, because `timeoutHeartbeats` is 20 heartbeats, but it did not.
           """)
       }
+
       try cluster.expectOutcome(.notCaughtUp([4]))
     }
   }
@@ -159,20 +167,22 @@ struct NewServers {
         if number % 20 == 0 { try cluster.run(for: .milliseconds(50)) }
       }
       try cluster.run(for: .seconds(1))
+
       let victim = ServerID(leader.number % 3 + 1)
       cluster.world { $0.network[leader, 4].latency = .milliseconds(20) ... .milliseconds(20) }
       try cluster.begin(.add(4), at: leader)
-      guard try cluster.catchesUp(at: leader) else {
-        return
-      }
+      guard try cluster.catchesUp(at: leader) else { return }
+
       try cluster.crash(victim)
       let others = ServerSet([1, 2, 3]).subtracting([victim])
       for number in 1...20 {
         try cluster.commit(command("meanwhile \(number)"), by: others, within: .milliseconds(200))
       }
-      let isMade = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(30))
+
+      let isCommitted = try cluster.run(
+        until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(30))
       try require(
-        isMade, .convention(.changesComplete),
+        isCommitted, .convention(.changesComplete),
         "Expected S4 to catch up on 2,000 entries and be added within 30 seconds, but it was not.")
       try cluster.conventions.require(
         cluster.log(4).count > 2000, .convention(.changesComplete),
@@ -188,20 +198,21 @@ struct NewServers {
       cluster.world { $0.cut(from: [5], to: $0.servers) }
       try cluster.begin(.replace(with: [1, 2, 3, 4, 5]), at: leader)
       try cluster.run(for: .milliseconds(300))
-      guard try cluster.catchesUp(at: leader)
-      else { return }
+      guard try cluster.catchesUp(at: leader) else { return }
+
       let others = ServerSet([1, 2, 3]).subtracting([leader])
       cluster.partition([leader, 4, 5], from: others)
-      let before = cluster.commitIndex(leader)
+      let initialCommitIndex = cluster.commitIndex(leader)
       try cluster.propose(command("alone"), to: leader)
       try cluster.run(for: .milliseconds(400))
       try require(
-        cluster.commitIndex(leader) == before, .safety(.leaderCompleteness),
+        cluster.commitIndex(leader) == initialCommitIndex, .safety(.leaderCompleteness),
         """
         \(leader) is partitioned from \(others), and S4 and S5 are not voters yet. Expected its commit index to stay \
-        at \(before), but it advanced to \(cluster.commitIndex(leader)).
+        at \(initialCommitIndex), but it advanced to \(cluster.commitIndex(leader)).
         """,
         advice: "Do not count a server that is still catching up toward the quorum.")
+
       try cluster.crash(leader)
       cluster.world { $0.heal() }
       try cluster.expectNoLeader(among: [4, 5], for: .seconds(2))
@@ -213,18 +224,20 @@ struct NewServers {
 
   @Test("Replication restarts from scratch for a server that is removed and added again", .graded("Thesis §4.2.1"))
   func addedAgain() {
-    let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
-    lab.examine(servers: 3, settings: onRequest, link: inOrder, covering: .committedConfiguration) { cluster in
+    let manualCompaction = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
+    lab.examine(servers: 3, settings: manualCompaction, link: inOrder, covering: .committedConfiguration) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...4 { try cluster.accept(command(number), by: 1) }
       try cluster.commitLog(of: 1, with: [2])
       try cluster.compact(1)
+
       // S3 lacks these entries, so S1 sends it a snapshot. Only the first chunk arrives.
       cluster.dropAll()
       try cluster.beginTransfer(from: 1, to: 3)
       try cluster.deliver(.installSnapshot, from: 1, to: 3)
       try cluster.deliver(.installSnapshotReply, from: 3, to: 1)
       cluster.dropAll()
+
       try cluster.begin(.remove(3), at: 1)
       try cluster.finishChange(to: [1, 2], at: 1, with: [2])
       try cluster.fire(.heartbeat, of: 1)
@@ -234,6 +247,7 @@ struct NewServers {
         try cluster.fire(.heartbeat, of: 1)
         try cluster.replicate(from: 1, to: [2])
       }
+
       for envelope in cluster.inFlight(.installSnapshot) {
         guard case .installSnapshot(let chunk) = envelope.message else { continue }
         try require(
@@ -272,12 +286,14 @@ struct NewServers {
       cluster.world { $0.setSnapshotSize(800, of: leader) }
       for number in 1...3 { try cluster.commit(command(number), by: [1, 2, 3]) }
       try cluster.compact(leader)
+
       // The 50 chunks take two seconds, while `timeoutHeartbeats` corresponds to a quarter of a second.
       cluster.world { $0.network[leader, 4].latency = .milliseconds(38) ... .milliseconds(38) }
       try cluster.begin(.add(4), at: leader)
-      let isMade = try cluster.run(until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(10))
+      let isCommitted = try cluster.run(
+        until: { $0.committedConfiguration == voters([1, 2, 3, 4]) }, within: .seconds(10))
       try require(
-        isMade, .progress(.changesComplete),
+        isCommitted, .progress(.changesComplete),
         """
         S4 needs a snapshot of 50 chunks, which takes longer than `timeoutHeartbeats` to send. Expected S4 to be \
         added, but it was not. The last announced outcome is \
@@ -290,9 +306,9 @@ struct NewServers {
 
   @Test("A new server that needs a snapshot is added under continuous load", .graded("Thesis §4.2.1, §7"))
   func underLoad() {
-    let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
+    let manualCompaction = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
     let link = Link(latency: .milliseconds(5) ... .milliseconds(5))
-    lab.examine(servers: 4, voters: [1, 2, 3], settings: onRequest, link: link, covering: .installedSnapshot) {
+    lab.examine(servers: 4, voters: [1, 2, 3], settings: manualCompaction, link: link, covering: .installedSnapshot) {
       cluster in
       let leader = try cluster.awaitReadiness()
       cluster.world { $0.setSnapshotSize(16 * 64, of: leader) }

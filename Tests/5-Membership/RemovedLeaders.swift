@@ -13,19 +13,22 @@ struct RemovedLeaders {
     "A leader that removes itself remains the leader until its removal is committed", .graded("§6, thesis §4.2.2"),
     arguments: [2, 3, 4, 5])
   func itself(servers: Int) {
-    for method in [Settings(), oneAtATime] {
-      lab.excusingSoleVoter.examine(servers: servers, seeds: 3, settings: method, covering: .committedConfiguration) {
+    // Joint consensus is the default, and `oneAtATime` selects the single-server method.
+    for settings in [Settings(), oneAtATime] {
+      lab.excusingSoleVoter.examine(servers: servers, seeds: 3, settings: settings, covering: .committedConfiguration) {
         cluster in
         let leader = try cluster.awaitReadiness()
         let target = cluster.servers.subtracting([leader])
+
         try cluster.begin(.remove(leader), at: leader)
-        let isMade = try cluster.run(until: { $0.committedConfiguration == voters(target) }, within: .seconds(2))
+        let isCommitted = try cluster.run(until: { $0.committedConfiguration == voters(target) }, within: .seconds(2))
         try require(
-          isMade, .progress(.changesComplete),
+          isCommitted, .progress(.changesComplete),
           """
           \(leader) was asked to remove itself. Expected \(target) to be committed within 2 seconds, but the committed \
           configuration is \(cluster.committedConfiguration).
           """)
+
         try cluster.run(for: .seconds(1))
         try cluster.expectCluster(target)
         try require(
@@ -41,10 +44,11 @@ struct RemovedLeaders {
     "A removed leader announces the outcome and steps down without changing its term",
     .graded("§6, Figure 11"))
   func stepsDown() {
-    for method in [Settings(), oneAtATime] {
-      lab.enforcing(.removedLeader).examine(servers: 3, settings: method, link: inOrder) { cluster in
+    for settings in [Settings(), oneAtATime] {
+      lab.enforcing(.removedLeader).examine(servers: 3, settings: settings, link: inOrder) { cluster in
         try cluster.startTerm(of: 1, with: [2])
         try cluster.commitLog(of: 1, with: [2, 3])
+
         try cluster.begin(.remove(1), at: 1)
         try cluster.finishChange(to: [2, 3], at: 1, with: [2, 3])
         try require(
@@ -54,6 +58,7 @@ struct RemovedLeaders {
           in term 1 with no known leader, but it is \(cluster.role(1)?.description ?? "down") in term \
           \(cluster.term(1)). The committed configuration is \(cluster.committedConfiguration).
           """)
+
         try cluster.expectOutcome(.done(voters([2, 3])))
         try cluster.run(for: .seconds(1))
         try cluster.expectCluster([2, 3])
@@ -64,26 +69,30 @@ struct RemovedLeaders {
   @Test("A leader that is not in C_new does not count itself toward the quorum", .graded("§6, thesis §4.2.2"))
   func counting() { scenarios.removedLeaderQuorum() }
 
+  /// `effects` is the number of effects that the leader performs before it crashes.
   @Test(
     "A two-server cluster recovers if the leader crashes while removing itself", .graded("Thesis §4.2.2"),
     arguments: 0...12)
   func two(effects: Int) {
-    for method in [Settings(), oneAtATime] {
-      lab.excusingSoleVoter.examine(servers: 2, settings: method, link: inOrder, covering: .crash) { cluster in
+    for settings in [Settings(), oneAtATime] {
+      lab.excusingSoleVoter.examine(servers: 2, settings: settings, link: inOrder, covering: .crash) { cluster in
         let leader = try cluster.awaitReadiness()
-        let other = ServerID(3 - leader.number)
+        let follower = ServerID(3 - leader.number)
+
         cluster.world { $0.crash(leader, afterEffects: effects) }
         try cluster.change(.remove(leader), at: leader)
         try cluster.run(for: .milliseconds(100))
         try cluster.crash(leader)
         try cluster.run(for: .milliseconds(500))
+
         try cluster.start(leader)
         try cluster.run(for: .seconds(2))
         try cluster.awaitEndOfChange()
         try cluster.awaitLeader(of: cluster.committedConfiguration.voters)
-        if cluster.committedConfiguration == voters([1, 2]) { try cluster.make(.remove(leader), of: [other]) }
+
+        if cluster.committedConfiguration == voters([1, 2]) { try cluster.make(.remove(leader), of: [follower]) }
         try cluster.run(for: .milliseconds(500))
-        try cluster.expectCluster([other])
+        try cluster.expectCluster([follower])
       }
     }
   }

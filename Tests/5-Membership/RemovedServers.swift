@@ -22,9 +22,10 @@ struct RemovedServers {
       try cluster.run(for: .seconds(3))
       cluster.reconnect()
       try cluster.run(for: .seconds(3))
+
+      let follower = target.first { $0 != leader } ?? leader
       try require(
-        cluster.leader == leader && cluster.term(leader) == cluster.term(target.first { $0 != leader } ?? leader),
-        .convention(.stickiness),
+        cluster.leader == leader && cluster.term(leader) == cluster.term(follower), .convention(.stickiness),
         """
         \(victim) is unaware that it was removed. Expected \(leader) to remain the leader, with the other voters in \
         its term, but the state is: \(cluster.summary(of: cluster.running)).
@@ -35,19 +36,21 @@ struct RemovedServers {
   }
 
   /// Checks that a removed server has the configuration that removes it, and knows that it is committed.
-  private func expectKnowledge(of victim: ServerID, _ cluster: Cluster) throws {
-    let (index, committed) = (cluster.committedConfigurationIndex, cluster.commitIndex(victim))
+  private func expectRemovalKnown(to victim: ServerID, in cluster: Cluster) throws {
+    let index = cluster.committedConfigurationIndex
+    let commitIndex = cluster.commitIndex(victim)
     try require(
-      cluster.configuration(victim) == cluster.committedConfiguration && committed >= index,
+      cluster.configuration(victim) == cluster.committedConfiguration && commitIndex >= index,
       .convention(.changesComplete),
       """
       \(victim) was removed half a second ago by the configuration \(cluster.committedConfiguration) at index \
       \(index). Expected it to have stored and committed that entry, but its configuration is \
-      \(cluster.configuration(victim)) and its commit index is \(committed).
+      \(cluster.configuration(victim)) and its commit index is \(commitIndex).
       """,
       advice: "Keep replicating to a removed server for `timeoutHeartbeats` heartbeats after its removal is committed.")
   }
 
+  /// `method` is 1 for joint consensus, and 2 for the single-server method.
   @Test("A removed server learns of its removal and starts no elections", .graded("§6"), arguments: [1, 2])
   func told(method: Int) {
     lab.examine(
@@ -57,7 +60,8 @@ struct RemovedServers {
       let victim = ServerID(leader.number % 4 + 1)
       try cluster.make(.remove(victim), of: cluster.servers.subtracting([victim]))
       try cluster.run(for: .milliseconds(500))
-      try expectKnowledge(of: victim, cluster)
+      try expectRemovalKnown(to: victim, in: cluster)
+
       let elections = cluster.coverage[.election]
       try cluster.run(for: .seconds(5))
       try require(
@@ -67,17 +71,19 @@ struct RemovedServers {
         \(cluster.coverage[.election] - elections).
         """
       )
+
       // A second server also learns of its removal, even if only the leader's snapshot lists it as a member.
       try cluster.compactAll()
-      let rest = cluster.servers.subtracting([victim])
-      let others = rest.subtracting([try cluster.awaitReadiness()])
-      guard let next = others.first(where: { _ in true }) else { return }
-      try cluster.make(.remove(next), of: rest.subtracting([next]))
+      let remaining = cluster.servers.subtracting([victim])
+      let followers = remaining.subtracting([try cluster.awaitReadiness()])
+      guard let secondVictim = followers.min() else { return }
+      try cluster.make(.remove(secondVictim), of: remaining.subtracting([secondVictim]))
       try cluster.run(for: .milliseconds(500))
-      try expectKnowledge(of: next, cluster)
+      try expectRemovalKnown(to: secondVictim, in: cluster)
     }
   }
 
+  /// `method` is 1 for joint consensus, and 2 for the single-server method.
   @Test("A removed server learns of its removal even if the commit is slow", .graded("§6"), arguments: [1, 2])
   func toldLate(method: Int) {
     lab.examine(
@@ -86,20 +92,24 @@ struct RemovedServers {
       let leader = try cluster.awaitReadiness()
       try cluster.run(for: .milliseconds(100))
       // The second time, the delay begins only with C_new, and the removed server's own replies still arrive.
-      for isHeard in [false, true] {
-        let old = cluster.committedConfiguration.voters
-        let victim = old.subtracting([leader]).min() ?? leader
-        let rest = old.subtracting([victim])
+      for delaysOnlyNewConfiguration in [false, true] {
+        let oldVoters = cluster.committedConfiguration.voters
+        let victim = oldVoters.subtracting([leader]).min() ?? leader
+        let remaining = oldVoters.subtracting([victim])
         try cluster.begin(.remove(victim), at: leader)
-        if isHeard { _ = try cluster.run(until: { $0.configuration(leader) == voters(rest) }, within: .seconds(1)) }
+        if delaysOnlyNewConfiguration {
+          _ = try cluster.run(until: { $0.configuration(leader) == voters(remaining) }, within: .seconds(1))
+        }
+
         // The voters' replies are dropped for 40 heartbeats, which is twice `timeoutHeartbeats`.
-        cluster.world { $0.cut(from: isHeard ? rest : old, to: [leader]) }
+        cluster.world { $0.cut(from: delaysOnlyNewConfiguration ? remaining : oldVoters, to: [leader]) }
         try cluster.run(for: .seconds(2))
         guard try cluster.reached(cluster.leads(leader), "\(leader) to remain the leader") else { return }
+
         cluster.reconnect()
-        _ = try cluster.run(until: { $0.committedConfiguration == voters(rest) }, within: .seconds(2))
+        _ = try cluster.run(until: { $0.committedConfiguration == voters(remaining) }, within: .seconds(2))
         try cluster.run(for: .milliseconds(500))
-        try expectKnowledge(of: victim, cluster)
+        try expectRemovalKnown(to: victim, in: cluster)
       }
     }
   }
@@ -111,15 +121,16 @@ struct RemovedServers {
       let victim = ServerID(leader.number % 4 + 1)
       try cluster.make(.remove(victim), of: cluster.servers.subtracting([victim]))
       try cluster.run(for: .seconds(3))
-      let before = cluster.simulation.world.traffic(from: leader, to: victim).messages
+
+      let messagesBefore = cluster.simulation.world.traffic(from: leader, to: victim).messages
       for number in 1...5 { try cluster.commit(command(number), by: cluster.committedConfiguration.voters) }
       try cluster.run(for: .seconds(1))
-      let after = cluster.simulation.world.traffic(from: leader, to: victim).messages
+      let messagesAfter = cluster.simulation.world.traffic(from: leader, to: victim).messages
       try require(
-        after == before, .convention(.cost),
+        messagesAfter == messagesBefore, .convention(.cost),
         """
-        Expected no messages to \(victim) three seconds after its removal, but \(leader) sent it \(after - before) in \
-        one second.
+        Expected no messages to \(victim) three seconds after its removal, but \(leader) sent it \
+        \(messagesAfter - messagesBefore) in one second.
         """,
         advice: "Stop replicating to a removed server `timeoutHeartbeats` heartbeats after its removal is committed.")
     }
@@ -127,23 +138,25 @@ struct RemovedServers {
 
   @Test("The leader stops contacting a removed server once the entry that removed it is compacted", .graded("§6, §7"))
   func compacted() {
-    let onRequest = Settings(snapshots: SnapshotSettings(interval: nil))
-    lab.examine(servers: 5, settings: onRequest, link: inOrder, covering: .committedConfiguration, .compaction) {
+    let manualCompaction = Settings(snapshots: SnapshotSettings(interval: nil))
+    lab.examine(servers: 5, settings: manualCompaction, link: inOrder, covering: .committedConfiguration, .compaction) {
       cluster in
       let leader = try cluster.awaitReadiness()
-      let (first, second) = (ServerID(leader.number % 5 + 1), ServerID((leader.number + 1) % 5 + 1))
-      try cluster.make(.remove(first), of: cluster.servers.subtracting([first]))
+      let firstVictim = ServerID(leader.number % 5 + 1)
+      let secondVictim = ServerID((leader.number + 1) % 5 + 1)
+      try cluster.make(.remove(firstVictim), of: cluster.servers.subtracting([firstVictim]))
       try cluster.run(for: .seconds(2))
       try cluster.compactAll()
-      let before = cluster.simulation.world.traffic(from: leader, to: first).messages
-      try cluster.make(.remove(second), of: cluster.servers.subtracting([first, second]))
+
+      let messagesBefore = cluster.simulation.world.traffic(from: leader, to: firstVictim).messages
+      try cluster.make(.remove(secondVictim), of: cluster.servers.subtracting([firstVictim, secondVictim]))
       try cluster.run(for: .milliseconds(300))
-      let after = cluster.simulation.world.traffic(from: leader, to: first).messages
+      let messagesAfter = cluster.simulation.world.traffic(from: leader, to: firstVictim).messages
       try require(
-        after == before, .convention(.cost),
+        messagesAfter == messagesBefore, .convention(.cost),
         """
-        \(leader) compacted \(first)'s removal into a snapshot and then removed \(second). Expected it to send no \
-        messages to \(first), but it sent \(after - before).
+        \(leader) compacted \(firstVictim)'s removal into a snapshot and then removed \(secondVictim). Expected it \
+        to send no messages to \(firstVictim), but it sent \(messagesAfter - messagesBefore).
         """,
         advice: "After a compaction, discard the configurations that the snapshot replaced.")
     }

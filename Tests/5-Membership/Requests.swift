@@ -8,14 +8,24 @@ import Vocabulary
 /// Tests how servers answer membership change requests.
 @Suite("Requests")
 struct Requests {
-  private func expect(
-    _ answer: ChangeAnswer?, _ expected: ChangeAnswer, _ question: MembershipChange, _ id: ServerID
+  /// Asks a server of the cluster for a change, and requires the expected answer.
+  private func request(
+    _ change: MembershipChange, at id: ServerID, in cluster: inout Cluster, expecting expected: ChangeAnswer
   ) throws {
-    try expectAnswer(answer, expected, "\(id) was asked to \(question)")
+    try expectAnswer(try cluster.change(change, at: id), expected, "\(id) was asked to \(change)")
+  }
+
+  /// Requires that `answer`, which server `id` gave when asked for `change`, is the expected one.
+  private func expect(
+    _ answer: ChangeAnswer, to change: MembershipChange, from id: ServerID, is expected: ChangeAnswer
+  ) throws {
+    try expectAnswer(answer, expected, "\(id) was asked to \(change)")
   }
 
   /// Starts a server whose persisted log contains `configuration`.
-  private func server(_ id: ServerID, _ configuration: Configuration) throws -> Submitted<ReconfigurableServer> {
+  private func startServer(
+    _ id: ServerID, in configuration: Configuration
+  ) throws -> Submitted<ReconfigurableServer> {
     let state = PersistentState(term: 1, entries: [Entry(term: 1, .configuration(configuration))])
     return try lab.start(id, in: .none, from: DiskImage(savedState: state)).server
   }
@@ -24,11 +34,12 @@ struct Requests {
     "Only the leader accepts a change and starts replicating to the new server", .graded("§6"))
   func accepted() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      var leader = try server(1, voters([1]))
+      var leader = try startServer(1, in: voters([1]))
       if !leader.status.isLeader { _ = leader.timerFired(.election) }
       _ = leader.propose(command("first"))
+
       let (answer, effects) = leader.change(.add(2))
-      try expect(answer, .accepted, .add(2), 1)
+      try expect(answer, to: .add(2), from: 1, is: .accepted)
       try lab.conventions.require(
         leader.configuration == voters([1]), .convention(.changesComplete),
         "Expected S1's configuration to remain {S1} until S2 has caught up, but it is \(leader.configuration).")
@@ -38,10 +49,14 @@ struct Requests {
       try require(
         isSent, .progress(.changesComplete),
         "Expected S1 to send a heartbeat to S2, which is being added, but it did not.")
-      try expect(leader.change(.add(3)).0, .refused(.anotherChange), .add(3), 1)
-      var follower = try server(2, voters([1, 2]))
+
+      let (secondAnswer, _) = leader.change(.add(3))
+      try expect(secondAnswer, to: .add(3), from: 1, is: .refused(.anotherChange))
+
+      var follower = try startServer(2, in: voters([1, 2]))
       let log = follower.persistent.entries
-      try expect(follower.change(.add(3)).0, .refused(.notLeader(nil)), .add(3), 2)
+      let (followerAnswer, _) = follower.change(.add(3))
+      try expect(followerAnswer, to: .add(3), from: 2, is: .refused(.notLeader(nil)))
       try require(
         follower.persistent.entries == log, .convention(.changesComplete),
         "Expected S2's log to be unchanged after it refused a change, but the log changed.",
@@ -51,14 +66,17 @@ struct Requests {
 
   @Test("An invalid request is refused and has no effect", .graded("§6"))
   func nonsense() {
+    // Random changes under random faults, with the conventions for membership changes enforced.
     durableLab.alwaysRunning(seeds: 3).enforcing(.changesComplete, .oneChange, .succession, .candidacy, .removedLeader)
       .examineMix(
         servers: 5, seeds: 6, coversPairs: false
       ) { cluster in
         try cluster.run(for: .seconds(5), mixing: [.propose, .compact, .change])
       }
+
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
-      try expect(try cluster.change(.add(4), at: 2), .refused(.notLeader(nil)), .add(4), 2)
+      try request(.add(4), at: 2, in: &cluster, expecting: .refused(.notLeader(nil)))
+
       let leader = try cluster.awaitReadiness()
       let cases: [(MembershipChange, ChangeAnswer.Refusal)] = [
         (.add(2), .alreadyMember(2)), (.remove(4), .notMember(4)), (.replace(with: []), .noVoterLeft),
@@ -66,14 +84,15 @@ struct Requests {
       ]
       let log = cluster.log(leader)
       for (change, refusal) in cases {
-        try expect(try cluster.change(change, at: leader), .refused(refusal), change, leader)
+        try request(change, at: leader, in: &cluster, expecting: .refused(refusal))
       }
       try require(
         cluster.log(leader) == log, .convention(.changesComplete),
         "Expected \(leader)'s log to be unchanged after it refused the requests, but the log changed.",
         advice: "Validate the request before appending anything.")
+
       let follower = ServerID(leader.number % 3 + 1)
-      try expect(try cluster.change(.add(4), at: follower), .refused(.notLeader(leader)), .add(4), follower)
+      try request(.add(4), at: follower, in: &cluster, expecting: .refused(.notLeader(leader)))
     }
   }
 
@@ -86,29 +105,31 @@ struct Requests {
       try cluster.elect(1, with: [2])
       try cluster.change(.remove(3), at: 1)
     }
+
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
-      try expect(try cluster.change(.add(4), at: 1), .refused(.tooEarly), .add(4), 1)
+      try request(.add(4), at: 1, in: &cluster, expecting: .refused(.tooEarly))
       try cluster.commitLog(of: 1, with: [2])
-      try expect(try cluster.change(.add(4), at: 1), .accepted, .add(4), 1)
+      try request(.add(4), at: 1, in: &cluster, expecting: .accepted)
     }
   }
 
   @Test("A second change is refused until the first is complete", .graded("§6"))
   func overlapping() {
-    for method in [Settings(), oneAtATime] {
-      lab.examine(servers: 5, voters: [1, 2, 3], settings: method, link: inOrder, covering: .committedConfiguration) {
+    // Joint consensus is the default, and `oneAtATime` selects the single-server method.
+    for settings in [Settings(), oneAtATime] {
+      lab.examine(servers: 5, voters: [1, 2, 3], settings: settings, link: inOrder, covering: .committedConfiguration) {
         cluster in
         let leader = try cluster.awaitReadiness()
         try cluster.begin(.add(4), at: leader)
         for _ in 0..<200 where cluster.committedConfiguration != voters([1, 2, 3, 4]) {
           for change: MembershipChange in [.add(5), .remove(leader), .replace(with: [1, 2])] {
-            try expect(try cluster.change(change, at: leader), .refused(.anotherChange), change, leader)
+            try request(change, at: leader, in: &cluster, expecting: .refused(.anotherChange))
           }
           try cluster.run(for: .milliseconds(5))
         }
         try cluster.run(for: .milliseconds(100))
-        try expect(try cluster.change(.add(5), at: leader), .accepted, .add(5), leader)
+        try request(.add(5), at: leader, in: &cluster, expecting: .accepted)
         try cluster.run(for: .seconds(1))
         try cluster.expectCluster([1, 2, 3, 4, 5])
       }
@@ -137,6 +158,7 @@ struct Requests {
       let leader = try cluster.awaitReadiness()
       try cluster.begin(.add(4), at: leader)
       guard try cluster.catchesUp(at: leader) else { return }
+
       let others = ServerSet([1, 2, 3]).subtracting([leader])
       cluster.isolate(leader)
       try cluster.awaitLeader(of: others)
@@ -149,6 +171,7 @@ struct Requests {
       }
       let isReelected = try cluster.awaitReadiness() == leader
       guard try cluster.reached(isReelected, "\(leader) to be elected again") else { return }
+
       let outcomes = cluster.simulation.world.outcomes
       try require(
         outcomes.count == 1, .convention(.changesComplete),
@@ -159,7 +182,7 @@ struct Requests {
         advice: outcomes.isEmpty
           ? "A leader that is deposed during a change must announce that the outcome is undecided."
           : "A new term starts without a waiting administrator.")
-      try expect(try cluster.change(.add(4), at: leader), .accepted, .add(4), leader)
+      try request(.add(4), at: leader, in: &cluster, expecting: .accepted)
     }
   }
 }

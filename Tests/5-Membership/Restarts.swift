@@ -10,7 +10,7 @@ import Vocabulary
 /// Tests which configuration a server uses after a restart or `resetPeers`.
 @Suite("Restarts")
 struct Restarts {
-  private let declaring =
+  private let resetPeersAdvice =
     """
     resetPeers must be refused if the server itself is not among the new voters. Otherwise it must append the \
     configuration in a new term and start an election.
@@ -18,36 +18,43 @@ struct Restarts {
 
   typealias DurableCluster = CheckedCluster<Submitted<Durable<ReconfigurableServer>>>
 
-  private func restartAll(_ cluster: inout DurableCluster, _ story: String) throws {
+  /// Restarts each server in turn, and requires that it keeps its configuration.
+  private func restartAll(_ cluster: inout DurableCluster, _ context: String) throws {
     for id in cluster.servers {
-      let before = cluster.configuration(id)
+      let expected = cluster.configuration(id)
       try cluster.restart(id)
       try require(
-        cluster.configuration(id) == before, .progress(.latestConfiguration),
+        cluster.configuration(id) == expected, .progress(.latestConfiguration),
         """
-        \(story), \(id) restarted. Expected its configuration to be \(before), but it is \(cluster.configuration(id)).
+        \(context), \(id) restarted. Expected its configuration to be \(expected), but it is \
+        \(cluster.configuration(id)).
         """)
     }
   }
 
   @Test("A server keeps its configuration across restarts and compactions", .graded("§6, braft"))
   func precedence() {
-    let onRequest = Settings(snapshots: SnapshotSettings(interval: nil))
+    let manualCompaction = Settings(snapshots: SnapshotSettings(interval: nil))
     durableLab.examine(
-      servers: 4, voters: [1, 2, 3], settings: onRequest, covering: .restart, .committedConfiguration, .compaction
+      servers: 4, voters: [1, 2, 3], settings: manualCompaction, covering: .restart, .committedConfiguration,
+      .compaction
     ) { cluster in
       try cluster.run(for: .milliseconds(500))
       try restartAll(&cluster, "Before any change")
+
       try cluster.make(.add(4), of: [1, 2, 3, 4])
       try cluster.run(for: .milliseconds(300))
       try restartAll(&cluster, "With a configuration in the log")
+
       try cluster.awaitReadiness()
       try cluster.run(for: .milliseconds(500))
       try cluster.compactAll()
       try restartAll(&cluster, "With a configuration only in the snapshot")
+
       try cluster.make(.remove(1), of: [2, 3, 4])
       try cluster.run(for: .milliseconds(300))
       try restartAll(&cluster, "With a configuration in the snapshot and another in the log")
+
       try cluster.awaitReadiness()
       try cluster.run(for: .milliseconds(500))
       try cluster.compactAll()
@@ -61,6 +68,7 @@ struct Restarts {
     arguments: 0...6)
   func older(entry: Int) { scenarios.configurationInSnapshot(entry: entry) }
 
+  /// `method` is 1 for joint consensus, and 2 for the single-server method.
   @Test("A change completes or is rolled back after all servers crash", .graded("§6"), arguments: [1, 2])
   func middle(method: Int) {
     durableLab.examine(
@@ -69,33 +77,42 @@ struct Restarts {
       let leader = try cluster.awaitReadiness()
       let change: MembershipChange = method == 1 ? .replace(with: [3, 4, 5]) : .add(4)
       let target: ServerSet = method == 1 ? [3, 4, 5] : [1, 2, 3, 4]
+
       try cluster.begin(change, at: leader)
       try cluster.run(for: .milliseconds(cluster.simulation.world.random.number(in: 0...70)))
       for id in cluster.servers { try cluster.crash(id) }
       try cluster.startAll()
       try cluster.run(for: .seconds(2))
+
       if cluster.committedConfiguration != voters(target) { try cluster.make(change, of: target) }
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster(target)
     }
-    guard method == 1 else { return }
+    if method == 1 { examineRestartFromJointSnapshot() }
+  }
+
+  /// The followers restart with C_old,new only in their snapshots, and must complete the crashed leader's removal.
+  private func examineRestartFromJointSnapshot() {
     durableLab.examine(servers: 4, link: inOrder, covering: .compaction) { cluster in
       let leader = try cluster.awaitReadiness()
-      let rest = cluster.servers.subtracting([leader])
+      let followers = cluster.servers.subtracting([leader])
       try cluster.run(for: .milliseconds(100))
       try cluster.begin(.remove(leader), at: leader)
       _ = try cluster.run(until: { $0.committedConfiguration.isJoint }, within: .seconds(1))
+
       // The followers learn that C_old,new is committed, and compact it into snapshots. They never receive C_new.
       let end = cluster.now + .milliseconds(120)
-      repeat { cluster.drop(MessageFilter(.appendEntries, to: rest)) } while try cluster.step(until: end) != nil
+      repeat { cluster.drop(MessageFilter(.appendEntries, to: followers)) } while try cluster.step(until: end) != nil
       try cluster.crash(leader)
       try cluster.compactAll()
-      for id in rest { try cluster.restart(id) }
+      for id in followers { try cluster.restart(id) }
+
       try cluster.run(for: .seconds(3))
-      try cluster.expectCluster(rest)
+      try cluster.expectCluster(followers)
     }
   }
 
+  /// `seconds` is how long the survivors run without a majority before `resetPeers` is called.
   @Test(
     "resetPeers recovers a cluster that has permanently lost its majority",
     .graded("braft: reset_peers"),
@@ -106,28 +123,32 @@ struct Restarts {
       for number in 1...5 { try cluster.commit(command(number)) }
       try cluster.run(for: .milliseconds(200))
       let leader = try cluster.awaitReadiness()
-      let survivors = cluster.servers.subtracting([leader]).prefix(2).reduce(into: ServerSet()) { $0.insert($1) }
-      guard let first = survivors.first(where: { _ in true }) else { return }
+      let survivors = ServerSet(cluster.servers.subtracting([leader]).prefix(2))
+      guard let survivor = survivors.min() else { return }
+
       // The old leader is lost together with an entry that no other server has.
       cluster.isolate(leader)
       try cluster.propose(command("lost"), to: leader)
       for id in cluster.servers.subtracting(survivors) { try cluster.crash(id) }
       try cluster.expectNoLeader(among: survivors, for: .seconds(seconds))
-      let answer = try cluster.resetPeers(to: survivors.subtracting([first]), at: first)
+
+      let answer = try cluster.resetPeers(to: survivors.subtracting([survivor]), at: survivor)
       try cluster.conventions.require(
-        answer == .refused(.notMember(first)), .convention(.changesComplete),
+        answer == .refused(.notMember(survivor)), .convention(.changesComplete),
         """
-        resetPeers was called on \(first) with a set of voters that does not include \(first). Expected the answer \
-        "\(ChangeAnswer.refused(.notMember(first)))", but got "\(answer?.description ?? "nothing")".
+        resetPeers was called on \(survivor) with a set of voters that does not include \(survivor). Expected the \
+        answer "\(ChangeAnswer.refused(.notMember(survivor)))", but got "\(answer?.description ?? "nothing")".
         """,
-        advice: declaring)
-      // Lab 7's server refuses while it is sticky, so the administrator tries again.
-      if try cluster.resetPeers(to: survivors, at: first) == .refused(.leaderIsAlive) {
+        advice: resetPeersAdvice)
+
+      // Lab 7's server refuses during leader stickiness, so the administrator tries again.
+      if try cluster.resetPeers(to: survivors, at: survivor) == .refused(.leaderIsAlive) {
         try cluster.run(for: .seconds(1))
-        try cluster.resetPeers(to: survivors, at: first)
+        try cluster.resetPeers(to: survivors, at: survivor)
       }
       try cluster.run(for: .seconds(2))
       try cluster.expectCluster(survivors)
+
       for id in survivors { try cluster.restart(id) }
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster(survivors)
@@ -157,17 +178,20 @@ struct Restarts {
   func declared() {
     lab.examine(servers: 1, absent: [1]) { _ in
       let log = [Entry(term: 4, .configuration(voters([1, 2, 3]))), Entry(term: 4, .command([1]))]
-      let started = try lab.start(1, in: .none, from: DiskImage(savedState: PersistentState(term: 4, entries: log)))
-        .server
-      var server = started
+      let disk = DiskImage(savedState: PersistentState(term: 4, entries: log))
+      let initialServer = try lab.start(1, in: .none, from: disk).server
+      var server = initialServer
+
       let (refusal, _) = server.resetPeers(to: [2, 3])
       try require(
-        refusal == .refused(.notMember(1)) && server == started, .convention(.changesComplete),
+        refusal == .refused(.notMember(1)) && server == initialServer, .convention(.changesComplete),
         """
         resetPeers was called on S1 with {S2, S3}. Expected the answer "\(ChangeAnswer.refused(.notMember(1)))" and no \
-        change of state, but got "\(refusal)", and the state \(server == started ? "did not change" : "changed").
+        change of state, but got "\(refusal)", and the state \
+        \(server == initialServer ? "did not change" : "changed").
         """,
-        advice: declaring)
+        advice: resetPeersAdvice)
+
       let (answer, _) = server.resetPeers(to: [1])
       let entry = server.persistent.entries.dropFirst(2).first
       try require(
@@ -176,7 +200,9 @@ struct Restarts {
         resetPeers was called on S1 with {S1} in term 4. Expected S1 to accept and append {S1} in term 5, but it \
         answered "\(answer)" and appended \(entry.map { "\($0.content) from term \($0.term)" } ?? "nothing").
         """,
-        advice: declaring)
+        advice: resetPeersAdvice)
+
+      // A leader that appends no no-op needs a command before it can commit in its term.
       if server.status.last.term != server.status.term { _ = server.propose(command("first")) }
       try require(
         server.status.role == .leader && server.status.term == 6 && server.configuration == voters([1])
@@ -187,7 +213,7 @@ struct Restarts {
         committed, but it is \(server.status.role) in term \(server.status.term) with configuration \
         \(server.configuration), commit index \(server.status.commitIndex) and last entry \(server.status.last).
         """,
-        advice: declaring)
+        advice: resetPeersAdvice)
     }
   }
 
@@ -204,6 +230,7 @@ struct Restarts {
         \(cluster.commitIndex(1)).
         """,
         advice: "The first leader appends its configuration instead of a no-op. A sole voter commits without waiting.")
+
       try cluster.accept(command("on"), by: 1)
       try require(
         cluster.commitIndex(1) == 2, .progress(.replication),

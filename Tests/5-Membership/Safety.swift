@@ -2,7 +2,7 @@ import LabSuite
 import SafetyScenarios
 import Testing
 
-/// Safety checks that earn no points. A violation caps the mark like any other.
+/// Safety checks that earn no points. A violation here limits the lab's grade, as it does in any other suite.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)

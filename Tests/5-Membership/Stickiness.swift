@@ -6,7 +6,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests leader stickiness (end of §6). In most tests S2 is the follower, and the test acts as S1 and S3.
+/// Tests leader stickiness (end of §6): a server that has recently heard from its leader is *sticky*, and ignores
+/// RequestVote. In most tests S2 is the follower, and the test acts as S1 and S3.
 @Suite("Leader stickiness")
 struct Stickiness {
   @Test(
@@ -23,15 +24,17 @@ struct Stickiness {
         but it is in term \(cluster.term(2)) and returned the effects \(step.effects).
         """,
         advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
-      let heartbeat = try cluster.inject(cluster.append([], after: .origin, of: 4), from: 3, to: 2)
+
+      let heartbeatStep = try cluster.inject(cluster.append([], after: .origin, of: 4), from: 3, to: 2)
       try require(
-        !heartbeat.sent.isEmpty && cluster.term(2) == 4, .progress(.roles),
+        !heartbeatStep.sent.isEmpty && cluster.term(2) == 4, .progress(.roles),
         """
         Expected S2, which has no configuration, to adopt term 4 from a heartbeat and reply, but it is in term \
-        \(cluster.term(2)) and \(heartbeat.sent.isEmpty ? "did not reply" : "replied").
+        \(cluster.term(2)) and \(heartbeatStep.sent.isEmpty ? "did not reply" : "replied").
         """,
         advice: "A server with no configuration ignores only RequestVote. It must handle messages from a leader.")
-      // A term and a leader do not bring back a lost log. The simulator's rules check that S2 still ignores candidates.
+
+      // S2 has a term and a leader, but its log is still empty. The checkers verify that it still ignores candidates.
       try cluster.run(for: .milliseconds(200))
       try cluster.inject(cluster.request(of: 5, last: at(3, 9)), from: 1, to: 2)
     }
@@ -59,11 +62,13 @@ struct Stickiness {
       let isSnapshot = message == "InstallSnapshot"
       try cluster.inject(
         isSnapshot ? .installSnapshot(chunk) : cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
-      let before = cluster.status(2)
+
+      let initialStatus = cluster.status(2)
       for term: Term in [1, 2, 9] { try cluster.inject(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2) }
       try require(
-        cluster.status(2) == before, .convention(.stickiness),
+        cluster.status(2) == initialStatus, .convention(.stickiness),
         "Expected S2 to ignore RequestVote right after receiving \(message) from its leader, but its state changed.")
+
       try cluster.run(for: .milliseconds(149))
       try cluster.inject(cluster.request(of: 9, last: at(9, 9)), from: 3, to: 2)
       try require(
@@ -72,6 +77,7 @@ struct Stickiness {
         S2 received \(message) from its leader 149 ms ago, and the minimum election timeout is 150 ms. Expected it to \
         ignore RequestVote and stay in term 1, but it is in term \(cluster.term(2)).
         """)
+
       try cluster.run(for: .milliseconds(1))
       let term = max(cluster.term(2).next, 9)
       let step = try cluster.inject(cluster.request(of: term, last: at(9, 9)), from: 3, to: 2)
@@ -101,6 +107,7 @@ struct Stickiness {
 
   @Test("A leader ignores RequestVote but steps down for a newer leader", .graded("§6, §5.1"))
   func leader() {
+    // Stickiness and the conventions of earlier labs must also hold with snapshots and membership changes.
     scenarios.earlierConventions(
       [.stickiness, .followerProgress, .requestNumbers] + Property.ofElections + Property.ofReplication,
       settings: compacting
@@ -109,6 +116,7 @@ struct Stickiness {
       try replay.removeAndAdd(in: &cluster)
     }
     scenarios.candidateReceivesSnapshot()
+
     lab.examine(servers: 3, absent: [3], link: inOrder, covering: .ignoredCandidate) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.inject(cluster.request(of: 7, last: at(6, 6)), from: 3, to: 1)
@@ -118,6 +126,7 @@ struct Stickiness {
         Expected S1 to ignore a RequestVote for term 7 and remain the leader of term 1, but the state is: \
         \(cluster.summary(of: [1])).
         """)
+
       try cluster.inject(cluster.append([], after: .origin, of: 7), from: 3, to: 1)
       try require(
         cluster.term(1) == 7, .progress(.termRule),

@@ -33,6 +33,7 @@ struct Votes {
         S2 is being added to {S1}. Expected it to have learned the configuration {S1} while catching up, but its \
         configuration is \(cluster.configuration(2)).
         """)
+
       try cluster.restart(1)
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster([1, 2])
@@ -42,40 +43,56 @@ struct Votes {
   @Test("Only an eligible server starts an election when its timer expires", .graded("Thesis §4.2.2"))
   func electionTimer() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      let log = [Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(voters([1, 2])))]
-      for (id, may) in [(1, true), (2, true), (3, true), (4, false)] as [(ServerID, Bool)] {
-        var server = try lab.start(id, in: .none, from: DiskImage(savedState: PersistentState(term: 1, entries: log)))
-          .server
-        let before = server.status.term
-        let asks = server.timerFired(.election).contains { if case .send(.preVote, _) = $0 { true } else { false } }
-        try require(
-          (asks || server.status.term > before) == may, may ? .progress(.candidacy) : .convention(.candidacy),
-          """
-          \(id)'s log contains the uncommitted configurations {S2, S3} and {S1, S2}. Expected it \
-          \(may ? "to start an" : "not to start an") election when its election timer expires, but it is \
-          \(server.status.role) in term \(server.status.term).
-          """)
-      }
-      let alone = DiskImage(
-        savedState: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(voters([1])))]))
-      var server = try lab.startSoleVoter(in: .none, from: alone)
-      let heartbeat = server.timerFired(.heartbeat)
-      try require(
-        heartbeat.contains { if case .arm(.heartbeat, _) = $0 { true } else { false } }, .progress(.stability),
-        "Expected S1, the leader, to restart its heartbeat timer when it expired, but it did not.",
-        advice: "Restart the heartbeat timer even if there are no followers.")
-      _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
-      _ = server.timerFired(.election)
-      if server.status.last.term != server.status.term { _ = server.propose(command("first")) }
-      try require(
-        server.status.isLeader && server.status.commitIndex == server.status.last.index, .progress(.replication),
-        """
-        S1, the only voter, was deposed, and then its election timer expired. Expected it to become leader and commit \
-        its whole log, but it is \(server.status.role) with commit index \(server.status.commitIndex) and last entry \
-        \(server.status.last).
-        """,
-        advice: "A sole voter receives no replies, so it must become leader and commit as soon as its timer expires.")
+      try expectOnlyEligibleServersStartElections()
+      try expectSoleVoterHandlesTimers()
     }
+  }
+
+  /// The voters of any uncommitted configuration may start an election. S4 is in neither of them.
+  private func expectOnlyEligibleServersStartElections() throws {
+    let log = [Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(voters([1, 2])))]
+    for (id, isEligible) in [(1, true), (2, true), (3, true), (4, false)] as [(ServerID, Bool)] {
+      let disk = DiskImage(savedState: PersistentState(term: 1, entries: log))
+      var server = try lab.start(id, in: .none, from: disk).server
+      let initialTerm = server.status.term
+      let effects = server.timerFired(.election)
+      // A server with lab 7's PreVote starts an election without incrementing its term.
+      let sendsPreVote = effects.contains { if case .send(.preVote, _) = $0 { true } else { false } }
+      let startsElection = sendsPreVote || server.status.term > initialTerm
+      try require(
+        startsElection == isEligible, isEligible ? .progress(.candidacy) : .convention(.candidacy),
+        """
+        \(id)'s log contains the uncommitted configurations {S2, S3} and {S1, S2}. Expected it \
+        \(isEligible ? "to start an" : "not to start an") election when its election timer expires, but it is \
+        \(server.status.role) in term \(server.status.term).
+        """)
+    }
+  }
+
+  /// A sole voter restarts its heartbeat timer, and elects itself again after it has been deposed.
+  private func expectSoleVoterHandlesTimers() throws {
+    let disk = DiskImage(
+      savedState: PersistentState(term: 1, entries: [Entry(term: 1, .configuration(voters([1])))]))
+    var server = try lab.startSoleVoter(in: .none, from: disk)
+    let heartbeatEffects = server.timerFired(.heartbeat)
+    let restartsTimer = heartbeatEffects.contains { if case .arm(.heartbeat, _) = $0 { true } else { false } }
+    try require(
+      restartsTimer, .progress(.stability),
+      "Expected S1, the leader, to restart its heartbeat timer when it expired, but it did not.",
+      advice: "Restart the heartbeat timer even if there are no followers.")
+
+    _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 9, granted: false)), from: 2)
+    _ = server.timerFired(.election)
+    // A leader that appends no no-op needs a command before it can commit in its term.
+    if server.status.last.term != server.status.term { _ = server.propose(command("first")) }
+    try require(
+      server.status.isLeader && server.status.commitIndex == server.status.last.index, .progress(.replication),
+      """
+      S1, the only voter, was deposed, and then its election timer expired. Expected it to become leader and commit \
+      its whole log, but it is \(server.status.role) with commit index \(server.status.commitIndex) and last entry \
+      \(server.status.last).
+      """,
+      advice: "A sole voter receives no replies, so it must become leader and commit as soon as its timer expires.")
   }
 
   @Test("A server that is not in its own configuration still votes", .graded("Thesis §4.2.2"))
@@ -84,6 +101,7 @@ struct Votes {
   @Test("A server can vote for a candidate that is not in its configuration", .graded("§6; thesis §4.2.2"))
   func foreignCandidate() { scenarios.foreignCandidate() }
 
+  /// `story` is the number of the partition: it selects the element of `sides` that is cut off from the other servers.
   @Test(
     "A change tolerates a partition at any point, within or between C_old and C_new", .graded("§6"),
     arguments: [1, 2, 3, 4])
@@ -96,12 +114,14 @@ struct Votes {
         let leader = try copy.awaitReadiness()
         try copy.begin(.replace(with: [3, 4, 5]), at: leader)
         try copy.run(for: .milliseconds(Int64(delay) * 2))
+
         let side = sides[story - 1]
         copy.partition(side, from: copy.servers.subtracting(side))
         for id in copy.running where copy.leads(id) { try copy.propose(command("\(id)"), to: id) }
         try copy.run(for: .seconds(1))
         for id in copy.running where copy.leads(id) { try copy.propose(command("\(id)"), to: id) }
         try copy.run(for: .seconds(1))
+
         copy.reconnect()
         try copy.run(for: .seconds(1))
         if copy.committedConfiguration != voters([3, 4, 5]) {

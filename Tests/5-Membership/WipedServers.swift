@@ -11,18 +11,18 @@ import Vocabulary
 struct WipedServers {
   /// Runs a scenario in which a server loses its disk. Raft assumes that this never happens, so tolerating it is a
   /// convention of this course, whichever check fails afterward.
-  private func examine(
+  private func examineDiskLoss(
     servers: Int, voters: ServerSet? = nil, seeds: Int = 1, settings: Settings = Settings(), link: Link = Link(),
-    at location: SourceLocation = #_sourceLocation, _ story: @escaping (inout Cluster) throws -> Void
+    at location: SourceLocation = #_sourceLocation, _ scenario: @escaping (inout Cluster) throws -> Void
   ) {
     lab.examine(
       servers: servers, voters: voters, seeds: seeds, settings: settings, link: link, covering: .crash, at: location
     ) { cluster in
       do {
-        try story(&cluster)
-      } catch var found as Violation where !cluster.simulation.wipedServers.isEmpty {
-        found.category = .convention
-        throw found
+        try scenario(&cluster)
+      } catch var violation as Violation where !cluster.simulation.wipedServers.isEmpty {
+        violation.category = .convention
+        throw violation
       }
     }
   }
@@ -31,10 +31,11 @@ struct WipedServers {
     "A wiped server neither votes nor starts elections while its log is empty",
     .graded("RethinkDB #5289"))
   func wiped() {
-    examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
+    examineDiskLoss(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
       try cluster.replicate(from: 1, to: [3])
+
       // S1 and S2 commit an entry that S3 lacks. Then S1 crashes and S2 loses its disk.
       cluster.isolate(3)
       try cluster.commit(command("precious"), by: [1, 2])
@@ -42,12 +43,14 @@ struct WipedServers {
       try cluster.wipe(2)
       try cluster.startBlank(2)
       cluster.reconnect()
+
       try cluster.campaign(3)
       let step = try cluster.deliver(.requestVote, from: 3, to: 2)
       try require(
         step.sent.isEmpty, .convention(.stickiness),
         "Expected S2, which has no configuration and an empty log, to ignore S3's RequestVote, but it replied.",
         advice: "A server with no configuration and an empty log may have lost its disk, so it must not vote.")
+
       try cluster.expectNoLeader(among: [2, 3], for: .seconds(2))
       try cluster.start(1)
       try cluster.run(for: .seconds(1))
@@ -57,7 +60,7 @@ struct WipedServers {
 
   @Test("A wiped server can be removed and added again", .graded("Thesis §3.8"))
   func removedAndAdded() {
-    examine(servers: 3, seeds: 3) { cluster in
+    examineDiskLoss(servers: 3, seeds: 3) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
       try cluster.wipe(3)
       try cluster.make(.remove(3), of: [1, 2])
@@ -66,7 +69,8 @@ struct WipedServers {
       let leader = try cluster.awaitReadiness()
       try cluster.begin(.add(3), at: leader)
       try cluster.run(for: .milliseconds(300))
-      try expectTruth(of: 3, at: leader, cluster, "S3 lost its disk, was removed, and was added again")
+      try expectMatchIndexWithinLog(
+        of: 3, at: leader, in: cluster, "S3 lost its disk, was removed, and was added again")
       try cluster.make(.add(3), of: [1, 2, 3])
       try cluster.run(for: .milliseconds(300))
       try cluster.expectCluster([1, 2, 3])
@@ -75,29 +79,33 @@ struct WipedServers {
   }
 
   /// Checks that the leader's match index for a server does not exceed the end of that server's log.
-  private func expectTruth(of id: ServerID, at leader: ServerID, _ cluster: Cluster, _ story: String) throws {
-    let match = cluster.progress(of: id, at: leader)?.matchIndex ?? .zero
+  private func expectMatchIndexWithinLog(
+    of id: ServerID, at leader: ServerID, in cluster: Cluster, _ context: String
+  ) throws {
+    let matchIndex = cluster.progress(of: id, at: leader)?.matchIndex ?? .zero
     let last = cluster.status(id)?.last ?? .origin
     try require(
-      match <= last.index, .convention(.followerProgress),
+      matchIndex <= last.index, .convention(.followerProgress),
       """
-      \(story). Its log ends at \(last). Expected \(leader)'s matchIndex for it not to exceed that index, but it is \
-      \(match).
+      \(context). Its log ends at \(last). Expected \(leader)'s matchIndex for it not to exceed that index, but it \
+      is \(matchIndex).
       """)
   }
 
   /// S3 acknowledges four entries to the leader, S1, but its last reply is delayed. Within the same term, S3 is
-  /// removed, loses its disk and is added again. Then the delayed reply arrives.
+  /// removed, loses its disk and is added again. Then the delayed reply arrives. `isSingle` selects the single-server
+  /// method.
   @Test(
     "The leader ignores a reply that a server sent before losing its disk", .graded("raft-rs #571"),
     arguments: [true, false])
   func lateReply(isSingle: Bool) {
-    examine(servers: 3, settings: isSingle ? oneAtATime : Settings(), link: inOrder) { cluster in
+    examineDiskLoss(servers: 3, settings: isSingle ? oneAtATime : Settings(), link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
       try cluster.store(4, from: 1, at: 3)
       let replies = cluster.interceptAll(.appendEntriesReply, from: 3, to: 1)
       try cluster.commitLog(of: 1, with: [2])
+
       try cluster.begin(.remove(3), at: 1)
       try cluster.finishChange(to: [1, 2], at: 1, with: [2])
       cluster.dropAll()
@@ -105,13 +113,15 @@ struct WipedServers {
       try cluster.startBlank(3)
       try cluster.begin(.add(3), at: 1)
       let configuration = cluster.configuration(1)
+
       for reply in replies { try cluster.deliver(reply) }
-      try expectTruth(
-        of: 3, at: 1, cluster,
+      try expectMatchIndexWithinLog(
+        of: 3, at: 1, in: cluster,
         "S3 was removed, lost its disk, and was added again. Then one of its old replies reached S1")
       try require(
         cluster.configuration(1) == configuration, .convention(.changesComplete),
         "Expected S3 not to be a voter yet, because it has received nothing since losing its disk, but it is one.")
+
       cluster.dropAll()
       try cluster.run(for: .seconds(1))
       try cluster.expectCluster([1, 2, 3])
@@ -124,7 +134,7 @@ struct WipedServers {
   @Test(
     "A server can be removed, wiped and added again while messages are delayed", .graded("raft-rs #571"))
   func delays() {
-    examine(servers: 3, seeds: 40) { cluster in
+    examineDiskLoss(servers: 3, seeds: 40) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
       let leader = try cluster.awaitReadiness()
       let victim = ServerID(leader.number % 3 + 1)
@@ -134,6 +144,7 @@ struct WipedServers {
         try cluster.propose(command(number), to: leader)
         try cluster.run(for: .milliseconds(30))
       }
+
       try cluster.make(.remove(victim), of: others)
       try cluster.wipe(victim)
       try cluster.startBlank(victim)
@@ -141,18 +152,21 @@ struct WipedServers {
         for _ in 1...20 {
           try cluster.run(for: .milliseconds(100))
           guard cluster.leads(leader) else { break }
-          try expectTruth(of: victim, at: leader, cluster, "\(victim) was removed, lost its disk, and was added again")
+          try expectMatchIndexWithinLog(
+            of: victim, at: leader, in: cluster, "\(victim) was removed, lost its disk, and was added again")
         }
       }
+
       cluster.world { $0.heal() }
       try cluster.run(for: .seconds(3))
-      let now = try cluster.awaitReadiness()
+      let latestLeader = try cluster.awaitReadiness()
       if cluster.committedConfiguration != voters([1, 2, 3]) { try cluster.make(.add(victim), of: [1, 2, 3]) }
       try cluster.run(for: .milliseconds(500))
       try cluster.expectCluster([1, 2, 3])
       try cluster.run(for: .milliseconds(300))
-      try expectTruth(
-        of: victim, at: cluster.leader ?? now, cluster, "\(victim) was removed, lost its disk, and was added again")
+      try expectMatchIndexWithinLog(
+        of: victim, at: cluster.leader ?? latestLeader, in: cluster,
+        "\(victim) was removed, lost its disk, and was added again")
       try cluster.awaitSameLogs(of: [1, 2, 3])
     }
   }
@@ -162,15 +176,17 @@ struct WipedServers {
     arguments: [true, false])
   func startsOver(isCompacted: Bool) {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16))
-    examine(servers: 3, settings: settings, link: inOrder) { cluster in
+    examineDiskLoss(servers: 3, settings: settings, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for number in 1...3 { try cluster.accept(command(number), by: 1) }
       try cluster.replicate(from: 1, to: [2, 3])
       if isCompacted { try cluster.compact(1) }
+
       try cluster.wipe(3)
       try cluster.startBlank(3)
       cluster.dropAll()
       try cluster.run(for: .seconds(1))
+
       try require(
         cluster.status(3)?.last == cluster.status(1)?.last && cluster.progress(of: 3, at: 1)?.matchIndex == 4,
         .convention(.replication),

@@ -8,14 +8,15 @@ import Vocabulary
 /// Component tests for `ConfigurationHistory.nextStep` (§6, Figure 11).
 @Suite("Steps of a change")
 struct ChangeSteps {
+  // C_old, C_old,new and C_new of a change from {S1, S2, S3} to {S3, S4}. S7 is a learner throughout.
   private let old = Configuration(voters: [1, 2, 3], learners: [7])
-  private let both = Configuration(groups: [[1, 2, 3], [3, 4]], learners: [7])
+  private let oldAndNew = Configuration(groups: [[1, 2, 3], [3, 4]], learners: [7])
   private let new = Configuration(voters: [3, 4], learners: [7])
 
   /// Returns the next step for the leader of term 2. Its log has `configuration` at index 2, from term 1, and a no-op
   /// at index 3, from `term`.
-  private func step(
-    _ leader: ServerID, _ configuration: Configuration, committed: Index, noopIn term: Term = 2
+  private func nextStep(
+    of leader: ServerID, in configuration: Configuration, committed: Index, noopIn term: Term = 2
   ) -> ChangeStep? {
     let log = Log(
       [Entry(term: 1, .noop), Entry(term: 1, .configuration(configuration)), Entry(term: term, .noop)],
@@ -23,13 +24,13 @@ struct ChangeSteps {
     return checkedHistory(old, log).nextStep(of: leader, in: 2, log)
   }
 
-  private func expect(_ found: ChangeStep?, _ expected: ChangeStep?, _ check: Check, _ story: String) throws {
+  private func expect(_ found: ChangeStep?, _ expected: ChangeStep?, _ check: Check, _ context: String) throws {
     try require(
       found == expected, check,
-      "\(story). Expected the next step to be \"\(text(expected))\", but got \"\(text(found))\".")
+      "\(context). Expected the next step to be \"\(describe(expected))\", but got \"\(describe(found))\".")
   }
 
-  private func text(_ step: ChangeStep?) -> String {
+  private func describe(_ step: ChangeStep?) -> String {
     switch step {
     case .append(let configuration): "append \(configuration)"
     case .announce(let outcome): "announce \(outcome)"
@@ -43,8 +44,8 @@ struct ChangeSteps {
     lab.inspect {
       for leader in noted([1, 2, 3, 4] as [ServerID]) {
         try expect(
-          step(leader, both, committed: 3), .append(new), .progress(.changesComplete),
-          "\(leader) is the leader of term 2 and has committed \(both) and an entry from its own term")
+          nextStep(of: leader, in: oldAndNew, committed: 3), .append(new), .progress(.changesComplete),
+          "\(leader) is the leader of term 2 and has committed \(oldAndNew) and an entry from its own term")
       }
     }
   }
@@ -54,7 +55,8 @@ struct ChangeSteps {
     lab.inspect {
       for leader in noted([1, 2, 3, 4] as [ServerID]) {
         try expect(
-          step(leader, new, committed: 3), new.voters.contains(leader) ? nil : .stepDown, .convention(.removedLeader),
+          nextStep(of: leader, in: new, committed: 3), new.voters.contains(leader) ? nil : .stepDown,
+          .convention(.removedLeader),
           "\(leader) is the leader of term 2 and has committed \(new) and an entry from its own term")
       }
     }
@@ -63,12 +65,13 @@ struct ChangeSteps {
   @Test("A change does not advance until the current configuration is committed", .graded("§6"))
   func uncommitted() {
     lab.inspect {
-      for configuration in noted([both, new]) {
+      for configuration in noted([oldAndNew, new]) {
         let log = Log(
           [Entry(term: 2, .noop), Entry(term: 2, .configuration(configuration))], commitIndex: 1)
         let found = checkedHistory(old, log).nextStep(of: 1, in: 2, log)
+        let leavesJointTooEarly = configuration == oldAndNew && found == .append(new)
         try expect(
-          found, nil, configuration == both && found == .append(new) ? .safety(.oneChange) : .convention(.oneChange),
+          found, nil, leavesJointTooEarly ? .safety(.oneChange) : .convention(.oneChange),
           """
           S1 is the leader of term 2. It has committed an entry from that term, but not the configuration \
           \(configuration)
@@ -82,12 +85,12 @@ struct ChangeSteps {
     .graded("Thesis §4.1, erratum of 2015"))
   func ownTerm() {
     lab.inspect {
-      for configuration in noted([both, new]) {
+      for configuration in noted([oldAndNew, new]) {
         try expect(
-          step(1, configuration, committed: 2), nil, .convention(.oneChange),
+          nextStep(of: 1, in: configuration, committed: 2), nil, .convention(.oneChange),
           "S1 is the leader of term 2. It has committed \(configuration), from term 1, but no entry from its own term")
         try expect(
-          step(1, configuration, committed: 3, noopIn: 1), nil, .convention(.oneChange),
+          nextStep(of: 1, in: configuration, committed: 3, noopIn: 1), nil, .convention(.oneChange),
           "S1 is the leader of term 2. All its entries, including \(configuration), are committed but are from term 1")
       }
     }

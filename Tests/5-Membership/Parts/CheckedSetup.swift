@@ -3,12 +3,13 @@ import LogReplication
 import Membership
 import Vocabulary
 
-// Setup steps that run through a hole, and check that they reach the state that later failure messages describe.
+// Setup steps that call the student's code. Each checks that it has reached the state that the test's later failure
+// messages describe.
 
-/// Returns the history of `log`. `first` is the configuration in effect before the log's first entry.
-func checkedHistory(_ first: Configuration, _ log: Log) -> ConfigurationHistory {
-  let history = ConfigurationHistory(first, log)
-  var latest = (index: Index.zero, configuration: first)
+/// Returns the history of `log`. `initial` is the configuration in effect before the log's first entry.
+func checkedHistory(_ initial: Configuration, _ log: Log) -> ConfigurationHistory {
+  let history = ConfigurationHistory(initial, log)
+  var latest = (index: Index.zero, configuration: initial)
   for (index, entry) in zip(log.base.index.next..., log.entries) {
     if case .configuration(let configuration) = entry.content { latest = (index, configuration) }
   }
@@ -22,16 +23,18 @@ func checkedHistory(_ first: Configuration, _ log: Log) -> ConfigurationHistory 
 }
 
 extension Leadership {
-  /// Begins `change`, whose new servers are `new`.
-  mutating func begin(_ change: MembershipChange, adding new: ServerSet, _ history: ConfigurationHistory, _ log: Log) {
+  /// Calls the lesson's `begin`, and checks that it starts a catch-up for `newServers` and sets `isAwaited`.
+  mutating func begin(
+    _ change: MembershipChange, adding newServers: ServerSet, _ history: ConfigurationHistory, _ log: Log
+  ) {
     begin(change, history, log)
-    let story = "\(leader), the leader of \(history.current), was asked to \(change)"
+    let context = "\(leader), the leader of \(history.current), was asked to \(change)"
     checkSetup(
-      catchUp?.learners == new,
+      catchUp?.learners == newServers,
       """
-      \(story). Expected `catchUp` to have the learners \(new) after `begin`, but it \
+      \(context). Expected `catchUp` to have the learners \(newServers) after `begin`, but it \
       \(catchUp.map { "has \($0.learners)" } ?? "is nil").
       """)
-    checkSetup(isAwaited, "\(story). Expected `isAwaited` to be true after `begin`, but it is false.")
+    checkSetup(isAwaited, "\(context). Expected `isAwaited` to be true after `begin`, but it is false.")
   }
 }

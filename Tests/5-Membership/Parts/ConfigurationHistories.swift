@@ -8,22 +8,23 @@ import Vocabulary
 /// Component tests for `ConfigurationHistory` (§6).
 @Suite("Configuration history")
 struct ConfigurationHistories {
+  // C_old, C_old,new and C_new of a change from {S1, S2, S3} to {S3, S4}.
   private let old = voters([1, 2, 3])
-  private let both = joint([1, 2, 3], [3, 4])
+  private let oldAndNew = joint([1, 2, 3], [3, 4])
   private let new = voters([3, 4])
 
   /// A log from term 1 with C_old,new at index 3 and C_new at index 5.
   private var log: Log {
     Log([
-      Entry(term: 1, .noop), Entry(term: 1, .command([1])), Entry(term: 1, .configuration(both)),
+      Entry(term: 1, .noop), Entry(term: 1, .command([1])), Entry(term: 1, .configuration(oldAndNew)),
       Entry(term: 1, .command([2])), Entry(term: 1, .configuration(new)), Entry(term: 1, .command([3])),
     ])
   }
 
-  private func expect(_ found: Configuration, _ expected: Configuration, _ story: String) throws {
+  private func expect(_ found: Configuration, _ expected: Configuration, _ context: String) throws {
     try require(
       found == expected, .safety(.latestConfiguration),
-      "\(story). Expected the configuration \(expected), but got \(found).")
+      "\(context). Expected the configuration \(expected), but got \(found).")
   }
 
   @Test("The latest configuration in the log is current, even if it is uncommitted", .graded("§6"))
@@ -41,20 +42,24 @@ struct ConfigurationHistories {
   @Test("A configuration is rolled back when its entry is truncated", .graded("§6"))
   func truncated() {
     lab.inspect {
-      for (kept, expected) in noted(zip(Index(0)..., [old, old, old, both, both, new])) {
+      for (lastKept, expected) in noted(zip(Index(0)..., [old, old, old, oldAndNew, oldAndNew, new])) {
         var history = ConfigurationHistory(old, log)
         var log = log
-        log.store([Entry(term: 2, .noop)], after: at(kept == .zero ? 0 : 1, kept))
-        history.update(from: log, after: kept)
+        log.store([Entry(term: 2, .noop)], after: at(lastKept == .zero ? 0 : 1, lastKept))
+        history.update(from: log, after: lastKept)
         try expect(
           history.current, expected,
-          "The log had C_old,new at index 3 and C_new at index 5. A no-op replaced the entries after index \(kept)")
-        log.append(Entry(term: 2, .configuration(both)))
-        history.update(from: log, after: kept.next)
-        try expect(history.current, both, "C_old,new was appended after a truncation")
+          """
+          The log had C_old,new at index 3 and C_new at index 5. A no-op replaced the entries after index \(lastKept)
+          """)
+
+        log.append(Entry(term: 2, .configuration(oldAndNew)))
+        history.update(from: log, after: lastKept.next)
+        try expect(history.current, oldAndNew, "C_old,new was appended after a truncation")
+
         history.update(from: log, after: .zero)
         try expect(
-          history.current, both,
+          history.current, oldAndNew,
           "The configuration history was updated from the first entry of a log that ends with C_old,new")
       }
     }
@@ -65,7 +70,7 @@ struct ConfigurationHistories {
   func atIndex() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
-      for (index, expected) in noted(zip(Index(0)..., [old, old, old, both, both, new, new])) {
+      for (index, expected) in noted(zip(Index(0)..., [old, old, old, oldAndNew, oldAndNew, new, new])) {
         try expect(
           history.configuration(at: index), expected,
           "The log has C_old,new at index 3 and C_new at index 5. The test looked up index \(index)")
@@ -76,24 +81,29 @@ struct ConfigurationHistories {
   @Test("A snapshot's configuration replaces the configurations that it covers", .graded("§6, §7"))
   func snapshots() {
     lab.inspect {
-      for (base, first) in noted(zip(Index(1)...6, [old, old, both, both, new, new])) {
+      for (base, snapshotConfiguration) in noted(zip(Index(1)...6, [old, old, oldAndNew, oldAndNew, new, new])) {
         // The second log ends with C_new.
         for log in noted([log, Log(Array(log.entries.prefix(max(5, base.intValue))))]) {
           var history = ConfigurationHistory(old, log)
-          let metadata = SnapshotMetadata(last: at(1, base), configuration: first)
-          let shorter = Log(Array(log.entries.dropFirst(base.intValue)), after: at(1, base))
-          history.begin(after: metadata, shorter)
-          let story = "A log that ends at \(log.last) was compacted through index \(base)"
-          try expect(history.current, new, story)
-          try expect(history.configuration(at: base), first, "\(story), and the test looked up that index")
+          let metadata = SnapshotMetadata(last: at(1, base), configuration: snapshotConfiguration)
+          let compactedLog = Log(Array(log.entries.dropFirst(base.intValue)), after: at(1, base))
+          history.begin(after: metadata, compactedLog)
+          let context = "A log that ends at \(log.last) was compacted through index \(base)"
+          try expect(history.current, new, context)
+          try expect(
+            history.configuration(at: base), snapshotConfiguration, "\(context), and the test looked up that index")
           try require(
-            history == ConfigurationHistory(first, shorter), .convention(.latestConfiguration),
-            "\(story). Expected the history to be the same as when rebuilt from the snapshot and log, but it differs.")
+            history == ConfigurationHistory(snapshotConfiguration, compactedLog), .convention(.latestConfiguration),
+            """
+            \(context). Expected the history to be the same as when rebuilt from the snapshot and log, but it differs.
+            """)
+
           history.begin(after: SnapshotMetadata(last: at(2, 9), configuration: old), Log(after: at(2, 9)))
           try expect(history.current, old, "Installing a snapshot that ends at 2.9 replaced the log")
-          var longer = Log(after: at(2, 9))
-          longer.append(Entry(term: 3, .configuration(new)))
-          history.update(from: longer, after: 9)
+
+          var extendedLog = Log(after: at(2, 9))
+          extendedLog.append(Entry(term: 3, .configuration(new)))
+          history.update(from: extendedLog, after: 9)
           try expect(
             history.current, new,
             "Installing a snapshot that ends at 2.9 replaced the log, and C_new was appended at index 10")
@@ -118,35 +128,38 @@ struct ConfigurationHistories {
   func elections() {
     lab.inspect {
       let history = ConfigurationHistory(old, log)
-      let cases: [(committed: Index, may: ServerSet)] = [
+      let cases: [(committed: Index, eligible: ServerSet)] = [
         (0, [1, 2, 3, 4]), (2, [1, 2, 3, 4]), (3, [1, 2, 3, 4]), (4, [1, 2, 3, 4]), (5, [3, 4]), (6, [3, 4]),
       ]
-      for (committed, may) in noted(cases) {
+      for (committed, eligible) in noted(cases) {
         let found = ServerSet(ServerSet(first: 6).filter { history.mayStartElection($0, committed: committed) })
         try require(
-          found == may, may.subtracting(found).isEmpty ? .convention(.candidacy) : .progress(.candidacy),
+          found == eligible, eligible.subtracting(found).isEmpty ? .convention(.candidacy) : .progress(.candidacy),
           """
           The initial configuration is \(old). The log has C_old,new at index 3 and \(new) at index 5, and is \
-          committed through index \(committed). Expected mayStartElection to be true for \(may), but it is true for \
-          \(found).
+          committed through index \(committed). Expected mayStartElection to be true for \(eligible), but it is true \
+          for \(found).
           """)
       }
-      let removedBefore = ConfigurationHistory(
+
+      let historyWithoutS1 = ConfigurationHistory(
         voters([1, 2]), Log([Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(new))]))
-      let found = ServerSet(ServerSet(first: 6).filter { removedBefore.mayStartElection($0, committed: 1) })
+      let found = ServerSet(ServerSet(first: 6).filter { historyWithoutS1.mayStartElection($0, committed: 1) })
       try require(
         found == [2, 3, 4], .convention(.candidacy),
         """
         The initial configuration is {S1, S2}. The log has the committed configuration {S2, S3}, followed by the \
         uncommitted \(new). Expected mayStartElection to be true for {S2, S3, S4}, but it is true for \(found).
         """)
+
       try require(
         !ConfigurationHistory(.none, Log()).mayStartElection(1, committed: 0), .convention(.candidacy),
         "Expected mayStartElection to be false for S1, which has no configuration, but it is true.")
-      let learning = Configuration(voters: [1, 2], learners: [7])
-      for log in noted([Log(), Log([Entry(term: 1, .configuration(learning))])]) {
+
+      let withLearner = Configuration(voters: [1, 2], learners: [7])
+      for log in noted([Log(), Log([Entry(term: 1, .configuration(withLearner))])]) {
         try require(
-          !ConfigurationHistory(learning, log).mayStartElection(7, committed: 0), .convention(.candidacy),
+          !ConfigurationHistory(withLearner, log).mayStartElection(7, committed: 0), .convention(.candidacy),
           "Expected mayStartElection to be false for S7, which is a learner, but it is true.")
       }
       try ExhaustiveChecks.history()

@@ -4,8 +4,9 @@ import LogReplication
 import Membership
 import Vocabulary
 
-/// Checks every short sequence of calls to this lesson's components.
+/// Checks every short sequence of calls to this lesson's components against the expected results in `Tables/`.
 enum ExhaustiveChecks {
+  /// A follower's log and configuration history.
   private struct Follower: Hashable {
     var log = Log()
     var history = ConfigurationHistory(voters([1]), Log())
@@ -15,23 +16,24 @@ enum ExhaustiveChecks {
   }
 
   static func history() throws {
+    // A configuration with a learner, one without S1, and a joint one.
     let configurations = Array(Configuration.samples.dropFirst(2).prefix(3))
     var check = ExhaustiveCheck(depth: 3, from: [("The log is empty, and the configuration is {S1}", Follower())])
     check.query("current", unsafe: configurations.map(\.description) + ["{S1, S2, S3}"]) { $0.history.current }
     check.query("index") { $0.history.index }
     check.query("removed") { $0.history.removed }
     for offset in 0...3 {
-      let exists = { (follower: Follower) in offset < follower.indices.count }
-      check.query("configuration(at: the base + \(offset))", if: exists) {
+      let isInLog = { (follower: Follower) in offset < follower.indices.count }
+      check.query("configuration(at: the base + \(offset))", if: isInLog) {
         $0.history.configuration(at: $0.log.base.index.advanced(by: offset))
       }
-      check.query("the servers for which mayStartElection(committed: the base + \(offset)) is true", if: exists) {
+      check.query("the servers for which mayStartElection(committed: the base + \(offset)) is true", if: isInLog) {
         follower in
         let committed = follower.log.base.index.advanced(by: offset)
         return ServerSet(ServerSet(first: 3).filter { follower.history.mayStartElection($0, committed: committed) })
       }
       for content in [.noop] + configurations.map(Entry.Content.configuration) where offset < 3 {
-        check.step("update(after: the base + \(offset)), where the only later entry is now \(content)", if: exists) {
+        check.step("update(after: the base + \(offset)), where the only later entry is now \(content)", if: isInLog) {
           follower, _ in
           let base = follower.log.base
           follower.log = Log(follower.log.entries.prefix(offset) + [Entry(term: 1, content)], after: base)
@@ -39,18 +41,20 @@ enum ExhaustiveChecks {
         }
       }
     }
-    func begin(_ follower: inout Follower, with configuration: Configuration, keeping entries: [Entry]) {
+
+    /// Advances the log's base by one index, as a snapshot with `configuration` does.
+    func advanceBase(of follower: inout Follower, with configuration: Configuration, keeping entries: [Entry]) {
       let last = at(1, follower.log.base.index.next)
       follower.log = Log(entries, after: last)
       follower.history.begin(after: SnapshotMetadata(last: last, configuration: configuration), follower.log)
     }
     check.step("begin(after: a snapshot of the log's first entry)", if: { !$0.log.entries.isEmpty }) { follower, _ in
       let configuration = follower.history.configuration(at: follower.log.base.index.next)
-      begin(&follower, with: configuration, keeping: Array(follower.log.entries.dropFirst()))
+      advanceBase(of: &follower, with: configuration, keeping: Array(follower.log.entries.dropFirst()))
     }
     for configuration in configurations {
       check.step("begin(after: a snapshot through the base + 1 with \(configuration)), which empties the log") {
-        follower, _ in begin(&follower, with: configuration, keeping: [])
+        follower, _ in advanceBase(of: &follower, with: configuration, keeping: [])
       }
     }
     try check.run(on: "ConfigurationHistory", against: .history, for: .latestConfiguration)
@@ -78,12 +82,13 @@ enum ExhaustiveChecks {
     try check.run(on: "CatchUp", against: .catchUp, for: .changesComplete)
   }
 
+  /// S1 as the leader of term 2, with a log that does not change.
   private struct Leader: Hashable {
     let log: Log
     let history: ConfigurationHistory
     var leadership: Leadership
 
-    /// The leader of term 2. Its log has a no-op from `term` and a configuration, in either order.
+    /// The log has a no-op from term 2 and `configuration`. An inherited configuration is from term 1 and comes first.
     init(in configuration: Configuration, _ method: MembershipSettings.Method, isInherited: Bool, committed: Index) {
       let entries = [Entry(term: 2, .noop), Entry(term: isInherited ? 1 : 2, .configuration(configuration))]
       log = Log(isInherited ? entries.reversed() : entries, commitIndex: committed)
@@ -111,34 +116,38 @@ enum ExhaustiveChecks {
         }
       }
     }
+
     var check = ExhaustiveCheck(depth: 2, from: starts)
     check.query("recipients") { $0.leadership.recipients($0.history) }
     check.query("catchUp?.learners") { $0.leadership.catchUp?.learners }
     check.query("nextStep") { $0.leadership.nextStep($0.history, $0.log) }
     check.step("sendHeartbeats") { leader, _ in
-      var heartbeats = Effects()
-      leader.leadership.sendHeartbeats(leader.history, leader.log, into: &heartbeats)
+      var ignoredEffects = Effects()
+      leader.leadership.sendHeartbeats(leader.history, leader.log, into: &ignoredEffects)
     }
+
     let replacements: [ServerSet] = [[], [1, 2], [1, 3], [1, 4, 5], [1, 2, 4, 5]]
     var changes: [MembershipChange] = [.add(2), .add(3), .add(5), .remove(1), .remove(3), .setLearners([4])]
     for voters in replacements { changes.append(.replace(with: voters)) }
     for change in changes {
       let refusal = { (leader: Leader) in leader.leadership.refusal(of: change, leader.history, leader.log) }
       check.query("refusal(of: \(change))", refusal)
-      check.step("begin(\(change))", if: { refusal($0) == nil && $0.history.current.voters.contains(1) }) { leader, _ in
+      let isAccepted = { (leader: Leader) in refusal(leader) == nil && leader.history.current.voters.contains(1) }
+      check.step("begin(\(change))", if: isAccepted) { leader, _ in
         leader.leadership.begin(change, leader.history, leader.log)
       }
     }
     try check.run(on: "Leadership", against: .leadership, for: .changesComplete)
   }
 
-  private struct Adding: Hashable {
+  /// S1 as the leader of {S1, S2}, while it adds S3. Its log is compacted, so S3 needs a snapshot.
+  private struct LeaderAddingServer: Hashable {
     static let snapshot = Snapshot(SnapshotMetadata(last: at(2, 2), configuration: voters([1, 2])), data: [1, 2, 3])
     var log = Log(after: at(2, 2))
     let history = ConfigurationHistory(voters([1, 2]), Log())
     var leadership: Leadership
     /// The number of the latest request to each server.
-    var numbers: [ServerID: RequestNumber] = [:]
+    var latestRequestNumbers: [ServerID: RequestNumber] = [:]
 
     init() {
       let settings = Settings(
@@ -148,34 +157,39 @@ enum ExhaustiveChecks {
       handle { $0.leadership.sendHeartbeats($0.history, $0.log, into: &$1) }
     }
 
-    mutating func handle(_ event: (inout Adding, inout Effects) -> Void) {
+    /// Handles an event, and records the numbers of the requests that it sends.
+    mutating func handle(_ event: (inout LeaderAddingServer, inout Effects) -> Void) {
       var effects = Effects()
       event(&self, &effects)
-      for case .send(.appendEntries(let request), let id) in effects.list { numbers[id] = request.number }
-      for case .send(.installSnapshot(let chunk), let id) in effects.list { numbers[id] = chunk.number }
+      for case .send(.appendEntries(let request), let id) in effects.list { latestRequestNumbers[id] = request.number }
+      for case .send(.installSnapshot(let chunk), let id) in effects.list { latestRequestNumbers[id] = chunk.number }
     }
   }
 
   static func adding() throws {
     let start =
       "S1 leads {S1, S2} with a compacted log and a timeout of 2 heartbeats. It is adding S3, and has sent one"
-    var check = ExhaustiveCheck(depth: 5, from: [(start, Adding())])
+    var check = ExhaustiveCheck(depth: 5, from: [(start, LeaderAddingServer())])
     check.query("catchUp?.verdict") { $0.leadership.catchUp?.verdict }
     check.step("sendHeartbeats") { leader, _ in
       leader.handle { $0.leadership.sendHeartbeats($0.history, $0.log, into: &$1) }
     }
     for id: ServerID in [2, 3] {
-      let isReceiving = { (leader: Adding) in leader.leadership.replication.snapshotReceivers.contains(id) }
+      let isReceiving = { (leader: LeaderAddingServer) in leader.leadership.replication.snapshotReceivers.contains(id) }
       for outcome: AppendEntries.Reply.Outcome in [.conflict(at: at(2, 2), hint: .origin), .matched(through: 2)] {
         check.step("receive(AppendEntries \(outcome), from: \(id))", if: { !isReceiving($0) }) { leader, _ in
-          let reply = AppendEntries.Reply(term: 2, number: leader.numbers[id] ?? 0, outcome: outcome)
-          leader.handle { $0.leadership.receive(reply, from: id, &$0.log, $0.history, Adding.snapshot, into: &$1) }
+          let reply = AppendEntries.Reply(term: 2, number: leader.latestRequestNumbers[id] ?? 0, outcome: outcome)
+          leader.handle {
+            $0.leadership.receive(reply, from: id, &$0.log, $0.history, LeaderAddingServer.snapshot, into: &$1)
+          }
         }
       }
       check.step("receive(InstallSnapshot received up to byte 1, from: \(id))", if: isReceiving) { leader, _ in
         let outcome = InstallSnapshot.Reply.Outcome.received(last: at(2, 2), bytes: 1)
-        let reply = InstallSnapshot.Reply(term: 2, number: leader.numbers[id] ?? 0, outcome: outcome)
-        leader.handle { $0.leadership.receive(reply, from: id, &$0.log, $0.history, Adding.snapshot, into: &$1) }
+        let reply = InstallSnapshot.Reply(term: 2, number: leader.latestRequestNumbers[id] ?? 0, outcome: outcome)
+        leader.handle {
+          $0.leadership.receive(reply, from: id, &$0.log, $0.history, LeaderAddingServer.snapshot, into: &$1)
+        }
       }
     }
     try check.run(on: "Leadership", against: .adding, for: .changesComplete)

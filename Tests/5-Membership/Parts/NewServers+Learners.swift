@@ -4,11 +4,19 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Scenarios with learners. Only the guided form has to support them, because lesson 7 reuses its components.
+/// Scenarios with learners. Only the lab's guided form, which follows the course's design, has to support them, because
+/// lesson 7 reuses its components.
 extension NewServers {
+  /// Runs the scenarios below. In each, the servers that are not initial voters start as learners.
   func examineLearners() {
-    let learning = durableLab.startingWithLearners
-    learning.examine(servers: 5, voters: [1, 2, 3], link: inOrder) { cluster in
+    examineQuorumsExcludeLearners()
+    examineLearnerAfterFailedPromotion()
+    examineLearnersUnderRandomFaults()
+  }
+
+  /// In every partition, the leader commits exactly if its side has a quorum of voters, whichever learners it has.
+  private func examineQuorumsExcludeLearners() {
+    durableLab.startingWithLearners.examine(servers: 5, voters: [1, 2, 3], link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
       let changes: [MembershipChange] = [.add(4), .remove(3), .replace(with: [1, 4])]
       try cluster.inEveryPartition(around: 1, alsoDuring: changes) { cluster, side in
@@ -23,7 +31,12 @@ extension NewServers {
           """)
       }
     }
-    learning.examine(servers: 5, voters: [1, 2, 3], settings: compacting, link: inOrder) { cluster in
+  }
+
+  /// S5 is down while the leader tries to make it a voter. It must still be a learner after it installs a snapshot.
+  private func examineLearnerAfterFailedPromotion() {
+    durableLab.startingWithLearners.examine(servers: 5, voters: [1, 2, 3], settings: compacting, link: inOrder) {
+      cluster in
       try cluster.crash(5)
       let leader = try cluster.awaitReadiness()
       try cluster.begin(.add(5), at: leader)
@@ -31,11 +44,14 @@ extension NewServers {
       try cluster.run(for: .seconds(2))
       try cluster.start(5)
       try cluster.run(for: .seconds(1))
+
+      // On a copy of the cluster, `resetPeers` makes the learner S4 the only voter.
       try cluster.branch { cluster in
         // A server from lab 7 refuses a reset while it has a leader.
         guard try cluster.resetPeers(to: [4], at: 4) != .refused(.leaderIsAlive) else { return }
         try cluster.expect(4, inForce: voters([4]), "resetPeers was called on S4", else: .convention(.learners))
       }
+
       for id in cluster.servers {
         try cluster.expect(
           id, inForce: cluster.simulation.configuration,
@@ -43,9 +59,12 @@ extension NewServers {
           else: .convention(.learners))
       }
     }
-    learning.enforcing(.changesComplete, .succession, .candidacy, .learners).examineMix(
-      servers: 5, seeds: 8, coversPairs: false
-    ) { cluster in
+  }
+
+  /// Random commands, compactions and membership changes run under random faults.
+  private func examineLearnersUnderRandomFaults() {
+    let harness = durableLab.startingWithLearners.enforcing(.changesComplete, .succession, .candidacy, .learners)
+    harness.examineMix(servers: 5, seeds: 8, coversPairs: false) { cluster in
       try cluster.run(for: .seconds(3), mixing: [.propose, .compact, .change])
       try cluster.settle()
     }

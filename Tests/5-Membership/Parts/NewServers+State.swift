@@ -3,6 +3,7 @@ import LabSuite
 import Testing
 import Vocabulary
 
+/// A test that depends on the course's design, and so runs only in the lab's guided form.
 extension NewServers {
   @Test(
     "A new server discards a former leader's partial snapshot, and a learner stays a learner",

@@ -4,6 +4,7 @@ import Membership
 import Testing
 import Vocabulary
 
+/// The component test for `LeaderStickiness`. A server is *sticky* while it ignores RequestVote.
 extension Stickiness {
   @Test("A message from the leader makes a server sticky for the minimum election timeout", .graded("§6"))
   func part() {
@@ -13,6 +14,7 @@ extension Stickiness {
       try require(
         !stickiness.isActive, .convention(.stickiness),
         "Expected isActive to be false before any message from a leader, but it is true.")
+
       let minimum = Duration.milliseconds(170)
       for message in ["a message", "a second message"] {
         var effects = Effects()
@@ -25,6 +27,7 @@ extension Stickiness {
           are \(effects.list).
           """)
       }
+
       stickiness.timerFired()
       try require(
         !stickiness.isActive, .convention(.stickiness),
