@@ -3,9 +3,10 @@ import KeyValue
 import Vocabulary
 
 extension Check {
-  /// Categorizes an unexpected answer. Only a wrong result is unsafe: expiry and caching are policies.
+  /// Categorizes an unexpected answer. Only a wrong result is a safety violation. When sessions expire and which
+  /// results are cached are conventions, which other designs may choose differently.
   ///
-  /// - Parameter result: the command's true result, if `expected` withholds it.
+  /// - Parameter result: the command's true result, if `expected` omits it because it was too large to cache.
   static func answer(
     _ found: Response.Answer?, insteadOf expected: Response.Answer?, withholding result: StoreResult? = nil,
     _ property: Property

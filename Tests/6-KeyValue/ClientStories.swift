@@ -15,9 +15,9 @@ struct ClientStories {
       try cluster.expect(.value(nil), of: .get("a"), .store)
       try cluster.expect(.done, of: .put("a", bytes("x")), .store)
       for number in 1...20 { try cluster.expect(.done, of: .append("a", bytes("\(number) ")), .store) }
-      let all = "x" + (1...20).map { "\($0) " }.joined()
-      try cluster.expect(.value(bytes(all)), of: .get("a"), .store)
-      try cluster.expect(.swapped(true), of: .compareAndSwap("a", bytes(all), bytes("y")), .store)
+      let expectedValue = "x" + (1...20).map { "\($0) " }.joined()
+      try cluster.expect(.value(bytes(expectedValue)), of: .get("a"), .store)
+      try cluster.expect(.swapped(true), of: .compareAndSwap("a", bytes(expectedValue), bytes("y")), .store)
       try cluster.expect(.done, of: .delete("a"), .store)
       try cluster.expect(.value(nil), of: .get("a"), .store)
       try cluster.expectLinearizable()
@@ -28,30 +28,36 @@ struct ClientStories {
   func many() {
     lab.examine(servers: 5, seeds: 2, covering: .completedCall) { cluster in
       cluster.addClients(8)
+      // Each client makes 12 calls, alternating between appends and gets.
       cluster.setWorkload { client, count, _ in
         guard count < 12 else { return nil }
         return count % 2 == 1
           ? StoreCommand.get("a").bytes : StoreCommand.append("a", bytes("\(client.number).\(count) ")).bytes
       }
+
       try cluster.awaitEnd(within: .seconds(20))
       _ = try cluster.run(
         until: { $0.calls.count == 96 && $0.calls.allSatisfy { $0.outcome != nil } }, within: .seconds(20))
       let completed = cluster.calls.count { if case .done? = $0.outcome { true } else { false } }
       try require(
         completed == 96, .progress(.callsComplete), "Expected all 96 calls to return a result, but \(completed) did.")
+
       guard case .value(let value?) = try cluster.result(of: .get("a")) else {
         throw Violation(.safety(.store), "Expected key \"a\" to contain the appended text, but it has no value.")
       }
-      let parts = String(decoding: value, as: UTF8.self).split(separator: " ")
+      let appends = String(decoding: value, as: UTF8.self).split(separator: " ")
       for client in 1...8 {
-        let own = parts.filter { $0.hasPrefix("\(client).") }
+        let clientAppends = appends.filter { $0.hasPrefix("\(client).") }
         try require(
-          own.map { String($0) } == (0..<6).map { "\(client).\(2 * $0)" }, .safety(.exactlyOnce),
-          "Expected C\(client)'s appends to appear as \(client).0, \(client).2 … \(client).10, but found \(own).")
+          clientAppends.map { String($0) } == (0..<6).map { "\(client).\(2 * $0)" }, .safety(.exactlyOnce),
+          """
+          Expected C\(client)'s appends to appear as \(client).0, \(client).2 … \(client).10, but found \
+          \(clientAppends).
+          """)
       }
       try require(
-        parts.count == 48, .safety(.exactlyOnce),
-        "Expected the value to contain 48 appends, but it contains \(parts.count).")
+        appends.count == 48, .safety(.exactlyOnce),
+        "Expected the value to contain 48 appends, but it contains \(appends.count).")
       try cluster.expectLinearizable()
     }
   }
@@ -61,11 +67,11 @@ struct ClientStories {
     lab.examine(servers: 3, covering: .completedCall) { cluster in
       cluster.addClients(1)
       _ = try cluster.result(of: .put("a", []))
-      let before = cluster.calls.count
+      let initialCount = cluster.calls.count
       cluster.setWorkload { _, count, _ in StoreCommand.append("a", [UInt8(count % 256)]).bytes }
       try cluster.run(for: .seconds(1))
       // A call takes four messages: the request, a round trip between servers, and the response.
-      let rate = cluster.calls.count - before
+      let rate = cluster.calls.count - initialCount
       try require(
         rate >= 60, .convention(.callsComplete),
         "Expected a client to complete at least 60 calls per second without faults, but it completed \(rate).",
@@ -77,11 +83,11 @@ struct ClientStories {
   func throughput() {
     lab.examine(servers: 3, covering: .completedCall) { cluster in
       cluster.addClients(20)
-      cluster.setWorkload(anything(keys: 20))
+      cluster.setWorkload(randomWorkload(keys: 20))
       try cluster.run(for: .milliseconds(500))
-      let before = cluster.simulation.clients.ended
+      let initialCount = cluster.simulation.clients.ended
       try cluster.run(for: .milliseconds(500))
-      let rate = (cluster.simulation.clients.ended - before) * 2
+      let rate = (cluster.simulation.clients.ended - initialCount) * 2
       try require(
         rate >= 1000, .convention(.callsComplete),
         "Expected 20 clients to complete at least 1,000 calls per second without faults, but they completed \(rate).",
@@ -99,23 +105,24 @@ struct ClientStories {
       let leader = try cluster.awaitLeader()
       cluster.setWorkload { _, count, _ in count < 1 ? StoreCommand.get("a").bytes : nil }
       try cluster.run(for: .milliseconds(200))
-      let late = cluster.calls.filter { $0.outcome == nil }.map { $0.client }
+      let waitingClients = cluster.calls.filter { $0.outcome == nil }.map { $0.client }
       try require(
-        late.isEmpty, .convention(.routes),
+        waitingClients.isEmpty, .convention(.routes),
         """
         Expected every call to complete within 200 ms, since all servers know that \(leader) is the leader, but the \
-        calls from \(late) did not.
+        calls from \(waitingClients) did not.
         """)
-      let requests = cluster.clients.map { client in
+
+      let requestCounts = cluster.clients.map { client in
         cluster.servers.reduce(0) {
           $0 + cluster.simulation.world.traffic(ofRequestsFrom: client, to: $1).messages
         }
       }
       try require(
-        requests.allSatisfy { $0 <= 4 }, .convention(.routes),
+        requestCounts.allSatisfy { $0 <= 4 }, .convention(.routes),
         """
         Expected each client to need at most 4 requests to open a session and make one call, but the clients sent \
-        \(requests).
+        \(requestCounts).
         """)
     }
   }

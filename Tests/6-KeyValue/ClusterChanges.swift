@@ -15,14 +15,16 @@ struct ClusterChanges {
       covering: .completedCall, .committedConfiguration, .redirect
     ) { cluster in
       cluster.addClients(2, knowing: [1, 2, 3])
-      cluster.setWorkload(anything(keys: 2))
+      cluster.setWorkload(randomWorkload(keys: 2))
       try cluster.run(for: .milliseconds(400))
+
       for target in [[3, 4, 5], [4, 5, 6]] as [ServerSet] {
-        try cluster.replace(with: target)
+        try cluster.replaceVoters(with: target)
         try cluster.run(for: .milliseconds(300))
       }
       for id in [1, 2, 3] as [ServerID] { try cluster.crash(id) }
       try cluster.run(for: .milliseconds(400))
+
       cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try cluster.expect(.done, of: .put("end", [1]), .routes)
@@ -35,13 +37,15 @@ struct ClusterChanges {
   func removedLeaders() {
     durableLab.examine(servers: 5, seeds: 2, covering: .completedCall, .committedConfiguration) { cluster in
       cluster.addClients(2)
-      cluster.setWorkload(anything(keys: 2))
+      cluster.setWorkload(randomWorkload(keys: 2))
       try cluster.run(for: .milliseconds(400))
+
       for _ in 1...3 {
         let leader = try cluster.awaitLeader(of: cluster.members.intersection(cluster.running))
-        try cluster.replace(with: cluster.members.subtracting([leader]))
+        try cluster.replaceVoters(with: cluster.members.subtracting([leader]))
         try cluster.run(for: .milliseconds(300))
       }
+
       cluster.setWorkload(nil)
       try cluster.awaitEnd()
       try cluster.expectKnownMembers()
@@ -53,7 +57,7 @@ struct ClusterChanges {
 extension CheckedCluster where Server: Service {
   /// Asks the current leader to replace the voters with `target` until the change is committed, and then waits for one
   /// of the new voters to be the leader.
-  mutating func replace(with target: ServerSet) throws {
+  mutating func replaceVoters(with target: ServerSet) throws {
     for _ in 1...40 where members != target {
       if let leader { try change(.replace(with: target), at: leader) }
       _ = try run(until: { $0.members == target }, within: .milliseconds(500))

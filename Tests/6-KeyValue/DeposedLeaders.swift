@@ -13,29 +13,31 @@ struct DeposedLeaders {
     "An isolated leader does not respond, and never returns another entry's result", .graded("§8"))
   func overwritten() {
     lab.examine(servers: 3, seeds: 3) { cluster in
-      let old = try cluster.awaitLeader()
-      let session = try cluster.openSession(at: old)
-      cluster.isolate(old)
-      try cluster.send(.put("a", [1]), number: 2, in: session, to: old)
-      let new = try cluster.awaitLeader(of: cluster.servers.subtracting([old]))
-      let second = try cluster.openSession(at: new, by: 2)
+      let oldLeader = try cluster.awaitLeader()
+      let session = try cluster.openSession(at: oldLeader)
+      cluster.isolate(oldLeader)
+      try cluster.send(.put("a", [1]), number: 2, in: session, to: oldLeader)
+
+      let newLeader = try cluster.awaitLeader(of: cluster.servers.subtracting([oldLeader]))
+      let secondSession = try cluster.openSession(at: newLeader, by: 2)
       for number in 2...4 as ClosedRange<UInt64> {
-        _ = try cluster.answer(to: .put("a", [UInt8(number)]), number: number, in: second, of: new, by: 2)
+        _ = try cluster.answer(to: .put("a", [UInt8(number)]), number: number, in: secondSession, of: newLeader, by: 2)
       }
       try require(
         !cluster.answers(to: 2).contains(where: \.isConclusive), .safety(.linearizability),
-        "Expected the isolated leader \(old) not to answer, but it answered \(words(cluster.answers(to: 2))).")
+        "Expected the isolated leader \(oldLeader) not to answer, but it answered \(describe(cluster.answers(to: 2))).")
+
       cluster.reconnect()
       try cluster.awaitLeader()
       try cluster.run(for: .milliseconds(300))
       let answers = cluster.answers(to: 2)
       try cluster.conventions.require(
         !answers.isEmpty, .convention(.callsComplete),
-        "Expected \(old) to fail C1's pending request after being deposed, but it sent no response.")
+        "Expected \(oldLeader) to fail C1's pending request after being deposed, but it sent no response.")
       try cluster.conventions.require(
         answers.allSatisfy { if case .redirected = $0 { true } else { false } },
         answers.contains(where: \.isConclusive) ? .safety(.ownEntry) : .convention(.ownEntry),
-        "Expected \"not leader\", because C1's entry was overwritten, but the answer was \(words(answers)).")
+        "Expected \"not leader\", because C1's entry was overwritten, but the answer was \(describe(answers)).")
     }
   }
 
@@ -62,21 +64,27 @@ struct DeposedLeaders {
     var server = try leaderWithRequests()
     let message = AppendEntries(term: 3, previous: previous, entries: entries, commitIndex: commitIndex)
     let responses = server.receive(.appendEntries(message), from: 2).responses
-    for (client, wanted) in zip((1...8).map { ClientID($0) }, expected) where !wanted.isConclusive {
+
+    for (client, expectedAnswer) in zip((1...8).map { ClientID($0) }, expected) where !expectedAnswer.isConclusive {
       let answers = responses.filter { $0.client == client }.map(\.response.answer)
       try require(
         !answers.contains(where: \.isConclusive), .safety(.ownEntry),
-        "Expected S1 to redirect \(client), whose entry was overwritten, but it answered \(words(answers)).")
+        "Expected S1 to redirect \(client), whose entry was overwritten, but it answered \(describe(answers)).")
     }
+
     // A server may number its sessions differently, so a result counts as misdirected only if its client got none.
-    let served = responses.filter(\.response.answer.isConclusive).map(\.client)
-    for (client, wanted) in zip((1...8).map { ClientID($0) }, expected)
-    where wanted.isConclusive && !served.contains(client) {
-      let others = responses.filter { $0.response.answer == wanted }.map(\.client)
+    let clientsWithResults = responses.filter(\.response.answer.isConclusive).map(\.client)
+    for (client, expectedAnswer) in zip((1...8).map { ClientID($0) }, expected)
+    where expectedAnswer.isConclusive && !clientsWithResults.contains(client) {
+      let recipients = responses.filter { $0.response.answer == expectedAnswer }.map(\.client)
       try require(
-        others.isEmpty, .safety(.ownEntry),
-        "Expected the answer \(words(wanted)) to go to \(client), whose entry it is for, but S1 sent it to \(others).")
+        recipients.isEmpty, .safety(.ownEntry),
+        """
+        Expected the answer \(describe(expectedAnswer)) to go to \(client), whose entry it is for, but S1 sent it to \
+        \(recipients).
+        """)
     }
+
     let clients = responses.map { $0.client }
     try require(
       clients == (1...8).map { ClientID($0) },
@@ -89,19 +97,20 @@ struct DeposedLeaders {
     try require(
       answers == expected, .convention(property),
       """
-      Expected S1 to answer \(words(expected)), but it answered \(words(answers)). Its log has its own entries through \
-      index \(previous.index), followed by other leaders' entries, and the commit index is \(commitIndex).
+      Expected S1 to answer \(describe(expected)), but it answered \(describe(answers)). Its log has its own entries \
+      through index \(previous.index), followed by other leaders' entries, and the commit index is \(commitIndex).
       """)
   }
 
   @Test(
     "A deposed leader answers requests committed by its successor and fails the rest", .graded("§8"))
   func committedByTheNext() {
+    // The test drives a server of its own, so none of the cluster's servers is started.
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
       // S2 has entries 2 and 3. A single message both commits them and tells S1 that S2 is the leader.
-      let others = [Response.Answer](repeating: .redirected(to: 2), count: 6)
+      let redirects = [Response.Answer](repeating: .redirected(to: 2), count: 6)
       try expect(
-        [.opened(2), .opened(3)] + others, afterReceiving: [Entry(term: 3, .noop)],
+        [.opened(2), .opened(3)] + redirects, afterReceiving: [Entry(term: 3, .noop)],
         after: LogPosition(term: 2, index: 3), committedThrough: 3, .callsComplete)
     }
   }
@@ -113,6 +122,7 @@ struct DeposedLeaders {
     checkSetup(
       lastIndex >= 9,
       "Expected the leader S1 to append eight requests at indexes 2 to 9, but its log ends at index \(lastIndex).")
+
     _ = server.receive(
       .appendEntries(AppendEntries(term: 3, previous: .origin, entries: entries, commitIndex: 0)), from: 2)
     _ = server.timerFired(.election)
@@ -123,20 +133,22 @@ struct DeposedLeaders {
       let reply = AppendEntries.Reply(term: 4, number: request.number, outcome: .matched(through: last))
       answers += server.receive(.appendEntriesReply(reply), from: 2).responses.map(\.response.answer)
     }
+
     try lab.conventions.requireIfStrict(
       server.status.commitIndex > 0, .coverage, "Expected the reelected S1 to commit its log, but it did not.")
     try require(
       !answers.contains(where: \.isConclusive), .safety(.ownEntry),
-      "Expected the reelected S1 to return no result for its overwritten entries, but it answered \(words(answers)).")
+      "Expected the reelected S1 to return no result for its overwritten entries, but it answered \(describe(answers))."
+    )
   }
 
   @Test("A single message can depose a leader, overwrite its pending entries and commit the new ones", .graded("§8"))
   func atOnce() {
     lab.inspect {
       // The replacement entries are from an older term. They have the same request numbers but are other requests.
-      let beginning = Entry(term: 1, .configuration(Configuration(voters: [1, 2, 3])))
+      let configurationEntry = Entry(term: 1, .configuration(Configuration(voters: [1, 2, 3])))
       let requests = (5...12).map { Request(number: $0, .open) }
-      let entries = [beginning] + (try ScriptedService.log(for: requests, in: 1)) + [Entry(term: 3, .noop)]
+      let entries = [configurationEntry] + (try ScriptedService.log(for: requests, in: 1)) + [Entry(term: 3, .noop)]
       try expectNoResults(afterCommitting: entries)
       try expect(
         [Response.Answer](repeating: .redirected(to: 2), count: 8), afterReceiving: entries, after: .origin,
@@ -149,26 +161,32 @@ struct DeposedLeaders {
   )
   func failed() {
     lab.examine(servers: 3, seeds: 3) { cluster in
-      let old = try cluster.awaitLeader()
-      let session = try cluster.openSession(at: old)
-      cluster.isolate(old)
+      let oldLeader = try cluster.awaitLeader()
+      let session = try cluster.openSession(at: oldLeader)
+      cluster.isolate(oldLeader)
       // Send enough requests that most of them lie beyond the new leader's first entry.
       for number in 2...9 as ClosedRange<UInt64> {
-        try cluster.send(.put("a", [1]), number: number, in: session, to: old)
+        try cluster.send(.put("a", [1]), number: number, in: session, to: oldLeader)
       }
-      try cluster.awaitLeader(of: cluster.servers.subtracting([old]))
+
+      try cluster.awaitLeader(of: cluster.servers.subtracting([oldLeader]))
       cluster.reconnect()
       try cluster.run(for: .milliseconds(500))
-      let failed = (2...9).filter { !cluster.answers(to: UInt64($0)).isEmpty }
+      let answeredNumbers = (2...9).filter { !cluster.answers(to: UInt64($0)).isEmpty }
+
       // A client may retry the same request after the server becomes leader again.
-      let again = try cluster.makeLead(old)
-      try cluster.expect(done(.done), to: .put("a", [1]), number: 9, in: session, of: again, .callsComplete)
+      let reelected = try cluster.makeLeader(oldLeader)
+      try cluster.expect(.result(.done), to: .put("a", [1]), number: 9, in: session, of: reelected, .callsComplete)
       try require(
-        failed == Array(2...9), .convention(.callsComplete),
-        "Expected \(old) to fail pending requests 2 to 9 after being deposed, but it answered only \(failed).")
+        answeredNumbers == Array(2...9), .convention(.callsComplete),
+        """
+        Expected \(oldLeader) to fail pending requests 2 to 9 after being deposed, but it answered only \
+        \(answeredNumbers).
+        """)
       try require(
-        !(2...9).contains { cluster.answers(to: UInt64($0)).contains(.redirected(to: old)) }, .convention(.routes),
-        "Expected the deposed leader \(old) not to redirect clients to itself, but it did.")
+        !(2...9).contains { cluster.answers(to: UInt64($0)).contains(.redirected(to: oldLeader)) },
+        .convention(.routes),
+        "Expected the deposed leader \(oldLeader) not to redirect clients to itself, but it did.")
     }
   }
 
@@ -180,40 +198,44 @@ struct DeposedLeaders {
       let session = try cluster.openSession(at: leader)
       cluster.isolate(leader)
       try cluster.send(.append("a", [1]), number: 2, in: session, to: leader)
-      let new = try cluster.awaitLeader(of: others)
-      _ = try cluster.openSession(at: new, by: 2)
+
+      let newLeader = try cluster.awaitLeader(of: others)
+      _ = try cluster.openSession(at: newLeader, by: 2)
       cluster.reconnect()
       try cluster.awaitLeader()
-      let again = try cluster.makeLead(leader)
-      try cluster.expect(done(.done), to: .append("a", [2]), number: 3, in: session, of: again, .ownEntry)
-      let late = cluster.answers(to: 2).filter { if case .done = $0 { true } else { false } }
+
+      let reelected = try cluster.makeLeader(leader)
+      try cluster.expect(.result(.done), to: .append("a", [2]), number: 3, in: session, of: reelected, .ownEntry)
+      let staleResults = cluster.answers(to: 2).filter { if case .done = $0 { true } else { false } }
       try require(
-        late.isEmpty, .safety(.ownEntry),
-        "Expected no result for request 2, whose entry was overwritten, but the answer was \(words(late)).")
-      try cluster.expect(done(.value([2])), to: .get("a"), number: 4, in: session, of: leader, .exactlyOnce)
+        staleResults.isEmpty, .safety(.ownEntry),
+        "Expected no result for request 2, whose entry was overwritten, but the answer was \(describe(staleResults)).")
+      try cluster.expect(.result(.value([2])), to: .get("a"), number: 4, in: session, of: leader, .exactlyOnce)
     }
   }
 
   @Test("A stale leader does not answer reads", .graded("§8, thesis §6.4"))
   func staleReads() {
     lab.examine(servers: 5, seeds: 5) { cluster in
-      let old = try cluster.awaitLeader()
-      let companion = ServerID(old.number % 5 + 1)
-      let session = try cluster.openSession(at: old)
-      try cluster.expect(done(.done), to: .put("a", [1]), number: 2, in: session, of: old, .linearizability)
-      let majority = cluster.servers.subtracting([old, companion])
-      cluster.partition([old, companion], from: majority)
-      let new = try cluster.awaitLeader(of: majority)
-      let second = try cluster.openSession(at: new, by: 2)
-      _ = try cluster.answer(to: .put("a", [2]), number: 2, in: second, of: new, by: 2)
-      for server in [old, companion] { try cluster.send(.get("a"), number: 3, in: session, to: server) }
+      let oldLeader = try cluster.awaitLeader()
+      let minorityFollower = ServerID(oldLeader.number % 5 + 1)
+      let session = try cluster.openSession(at: oldLeader)
+      try cluster.expect(.result(.done), to: .put("a", [1]), number: 2, in: session, of: oldLeader, .linearizability)
+
+      let majority = cluster.servers.subtracting([oldLeader, minorityFollower])
+      cluster.partition([oldLeader, minorityFollower], from: majority)
+      let newLeader = try cluster.awaitLeader(of: majority)
+      let secondSession = try cluster.openSession(at: newLeader, by: 2)
+      _ = try cluster.answer(to: .put("a", [2]), number: 2, in: secondSession, of: newLeader, by: 2)
+
+      for server in [oldLeader, minorityFollower] { try cluster.send(.get("a"), number: 3, in: session, to: server) }
       try cluster.run(for: .milliseconds(400))
-      let answered = cluster.answers(to: 3).filter { if case .done = $0 { true } else { false } }
+      let staleResults = cluster.answers(to: 3).filter { if case .done = $0 { true } else { false } }
       try require(
-        answered.isEmpty, .safety(.linearizability),
+        staleResults.isEmpty, .safety(.linearizability),
         """
-        Expected \(old) and \(companion) not to answer a read from the minority partition, but got \(words(answered)). \
-        The majority has since set \"a\" to [2].
+        Expected \(oldLeader) and \(minorityFollower) not to answer a read from the minority partition, but got \
+        \(describe(staleResults)). The majority has since set \"a\" to [2].
         """)
     }
   }

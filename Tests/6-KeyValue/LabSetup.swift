@@ -11,7 +11,7 @@ import Vocabulary
 /// A key-value server without a disk.
 typealias StoreServer = ServiceServer<Store, ReconfigurableServer>
 
-/// The test harness for this lesson.
+/// The test harness for this lesson. `Submitted` stands for the server under test.
 let lab = Lab<Submitted<StoreServer>>(lesson: 6).describing(with: Wording().forStore)
   .checkingHistory { try $0.expectLinearizable(within: $1) }
 
@@ -33,7 +33,7 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
     add((0..<count).map { _ in SubmittedClient(of: servers, simulation.settings.service) })
   }
 
-  /// Starts a call from a client without waiting for the result.
+  /// Starts a call from a client without waiting for the result, and returns its index in `calls`.
   @discardableResult
   mutating func call(_ command: StoreCommand, by client: ClientID) -> Int { call(command.bytes, by: client) }
 
@@ -41,19 +41,19 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
   mutating func result(
     of command: StoreCommand, by client: ClientID = 1, within limit: Duration = .seconds(10)
   ) throws -> StoreResult {
-    let place = call(command, by: client)
-    try awaitEnd(of: [place], within: limit)
-    return try result(of: place)
+    let index = call(command, by: client)
+    try awaitEnd(of: [index], within: limit)
+    return try result(of: index)
   }
 
-  /// Returns the result of a finished call.
-  func result(of place: Int) throws -> StoreResult {
-    guard case .done(let bytes)? = calls[place].outcome, let result = try? StoreResult(bytes) else {
+  /// Returns the result of the finished call at this index of `calls`.
+  func result(of index: Int) throws -> StoreResult {
+    guard case .done(let bytes)? = calls[index].outcome, let result = try? StoreResult(bytes) else {
       throw Violation(
         .progress(.callsComplete),
         """
-        Expected \(calls[place].client)'s call to return a valid result, but its outcome is \
-        \(calls[place].outcome?.description ?? "pending").
+        Expected \(calls[index].client)'s call to return a valid result, but its outcome is \
+        \(calls[index].outcome?.description ?? "pending").
         """)
     }
     return result
@@ -64,12 +64,14 @@ extension CheckedCluster where Server: Service, Server.Client == SubmittedClient
     _ result: StoreResult, of command: StoreCommand, by client: ClientID = 1, _ property: Property
   ) throws {
     let found = try self.result(of: command, by: client)
-    let (wanted, actual) = (StoreText.result(result.bytes), StoreText.result(found.bytes))
+    let expectedText = StoreText.result(result.bytes)
+    // `StoreText` shows only the end of a long value, so different values can have the same text.
+    let foundText = StoreText.result(found.bytes)
     try require(
       found == result, .safety(property),
       """
-      Expected \(client)'s call \(words(command)) to return \(wanted), but got \
-      \(actual == wanted ? "a value with the same end and another beginning" : actual).
+      Expected \(client)'s call \(describe(command)) to return \(expectedText), but got \
+      \(foundText == expectedText ? "a value with the same end and another beginning" : foundText).
       """)
   }
 
@@ -90,7 +92,7 @@ extension CheckedCluster where Server: Service {
   }
 
   /// Makes `id` the leader by repeatedly isolating any other leader.
-  mutating func makeLead(_ id: ServerID) throws -> ServerID {
+  mutating func makeLeader(_ id: ServerID) throws -> ServerID {
     for _ in 1...30 {
       let leader = try awaitLeader(of: members)
       if leader == id { return id }
@@ -107,7 +109,7 @@ extension CheckedCluster where Server: Service {
 func bytes(_ text: String) -> [UInt8] { Array(text.utf8) }
 
 /// Returns a workload of random commands on `keys` different keys. Every value that it writes is unique.
-func anything(keys: Int) -> Workload {
+func randomWorkload(keys: Int) -> Workload {
   { client, count, random in
     let key = "k\(random.below(UInt64(keys)))"
     let value = bytes("\(client.number).\(count) ")

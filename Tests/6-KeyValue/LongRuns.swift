@@ -13,13 +13,15 @@ struct LongRuns {
     durableLab.alwaysRunning(seeds: 4, 5, 11, 21, 24, 28).auditing(.service).examineMix(servers: 5, seeds: 30) {
       cluster in
       cluster.addClients(3, knowing: cluster.servers)
-      try cluster.run(for: .seconds(4), mixing: [.calls(anything(keys: 3)), .compact, .change])
+      try cluster.run(for: .seconds(4), mixing: [.calls(randomWorkload(keys: 3)), .compact, .change])
+
       try cluster.settle()
       try cluster.finishCalls()
       try cluster.finishCallsWithoutOneMember { cluster, _ in
         for client in cluster.clients { cluster.call(.append("k0", bytes("\(client) ")), by: client) }
       }
       try cluster.recoverFromLostMajority()
+
       for key in ["k0", "k1", "k2"] { cluster.call(.get(key), by: 1) }
       try cluster.awaitEnd()
       try cluster.expectLinearizable()

@@ -38,7 +38,8 @@ struct Lock: StateMachine {
 struct OtherServices {
   private typealias LockServer = ServiceServer<Lock, ReconfigurableServer>
 
-  private let failing =
+  /// Advice for a server that keeps serving after it has failed to decode a snapshot.
+  private let failedServerAdvice =
     "Check that the server records a failure to decode a snapshot, and that every event handler checks for it."
   private let lab = Lab<LockServer>(lesson: 6)
   private let durableLab = Lab<Durable<LockServer>>(lesson: 6)
@@ -57,25 +58,26 @@ struct OtherServices {
         Expected the four clients competing for the lock to see the same owner, but they saw \(owners.count) different \
         outcomes.
         """)
+
       try cluster.compactAll()
       for id in cluster.servers { try cluster.restart(id) }
-      cluster.call(bytes("late"), by: 1)
-      cluster.call(bytes("much too long"), by: 2)
+      let lateCall = cluster.call(bytes("late"), by: 1)
+      let invalidCall = cluster.call(bytes("much too long"), by: 2)
       try cluster.awaitEnd()
       try require(
-        cluster.calls[4].outcome == cluster.calls[0].outcome,
-        hasResult(cluster.calls[4]) ? .safety(.serviceSnapshot) : .progress(.serviceSnapshot),
+        cluster.calls[lateCall].outcome == cluster.calls[0].outcome,
+        hasResult(cluster.calls[lateCall]) ? .safety(.serviceSnapshot) : .progress(.serviceSnapshot),
         """
         Expected the lock to keep its owner after all servers crashed, with the outcome \
         \(cluster.calls[0].outcome?.description ?? "none"), but got \
-        \(cluster.calls[4].outcome?.description ?? "none").
+        \(cluster.calls[lateCall].outcome?.description ?? "none").
         """)
-      guard case .refused? = cluster.calls[5].outcome else {
+      guard case .refused? = cluster.calls[invalidCall].outcome else {
         throw Violation(
           .convention(.limits),
           """
           Expected a command with a validation error to be refused, but its outcome is \
-          \(cluster.calls[5].outcome?.description ?? "pending").
+          \(cluster.calls[invalidCall].outcome?.description ?? "pending").
           """)
       }
     }
@@ -84,39 +86,42 @@ struct OtherServices {
   @Test("The state machine is notified of role changes, configurations and snapshots", .graded("lesson 6"))
   func events() {
     lab.examine(servers: 3, voters: [1, 2, 3], seeds: 2) { cluster in
-      let old = try cluster.awaitLeader()
-      let term = cluster.term(old)
+      let oldLeader = try cluster.awaitLeader()
+      let term = cluster.term(oldLeader)
       try cluster.run(for: .milliseconds(200))
-      let beginning = cluster.simulation.server(old)?.machine.events ?? []
+      let initialEvents = cluster.simulation.server(oldLeader)?.machine.events ?? []
       let expected: [ServerEvent] = [
         .leadershipGained(term), .configurationCommitted(Configuration(voters: [1, 2, 3])),
       ]
       try require(
-        beginning == expected, .convention(.notifications),
+        initialEvents == expected, .convention(.notifications),
         """
-        Expected \(old)'s state machine to observe \(expected), but it observed \(beginning). \(old) became leader in \
-        term \(term) and committed its configuration.
+        Expected \(oldLeader)'s state machine to observe \(expected), but it observed \(initialEvents). \(oldLeader) \
+        became leader in term \(term) and committed its configuration.
         """)
-      cluster.isolate(old)
+
+      cluster.isolate(oldLeader)
       // This change will not be committed.
-      try cluster.change(.remove(ServerID(old.number % 3 + 1)), at: old)
-      try cluster.awaitLeader(of: cluster.servers.subtracting([old]))
+      try cluster.change(.remove(ServerID(oldLeader.number % 3 + 1)), at: oldLeader)
+      try cluster.awaitLeader(of: cluster.servers.subtracting([oldLeader]))
       cluster.reconnect()
-      let new = try cluster.awaitLeader()
-      let later = Array((cluster.simulation.server(old)?.machine.events ?? []).dropFirst(beginning.count))
-      let end: [ServerEvent] = [
-        .leadershipLost(term), .followingStarted(FollowedLeader(new, in: cluster.term(new))),
+      let newLeader = try cluster.awaitLeader()
+      let laterEvents = Array(
+        (cluster.simulation.server(oldLeader)?.machine.events ?? []).dropFirst(initialEvents.count))
+      let expectedLater: [ServerEvent] = [
+        .leadershipLost(term), .followingStarted(FollowedLeader(newLeader, in: cluster.term(newLeader))),
       ]
       try require(
-        later == end, .convention(.notifications),
+        laterEvents == expectedLater, .convention(.notifications),
         """
-        Expected \(old)'s state machine to observe \(end), but it observed \(later). \(old) was deposed before its \
-        membership change was committed.
+        Expected \(oldLeader)'s state machine to observe \(expectedLater), but it observed \(laterEvents). \
+        \(oldLeader) was deposed before its membership change was committed.
         """)
+
       // The new leader's first entry replaces the uncommitted change.
       try cluster.ensureEntryInTerm()
       try cluster.awaitSameLogs(of: cluster.servers)
-      try expectSnapshotEvents(of: old, after: new, in: &cluster)
+      try expectSnapshotEvents(of: oldLeader, after: newLeader, in: &cluster)
     }
   }
 
@@ -127,19 +132,23 @@ struct OtherServices {
     func events(_ cluster: CheckedCluster<LockServer>) -> [ServerEvent] {
       cluster.simulation.server(id)?.machine.events ?? []
     }
-    let former = FollowedLeader(leader, in: cluster.term(leader))
+    let formerLeader = FollowedLeader(leader, in: cluster.term(leader))
     try cluster.compactAll()
     try cluster.crash(leader)
     try cluster.awaitLeader(of: cluster.servers.subtracting([leader]))
-    let place = events(cluster).firstIndex { if case .snapshotSaved = $0 { true } else { false } }
+
+    let observed = events(cluster)
+    let snapshotIndex = observed.firstIndex { if case .snapshotSaved = $0 { true } else { false } }
+    let endsAfterSnapshot = snapshotIndex.map { observed[$0...].contains(.followingEnded(formerLeader)) } == true
+    let endsOnce = observed.count { $0 == .followingEnded(formerLeader) } == 1
     try require(
-      place.map { events(cluster)[$0...].contains(.followingEnded(former)) } == true
-        && events(cluster).count { $0 == .followingEnded(former) } == 1, .convention(.notifications),
+      endsAfterSnapshot && endsOnce, .convention(.notifications),
       """
       Expected \(id)'s state machine to be notified of a saved snapshot and then of exactly one \
-      \(ServerEvent.followingEnded(former)), but it observed \(events(cluster)). \(id) saved a snapshot before its \
+      \(ServerEvent.followingEnded(formerLeader)), but it observed \(observed). \(id) saved a snapshot before its \
       leader crashed.
       """)
+
     try cluster.restart(id)
     guard case .snapshotLoaded? = events(cluster).first else {
       throw Violation(
@@ -153,11 +162,11 @@ struct OtherServices {
 
   /// Delivers a request from C7, which the leader appends to its log.
   private func submit(_ request: Request, to leader: inout ScriptedService) {
-    let before = leader.persistent.entries.count
+    let initialCount = leader.persistent.entries.count
     _ = leader.receive(request, from: 7)
-    let added = leader.persistent.entries.count - before
+    let added = leader.persistent.entries.count - initialCount
     checkSetup(
-      added == 1, "Expected the leader to propose one entry on receiving \(request.inWords), but it proposed \(added).")
+      added == 1, "Expected the leader to propose one entry on receiving \(request.summary), but it proposed \(added).")
   }
 
   @Test("The service depends only on the wrapped server's protocol", .graded("lesson 6"))
@@ -165,18 +174,19 @@ struct OtherServices {
     lab.inspect {
       var server = try ScriptedService.leader()
       submit(Request(number: 1, .open), to: &server)
-      let opened = server.commit(through: 1).responses
+      let sessionResponses = server.commit(through: 1).responses
       try require(
-        opened.map { $0.client } == [7] && opened[0].response.answer == .opened(1),
-        opened.isEmpty ? .progress(.callsComplete) : .convention(.callsComplete),
+        sessionResponses.map { $0.client } == [7] && sessionResponses[0].response.answer == .opened(1),
+        sessionResponses.isEmpty ? .progress(.callsComplete) : .convention(.callsComplete),
         """
         Expected the answer "session 1" for [C7] once index 1 was committed, but got \
-        \(words(opened.map { $0.response.answer })) for \(opened.map { $0.client }).
+        \(describe(sessionResponses.map { $0.response.answer })) for \(sessionResponses.map { $0.client }).
         """)
+
       submit(Request(number: 2, .command([5], in: 1)), to: &server)
       let effects = server.commit(through: 2)
-      let answered = effects.responses
-      let results = answered.map { words(ofRegister: $0.response.answer) }
+      let responses = effects.responses
+      let results = responses.map { describe(registerAnswer: $0.response.answer) }
       if case .respond? = effects.first {
         throw Violation(
           .convention(.callsComplete),
@@ -184,17 +194,17 @@ struct OtherServices {
           advice: "Put a response after the effects that the wrapped server returned.")
       }
       try require(
-        answered.map { $0.response.answer } == [.done([0])],
-        answered.count > 1
+        responses.map { $0.response.answer } == [.done([0])],
+        responses.count > 1
           ? .convention(.callsComplete)
-          : .answer(answered.first?.response.answer, insteadOf: .done([0]), .callsComplete),
+          : .answer(responses.first?.response.answer, insteadOf: .done([0]), .callsComplete),
         """
         Expected the answer [0], but got \
         \(results.isEmpty ? "nothing" : results.joined(separator: ", ")).
         """)
       try require(
-        answered.first?.response.members == [1, 2], .convention(.routes),
-        "Expected the response to list the members {S1, S2}, but it lists \(answered.first?.response.members ?? []).")
+        responses.first?.response.members == [1, 2], .convention(.routes),
+        "Expected the response to list the members {S1, S2}, but it lists \(responses.first?.response.members ?? []).")
       try require(
         server.stateMachineSnapshot?.last == 2 && server.status.commitIndex == 2 && server.machine.value == [5],
         server.machine.value == [5] ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety),
@@ -203,29 +213,32 @@ struct OtherServices {
         \(server.status.commitIndex), `stateMachineSnapshot` ends at \(server.stateMachineSnapshot?.last ?? .zero), \
         and the value is \(server.machine.value).
         """)
+
       try expectForwarding(by: &server)
     }
   }
 
   /// Checks that the service reflects the wrapped server's postponements, members and static properties.
   private func expectForwarding(by server: inout ScriptedService) throws {
+    // After TimeoutNow, the scripted server postpones every command.
     _ = server.receive(.timeoutNow(TimeoutNow(term: 3)), from: 2)
     _ = server.resetPeers(to: [1, 3])
-    let postponed = server.receive(Request(number: 3, .command([6], in: 1)), from: 7).responses
+    let responses = server.receive(Request(number: 3, .command([6], in: 1)), from: 7).responses
     try require(
-      postponed.map { $0.response.answer } == [.busy],
+      responses.map { $0.response.answer } == [.busy],
       // An earlier copy of the request may have been executed, so a refusal could be false.
-      postponed.contains(where: \.response.answer.isConclusive) ? .safety(.exactlyOnce) : .convention(.callsComplete),
+      responses.contains(where: \.response.answer.isConclusive) ? .safety(.exactlyOnce) : .convention(.callsComplete),
       """
-      Expected the answer \(words(.busy)) when the wrapped server postpones a command, but got \
-      \(words(postponed.map { $0.response.answer })).
+      Expected the answer \(describe(.busy)) when the wrapped server postpones a command, but got \
+      \(describe(responses.map { $0.response.answer })).
       """)
     try require(
-      postponed.first?.response.members == [1, 3], .convention(.routes),
+      responses.first?.response.members == [1, 3], .convention(.routes),
       """
       Expected the response to list the members {S1, S3} after `resetPeers`, but it lists \
-      \(postponed.first?.response.members ?? []).
+      \(responses.first?.response.members ?? []).
       """)
+
     try require(
       ScriptedService.holdsStateMachine && ScriptedService.compactsLog && ScriptedService.writesToDisk
         && !StoreServer.writesToDisk, .convention(.notifications),
@@ -241,29 +254,31 @@ struct OtherServices {
   func anyEvent() {
     lab.inspect {
       var server = try ScriptedService.leader()
-      let events: [(story: String, event: (inout ScriptedService) -> [Effect])] = [
+      // The scripted server commits its whole log during each of these events. `.1` selects the effects.
+      let events: [(name: String, deliver: (inout ScriptedService) -> [Effect])] = [
         ("a compaction", { $0.compact(through: 1, []).1 }), ("a membership change", { $0.change(.add(3)).1 }),
         ("a call to `resetPeers`", { $0.resetPeers(to: [1]).1 }), ("a proposal", { $0.propose([]).1 }),
       ]
-      for (place, story) in noted(events.map { $0.story }.enumerated()) {
-        let number = UInt64(place) + 1
-        if place == events.count - 1 { useForeignInput("an entry that the service did not write") }
+      for (offset, name) in noted(events.map { $0.name }.enumerated()) {
+        let number = UInt64(offset) + 1
+        if offset == events.count - 1 { useForeignInput("an entry that the service did not write") }
         submit(Request(number: number, .open), to: &server)
-        let answers = events[place].event(&server).responses.map { $0.response.answer }
+        let answers = events[offset].deliver(&server).responses.map { $0.response.answer }
         try require(
           answers == [.opened(Index(number))],
           answers.isEmpty ? .progress(.callsComplete) : .convention(.callsComplete),
           """
-          Expected the answer \(words(.opened(Index(number)))) when \(story) commits the request's entry, but got \
-          \(words(answers)).
+          Expected the answer \(describe(.opened(Index(number)))) when \(name) commits the request's entry, but got \
+          \(describe(answers)).
           """)
       }
-      let saved = server.machine.events.filter { if case .snapshotSaved = $0 { true } else { false } }
+
+      let snapshotEvents = server.machine.events.filter { if case .snapshotSaved = $0 { true } else { false } }
       try require(
-        saved.isEmpty, .convention(.notifications),
+        snapshotEvents.isEmpty, .convention(.notifications),
         """
         Expected no snapshot event, because the wrapped server saved no snapshot, but the state machine observed \
-        \(saved).
+        \(snapshotEvents).
         """)
     }
   }
@@ -277,12 +292,13 @@ struct OtherServices {
       let metadata = SnapshotMetadata(last: LogPosition(term: 4, index: 5), configuration: configuration)
       let chunk = InstallSnapshot(
         term: 4, snapshot: metadata, offset: 0, data: try ScriptedService.snapshot(of: [5]), isLast: true)
+
       let answers = server.receive(.installSnapshot(chunk), from: 2).responses.map { $0.response.answer }
       try require(
         answers == [.opened(1)], .convention(.callsComplete),
         """
-        Expected the answer \(words(.opened(1))), because index 1 was committed before the snapshot was restored, but \
-        got \(words(answers)).
+        Expected the answer \(describe(.opened(1))), because index 1 was committed before the snapshot was restored, \
+        but got \(describe(answers)).
         """)
       try require(
         server.stateMachineSnapshot?.last == 5 && server.machine.value == [5],
@@ -291,15 +307,17 @@ struct OtherServices {
         Expected the snapshot's state, with index 5 and the value [5], but the state has index \
         \(server.stateMachineSnapshot?.last ?? .zero) and the value \(server.machine.value).
         """)
+
       let events = server.machine.events
       let expected: [ServerEvent] = [
         .snapshotLoaded(through: metadata.last), .configurationCommitted(configuration), .leadershipLost(3),
         .followingStarted(FollowedLeader(2, in: 4)),
       ]
-      // Only the order of the two roles matters.
-      let roles = Array(expected.suffix(2))
+      // Of these events, only the two role changes must be in order.
+      let roleChanges = Array(expected.suffix(2))
       try require(
-        events.count == expected.count && Set(events) == Set(expected) && events.filter(roles.contains) == roles,
+        events.count == expected.count && Set(events) == Set(expected)
+          && events.filter(roleChanges.contains) == roleChanges,
         .convention(.notifications),
         "Expected the restored state machine to observe \(expected), but it observed \(events).")
     }
@@ -324,6 +342,7 @@ struct OtherServices {
           decode. Expected S1's state machine to observe a failure first, but it observed \(server.machine.events).
           """)
       }
+
       let calls = [Request(number: 1, .open), Request(number: 2, .command([7], in: 6))]
       let entries = try ScriptedService.log(for: calls, in: 2)
       let request = AppendEntries(term: 2, previous: last, entries: entries, commitIndex: 7)
@@ -331,7 +350,8 @@ struct OtherServices {
       try require(
         server.machine.value == [0], .convention(.serviceSnapshot),
         "Expected the failed server to execute no commands, but its register changed to \(server.machine.value).",
-        advice: failing)
+        advice: failedServerAdvice)
+
       try expectNoService(of: server)
       try expectVote(after: chunk)
     }
@@ -342,6 +362,7 @@ struct OtherServices {
     var (server, _) = try ServiceServer<Register, ReconfigurableServer>.boot(
       1, in: chunk.snapshot.configuration, settings: Settings(), from: DiskImage())
     _ = server.receive(.installSnapshot(chunk), from: 2)
+    // Leader stickiness makes a server ignore RequestVote until this timer expires.
     _ = server.timerFired(Timer("stickiness"))
     _ = server.receive(.requestVote(RequestVote(term: 3, last: chunk.snapshot.last)), from: 2)
     try require(
@@ -357,21 +378,23 @@ struct OtherServices {
     try require(
       !server.status.isLeader, .convention(.notifications),
       "Expected the failed server not to start an election, but it did.",
-      advice: failing)
+      advice: failedServerAdvice)
+
     // A server can be elected without its own election timer expiring, for example by a leadership transfer.
     _ = server.receive(.requestVoteReply(RequestVote.Reply(term: 3, granted: true)), from: 2)
     try require(
       server.status.isLeader, .progress(.coverage),
       "Expected the scripted server to become leader on receiving a vote, but it did not.",
       advice: "Check that a failed service still passes messages on to the wrapped server.")
+
     let answer = server.receive(Request(number: 1, .open), from: 1).responses.first?.response.answer
     let isRefused = if case .redirected? = answer { true } else { answer == nil }
     try require(
       answer == .redirected(to: nil), isRefused ? .convention(.routes) : .convention(.notifications),
       """
-      Expected the failed server to answer a request with \(words(.redirected(to: nil))), but it answered \
-      \(words(answer)).
+      Expected the failed server to answer a request with \(describe(.redirected(to: nil))), but it answered \
+      \(describe(answer)).
       """,
-      advice: failing)
+      advice: failedServerAdvice)
   }
 }

@@ -16,26 +16,30 @@ struct Partitions {
       cluster.addClients(2)
       _ = try cluster.result(of: .put("a", bytes("old")), by: 1)
       _ = try cluster.result(of: .get("a"), by: 2)
-      let old = try cluster.awaitLeader()
-      let minority: ServerSet = [old, ServerID(old.number % 5 + 1)]
+
+      let oldLeader = try cluster.awaitLeader()
+      let minority: ServerSet = [oldLeader, ServerID(oldLeader.number % 5 + 1)]
       let majority = cluster.servers.subtracting(minority)
       cluster.partition(minority, from: majority)
+      // C1 can reach only the minority, and C2 only the majority.
       cluster.world { $0.cutOff(1, from: majority) }
       cluster.world { $0.cutOff(2, from: minority) }
-      let place = cluster.call(.put("a", bytes("lost?")), by: 1)
+
+      let call = cluster.call(.put("a", bytes("lost?")), by: 1)
       try cluster.awaitLeader(of: majority)
       try cluster.expect(.done, of: .put("a", bytes("new")), by: 2, .callsComplete)
       try cluster.expect(.value(bytes("new")), of: .get("a"), by: 2, .linearizability)
       try cluster.run(for: .seconds(2))
-      let outcome = cluster.calls[place].outcome
+      let outcome = cluster.calls[call].outcome
       try require(
         outcome == nil, outcome == .unknown ? .convention(.callsComplete) : .safety(.linearizability),
         """
         Expected C1's call to stay pending while C1 can reach only the minority, but its outcome is \
         \(cluster.wording.outcome(outcome ?? .unknown)).
         """)
+
       try cluster.heal()
-      try cluster.awaitEnd(of: [place])
+      try cluster.awaitEnd(of: [call])
       _ = try cluster.result(of: .get("a"), by: 2)
       try cluster.expectLinearizable()
     }
@@ -50,16 +54,18 @@ struct Partitions {
       let leader = try cluster.awaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       cluster.world { $0.cutOff(1, from: $0.servers.subtracting([follower])) }
-      let place = cluster.call(.put("a", [1]), by: 1)
+
+      let call = cluster.call(.put("a", [1]), by: 1)
       try cluster.run(for: .seconds(3))
       try require(
-        cluster.calls[place].outcome == nil, .convention(.routes),
+        cluster.calls[call].outcome == nil, .convention(.routes),
         """
         Expected C1's call to stay pending while C1 can reach only a follower, but its outcome is \
-        \(cluster.wording.outcome(cluster.calls[place].outcome ?? .unknown)).
+        \(cluster.wording.outcome(cluster.calls[call].outcome ?? .unknown)).
         """)
+
       try cluster.heal()
-      try cluster.awaitEnd(of: [place], within: .seconds(3))
+      try cluster.awaitEnd(of: [call], within: .seconds(3))
     }
   }
 
@@ -68,17 +74,18 @@ struct Partitions {
   func unreachableLeader(servers: Int) {
     lab.examine(servers: servers, seeds: 4, covering: .completedCall, .redirect, .partition) { cluster in
       cluster.addClients(1)
-      let old = try cluster.awaitLeader()
+      let oldLeader = try cluster.awaitLeader()
       // The rest of the minority is adjacent to the old leader in the order in which the client tries servers.
-      var minority: ServerSet = [old, ServerID(old.number % servers + 1)]
-      if servers == 7 { minority.insert(ServerID((old.number + servers - 2) % servers + 1)) }
+      var minority: ServerSet = [oldLeader, ServerID(oldLeader.number % servers + 1)]
+      if servers == 7 { minority.insert(ServerID((oldLeader.number + servers - 2) % servers + 1)) }
       let majority = cluster.servers.subtracting(minority)
       _ = try cluster.result(of: .put("a", [1]))
+
       cluster.partition(minority, from: majority)
-      cluster.world { $0.cutOff(1, from: [old]) }
+      cluster.world { $0.cutOff(1, from: [oldLeader]) }
       try cluster.awaitLeader(of: majority)
-      let place = cluster.call(.put("a", [2]), by: 1)
-      try cluster.awaitEnd(of: [place], within: .seconds(8))
+      let call = cluster.call(.put("a", [2]), by: 1)
+      try cluster.awaitEnd(of: [call], within: .seconds(8))
     }
   }
 
@@ -89,17 +96,17 @@ struct Partitions {
       _ = try cluster.result(of: .put("a", []))
       for number in 1...10 {
         for server in cluster.servers { cluster.world { $0.network[responsesOf: server, to: 1].isCut = true } }
-        let place = cluster.call(.append("a", bytes("\(number) ")), by: 1)
+        let call = cluster.call(.append("a", bytes("\(number) ")), by: 1)
         try cluster.run(for: .milliseconds(500))
         try require(
-          cluster.calls[place].outcome == nil, .progress(.coverage),
+          cluster.calls[call].outcome == nil, .progress(.coverage),
           "Expected the call to stay pending while all responses were dropped, but it finished.",
           advice: "Why did the client report an outcome without a response? Its attempts are unlimited.")
         for server in cluster.servers { cluster.world { $0.network[responsesOf: server, to: 1].isCut = false } }
-        try cluster.awaitEnd(of: [place], within: .seconds(5))
+        try cluster.awaitEnd(of: [call], within: .seconds(5))
       }
-      let all = (1...10).map { "\($0) " }.joined()
-      try cluster.expect(.value(bytes(all)), of: .get("a"), .exactlyOnce)
+      let expectedValue = (1...10).map { "\($0) " }.joined()
+      try cluster.expect(.value(bytes(expectedValue)), of: .get("a"), .exactlyOnce)
     }
   }
 
@@ -107,13 +114,15 @@ struct Partitions {
   func churn() {
     lab.examine(servers: 5, seeds: 3, covering: .completedCall, .partition, .retry, .redirect) { cluster in
       cluster.addClients(3)
-      cluster.setWorkload(anything(keys: 2))
+      cluster.setWorkload(randomWorkload(keys: 2))
+
       for _ in 1...5 {
         try cluster.run(for: .milliseconds(cluster.simulation.world.random.number(in: 100...300)))
         if let leader = cluster.leader { cluster.isolate(leader) }
         try cluster.run(for: .milliseconds(cluster.simulation.world.random.number(in: 100...500)))
         cluster.reconnect()
       }
+
       cluster.setWorkload(nil)
       try cluster.heal()
       try cluster.awaitEnd()
@@ -134,8 +143,10 @@ struct Partitions {
           link.delay = 0.2
         }
       }
-      cluster.setWorkload(anything(keys: 3))
+
+      cluster.setWorkload(randomWorkload(keys: 3))
       try cluster.run(for: .seconds(2))
+
       cluster.setWorkload(nil)
       try cluster.heal()
       try cluster.awaitEnd()

@@ -3,8 +3,10 @@ import KeyValue
 import LabSuite
 import Vocabulary
 
-/// A client that has sent a command, which may have been executed. It never learns the result.
+/// Drives a client that has sent a command but never learns its result. The command may have been executed, so the
+/// client must neither send it as a new request nor report a definite outcome.
 struct PendingCall {
+  /// What can happen to the client while it waits. The raw values appear in failure messages.
   enum Event: String, CaseIterable {
     case timeout = "a timeout"
     case redirect = "a redirect"
@@ -21,14 +23,15 @@ struct PendingCall {
 
   private var client: SubmittedClient
   /// Every request so far, beginning with one for a session.
-  private var sent: [Attempt] = []
+  private var attempts: [Attempt] = []
   /// The first request of each call. The last call is the pending one.
   private var calls: [Attempt] = []
   private var events: [Event] = []
   private var outcome: CallOutcome?
 
-  init(attempts: Int?) throws {
-    client = SubmittedClient(of: [1, 2, 3], ServiceSettings(attempts: attempts))
+  /// Completes one call, to which the late responses refer, and starts the pending one.
+  init(attempts maxAttempts: Int?) throws {
+    client = SubmittedClient(of: [1, 2, 3], ServiceSettings(attempts: maxAttempts))
     try startCall()
     respond(.done([9]))
     try startCall()
@@ -59,65 +62,69 @@ struct PendingCall {
     }
   }
 
-  /// Calls the same command as before, which must not look like a retry.
+  /// Calls the same command as before, which must not be sent as a retry.
   private mutating func startCall() throws {
-    let count = sent.count
+    let earlierCount = attempts.count
     outcome = nil
     record(client.call([1]))
     openRequestedSession()
-    guard let first = sent[count...].first(where: { $0.request.call != .open }) else {
+    guard let first = attempts[earlierCount...].first(where: { $0.request.call != .open }) else {
       throw Violation(
         .progress(.clientRequests), "Expected the client to send the command of a new call, but it did not.")
     }
     try require(
       !calls.contains { $0.request == first.request }, .safety(.clientRequests),
-      "Expected a new call to have a new number, but the client sent \(first.request.inWords), as for an earlier call.")
+      "Expected a new call to have a new number, but the client sent \(first.request.summary), as for an earlier call.")
     calls.append(first)
   }
 
+  /// Grants a new session if the latest request asks for one.
   private mutating func openRequestedSession() {
-    if sent.last?.request.call == .open { respond(.opened(Index(UInt64(10 * sent.count)))) }
+    if attempts.last?.request.call == .open { respond(.opened(Index(UInt64(10 * attempts.count)))) }
   }
 
+  /// Delivers an event, and checks the requests and the outcome that follow.
   private mutating func handle(_ event: Event) throws {
-    let count = sent.count
+    let earlierCount = attempts.count
     events.append(event)
     switch event {
     case .timeout: record(client.retryTimerFired())
-    case .redirect: respond(.redirected(to: ServerID(sent[count - 1].server.number % 3 + 1)))
+    case .redirect: respond(.redirected(to: ServerID(attempts[earlierCount - 1].server.number % 3 + 1)))
     case .redirectWithoutHint: respond(.redirected(to: nil))
     case .busy: respond(.busy)
     case .expiry: respond(.expired)
     case .resultNotKept: respond(.resultNotKept)
-    case .lateSession: respond(.opened(999), to: sent[0])
+    case .lateSession: respond(.opened(999), to: attempts[0])
     case .lateResult: respond(.done([9]), to: calls[0])
     case .lateExpiry: respond(.expired, to: calls[0])
     }
     openRequestedSession()
-    for (request, _) in sent[count...] where request.call != .open {
+
+    for (request, _) in attempts[earlierCount...] where request.call != .open {
       try require(
         request == calls[1].request, .safety(.clientRequests),
-        "\(story) Expected any retry to be the same request, but the client sent \(request.inWords).")
+        "\(context) Expected any retry to be the same request, but the client sent \(request.summary).")
     }
     try require(
       outcome?.isConclusive != true, .safety(.clientRequests),
-      "\(story) The command may or may not have run, but the client reported \"\(outcome ?? .unknown)\".")
+      "\(context) The command may or may not have run, but the client reported \"\(outcome ?? .unknown)\".")
   }
 
-  private var story: String {
+  /// The latest events, as the first sentence of a failure message.
+  private var context: String {
     let latest = events.suffix(3).map(\.rawValue).joined(separator: ", then ")
-    return "The client sent \(calls[1].request.inWords), and got \(latest)."
+    return "The client sent \(calls[1].request.summary), and got \(latest)."
   }
 
   /// Responds to a request, by default the latest one.
   private mutating func respond(_ answer: Response.Answer, to attempt: Attempt? = nil) {
-    let (request, server) = attempt ?? sent[sent.count - 1]
+    let (request, server) = attempt ?? attempts[attempts.count - 1]
     record(client.receive(Response(to: request.number, answer, members: [1, 2, 3], asOf: 1), from: server))
   }
 
   private mutating func record(_ effects: [ClientEffect]) {
     for effect in effects {
-      if case .send(let request, let server) = effect { sent.append((request, server)) }
+      if case .send(let request, let server) = effect { attempts.append((request, server)) }
       if case .report(let reported) = effect { outcome = reported }
     }
   }

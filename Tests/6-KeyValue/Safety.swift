@@ -7,7 +7,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Safety checks that earn no points. A violation caps the mark like any other.
+/// Safety checks that earn no points. Like any safety violation, a failure here limits the lab's grade.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -17,7 +17,8 @@ struct Safety {
 
   @Test("Lab 2's replication is still safe", .graded("§5.3, §5.4"))
   func replication() {
-    // Those scenarios fill the log directly. A service that traps on such entries stops here, and is not capped.
+    // Those scenarios fill the log directly. A service that traps on such entries stops here, where the input
+    // is declared foreign, so that the trap does not count as a safety violation.
     scenarios.lab.examine(servers: 1) { cluster in
       useForeignInput("entries that the service did not write")
       for text in ["", "a", "c1", "1.1", "first"] { try cluster.commit(command(text)) }
@@ -29,18 +30,20 @@ struct Safety {
   func commands() {
     lab.inspect {
       for (stored, command) in noted(smallCases(key: "") + smallCases(key: "a")) {
-        var (store, value) = (Store(), stored)
+        var store = Store()
+        var value = stored
         _ = store.apply(stored.map { [StoreCommand.put(command.key, $0).bytes] } ?? [])
         for next in [command, .get(command.key), command, .get(command.key)] {
-          let (before, expected) = (StoreResult.value(value), next.expectedResult(given: value))
+          let previousValue = StoreResult.value(value)
+          let expected = next.expectedResult(given: value)
           value = next.expectedValue(given: value)
           let found = store.apply([next.bytes]).first.flatMap { try? StoreResult($0) }
           try require(
             found == expected, [nil, .notUnderstood, .tooLong].contains(found) ? .progress(.store) : .safety(.store),
             """
-            The key "\(command.key)" should have \(words(done(before))), in a store that may have been restored from a \
-            snapshot. Expected \(words(next)) to return \(words(done(expected))), but got \
-            \(found.map { words(done($0)) } ?? "no result").
+            The key "\(command.key)" should have \(describe(.result(previousValue))), in a store that may have been \
+            restored from a snapshot. Expected \(describe(next)) to return \(describe(.result(expected))), but got \
+            \(found.map { describe(.result($0)) } ?? "no result").
             """)
           store = try Store(serialized: store.serialized)
         }
@@ -51,24 +54,28 @@ struct Safety {
   @Test("A snapshot keeps many keys, and the longest keys and values", .graded("§7"))
   func limits() {
     lab.inspect {
-      let longest = (String(repeating: "é", count: StoreCommand.longestKey / 2), StoreCommand.longestValue)
-      let sizes = (0...256).map { ("\($0)", $0 % 2) } + [("\0", 256), longest]
+      // Each "é" takes two bytes.
+      let longestKey = String(repeating: "é", count: StoreCommand.longestKey / 2)
+      // Each key with the size of its value.
+      let sizes = (0...256).map { ("\($0)", $0 % 2) } + [("\0", 256), (longestKey, StoreCommand.longestValue)]
       var store = Store()
       _ = store.apply(sizes.map { StoreCommand.put($0, Array(repeating: 255, count: $1)).bytes })
       var restored = try? Store(serialized: store.serialized)
+
       for (key, size) in sizes {
         let get = [StoreCommand.get(key).bytes]
         let result = store.apply(get).first ?? []
         try require(!result.isEmpty, .progress(.store), "Expected a get to return a result, but it returned nothing.")
-        let name = key == longest.0 ? "the longest key" : "the key \(key.debugDescription)"
+        let name = key == longestKey ? "the longest key" : "the key \(key.debugDescription)"
         checkSetup(
           result.count == 1 + size,
           """
           Expected a get of \(name) to return a result of \(1 + size) bytes after a put of \(size) bytes, but the \
           result has \(result.count).
           """)
+        let restoredResult = restored?.apply(get).first
         try require(
-          restored?.apply(get).first?[...].hasSameBytes(as: result[...]) == true, .safety(.serviceSnapshot),
+          restoredResult?[...].hasSameBytes(as: result[...]) == true, .safety(.serviceSnapshot),
           """
           A store received \(sizes.count) puts, including a value of \(size) bytes for \(name). Expected to find that \
           value after restoring a snapshot, but \
@@ -80,32 +87,35 @@ struct Safety {
 
   @Test("The state machine is up to date after any event, because lab 8 reads it directly", .graded("thesis §6.4"))
   func currentState() {
-    let heartbeat = AppendEntries(term: 4, previous: at(3, 2), commitIndex: 2)
+    let heartbeat = AppendEntries(term: 4, previous: LogPosition(term: 3, index: 2), commitIndex: 2)
+    // The scripted server commits its log during each of these events. `.1` selects the effects.
     let events: KeyValuePairs<String, (inout ScriptedService) -> [Effect]> = [
       "`receive`": { $0.commit(through: 2) }, "`compact`": { $0.compact(through: 1, []).1 },
       "the event that deposed it": { $0.receive(.appendEntries(heartbeat), from: 2) },
       "`handle`": { $0.handle { $0.change(.add(3)) }.1 },
     ]
     lab.inspect {
-      var start = try ScriptedService.leader()
-      _ = start.receive(Request(number: 1, .open), from: 1)
-      if case .opened(let session)? = start.commit(through: 1).responses.first?.response.answer {
-        _ = start.receive(Request(number: 2, .command([5], in: session)), from: 1)
+      var leader = try ScriptedService.leader()
+      _ = leader.receive(Request(number: 1, .open), from: 1)
+      if case .opened(let session)? = leader.commit(through: 1).responses.first?.response.answer {
+        _ = leader.receive(Request(number: 2, .command([5], in: session)), from: 1)
       }
       try require(
-        start.status.last.index == 2, .progress(.callsComplete),
-        "Expected an entry for each of two requests, but the log ends at index \(start.status.last.index).")
+        leader.status.last.index == 2, .progress(.callsComplete),
+        "Expected an entry for each of two requests, but the log ends at index \(leader.status.last.index).")
+
       var values: [(event: String, value: [UInt8])] = []
       for (name, event) in events {
-        var server = start
+        var server = leader
         _ = event(&server)
         if server.status.commitIndex == 2 { values.append((name, server.machine.value)) }
       }
-      // A service that executes nothing is only unfinished.
-      let executes = values.contains { $0.value == [5] }
+
+      // A service that executes nothing is unfinished, not unsafe.
+      let executesCommands = values.contains { $0.value == [5] }
       for (name, value) in values {
         try require(
-          value == [5], executes ? .safety(.stateMachineSafety) : .progress(.callsComplete),
+          value == [5], executesCommands ? .safety(.stateMachineSafety) : .progress(.callsComplete),
           """
           The wrapped server committed a command during \(name). Expected `machine` to have the value [5], but it has \
           \(value). In lab 8, a read would miss that command.
@@ -118,11 +128,12 @@ struct Safety {
   func retries() {
     for resultSize in [0, 1, 100] {
       scenarios.lab.examine(servers: 1) { _ in
-        var start = try SoleServer<Submitted<StoreServer>>(SessionLimits(resultSize: resultSize))
-        let sessions = (try start.openSession(), try start.openSession())
+        var initialServer = try SoleServer<Submitted<StoreServer>>(SessionLimits(resultSize: resultSize))
+        let session = try initialServer.openSession()
+        let otherSession = try initialServer.openSession()
         for (stored, command) in smallCases(key: "a") {
-          var server = start
-          try server.expectOneExecution(of: command, on: stored, in: sessions.0, observedIn: sessions.1)
+          var server = initialServer
+          try server.expectOneExecution(of: command, on: stored, in: session, observedIn: otherSession)
         }
       }
     }
@@ -133,22 +144,22 @@ struct Safety {
     lab.inspect {
       var server = try SoleServer<ServiceServer<Register, ReconfigurableServer>>()
       let session = try server.openSession()
-      // Lab 8's reads leave gaps between the numbers.
+      // Lab 8's reads leave gaps between the request numbers.
       let commands: [(number: UInt64, value: [UInt8], retries: Int)] = [(2, [], 1), (300, [1], 2000), (1 << 40, [], 1)]
       for (number, value, retries) in commands {
         let request = Request(number: number, .command(value, in: session))
         let result = try server.result(of: request)
         for retry in 0...retries {
           if retry == retries { try server.restartFromSnapshot() }
-          let batches = server.service.machine.batches.count
+          let earlierBatches = server.service.machine.batches.count
           let answer = server.answer(to: request)
-          let hasRun = server.service.machine.batches[batches...].contains { $0 != 0 }
+          let hasRun = server.service.machine.batches[earlierBatches...].contains { $0 != 0 }
           try require(
             !hasRun && (answer == .done(result) || answer?.isConclusive != true), .safety(.exactlyOnce),
             """
             The command \(value) with number \(number) returned \(result). Expected retry \(retry + 1) neither to run \
             nor to get another result. It \(hasRun ? "ran again" : "did not run"), and the answer is \
-            \(words(ofRegister: answer)).
+            \(describe(registerAnswer: answer)).
             """)
         }
       }

@@ -8,7 +8,7 @@ import Vocabulary
 // Helpers that let a test act as a client: it sends specific requests and inspects the responses.
 
 extension CheckedCluster where Server: Service {
-  /// Returns the answers to a client's request, oldest first.
+  /// Returns the answers to a client's request with this number, oldest first.
   func answers(to number: UInt64, of client: ClientID = 1) -> [Response.Answer] {
     responses(to: client).map { $0.response }.filter { $0.number == number }.map { $0.answer }
   }
@@ -36,7 +36,7 @@ extension CheckedCluster where Server: Service {
         .progress(.sessions),
         """
         Expected \(leader) to open a session within two seconds, but it answered \
-        \(words(answers(to: number, of: client))).
+        \(describe(answers(to: number, of: client))).
         """,
         advice: openingAdvice)
     }
@@ -48,16 +48,20 @@ extension CheckedCluster where Server: Service {
     to command: StoreCommand, number: UInt64, in session: Request.Session, of leader: ServerID,
     by client: ClientID = 1, within limit: Duration = .seconds(2)
   ) throws -> Response.Answer {
-    let count = answers(to: number, of: client).count
+    let earlierCount = answers(to: number, of: client).count
     try send(command, number: number, in: session, to: leader, by: client)
-    let isAnswered = try run(until: { $0.answers(to: number, of: client).count > count }, within: limit)
+    let isAnswered = try run(until: { $0.answers(to: number, of: client).count > earlierCount }, within: limit)
     try require(
       isAnswered, .progress(.callsComplete),
-      "Expected the leader \(leader) to answer \(client)'s \(words(command)) within \(limit), but it sent no response.")
-    return answers(to: number, of: client)[count]
+      """
+      Expected the leader \(leader) to answer \(client)'s \(describe(command)) within \(limit), but it sent no response.
+      """)
+    return answers(to: number, of: client)[earlierCount]
   }
 
   /// Sends a command and checks the answer.
+  ///
+  /// - Parameter result: the command's true result, if `expected` omits it because it was too large to cache.
   mutating func expect(
     _ expected: Response.Answer, to command: StoreCommand, number: UInt64, in session: Request.Session,
     of leader: ServerID, withholding result: StoreResult? = nil, _ property: Property
@@ -66,8 +70,8 @@ extension CheckedCluster where Server: Service {
     try require(
       answer == expected, .answer(answer, insteadOf: expected, withholding: result, property),
       """
-      Expected \(leader) to answer request \(number) in session \(session), \(words(command)), with \
-      \(words(expected)), but it answered \(words(answer)).
+      Expected \(leader) to answer request \(number) in session \(session), \(describe(command)), with \
+      \(describe(expected)), but it answered \(describe(answer)).
       """, advice: [answer, expected].contains(Response.Answer.resultNotKept) ? cachingAdvice : nil)
   }
 }
@@ -80,11 +84,13 @@ let openingAdvice =
 let cachingAdvice =
   "The first response always has the result. A session caches it only if it has at most `resultSize` bytes."
 
-/// Returns the answer that delivers `result`.
-func done(_ result: StoreResult) -> Response.Answer { .done(result.bytes) }
+extension Response.Answer {
+  /// Returns the answer that delivers the result of an executed command.
+  static func result(_ result: StoreResult) -> Response.Answer { .done(result.bytes) }
+}
 
 /// Describes an answer for a failure message.
-func words(_ answer: Response.Answer?) -> String {
+func describe(_ answer: Response.Answer?) -> String {
   switch answer {
   case nil: "nothing"
   case .opened(let session): "session \(session)"
@@ -99,22 +105,22 @@ func words(_ answer: Response.Answer?) -> String {
 }
 
 /// Describes a list of answers for a failure message.
-func words(_ answers: [Response.Answer]) -> String {
-  answers.isEmpty ? "nothing" : answers.map { words($0) }.joined(separator: ", ")
+func describe(_ answers: [Response.Answer]) -> String {
+  answers.isEmpty ? "nothing" : answers.map { describe($0) }.joined(separator: ", ")
 }
 
 /// Describes a store command as traces do.
-func words(_ command: StoreCommand) -> String { StoreText.command(command.bytes) ?? "\(command.bytes)" }
+func describe(_ command: StoreCommand) -> String { StoreText.command(command.bytes) ?? "\(command.bytes)" }
 
 /// Describes the answer of a `Register`, whose results would be misread as the store's.
-func words(ofRegister answer: Response.Answer?) -> String {
+func describe(registerAnswer answer: Response.Answer?) -> String {
   if case .done(let bytes)? = answer { return "\(bytes)" }
-  return words(answer)
+  return describe(answer)
 }
 
 extension Request {
   /// Describes the request for a failure message. A command that is not the store's appears as its bytes.
-  var inWords: String {
+  var summary: String {
     guard case .command(let bytes, let session) = call, StoreText.command(bytes) == nil else {
       return Wording().forStore.request(self)
     }

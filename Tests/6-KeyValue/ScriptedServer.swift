@@ -103,9 +103,9 @@ struct ScriptedServer: Reconfigurable {
   private mutating func commit(through index: Index) -> [Effect] {
     var effects: [Effect] = []
     while commitIndex < min(index, lastIndex) {
-      let place = base.index.distance(to: commitIndex)
+      let offset = base.index.distance(to: commitIndex)
       commitIndex = commitIndex.next
-      effects.append(.apply(persistent.entries[place], at: commitIndex))
+      effects.append(.apply(persistent.entries[offset], at: commitIndex))
     }
     return effects
   }

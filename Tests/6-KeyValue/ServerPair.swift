@@ -10,7 +10,7 @@ struct ServerPair {
   private var messages: [(message: Message, sender: ServerID, receiver: ServerID)] = []
   private var sessions: [Request.Session] = []
   /// The number of C1's latest request, and its answer.
-  private var number: UInt64 = 0
+  private var requestNumber: UInt64 = 0
   private var answer: Response.Answer?
 
   init(_ first: Settings, _ second: Settings) throws {
@@ -27,16 +27,17 @@ struct ServerPair {
 
   /// Performs a server's effects and delivers messages until none are left.
   private mutating func perform(_ effects: [Effect]?, of id: ServerID) {
-    note(effects ?? [], of: id)
+    record(effects ?? [], of: id)
     while !messages.isEmpty {
       let (message, sender, receiver) = messages.removeFirst()
-      note(servers[receiver]?.receive(message, from: sender) ?? [], of: receiver)
+      record(servers[receiver]?.receive(message, from: sender) ?? [], of: receiver)
     }
   }
 
-  private mutating func note(_ effects: [Effect], of id: ServerID) {
+  /// Queues the messages among a server's effects, and stores the answer to the latest request.
+  private mutating func record(_ effects: [Effect], of id: ServerID) {
     for case .send(let message, let receiver) in effects { messages.append((message, id, receiver)) }
-    for (response, _) in effects.responses where response.number == number { answer = response.answer }
+    for (response, _) in effects.responses where response.number == requestNumber { answer = response.answer }
   }
 
   /// Makes `id` the leader. The other server is restarted first, because a leader ignores candidates.
@@ -50,10 +51,11 @@ struct ServerPair {
       advice: "Check that the service passes every event to the wrapped server and every effect to the host.")
   }
 
+  /// Sends a new request from C1, and returns its answer.
   private mutating func request(_ call: Request.Call, at leader: ServerID) -> Response.Answer? {
-    number += 1
+    requestNumber += 1
     answer = nil
-    perform(servers[leader]?.receive(Request(number: number, call), from: 1), of: leader)
+    perform(servers[leader]?.receive(Request(number: requestNumber, call), from: 1), of: leader)
     return answer
   }
 
@@ -61,7 +63,7 @@ struct ServerPair {
     for _ in 0..<count {
       guard case .opened(let session)? = request(.open, at: leader) else {
         throw Violation(
-          .progress(.sessions), "Expected the leader \(leader) to open a session, but it answered \(words(answer)).",
+          .progress(.sessions), "Expected the leader \(leader) to open a session, but it answered \(describe(answer)).",
           advice: openingAdvice)
       }
       sessions.append(session)
@@ -82,10 +84,12 @@ struct ServerPair {
     for id in [1, 2] as [ServerID] where servers[id]?.status.isLeader == true {
       perform(servers[id]?.timerFired(.heartbeat), of: id)
     }
-    let (one, other) = (servers[1]?.stateMachineSnapshot?.data, servers[2]?.stateMachineSnapshot?.data)
+    let first = servers[1]?.stateMachineSnapshot?.data
+    let second = servers[2]?.stateMachineSnapshot?.data
     // The same bytes in another order may encode the same state.
     try require(
-      one == other, one?.sorted() == other?.sorted() ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety),
+      first == second,
+      first?.sorted() == second?.sorted() ? .convention(.stateMachineSafety) : .safety(.stateMachineSafety),
       "Expected S1 and S2 to produce the same snapshot after applying the same entries, but the bytes differ.",
       advice: "Does the state depend on a server's own settings, or on the iteration order of a Dictionary or Set?")
   }

@@ -5,7 +5,8 @@ import Simulator
 import StoreHistory
 import Vocabulary
 
-/// A leader's log with its snapshots along the way. Keys and sessions come and go, time passes, and the limits change.
+/// A leader's log, with a snapshot after each request. The requests add and remove keys and sessions, advance the log
+/// time, and change the session limits.
 struct ServiceHistory {
   private var leader: SoleServer<Submitted<StoreServer>>
   private var snapshots: [Snapshot] = []
@@ -18,34 +19,41 @@ struct ServiceHistory {
     send(leader.request(.put("a", [1]), in: second))
     let append = leader.request(.append("b", []), in: first)
     for _ in 1...2 { send(append) }
+
     // The third session evicts the second one.
     let third = try openSession()
     send(leader.request(.put("a", [2]), in: second))
     send(leader.request(.delete("a"), in: third))
+
     try leader.restart(with: SessionLimits(lifetime: .milliseconds(500), count: 3, resultSize: 0))
     let fourth = try openSession()
     send(leader.request(.delete("b"), in: fourth))
+
     // The first session expires.
     leader.wait(heartbeats: 5)
     for session in [first, third] { send(leader.request(.append("a", [3]), in: session)) }
     log = leader.service.persistent.entries
   }
 
-  /// Every earlier snapshot with every later one, as offsets.
+  /// Every pair of an earlier and a later snapshot, as indexes into `snapshots`.
   var pairs: [(Int, Int)] { snapshots.indices.flatMap { later in (0..<later).map { ($0, later) } } }
 
-  /// Checks that a follower that is as far as one snapshot, and installs another, has the leader's states from then on.
+  /// Has a follower apply the log up to one snapshot and then install a later one. Checks that it has the leader's
+  /// state at that snapshot and at every later one.
   func expectSameStates(applying applied: Int, installing installed: Int) throws {
     var follower = try lab.start(2, in: .none).server
-    let (term, snapshot) = (leader.service.status.term, snapshots[installed])
+    let term = leader.service.status.term
+    let snapshot = snapshots[installed]
     func replicate(after previous: LogPosition, through last: LogPosition) {
       let entries = Array(log[previous.index.intValue..<last.index.intValue])
       let request = AppendEntries(term: term, previous: previous, entries: entries, commitIndex: last.index)
       _ = follower.receive(.appendEntries(request), from: 1)
     }
+
     replicate(after: .origin, through: snapshots[applied].last)
     let chunk = InstallSnapshot(term: term, snapshot: snapshot.metadata, offset: 0, data: snapshot.data, isLast: true)
     _ = follower.receive(.installSnapshot(chunk), from: 1)
+
     for expected in snapshots[installed...] {
       replicate(after: snapshot.last, through: expected.last)
       guard let (last, data) = follower.stateMachineSnapshot, last == expected.last.index else {
@@ -63,12 +71,13 @@ struct ServiceHistory {
     }
   }
 
+  /// Describes the first difference between two snapshots.
   private func difference(of found: [UInt8], from expected: [UInt8]) -> String {
     let decode = Wording().forStore.decoder.state
     guard let found = decode(found), let expected = decode(expected),
-      let (name, own, leaders) = found.firstDifference(from: expected)
+      let (name, followerValue, leaderValue) = found.firstDifference(from: expected)
     else { return "their snapshots differ" }
-    return "\(name) is \(own) instead of \(leaders)"
+    return "\(name) is \(followerValue) instead of \(leaderValue)"
   }
 
   private mutating func openSession() throws -> Request.Session {

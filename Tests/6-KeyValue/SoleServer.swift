@@ -2,7 +2,7 @@ import Checkers
 import KeyValue
 import Vocabulary
 
-/// A cluster of one without a network. It commits a request in the event that delivers it.
+/// A single-server cluster without a network. It commits a request in the event that delivers it.
 struct SoleServer<Server: Service> {
   private(set) var service: Server
   private let limits: SessionLimits
@@ -11,22 +11,23 @@ struct SoleServer<Server: Service> {
   init(_ limits: SessionLimits = SessionLimits(), from state: PersistentState = PersistentState()) throws {
     self.limits = limits
     let settings = Settings(service: ServiceSettings(sessions: limits))
-    service = try Server.boot(1, in: Configuration(voters: [1]), settings: settings, from: DiskImage(savedState: state))
-      .0
+    let disk = DiskImage(savedState: state)
+    (service, _) = try Server.boot(1, in: Configuration(voters: [1]), settings: settings, from: disk)
     if !service.status.isLeader { _ = service.timerFired(.election) }
   }
 
-  /// Returns the answer to a request. A design may wait for the next heartbeat.
+  /// Returns the answer to a request. Some designs respond only at the next heartbeat, so that is fired if needed.
   mutating func answer(to request: Request) -> Response.Answer? {
     let response = service.receive(request, from: 1).responses.first ?? service.timerFired(.heartbeat).responses.first
     return response?.response.answer
   }
 
+  /// Returns the result of a request that must be executed.
   mutating func result(of request: Request) throws -> [UInt8] {
     let answer = answer(to: request)
     if case .done(let result)? = answer { return result }
     throw Violation(
-      .progress(.callsComplete), "Expected the only server to execute \(request.inWords), but got \(words(answer)).")
+      .progress(.callsComplete), "Expected the only server to execute \(request.summary), but got \(describe(answer)).")
   }
 
   mutating func openSession() throws -> Request.Session {
@@ -34,7 +35,7 @@ struct SoleServer<Server: Service> {
     let answer = answer(to: Request(number: lastNumber, .open))
     if case .opened(let session)? = answer { return session }
     throw Violation(
-      .progress(.sessions), "Expected the only server to open a session, but got \(words(answer)).",
+      .progress(.sessions), "Expected the only server to open a session, but got \(describe(answer)).",
       advice: openingAdvice)
   }
 
@@ -44,6 +45,7 @@ struct SoleServer<Server: Service> {
     return Request(number: lastNumber, .command(command.bytes, in: session))
   }
 
+  /// Advances the log time by firing the heartbeat timer.
   mutating func wait(heartbeats: Int) {
     for _ in 0..<heartbeats { _ = service.timerFired(.heartbeat) }
   }
@@ -59,27 +61,34 @@ struct SoleServer<Server: Service> {
 
   /// Executes a command, lets another session overwrite its key, and retries it before and after a restart.
   mutating func expectOneExecution(
-    of command: StoreCommand, on stored: [UInt8]?, in session: Request.Session, observedIn other: Request.Session
+    of command: StoreCommand, on stored: [UInt8]?, in session: Request.Session, observedIn otherSession: Request.Session
   ) throws {
-    if let stored { _ = try result(of: request(.put("a", stored), in: other)) }
-    let (first, get) = (request(command, in: session), StoreCommand.get("a"))
-    let original = try result(of: first)
-    _ = try result(of: request(.put("a", [0]), in: other))
-    let before = try result(of: request(get, in: other))
+    if let stored { _ = try result(of: request(.put("a", stored), in: otherSession)) }
+    let firstRequest = request(command, in: session)
+    let get = StoreCommand.get("a")
+    let originalResult = try result(of: firstRequest)
+    _ = try result(of: request(.put("a", [0]), in: otherSession))
+    let valueBeforeRetry = try result(of: request(get, in: otherSession))
+
     for restarts in [false, true] {
       if restarts { try restartFromSnapshot() }
-      let (answer, after) = (answer(to: first), try result(of: request(get, in: other)))
-      let story = """
-        \(words(command)) returned \(words(.done(original))), with a limit of \(limits.resultSize) bytes on cached \
-        results. It was retried\(restarts ? " after a restart from a snapshot" : "")
+      let answer = answer(to: firstRequest)
+      let valueAfterRetry = try result(of: request(get, in: otherSession))
+      let context = """
+        \(describe(command)) returned \(describe(.done(originalResult))), with a limit of \(limits.resultSize) bytes \
+        on cached results. It was retried\(restarts ? " after a restart from a snapshot" : "")
         """
       try require(
-        after == before, .safety(.exactlyOnce),
-        "\(story). Expected the key to keep \(words(.done(before))), but it has \(words(.done(after))).")
+        valueAfterRetry == valueBeforeRetry, .safety(.exactlyOnce),
+        """
+        \(context). Expected the key to keep \(describe(.done(valueBeforeRetry))), but it has \
+        \(describe(.done(valueAfterRetry))).
+        """)
       // A get may safely run again, because its client is still waiting.
+      let isRepeatedGet = command == get && answer == .done(valueAfterRetry)
       try require(
-        answer?.isConclusive != true || answer == .done(original) || command == get && answer == .done(after),
-        .safety(.exactlyOnce), "\(story). Expected the same result or none, but got \(words(answer)).")
+        answer?.isConclusive != true || answer == .done(originalResult) || isRepeatedGet,
+        .safety(.exactlyOnce), "\(context). Expected the same result or none, but got \(describe(answer)).")
     }
   }
 }

@@ -4,9 +4,11 @@ import LabSuite
 import Testing
 import Vocabulary
 
-/// Component tests for `PendingRequests`.
+/// Component tests for `PendingRequests`. A request's *own entry* is the one that the leader appended for it, and not
+/// another leader's entry at the same index. A position such as 2.9 is a term and an index.
 extension DeposedLeaders {
-  private func text(_ client: ClientID?, _ number: UInt64?, _ isOwnEntry: Bool?) -> String {
+  /// Describes a result of `remove` for a failure message.
+  private func describeRemoved(_ client: ClientID?, _ number: UInt64?, _ isOwnEntry: Bool?) -> String {
     guard let client, let number, let isOwnEntry else { return "no request" }
     return "\(client)'s request \(number) with isOwnEntry \(isOwnEntry)"
   }
@@ -18,40 +20,45 @@ extension DeposedLeaders {
       pending.add(1, number: 5, at: LogPosition(term: 2, index: 9))
       pending.add(2, number: 6, at: LogPosition(term: 2, index: 10))
       pending.add(3, number: 7, at: LogPosition(term: 2, index: 11))
-      try expectThree(in: pending)
+      try expectThreeRequests(in: pending)
+
       // A client gets an entry's result only if `isOwnEntry` is true.
-      let stray = pending.remove(at: 8, term: 2)
+      let withoutRequest = pending.remove(at: 8, term: 2)
       try require(
-        stray == nil, stray?.isOwnEntry == true ? .safety(.ownEntry) : .convention(.ownEntry),
+        withoutRequest == nil, withoutRequest?.isOwnEntry == true ? .safety(.ownEntry) : .convention(.ownEntry),
         "Expected no pending request at index 8, but `remove` returned one.")
-      let own = pending.remove(at: 9, term: 2)
+
+      let sameTerm = pending.remove(at: 9, term: 2)
       try require(
-        own?.request.client == 1 && own?.request.number == 5 && own?.isOwnEntry == true,
-        own?.isOwnEntry == true ? .safety(.ownEntry) : .progress(.ownEntry),
+        sameTerm?.request.client == 1 && sameTerm?.request.number == 5 && sameTerm?.isOwnEntry == true,
+        sameTerm?.isOwnEntry == true ? .safety(.ownEntry) : .progress(.ownEntry),
         """
         Expected C1's request 5 with isOwnEntry true, but got \
-        \(text(own?.request.client, own?.request.number, own?.isOwnEntry)). The request was appended at 2.9, and the \
-        applied entry is 2.9.
+        \(describeRemoved(sameTerm?.request.client, sameTerm?.request.number, sameTerm?.isOwnEntry)). The request was \
+        appended at 2.9, and the applied entry is 2.9.
         """)
-      let other = pending.remove(at: 10, term: 3)
+
+      let newerTerm = pending.remove(at: 10, term: 3)
       try require(
-        other?.request.client == 2 && other?.isOwnEntry == false,
-        other?.isOwnEntry == true ? .safety(.ownEntry) : .convention(.ownEntry),
+        newerTerm?.request.client == 2 && newerTerm?.isOwnEntry == false,
+        newerTerm?.isOwnEntry == true ? .safety(.ownEntry) : .convention(.ownEntry),
         """
         Expected C2's request 6 with isOwnEntry false, but got \
-        \(text(other?.request.client, other?.request.number, other?.isOwnEntry)). The request was appended at 2.10, \
-        and the applied entry is 3.10.
+        \(describeRemoved(newerTerm?.request.client, newerTerm?.request.number, newerTerm?.isOwnEntry)). The request \
+        was appended at 2.10, and the applied entry is 3.10.
         """)
+
       // A leader in a newer term can commit an entry from an older term.
-      let older = pending.remove(at: 11, term: 1)
+      let olderTerm = pending.remove(at: 11, term: 1)
       try require(
-        older?.request.client == 3 && older?.isOwnEntry == false,
-        older?.isOwnEntry == true ? .safety(.ownEntry) : .convention(.ownEntry),
+        olderTerm?.request.client == 3 && olderTerm?.isOwnEntry == false,
+        olderTerm?.isOwnEntry == true ? .safety(.ownEntry) : .convention(.ownEntry),
         """
         Expected C3's request 7 with isOwnEntry false, but got \
-        \(text(older?.request.client, older?.request.number, older?.isOwnEntry)). The request was appended at 2.11, \
-        and the applied entry is 1.11.
+        \(describeRemoved(olderTerm?.request.client, olderTerm?.request.number, olderTerm?.isOwnEntry)). The request \
+        was appended at 2.11, and the applied entry is 1.11.
         """)
+
       try require(
         pending == PendingRequests() && pending.remove(at: 9, term: 2) == nil, .convention(.ownEntry),
         "Expected `PendingRequests` to be empty after every request was removed, but some state remains.")
@@ -59,7 +66,7 @@ extension DeposedLeaders {
   }
 
   /// Checks that three requests are pending, and that C1's is request 5.
-  private func expectThree(in pending: PendingRequests) throws {
+  private func expectThreeRequests(in pending: PendingRequests) throws {
     try require(
       pending.count == 3 && pending.contains(1, number: 5), .convention(.ownEntry),
       """
@@ -90,19 +97,22 @@ extension DeposedLeaders {
       checkSetup(
         pending.count == 0,
         "Expected no pending request after `remove` at indexes 12 and 13, but found \(pending.count).")
+
       for index in noted([7, 3, 5, 9, 8, 2, 6] as [Index]) {
         pending.add(1, number: index.number, at: LogPosition(term: 4, index: index))
       }
-      let all = pending.removeAll().map { $0.number }
+      let numbers = pending.removeAll().map { $0.number }
       try require(
-        all == [2, 3, 5, 6, 7, 8, 9], .convention(.ownEntry),
-        "Expected `removeAll` to return the requests in log order, but got \(all).",
+        numbers == [2, 3, 5, 6, 7, 8, 9], .convention(.ownEntry),
+        "Expected `removeAll` to return the requests in log order, but got \(numbers).",
         advice: "A Dictionary has no fixed iteration order.")
       try require(
         pending == PendingRequests(), .convention(.ownEntry),
         "Expected `PendingRequests` to be empty after `removeAll`, but some state remains.")
+
       try ExhaustiveChecks.pendingRequests()
     } whileOpen: {
+      // While some of the lab's holes are still unfilled, check the calls that do not depend on them.
       try ExhaustiveChecks.pendingRequests()
     }
   }

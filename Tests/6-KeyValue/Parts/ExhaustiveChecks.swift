@@ -3,11 +3,14 @@ import KeyValue
 import LabSuite
 import Vocabulary
 
-/// Checks every short sequence of calls to this lesson's components.
+/// Checks every short sequence of calls to this lesson's components against the reference solution's results, which
+/// are recorded in `Tables/`. A `query` only reads the state, a `step` changes it, and a `call` also returns a result.
 enum ExhaustiveChecks {
+  /// A session table, with what the check needs to know about the calls so far.
   private struct Table: Hashable {
     var sessions = Sessions()
-    var last = Index.zero
+    /// The index of the entry that opened the latest session.
+    var lastIndex = Index.zero
     /// Whether a session was opened at the current log time, and may have shortened the lifetime of the others.
     var hasNewLimits = false
   }
@@ -17,7 +20,7 @@ enum ExhaustiveChecks {
     check.query("time") { $0.sessions.time }
     for session: Index in [1, 2, 3] {
       for number: UInt64 in [1, 2] {
-        check.query("check(\(number), in: \(session))", if: { session <= $0.last }) {
+        check.query("check(\(number), in: \(session))", if: { session <= $0.lastIndex }) {
           $0.sessions.check(number, in: session)
         }
       }
@@ -33,15 +36,17 @@ enum ExhaustiveChecks {
     for size in 1...2 {
       let limits = SessionLimits(lifetime: .seconds(3 - size), count: size, resultSize: size)
       let text = "open(at: the next index, lifetime: \(3 - size) s, count: \(size), resultSize: \(size))"
-      check.call(text, if: { $0.last < 3 }) { table, _ in
-        (table.last, table.hasNewLimits) = (table.last.next, true)
-        return table.sessions.open(at: table.last, limits: limits)
+      check.call(text, if: { $0.lastIndex < 3 }) { table, _ in
+        table.lastIndex = table.lastIndex.next
+        table.hasNewLimits = true
+        return table.sessions.open(at: table.lastIndex, limits: limits)
       }
     }
+    // `keep` records that a command was executed, and caches its result.
     for (number, session) in [(1, 1), (2, 1), (2, 2)] as [(UInt64, Index)] {
       let result = [UInt8](repeating: 7, count: Int(number))
-      let isDue = { (table: Table) in [.new, .expired].contains(table.sessions.check(number, in: session)) }
-      check.step("keep(\(result), of: \(number), in: \(session))", if: isDue) { table, _ in
+      let isNotDuplicate = { (table: Table) in [.new, .expired].contains(table.sessions.check(number, in: session)) }
+      check.step("keep(\(result), of: \(number), in: \(session))", if: isNotDuplicate) { table, _ in
         table.sessions.keep(result, of: number, in: session)
       }
     }

@@ -5,7 +5,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// A test that gives the service entries in the `LogCommand` format of the guided form.
+/// A test that gives the service entries in the `LogCommand` format. It applies only to the guided form of the lab,
+/// in which students fill in the course's design.
 extension OtherServices {
   @Test("A follower applies committed entries and sends no responses", .graded("§8"))
   func follower() {
@@ -16,6 +17,7 @@ extension OtherServices {
       let entries = zip(1..., calls).map { number, call in
         Entry(term: 1, .command(LogCommand(Request(number: number, call), at: .zero, limits: SessionLimits()).bytes))
       }
+
       let request = AppendEntries(term: 1, previous: .origin, entries: entries, commitIndex: 2)
       let responses = server.receive(.appendEntries(request), from: 2).responses
       let replica = server.replica

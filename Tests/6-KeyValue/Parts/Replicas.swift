@@ -10,21 +10,24 @@ import Vocabulary
 struct Replicas {
   private static let limits = SessionLimits(lifetime: .seconds(10), count: 2, resultSize: 8)
 
-  /// Returns an entry that opens a session.
-  private func open(_ index: Index, at time: Duration = .zero, _ limits: SessionLimits = limits) -> CommittedEntry {
+  /// Returns an entry at `index` that opens a session. The session is identified by that index.
+  private func openEntry(_ index: Index, at time: Duration = .zero, _ limits: SessionLimits = limits) -> CommittedEntry
+  {
     let command = LogCommand(Request(number: 1, .open), at: time, limits: limits)
     return CommittedEntry(Entry(term: 1, .command(command.bytes)), at: index)
   }
 
-  /// Returns an entry that contains a command.
-  private func command(
-    _ command: StoreCommand, _ number: UInt64, in session: Index, _ index: Index, at time: Duration = .zero
+  /// Returns an entry at `index` that contains a command, as the request with this number in a session.
+  private func entry(
+    _ index: Index, _ command: StoreCommand, number: UInt64, in session: Index, at time: Duration = .zero
   ) -> CommittedEntry {
     let request = Request(number: number, .command(command.bytes, in: session))
     let command = LogCommand(request, at: time, limits: Self.limits)
     return CommittedEntry(Entry(term: 1, .command(command.bytes)), at: index)
   }
 
+  /// Checks the answer to one of the entries that were just applied, counting from 1. `result` is the command's true
+  /// result, if `expected` omits it because it was too large to cache.
   private func expect(
     _ answers: [Response.Answer?], _ expected: Response.Answer?, at index: Int, withholding result: StoreResult? = nil,
     _ property: Property
@@ -32,38 +35,40 @@ struct Replicas {
     let answer = answers.indices.contains(index - 1) ? answers[index - 1] : nil
     try require(
       answer == expected,
-      .answer(answer, insteadOf: expected, withholding: result, isOfStore(answer, expected) ? .store : property),
+      .answer(answer, insteadOf: expected, withholding: result, isStoreBug(answer, expected) ? .store : property),
       """
-      Expected the answer to entry \(index) of the \(answers.count) just applied to be \(words(expected)), but got \
-      \(words(answer)).
+      Expected the answer to entry \(index) of the \(answers.count) just applied to be \(describe(expected)), but got \
+      \(describe(answer)).
       """, advice: answer == .resultNotKept || expected == .resultNotKept ? cachingAdvice : nil)
   }
 
   /// Returns whether exactly one of the two answers contains a value. That points to a bug in the store, not in
   /// duplicate detection.
-  private func isOfStore(_ answer: Response.Answer?, _ expected: Response.Answer?) -> Bool {
-    guard case .done(let found)? = answer, case .done(let other)? = expected,
-      case .value(let value)? = try? StoreResult(found), case .value(let wanted)? = try? StoreResult(other)
+  private func isStoreBug(_ answer: Response.Answer?, _ expected: Response.Answer?) -> Bool {
+    guard case .done(let foundBytes)? = answer, case .done(let expectedBytes)? = expected,
+      case .value(let foundValue)? = try? StoreResult(foundBytes),
+      case .value(let expectedValue)? = try? StoreResult(expectedBytes)
     else { return false }
-    return (value == nil) != (wanted == nil)
+    return (foundValue == nil) != (expectedValue == nil)
   }
 
   @Test("A command that appears twice in the log is executed once and answered twice", .graded("thesis §6.3"))
   func duplicates() {
     lab.inspect {
-      for isTogether in noted([true, false]) {
+      for isOneBatch in noted([true, false]) {
         var replica = Replica<Store>()
         let log = [
-          open(1), command(.append("a", [1]), 2, in: 1, 2), command(.append("a", [1]), 2, in: 1, 3),
-          command(.get("a"), 3, in: 1, 4), command(.append("a", [1]), 2, in: 1, 5), command(.get("a"), 4, in: 1, 6),
+          openEntry(1), entry(2, .append("a", [1]), number: 2, in: 1), entry(3, .append("a", [1]), number: 2, in: 1),
+          entry(4, .get("a"), number: 3, in: 1), entry(5, .append("a", [1]), number: 2, in: 1),
+          entry(6, .get("a"), number: 4, in: 1),
         ]
-        let answers = isTogether ? replica.apply(log) : log.flatMap { replica.apply([$0]) }
+        let answers = isOneBatch ? replica.apply(log) : log.flatMap { replica.apply([$0]) }
         try expect(answers, .opened(1), at: 1, .sessions)
-        try expect(answers, done(.done), at: 2, .exactlyOnce)
-        try expect(answers, done(.done), at: 3, .exactlyOnce)
-        try expect(answers, done(.value([1])), at: 4, .exactlyOnce)
+        try expect(answers, .result(.done), at: 2, .exactlyOnce)
+        try expect(answers, .result(.done), at: 3, .exactlyOnce)
+        try expect(answers, .result(.value([1])), at: 4, .exactlyOnce)
         try expect(answers, nil, at: 5, .exactlyOnce)
-        try expect(answers, done(.value([1])), at: 6, .exactlyOnce)
+        try expect(answers, .result(.value([1])), at: 6, .exactlyOnce)
       }
     }
   }
@@ -75,10 +80,11 @@ struct Replicas {
       var replica = Replica<Store>()
       let value = bytes("0123456789")
       let answers = replica.apply([
-        open(1), command(.put("a", value), 2, in: 1, 2), command(.get("a"), 3, in: 1, 3),
-        command(.get("a"), 3, in: 1, 4), command(.put("a", []), 4, in: 1, 5), command(.get("a"), 3, in: 1, 6),
+        openEntry(1), entry(2, .put("a", value), number: 2, in: 1), entry(3, .get("a"), number: 3, in: 1),
+        entry(4, .get("a"), number: 3, in: 1), entry(5, .put("a", []), number: 4, in: 1),
+        entry(6, .get("a"), number: 3, in: 1),
       ])
-      try expect(answers, done(.value(value)), at: 3, .sessions)
+      try expect(answers, .result(.value(value)), at: 3, .sessions)
       try expect(answers, .resultNotKept, at: 4, withholding: .value(value), .sessions)
       try expect(answers, nil, at: 6, .exactlyOnce)
     }
@@ -89,13 +95,14 @@ struct Replicas {
     lab.inspect {
       var replica = Replica<Store>()
       let answers = replica.apply([
-        open(1), command(.put("a", [1]), 2, in: 9, 2), command(.get("a"), 2, in: 1, 3),
-        command(.put("a", [2]), 3, in: 1, 4, at: .seconds(11)), open(5), command(.get("a"), 2, in: 5, 6),
+        openEntry(1), entry(2, .put("a", [1]), number: 2, in: 9), entry(3, .get("a"), number: 2, in: 1),
+        entry(4, .put("a", [2]), number: 3, in: 1, at: .seconds(11)), openEntry(5),
+        entry(6, .get("a"), number: 2, in: 5),
       ])
       try expect(answers, .expired, at: 2, .sessions)
-      try expect(answers, done(.value(nil)), at: 3, .sessions)
+      try expect(answers, .result(.value(nil)), at: 3, .sessions)
       try expect(answers, .expired, at: 4, .sessions)
-      try expect(answers, done(.value(nil)), at: 6, .sessions)
+      try expect(answers, .result(.value(nil)), at: 6, .sessions)
     }
   }
 
@@ -103,26 +110,27 @@ struct Replicas {
   func limits() {
     lab.inspect {
       var replica = Replica<Store>()
-      let later = SessionLimits(lifetime: .seconds(2), count: 5, resultSize: 0)
-      _ = replica.apply([open(1), open(2, at: .seconds(1))])
+      let newLimits = SessionLimits(lifetime: .seconds(2), count: 5, resultSize: 0)
+      _ = replica.apply([openEntry(1), openEntry(2, at: .seconds(1))])
       try require(
         replica.sessions.time == .seconds(1), .convention(.sessions),
         "Expected the log time to be 1 s after a session was opened at 1 s, but it is \(replica.sessions.time).")
       try require(
         replica.sessions.limits == Self.limits, .convention(.sessions),
         """
-        Expected the session limits to be \(Self.limits.inWords), from the entry that opened the session, but found \
-        \(replica.sessions.limits.inWords).
+        Expected the session limits to be \(Self.limits.summary), from the entry that opened the session, but found \
+        \(replica.sessions.limits.summary).
         """)
+
       let answers = replica.apply([
-        open(3, later), command(.put("a", [1]), 2, in: 1, 4), command(.put("a", [1]), 2, in: 1, 5),
-        command(.get("a"), 2, in: 2, 6, at: .seconds(4)),
+        openEntry(3, newLimits), entry(4, .put("a", [1]), number: 2, in: 1), entry(5, .put("a", [1]), number: 2, in: 1),
+        entry(6, .get("a"), number: 2, in: 2, at: .seconds(4)),
       ])
       try require(
-        replica.sessions.limits == later, .convention(.sessions),
+        replica.sessions.limits == newLimits, .convention(.sessions),
         """
-        Expected the session limits to be \(later.inWords), from the latest entry that opened a session, but found \
-        \(replica.sessions.limits.inWords).
+        Expected the session limits to be \(newLimits.summary), from the latest entry that opened a session, but found \
+        \(replica.sessions.limits.summary).
         """)
       try expect(answers, .resultNotKept, at: 3, withholding: .done, .sessions)
       try expect(answers, .expired, at: 4, .sessions)
@@ -133,32 +141,38 @@ struct Replicas {
   func foreignBytes() {
     lab.inspect {
       var replica = Replica<Store>()
-      _ = replica.apply([open(1), command(.put("a", [1]), 2, in: 1, 2)])
-      let (sessions, machine) = (replica.sessions, replica.machine)
-      let time = eight(1), number = eight(3), lifetime = eight(5)
-      let foreign: [(bytes: [UInt8], story: String)] = [
-        ([], "no bytes"), (time + number, "no kind"), (time + number + [3] + eight(1), "an unknown kind"),
-        ([UInt8](repeating: 255, count: 8) + number + [2] + eight(1), "a negative timestamp"),
-        ([0, 0, 0, 0, 0, 0, 0, 1] + number + [2] + eight(1), "a timestamp millions of years in the future"),
-        (time + number + [1] + lifetime + eight(4), "truncated limits"),
-        (time + number + [1] + lifetime + eight(4) + eight(6) + [0], "a trailing byte"),
-        (time + number + [1] + lifetime + eight(0) + eight(6), "a limit of zero sessions"),
-        (time + number + [1] + [UInt8](repeating: 255, count: 8) + eight(4) + eight(6), "a negative lifetime"),
+      _ = replica.apply([openEntry(1), entry(2, .put("a", [1]), number: 2, in: 1)])
+      let sessions = replica.sessions
+      let machine = replica.machine
+
+      // An entry is a timestamp, a request number and a kind. Kind 1 opens a session, and kind 2 is a command.
+      let time = uint64(1)
+      let number = uint64(3)
+      let lifetime = uint64(5)
+      let malformed: [(bytes: [UInt8], defect: String)] = [
+        ([], "no bytes"), (time + number, "no kind"), (time + number + [3] + uint64(1), "an unknown kind"),
+        ([UInt8](repeating: 255, count: 8) + number + [2] + uint64(1), "a negative timestamp"),
+        ([0, 0, 0, 0, 0, 0, 0, 1] + number + [2] + uint64(1), "a timestamp millions of years in the future"),
+        (time + number + [1] + lifetime + uint64(4), "truncated limits"),
+        (time + number + [1] + lifetime + uint64(4) + uint64(6) + [0], "a trailing byte"),
+        (time + number + [1] + lifetime + uint64(0) + uint64(6), "a limit of zero sessions"),
+        (time + number + [1] + [UInt8](repeating: 255, count: 8) + uint64(4) + uint64(6), "a negative lifetime"),
       ]
-      for (place, story) in noted(foreign.map { $0.story }.enumerated()) {
-        let bytes = foreign[place].bytes
-        let entry = CommittedEntry(Entry(term: 1, .command(bytes)), at: Index(UInt64(place) + 3))
+      for (offset, defect) in noted(malformed.map { $0.defect }.enumerated()) {
+        let bytes = malformed[offset].bytes
+        let entry = CommittedEntry(Entry(term: 1, .command(bytes)), at: Index(UInt64(offset) + 3))
         let answers = replica.apply([entry])
         try require(
           answers == [nil] && replica.sessions == sessions && replica.machine == machine, .convention(.sessions),
           """
-          Expected an entry with \(story) to have no answer and change nothing, but the answer is \
-          \(words(answers[0])), the sessions \(replica.sessions == sessions ? "are unchanged" : "have changed"), and \
-          the store \(replica.machine == machine ? "is unchanged" : "has changed").
+          Expected an entry with \(defect) to have no answer and change nothing, but the answer is \
+          \(describe(answers[0])), the sessions \(replica.sessions == sessions ? "are unchanged" : "have changed"), \
+          and the store \(replica.machine == machine ? "is unchanged" : "has changed").
           """, advice: "What does `apply` do with an entry that `LogCommand` cannot decode?")
       }
-      let smallest = SessionLimits(lifetime: .zero, count: 1, resultSize: 0)
-      try expect(replica.apply([open(20, smallest)]), .opened(20), at: 1, .sessions)
+
+      let smallestLimits = SessionLimits(lifetime: .zero, count: 1, resultSize: 0)
+      try expect(replica.apply([openEntry(20, smallestLimits)]), .opened(20), at: 1, .sessions)
     }
   }
 
@@ -166,44 +180,51 @@ struct Replicas {
   func batches() {
     lab.inspect {
       let log = [
-        open(1, at: .seconds(1)), open(2, at: .seconds(2)), command(.put("a", [1]), 2, in: 1, 3, at: .seconds(3)),
+        openEntry(1, at: .seconds(1)), openEntry(2, at: .seconds(2)),
+        entry(3, .put("a", [1]), number: 2, in: 1, at: .seconds(3)),
         // Whether session 1 or session 2 is evicted depends on whether session 1's command was executed first.
-        open(4, at: .seconds(3)), command(.append("a", [2]), 3, in: 1, 5, at: .seconds(3)),
-        command(.append("a", [3]), 2, in: 2, 6, at: .seconds(3)),
-        command(.append("a", [4]), 2, in: 4, 7, at: .seconds(4)),
-        command(.append("a", [5]), 4, in: 1, 8, at: .seconds(13)),
-        command(.get("a"), 3, in: 4, 9, at: .seconds(14)),
-        command(.append("a", [7]), 5, in: 1, 10, at: .seconds(14)),
+        openEntry(4, at: .seconds(3)), entry(5, .append("a", [2]), number: 3, in: 1, at: .seconds(3)),
+        entry(6, .append("a", [3]), number: 2, in: 2, at: .seconds(3)),
+        entry(7, .append("a", [4]), number: 2, in: 4, at: .seconds(4)),
+        entry(8, .append("a", [5]), number: 4, in: 1, at: .seconds(13)),
+        entry(9, .get("a"), number: 3, in: 4, at: .seconds(14)),
+        entry(10, .append("a", [7]), number: 5, in: 1, at: .seconds(14)),
         // A session's last use is the time of the command's own entry.
-        command(.append("a", [8]), 6, in: 1, 11, at: .seconds(15)), command(.get("a"), 4, in: 4, 12, at: .seconds(16)),
+        entry(11, .append("a", [8]), number: 6, in: 1, at: .seconds(15)),
+        entry(12, .get("a"), number: 4, in: 4, at: .seconds(16)),
         CommittedEntry(Entry(term: 1, .noop), at: 13), CommittedEntry(Entry(term: 1, .command([1, 2, 3])), at: 14),
       ]
-      var whole = Replica<Store>()
-      let expected = whole.apply(log)
-      for cut in noted(1..<log.count) {
+
+      var batched = Replica<Store>()
+      let expected = batched.apply(log)
+      for splitIndex in noted(1..<log.count) {
         var replica = Replica<Store>()
-        let found = replica.apply(Array(log[..<cut])) + replica.apply(Array(log[cut...]))
+        let found = replica.apply(Array(log[..<splitIndex])) + replica.apply(Array(log[splitIndex...]))
         try require(
-          replica == whole && found == expected, .safety(.sessions),
+          replica == batched && found == expected, .safety(.sessions),
           """
-          Expected the same state and answers when the entries are split after index \(cut), but the \
+          Expected the same state and answers when the entries are split after index \(splitIndex), but the \
           \(found == expected ? "states" : "answers") differ.
           """)
       }
+
       try require(
-        whole.applied == 14, .convention(.stateMachineSafety),
-        "Expected the last applied index to be 14, but it is \(whole.applied).",
+        batched.applied == 14, .convention(.stateMachineSafety),
+        "Expected the last applied index to be 14, but it is \(batched.applied).",
         advice: "An entry counts as applied even if it has no valid command.")
       try require(
-        whole.machine["a"] == [1, 2, 4, 5, 7, 8], .convention(.sessions),
-        "Expected the value of \"a\" to be [1, 2, 4, 5, 7, 8], but it is \(whole.machine["a"] ?? []).")
-      for seed in noted(1...200 as ClosedRange<UInt64>) { try expectSameInOneCall(randomLog(seed: seed)) }
+        batched.machine["a"] == [1, 2, 4, 5, 7, 8], .convention(.sessions),
+        "Expected the value of \"a\" to be [1, 2, 4, 5, 7, 8], but it is \(batched.machine["a"] ?? []).")
+
+      for seed in noted(1...200 as ClosedRange<UInt64>) { try expectBatchingHasNoEffect(randomLog(seed: seed)) }
     }
   }
 
   /// Returns a log of sessions and appends, with many duplicates, changing limits, and few advances of the log time.
   private func randomLog(seed: UInt64) -> [CommittedEntry] {
-    var (random, time, sessions) = (Random(seed: seed), Duration.zero, [Index]())
+    var random = Random(seed: seed)
+    var time = Duration.zero
+    var sessions: [Index] = []
     return (1...12 as ClosedRange<UInt64>).map { number in
       let index = Index(number)
       if random.chance(0.15) { time += .seconds(6) }
@@ -211,21 +232,26 @@ struct Replicas {
         sessions.append(index)
         let limits = SessionLimits(
           lifetime: .seconds(10), count: 2 + Int(random.below(2)), resultSize: Int(random.below(3)))
-        return open(index, at: time, limits)
+        return openEntry(index, at: time, limits)
       }
-      return command(.append("a", [UInt8(number)]), 1 + random.below(3), in: session, index, at: time)
+      return entry(index, .append("a", [UInt8(number)]), number: 1 + random.below(3), in: session, at: time)
     }
   }
 
-  private func expectSameInOneCall(_ log: [CommittedEntry]) throws {
-    var (whole, single) = (Replica<Store>(), Replica<Store>())
-    let (found, expected) = (whole.apply(log), log.flatMap { single.apply([$0]) })
-    let requests = log.compactMap { if case .command(let bytes) = $0.content { LogCommand(bytes) } else { nil } }.map {
+  /// Checks that applying a log in one call is the same as applying its entries one by one.
+  private func expectBatchingHasNoEffect(_ log: [CommittedEntry]) throws {
+    var batched = Replica<Store>()
+    var unbatched = Replica<Store>()
+    let found = batched.apply(log)
+    let expected = log.flatMap { unbatched.apply([$0]) }
+
+    let commands = log.compactMap { if case .command(let bytes) = $0.content { LogCommand(bytes) } else { nil } }
+    let requests = commands.map {
       if case .command(_, let session) = $0.call { "#\($0.number) of session \(session)" } else { "open" }
     }
     try require(
-      whole == single && found == expected,
-      whole.machine == single.machine ? .safety(.sessions) : .safety(.exactlyOnce),
+      batched == unbatched && found == expected,
+      batched.machine == unbatched.machine ? .safety(.sessions) : .safety(.exactlyOnce),
       """
       Expected the same state and answers whether these entries are applied in one call or one by one, but they \
       differ: \(requests.joined(separator: ", ")).
@@ -236,7 +262,8 @@ struct Replicas {
   func together() {
     lab.inspect {
       var replica = Replica<Register>()
-      let log = [open(1), open(2)] + (1...2).map { command(.get("a"), 2, in: Index($0), Index($0 + 2)) }
+      let log =
+        [openEntry(1), openEntry(2)] + (1...2).map { entry(Index($0 + 2), .get("a"), number: 2, in: Index($0)) }
       let answers = replica.apply(log)
       try require(
         replica.machine.batches == [2], .convention(.stateMachineSafety),
@@ -245,28 +272,31 @@ struct Replicas {
         sizes are \(replica.machine.batches).
         """,
         advice: "Pass consecutive new commands to the state machine in a single call where possible.")
+
       // Each session caches the result of its own command.
-      let again = replica.apply((1...2).map { command(.get("a"), 2, in: Index($0), Index($0 + 4)) })
-      for place in 1...2 { try expect(again, answers[place + 1], at: place, .exactlyOnce) }
+      let retryAnswers = replica.apply((1...2).map { entry(Index($0 + 4), .get("a"), number: 2, in: Index($0)) })
+      for position in 1...2 { try expect(retryAnswers, answers[position + 1], at: position, .exactlyOnce) }
     }
   }
 
   /// Returns the eight-byte encoding of a number, as used in entries and snapshots.
-  private func eight(_ number: UInt8) -> [UInt8] { [number, 0, 0, 0, 0, 0, 0, 0] }
+  private func uint64(_ number: UInt8) -> [UInt8] { [number, 0, 0, 0, 0, 0, 0, 0] }
 
   @Test("The formats of entries and snapshots are stable", .graded("lesson 6"))
   func format() {
     lab.inspect {
       let limits = SessionLimits(lifetime: .milliseconds(10), count: 11, resultSize: 12)
       let opening = LogCommand(Request(number: 3, .open), at: .milliseconds(4), limits: limits)
-      var entry = header(time: 4, number: 3, kind: 1)
-      addLimits(to: &entry)
-      try expect(opening.bytes, entry, "a session-opening entry")
+      var encoding = header(time: 4, number: 3, kind: 1)
+      addLimits(to: &encoding)
+      try expect(opening.bytes, encoding, "a session-opening entry")
+
       let command = LogCommand(Request(number: 5, .command([7, 8], in: 1)), at: .milliseconds(6), limits: limits)
-      entry = header(time: 6, number: 5, kind: 2)
-      entry.add("the session", eight(1))
-      entry.add("the command", [7, 8])
-      try expect(command.bytes, entry, "a command entry")
+      encoding = header(time: 6, number: 5, kind: 2)
+      encoding.add("the session", uint64(1))
+      encoding.add("the command", [7, 8])
+      try expect(command.bytes, encoding, "a command entry")
+
       try expect(sampleReplica(with: limits).serialized, sampleSnapshot, "a snapshot")
     }
   }
@@ -274,24 +304,25 @@ struct Replicas {
   /// Returns the fields with which every entry begins.
   private func header(time: UInt8, number: UInt8, kind: UInt8) -> Encoding {
     var header = Encoding()
-    header.add("the timestamp", eight(time))
-    header.add("the request number", eight(number))
+    header.add("the timestamp", uint64(time))
+    header.add("the request number", uint64(number))
     header.add("the kind", [kind])
     return header
   }
 
   private func addLimits(to encoding: inout Encoding) {
-    encoding.add("the session lifetime", eight(10))
-    encoding.add("the maximum number of sessions", eight(11))
-    encoding.add("the maximum result size", eight(12))
+    encoding.add("the session lifetime", uint64(10))
+    encoding.add("the maximum number of sessions", uint64(11))
+    encoding.add("the maximum result size", uint64(12))
   }
 
   /// Returns a replica in which session 1 has executed a put, and session 3 has executed nothing.
   private func sampleReplica(with limits: SessionLimits) -> Replica<Store> {
-    let (early, late) = (Duration.milliseconds(4), Duration.milliseconds(6))
+    let early = Duration.milliseconds(4)
+    let late = Duration.milliseconds(6)
     var replica = Replica<Store>()
-    _ = replica.apply([open(1, at: early, limits), command(.put("a", [9]), 5, in: 1, 2)])
-    _ = replica.apply([open(3, at: late, limits)])
+    _ = replica.apply([openEntry(1, at: early, limits), entry(2, .put("a", [9]), number: 5, in: 1)])
+    _ = replica.apply([openEntry(3, at: late, limits)])
     checkSetup(
       replica.machine.count == 1 && replica.machine["a"] == [9],
       """
@@ -311,24 +342,24 @@ struct Replicas {
   private var sampleSnapshot: Encoding {
     var snapshot = Encoding()
     addLimits(to: &snapshot)
-    snapshot.add("the log time", eight(6))
-    snapshot.add("the number of sessions", eight(2))
-    snapshot.add("the identifier of session 1", eight(1))
-    snapshot.add("the request number of session 1", eight(5))
-    snapshot.add("the last use of session 1", eight(4))
-    snapshot.add("the cached result of session 1", [1] + eight(1) + [3])
-    snapshot.add("the identifier of session 3", eight(3))
-    snapshot.add("the request number of session 3", eight(0))
-    snapshot.add("the last use of session 3", eight(6))
+    snapshot.add("the log time", uint64(6))
+    snapshot.add("the number of sessions", uint64(2))
+    snapshot.add("the identifier of session 1", uint64(1))
+    snapshot.add("the request number of session 1", uint64(5))
+    snapshot.add("the last use of session 1", uint64(4))
+    snapshot.add("the cached result of session 1", [1] + uint64(1) + [3])
+    snapshot.add("the identifier of session 3", uint64(3))
+    snapshot.add("the request number of session 3", uint64(0))
+    snapshot.add("the last use of session 3", uint64(6))
     snapshot.add("the cached result of session 3", [0])
     snapshot.add("the state machine", [1, 0, 0, 0, 97, 1, 0, 0, 0, 9])
     return snapshot
   }
 
-  private func expect(_ found: [UInt8], _ expected: Encoding, _ story: String) throws {
+  private func expect(_ found: [UInt8], _ expected: Encoding, _ subject: String) throws {
     try require(
       found == expected.bytes, .convention(.serviceSnapshot),
-      "The encoding of \(story) is wrong. \(expected.difference(from: found)?.text ?? "")",
+      "The encoding of \(subject) is wrong. \(expected.difference(from: found)?.text ?? "")",
       advice: "Compare the order and sizes of the fields with the documented format.")
   }
 
@@ -337,12 +368,12 @@ struct Replicas {
     lab.inspect {
       var replica = Replica<Store>()
       _ = replica.apply([
-        open(1), command(.put("short", bytes("1234567")), 2, in: 1, 2),
-        command(.put("long", [UInt8](repeating: 7, count: 1000)), 3, in: 1, 3),
+        openEntry(1), entry(2, .put("short", bytes("1234567")), number: 2, in: 1),
+        entry(3, .put("long", [UInt8](repeating: 7, count: 1000)), number: 3, in: 1),
       ])
       for session in noted(stride(from: 10, to: 100, by: 3).map({ Index($0) })) {
         let key = session.number % 2 == 0 ? "short" : "long"
-        _ = replica.apply([open(session), command(.get(key), 2, in: session, session.next)])
+        _ = replica.apply([openEntry(session), entry(session.next, .get(key), number: 2, in: session)])
       }
       checkSetup(
         replica.sessions.count == 2,
@@ -350,6 +381,7 @@ struct Replicas {
       checkSetup(
         replica.sessions.value(of: "`result` of session 97") == "nil",
         "Expected session 97 to exist with no cached result after `apply` with its get of an oversized value.")
+
       let size = replica.serialized.count - replica.machine.serialized.count
       try require(
         size <= 150, .convention(.sessions),
@@ -363,42 +395,54 @@ struct Replicas {
   @Test("A replica restored from a snapshot has all sessions and behaves like the original", .graded("§7"))
   func snapshots() {
     lab.inspect {
-      let before = [open(1), open(2, at: .seconds(1)), command(.append("a", [1]), 7, in: 1, 3, at: .seconds(5))]
-      let after = [
-        command(.append("a", [1]), 7, in: 1, 4, at: .seconds(5)),
-        command(.append("a", [2]), 2, in: 2, 5, at: .seconds(12)),
-        command(.append("a", [3]), 6, in: 1, 6, at: .seconds(2)), command(.get("a"), 8, in: 1, 7, at: .seconds(12)),
-        command(.put("a", bytes("0123456789")), 9, in: 1, 8), command(.get("a"), 10, in: 1, 9),
-        command(.get("a"), 10, in: 1, 10),
+      let earlierEntries = [
+        openEntry(1), openEntry(2, at: .seconds(1)), entry(3, .append("a", [1]), number: 7, in: 1, at: .seconds(5)),
       ]
-      var whole = Replica<Store>()
-      _ = whole.apply(before)
-      whole.sessions.checkFields(
+      let laterEntries = [
+        entry(4, .append("a", [1]), number: 7, in: 1, at: .seconds(5)),
+        entry(5, .append("a", [2]), number: 2, in: 2, at: .seconds(12)),
+        entry(6, .append("a", [3]), number: 6, in: 1, at: .seconds(2)),
+        entry(7, .get("a"), number: 8, in: 1, at: .seconds(12)),
+        entry(8, .put("a", bytes("0123456789")), number: 9, in: 1), entry(9, .get("a"), number: 10, in: 1),
+        entry(10, .get("a"), number: 10, in: 1),
+      ]
+      var original = Replica<Store>()
+      _ = original.apply(earlierEntries)
+      original.sessions.checkFields(
         [
           "`limits`": Self.limits, "the list of sessions": [1, 2] as [Index], "`number` of session 1": 7,
           "`lastUse` of session 1": Duration.seconds(5), "`lastUse` of session 2": Duration.seconds(1),
         ], after: "`apply` with three entries (open session 1, open session 2 at 1 s, request 7 of session 1 at 5 s)")
-      var restored = try replica(restoredFrom: whole)
-      let expected = whole.apply(after)
-      let found = restored.apply(after)
-      for place in 1...after.count { try expect(found, expected[place - 1], at: place, .serviceSnapshot) }
+
+      var restored = try replica(restoredFrom: original)
+      let expected = original.apply(laterEntries)
+      let found = restored.apply(laterEntries)
+      for position in 1...laterEntries.count {
+        try expect(found, expected[position - 1], at: position, .serviceSnapshot)
+      }
       try require(
-        restored.serialized == whole.serialized, .convention(.serviceSnapshot),
+        restored.serialized == original.serialized, .convention(.serviceSnapshot),
         """
         Expected a restored replica and the original to serialize identically after applying the same entries, but \
-        \(restored == whole ? "equal replicas have different bytes" : difference(of: restored, from: whole)).
+        \(restored == original ? "equal replicas have different bytes" : difference(of: restored, from: original)).
         """,
-        advice: restored == whole
+        advice: restored == original
           ? "Check whether the bytes depend on the iteration order of a Dictionary or Set." : nil)
       try expect(found, .expired, at: 2, .sessions)
-      try expect(found, done(.value([1])), at: 4, .exactlyOnce)
-      _ = try replica(restoredFrom: whole)
-      for seed in noted(1...30 as ClosedRange<UInt64>) {
-        var original = Replica<Store>()
-        for entry in randomLog(seed: seed) {
-          _ = original.apply([entry])
-          _ = try replica(restoredFrom: original)
-        }
+      try expect(found, .result(.value([1])), at: 4, .exactlyOnce)
+      _ = try replica(restoredFrom: original)
+
+      try expectRandomStatesAreRestored()
+    }
+  }
+
+  /// Checks that a snapshot restores the state after each entry of some random logs.
+  private func expectRandomStatesAreRestored() throws {
+    for seed in noted(1...30 as ClosedRange<UInt64>) {
+      var original = Replica<Store>()
+      for entry in randomLog(seed: seed) {
+        _ = original.apply([entry])
+        _ = try replica(restoredFrom: original)
       }
     }
   }
@@ -426,10 +470,11 @@ struct Replicas {
         ("the store's number of keys", "\(replica.machine.count)"), ("the last applied index", "\(replica.applied)"),
       ]
     }
-    // A replica without its sessions has the default limits too, which is only a symptom.
+    // Compare the sessions first. A replica that has lost them also has the default limits, which is only a symptom.
     let name = "the list of sessions"
-    let (list, wanted) = (replica.sessions.value(of: name), original.sessions.value(of: name))
-    if list != wanted { return "\(name) is \(list) instead of \(wanted)" }
+    let foundList = replica.sessions.value(of: name)
+    let expectedList = original.sessions.value(of: name)
+    if foundList != expectedList { return "\(name) is \(foundList) instead of \(expectedList)" }
     for (found, expected) in zip(parts(of: replica), parts(of: original)) where found != expected {
       return "\(found.name) is \(found.value) instead of \(expected.value)"
     }
@@ -441,11 +486,12 @@ struct Replicas {
   func unreadable() {
     lab.inspect {
       var replica = Replica<Store>()
-      _ = replica.apply([open(1), command(.put("a", [1]), 2, in: 1, 2)])
-      let good = replica.serialized
-      _ = replica.apply([open(3), command(.put("a", [2]), 3, in: 1, 4)])
-      let before = replica
-      for data in noted([[], [1, 2, 3], Array(good.dropLast()), good + [9]]) {
+      _ = replica.apply([openEntry(1), entry(2, .put("a", [1]), number: 2, in: 1)])
+      let validData = replica.serialized
+      _ = replica.apply([openEntry(3), entry(4, .put("a", [2]), number: 3, in: 1)])
+      let original = replica
+
+      for data in noted([[], [1, 2, 3], Array(validData.dropLast()), validData + [9]]) {
         let snapshot = Snapshot(
           SnapshotMetadata(last: LogPosition(term: 1, index: 9), configuration: .none), data: data)
         let isRefused = (try? replica.restore(snapshot)) == nil
@@ -454,10 +500,10 @@ struct Replicas {
           "Expected `restore` to throw on a malformed snapshot of \(data.count) bytes, but it succeeded.",
           advice: "Propagate every error from decoding the sessions and the state machine.")
         try require(
-          replica == before, .convention(.serviceSnapshot),
+          replica == original, .convention(.serviceSnapshot),
           """
           Expected the replica to be unchanged after rejecting a malformed snapshot of \(data.count) bytes, but \
-          \(difference(of: replica, from: before)).
+          \(difference(of: replica, from: original)).
           """,
           advice: "Decode the whole snapshot before replacing any state.")
       }

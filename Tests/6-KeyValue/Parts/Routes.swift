@@ -4,14 +4,15 @@ import LabSuite
 import Testing
 import Vocabulary
 
-/// Component tests for `RouteTable`.
+/// Component tests for `RouteTable`, which chooses the server for a client's next attempt. In one *round*, it tries
+/// each server at most once.
 @Suite("Routes")
 struct Routes {
-  private func expect(_ found: ServerID?, _ expected: ServerID?, _ story: String) throws {
+  private func expect(_ found: ServerID?, _ expected: ServerID?, _ context: String) throws {
     try require(
       found == expected, .convention(.routes),
       """
-      Expected the next server to be \(expected?.description ?? "none") \(story), but got \
+      Expected the next server to be \(expected?.description ?? "none") \(context), but got \
       \(found?.description ?? "none").
       """)
   }
@@ -57,10 +58,10 @@ struct Routes {
       let hints: [ServerID: ServerID] = [1: 3, 3: 1, 2: 3, 4: 4]
       for round in 1...3 {
         var tried: [ServerID] = []
-        var goesOn = true
-        while goesOn, tried.count < 20, let server = routes.nextServer(after: tried.last) {
+        var roundContinues = true
+        while roundContinues, tried.count < 20, let server = routes.nextServer(after: tried.last) {
           tried.append(server)
-          goesOn = routes.redirected(by: server, to: hints[server])
+          roundContinues = routes.redirected(by: server, to: hints[server])
         }
         try require(
           tried == [1, 3, 4, 2], .convention(.routes),
@@ -69,6 +70,7 @@ struct Routes {
           and S4 to itself.
           """)
       }
+
       routes.foundLeader(1)
       routes.timedOut(3)
       try require(
@@ -113,6 +115,7 @@ struct Routes {
         Expected the route table to adopt the members {S1, S2, S3}, but its members are \(routes.members). Servers \
         with no configuration entry in their logs report their initial members at index 0.
         """)
+
       routes.update(members: [3, 4, 5], asOf: 10)
       routes.update(members: [1, 2, 3], asOf: 4)
       routes.update(members: [], asOf: 99)
@@ -120,6 +123,7 @@ struct Routes {
         routes.members == [3, 4, 5], .convention(.routes),
         "Expected the members from index 10, {S3, S4, S5}, but found \(routes.members).")
       try expect(routes.nextServer(after: 5), 3, "after S5")
+
       routes.update(members: [4, 5, 6], asOf: 10)
       routes.update(members: [4, 5, 6], asOf: 12)
       try require(
@@ -149,6 +153,7 @@ struct Routes {
         Expected the next server to be S1, S2 or S3 after every member timed out, but got \
         \(fallback?.description ?? "none").
         """)
+
       routes.foundLeader(6)
       update(&routes, members: [7], asOf: 13)
       var tried: ServerSet = []
@@ -161,8 +166,10 @@ struct Routes {
       try require(
         tried.isSuperset(of: [1, 2, 3, 4, 5, 6]), .convention(.routes),
         "Expected every former member to be tried after the only member, S7, timed out, but only \(tried) were.")
+
       try ExhaustiveChecks.routes()
     } whileOpen: {
+      // While some of the lab's holes are still unfilled, check the calls that do not depend on them.
       try ExhaustiveChecks.routes()
     }
   }

@@ -4,7 +4,8 @@ import LabSuite
 import Testing
 import Vocabulary
 
-/// Component tests for `Sessions`.
+/// Component tests for `Sessions`. `keep(_:of:in:)` records that the request with a number was executed in a session,
+/// and caches its result. The *log time* is the latest timestamp of any applied entry.
 @Suite("Session table")
 struct SessionTable {
   private let limits = SessionLimits(lifetime: .seconds(10), count: 3, resultSize: 4)
@@ -22,8 +23,10 @@ struct SessionTable {
     sessions.checkFields(["the log time": time], after: "`advance` to that time")
   }
 
+  /// Checks how `sessions` classifies the request with this number. `context` describes the state for the failure
+  /// message.
   private func expect(
-    _ sessions: Sessions, _ expected: Sessions.DuplicateCheck, _ number: UInt64, in session: Index, _ story: String,
+    _ sessions: Sessions, _ expected: Sessions.DuplicateCheck, number: UInt64, in session: Index, _ context: String,
     _ property: Property = .exactlyOnce
   ) throws {
     func describe(_ check: Sessions.DuplicateCheck) -> String {
@@ -42,7 +45,7 @@ struct SessionTable {
     try require(
       found == expected, check,
       """
-      Expected request \(number) in session \(session) to be \(describe(expected)) \(story), but `check` returned \
+      Expected request \(number) in session \(session) to be \(describe(expected)) \(context), but `check` returned \
       \(describe(found)).
       """, advice: found == uncached || expected == uncached ? cachingAdvice : nil)
   }
@@ -78,7 +81,7 @@ struct SessionTable {
       }
       try require(
         sessions.limits == limits, .convention(.sessions),
-        "Expected the limits from the entries, \(limits.inWords), but found \(sessions.limits.inWords).")
+        "Expected the limits from the entries, \(limits.summary), but found \(sessions.limits.summary).")
     }
   }
 
@@ -88,10 +91,10 @@ struct SessionTable {
       var sessions = Sessions()
       open(5, in: &sessions)
       for number in noted([1, 2, 7, .max] as [UInt64]) {
-        try expect(sessions, .new, number, in: 5, "before the session's first command")
+        try expect(sessions, .new, number: number, in: 5, "before the session's first command")
       }
-      try expect(sessions, .outdated, 0, in: 5, "before the session's first command")
-      try expect(sessions, .expired, 1, in: 4, "because the session was never opened", .sessions)
+      try expect(sessions, .outdated, number: 0, in: 5, "before the session's first command")
+      try expect(sessions, .expired, number: 1, in: 4, "because the session was never opened", .sessions)
     }
   }
 
@@ -101,13 +104,14 @@ struct SessionTable {
       var sessions = Sessions()
       open(5, in: &sessions)
       sessions.keep([7], of: 1, in: 5)
-      try expect(sessions, .duplicate(result: [7]), 1, in: 5, "after request 1 returned 7")
-      try expect(sessions, .new, 2, in: 5, "after request 1 was executed")
+      try expect(sessions, .duplicate(result: [7]), number: 1, in: 5, "after request 1 returned 7")
+      try expect(sessions, .new, number: 2, in: 5, "after request 1 was executed")
+
       sessions.keep([8], of: 4, in: 5)
-      try expect(sessions, .duplicate(result: [8]), 4, in: 5, "after request 4 returned 8")
-      try expect(sessions, .outdated, 1, in: 5, "after request 4 was executed")
-      try expect(sessions, .outdated, 3, in: 5, "after requests 1 and 4 were executed")
-      try expect(sessions, .new, 5, in: 5, "after request 4 was executed")
+      try expect(sessions, .duplicate(result: [8]), number: 4, in: 5, "after request 4 returned 8")
+      try expect(sessions, .outdated, number: 1, in: 5, "after request 4 was executed")
+      try expect(sessions, .outdated, number: 3, in: 5, "after requests 1 and 4 were executed")
+      try expect(sessions, .new, number: 5, in: 5, "after request 4 was executed")
     }
   }
 
@@ -119,15 +123,19 @@ struct SessionTable {
       open(1, in: &sessions)
       open(2, in: &sessions)
       advance(&sessions, to: .seconds(15))
-      try expect(sessions, .new, 1, in: 1, "after the session was idle for exactly its lifetime", .sessions)
+      try expect(sessions, .new, number: 1, in: 1, "after the session was idle for exactly its lifetime", .sessions)
+
       sessions.keep([], of: 1, in: 1)
       sessions.advance(to: .seconds(3))
       try require(
         sessions.time == .seconds(15), .convention(.sessions),
         "Expected the log time to stay at 15 s after an entry with timestamp 3 s, but it is \(sessions.time).")
+
       advance(&sessions, to: .seconds(16))
-      try expect(sessions, .new, 2, in: 1, "one second after the session was used", .sessions)
-      try expect(sessions, .expired, 1, in: 2, "after the session was idle for longer than its lifetime", .sessions)
+      try expect(sessions, .new, number: 2, in: 1, "one second after the session was used", .sessions)
+      try expect(
+        sessions, .expired, number: 1, in: 2, "after the session was idle for longer than its lifetime", .sessions)
+
       advance(&sessions, to: .seconds(3600))
       try require(
         sessions.count == 0, .convention(.sessions),
@@ -144,21 +152,24 @@ struct SessionTable {
         advance(&sessions, to: .seconds(Int(index)))
         open(Index(index), in: &sessions)
       }
+
       sessions.keep([], of: 1, in: 1)
       open(4, in: &sessions)
       try require(
         sessions.count == 3, .convention(.sessions),
         "Expected 3 sessions, the maximum allowed, but found \(sessions.count).")
-      try expect(sessions, .expired, 1, in: 2, "because that session was the least recently used", .sessions)
-      try expect(sessions, .new, 2, in: 1, "because that session was just used", .sessions)
+      try expect(sessions, .expired, number: 1, in: 2, "because that session was the least recently used", .sessions)
+      try expect(sessions, .new, number: 2, in: 1, "because that session was just used", .sessions)
+
       open(5, in: &sessions)
       try expect(
-        sessions, .expired, 1, in: 1, "because that session has the lowest index among equally idle sessions", .sessions
+        sessions, .expired, number: 1, in: 1, "because that session has the lowest index among equally idle sessions",
+        .sessions
       )
       for index in noted(6...12 as ClosedRange<Index>) {
         open(index, in: &sessions)
         try expect(
-          sessions, .expired, 1, in: Index(index.number - 3),
+          sessions, .expired, number: 1, in: Index(index.number - 3),
           "because that session has the lowest index among equally idle sessions", .sessions
         )
       }
@@ -173,15 +184,20 @@ struct SessionTable {
         advance(&sessions, to: .seconds(Int(index)))
         open(Index(index), in: &sessions)
       }
+
       _ = sessions.open(at: 4, limits: SessionLimits(lifetime: .seconds(1), count: 2, resultSize: 0))
       try require(
         sessions.count == 2, .convention(.sessions),
         "Expected 2 sessions after the limit was lowered to 2, but found \(sessions.count).")
-      try expect(sessions, .expired, 1, in: 2, "because lowering the limit evicts that session", .sessions)
+      try expect(sessions, .expired, number: 1, in: 2, "because lowering the limit evicts that session", .sessions)
       try expect(
-        sessions, .new, 1, in: 3, "because lowering the limit evicts only less recently used sessions", .sessions)
+        sessions, .new, number: 1, in: 3, "because lowering the limit evicts only less recently used sessions",
+        .sessions)
+
       sessions.keep([1], of: 1, in: 4)
-      try expect(sessions, .duplicate(result: nil), 1, in: 4, "after a one-byte result with a size limit of zero")
+      try expect(
+        sessions, .duplicate(result: nil), number: 1, in: 4, "after a one-byte result with a size limit of zero")
+
       advance(&sessions, to: .milliseconds(4500))
       try require(
         sessions.count == 0, .convention(.sessions),
@@ -196,14 +212,18 @@ struct SessionTable {
       open(1, in: &sessions)
       sessions.keep([1, 2, 3, 4], of: 1, in: 1)
       try expect(
-        sessions, .duplicate(result: [1, 2, 3, 4]), 1, in: 1, "after a result exactly at the size limit", .sessions)
+        sessions, .duplicate(result: [1, 2, 3, 4]), number: 1, in: 1, "after a result exactly at the size limit",
+        .sessions)
+
       sessions.keep([1, 2, 3, 4, 5], of: 2, in: 1)
-      try expect(sessions, .duplicate(result: nil), 2, in: 1, "after a result one byte over the size limit", .sessions)
-      try expect(sessions, .outdated, 1, in: 1, "after request 2 returned an oversized result")
+      try expect(
+        sessions, .duplicate(result: nil), number: 2, in: 1, "after a result one byte over the size limit", .sessions)
+      try expect(sessions, .outdated, number: 1, in: 1, "after request 2 returned an oversized result")
+
       advance(&sessions, to: .seconds(9))
       sessions.keep([1, 2, 3, 4, 5], of: 3, in: 1)
       advance(&sessions, to: .seconds(18))
-      try expect(sessions, .new, 4, in: 1, "nine seconds after a command with an oversized result", .sessions)
+      try expect(sessions, .new, number: 4, in: 1, "nine seconds after a command with an oversized result", .sessions)
     }
   }
 
@@ -215,13 +235,16 @@ struct SessionTable {
       open(1, in: &sessions)
       open(2, in: &sessions)
       sessions.keep([7], of: 9, in: 1)
-      try expect(sessions, .new, 1, in: 2, "after request 9 was executed in session 1")
-      try expect(sessions, .expired, 1, in: 3, "because the session was never opened", .sessions)
+      try expect(sessions, .new, number: 1, in: 2, "after request 9 was executed in session 1")
+      try expect(sessions, .expired, number: 1, in: 3, "because the session was never opened", .sessions)
       sessions.keep([1], of: 1, in: 3)
-      try expect(sessions, .expired, 1, in: 3, "after `keep` was called for that nonexistent session", .sessions)
+      try expect(
+        sessions, .expired, number: 1, in: 3, "after `keep` was called for that nonexistent session", .sessions)
       try require(sessions.count == 2, .convention(.sessions), "Expected 2 sessions, but found \(sessions.count).")
+
       try ExhaustiveChecks.sessions()
     } whileOpen: {
+      // While some of the lab's holes are still unfilled, check the calls that do not depend on them.
       try ExhaustiveChecks.sessions()
     }
   }

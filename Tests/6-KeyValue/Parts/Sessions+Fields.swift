@@ -2,14 +2,14 @@ import KeyValue
 import LabSuite
 import Vocabulary
 
-// The table is private, and `check` is a hole, so failure messages read the table by reflection.
+// The session table is private, and `check` is the student's code, so failure messages read the table by reflection.
 
 extension Sessions {
   /// The names and values of the table's fields, in the order of the snapshot format.
   var fields: [(name: String, value: String)] {
     let table = Mirror(reflecting: self).descendant("sessions") as? [Index: Any] ?? [:]
     let sessions = table.sorted { $0.key < $1.key }
-    var fields = [("`limits`", limits.inWords), ("the log time", "\(time)")]
+    var fields = [("`limits`", limits.summary), ("the log time", "\(time)")]
     fields.append(("the list of sessions", "\(sessions.map(\.key))"))
     for (id, session) in sessions {
       for case (let label?, let value) in Mirror(reflecting: session).children {
@@ -24,9 +24,9 @@ extension Sessions {
 
   /// Checks that a test's setup has given these values to some of `fields`.
   func checkFields(_ expected: KeyValuePairs<String, Any>, after calls: String) {
-    for (name, wanted) in expected {
+    for (name, expectedValue) in expected {
       let found = value(of: name)
-      let text = (wanted as? SessionLimits)?.inWords ?? "\(wanted)"
+      let text = (expectedValue as? SessionLimits)?.summary ?? "\(expectedValue)"
       checkSetup(found == text, "Expected \(name) to be \(text) after \(calls), but it is \(found).")
     }
   }
@@ -34,5 +34,5 @@ extension Sessions {
 
 extension SessionLimits {
   /// Describes the limits for a failure message.
-  var inWords: String { "\(count) sessions that last \(lifetime) and cache up to \(resultSize) bytes" }
+  var summary: String { "\(count) sessions that last \(lifetime) and cache up to \(resultSize) bytes" }
 }
