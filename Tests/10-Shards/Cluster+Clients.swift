@@ -9,7 +9,8 @@ import Simulator
 import StoreHistory
 import Vocabulary
 
-/// Helpers for tests that use the clients under test. C1 and C4 are movers.
+/// Helpers for tests that use the clients under test. C1 and C4 are *movers*, the clients that execute admin
+/// commands. C2 and C3 send gets and writes. A call is identified by its index in `calls`.
 extension Cluster {
   /// Adds the clients, and waits until every group has a leader.
   mutating func addClients(_ count: Int = 4) throws {
@@ -31,29 +32,31 @@ extension Cluster {
 
   /// Runs until a call has ended, and returns its outcome.
   @discardableResult
-  mutating func outcome(of place: Int) throws -> CallOutcome {
-    let end = now + .seconds(60)
-    while calls[place].outcome == nil, now < end { try run(for: .milliseconds(5)) }
-    if let outcome = calls[place].outcome { return outcome }
+  mutating func outcome(of callIndex: Int) throws -> CallOutcome {
+    let deadline = now + .seconds(60)
+    while calls[callIndex].outcome == nil, now < deadline { try run(for: .milliseconds(5)) }
+    if let outcome = calls[callIndex].outcome { return outcome }
     throw Violation(
-      .progress(.callsComplete), "Expected \(name(of: place)) to end within a minute, but it is still pending.")
+      .progress(.callsComplete),
+      "Expected \(describeCall(at: callIndex)) to end within a minute, but it is still pending.")
   }
 
   /// Runs until a call has ended, and returns its reply.
   @discardableResult
-  mutating func result(of place: Int) throws -> ShardReply {
-    let outcome = try outcome(of: place)
+  mutating func result(of callIndex: Int) throws -> ShardReply {
+    let outcome = try outcome(of: callIndex)
     if let reply = ShardReply(outcome) { return reply }
     throw Violation(
-      .progress(.callsComplete), "Expected \(name(of: place)) to succeed, but it reported: \(wording.outcome(outcome))."
+      .progress(.callsComplete),
+      "Expected \(describeCall(at: callIndex)) to succeed, but it reported: \(wording.outcome(outcome))."
     )
   }
 
-  /// Describes a call.
-  func name(of place: Int) -> String {
-    let client = calls[place].client
-    guard let command = ShardCommand(bytes: calls[place].command) else { return "\(client)'s malformed command" }
-    let text = "\(client)'s \(words.describe(command))"
+  /// Describes a call for a failure message.
+  func describeCall(at callIndex: Int) -> String {
+    let client = calls[callIndex].client
+    guard let command = ShardCommand(bytes: calls[callIndex].command) else { return "\(client)'s malformed command" }
+    let text = "\(client)'s \(describe(command))"
     if case .admin(.join(let group)) = command { return "\(text) with the servers \(group.servers)" }
     return text
   }
@@ -69,7 +72,7 @@ extension Cluster {
   }
 
   /// Adds the clients, and has these groups join.
-  mutating func start(with ids: Int...) throws {
+  mutating func setUp(withGroups ids: Int...) throws {
     try addClients()
     for id in ids { try perform(.join(shardGroups[id - 1])) }
   }
@@ -89,20 +92,21 @@ extension Cluster {
   }
 
   /// Runs a call until one of its messages meets a condition, and takes that message out of the network. Returns nil if
-  /// the call ends first. The condition sees each message once, in the order of sending.
-  mutating func intercept(in place: Int, where condition: (ClientEnvelope) -> Bool) throws -> ClientEnvelope? {
-    var (seen, end) = (-1, now + .seconds(10))
-    while calls[place].outcome == nil, now < end {
+  /// the call ends first. The condition is evaluated once for each message, in the order of sending.
+  mutating func intercept(in callIndex: Int, where condition: (ClientEnvelope) -> Bool) throws -> ClientEnvelope? {
+    var lastNumber = -1
+    let deadline = now + .seconds(10)
+    while calls[callIndex].outcome == nil, now < deadline {
       for envelope in simulation.world.inFlightOfClients
-      where envelope.client == calls[place].client && envelope.number > seen {
-        seen = envelope.number
+      where envelope.client == calls[callIndex].client && envelope.number > lastNumber {
+        lastNumber = envelope.number
         guard condition(envelope) else { continue }
         world { $0.withhold(envelope) }
         return envelope
       }
       try run(for: .milliseconds(1))
     }
-    try outcome(of: place)
+    try outcome(of: callIndex)
     return nil
   }
 
@@ -110,13 +114,13 @@ extension Cluster {
 
   /// Checks that the history of all gets and writes so far is linearizable.
   func expectLinearizable(within bounds: Bounds = Bounds(steps: 3_000_000)) throws {
-    func command(in bytes: [UInt8]) -> [UInt8]? {
+    func storeCommand(in bytes: [UInt8]) -> [UInt8]? {
       if case .store(let command)? = ShardCommand(bytes: bytes) { command } else { nil }
     }
     let history: History<KeyValueModel> = history(
-      including: { command(in: $0) != nil }, input: { .init(command(in: $0) ?? []) },
+      including: { storeCommand(in: $0) != nil }, input: { .init(storeCommand(in: $0) ?? []) },
       output: { if case .result(let result)? = ShardReply(bytes: $0) { .init(result) } else { .init([]) } })
-    try expectLinearizable(history, KeyValueModel(), including: { command(in: $0) != nil }, bounds: bounds)
+    try expectLinearizable(history, KeyValueModel(), including: { storeCommand(in: $0) != nil }, bounds: bounds)
   }
 
   /// Has C3 read all keys that were used, and checks the history.
@@ -133,25 +137,30 @@ extension Cluster {
   /// Waits for all calls. Then checks that each admin command has had the effect that it reported, and that exactly the
   /// owners of the current map have its shards.
   mutating func expectSettled() throws {
-    for place in calls.indices { try outcome(of: place) }
+    for callIndex in calls.indices { try outcome(of: callIndex) }
     let maps = try maps()
+
     let versions = calls.compactMap { call -> Int? in
       guard call.command != ShardCommand.admin(.resume).bytes else { return nil }
       return if case .version(let version)? = call.outcome.flatMap(ShardReply.init) { version } else { nil }
     }
-    let latest = (maps.pending ?? maps.current).version
-    let unknown = calls.count { $0.outcome == .unknown }
+    let latestVersion = (maps.pending ?? maps.current).version
+    let unknownCount = calls.count { $0.outcome == .unknown }
+    let areDistinct = Set(versions).count == versions.count
+    let allExist = versions.allSatisfy { $0 <= latestVersion }
+    let hasExtraMaps = latestVersion > versions.count + unknownCount
     try require(
-      Set(versions).count == versions.count && versions.allSatisfy { $0 <= latest }
-        && latest <= versions.count + unknown, .safety(.exactlyOnce),
+      areDistinct && allExist && !hasExtraMaps, .safety(.exactlyOnce),
       """
       Expected each successful admin command to have created one map, and no other command to have created any. They \
-      reported the versions \(versions), but the directory has reached version \(latest).
+      reported the versions \(versions), but the directory has reached version \(latestVersion).
       """, advice: "Compare the replies to each Begin with what its mover did next, and with what it reported.")
+
     try require(
       maps.pending == nil, .progress(.callsComplete),
-      "All admin commands have ended, but map \(latest) is still pending.",
+      "All admin commands have ended, but map \(latestVersion) is still pending.",
       advice: "A command ends only once its map is current. What did the directory last reply to that map's mover?")
+
     for group in shardGroups where running.isSuperset(of: group.servers) {
       for (shard, slot) in try slots(of: group.id).enumerated() {
         let expected: SlotStatus.State = maps.current.owner(of: shard)?.servers == group.servers ? .serving : .absent

@@ -6,9 +6,10 @@ import Shards
 import Simulator
 import Vocabulary
 
-/// Helpers for tests that send their own requests, as the client C9. Group 0 is the directory.
+/// Helpers for tests that send their own requests, as the client C9. A parameter `id` is a group's number, and
+/// group 0 is the directory.
 extension Cluster {
-  private var script: ClientID { 9 }
+  private var scriptedClient: ClientID { 9 }
 
   /// Waits for a group's running servers to agree on a leader, and returns it.
   @discardableResult
@@ -20,26 +21,29 @@ extension Cluster {
   /// lesson 6's sessions do not recognize a repeated one.
   mutating func answers(to commands: [[UInt8]], at id: Int) throws -> [Response.Answer?] {
     let leader = try awaitLeader(ofGroup: id)
-    let opened = responses(to: script).last {
+    let sessionResponse = responses(to: scriptedClient).last {
       if case .opened = $0.response.answer { groups[id].servers.contains($0.server) } else { false }
     }
-    let answer = try opened?.response.answer ?? exchange([.open], with: leader)[0]
+    let answer = try sessionResponse?.response.answer ?? exchange([.open], with: leader)[0]
     guard case .opened(let session)? = answer else {
       throw Violation(.progress(.sessions), "Expected \(leader) to open a session, but it did not.")
     }
     return try exchange(commands.map { .command($0, in: session) }, with: leader)
   }
 
+  /// Sends requests with new numbers to a server, and waits up to two seconds for their answers.
   private mutating func exchange(
     _ calls: [Request.Call], with server: ServerID, _ consistency: ReadConsistency? = nil
   ) throws -> [Response.Answer?] {
-    let earlier = responses(to: script).count
-    let requests = zip(calls, (UInt64(earlier) + 1)...).map { Request(number: $1, $0, consistency: consistency) }
-    for request in requests { try send(request, from: script, to: server) }
-    let end = now + .seconds(2)
-    while responses(to: script).count < earlier + calls.count, now < end { try run(for: .milliseconds(5)) }
+    let earlierCount = responses(to: scriptedClient).count
+    let requests = zip(calls, (UInt64(earlierCount) + 1)...).map { Request(number: $1, $0, consistency: consistency) }
+    for request in requests { try send(request, from: scriptedClient, to: server) }
+    let deadline = now + .seconds(2)
+    while responses(to: scriptedClient).count < earlierCount + calls.count, now < deadline {
+      try run(for: .milliseconds(5))
+    }
     return requests.map { request in
-      responses(to: script).last { $0.response.number == request.number }?.response.answer
+      responses(to: scriptedClient).last { $0.response.number == request.number }?.response.answer
     }
   }
 
@@ -51,35 +55,36 @@ extension Cluster {
     throw Violation(
       .progress(.shardReplies),
       """
-      Expected a `ShardReply` to `\(words.describe(request))`, but got \
+      Expected a `ShardReply` to `\(describe(request))`, but got \
       \(text.map { "\"\($0)\"" } ?? "no response").
       """)
   }
 
   /// Sends a request to a group's leader, and returns the reply.
   @discardableResult
-  mutating func ask(_ request: ShardRequest, at id: Int) throws -> ShardReply {
+  mutating func send(_ request: ShardRequest, toGroup id: Int) throws -> ShardReply {
     try reply(in: answers(to: [request.bytes], at: id)[0], to: request)
   }
 
   /// Sends a linearizable read to a follower, and returns the reply.
-  mutating func ask(_ request: ShardRequest, atFollowerIn id: Int) throws -> ShardReply {
+  mutating func send(_ request: ShardRequest, toFollowerInGroup id: Int) throws -> ShardReply {
     let leader = try awaitLeader(ofGroup: id)
     let follower = groups[id].servers.first { $0 != leader } ?? leader
     return try reply(in: exchange([.command(request.bytes, in: .zero)], with: follower, .linearizable)[0], to: request)
   }
 
-  /// Sends a request, and checks its reply. `situation` completes the failure message.
+  /// Sends a request, and checks its reply. `situation` begins the failure message. A refusal never counts as a
+  /// safety violation.
   mutating func expect(
     _ request: ShardRequest, at id: Int, _ expected: ShardReply, _ check: Check = .progress(.shardReplies),
     _ situation: String = "", advice: String? = nil
   ) throws {
-    let reply = try ask(request, at: id)
+    let reply = try send(request, toGroup: id)
     try conventions.require(
-      reply == expected, check.category == .safety && reply.isHarmless ? .progress(check.property) : check,
+      reply == expected, check.category == .safety && reply.isRefusal ? .progress(check.property) : check,
       """
       \(situation.isEmpty ? "" : "\(situation). ")Expected \(groups[id].name.lowercased()) to answer \
-      `\(words.describe(request))` with "\(words.describe(expected))", but it answered "\(words.describe(reply))".
+      `\(describe(request))` with "\(describe(expected))", but it answered "\(describe(reply))".
       """ + reply.hiddenDifference(from: expected), advice: advice)
   }
 
@@ -97,6 +102,7 @@ extension Cluster {
 
   /// Checks that a group serves neither a get nor a new write for the key `a`.
   mutating func expectWrongGroup(at id: Int, _ situation: String) throws {
+    // The number of events so far serves as a sequence number that no earlier call has used.
     let write = StoreCommand.put("a", bytes("wrong")).request(as: .init(caller: 999, sequence: coverage.events))
     for request in [.getA, write] { try expect(request, at: id, .wrongGroup, .safety(.singleOwner), situation) }
   }
@@ -109,23 +115,23 @@ extension Cluster {
   /// Freezes shard 1, and returns its contents.
   @discardableResult
   mutating func freeze(version: Int, at id: Int) throws -> [UInt8] {
-    let reply = try ask(.freeze(shard: 1, version: version), at: id)
+    let reply = try send(.freeze(shard: 1, version: version), toGroup: id)
     if case .contents(let contents) = reply { return contents }
     throw Violation(
       .progress(.shardReplies),
       """
       Expected group \(id) to return the contents of shard 1 for map \(version), but \
-      it answered "\(words.describe(reply))".
+      it answered "\(describe(reply))".
       """)
   }
 
   /// Deletes shard 1.
   mutating func delete(version: Int, at id: Int) throws { try expect(.delete(shard: 1, version: version), at: id, .ok) }
 
-  /// Checks that a mover that repeats the freeze of a deleted shard can continue.
+  /// Checks that a repeated freeze of a deleted shard gets a reply with which the move can continue.
   mutating func expectMoved(version: Int, at id: Int) throws {
     let request = ShardRequest.freeze(shard: 1, version: version)
-    if case .contents = try ask(request, at: id) { return }
+    if case .contents = try send(request, toGroup: id) { return }
     try expect(request, at: id, .moved, .progress(.shardReplies), "The shard was deleted")
   }
 
@@ -142,39 +148,40 @@ extension Cluster {
     let owners = ShardMap.shards.map { $0 == 1 ? owner : shardGroups.count }
     let map = ShardMap(version: version, groups: shardGroups.filter { owners.contains($0.id) }, owners: owners)
     let call = CallID(caller: try register(), sequence: 1)
-    try expect(.begin(map, call), at: 0, .version(version))
+    try expect(.begin(map, call), at: directoryGroup, .version(version))
   }
 
   /// Returns a new caller number.
   mutating func register() throws -> Int {
-    if case .registered(let caller) = try ask(.register, at: 0) { return caller }
+    if case .registered(let caller) = try send(.register, toGroup: directoryGroup) { return caller }
     throw Violation(.progress(.shardReplies), "Expected the directory to issue a caller number, but it did not.")
   }
 
-  /// Repeats a Begin that has succeeded. A mover that hears "conflict" would plan its change a second time.
+  /// Repeats a Begin that has succeeded. The reply "conflict" is unsafe, because the client would then make its
+  /// change a second time.
   mutating func expectRepeatedBegin(of map: ShardMap, as call: CallID, _ situation: String) throws {
-    let reply = try ask(.begin(map, call), at: 0)
+    let reply = try send(.begin(map, call), toGroup: directoryGroup)
     try require(
       reply == .version(map.version),
-      reply.isHarmless && reply != .conflict ? .progress(.exactlyOnce) : .safety(.exactlyOnce),
+      reply.isRefusal && reply != .conflict ? .progress(.exactlyOnce) : .safety(.exactlyOnce),
       """
       \(situation). Expected the repeated Begin of call \(call) to be answered "began map \(map.version)", but got \
-      "\(words.describe(reply))".
+      "\(describe(reply))".
       """)
   }
 
   /// Makes a pending map current.
-  mutating func finishMap(_ version: Int) throws { try expect(.finish(version: version), at: 0, .ok) }
+  mutating func finishMap(_ version: Int) throws { try expect(.finish(version: version), at: directoryGroup, .ok) }
 
   /// Returns the directory's maps.
   mutating func maps() throws -> DirectoryMaps {
-    if case .maps(let maps) = try ask(.query, at: 0) { return maps }
+    if case .maps(let maps) = try send(.query, toGroup: directoryGroup) { return maps }
     throw Violation(.progress(.shardReplies), "Expected the directory to answer Query with its maps, but it did not.")
   }
 
   /// Returns the state of a group's slots.
   mutating func slots(of id: Int) throws -> [SlotStatus] {
-    if case .slots(let slots) = try ask(.status, at: id), slots.count == ShardMap.shards.count { return slots }
+    if case .slots(let slots) = try send(.status, toGroup: id), slots.count == ShardMap.shards.count { return slots }
     throw Violation(
       .progress(.shardReplies), "Expected group \(id) to answer Status with its 12 slots, but it did not.")
   }

@@ -4,17 +4,23 @@ import ShardProtocol
 import Shards
 import Vocabulary
 
-/// Checks that a client repeats a write or a Begin for many rounds, under one identifier. The test plays all
-/// groups, without a network. Each attempt may have been executed, but gets only `answer`. The client may give up
-/// only if that is `expired`. With `conflict`, another mover takes each version first, so no attempt is executed.
+/// Checks that a client repeats a write or a Begin (the request that makes a new map pending) for many rounds, with one
+/// `CallID`. The test acts as all groups, without a network.
+///
+/// Each attempt may have been executed, but gets only `answer`. The client may give up only if that is `expired`. If it
+/// is `conflict`, another client has taken each version first, so no attempt is executed.
 func expectEndlessRetries(of command: ShardCommand, answering answer: Response.Answer) throws {
   var client = Submitted<ShardServer>.Client(of: [1], ServiceSettings())
-  var (effects, calls, rounds) = (client.call(command.bytes), Set<CallID>(), 0)
+  var effects = client.call(command.bytes)
+  var callIDs: Set<CallID> = []
+  var rounds = 0
   let losesRaces = answer == .done(ShardReply.conflict.bytes)
-  func directory(at version: Int) -> [UInt8] {
-    ShardReply.maps(DirectoryMaps(current: map(version, "111111222222"))).bytes
+
+  func mapsReply(version: Int) -> [UInt8] {
+    ShardReply.maps(DirectoryMaps(current: shardMap(version: version, owners: "111111222222"))).bytes
   }
-  var maps = directory(at: 1)
+  var maps = mapsReply(version: 1)
+
   func respond(to request: Request) -> Response.Answer {
     guard case .command(let bytes, _) = request.call else { return .opened(1) }
     switch ShardRequest(bytes: bytes) {
@@ -22,16 +28,18 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
     case .status?: return .done(ShardReply.slots(ShardMap.shards.map { _ in SlotStatus(.absent, version: 0) }).bytes)
     case .begin? where losesRaces:
       rounds += 1
-      maps = directory(at: rounds + 1)
+      maps = mapsReply(version: rounds + 1)
       return answer
     case .write(_, _, let call)?, .begin(_, let call)?:
-      calls.insert(call)
+      callIDs.insert(call)
       rounds += 1
       return rounds == 1 ? .resultNotKept : answer
     default: return .done(maps)
     }
   }
-  for _ in 1...50_000 where rounds < (losesRaces ? 120 : 2000) {
+
+  let maxRounds = losesRaces ? 120 : 2000
+  for _ in 1...50_000 where rounds < maxRounds {
     switch effects.isEmpty ? nil : effects.removeFirst() {
     case .send(let request, let server)?:
       effects += client.receive(
@@ -39,10 +47,10 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
     case .report(.unknown)? where answer == .done(ShardReply.expired.bytes): return
     case .report(let outcome)?:
       throw Violation(
-        outcome == .unknown || calls.isEmpty ? .progress(.callsComplete) : .safety(.exactlyOnce),
+        outcome == .unknown || callIDs.isEmpty ? .progress(.callsComplete) : .safety(.exactlyOnce),
         """
-        Expected the client to retry `\(words.wording.command(command.bytes))` until it knows the outcome, but after \
-        \(rounds) attempts it reported: \(words.wording.outcome(outcome)).
+        Expected the client to retry `\(shardWording.wording.command(command.bytes))` until it knows the outcome, but \
+        after \(rounds) attempts it reported: \(describe(outcome)).
         """,
         advice: losesRaces
           ? "A mover that loses a race plans again, however often that happens."
@@ -51,7 +59,7 @@ func expectEndlessRetries(of command: ShardCommand, answering answer: Response.A
     default: break
     }
     try require(
-      calls.count <= 1, .safety(.exactlyOnce),
+      callIDs.count <= 1, .safety(.exactlyOnce),
       "Expected every attempt at a call to have the same `CallID`, but attempt \(rounds) has a new one.",
       advice: "An attempt without a result may have been executed. Only its identifier prevents a second execution.")
   }

@@ -6,7 +6,9 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests that the given code of `ShardClient` does not mistake a lost session or result for a silent group.
+/// Tests that the provided parts of `ShardClient` do not mistake a lost session or result for an unreachable group.
+///
+/// A *probe* is the Status request with which an admin command checks a group before it changes the map.
 @Suite("Evicted sessions", .ungraded)
 struct Evictions {
   /// Returns settings under which a probe goes through the log, and so needs a session.
@@ -30,31 +32,33 @@ struct Evictions {
   @Test("A move finishes although each of its requests first finds its session evicted", .graded("lesson 10"))
   func everyRequest() {
     lab.examine(servers: 3, settings: settings(SessionLimits(count: 1))) { cluster in
-      try cluster.start(with: 1, 2)
+      try cluster.setUp(withGroups: 1, 2)
       // Group 1 has this shard.
-      let place = cluster.submit(.move(shard: 0, to: 2))
-      var previous: ShardRequest?
-      while let envelope = try cluster.intercept(in: place, where: { $0.request != nil }) {
-        if envelope.request != previous { try cluster.evictSession(at: envelope.server) }
-        previous = envelope.request
+      let callIndex = cluster.submit(.move(shard: 0, to: 2))
+
+      var previousRequest: ShardRequest?
+      while let envelope = try cluster.intercept(in: callIndex, where: { $0.request != nil }) {
+        if envelope.request != previousRequest { try cluster.evictSession(at: envelope.server) }
+        previousRequest = envelope.request
         try cluster.deliver(envelope)
       }
-      let reply = try cluster.result(of: place)
+
+      let reply = try cluster.result(of: callIndex)
       try require(
         reply == .version(3), .progress(.callsComplete),
-        "Expected the move to create map 3, but its reply is \(words.describe(reply)).")
+        "Expected the move to create map 3, but its reply is \(describe(reply)).")
     }
   }
 
   @Test("A probe is repeated if its response is lost and the group has not kept the result", .graded("lesson 10"))
   func resultNotKept() {
     lab.examine(servers: 3, settings: settings(SessionLimits(resultSize: 0))) { cluster in
-      try cluster.start(with: 1)
+      try cluster.setUp(withGroups: 1)
       for command in [AdminCommand.join(group(2)), .move(shard: 0, to: 2)] {
-        let place = cluster.submit(command)
-        let lost = try cluster.intercept(in: place) { if case .slots? = $0.reply { true } else { false } }
-        guard try cluster.reached(lost != nil, "a response to a probe") else { return }
-        try cluster.result(of: place)
+        let callIndex = cluster.submit(command)
+        let lostResponse = try cluster.intercept(in: callIndex) { if case .slots? = $0.reply { true } else { false } }
+        guard try cluster.reached(lostResponse != nil, "a response to a probe") else { return }
+        try cluster.result(of: callIndex)
       }
       try cluster.expectSettled()
     }
@@ -64,6 +68,7 @@ struct Evictions {
 extension Cluster {
   /// Has another client open a session, which replaces the only one that a server may have.
   fileprivate mutating func evictSession(at server: ServerID) throws {
+    // The number of events so far serves as an unused request number.
     try send(Request(number: UInt64(coverage.events), .open), from: 9, to: server)
   }
 }

@@ -6,12 +6,15 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Systematically interrupts a mover.
+/// Interrupts a mover at each of its messages in turn.
+///
+/// A *mover* is a client that executes an admin command: it begins a map, moves the shards, and finishes the map. C1
+/// and C4 are movers.
 @Suite("Interruptions")
 struct Interruptions {
   /// Leaves shards 1 and 2 at group 2, with a key in each, and all others at group 1.
-  private func start(_ cluster: inout Cluster) throws {
-    try cluster.start(with: 1, 2)
+  private func setUp(_ cluster: inout Cluster) throws {
+    try cluster.setUp(withGroups: 1, 2)
     let owners = try cluster.maps().current.owners
     for shard in ShardMap.shards {
       let owner = (1...2).contains(shard) ? 2 : 1
@@ -20,24 +23,26 @@ struct Interruptions {
     try write("x", in: &cluster)
   }
 
+  /// Appends to one key in each of the shards 1 and 2.
   private func write(_ text: String, in cluster: inout Cluster) throws {
     for key in ["a", "b"] { try cluster.perform(.append(key, bytes(text))) }
   }
 
-  /// For every message that `counts`, has C1 remove group 2 until that message is sent, and cuts C1 off.
+  /// Has C1 remove group 2, once for every message of that command that `matches`, each time on a copy of the cluster.
+  /// Withholds that message, cuts C1 off and runs `continuation`. Then reconnects C1 and checks the final state.
   private func interruptAtEach(
-    _ counts: (ClientEnvelope) -> Bool, in cluster: inout Cluster,
+    _ matches: (ClientEnvelope) -> Bool, in cluster: inout Cluster,
     then continuation: (inout Cluster, _ withheld: ClientEnvelope) throws -> Void
   ) throws {
-    try start(&cluster)
+    try setUp(&cluster)
     var isInterrupted = true
     for number in 1...60 where isInterrupted {
       try cluster.branch { cluster in
-        var seen = 0
-        let place = cluster.submit(.leave(group: 2))
-        let message = try cluster.intercept(in: place) { envelope in
-          if counts(envelope) { seen += 1 }
-          return seen == number
+        var matchCount = 0
+        let callIndex = cluster.submit(.leave(group: 2))
+        let message = try cluster.intercept(in: callIndex) { envelope in
+          if matches(envelope) { matchCount += 1 }
+          return matchCount == number
         }
         isInterrupted = message != nil
         if let message {

@@ -8,7 +8,7 @@ import Simulator
 import StoreHistory
 import Vocabulary
 
-/// A cluster of this lesson's servers.
+/// A cluster of this lesson's servers. `Submitted` stands for the server under test.
 typealias Cluster = CheckedCluster<Submitted<ShardServer>>
 
 /// The test harness for groups of one server, which keep runs short. S1 is the directory, and S2 is group 1.
@@ -18,7 +18,7 @@ let lab = makeLab(groupsOf: 1)
 let replicatedLab = makeLab(groupsOf: 3)
 
 /// Advice for the rules of earlier lessons, whose own advice is about Raft and sessions. An empty text omits it.
-private let borrowedAdvice: [Property: String] = [
+private let inheritedRuleAdvice: [Property: String] = [
   .exactlyOnce: "Follow the call's ID. What did the duplicate table hold for its caller each time the call arrived?",
   .linearizability: "Follow the key's shard. Which group answered each call, and what did its slot contain then?",
   .callsComplete: "Which reply or timeout did the client handle last, and what did it do next?",
@@ -31,32 +31,48 @@ private let borrowedAdvice: [Property: String] = [
 func makeLab(
   groupsOf size: Int, adjust: @escaping @Sendable (inout Settings, _ seed: UInt64) -> Void = { _, _ in }
 ) -> Lab<Submitted<ShardServer>> {
-  Lab(lesson: 10).advising(borrowedAdvice).checkingHistory { try $0.expectLinearizable(within: $1) }
+  Lab(lesson: 10).advising(inheritedRuleAdvice).checkingHistory { try $0.expectLinearizable(within: $1) }
     .usingClusters { count, settings, link, seed, trace in
-      var (settings, link) = (settings, link)
+      var settings = settings
+      var link = link
       adjust(&settings, seed)
-      // `intercept` looks at the network once per millisecond, and must not miss a message.
+      // `intercept` polls the network once per millisecond, and must not miss a message.
       link.latency = .milliseconds(2) ... .milliseconds(5)
       return Cluster(
-        shardGroups: Array(repeating: size, count: count / size), wording: words.wording, settings: settings,
+        shardGroups: Array(repeating: size, count: count / size), wording: shardWording.wording, settings: settings,
         link: link, seed: seed, trace: trace)
     }
 }
 
+/// The group number of the directory, which stores the shard maps.
+let directoryGroup = 0
+
 /// Describes requests and replies in traces and failure messages.
-let words = ShardWording(store: Wording().forStore)
+let shardWording = ShardWording(store: Wording().forStore)
+
+/// Describes a client's command for a failure message.
+func describe(_ command: ShardCommand) -> String { shardWording.describe(command) }
+
+/// Describes a request for a failure message.
+func describe(_ request: ShardRequest) -> String { shardWording.describe(request) }
+
+/// Describes a reply for a failure message.
+func describe(_ reply: ShardReply) -> String { shardWording.describe(reply) }
+
+/// Describes a call's outcome for a failure message.
+func describe(_ outcome: CallOutcome) -> String { shardWording.wording.outcome(outcome) }
 
 /// Returns the UTF-8 bytes of a string.
 func bytes(_ text: String) -> [UInt8] { Array(text.utf8) }
 
 /// Returns the identifier of a caller's call.
-func call(_ caller: Int, _ sequence: Int) -> CallID { CallID(caller: caller, sequence: sequence) }
+func callID(_ caller: Int, _ sequence: Int) -> CallID { CallID(caller: caller, sequence: sequence) }
 
-/// Returns the group whose only server is the one after its number.
+/// Returns a group with a single server. Group 1 has S2, group 2 has S3, and so on.
 func group(_ id: Int) -> ShardGroup { ShardGroup(id, servers: [ServerID(id + 1)]) }
 
-/// Returns a map from one digit per shard. Its groups are the owners, and each has one server.
-func map(_ version: Int, _ owners: String) -> ShardMap {
+/// Returns a shard map. `owners` has one digit per shard, the number of its group. Each group has one server.
+func shardMap(version: Int, owners: String) -> ShardMap {
   let owners = owners.compactMap(\.wholeNumberValue)
   return ShardMap(version: version, groups: Set(owners).map(group), owners: owners)
 }
@@ -66,15 +82,17 @@ extension ShardReply {
   static let done = result(StoreResult.done.bytes)
 
   /// Whether the reply declines to do anything. That may stall a client, but cannot mislead it.
-  var isHarmless: Bool { [.wrongGroup, .rejected, .stale, .expired, .conflict].contains(self) }
+  var isRefusal: Bool { [.wrongGroup, .rejected, .stale, .expired, .conflict].contains(self) }
 
-  /// Returns a sentence on a difference that `words` omits, if that is the only kind, and otherwise nothing.
+  /// Returns a sentence that explains how two replies differ if `describe` gives them the same text, and otherwise "".
   func hiddenDifference(from expected: ShardReply) -> String {
-    guard self != expected, words.describe(self) == words.describe(expected) else { return "" }
+    guard self != expected, describe(self) == describe(expected) else { return "" }
     switch (self, expected) {
     case (.maps(let found), .maps(let wanted)):
       let pairs = [(found.current, wanted.current), (found.pending ?? found.current, wanted.pending ?? wanted.current)]
-      for (one, other) in pairs where one.owners != other.owners { return " It has \(one) instead of \(other)." }
+      for (foundMap, expectedMap) in pairs where foundMap.owners != expectedMap.owners {
+        return " It has \(foundMap) instead of \(expectedMap)."
+      }
       return " The maps differ in their groups."
     case (.result(let found), .result(let wanted)) where found.count != wanted.count:
       return " The encoded result has \(found.count) bytes instead of \(wanted.count)."
@@ -89,25 +107,25 @@ extension ShardReply {
 extension ShardMap {
   /// Checks that this map is a balanced successor of `old` with these groups, and that no such map needs fewer moves.
   func expectRebalanced(from old: ShardMap, over ids: [Int]) throws {
+    // Decoding rejects an invalid map.
+    let isValid = ShardReply(bytes: ShardReply.maps(DirectoryMaps(current: self)).bytes) != nil
     try require(
-      version == old.version + 1 && groups.map(\.id) == ids.sorted()
-        && ShardReply(
-          bytes: ShardReply.maps(
-            DirectoryMaps(current: self)
-          ).bytes) != nil,
-      .progress(.rebalancing),
+      version == old.version + 1 && groups.map(\.id) == ids.sorted() && isValid, .progress(.rebalancing),
       """
       Expected the successor of \(old) to have version \(old.version + 1) and assign all shards to the groups \
       \(ids.sorted()), but it is \(self) with the groups \(groups.map(\.id)).
       """)
+
     let counts = ids.map { shards(of: $0).count }
     try require(
       counts.allSatisfy { count in counts.allSatisfy { $0 - count <= 1 } }, .convention(.rebalancing),
       "Expected the groups \(ids.sorted()) to have nearly equal numbers of shards in \(self), but they do not.",
       advice: "The groups' numbers of shards may differ by at most one.")
+
+    // A move is unnecessary if a group that loses a shard also gains one, or ends up with fewer than a group that does.
     let moved = old.owners.indices.filter { old.owners[$0] != owners[$0] }
-    for (loser, gainer) in moved.flatMap({ one in moved.map { (old.owners[one], owners[$0]) } })
-    where ids.contains(loser) {
+    let losersAndGainers = moved.flatMap { lost in moved.map { gained in (old.owners[lost], owners[gained]) } }
+    for (loser, gainer) in losersAndGainers where ids.contains(loser) {
       try require(
         loser != gainer && shards(of: loser).count >= shards(of: gainer).count, .convention(.rebalancing),
         "Expected the fewest moves from \(old) to \(self), but group \(loser) could have kept another shard.",

@@ -7,6 +7,9 @@ import Testing
 import Vocabulary
 
 /// Tests which group serves a shard, with scripted requests.
+///
+/// The helpers in Cluster+Script.swift act on shard 1, which contains the key "a", and `at:` is a group's number. A
+/// *slot* is a group's record of one shard, which is absent, serving or frozen.
 @Suite("Owners")
 struct Owners {
   @Test("A group serves a shard only once it is installed, and serves no other shard", .graded("lesson 10"))
@@ -17,7 +20,7 @@ struct Owners {
       try cluster.expectWrongGroup(at: 1, "The group has only shard 2")
       try cluster.install(version: 1, at: 1)
       try cluster.expectValue(nil, at: 1, .singleOwner, "The shard is new")
-      try cluster.append("x", as: call(1, 1), at: 1)
+      try cluster.append("x", as: callID(1, 1), at: 1)
       try cluster.expectValue("x", at: 1, .linearizability, "One append was executed")
     }
   }
@@ -29,28 +32,32 @@ struct Owners {
     replicatedLab.examine(servers: 9, settings: Settings(reads: ReadSettings(mode: mode))) { cluster in
       func expect(owner: Int?, _ situation: String) throws {
         for id in 1...2 {
-          // The rules check that the follower's reply is not a result unless the group may serve the shard.
-          let reply = try cluster.ask(.getA, atFollowerIn: id)
+          // The cluster's invariants check that the follower's reply is not a result unless the group may serve the shard.
+          let reply = try cluster.send(.getA, toFollowerInGroup: id)
           guard id == owner else {
             try cluster.expectWrongGroup(at: id, situation)
             continue
           }
           try cluster.expectValue("x", at: id, .handoff, situation)
           try require(
-            reply == .value("x"), reply.isHarmless ? .progress(.singleOwner) : .safety(.linearizability),
+            reply == .value("x"), reply.isRefusal ? .progress(.singleOwner) : .safety(.linearizability),
             """
             \(situation). Expected a follower of group \(id) to read "x", but \
-            it answered "\(words.describe(reply))".
+            it answered "\(describe(reply))".
             """, advice: "A read that bypasses the log must get the same reply from the slot as one that is applied.")
         }
       }
+
       try cluster.install(version: 1, at: 1)
-      try cluster.append("x", as: call(1, 1), at: 1)
+      try cluster.append("x", as: callID(1, 1), at: 1)
       try expect(owner: 1, "Group 1 has the shard")
+
       let contents = try cluster.freeze(version: 2, at: 1)
       try expect(owner: nil, "Group 1 has frozen the shard")
+
       try cluster.install(contents, version: 2, at: 2)
       try expect(owner: 2, "Group 2 has installed the shard")
+
       try cluster.delete(version: 2, at: 1)
       try expect(owner: 2, "Group 1 has deleted the shard")
     }
@@ -62,15 +69,16 @@ struct Owners {
   func race(writeIsFirst: Bool) {
     replicatedLab.examine(servers: 9) { cluster in
       try cluster.install(version: 1, at: 1)
-      let (write, freeze) = (
-        StoreCommand.put("a", bytes("x")).request(as: call(1, 1)), ShardRequest.freeze(shard: 1, version: 2)
-      )
+      let write = StoreCommand.put("a", bytes("x")).request(as: callID(1, 1))
+      let freeze = ShardRequest.freeze(shard: 1, version: 2)
+
       // Both requests are in the leader's log before either is applied.
       let answers = try cluster.answers(to: (writeIsFirst ? [write, freeze] : [freeze, write]).map(\.bytes), at: 1)
       let reply = try cluster.reply(in: answers[writeIsFirst ? 0 : 1], to: write)
+
       try cluster.transfer(from: 1, to: 2, version: 2)
       try cluster.expectValue(
-        reply == .done ? "x" : nil, at: 2, .handoff, "The racing write was answered \"\(words.describe(reply))\"")
+        reply == .done ? "x" : nil, at: 2, .handoff, "The racing write was answered \"\(describe(reply))\"")
     }
   }
 
@@ -80,10 +88,11 @@ struct Owners {
       for shard in 1...2 { try cluster.install(shard: shard, version: 1, at: 1) }
       let put = StoreCommand.put("a", bytes("x")).bytes
       let requests: [(ShardRequest, String)] = [
-        (.write(shard: 2, command: put, call(1, 1)), "a write whose key is in another shard"),
+        (.write(shard: 2, command: put, callID(1, 1)), "a write whose key is in another shard"),
         (.get(shard: 1, command: put), "a get that carries a put"),
         (.freeze(shard: 12, version: 2), "a request for shard 12"),
       ]
+
       useForeignInput("invalid requests")
       for (request, description) in requests {
         let answer = try cluster.answers(to: [request.bytes], at: 1)[0]
@@ -94,7 +103,8 @@ struct Owners {
           "Expected the group to refuse or reject \(description), but it did not.",
           advice: "Where is a request validated before it reaches a slot?")
       }
-      try cluster.ask(.install(shard: 3, version: 1, contents: [0xFF]), at: 1)
+
+      try cluster.send(.install(shard: 3, version: 1, contents: [0xFF]), toGroup: 1)
       let slot = try cluster.slots(of: 1)[3]
       try cluster.conventions.require(
         slot.state == .absent, .convention(.shardReplies),

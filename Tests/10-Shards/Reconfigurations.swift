@@ -7,23 +7,30 @@ import Testing
 import Vocabulary
 
 /// Tests the administrator's commands.
+///
+/// A *mover* is a client that executes an admin command: it begins a map, moves the shards, and finishes the map. C1
+/// and C4 are movers. In `lab`, S1 is the directory, S2 is group 1, S3 is group 2, and so on.
 @Suite("Reconfigurations")
 struct Reconfigurations {
   @Test("The data follows the map as groups join and leave", .graded("lesson 10"))
   func joinAndLeave() {
     lab.examine(servers: 3) { cluster in
-      try cluster.start(with: 1)
+      try cluster.setUp(withGroups: 1)
       try cluster.writeAllShards("x")
-      let second = ShardGroup(2, servers: [3], addresses: ["10.0.0.3:7000"])
-      try cluster.perform(.join(second))
+
+      let secondGroup = ShardGroup(2, servers: [3], addresses: ["10.0.0.3:7000"])
+      try cluster.perform(.join(secondGroup))
       try cluster.expectSettled()
       try cluster.writeAllShards("y")
+
       try cluster.perform(.leave(group: 1))
       try cluster.expectSettled()
       try cluster.crash(2)
       try cluster.expectNothingLost()
       let groups = try cluster.maps().current.groups
-      try require(groups == [second], .progress(.rebalancing), "Expected only \(second) in the map, but got \(groups).")
+      try require(
+        groups == [secondGroup], .progress(.rebalancing), "Expected only \(secondGroup) in the map, but got \(groups).")
+
       // The servers of a group that has left can join again, under another number.
       try cluster.start(2)
       try cluster.awaitLeader(ofGroup: 1)
@@ -39,32 +46,37 @@ struct Reconfigurations {
       let joins = [5, 3, 4, 1, 2, 6, 7, 13, 12, 8, 9, 10, 11].map { AdminCommand.join(group($0)) }
       let leaves = [5, 11, 1, 13, 7, 8, 2, 3].map { AdminCommand.leave(group: $0) }
       let moves = (0..<5).map { AdminCommand.move(shard: $0, to: 12) }
-      var old = ShardMap()
+
+      var oldMap = ShardMap()
       for command in joins + leaves + moves + [.leave(group: 4)] + moves + [.join(group(1))] {
-        var other = old
+        // Another mover runs the same command on a copy of the cluster.
+        var otherMoversMap = oldMap
         try cluster.branch { cluster in
           try cluster.perform(command, by: 4)
-          other = try cluster.maps().current
+          otherMoversMap = try cluster.maps().current
         }
         try cluster.perform(command)
-        let (new, ids) = (try cluster.maps().current, old.groups.map(\.id))
+        let newMap = try cluster.maps().current
+        let ids = oldMap.groups.map(\.id)
         try require(
-          new == other, .progress(.determinism),
-          "Two movers turned \(old) into \(new) and \(other) with equal commands.")
+          newMap == otherMoversMap, .progress(.determinism),
+          "Two movers turned \(oldMap) into \(newMap) and \(otherMoversMap) with equal commands.")
+
         switch command {
-        case .join(let group): try new.expectRebalanced(from: old, over: ids + [group.id])
-        case .leave(let id): try new.expectRebalanced(from: old, over: ids.filter { $0 != id })
+        case .join(let group): try newMap.expectRebalanced(from: oldMap, over: ids + [group.id])
+        case .leave(let id): try newMap.expectRebalanced(from: oldMap, over: ids.filter { $0 != id })
         case .move(let shard, let id):
           try require(
-            new.groups == old.groups && new.owners == ShardMap.shards.map { $0 == shard ? id : old.owners[$0] },
+            newMap.groups == oldMap.groups
+              && newMap.owners == ShardMap.shards.map { $0 == shard ? id : oldMap.owners[$0] },
             .progress(.rebalancing),
             """
-            Expected only shard \(shard) of \(old) to go to group \(id), and the groups to stay \(ids), but got \(new) \
-            with the groups \(new.groups.map(\.id)).
+            Expected only shard \(shard) of \(oldMap) to go to group \(id), and the groups to stay \(ids), but got \
+            \(newMap) with the groups \(newMap.groups.map(\.id)).
             """)
         case .resume: break
         }
-        old = new
+        oldMap = newMap
       }
       try cluster.expectSettled()
     }
@@ -75,20 +87,24 @@ struct Reconfigurations {
     lab.examine(servers: 5) { cluster in
       func expectRefused(_ commands: AdminCommand...) throws {
         for command in commands {
-          let place = cluster.submit(command)
-          if case .refused = try cluster.outcome(of: place) { continue }
-          throw Violation(.progress(.rebalancing), "Expected \(cluster.name(of: place)) to be refused, but it was not.")
+          let callIndex = cluster.submit(command)
+          if case .refused = try cluster.outcome(of: callIndex) { continue }
+          throw Violation(
+            .progress(.rebalancing), "Expected \(cluster.describeCall(at: callIndex)) to be refused, but it was not.")
         }
       }
+
       try cluster.addClients()
       try expectRefused(.leave(group: 1), .move(shard: 1, to: 1))
       try cluster.perform(.resume)
+
       try cluster.perform(.join(group(1)))
       try cluster.crash(5)
       try expectRefused(
         .leave(group: 1), .leave(group: 2), .move(shard: 1, to: 2), .move(shard: 12, to: 1),
         .join(ShardGroup(1, servers: [3])), .join(ShardGroup(2, servers: [2])), .join(ShardGroup(2, servers: [1])),
         .join(ShardGroup(0, servers: [3])), .join(ShardGroup(2, servers: [])), .join(group(4)))
+
       for id in 2...3 { try cluster.perform(.join(group(id))) }
       try cluster.crash(4)
       try expectRefused(.leave(group: 1), .leave(group: 4))
@@ -116,22 +132,30 @@ struct Reconfigurations {
     "While one old owner is down, the other one's shards move and are served", .graded("lesson 10"), arguments: [1, 2])
   func deadSource(dead: Int) {
     lab.examine(servers: 4) { cluster in
-      try cluster.start(with: 1, 2)
+      try cluster.setUp(withGroups: 1, 2)
       try cluster.writeAllShards("x")
-      let place = cluster.submit(.join(group(3)))
-      if let response = try cluster.intercept(in: place, where: { $0.reply == .version(3) }) {
+
+      // Group `dead` crashes as soon as the map that adds group 3 is pending.
+      let callIndex = cluster.submit(.join(group(3)))
+      if let response = try cluster.intercept(in: callIndex, where: { $0.reply == .version(3) }) {
         try cluster.crash(ServerID(dead + 1))
         try cluster.deliver(response)
       }
       try cluster.run(for: .seconds(30))
-      let (maps, slots) = (try cluster.maps(), try cluster.slots(of: 3))
-      for shard in maps.current.shards(of: 3 - dead) {
+
+      let maps = try cluster.maps()
+      let slots = try cluster.slots(of: 3)
+      let runningGroup = 3 - dead
+      // A key in each shard, in the order of the shards.
+      let keys = Array("labcdefghijk")
+      for shard in maps.current.shards(of: runningGroup) {
         try require(
           maps.pending?.owners[shard] != 3 || slots[shard].state == .serving, .progress(.callsComplete),
           "Expected shard \(shard) to move to group 3 within 30 seconds, although group \(dead) is down.",
           advice: "What does the mover do with the remaining moves after one group has timed out?")
-        try cluster.perform(.append(String(Array("labcdefghijk")[shard]), bytes("y")))
+        try cluster.perform(.append(String(keys[shard]), bytes("y")))
       }
+
       try cluster.heal()
       try cluster.expectSettled()
     }
@@ -140,12 +164,14 @@ struct Reconfigurations {
   @Test("A shard that is too large for a session's cache moves, although a response is lost", .graded("lesson 10"))
   func largeShard() {
     lab.examine(servers: 3) { cluster in
-      try cluster.start(with: 1)
+      try cluster.setUp(withGroups: 1)
       try cluster.perform(.put("a", [UInt8](repeating: 120, count: SessionLimits().resultSize + 1)))
       try cluster.perform(.join(group(2)))
-      let place = cluster.submit(.move(shard: 1, to: 3 - (try cluster.maps().current.owners[1])))
-      _ = try cluster.intercept(in: place) { if case .contents? = $0.reply { true } else { false } }
-      try cluster.result(of: place)
+
+      let otherGroup = 3 - (try cluster.maps().current.owners[1])
+      let callIndex = cluster.submit(.move(shard: 1, to: otherGroup))
+      _ = try cluster.intercept(in: callIndex) { if case .contents? = $0.reply { true } else { false } }
+      try cluster.result(of: callIndex)
       try cluster.expectSettled()
     }
   }
@@ -153,11 +179,12 @@ struct Reconfigurations {
   @Test("Commands that two movers start at once take effect one after the other", .graded("lesson 10"))
   func race() {
     lab.examine(servers: 4, seeds: 8) { cluster in
-      try cluster.start(with: 1)
+      try cluster.setUp(withGroups: 1)
       try cluster.writeAllShards("x")
-      for place in [cluster.submit(.join(group(2))), cluster.submit(.join(group(3)), by: 4)] {
-        try cluster.result(of: place)
+      for callIndex in [cluster.submit(.join(group(2))), cluster.submit(.join(group(3)), by: 4)] {
+        try cluster.result(of: callIndex)
       }
+
       let leaves = [cluster.submit(.leave(group: 1)), cluster.submit(.leave(group: 1), by: 4)]
       try cluster.expectSettled()
       let outcomes = try leaves.map { try cluster.outcome(of: $0) }
@@ -167,6 +194,7 @@ struct Reconfigurations {
         Expected one of two concurrent commands to remove group 1, but they reported: \
         \(outcomes.map(cluster.wording.outcome).joined(separator: "; ")).
         """, advice: "Which moves does the next map need, and which reply ended each command?")
+
       let ids = try cluster.maps().current.groups.map(\.id)
       try require(
         ids == [2, 3], .safety(.oneMap), "Groups 2 and 3 joined, and group 1 left, but the map has \(ids).",
@@ -185,17 +213,20 @@ struct Reconfigurations {
         try expectEndlessRetries(of: .admin(.move(shard: 1, to: 2)), answering: .done(ShardReply.conflict.bytes))
       }
     }
+
     lab.examine(servers: 3) { cluster in
-      try cluster.start(with: 1)
-      let place = cluster.submit(.join(group(2)))
-      let response = try cluster.intercept(in: place) { $0.reply == .version(2) }
+      try cluster.setUp(withGroups: 1)
+      let callIndex = cluster.submit(.join(group(2)))
+      let response = try cluster.intercept(in: callIndex) { $0.reply == .version(2) }
       try require(response != nil, .progress(.callsComplete), "Expected C1's join to begin map 2, but it did not.")
+
       cluster.connect(1, to: [])
       try cluster.perform(other, by: 4)
       try cluster.run(for: .seconds(10))
+
       cluster.connect(1, to: cluster.servers)
       try cluster.expectSettled()
-      let reply = try cluster.result(of: place)
+      let reply = try cluster.result(of: callIndex)
       try require(
         reply == .version(2), .safety(.exactlyOnce),
         """

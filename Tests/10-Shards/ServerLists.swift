@@ -6,14 +6,15 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how the given code of `ShardClient` handles a join whose list of servers is wrong.
+/// Tests how the provided parts of `ShardClient` handle a join whose list of servers is wrong.
 @Suite("Server lists", .ungraded)
 struct ServerLists {
+  /// Checks that these servers cannot join as the group `id`.
   private func expectRefusal(of servers: ServerSet, as id: Int = 2, in cluster: inout Cluster) throws {
-    let place = cluster.submit(.join(ShardGroup(id, servers: servers)))
-    if case .refused = try cluster.outcome(of: place) { return }
+    let callIndex = cluster.submit(.join(ShardGroup(id, servers: servers)))
+    if case .refused = try cluster.outcome(of: callIndex) { return }
     throw Violation(
-      .safety(.singleOwner), "Expected \(cluster.name(of: place)) to be refused, but it was not.",
+      .safety(.singleOwner), "Expected \(cluster.describeCall(at: callIndex)) to be refused, but it was not.",
       advice: "How does the mover verify that the listed servers form one unused group?")
   }
 
@@ -22,9 +23,10 @@ struct ServerLists {
     arguments: [[], [3], [4], [3, 4]] as [ServerSet], [3, 4] as [ServerID])
   func corrected(down: ServerSet, server: ServerID) {
     lab.examine(servers: 4, absent: down) { cluster in
-      try cluster.start(with: 1)
+      try cluster.setUp(withGroups: 1)
       try cluster.writeAllShards("x")
       try expectRefusal(of: [3, 4], in: &cluster)
+
       try cluster.startAll()
       try cluster.perform(.join(ShardGroup(2, servers: [server])))
       try cluster.expectSettled()
@@ -41,6 +43,8 @@ struct ServerLists {
       try cluster.awaitLeader(of: cluster.running)
       try cluster.perform(.join(ShardGroup(1, servers: [3])))
       try cluster.writeAllShards("x")
+
+      // Try every set of up to three servers. The unused groups are {S5, S6} and {S7, S8}.
       for list in (1...cluster.servers.bits).map(ServerSet.init(bits:)) where list.count <= 3 {
         try cluster.branch { cluster in
           guard list.isSubset(of: [5, 6]) || list.isSubset(of: [7, 8]) else {
@@ -56,13 +60,13 @@ struct ServerLists {
   @Test("Of two concurrent joins that list different servers of one group, one is refused", .graded("lesson 10"))
   func concurrent() {
     makeLab(groupsOf: 2).examine(servers: 6, seeds: 8) { cluster in
-      try cluster.start(with: 1)
+      try cluster.setUp(withGroups: 1)
       try cluster.writeAllShards("x")
-      let places = [
+      let joins = [
         cluster.submit(.join(ShardGroup(2, servers: [5]))), cluster.submit(.join(ShardGroup(3, servers: [6])), by: 4),
       ]
-      let count = try places.count { ShardReply(try cluster.outcome(of: $0)) != nil }
-      try require(count == 1, .progress(.rebalancing), "Expected one join to succeed, but \(count) did.")
+      let successes = try joins.count { ShardReply(try cluster.outcome(of: $0)) != nil }
+      try require(successes == 1, .progress(.rebalancing), "Expected one join to succeed, but \(successes) did.")
       try cluster.expectNothingLost()
     }
   }

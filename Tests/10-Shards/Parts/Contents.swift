@@ -6,7 +6,9 @@ import Shards
 import Testing
 import Vocabulary
 
-/// Component tests for a shard's contents.
+/// Component tests for a shard's contents: its keys, and its table of each caller's last write.
+///
+/// `callID(1, 2)`, written 1.2, identifies call 2 of caller 1.
 @Suite("Contents")
 struct Contents {
   @Test("A call is executed once, and every copy gets its result", .graded("lesson 10"))
@@ -14,13 +16,14 @@ struct Contents {
     lab.inspect {
       var contents = ShardContents()
       let swap = StoreCommand.compareAndSwap("a", bytes("x"), [])
-      try expect(contents.write(swap, as: call(1, 1)), .result(StoreResult.swapped(false).bytes), "a new call")
-      try expect(contents.write(.append("a", bytes("x")), as: call(2, 1)), .done, "a new call")
+      try expect(contents.write(swap, as: callID(1, 1)), .result(StoreResult.swapped(false).bytes), "a new call")
+      try expect(contents.write(.append("a", bytes("x")), as: callID(2, 1)), .done, "a new call")
       try expect(
-        contents.write(swap, as: call(1, 1)), .result(StoreResult.swapped(false).bytes), "a repeated call",
+        contents.write(swap, as: callID(1, 1)), .result(StoreResult.swapped(false).bytes), "a repeated call",
         .safety(.exactlyOnce))
-      try expect(contents.write(.append("a", bytes("y")), as: call(2, 4)), .done, "a new call")
-      let replies = [4, 1, 4].map { contents.write(.append("a", bytes("y")), as: call(2, $0)) }
+      try expect(contents.write(.append("a", bytes("y")), as: callID(2, 4)), .done, "a new call")
+
+      let replies = [4, 1, 4].map { contents.write(.append("a", bytes("y")), as: callID(2, $0)) }
       let value = String(decoding: contents.store["a"] ?? [], as: UTF8.self)
       try require(
         contents.store["a"] == bytes("xy"), .safety(.exactlyOnce),
@@ -45,14 +48,15 @@ struct Contents {
       try require(
         samples[0].bytes.isEmpty, .convention(.handoff),
         "Expected no bytes for an empty shard, but got \(samples[0].bytes.count).")
-      for (index, one) in samples.enumerated() {
+
+      for (index, sample) in samples.enumerated() {
         for other in samples.dropFirst(index + 1) {
           try require(
-            one.bytes != other.bytes, .safety(.handoff),
+            sample.bytes != other.bytes, .safety(.handoff),
             """
-            One shard has executed \(one.history), and another \(other.history). Expected different encodings, \
-            because they differ in \(one.contents.differences(from: other.contents) ?? "their histories"), but both \
-            have the same \(one.bytes.count) bytes.
+            One shard has executed \(sample.history), and another \(other.history). Expected different encodings, \
+            because they differ in \(sample.contents.differences(from: other.contents) ?? "their histories"), but both \
+            have the same \(sample.bytes.count) bytes.
             """, advice: "Which request would the two shards answer differently?")
         }
       }
@@ -60,7 +64,7 @@ struct Contents {
   }
 
   /// Describes what happened to the bytes of contents that did not survive a round trip.
-  private func outcome(ofDecoding original: ShardContents, as decoded: ShardContents?) -> String {
+  private func describeFailure(toDecode original: ShardContents, as decoded: ShardContents?) -> String {
     guard let decoded else { return "were rejected" }
     return decoded.differences(from: original).map { "decoded to contents that differ in \($0)" }
       ?? "decoded to equal contents with a different encoding"
@@ -76,38 +80,43 @@ struct Contents {
           decoded?.serialized == original.serialized, decoded == nil ? .progress(.handoff) : .safety(.handoff),
           """
           Expected a shard with \(original.store.count) keys to survive encoding and decoding, but its \
-          \(original.serialized.count) bytes \(outcome(ofDecoding: original, as: decoded)).
+          \(original.serialized.count) bytes \(describeFailure(toDecode: original, as: decoded)).
           """, advice: "Decoding must read exactly what `serialized` writes, in the same order.")
       }
-      // A replica that is restored from a snapshot must agree with the others on which writes fit.
-      let half = [UInt8](repeating: 7, count: ShardRequest.maxShardSize / 2 - 9)
-      var original = ShardContents.after(.put("a", half))
+
+      // A replica that is restored from a snapshot must agree with the others on which writes fit. Two of these
+      // values fill a shard exactly, because each key takes 9 bytes more.
+      let halfShard = [UInt8](repeating: 7, count: ShardRequest.maxShardSize / 2 - 9)
+      var original = ShardContents.after(.put("a", halfShard))
       var decoded = try ShardContents(serialized: original.serialized)
       let difference = decoded.differences(from: original).map { " that differs from the original in \($0)" } ?? ""
-      for (command, caller) in zip([StoreCommand.put("m", half), .put("y", [])], 2...) {
-        let expected = original.write(command, as: call(caller, 1))
+      for (command, caller) in zip([StoreCommand.put("m", halfShard), .put("y", [])], 2...) {
+        let expected = original.write(command, as: callID(caller, 1))
         try expect(
-          decoded.write(command, as: call(caller, 1)), expected,
+          decoded.write(command, as: callID(caller, 1)), expected,
           "a write near the size limit of a decoded shard\(difference)", .safety(.handoff))
       }
+
       try require(
         (try? ShardContents(serialized: [0xFF])) == nil, .convention(.handoff), "Expected an error for the byte 0xFF.")
     }
   }
 }
 
-/// Checks a component's reply. By default a reply that is needed for progress is expected exactly, and one that
-/// declines a request is a convention.
+/// Checks a component's reply to the request that `request` describes.
+///
+/// Unless `check` is given, a wrong reply is a failure to make progress. It breaks only a convention if the expected
+/// reply is "stale" or "rejected", or if a freeze returns the contents instead of "moved".
 func expect(_ reply: ShardReply, _ expected: ShardReply, _ request: String, _ check: Check? = nil) throws {
   var isConvention = [.stale, .rejected].contains(expected)
   if case (.moved, .contents) = (expected, reply) { isConvention = true }
   var check = check
-  // A mover that hears "conflict" would plan its change a second time. Any other refusal only stalls a client.
-  if let given = check, given.category == .safety, reply.isHarmless, reply != .conflict {
-    check = Check.progress(given.property)
+  // After "conflict", a client would make its change a second time. Any other refusal only stalls a client.
+  if let givenCheck = check, givenCheck.category == .safety, reply.isRefusal, reply != .conflict {
+    check = Check.progress(givenCheck.property)
   }
   try require(
     reply == expected, check ?? (isConvention ? .convention(.shardReplies) : .progress(.shardReplies)),
-    "Expected the reply \"\(words.describe(expected))\" to \(request), but got \"\(words.describe(reply))\"."
+    "Expected the reply \"\(describe(expected))\" to \(request), but got \"\(describe(reply))\"."
       + reply.hiddenDifference(from: expected))
 }

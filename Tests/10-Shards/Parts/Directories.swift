@@ -5,11 +5,15 @@ import Shards
 import Testing
 import Vocabulary
 
-/// Component tests for the directory.
+/// Component tests for the directory, which stores the shard maps. Begin makes the next map pending, and Finish makes
+/// it current.
+///
+/// A map's `owners` have one digit per shard, the number of its group. `callID(1, 2)`, written 1.2, identifies call 2
+/// of caller 1.
 @Suite("Directories")
 struct Directories {
-  private let first = map(1, "111111111111")
-  private let second = map(2, "111111222222")
+  private let firstMap = shardMap(version: 1, owners: "111111111111")
+  private let secondMap = shardMap(version: 2, owners: "111111222222")
 
   private func expectMaps(
     of directory: Directory, _ current: ShardMap, _ pending: ShardMap?, after request: String,
@@ -19,8 +23,8 @@ struct Directories {
     try require(
       directory.maps == expected, check,
       """
-      After \(request), expected "\(words.describe(.maps(expected)))", with the maps that were accepted first, but got \
-      "\(words.describe(.maps(directory.maps)))".
+      After \(request), expected "\(describe(.maps(expected)))", with the maps that were accepted first, but got \
+      "\(describe(.maps(directory.maps)))".
       """ + ShardReply.maps(directory.maps).hiddenDifference(from: .maps(expected)))
   }
 
@@ -28,29 +32,31 @@ struct Directories {
   func begin() {
     lab.inspect {
       var directory = Directory()
-      let early = directory.begin(second, as: call(1, 1))
+      let skippingReply = directory.begin(secondMap, as: callID(1, 1))
       try expectMaps(of: directory, ShardMap(), nil, after: "a Begin that skips a version", .convention(.oneMap))
-      try expect(early, .conflict, "a Begin that skips a version")
-      try expect(directory.begin(first, as: call(1, 1)), .version(1), "a Begin whose call has had a conflict")
-      try expectMaps(of: directory, ShardMap(), first, after: "the first Begin", .progress(.oneMap))
-      for rival in [map(1, "222222222222"), second] {
-        let reply = directory.begin(rival, as: call(2, 1))
-        try expectMaps(of: directory, ShardMap(), first, after: "a rival's Begin")
+      try expect(skippingReply, .conflict, "a Begin that skips a version")
+
+      try expect(directory.begin(firstMap, as: callID(1, 1)), .version(1), "a Begin whose call has had a conflict")
+      try expectMaps(of: directory, ShardMap(), firstMap, after: "the first Begin", .progress(.oneMap))
+
+      for rival in [shardMap(version: 1, owners: "222222222222"), secondMap] {
+        let reply = directory.begin(rival, as: callID(2, 1))
+        try expectMaps(of: directory, ShardMap(), firstMap, after: "a rival's Begin")
         try expect(reply, .conflict, "a rival's Begin")
       }
-      try expect(directory.begin(first, as: call(1, 1)), .version(1), "a repeated Begin", .safety(.exactlyOnce))
+      try expect(directory.begin(firstMap, as: callID(1, 1)), .version(1), "a repeated Begin", .safety(.exactlyOnce))
     }
   }
 
   /// Begins the next map, with a new call of caller 1.
   private func makePending(_ map: ShardMap, in directory: inout Directory) {
     let expected = DirectoryMaps(current: directory.maps.current, pending: map)
-    _ = directory.begin(map, as: call(1, map.version))
+    _ = directory.begin(map, as: callID(1, map.version))
     checkSetup(
       directory.maps == expected,
       """
-      Expected "\(words.describe(.maps(expected)))" after `begin` with map \(map.version), but got \
-      "\(words.describe(.maps(directory.maps)))".
+      Expected "\(describe(.maps(expected)))" after `begin` with map \(map.version), but got \
+      "\(describe(.maps(directory.maps)))".
       """)
   }
 
@@ -58,14 +64,15 @@ struct Directories {
   func finish() {
     lab.inspect {
       var directory = Directory()
-      makePending(first, in: &directory)
+      makePending(firstMap, in: &directory)
       try expect(directory.finish(version: 2), .rejected, "a Finish of a future map")
       try expect(directory.finish(version: 1), .ok, "the first Finish")
-      try expectMaps(of: directory, first, nil, after: "the first Finish", .progress(.oneMap))
-      makePending(second, in: &directory)
-      let late = directory.finish(version: 1)
-      try expectMaps(of: directory, first, second, after: "a repeated Finish of map 1")
-      try expect(late, .ok, "a repeated Finish")
+      try expectMaps(of: directory, firstMap, nil, after: "the first Finish", .progress(.oneMap))
+
+      makePending(secondMap, in: &directory)
+      let repeatedReply = directory.finish(version: 1)
+      try expectMaps(of: directory, firstMap, secondMap, after: "a repeated Finish of map 1")
+      try expect(repeatedReply, .ok, "a repeated Finish")
     }
   }
 }

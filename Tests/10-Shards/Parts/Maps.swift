@@ -6,31 +6,38 @@ import Testing
 import Vocabulary
 
 /// Component tests for comparing and rebalancing maps.
+///
+/// A map's `owners` have one digit per shard, the number of its group.
 @Suite("Maps")
 struct Maps {
   @Test("The moves between two maps are the shards whose owner differs", .graded("lesson 10"))
   func moves() {
     lab.inspect {
-      let old = map(1, "111122223333")
+      let old = shardMap(version: 1, owners: "111122223333")
       let cases: [(old: ShardMap, new: ShardMap, moves: [Move])] = [
-        (old, map(2, "111122223333"), []),
+        (old, shardMap(version: 2, owners: "111122223333"), []),
         (
-          old, map(2, "411122223332"),
+          old, shardMap(version: 2, owners: "411122223332"),
           [Move(shard: 0, from: group(1), to: group(4)), Move(shard: 11, from: group(3), to: group(2))]
         ),
         (
-          old, map(2, "111122221122"), zip(8...11, [1, 1, 2, 2]).map { Move(shard: $0, from: group(3), to: group($1)) }
+          old, shardMap(version: 2, owners: "111122221122"),
+          zip(8...11, [1, 1, 2, 2]).map { Move(shard: $0, from: group(3), to: group($1)) }
         ),
         (ShardMap(), old, zip(0..., old.owners).map { Move(shard: $0, from: nil, to: group($1)) }),
       ]
-      func describe(_ moves: [Move]) -> [String] {
+
+      func describeMoves(_ moves: [Move]) -> [String] {
         moves.map { "shard \($0.shard): \($0.source.map { "\($0.id)" } ?? "nil") to \($0.destination.id)" }
       }
       for (old, new, expected) in cases {
         let moves = old.moves(to: new)
         try require(
           moves == expected, .progress(.moveOrder),
-          "Expected the moves from \(old) to \(new) to be \(describe(expected)), but they are \(describe(moves)).")
+          """
+          Expected the moves from \(old) to \(new) to be \(describeMoves(expected)), but they are \
+          \(describeMoves(moves)).
+          """)
       }
     }
   }
@@ -52,7 +59,7 @@ struct Maps {
     lab.inspect {
       for owners in ["555555555551", "123455555444", "122334445555", "771122334455", "666666661234"] {
         for ids in [[1, 2, 3, 4, 5], [5, 4, 3, 2, 1, 6, 7], [2, 5], Array(1...9)] {
-          let old = map(4, owners)
+          let old = shardMap(version: 4, owners: owners)
           let results = (1...4).map { _ in old.rebalanced(over: ids.map(group)) }
           try results[0].expectRebalanced(from: old, over: ids)
           try require(

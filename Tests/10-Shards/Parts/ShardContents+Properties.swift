@@ -10,8 +10,8 @@ extension ShardContents {
   static func after(_ commands: StoreCommand...) -> ShardContents {
     var contents = ShardContents()
     for (command, caller) in zip(commands, 1...) {
-      _ = contents.write(command, as: call(caller, 1))
-      contents.checkEffects(of: command, as: call(caller, 1))
+      _ = contents.write(command, as: callID(caller, 1))
+      contents.checkEffects(of: command, as: callID(caller, 1))
     }
     return contents
   }
@@ -26,8 +26,8 @@ extension ShardContents {
       checkSetup(
         reply == .done,
         """
-        Expected `table` to have the reply "\(words.describe(ShardReply.done))" after \(event), but it has \
-        \(reply.map { "\"\(words.describe($0))\"" } ?? "none").
+        Expected `table` to have the reply "\(describe(ShardReply.done))" after \(event), but it has \
+        \(reply.map { "\"\(describe($0))\"" } ?? "none").
         """)
     }
     if let size = mirror.descendant("size") as? Int {

@@ -6,14 +6,15 @@ import Shards
 import Testing
 import Vocabulary
 
-/// Component tests for a slot.
+/// Component tests for `ShardSlot`, a group's record of one shard. It is absent, serving or frozen, and has the version
+/// of the map that last changed it.
 @Suite("Slots")
 struct Slots {
   /// Contents in which `a` has the value "x".
   private var contents: ShardContents { .after(.put("a", bytes("x"))) }
 
   /// A slot that serves `contents` at version 2.
-  private var serving: ShardSlot {
+  private var servingSlot: ShardSlot {
     var slot = ShardSlot()
     _ = slot.install(contents, version: 2)
     checkStatus(of: slot, SlotStatus(.serving, version: 2), after: "`install` for map 2")
@@ -25,21 +26,22 @@ struct Slots {
     _ slot: ShardSlot, _ reply: ShardReply, _ request: String, _ check: Check, _ send: (inout ShardSlot) -> ShardReply
   ) throws {
     var copy = slot
-    let (actual, request) = (send(&copy), "\(request) at a slot that is \(slot.state) at version \(slot.version)")
+    let actual = send(&copy)
+    let request = "\(request) at a slot that is \(slot.state) at version \(slot.version)"
     try require(copy == slot, check, "Expected no effect from \(request), but the slot has changed.")
     try expect(actual, reply, request)
   }
 
   private func expectStatus(of slot: ShardSlot, _ expected: SlotStatus, after request: String) throws {
-    try require(slot.status == expected, .progress(.shardReplies), mismatch(slot, expected, after: request))
+    try require(slot.status == expected, .progress(.shardReplies), describeMismatch(slot, expected, after: request))
   }
 
   /// Like `expectStatus`, for a test's setup.
   private func checkStatus(of slot: ShardSlot, _ expected: SlotStatus, after request: String) {
-    checkSetup(slot.status == expected, mismatch(slot, expected, after: request))
+    checkSetup(slot.status == expected, describeMismatch(slot, expected, after: request))
   }
 
-  private func mismatch(_ slot: ShardSlot, _ expected: SlotStatus, after request: String) -> String {
+  private func describeMismatch(_ slot: ShardSlot, _ expected: SlotStatus, after request: String) -> String {
     """
     Expected the slot to be \(expected.state) at version \(expected.version) after \(request), but it is \
     \(slot.state) at version \(slot.version).
@@ -67,8 +69,8 @@ struct Slots {
   @Test("A serving slot answers gets, and an absent one does not", .graded("lesson 10"))
   func get() {
     lab.inspect {
-      try expect(serving.get("a"), .value("x"), "a get at a serving slot")
-      try expect(serving.get("m"), .value(nil), "a get of a missing key")
+      try expect(servingSlot.get("a"), .value("x"), "a get at a serving slot")
+      try expect(servingSlot.get("m"), .value(nil), "a get of a missing key")
       try expect(ShardSlot().get("a"), .wrongGroup, "a get at an absent slot", .safety(.singleOwner))
     }
   }
@@ -76,11 +78,11 @@ struct Slots {
   @Test("A serving slot executes writes, and an absent one does not", .graded("lesson 10"))
   func write() {
     lab.inspect {
-      var slot = serving
-      try expect(slot.write(.append("a", bytes("y")), as: call(1, 2)), .done, "a write at a serving slot")
+      var slot = servingSlot
+      try expect(slot.write(.append("a", bytes("y")), as: callID(1, 2)), .done, "a write at a serving slot")
       try expect(slot.get("a"), .value("xy"), "a get after an append", .safety(.linearizability))
       try expectUnchanged(ShardSlot(), .wrongGroup, "a write", .convention(.singleOwner)) {
-        $0.write(.put("a", []), as: call(1, 1))
+        $0.write(.put("a", []), as: callID(1, 1))
       }
     }
   }
@@ -88,12 +90,14 @@ struct Slots {
   @Test("A frozen slot serves nothing, and returns the same contents to every mover", .graded("lesson 10"))
   func freeze() {
     lab.inspect {
-      try expectUnchanged(serving, .stale, "a freeze for map 1", .progress(.shardReplies)) { $0.freeze(version: 1) }
-      var slot = serving
+      try expectUnchanged(servingSlot, .stale, "a freeze for map 1", .progress(.shardReplies)) { $0.freeze(version: 1) }
+
+      var slot = servingSlot
       try expect(slot.freeze(version: 4), .contents(contents.serialized), "the first freeze")
       try expectStatus(of: slot, SlotStatus(.frozen, version: 4), after: "a freeze for map 4")
+
       try expect(slot.get("a"), .wrongGroup, "a get at a frozen slot", .safety(.singleOwner))
-      try expectUnchanged(slot, .wrongGroup, "a write", .safety(.handoff)) { $0.write(.put("a", []), as: call(1, 2)) }
+      try expectUnchanged(slot, .wrongGroup, "a write", .safety(.handoff)) { $0.write(.put("a", []), as: callID(1, 2)) }
       try expectUnchanged(slot, .contents(contents.serialized), "a repeated freeze", .safety(.handoff)) {
         $0.freeze(version: 4)
       }
@@ -106,11 +110,13 @@ struct Slots {
   @Test("A delete discards only a frozen shard, and for good", .graded("lesson 10"))
   func delete() {
     lab.inspect {
-      try expectUnchanged(serving, .stale, "a delete for map 1", .safety(.handoff)) { $0.delete(version: 1) }
-      var slot = serving
+      try expectUnchanged(servingSlot, .stale, "a delete for map 1", .safety(.handoff)) { $0.delete(version: 1) }
+
+      var slot = servingSlot
       _ = slot.freeze(version: 4)
       checkStatus(of: slot, SlotStatus(.frozen, version: 4), after: "`freeze` for map 4")
       try expectUnchanged(slot, .stale, "a delete for map 1", .safety(.handoff)) { $0.delete(version: 1) }
+
       try expect(slot.delete(version: 4), .ok, "the first delete")
       try expectUnchanged(slot, .stale, "an install for map 2", .safety(.singleOwner)) {
         $0.install(contents, version: 2)
@@ -118,6 +124,7 @@ struct Slots {
       try expectStatus(of: slot, SlotStatus(.absent, version: 4), after: "a delete for map 4")
       try expectUnchanged(slot, .ok, "a repeated delete", .progress(.shardReplies)) { $0.delete(version: 4) }
       try expectUnchanged(slot, .moved, "a repeated freeze", .progress(.shardReplies)) { $0.freeze(version: 4) }
+
       try expect(slot.install(contents, version: 5), .ok, "the shard's return")
     }
   }
