@@ -13,11 +13,12 @@ struct AnswerSheet {
     init?(_ line: String) {
       let pattern = /(?i)([#*_ (-]*)((?:question|answer|q|a)s? ?#?)?(\d+(?:(?:, | and | & )\d+)*)( ?[.:)*_–—-]+|)( .*|)/
       guard line.contains(where: \.isNumber), let match = line.trimmed.wholeMatch(of: pattern) else { return nil }
-      let isHeading = match.1.contains("#") || match.1.contains("**")
-      guard isHeading || !match.4.isEmpty || match.2 != nil else { return nil }
-      numbers = Set(match.3.split { !$0.isNumber }.compactMap { Int($0) }).sorted()
-      isListItem = !isHeading && (match.2 == nil || match.4.isEmpty && !match.5.isEmpty)
-      rest = String(match.5)
+      let (_, markup, keyword, digits, punctuation, text) = match.output
+      let isHeading = markup.contains("#") || markup.contains("**")
+      guard isHeading || !punctuation.isEmpty || keyword != nil else { return nil }
+      numbers = Set(digits.split { !$0.isNumber }.compactMap { Int($0) }).sorted()
+      isListItem = !isHeading && (keyword == nil || (punctuation.isEmpty && !text.isEmpty))
+      rest = String(text)
     }
   }
 
@@ -37,7 +38,8 @@ struct AnswerSheet {
   init(_ lines: [String], questions: [Int: String]) {
     let labels = lines.map { Label($0) }
     let numbersWithHeading = Set(labels.compactMap { $0 }.filter { !$0.isListItem }.flatMap(\.numbers))
-    (self.questions, self.numbersWithHeading) = (questions, numbersWithHeading)
+    self.questions = questions
+    self.numbersWithHeading = numbersWithHeading
     var current: [Int] = []
     for (line, label) in zip(lines, labels) {
       var text = line
@@ -47,7 +49,8 @@ struct AnswerSheet {
         // A label such as `**A1:**` may follow the heading and the quotation of its question.
         let earlier = hasNestedList ? [] : label.numbers.flatMap { sections[$0, default: []] }
         if earlier.contains(where: { !$0.trimmed.isEmpty && !$0.hasPrefix(">") }) { hasNestedList = true }
-        (current, text) = (label.numbers, label.rest)
+        current = label.numbers
+        text = label.rest
       }
       if current.isEmpty { preamble.append(text) }
       for number in current { sections[number, default: []].append(text) }

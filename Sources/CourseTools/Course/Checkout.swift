@@ -28,7 +28,8 @@ package struct Checkout: FolderProtocol {
 
   /// The path of an unused folder for files that a command replaces. Git ignores it.
   package func newBackupFolder(named name: String) -> String {
-    ".replaced/\(name)/\((1...).first { !exists(".replaced/\(name)/\($0)") } ?? 1)"
+    let number = (1...).first { !exists(".replaced/\(name)/\($0)") } ?? 1
+    return ".replaced/\(name)/\(number)"
   }
 }
 

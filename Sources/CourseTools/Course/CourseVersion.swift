@@ -60,6 +60,7 @@ extension Checkout {
   package var courseVersion: CourseVersion? {
     if let version = try? CourseVersion(declaredIn: text(of: "Package.swift")) { return version }
     // Earlier manifests have no version. Only the first release has the module `Seal`.
-    return exists("Sources/Seal") ? .first : exists("Sources/Course") ? .second : nil
+    if exists("Sources/Seal") { return .first }
+    return exists("Sources/Course") ? .second : nil
   }
 }

@@ -37,7 +37,11 @@ extension Checkout {
 
   /// The form of the code under test. The reference solution is always in guided form.
   package func form(of lesson: Lesson, from source: CodeSource) -> Form {
-    source == .latest ? .open : source.isOwn ? form(of: lesson) : .guided
+    switch source {
+    case .labs, .ownStack: form(of: lesson)
+    case .latest: .open
+    case .reference: .guided
+    }
   }
 
   /// The files of the open form's template, keyed by their paths in the lab folder.

@@ -1,4 +1,4 @@
-/// Maps each module to its folder. Code that needs a path below `Sources/` asks here.
+/// Maps each module to its folder. Code that needs a path below `Sources/` gets it from this table.
 ///
 /// `LayoutTests` compares the table with `Package.swift`.
 package enum Layout {

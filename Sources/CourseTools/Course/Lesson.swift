@@ -24,7 +24,7 @@ package struct Lesson: Hashable, Sendable {
   package var storyOrder: [String] = []
   /// The suites of its tests, in the order in which a student gets them to pass.
   var suiteOrder: [String] = []
-  /// A way to a working cluster with at most half of the holes, if there is one.
+  /// The first test in which a cluster works, if it needs at most half of the holes.
   package var firstRun: FirstRun?
   /// The student's files that belong to both forms of the lesson.
   package var sharedFiles: [String] = []

@@ -18,9 +18,11 @@ package struct MissingFiles: Equatable {
     self.lesson = lesson
     guard hasFiles || hasSolution || checkout.exists(lesson.testFolder) else { return nil }
     if !hasFiles {
-      (part, folder) = (.files, lesson.labFolder)
+      part = .files
+      folder = lesson.labFolder
     } else if !hasSolution && !checkout.withholdsSolution(lesson) {
-      (part, folder) = (.solution, lesson.sourceFolder)
+      part = .solution
+      folder = lesson.sourceFolder
     } else {
       return nil
     }

@@ -1,7 +1,8 @@
 import Console
 import Foundation
 
-/// The content of a page with stories and live servers. `Viewer/scenarios/playground.js` reads it.
+/// The content of a page with live servers and stories, which are narrated scenarios.
+/// `Viewer/scenarios/playground.js` reads it.
 package struct Playgrounds: Encodable {
   /// How the page presents its content.
   package enum Presentation: String, Encodable {
@@ -31,7 +32,9 @@ package struct Playgrounds: Encodable {
     package var sections: [String: String] = [:]
 
     package init(name: String, title: String, lesson: Int) {
-      (self.name, self.title, self.lesson) = (name, title, lesson)
+      self.name = name
+      self.title = title
+      self.lesson = lesson
     }
   }
 

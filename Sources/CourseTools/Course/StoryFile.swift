@@ -1,7 +1,7 @@
 import Console
 import Foundation
 
-/// A story in `Notes/stories`, and the recording of its run on the reference solution.
+/// A story, which is a narrated scenario in `Notes/stories`, and the recording of its run on the reference solution.
 ///
 /// The recordings are committed, so that pages can show a story without compiling any lesson. `StoryTests` checks
 /// that they are up to date.
@@ -33,7 +33,9 @@ package struct StoryFile: Encodable {
     guard text.hasPrefix("# "), let match = text.firstMatch(of: /Lesson (\d+), \d+ servers?, seed \d+(.*)/),
       let lesson = Int(match.1)
     else { return nil }
-    (self.path, self.text, self.lesson) = (path, text, lesson)
+    self.path = path
+    self.text = text
+    self.lesson = lesson
     topic = match.2.firstMatch(of: /lesson (\d+) solves/).flatMap { Int($0.1) } ?? lesson
     let file = Self.recordingPath(of: path)
     let recorded = checkout.exists(file) ? try checkout.text(of: file) : ""

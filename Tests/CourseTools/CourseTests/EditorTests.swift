@@ -7,7 +7,7 @@ import Testing
 @testable import Course
 @testable import lab
 
-/// What an editor reads: it must be JSON, and what it runs must be commands.
+/// The configuration files for editors must be valid JSON, and their tasks must be valid `lab` commands.
 @Suite("Editors", .deadline)
 struct EditorTests {
   private struct Tasks: Decodable {
@@ -43,18 +43,18 @@ struct EditorTests {
       ".devcontainer/devcontainer.json",
     ])
   func areJSON(file: String) throws {
-    let value = try JSONSerialization.jsonObject(with: Data(try checkout.text(of: file).utf8))
-    #expect(value is [String: Any])
+    let json = try JSONSerialization.jsonObject(with: Data(try checkout.text(of: file).utf8))
+    #expect(json is [String: Any])
   }
 
   @Test("every task runs a command")
-  func runCommands() throws {
+  func tasksAreValid() throws {
     for task in try tasks().tasks {
-      let words = task.command.replacing("${input:lesson}", with: "1").replacing("${input:test}", with: "A/b")
+      let arguments = task.command.replacing("${input:lesson}", with: "1").replacing("${input:test}", with: "A/b")
         .split(separator: " ").map(String.init)
-      #expect(words.prefix(3) == ["swift", "run", "lab"])
+      #expect(arguments.prefix(3) == ["swift", "run", "lab"])
       #expect(throws: Never.self, "\(task.label)") {
-        try Commands(in: checkout).invocation(of: Array(words.dropFirst(3)))
+        try Commands(in: checkout).invocation(of: Array(arguments.dropFirst(3)))
       }
     }
   }
@@ -65,9 +65,10 @@ struct EditorTests {
       .enabled("the launch configuration is for the native build system") {
         try BuildFolder.System.selected() != .swiftbuild
       })
-    func debugs() throws {
-      try withCheckout(of: []) { student in
-        let program = try #require(try SuiteBuild(of: student, lesson: Lesson.all[0], source: .labs).testProgram)
+    func debuggerProgram() throws {
+      try withCheckout(of: []) { studentCheckout in
+        let program = try #require(
+          try SuiteBuild(of: studentCheckout, lesson: Lesson.all[0], source: .labs).testProgram)
         let path = (["${workspaceFolder}"] + program.pathComponents.drop { $0 != ".build" }).joined(separator: "/")
         #expect(try checkout.text(of: ".vscode/launch.json").contains("\"program\": \"\(path)\""))
       }
@@ -76,30 +77,32 @@ struct EditorTests {
 
   @Test("`lab edit` follows the student's lab and form, and --off restores the manifest", arguments: ["\n", "\r\n"])
   func editing(lineEnd: String) throws {
-    try withCheckout(of: Lesson.all.map { "\($0.zooFolder)/A.bug" }) { student in
+    try withCheckout(of: Lesson.all.map { "\($0.zooFolder)/A.bug" }) { studentCheckout in
       let lesson = Lesson.all[0]
       let manifest = try checkout.text(of: "Package.swift").replacingOccurrences(of: "\n", with: lineEnd)
-      try student.write(manifest, to: "Package.swift")
+      try studentCheckout.write(manifest, to: "Package.swift")
       for (path, text) in try [lesson.sourceFolder, lesson.emptyServerFolder].flatMap(checkout.sources) {
-        try student.write(text, to: path)
+        try studentCheckout.write(text, to: path)
       }
       let printed = CapturedOutput()
-      func value(after command: some Command) throws -> String? {
-        _ = try command.run(in: Context(checkout: student, terminal: printed.terminal))
-        return EditedLab.value(in: try student.text(of: "Package.swift"))
+      /// Runs a command, and returns the value of `editing` in the manifest, as Swift code.
+      func editingSetting(after command: some Command) throws -> String? {
+        _ = try command.run(in: Context(checkout: studentCheckout, terminal: printed.terminal))
+        return EditedLab.value(in: try studentCheckout.text(of: "Package.swift"))
       }
-      #expect(try value(after: StartCommand(lesson: lesson)) == "nil")
+
+      #expect(try editingSetting(after: StartCommand(lesson: lesson)) == "nil")
       #expect(printed.results.contains("`swift run lab edit 1`"))
-      #expect(try value(after: EditCommand(lesson: lesson)) == "(lesson: 1, isOpen: false)")
-      #expect(try value(after: StartCommand(lesson: lesson, form: .open)) == "(lesson: 1, isOpen: true)")
-      #expect(throws: CommandError.self) { try value(after: EditCommand(lesson: Lesson.all[1])) }
-      #expect(try value(after: EditCommand(lesson: nil)) == "nil")
-      #expect(try student.bytes(of: "Package.swift") == Array(manifest.utf8))
+      #expect(try editingSetting(after: EditCommand(lesson: lesson)) == "(lesson: 1, isOpen: false)")
+      #expect(try editingSetting(after: StartCommand(lesson: lesson, form: .open)) == "(lesson: 1, isOpen: true)")
+      #expect(throws: CommandError.self) { try editingSetting(after: EditCommand(lesson: Lesson.all[1])) }
+      #expect(try editingSetting(after: EditCommand(lesson: nil)) == "nil")
+      #expect(try studentCheckout.bytes(of: "Package.swift") == Array(manifest.utf8))
     }
   }
 
   @Test("every lesson can be selected")
-  func offerLessons() throws {
+  func lessonMenu() throws {
     let lessons = try #require(try tasks().inputs.first { $0.id == "lesson" }?.options)
     #expect(lessons.map(\.value) == Lesson.all.map { "\($0.number)" })
     #expect(lessons.map(\.label) == Lesson.all.map { "\($0.number)  \($0.title)" })

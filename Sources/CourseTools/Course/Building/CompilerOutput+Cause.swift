@@ -3,7 +3,7 @@ import Foundation
 
 // Determines why a build failed. Code is blamed only on evidence, so an unrecognized failure is an environment error.
 
-// MARK: The machine
+// MARK: Failures of the machine
 
 extension CompilerOutput {
   private static let fullDisk = "the disk is full"
@@ -28,8 +28,12 @@ extension CompilerOutput {
   /// The machine failure that the tools report, if any.
   package var machineFailure: String? {
     // An import writes to the module cache, so an I/O error can have a source location.
-    let lines = toolErrors + headings.filter { $0.contains(/error: (unable to|cannot|error) (open|clos|writ|rename)/) }
-    return Self.machineFailurePatterns.first { pattern in lines.contains { $0.containsAny(of: pattern.value) } }?.key
+    let ioErrors = headings.filter { $0.contains(/error: (unable to|cannot|error) (open|clos|writ|rename)/) }
+    let lines = toolErrors + ioErrors
+    for (cause, messages) in Self.machineFailurePatterns {
+      if lines.contains(where: { $0.containsAny(of: messages) }) { return cause }
+    }
+    return nil
   }
 
   /// Throws if the machine caused the failure of a build that wrote to `folder`.
@@ -81,16 +85,18 @@ extension CompilerOutput {
   }
 }
 
-// MARK: The code
+// MARK: Errors in the code
 
 extension CompilerOutput {
   /// The package's source files and folders that the errors point to.
   var suspectFiles: [String] {
-    let located = headings.filter { !$0.containsAny(of: Self.loadErrors) }.map { $0.prefix { $0 != ":" } }
+    let locatedFiles = headings.filter { !$0.containsAny(of: Self.loadErrors) }.map { $0.prefix { $0 != ":" } }
     let path = #/(?:^|[\s'"(\[@])((?:Labs|Sources|Tests)/[^'":]+)/#
     // Swift Build names the files of every failed command, whatever the cause.
-    let named = toolErrors.filter { !$0.containsBytes("nonzero exit code") }.flatMap { $0.matches(of: path).map(\.1) }
-    return (located.filter { $0.starts(with: path) } + named).map(String.init)
+    let namedFiles = toolErrors.filter { !$0.containsBytes("nonzero exit code") }.flatMap {
+      $0.matches(of: path).map(\.1)
+    }
+    return (locatedFiles.filter { $0.starts(with: path) } + namedFiles).map(String.init)
   }
 
   /// The errors that name modules instead of files: the linker's, and SwiftPM's for two files with the same name.
@@ -114,7 +120,9 @@ extension CompilerOutput {
   package func requireEvidence(against lessons: [Lesson], in checkout: Checkout) throws {
     let affected = Lesson.all.filter { $0.stack.contains(where: lessons.contains) }
     // A symbol names its module either plainly or, if it is mangled, after the length of the name.
-    let names = lessons.flatMap { ["\($0.name).", "\($0.name.count)\($0.name)"] } + lessons.map(\.testTarget)
+    let plainNames = lessons.map { "\($0.name)." }
+    let mangledNames = lessons.map { "\($0.name.count)\($0.name)" }
+    let names = plainNames + mangledNames + lessons.map(\.testTarget)
     if moduleErrors.contains(where: { $0.containsAny(of: names) }) { return }
     guard try Set(suspectFiles).contains(where: { try checkout.module(at: $0, uses: affected) }) else {
       throw environmentError

@@ -89,7 +89,8 @@ package struct CompilerOutput {
       if !error.isEmpty, seen.insert(text).inserted { errors.append(text) }
       error = []
     }
-    let (diagnostic, letter) = (/\S[^:]*:\d+:\d+: (error|warning|note|remark):/, /[A-Za-z]/)
+    let diagnostic = /\S[^:]*:\d+:\d+: (error|warning|note|remark):/
+    let letter = /[A-Za-z]/
     for line in text.lines {
       if error.count == 1, line.hasPrefix("`- "), let origin = line.prefixMatch(of: /`- (.+?:\d+:\d+): note:/) {
         // An error inside a macro, such as `#expect`, is followed by the place where the macro is used.

@@ -20,6 +20,7 @@ package struct ServersModule {
   /// Whether to include the faulty servers of the lessons' challenges, which need the reference solutions.
   package var includesChallenges = false
 
+  /// The functions that the module exports to JavaScript; see `WebAssembly/Exports.swift` in `LessonPlaygrounds`.
   private var exports: String {
     "begin order obey recorded recorded_length\(includesChallenges ? " begin_challenge" : "")"
   }

@@ -43,10 +43,10 @@ struct UnmatchedBrace {
   private var startsLine: Bool { column == source.indentation.count + 1 }
 
   private init(_ token: Token, in code: String) {
-    let before = code[..<token.range.lowerBound]
-    let start = before.lastIndex(where: \.isNewline).map(code.index(after:)) ?? code.startIndex
-    line = before.utf8.count { $0 == UInt8(ascii: "\n") } + 1
-    column = before[start...].count + 1
+    let precedingCode = code[..<token.range.lowerBound]
+    let start = precedingCode.lastIndex(where: \.isNewline).map(code.index(after:)) ?? code.startIndex
+    line = precedingCode.utf8.count { $0 == UInt8(ascii: "\n") } + 1
+    column = precedingCode[start...].count + 1
     isOpening = token == "{"
     source = code[start...].prefix { !$0.isNewline }
     indentation = source.indentation.reduce(0) { $0 + ($1 == "\t" ? 4 : 1) }

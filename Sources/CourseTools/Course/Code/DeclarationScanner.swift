@@ -131,7 +131,8 @@ extension DeclarationScanner {
       var word = start - 1
       var depth = 0
       while word >= limit, depth > 0 || tokens[word] == ")" {
-        depth += tokens[word] == ")" ? 1 : tokens[word] == "(" ? -1 : 0
+        if tokens[word] == ")" { depth += 1 }
+        if tokens[word] == "(" { depth -= 1 }
         word -= 1
       }
       guard word >= limit, isIncluded(word) else { return start }

@@ -3,7 +3,7 @@ extension ArraySlice<Token> {
   package mutating func takeEnclosed(by opening: String, _ closing: String) -> Self {
     var depth = 1
     let inside = prefix { token in
-      depth += token == opening ? 1 : token == closing ? -1 : 0
+      if token == opening { depth += 1 } else if token == closing { depth -= 1 }
       return depth > 0
     }
     self = dropFirst(inside.count + 1)

@@ -23,11 +23,13 @@ package struct Alignment: Equatable {
   /// of the lengths, which is acceptable for a lesson's short files.
   package init(_ left: [String], _ right: [String]) {
     let commonLengths = Self.commonLengths(left, right)
-    var (leftIndex, rightIndex) = (0, 0)
+    var leftIndex = 0
+    var rightIndex = 0
     while leftIndex < left.count || rightIndex < right.count {
       if leftIndex < left.count, rightIndex < right.count, left[leftIndex] == right[rightIndex] {
         rows.append(Row(left: left[leftIndex], right: right[rightIndex]))
-        (leftIndex, rightIndex) = (leftIndex + 1, rightIndex + 1)
+        leftIndex += 1
+        rightIndex += 1
       } else if rightIndex == right.count
         || (leftIndex < left.count
           && commonLengths[leftIndex + 1][rightIndex] >= commonLengths[leftIndex][rightIndex + 1])

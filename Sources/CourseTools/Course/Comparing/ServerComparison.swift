@@ -64,9 +64,10 @@ package struct ServerComparison: Encodable {
   /// The comparison for a terminal.
   package func text(for terminal: Terminal) -> String {
     let title = terminal.styled("From \(earlier) to \(later): \(added) lines of code added, \(removed) removed", .bold)
-    let painted = lines.map { line in
-      line.hasPrefix("+") ? terminal.styled(line, .green) : line.hasPrefix("-") ? terminal.styled(line, .red) : line
+    let styledLines = lines.map { line in
+      if line.hasPrefix("+") { return terminal.styled(line, .green) }
+      return line.hasPrefix("-") ? terminal.styled(line, .red) : line
     }
-    return ([title, ""] + painted).joined(separator: "\n")
+    return ([title, ""] + styledLines).joined(separator: "\n")
   }
 }

@@ -52,8 +52,8 @@ package struct OpenHole: Equatable {
 
   /// Whether a number such as `1.9` comes before one such as `1.10`.
   package static func precedes(_ one: String, _ other: String) -> Bool {
-    let (one, other) = (one.split(separator: "."), other.split(separator: "."))
-    return one.compactMap { Int($0) }.lexicographicallyPrecedes(other.compactMap { Int($0) })
+    func numbers(in hole: String) -> [Int] { hole.split(separator: ".").compactMap { Int($0) } }
+    return numbers(in: one).lexicographicallyPrecedes(numbers(in: other))
   }
 }
 

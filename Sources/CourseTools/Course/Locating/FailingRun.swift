@@ -7,9 +7,11 @@ struct FailingRun {
   private let steps: [Set<Int>]
 
   init(_ test: SuiteCoverage.Test, in coverage: SuiteCoverage) {
-    (self.test, self.coverage) = (test, coverage)
+    self.test = test
+    self.coverage = coverage
     functions = test.branches.keys.sorted { ($0.path, $0.line) < ($1.path, $1.line) }
-    let (counters, diagnosis) = (Set(test.branches.values.joined()), test.result.shownFailure?.diagnosis)
+    let counters = Set(test.branches.values.joined())
+    let diagnosis = test.result.shownFailure?.diagnosis
     let all = diagnosis.map { $0.steps ?? [$0.executedLast, $0.executed] } ?? []
     steps = all.map(counters.intersection).filter { !$0.isEmpty }
   }
@@ -18,7 +20,8 @@ struct FailingRun {
   func suspects(isWholeSuite: Bool) -> Suspects {
     // Ties go to the latest call, and then to the outermost one.
     let ranked = functions.map { function in
-      (function: function, rank: (age(of: function), functions.count { $0 != function && $0.calls(function) }))
+      let callerCount = functions.count { $0 != function && $0.calls(function) }
+      return (function: function, rank: (age(of: function), callerCount))
     }
     var elimination = Elimination(ranked.sorted { $0.rank < $1.rank }.map(\.function))
     guard test.result.kind == .direct else {

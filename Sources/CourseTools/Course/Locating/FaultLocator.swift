@@ -37,7 +37,8 @@ package struct FaultLocator {
       }
       if origins[function] == .lesson || unproven.contains(function) { functions[counter] = function }
     }
-    (self.origins, coverage) = (origins, SuiteCoverage(results, functions: functions))
+    self.origins = origins
+    coverage = SuiteCoverage(results, functions: functions)
   }
 
   /// Returns the suspects for a failed check.

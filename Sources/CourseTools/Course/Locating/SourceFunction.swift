@@ -15,7 +15,7 @@ package struct SourceFunction: Hashable, Sendable {
   /// The function as it is written.
   package let text: String
 
-  /// Finds the function whose body has these 1-based lines. Nil if there is none, as for the initial value of a property.
+  /// Finds the function whose body has these 1-based lines. Nil if there is none, as for a property's initial value.
   init?(body: ClosedRange<Int>, among declarations: [Declaration], in lines: [Substring], at path: String) {
     guard let declaration = declarations.function(containing: body), lines[body.lowerBound - 1].contains("{") else {
       return nil
@@ -50,7 +50,8 @@ package struct SourceFunction: Hashable, Sendable {
     guard let start = text.byteRanges(of: header).first?.upperBound else { return nil }
     var depth = 1
     let body = text[start...].prefix { character in
-      depth += character == "{" ? 1 : character == "}" ? -1 : 0
+      if character == "{" { depth += 1 }
+      if character == "}" { depth -= 1 }
       return depth > 0
     }
     return body.firstMatch(of: /hole\("(\d+\.\d+)"/).map { String($0.1) }

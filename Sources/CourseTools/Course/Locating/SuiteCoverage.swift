@@ -26,7 +26,8 @@ struct SuiteCoverage {
     // A randomized test that passes has executed almost everything, which clears nothing.
     for result in results where result.passed ? result.kind != .random : result.hasConclusiveFailure {
       var branches: [SourceFunction: [Int]] = [:]
-      for counter in result.passed ? result.executed : Set(result.shownFailure?.diagnosis?.executed ?? []) {
+      let executed = result.passed ? result.executed : Set(result.shownFailure?.diagnosis?.executed ?? [])
+      for counter in executed {
         guard let function = functions[counter] else { continue }
         branches[function, default: []].append(counter)
         let outcome: WritableKeyPath<Tally, Int> = result.passed ? \.passed : \.failed

@@ -35,7 +35,8 @@ extension SuiteRunner {
     defer { terminal.endProgress() }
     return try ownTests(matching: request.only).flatMap { test in
       var single = request
-      (single.only, single.outputFile) = (test, "own-test.txt")
+      single.only = test
+      single.outputFile = "own-test.txt"
       terminal.progress("your test \(test)")
       let process = try runProcess(single)
       try merge([single.outputFile], into: request.outputFile, appending: true)

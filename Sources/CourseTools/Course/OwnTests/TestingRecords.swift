@@ -98,7 +98,8 @@ struct TestingRecords {
     var failure = Failure(
       property: Failure.expectation, section: "", headline: headline,
       report: parts.compactMap(\.self).joined(separator: "\n\n"))
-    (failure.check, failure.diagnosis) = (check, Diagnosis())
+    failure.check = check
+    failure.diagnosis = Diagnosis()
     failure.diagnosis?.printed = printed
     return failure
   }

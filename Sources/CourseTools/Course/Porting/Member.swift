@@ -56,12 +56,12 @@ extension Member {
     let commas = tokens.outermostIndices.filter {
       tokens[$0] == "," && [":", "="].contains(tokens[$0...].dropFirst(2).first?.text)
     }
-    return zip([nil] + commas, commas + [nil]).map { before, after in
-      let binding = tokens[(before.map { $0 + 1 } ?? tokens.startIndex)...]
+    return zip([nil] + commas, commas + [nil]).map { previousComma, nextComma in
+      let binding = tokens[(previousComma.map { $0 + 1 } ?? tokens.startIndex)...]
       let type = binding.dropFirst(2).drop { $0 == "Vocabulary" }.prefix(2).map { $0.text.trimmingPrefix(".") }
       return Member(
         signature: String(binding.first?.text ?? ""), type: type,
-        introducer: introducer, commaBefore: before.map { tokens[$0] }, commaAfter: after.map { tokens[$0] })
+        introducer: introducer, commaBefore: previousComma.map { tokens[$0] }, commaAfter: nextComma.map { tokens[$0] })
     }
   }
 }

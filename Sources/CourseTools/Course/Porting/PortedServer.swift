@@ -23,16 +23,20 @@ package struct PortedServer {
 
   /// Copies and renames a server. Every line keeps its number.
   package init(from origin: Lesson, to lesson: Lesson, in checkout: Checkout) throws {
-    (self.origin, self.lesson) = (origin, lesson)
-    (old, new) = (try ServerStarter(of: origin, in: checkout), try ServerStarter(of: lesson, in: checkout))
+    self.origin = origin
+    self.lesson = lesson
+    old = try ServerStarter(of: origin, in: checkout)
+    new = try ServerStarter(of: lesson, in: checkout)
     for (path, text) in try checkout.sources(in: origin.openFolder) {
       let name = String(path.dropFirst(origin.openFolder.count + 1)).replacing(old.typeName, with: new.typeName)
       let tokens = Tokenizer.tokens(of: text)
       if name == origin.requirementsFile, tokens.isEmpty { continue }
-      guard origin == lesson || files[name] == nil && !tokens.contains(where: { $0 == new.typeName }) else {
+      let isNameTaken = files[name] != nil || tokens.contains { $0 == new.typeName }
+      guard origin == lesson || !isNameTaken else {
         throw portingError("\(path) already uses the name \(new.typeName), which the server has in that lab")
       }
-      (files[name], originals[name]) = (renaming(text), path)
+      files[name] = renaming(text)
+      originals[name] = path
     }
     guard outline.exists else { throw portingError("\(origin.openFolder) does not declare \(old.typeName)") }
   }
@@ -73,8 +77,8 @@ extension PortedServer {
   private mutating func replaceComments() {
     let lists = (old.introduction + old.refinements).map { ("\n\($0)\n", "") }
     let members = old.requirements.compactMap { item in new.requirement(like: item).map { (item.comment, $0.comment) } }
-    for (before, after) in lists + members + [(old.typeComment, new.typeComment)] {
-      files = files.mapValues { $0.replacing(before, with: after) }
+    for (oldComment, newComment) in lists + members + [(old.typeComment, new.typeComment)] {
+      files = files.mapValues { $0.replacing(oldComment, with: newComment) }
     }
   }
 

@@ -22,7 +22,9 @@ struct ServerStarter {
     guard let type = text.firstMatch(of: #/\n\n((?:///.*\n)+)public struct (\w+): (\w+) \{\n((?s).*)\n\}\n/#) else {
       throw CommandError.environment("the starter in \(lesson.emptyServerFolder) is damaged; restore it with git")
     }
-    (typeComment, typeName, protocolName) = (String(type.1), String(type.2), String(type.3))
+    typeComment = String(type.1)
+    typeName = String(type.2)
+    protocolName = String(type.3)
     requirements = type.4.split(separator: "\n\n").compactMap(Self.requirement)
     introduction = Self.comments(in: text[..<type.range.lowerBound])
     refinements = Self.comments(in: text[type.range.upperBound...])

@@ -18,12 +18,17 @@ package struct SettingsValue: Decodable {
   package init(from decoder: any Decoder) throws {
     path = decoder.codingPath.map(\.stringValue.quoted).joined(separator: ".")
     let value = try decoder.singleValueContainer()
-    content =
-      value.decodeNil()
-      ? .null
-      : (try? .number(value.decode(Double.self))) ?? (try? .text(value.decode(String.self)))
-        ?? (try? .list(value.decode([Self].self))) ?? (try? .object(value.decode([String: Self].self)))
-        ?? (try? .flag(value.decode(Bool.self))) ?? .other
+    content = Self.content(of: value)
+  }
+
+  private static func content(of value: any SingleValueDecodingContainer) -> Content {
+    if value.decodeNil() { return .null }
+    if let number = try? value.decode(Double.self) { return .number(number) }
+    if let text = try? value.decode(String.self) { return .text(text) }
+    if let list = try? value.decode([Self].self) { return .list(list) }
+    if let fields = try? value.decode([String: Self].self) { return .object(fields) }
+    if let flag = try? value.decode(Bool.self) { return .flag(flag) }
+    return .other
   }
 
   /// Parses a JSON object. Comments and trailing commas are allowed.

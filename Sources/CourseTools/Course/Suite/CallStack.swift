@@ -11,7 +11,9 @@ package struct CallStack: Equatable {
     package let line: Int
 
     package init(function: String, path: String, line: Int) {
-      (self.function, self.path, self.line) = (function, path, line)
+      self.function = function
+      self.path = path
+      self.line = line
     }
 
     /// The location in the `path:line` format that editors and terminals recognize.

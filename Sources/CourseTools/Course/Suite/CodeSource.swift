@@ -40,7 +40,8 @@ extension CodeSource {
   package func description(for lesson: Lesson, own: [Lesson]) -> String {
     guard isOwn else { return "the reference solution in \(lesson.sourceFolder)" }
     let earlier = own.filter { $0 != lesson }.map(\.number)
-    let stack = earlier.isEmpty ? "" : ", with your own lesson\(earlier.count == 1 ? "" : "s") \(listed(earlier))"
+    let noun = earlier.count == 1 ? "lesson" : "lessons"
+    let stack = earlier.isEmpty ? "" : ", with your own \(noun) \(listed(earlier))"
     return (self == .latest ? "your latest server" : "your files in \(lesson.labFolder)") + stack
   }
 }

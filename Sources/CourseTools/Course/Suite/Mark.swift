@@ -33,7 +33,9 @@ package struct Mark: Equatable, Sendable {
   package let rubric: Rubric
 
   package init(of tests: [Test], inLab lab: Int, by rubric: Rubric) {
-    (self.tests, self.lab, self.rubric) = (tests.filter { rubric.counts($0, inLab: lab) }, lab, rubric)
+    self.tests = tests.filter { rubric.counts($0, inLab: lab) }
+    self.lab = lab
+    self.rubric = rubric
   }
 
   /// A mark above the cap requires every test to conclude that the code is safe.

@@ -15,12 +15,12 @@ extension TestResult: MarkedResult {
   /// The categories of its violations, the most severe first.
   package var violations: [Failure.Category] {
     let found = failures.filter { !$0.isUnjudged }.map { $0.category ?? .progress }
-    return Failure.Category.allCases.filter { found.contains($0) || $0 == deathCategory }
+    return Failure.Category.allCases.filter { found.contains($0) || $0 == terminationCategory }
   }
 
   package var inconclusive: Failure.Inconclusive? {
     let reasons = failures.compactMap(\.inconclusive)
-    return deathCategory == .progress || reasons.contains(.crash) ? .crash : reasons.first
+    return terminationCategory == .progress || reasons.contains(.crash) ? .crash : reasons.first
   }
 
   package var limitingHoles: [String]? {

@@ -46,16 +46,18 @@ extension PointsTable {
   /// The same tests, with their points scaled proportionally so that those that students have add up to 100.
   fileprivate var scaledToHundred: PointsTable {
     let visible = names.filter { !hidden.contains($0) }
-    let all = visible.reduce(0) { $0 + (points[$1] ?? 0) }
-    guard all > 0 else { return self }
+    let total = visible.reduce(0) { $0 + (points[$1] ?? 0) }
+    guard total > 0 else { return self }
     // Points are integers, so round down and give the remainder to the tests with the largest fractions.
     let exact = visible.map { (name: $0, hundredths: (points[$0] ?? 0) * 100) }
     var scaled = self
-    for name in hidden { scaled.points[name] = points[name].map { ($0 * 100 + all / 2) / all } }
-    for (name, hundredths) in exact { scaled.points[name] = hundredths / all }
-    let remainder = 100 - exact.reduce(0) { $0 + $1.hundredths / all }
-    let byLargestFraction = exact.enumerated().sorted {
-      ($1.element.hundredths % all, $0.offset) < ($0.element.hundredths % all, $1.offset)
+    for name in hidden { scaled.points[name] = points[name].map { ($0 * 100 + total / 2) / total } }
+    for (name, hundredths) in exact { scaled.points[name] = hundredths / total }
+    let remainder = 100 - exact.reduce(0) { $0 + $1.hundredths / total }
+    let byLargestFraction = exact.enumerated().sorted { first, second in
+      let firstFraction = first.element.hundredths % total
+      let secondFraction = second.element.hundredths % total
+      return firstFraction == secondFraction ? first.offset < second.offset : firstFraction > secondFraction
     }
     for (_, (name, _)) in byLargestFraction.prefix(remainder) { scaled.points[name]? += 1 }
     return scaled

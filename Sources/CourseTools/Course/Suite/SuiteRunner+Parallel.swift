@@ -25,12 +25,13 @@ extension SuiteRunner {
     }
     let (outcomes, previewed) = try run(jobs, from: queue, of: total, preview: preview)
     let all = outcomes.flatMap(\.results)
-    var results = queue.claimed.map { test in all.first { $0.test == test } }
-      .prefix { $0?.exceededLimit == false }.compactMap(\.self)
+    let inSerialOrder = queue.claimed.map { test in all.first { $0.test == test } }
+    var results = inSerialOrder.prefix { $0?.exceededLimit == false }.compactMap(\.self)
     let isComplete = results.count >= max(total, queue.claimed.count)
     results += previewed.filter { $0.kind == .direct && !results.map(\.test).contains($0.test) }
     var rest = request
-    (rest.skipped, rest.outputFile) = (request.skipped + results.map(\.test), "tests-serial.txt")
+    rest.skipped = request.skipped + results.map(\.test)
+    rest.outputFile = "tests-serial.txt"
     var outcome = try isComplete ? Outcome() : run(rest, of: total)
     outcome.results = results + outcome.results
     let unexplainedFailure = ([outcome] + outcomes).compactMap(\.unexplainedFailure).first
@@ -94,7 +95,8 @@ extension SuiteRunner.RunRequest {
   /// Returns the request for one of `count` processes that share the machine.
   fileprivate func forWorker(_ name: String, of count: Int, _ queue: TestQueue?) -> Self {
     var request = self
-    (request.outputFile, request.eventFile) = ("tests-\(name).txt", "ledger-\(name).jsonl")
+    request.outputFile = "tests-\(name).txt"
+    request.eventFile = "ledger-\(name).jsonl"
     request.options.queue = queue
     request.options.timeLimit = min(options.timeLimit, 2)
     request.options.memoryLimit = max(options.memoryLimit / count, 256)

@@ -9,12 +9,14 @@ extension SuiteRunner {
     }
     defer { terminal.endProgress() }
     var request = RunRequest(only: result.test, run: original.run)
-    (request.options.shrinks, request.outputFile) = (true, "shrinking.txt")
+    request.options.shrinks = true
+    request.outputFile = "shrinking.txt"
     let failures = try runProcess(request).results.first?.failures ?? []
     guard var shrunk = failures.first(where: { $0.property == original.property && $0.diagnosis?.shrinking != nil }),
       let index = result.failures.firstIndex(of: original)
     else { return nil }
-    (shrunk.failing, shrunk.played) = (original.failing, original.played)
+    shrunk.failing = original.failing
+    shrunk.played = original.played
     var result = result
     result.failures[index] = shrunk
     return result

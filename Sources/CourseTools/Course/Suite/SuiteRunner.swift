@@ -29,8 +29,12 @@ package struct SuiteRunner: Sendable {
       only: String? = nil, seeds: Int? = nil, seedBase: UInt64? = nil, run: Run? = nil, trace: URL? = nil,
       shouldStop: (@Sendable (TestResult) -> Bool)? = nil
     ) {
-      (self.only, self.shouldStop) = (only, shouldStop)
-      (options.seeds, options.seedBase, options.onlyRun, options.trace) = (seeds, seedBase, run, trace?.path)
+      self.only = only
+      self.shouldStop = shouldStop
+      options.seeds = seeds
+      options.seedBase = seedBase
+      options.onlyRun = run
+      options.trace = trace?.path
       // A run takes less than a second.
       options.timeLimit = 5
     }
@@ -57,7 +61,9 @@ package struct SuiteRunner: Sendable {
     }
 
     package init(results: [TestResult] = [], unexplainedFailure: String? = nil, stopReason: StopReason? = nil) {
-      (self.results, self.unexplainedFailure, self.stopReason) = (results, unexplainedFailure, stopReason)
+      self.results = results
+      self.unexplainedFailure = unexplainedFailure
+      self.stopReason = stopReason
     }
   }
 
@@ -182,12 +188,15 @@ package struct SuiteRunner: Sendable {
     in sandbox: (any TestSandbox)?
   ) -> TestProcessMonitor {
     // A student's own test may not use the harness, and then this is its only time limit.
-    let timeout = options.timeLimit + (options.isOwnTest == true ? 10 : sandbox == nil ? 60 : 15)
+    let harnessMargin = sandbox == nil ? 60 : 15
+    let timeout = options.timeLimit + (options.isOwnTest == true ? 10 : harnessMargin)
     var monitor = TestProcessMonitor(eventStream: eventStream, timeout: timeout, count: count, terminal: terminal)
     monitor.timeBudget = request.timeBudget
     monitor.shouldStop = request.shouldStop
     guard let sandbox else { return monitor }
-    (monitor.limits, monitor.folder, monitor.maxStall) = (sandbox.limits, sandbox.folder, MachineFailure.maxStall)
+    monitor.limits = sandbox.limits
+    monitor.folder = sandbox.folder
+    monitor.maxStall = MachineFailure.maxStall
     monitor.check = { (try? SuiteEvent(line: $0)) != nil }
     return monitor
   }
@@ -215,7 +224,8 @@ package struct SuiteRunner: Sendable {
 
   /// The filter options that select the tests. Both `swift test` and the test executable accept them.
   private func filterArguments(_ request: RunRequest, skipping done: [String]) -> [String] {
-    let (module, done) = (build.testTarget, done + ownTests.filter { $0 != request.only })
+    let module = build.testTarget
+    let done = done + ownTests.filter { $0 != request.only }
     let filter =
       request.included.map { TestPattern.exactly($0, in: module) }
       ?? request.only.map { TestPattern.named($0, in: module) } ?? TestPattern.all(in: module)
@@ -231,10 +241,15 @@ package struct SuiteRunner: Sendable {
     options.columns = terminal.reportColumns
     options.mine = build.own.map(\.number)
     // A copy of the package does not tell which code the reader of a report has.
-    if !build.isCopy { (options.sourceOption, options.hasSolution) = (build.source.option, build.canBeCompared) }
-    (options.isReference, options.counterMap) = (build.isReference, build.counterProfile?.path)
+    if !build.isCopy {
+      options.sourceOption = build.source.option
+      options.hasSolution = build.canBeCompared
+    }
+    options.isReference = build.isReference
+    options.counterMap = build.counterProfile?.path
     if let sandbox {
-      (options.memoryLimit, options.serverCommand) = (sandbox.limits.mebibytes, try sandbox.serverCommand())
+      options.memoryLimit = sandbox.limits.mebibytes
+      options.serverCommand = try sandbox.serverCommand()
       return options
     }
     // The user's time limit does not apply to submissions.
@@ -252,23 +267,5 @@ package struct SuiteRunner: Sendable {
     environment["SWIFT_BACKTRACE"] = options.trace == nil ? "enable=no" : CallStack.settings
     environment[SuiteOptions.variable] = try options.encoded()
     return environment
-  }
-}
-
-/// Builds the regular expressions that select tests. `swift test` identifies a test as in
-/// `LeaderElectionLab.FirstLeader/isElected(servers:)`.
-enum TestPattern {
-  static func all(in module: String) -> String { "^\(module)\\." }
-
-  /// Matches exactly these tests, and not others that share a prefix with them.
-  static func exactly(_ tests: [String], in module: String) -> String {
-    "^\(module)\\.(\(tests.map(escaped).joined(separator: "|")))(\\(|$)"
-  }
-
-  /// Matches one test, or all tests in a suite.
-  static func named(_ name: String, in module: String) -> String { "^\(module)\\.\(escaped(name))(/|\\(|$)" }
-
-  private static func escaped(_ name: String) -> String {
-    name.map { $0.isLetter || $0.isNumber || !$0.isASCII || $0 == "/" || $0 == "_" ? String($0) : "\\\($0)" }.joined()
   }
 }

@@ -24,7 +24,10 @@ struct TestProcessMonitor {
       for line in lines where SuiteEvent.Kind.began.starts(line) || SuiteEvent.Kind.status.starts(line) {
         guard let event = try? SuiteEvent(line: line) else { continue }
         started.insert(event.test)
-        if case .began(let title, _, _, _) = event.payload { (self.title, running) = (title, title) }
+        if case .began(let title, _, _, _) = event.payload {
+          self.title = title
+          running = title
+        }
         if case .status(let status) = event.payload { running = "\(title): \(status)" }
       }
       let total = testCount.map { " of \($0)" } ?? ""
@@ -112,8 +115,10 @@ struct TestProcessMonitor {
   /// Reads the new lines of the event stream.
   private mutating func readEvents() {
     let added = eventStream.bytes(from: bytesRead, atMost: Self.chunkSize)
-    if eventStream.size < bytesRead || added.count == Self.chunkSize && !added.contains(0x0A) { isForged = true }
-    guard let end = added.lastIndex(of: 0x0A) else { return }
+    let wasTruncated = eventStream.size < bytesRead
+    let isLineTooLong = added.count == Self.chunkSize && !added.contains(UInt8(ascii: "\n"))
+    if wasTruncated || isLineTooLong { isForged = true }
+    guard let end = added.lastIndex(of: UInt8(ascii: "\n")) else { return }
     let completeLines = added[...end]
     bytesRead += completeLines.count
     lastChange = clock.elapsed

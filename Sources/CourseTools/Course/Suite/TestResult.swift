@@ -53,7 +53,10 @@ package struct TestResult: Codable, Equatable, Sendable {
   }
 
   /// The kind of test, as inferred from its runs.
-  package var kind: Kind { sizes.isEmpty ? .direct : seeds > 1 ? .random : .script }
+  package var kind: Kind {
+    if sizes.isEmpty { return .direct }
+    return seeds > 1 ? .random : .script
+  }
 
   package var passed: Bool { failures.isEmpty && death == nil }
 
@@ -64,7 +67,10 @@ package struct TestResult: Codable, Equatable, Sendable {
     case open
   }
 
-  package var verdict: Verdict { passed ? .passed : hasConclusiveFailure || death != nil ? .failed : .open }
+  package var verdict: Verdict {
+    if passed { return .passed }
+    return hasConclusiveFailure || death != nil ? .failed : .open
+  }
 
   /// The points that it earns.
   package var earned: Int { passed ? points : 0 }
@@ -78,13 +84,13 @@ package struct TestResult: Codable, Equatable, Sendable {
   /// The holes that its failing runs reached.
   package var holes: Set<String> { Set(failures.flatMap(\.holes)) }
 
-  /// The category of its death, if any. A trap or a hang prevents progress, unless foreign input preceded it.
-  package var deathCategory: Failure.Category? {
+  /// The category of its termination, if any. A trap or a hang prevents progress, unless foreign input preceded it.
+  package var terminationCategory: Failure.Category? {
     death.map { foreignInput == nil || $0.kind == .forged ? .progress : .convention }
   }
 
   /// The categories of its failures.
-  package var categories: [Failure.Category] { (failures.map(\.category) + [deathCategory]).compactMap { $0 } }
+  package var categories: [Failure.Category] { (failures.map(\.category) + [terminationCategory]).compactMap { $0 } }
 
   /// The category of its most severe failure; nil if it passed.
   package var category: Failure.Category? { Failure.Category.allCases.first(where: categories.contains) }
@@ -119,53 +125,9 @@ extension [TestResult] {
 extension Lesson {
   /// The results of its tests in the order of its suites.
   package func inOrder(_ results: [TestResult]) -> [TestResult] {
-    let keyed = results.enumerated().map { (index(ofSuite: $1.suiteName), $0, $1) }
-    return keyed.sorted { ($0.0, $0.1) < ($1.0, $1.1) }.map(\.2)
-  }
-}
-
-extension TestResult {
-  /// Builds the results from one process's events, in the order in which the tests started.
-  ///
-  /// A test starts and ends once for each of its cases. A test that started but did not end was running when the
-  /// process terminated, and is assigned `cause`.
-  static func results(from events: [SuiteEvent], cause: Termination?) -> [TestResult] {
-    var order: [String] = []
-    var results: [String: TestResult] = [:]
-    var open: [String: Int] = [:]
-    for event in events {
-      let test = event.test
-      switch event.payload {
-      case .began(let title, let points, let section, let location):
-        if results[test] == nil {
-          order.append(test)
-          results[test] = TestResult(test: test, title: title, points: points, section: section, place: location)
-        }
-        open[test, default: 0] += 1
-      case .run(let run):
-        results[test]?.lastRun = run.isSimulated ? run : nil
-        results[test]?.foreignInput = nil
-        if run.isSimulated { results[test]?.sizes.insert(run.servers) }
-      case .simulated(let seeds, let digest):
-        if seeds > results[test]?.seeds ?? 0 { results[test]?.seeds = seeds }
-        results[test]?.digests.append(digest)
-      case .foreignInput(let text): results[test]?.foreignInput = text
-      case .printed(let text): results[test]?.printed = text
-      case .failed(let failure): results[test]?.failures.append(failure)
-      case .timeline(let events): results[test]?.timeline = events
-      case .executed(let counters): results[test]?.executed.formUnion(counters)
-      case .spinning(let counters): results[test]?.spinning = counters
-      case .status(let text): results[test]?.status = text
-      case .stopped(let termination): results[test]?.death = termination
-      case .ended(let seconds):
-        results[test]?.seconds += seconds
-        open[test, default: 0] -= 1
-      }
+    let keyed = results.enumerated().map { position, result in
+      (sortKey: (index(ofSuite: result.suiteName), position), result: result)
     }
-    for (test, count) in open where count > 0 && results[test]?.death == nil {
-      results[test]?.death = cause
-    }
-    for test in order { results[test]?.digests.sort() }
-    return order.compactMap { results[$0] }
+    return keyed.sorted { $0.sortKey < $1.sortKey }.map(\.result)
   }
 }

@@ -12,7 +12,8 @@ extension LessonSelection {
   static func forCluster(_ named: Lesson?, from source: CodeSource, in context: Context) throws -> LessonSelection {
     let checkout = context.checkout
     let solved = clusterLessons.prefix { checkout.exists($0.sourceFolder) }
-    guard source == .ownStack || source == .labs && solved.count < clusterLessons.count else {
+    let lacksSolutions = solved.count < clusterLessons.count
+    guard source == .ownStack || (source == .labs && lacksSolutions) else {
       for lesson in wrapperLessons + [named].compactMap(\.self) { try context.require(lesson, from: .reference) }
       return LessonSelection(lesson: solved.last ?? wrapperLessons[0], own: [], extras: Array(solved))
     }
@@ -25,9 +26,9 @@ extension LessonSelection {
         "a real cluster needs a \(missing.layer.rawValue), so finish lab \(missing.number) first; until then,"
           + " `swift run lab demo` runs your servers in a simulation")
     }
-    let through = clusterLessons.prefix { $0 != lesson } + [lesson]
-    let built = clusterLessons.filter((through + wrapperLessons + withheld.withPrerequisites).contains)
-    let wanted = through.filter { written.contains($0) || $0 == lesson && source == .ownStack }
+    let lessonsUpToSelected = clusterLessons.prefix { $0 != lesson } + [lesson]
+    let built = clusterLessons.filter((lessonsUpToSelected + wrapperLessons + withheld.withPrerequisites).contains)
+    let wanted = lessonsUpToSelected.filter { written.contains($0) || ($0 == lesson && source == .ownStack) }
     let own = checkout.usableLabs(Array(wanted), among: built)
     return LessonSelection(lesson: lesson, own: own, wrappers: wrapperLessons, extras: built)
   }

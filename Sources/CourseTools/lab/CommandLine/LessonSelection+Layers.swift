@@ -30,11 +30,12 @@ extension LessonSelection {
   func layerSummary(in checkout: Checkout) -> String {
     layers.map { provider in
       let components = components(of: provider, in: checkout).filter { $0.layer == provider.layer }
-      let owners = [
-        ("your lab", components.filter(own.contains)), ("reference lesson", components.filter { !own.contains($0) }),
+      let groups = [
+        (label: "your lab", lessons: components.filter(own.contains)),
+        (label: "reference lesson", lessons: components.filter { !own.contains($0) }),
       ]
-      let sources = owners.filter { !$0.1.isEmpty }.map {
-        "\($0)\($1.count > 1 ? "s" : "") \(listed($1.map(\.number)))"
+      let sources = groups.filter { !$0.lessons.isEmpty }.map { label, lessons in
+        "\(label)\(lessons.count > 1 ? "s" : "") \(listed(lessons.map(\.number)))"
       }
       return "\(provider.layer.rawValue): \(sources.joined(separator: " with "))"
     }.joined(separator: "; ")

@@ -66,8 +66,8 @@ extension Checkout {
     var imported: Set<Int> = []
     return lessons.reversed().filter { lesson in
       let isOpen = form(of: lesson) == .open
-      let isOwn =
-        !exists(lesson.sourceFolder) || wanted.contains(lesson) && !(isOpen && imported.contains(lesson.number))
+      let lacksImportedComponents = isOpen && imported.contains(lesson.number)
+      let isOwn = !exists(lesson.sourceFolder) || (wanted.contains(lesson) && !lacksImportedComponents)
       if !isOwn || !isOpen { imported.formUnion(lesson.components) }
       return isOwn
     }.reversed()

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// A recording of the demo or of a story, for students who have not written a server yet.
+/// A recording of the demo or of a narrated scenario (a `StoryFile`), for students who have not written a server yet.
 struct RecordedRun {
   /// The recording, which is the output of `swift run lab demo --plain`.
   static let path = StoryFile.demoTranscript
@@ -20,34 +20,34 @@ struct RecordedRun {
   func play(because reason: String) throws -> ExitCode {
     let terminal = context.terminal
     explain(reason)
-    var last = 0.0
+    var previousTime = 0.0
     for line in try context.checkout.text(of: Self.path).split(separator: "\n", omittingEmptySubsequences: false) {
       if let time = Self.time(of: line) {
         // The final verdict also starts with a number, which is not a timestamp.
-        let pause = min(max(0, time - last) * Self.slowdownFactor / 1000, Self.maxPause)
+        let pause = min(max(0, time - previousTime) * Self.slowdownFactor / 1000, Self.maxPause)
         if isatty(1) == 1 { usleep(UInt32(pause * 1_000_000)) }
-        last = time
+        previousTime = time
       }
       try terminal.printLine(String(line))
     }
     return ExitCode(isSuccess: true)
   }
 
-  /// Prints the story that the arguments name, with its stored output. Returns false unless it is one of the lesson's
-  /// stories and has been recorded.
-  func printStory(namedIn arguments: [String], of lesson: Lesson, because reason: String) throws -> Bool {
-    let story = try StoryFile.all(of: context.checkout).first { story in arguments.contains { $0.hasSuffix(story.path) }
-    }
-    guard let story, story.lesson == lesson.number, story.recording != nil else { return false }
+  /// Prints the scenario that the arguments name, with its stored output. Returns false unless it is one of the
+  /// lesson's scenarios and has been recorded.
+  func printScenario(namedIn arguments: [String], of lesson: Lesson, because reason: String) throws -> Bool {
+    let scenarios = try StoryFile.all(of: context.checkout)
+    let scenario = scenarios.first { scenario in arguments.contains { $0.hasSuffix(scenario.path) } }
+    guard let scenario, scenario.lesson == lesson.number, scenario.recording != nil else { return false }
     explain(reason)
     try context.terminal.printLine(
-      story.readableText.lines.filter { !$0.hasPrefix("```") }.joined(separator: "\n").trimmed)
+      scenario.readableText.lines.filter { !$0.hasPrefix("```") }.joined(separator: "\n").trimmed)
     return true
   }
 
   private func explain(_ reason: String) {
-    let beginning = reason.prefix(1).uppercased() + reason.dropFirst()
-    context.terminal.printStatus("\(beginning), so this is a recording of the reference solution.\n")
+    let capitalizedReason = reason.prefix(1).uppercased() + reason.dropFirst()
+    context.terminal.printStatus("\(capitalizedReason), so this is a recording of the reference solution.\n")
   }
 
   /// The timestamp at the start of a line, in milliseconds.

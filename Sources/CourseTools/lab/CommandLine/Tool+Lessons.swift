@@ -34,7 +34,7 @@ extension Tool {
       let missing = mayBeEarlier ? Lesson.all[0] : lesson
       let reason = "you have not written the server for lesson \(missing.number) yet"
       guard hasScript else { return try RecordedRun(context).play(because: reason) }
-      if try RecordedRun(context).printStory(namedIn: arguments, of: lesson, because: reason) {
+      if try RecordedRun(context).printScenario(namedIn: arguments, of: lesson, because: reason) {
         return ExitCode(isSuccess: true)
       }
       throw CommandError.failed("--script needs the servers of lesson \(missing.number); finish that lab first")
@@ -73,15 +73,18 @@ extension Tool {
     -> LessonSelection
   {
     let arguments = arguments.flatMap { $0.split(separator: "=", maxSplits: 1).map(String.init) }
-    let named = try zip(arguments, arguments.dropFirst()).first { $0.0 == "--lesson" }.map { try Lesson.named($1) }
+    let lessonOption = zip(arguments, arguments.dropFirst()).first { name, _ in name == "--lesson" }
+    let named = try lessonOption.map { _, value in try Lesson.named(value) }
     try named?.require(.cluster)
     return try .forCluster(named, from: source, in: context)
   }
 
   /// The first argument that is neither an option nor the value of one.
   private static func operand(in arguments: [String]) -> String? {
-    zip([""] + arguments, arguments).first { before, argument in
-      !argument.hasPrefix("--") && (!before.hasPrefix("--") || before == "--plain" || before.contains("="))
-    }?.1
+    for (previous, argument) in zip([""] + arguments, arguments) {
+      let isOptionValue = previous.hasPrefix("--") && previous != "--plain" && !previous.contains("=")
+      if !argument.hasPrefix("--"), !isOptionValue { return argument }
+    }
+    return nil
   }
 }

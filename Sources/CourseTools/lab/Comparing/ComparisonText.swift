@@ -46,10 +46,10 @@ struct ComparisonText {
     let left = block.left.flatMap { $0.folded(to: width) }
     let right = block.right.flatMap { $0.folded(to: width) }
     return (0..<max(left.count, right.count)).map { number in
-      let own = (number < left.count ? left[number] : "").padded(to: width)
+      let studentLine = (number < left.count ? left[number] : "").padded(to: width)
       let solution = number < right.count && !right[number].isEmpty ? " \(right[number])" : ""
-      guard !block.isSame else { return "\(own) │\(solution)" }
-      return terminal.styled(own, .red) + " │" + terminal.styled(solution, .green)
+      guard !block.isSame else { return "\(studentLine) │\(solution)" }
+      return terminal.styled(studentLine, .red) + " │" + terminal.styled(solution, .green)
     }
   }
 

@@ -68,7 +68,8 @@ private struct HunkBuilder {
   private var solution: [String] = []
   private var own: [String] = []
   /// The indexes of the next provided line and of the next line in the student's file.
-  private var (given, line) = (0, 0)
+  private var given = 0
+  private var line = 0
 
   init(file: String, marked: MarkedLines) {
     self.file = file
@@ -114,6 +115,8 @@ private struct HunkBuilder {
       hunks.append(
         DiffHunk(file: file, line: line - own.count + 1, holes: holes, own: own, solution: solution))
     }
-    (holes, solution, own) = ([], [], [])
+    holes = []
+    solution = []
+    own = []
   }
 }

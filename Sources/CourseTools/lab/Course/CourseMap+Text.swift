@@ -16,16 +16,16 @@ extension CourseMap {
     let title = "\("\(lesson.number)".alignedRight(in: digits))  \(lesson.title)"
     let state = state(of: entry)
     let cells = status.flatMap { isAssigned(entry) ? Self.cells($0) : nil } ?? ["", "", ""]
-    let first = row(title, cells)
-    let painted = terminal.styled(String(first.prefix(titleWidth)), .bold) + first.dropFirst(titleWidth)
+    let progressRow = row(title, cells)
+    let styledRow = terminal.styled(String(progressRow.prefix(titleWidth)), .bold) + progressRow.dropFirst(titleWidth)
     let remark = lesson.isOptional(among: entries.map(\.lesson)) ? " (optional)" : ""
-    let rest = terminal.styled("  \(indent)\(lesson.teaches)\(remark)", .faint)
-    return "\(painted)  \(terminal.styled(state.label, state.style))\n\(rest)"
+    let topicRow = terminal.styled("  \(indent)\(lesson.teaches)\(remark)", .faint)
+    return "\(styledRow)  \(terminal.styled(state.label, state.style))\n\(topicRow)"
   }
 
   private static func cells(_ status: LessonStatus) -> [String] {
-    let unknown = status.form == .open ? "open form" : "\(status.open.count) open"
-    let holes = status.holes.map { "\(status.filled ?? 0) of \($0)" } ?? unknown
+    let withoutTotal = status.form == .open ? "open form" : "\(status.open.count) open"
+    let holes = status.holes.map { "\(status.filled ?? 0) of \($0)" } ?? withoutTotal
     return [
       holes, "\(status.passed.count) of \(status.testCount)", "\(status.score.earned) of \(status.score.of)",
     ]
@@ -49,39 +49,5 @@ extension CourseMap {
 
   private func row(_ title: String, _ cells: [String]) -> String {
     "  \(title)".padded(to: titleWidth) + cells.map { $0.alignedRight(in: 12) }.joined()
-  }
-}
-
-extension LessonStatus {
-  /// The progress of a lesson. The raw values are part of the JSON output.
-  enum State: String, Encodable {
-    case filesMissing = "files missing"
-    case given = "given"
-    case notStarted = "not started"
-    case inProgress = "begun"
-    case broken = "does not compile"
-    case changed = "untested edits"
-    case outdated = "tests changed"
-    case done = "done"
-
-    /// The state as the text output shows it.
-    var label: String { self == .inProgress ? "in progress" : rawValue }
-
-    var style: Terminal.Style {
-      switch self {
-      case .filesMissing, .broken: .red
-      case .inProgress, .changed, .outdated: .yellow
-      case .done: .green
-      case .given, .notStarted: .faint
-      }
-    }
-  }
-
-  var state: State {
-    if !hasStarted { return .notStarted }
-    if isBroken { return .broken }
-    if isDone { return .done }
-    if hasOutdatedResults { return .outdated }
-    return hasChanged ? .changed : .inProgress
   }
 }

@@ -28,14 +28,14 @@ struct HoleOrder {
     hasOnlyFirstRunHoles && filled.last.map { OpenHole.precedes(open[0], $0) } == true
   }
 
-  /// The next hole on the way to the first run; nil if the student is not on that way.
+  /// The next hole that the first run needs; nil if the student is filling the holes by number.
   var nextForFirstRun: String? { followsFirstRun ? remaining.first : nil }
 
   /// The hole that precedes the next one, if there is one.
   var lastFilled: String? {
     guard let first = open.first else { return nil }
-    return followsFirstRun
-      ? lesson.firstRunHoles.prefix(while: filled.contains).last : filled.last { OpenHole.precedes($0, first) }
+    if followsFirstRun { return lesson.firstRunHoles.prefix(while: filled.contains).last }
+    return filled.last { OpenHole.precedes($0, first) }
   }
 
   /// Whether the hole that the student has just filled completes the first run.

@@ -69,12 +69,14 @@ extension LessonStatus {
     let form = checkout.form(of: lesson)
     let holes = form == .guided ? try checkout.holeCount(of: lesson) : nil
     let checksum = try checkout.checksum(of: lesson)
-    let (table, rubric) = try (checkout.pointsTable(of: lesson, in: form), checkout.settings(for: [lesson]).rubric)
+    let table = try checkout.pointsTable(of: lesson, in: form)
+    let rubric = try checkout.settings(for: [lesson]).rubric
     let withdrawn = table.names.filter { rubric?.withdraws($0, inLab: lesson.number) == true }
     let current = try checkout.currentResults(of: lesson)
     let tests = current.filter { !withdrawn.contains($0.test) }
     let isLocked = try !checkout.lockedServerFiles(of: lesson).isEmpty
-    let hasStarted = !isLocked && (progress.hasStarted(lesson) || holes.map { open.count < $0 } ?? true)
+    let hasFilledHole = holes.map { open.count < $0 } ?? true
+    let hasStarted = !isLocked && (progress.hasStarted(lesson) || hasFilledHole)
     let files = hasStarted ? try LessonFiles(of: lesson, in: checkout) : nil
     self.init(
       lesson: lesson, form: form,

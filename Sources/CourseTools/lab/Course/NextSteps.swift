@@ -30,8 +30,8 @@ struct NextSteps {
 
   /// Points to the closing questions of the handout, until the student has begun to answer.
   private var questionSteps: [String] {
-    let asked = WrittenQuestions(of: lesson, in: checkout)
-    guard !asked.lines.isEmpty, !asked.areAnswered(in: (try? checkout.text(of: lesson.answers)) ?? "") else {
+    let questions = WrittenQuestions(of: lesson, in: checkout)
+    guard !questions.lines.isEmpty, !questions.areAnswered(in: (try? checkout.text(of: lesson.answers)) ?? "") else {
       return []
     }
     return ["Answer the handout's closing questions in \(lesson.answers)"]
@@ -98,7 +98,8 @@ struct NextSteps {
     }
     let next = lesson.isOptional ? nil : later.first { !$0.isOptional }
     let isEnd = !lesson.isOptional && next == nil
-    return later.filter { $0 == next || $0.isOptional && (isEnd || $0.requires.contains(lesson.number)) }.map { next in
+    let suggested = later.filter { $0 == next || ($0.isOptional && (isEnd || $0.requires.contains(lesson.number))) }
+    return suggested.map { next in
       let option = !isOpen && checkout.lessonLackingComponents(for: next, .labs) == nil ? "" : " --open"
       let title = next.title.lowercased() + (next.isOptional(among: available) ? ", optional" : "")
       return "Start lesson \(next.number) (\(title)): swift run lab start \(next.number)\(option)"

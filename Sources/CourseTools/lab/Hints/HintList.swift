@@ -17,7 +17,9 @@ struct HintList: Encodable {
   private let holes: [Row]
 
   init(lesson: Lesson, rows: [Row]) {
-    (self.lesson, title, holes) = (lesson.number, lesson.title, rows)
+    self.lesson = lesson.number
+    title = lesson.title
+    holes = rows
   }
 
   func text(on terminal: Terminal) -> String {

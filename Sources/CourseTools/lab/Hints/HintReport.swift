@@ -19,12 +19,12 @@ struct HintReport {
 
   func text(on terminal: Terminal) -> String {
     let title = terminal.styled("Hole \(hints.hole): \(hints.topic)", .bold)
-    let absent =
+    let missingNotice =
       hasMissingFiles ? "Some files are missing. Restore them with `swift run lab start \(lesson.number)`." : nil
-    let filled =
+    let filledNotice =
       form == .guided
       ? "You have already filled this hole." : "The open form has no holes, but the same rule applies to your server."
-    let state = openHole?.location ?? absent ?? filled
+    let state = openHole?.location ?? missingNotice ?? filledNotice
     return [title + "\n" + state, hints.text(through: shown), footer].joined(separator: "\n\n")
   }
 

@@ -65,7 +65,8 @@ struct SearchCommand: Command {
 
   /// Repeats a failed preset on the reference solutions for the earlier labs, and reports it if it then passes.
   private func reportEarlierCause(of report: SearchReport, in context: Context) throws {
-    let (selection, checkout) = (LessonSelection(lesson: lesson, own: report.own), context.checkout)
+    let selection = LessonSelection(lesson: lesson, own: report.own)
+    let checkout = context.checkout
     guard let finding = report.finding, finding.verdict == .failed, !selection.substitutes(in: checkout).isEmpty
     else { return }
     context.terminal.printStatus("\nChecking whether an earlier lab is the cause …")
@@ -121,9 +122,9 @@ struct SearchCommand: Command {
 
   private func runRequest(of test: String) -> SuiteRunner.RunRequest {
     var runRequest = SuiteRunner.RunRequest(only: test)
-    (runRequest.options.maxStates, runRequest.options.maxFaults, runRequest.options.shrinks) = (
-      maxStates, maxFaults, true
-    )
+    runRequest.options.maxStates = maxStates
+    runRequest.options.maxFaults = maxFaults
+    runRequest.options.shrinks = true
     return runRequest
   }
 
@@ -174,7 +175,8 @@ extension SearchCommand {
     only = arguments.text("--only")
     maxFaults = try arguments.number("--faults", atLeast: 0, atMost: 100)
     maxStates = try arguments.number("--states", atLeast: 1, atMost: 15_000_000)
-    (release, opensPlayer) = (arguments.has("--release"), arguments.has("--play"))
+    release = arguments.has("--release")
+    opensPlayer = arguments.has("--play")
     format = try arguments.format()
     guard !opensPlayer || format == .text else {
       throw CommandError.usage("--play is interactive, so it cannot be combined with --format json")

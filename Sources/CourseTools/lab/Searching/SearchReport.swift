@@ -25,7 +25,8 @@ struct SearchReport {
     """
 
   var text: String {
-    let (lesson, columns) = (command.lesson, terminal.reportColumns)
+    let lesson = command.lesson
+    let columns = terminal.reportColumns
     let heading =
       "Lesson \(lesson.number), \(lesson.title.lowercased()): \(command.source.description(for: lesson, own: own))"
     let presets = results.filter(\.passed).map { result in

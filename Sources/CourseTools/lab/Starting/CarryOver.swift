@@ -30,8 +30,13 @@ struct CarryOver: Encodable {
   }
 
   func text(for lesson: Lesson) -> String {
-    let changes = [("Stubs to fill in", stubs), ("Made public, because this lab requires it", madePublic)]
-      .filter { !$0.1.isEmpty }.map { "\($0): \(listed($1.map { "`\($0)`" }))." }
+    let groups = [
+      (label: "Stubs to fill in", members: stubs),
+      (label: "Made public, because this lab requires it", members: madePublic),
+    ]
+    let changes = groups.filter { !$0.members.isEmpty }.map { label, members in
+      "\(label): \(listed(members.map { "`\($0)`" }))."
+    }
     let earlier = "To test this server against lab \(from), run `swift run lab test \(from) --latest`."
     let items =
       changes + ["This lab's requirements are in \(requirements)."] + (from < lesson.number ? [earlier] : [])

@@ -40,17 +40,16 @@ struct ResetCommand: Command {
   }
 
   private func chosen(from files: [LessonFiles.File]) throws -> [LessonFiles.File] {
-    try names.isEmpty
-      ? files
-      : names.map { name in
-        guard let file = files.first(where: { $0.path == name || $0.path.hasSuffix("/\(name)") }) else {
-          let known = files.map { String($0.path.dropFirst(lesson.labFolder.count + 1)) }
-          throw CommandError.usage(
-            "lesson \(lesson.number) has no file \"\(name)\"; its files are \(known.joined(separator: ", "))"
-              + Spelling.suggestion(for: name, among: known))
-        }
-        return file
+    guard !names.isEmpty else { return files }
+    return try names.map { name in
+      guard let file = files.first(where: { $0.path == name || $0.path.hasSuffix("/\(name)") }) else {
+        let known = files.map { String($0.path.dropFirst(lesson.labFolder.count + 1)) }
+        throw CommandError.usage(
+          "lesson \(lesson.number) has no file \"\(name)\"; its files are \(known.joined(separator: ", "))"
+            + Spelling.suggestion(for: name, among: known))
       }
+      return file
+    }
   }
 }
 

@@ -99,13 +99,13 @@ struct StartCommand: Command {
   /// hides those files because they contain answers to earlier lessons.
   private func unlockServerFiles(in context: Context) throws {
     let checkout = context.checkout
-    for own in checkout.ownLessons(for: lesson, .labs) {
-      let lockedFiles = try checkout.lockedServerFiles(of: own)
+    for lab in checkout.ownLessons(for: lesson, .labs) {
+      let lockedFiles = try checkout.lockedServerFiles(of: lab)
       guard !lockedFiles.isEmpty else { continue }
       if !isEarly { try requireEarlierLessons(in: context) }
-      let placeholders = try LessonFiles(of: own, in: checkout).files.filter { lockedFiles[$0.path] != nil }
-      if let folder = try checkout.backUp(placeholders, of: own) {
-        context.terminal.printStatus("Your edits to lesson \(own.number)'s placeholder file were saved in \(folder).")
+      let placeholders = try LessonFiles(of: lab, in: checkout).files.filter { lockedFiles[$0.path] != nil }
+      if let folder = try checkout.backUp(placeholders, of: lab) {
+        context.terminal.printStatus("Your edits to lesson \(lab.number)'s placeholder file were saved in \(folder).")
       }
       for (path, text) in lockedFiles { try checkout.write(text, to: path) }
       context.terminal.printStatus("Unlocked \(listed(lockedFiles.keys.sorted())).".wrapped())
@@ -126,11 +126,13 @@ struct StartCommand: Command {
         status = try LessonStatus(of: earlier, in: checkout)
       }
       let state =
-        status.isBroken
-        ? "it does not compile"
-        : status.tests.isEmpty || status.hasChanged
-          ? "your current files have not been tested"
-          : "\(status.passed.count) of \(counted(status.testCount, "test")) passed in the last run"
+        if status.isBroken {
+          "it does not compile"
+        } else if status.tests.isEmpty || status.hasChanged {
+          "your current files have not been tested"
+        } else {
+          "\(status.passed.count) of \(counted(status.testCount, "test")) passed in the last run"
+        }
       throw CommandError.failed(
         "finish lesson \(earlier.number) first: \(state). Run `swift run lab test \(earlier.number)`, or add"
           + " --early to start anyway. The files for lesson \(lesson.number) reveal part of the solution to lesson"
@@ -156,7 +158,8 @@ extension StartCommand {
     guard !arguments.has("--open") || !arguments.has("--guided") else {
       throw CommandError.usage("--open and --guided cannot be combined")
     }
-    form = arguments.has("--open") ? .open : arguments.has("--guided") ? .guided : nil
+    if arguments.has("--open") { form = .open }
+    if arguments.has("--guided") { form = .guided }
     isEarly = arguments.has("--early")
     builds = !arguments.has("--no-build")
     format = try arguments.format()

@@ -56,11 +56,10 @@ struct HelperUse {
     let files = ((try? LessonFiles(of: lab, in: checkout))?.files ?? []).filter { $0.path.hasSuffix(".swift") }
     guard files.contains(where: { $0.text != nil }) else { return ("", "") }
     let edited = files.filter { $0.state != .untouched }
-    return (
-      try edited.filter { $0.state == .yours }.map { String(decoding: try checkout.bytes(of: $0.path), as: UTF8.self) }
-        .joined(separator: "\n"),
-      edited.compactMap(\.text).joined(separator: "\n")
-    )
+    let texts = try edited.filter { $0.state == .yours }.map {
+      String(decoding: try checkout.bytes(of: $0.path), as: UTF8.self)
+    }
+    return (texts.joined(separator: "\n"), edited.compactMap(\.text).joined(separator: "\n"))
   }
 
   /// The earlier labs that declare the helpers.

@@ -24,9 +24,8 @@ struct SubmissionReceipt {
     let results = (statuses.map(result) + support).joined(separator: "\n")
     let warningList = warnings.map { $0.wrapped(after: "  - ") }.joined(separator: "\n")
     let warningsHeading = terminal.styled("Check these before you submit:", .yellow)
-    return
-      ([title, files, results, scoring.wrapped()] + (warnings.isEmpty ? [] : ["\(warningsHeading)\n\(warningList)"]))
-      .joined(separator: "\n\n")
+    let warningSection = warnings.isEmpty ? [] : ["\(warningsHeading)\n\(warningList)"]
+    return ([title, files, results, scoring.wrapped()] + warningSection).joined(separator: "\n\n")
   }
 
   private func result(of status: LessonStatus) -> String {
@@ -109,7 +108,8 @@ extension LessonStatus {
       return ["lesson \(lesson.number): hole \(hole.number) is still open\(others)"]
     }
     let cap = mark?.capNotice.map { ["lesson \(lesson.number): \($0)"] }
-    return (holes ?? []) + (cap ?? []) + (staleness.map { ["lesson \(lesson.number) \($0); run \(test)"] } ?? [])
+    let stale = staleness.map { ["lesson \(lesson.number) \($0); run \(test)"] }
+    return [holes, cap, stale].flatMap { $0 ?? [] }
   }
 
   /// The reason why the recorded points may not apply to the current files, if there is one.

@@ -47,7 +47,7 @@ struct SubmitCommand: Command {
   private func latestServers(for lessons: [Lesson], in checkout: Checkout) throws -> [Lesson: PortedServer] {
     let labs = try checkout.labsOfLatestServer().filter(lessons.contains)
     let servers = try (labs.isEmpty ? lessons : labs).map { ($0, try checkout.latestServer(for: $0)) }
-    return Dictionary(uniqueKeysWithValues: servers.filter { $0.0 != $0.1.origin })
+    return Dictionary(uniqueKeysWithValues: servers.filter { lab, server in lab != server.origin })
   }
 
   /// The recorded results do not apply to a lab whose server is replaced.
@@ -66,12 +66,12 @@ struct SubmitCommand: Command {
       for lesson in lessons { try context.require(lesson, from: .labs) }
       return lessons
     }
-    let worked = try Lesson.all.filter { try LessonFiles(of: $0, in: context.checkout).hasWork }
-    guard !worked.isEmpty else {
+    let editedLessons = try Lesson.all.filter { try LessonFiles(of: $0, in: context.checkout).hasWork }
+    guard !editedLessons.isEmpty else {
       throw CommandError.failed(
         "you have not changed any lesson's files; to submit one anyway, name it, as in `swift run lab submit 1`")
     }
-    return worked
+    return editedLessons
   }
 }
 
@@ -82,9 +82,14 @@ extension ShownResult {
     let wasBuilt = status.tests.contains { $0.files == files }
     let percentage = (100 * Double(status.score.earned) / Double(max(1, status.score.of))).rounded()
     let source = status.tests.contains { $0.source == .ownStack } ? CodeSource.ownStack : .labs
+    var mark = status.tests.isEmpty ? nil : Int(percentage)
+    var compiled: Bool? = wasBuilt ? true : nil
+    if status.isBroken {
+      mark = 0
+      compiled = false
+    }
     self.init(
-      lesson: lesson.number, mark: status.isBroken ? 0 : status.tests.isEmpty ? nil : Int(percentage),
-      compiled: status.isBroken ? false : wasBuilt ? true : nil, isCurrent: status.staleness == nil,
+      lesson: lesson.number, mark: mark, compiled: compiled, isCurrent: status.staleness == nil,
       failed: status.tests.filter { status.mark == nil ? !$0.passed : $0.violation != nil }.map(\.test),
       ownLabs: checkout.ownLessons(for: lesson, source).filter { $0 != lesson }.map(\.number))
   }
@@ -97,7 +102,8 @@ extension SubmitCommand {
     let named = Set(try arguments.operands.map { try Lesson.named($0) })
     lessons = named.sorted { $0.number < $1.number }
     output = arguments.text("--output")
-    (force, usesLatest) = (arguments.has("--force"), arguments.has("--latest"))
+    force = arguments.has("--force")
+    usesLatest = arguments.has("--latest")
     format = try arguments.format()
   }
 

@@ -21,7 +21,8 @@ struct CourseTestRun {
   private var terminal: Terminal { context.terminal }
 
   init(_ command: TestCommand, in context: Context) throws {
-    (self.command, self.context) = (command, context)
+    self.command = command
+    self.context = context
     let checkout = context.checkout
     lessons = try Lesson.all.filter { lesson in
       if command.source == .latest { return try checkout.labsOfLatestServer().contains(lesson) }
@@ -102,12 +103,13 @@ struct CourseTestRun {
   /// Explains a failure that comes from an earlier lab. To find out, it repeats the tests on the reference solutions.
   private func cause(of outcome: TestRun.Outcome) throws -> String? {
     guard case .graded(let report) = outcome, report.reportedTest?.verdict == .failed else { return nil }
-    let (grade, selection) = (report.grade, report.grade.selection)
+    let grade = report.grade
+    let selection = report.grade.selection
     guard !substitutes(in: selection).isEmpty else { return try selection.earlierFailure(in: checkout) }
-    guard case .graded(let onReference) = try testRun(of: grade.lesson).run(),
-      let test = onReference.grade.results.first(where: { $0.passed && grade.failing.map(\.test).contains($0.test) })?
-        .test
-    else { return nil }
+    guard case .graded(let onReference) = try testRun(of: grade.lesson).run() else { return nil }
+    let failingTests = grade.failing.map(\.test)
+    let fixed = onReference.grade.results.first { $0.passed && failingTests.contains($0.test) }
+    guard let test = fixed?.test else { return nil }
     return selection.attribution(of: test, in: checkout)
       + " To see the failure, run `swift run lab test \(grade.lesson.number) --mine\(command.seedOptions)`."
   }

@@ -23,8 +23,11 @@ struct EventList {
   init(_ events: [Diagnosis.Event], opening: String, on terminal: Terminal) {
     let roles = Set(events.map(\.role))
     let legend =
-      !roles.contains(.violation)
-      ? "" : roles.contains(.cause) ? "; > led to the violation at !" : "; ! is the violation"
+      switch (roles.contains(.violation), roles.contains(.cause)) {
+      case (false, _): ""
+      case (true, true): "; > led to the violation at !"
+      case (true, false): "; ! is the violation"
+      }
     heading = "\(opening) Times are in ms\(legend):".wrapped(to: terminal.reportColumns)
     let width = events.map(\.time.count).max() ?? 0
     rows = events.map { ($0, Self.text(of: $0, timeWidth: width, on: terminal)) }
@@ -33,7 +36,8 @@ struct EventList {
   /// The marked events, and the last `limit` others; empty if that leaves none.
   func text(limit: Int) -> String {
     let unmarked = Set(rows.filter { $0.event.role == .other }.suffix(limit).map(\.event.number))
-    var (lines, next) = ([heading], 0)
+    var lines = [heading]
+    var next = 0
     for (event, text) in rows where event.role != .other || unmarked.contains(event.number) {
       if event.number > next { lines.append(gap(next..<event.number)) }
       lines.append(text)
@@ -49,16 +53,22 @@ struct EventList {
   }
 
   private static func text(of event: Diagnosis.Event, timeWidth: Int, on terminal: Terminal) -> String {
-    let marker = event.role == .violation ? "!" : event.role == .cause ? ">" : " "
+    let marker =
+      switch event.role {
+      case .violation: "!"
+      case .cause: ">"
+      case .other: " "
+      }
     let prefix = "\(marker) \(event.time.alignedRight(in: timeWidth))  "
     let availableColumns = terminal.reportColumns - prefix.count
     // One event can apply hundreds of entries.
     let line = event.text.shortened(to: 2 * availableColumns - 10).wrapped(to: terminal.reportColumns, after: prefix)
     let printed = event.printed.suffix(event.role == .violation ? 6 : 3)
     let output = (printed.count < event.printed.count ? ["…"] : []) + printed
-    return
-      ([event.role == .other ? line : terminal.styled(line, .bold)]
-      + output.map { "".padded(to: prefix.count) + "print: \($0.singleLine)".shortened(to: availableColumns) })
-      .joined(separator: "\n")
+    let styledLine = event.role == .other ? line : terminal.styled(line, .bold)
+    let outputLines = output.map {
+      "".padded(to: prefix.count) + "print: \($0.singleLine)".shortened(to: availableColumns)
+    }
+    return ([styledLine] + outputLines).joined(separator: "\n")
   }
 }

@@ -10,7 +10,7 @@ struct FailureSummary {
   /// The location in the test, if the failed check is elsewhere.
   var caller: String?
   /// Whether the report shows the harm with another failure.
-  var hasOtherWitness = false
+  var isHarmShownElsewhere = false
   let terminal: Terminal
 
   var elements: [FittedReport.Element] {
@@ -26,7 +26,7 @@ struct FailureSummary {
     let lastOutput = ((output.count > 6 ? ["…"] : []) + output.suffix(6)).joined(separator: "\n")
     let printed = FittedReport.Element.text(Self.block("Your code printed:", lastOutput), .printed)
     guard result.verdict == .failed else { return [.text(wrapped(result.summary)), printed] }
-    let harm = hasOtherWitness ? nil : diagnosis.consequence
+    let harm = isHarmShownElsewhere ? nil : diagnosis.consequence
     let events = EventList(of: failure, showsSeed: failure.played > 1, on: terminal)
     let sizes = result.sizes.count > 1 ? result.otherCases ?? "" : ""
     return [

@@ -31,7 +31,8 @@ struct FittedReport {
 
   /// Returns as much of the report as fits.
   func text(fitting height: Int) -> String {
-    var (limit, omitted) = (100, Set<Part>())
+    var limit = 100
+    var omitted: Set<Part> = []
     for part in Part.allCases {
       let limits = stride(from: limit, through: Self.events(before: part), by: -1)
       let texts = limits.lazy.map { paragraphs(events: $0, without: omitted).joined(separator: "\n") }

@@ -45,7 +45,8 @@ struct Grade {
   private var earlierHole: OpenHole? { openHoles.first { !$0.number.hasPrefix("\(lesson.number).") } }
 
   private func nextHole(reachedBy results: [TestResult]) -> String? {
-    let (reached, preferred) = (results.flatMap(\.holes), holeOrder.nextForFirstRun)
+    let reached = results.flatMap(\.holes)
+    let preferred = holeOrder.nextForFirstRun
     return reached.first { $0 == preferred } ?? reached.min(by: OpenHole.precedes)
   }
 

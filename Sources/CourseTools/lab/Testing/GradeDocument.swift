@@ -50,6 +50,7 @@ struct GradeDocument: Encodable {
     }
     tests = all.dropLast(grade.ownResults.count)
     ownTests = grade.ownResults.isEmpty ? nil : all.suffix(grade.ownResults.count)
-    (self.compiler, self.ownTestErrors) = (compiler, ownTestErrors)
+    self.compiler = compiler
+    self.ownTestErrors = ownTestErrors
   }
 }

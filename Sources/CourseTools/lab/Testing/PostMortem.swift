@@ -1,6 +1,5 @@
 import Console
 import Course
-import Foundation
 
 /// Diagnostics from rerunning a test that crashed, hung or exited its process.
 struct PostMortem: Equatable {
@@ -107,79 +106,5 @@ struct PostMortem: Equatable {
     guard let run = result.lastRun else { return [] }
     let command = run.replayCommand(lesson: lesson, test: result.test, sourceOption: source.option)
     return ["To replay this run:\n\n  \(command)"]
-  }
-}
-
-extension SuiteRunner {
-  /// Reruns a test with tracing enabled, and with the search limits in `options`. Nil if the test did not terminate its
-  /// process.
-  func postMortem(of result: TestResult, options: SuiteOptions = SuiteOptions()) throws -> PostMortem? {
-    guard result.death != nil else { return nil }
-    // Outside the harness, no watchdog provides a backtrace, so a rerun would only double the wait.
-    if ownTests.contains(result.test), result.death?.kind == .endless, result.lastRun == nil, result.spinning.isEmpty {
-      return PostMortem(
-        result: result, lesson: build.lesson.number, source: build.source, rerun: .terminated(trace: []))
-    }
-    defer { terminal.endProgress() }
-    let trace = try emptyTrace()
-    var runRequest = RunRequest(only: result.test, run: result.lastRun, trace: trace)
-    (runRequest.options.maxStates, runRequest.options.maxFaults) = (options.maxStates, options.maxFaults)
-    runRequest.options.isPostMortem = true
-    let process = try runProcess(runRequest)
-    let lines = try Trace.lines(of: trace)
-    var postMortem = PostMortem(
-      result: result, lesson: build.lesson.number, source: build.source,
-      rerun: process.terminatedEarly ? .terminated(trace: lines) : .completed)
-    postMortem.holes = Trace.holes(during: trace)
-    postMortem.stack = CallStack(in: process.output, of: build.package.root)
-    if let frame = postMortem.stack.testFrame {
-      postMortem.testCall = TestCall(
-        at: frame.line, in: try build.package.text(of: frame.path), cases: Trace.cases(during: trace)
-      ) { try? String(contentsOfFile: $0, encoding: .utf8) }
-    }
-    postMortem.printed = Array(Trace.printed(during: trace).dropFirst(lines.count(where: Trace.isOutput)))
-    if !result.spinning.isEmpty, let function = try counterMap()?.loopingFunction(spinning: result.spinning) {
-      postMortem.loop = CallStack.StackFrame(
-        function: function.name, path: function.path(in: build.package.root), line: function.line)
-    }
-    return postMortem
-  }
-
-  /// Creates an empty trace file, and removes the leftovers of an earlier run.
-  func emptyTrace() throws -> URL {
-    let trace = build.scratch.appending(path: "trace.txt")
-    for suffix in [".cases", ".holes", ".printed"] { try? FileManager.default.removeItem(atPath: trace.path + suffix) }
-    guard FileManager.default.createFile(atPath: trace.path, contents: nil) else {
-      throw CommandError.environment("cannot write \(trace.path)")
-    }
-    return trace
-  }
-}
-
-/// Reads the trace files that a suite writes. A trace has one line per event.
-enum Trace {
-  /// The lines that the student's code printed in that run.
-  static func printed(during file: URL) -> [String] { nonEmptyLines(in: file.path + ".printed") }
-
-  /// Whether a line of a trace contains output of the student's code.
-  static func isOutput(_ line: String) -> Bool { line.containsBytes(" — print: ") }
-
-  /// The values of the test's loop variables when the process terminated.
-  static func cases(during file: URL) -> [String] { nonEmptyLines(in: file.path + ".cases") }
-
-  /// The open holes that the run had reached when the process terminated.
-  static func holes(during file: URL) -> [String] { nonEmptyLines(in: file.path + ".holes") }
-
-  private static func nonEmptyLines(in path: String) -> [String] {
-    let data = FileManager.default.contents(atPath: path) ?? Data()
-    return String(decoding: data, as: UTF8.self).lines.map(String.init).filter { !$0.isEmpty }
-  }
-
-  static func lines(of file: URL) throws -> [String] {
-    // The last line may be truncated anywhere, even within a UTF-8 sequence.
-    guard let data = FileManager.default.contents(atPath: file.path) else {
-      throw CommandError.environment("cannot read the trace of the run")
-    }
-    return String(decoding: data, as: UTF8.self).lines.map(String.init)
   }
 }

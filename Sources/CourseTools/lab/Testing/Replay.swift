@@ -37,13 +37,14 @@ struct Replay: Encodable {
     verdict = Self.verdict(on: result)
     check = run == nil || result.death != nil ? nil : result.shownFailure?.check
     let diagnosis = result.death == nil ? result.shownFailure?.diagnosis : nil
-    (canShrink, shrinking) = (diagnosis?.canShrink ?? false, diagnosis?.shrinking)
+    canShrink = diagnosis?.canShrink ?? false
+    shrinking = diagnosis?.shrinking
   }
 
   /// The JSON output, in which only `printed` contains the output of the student's code.
   var document: Replay {
     var document = self
-    document.trace.removeAll(where: Trace.isOutput)
+    document.trace.removeAll(where: TraceFile.isOutput)
     return document
   }
 

@@ -41,7 +41,7 @@ struct ReplayCommand: Command {
     }
     let replay = simulated.replay
     var lines = filter.lines(of: replay.trace)
-    let lastOutput = replay.printed.dropFirst(replay.trace.count(where: Trace.isOutput))
+    let lastOutput = replay.printed.dropFirst(replay.trace.count(where: TraceFile.isOutput))
     if !lastOutput.isEmpty { lines += ["", "Your code printed:"] + lastOutput.map { "  \($0)" } }
     if let shrinking = replay.shrinking {
       let message =
@@ -63,7 +63,8 @@ struct ReplayCommand: Command {
     let selection = try selection(from: source, in: context.checkout)
     return try FolderLock.withLock(build.scratch, on: context.terminal) {
       context.announce(build)
-      if let output = try build.build(ownTestsAreOptional: !selection.isOnlyOwn, on: context.terminal).errors {
+      let ownTestsAreOptional = !selection.hasOnlyStudentTests
+      if let output = try build.build(ownTestsAreOptional: ownTestsAreOptional, on: context.terminal).errors {
         let outcome = TestRun.Outcome.broken(
           BrokenBuild(
             output: output, lesson: lesson, source: source, columns: context.terminal.reportColumns,
@@ -107,8 +108,9 @@ struct ReplayCommand: Command {
       result.lastRun = failure.run
     }
     let title = "Lesson \(lesson.number), \(test): \(result.shownTitle)"
+    let lines = try TraceFile.lines(of: trace)
     return (
-      Replay(lesson: lesson, result: result, trace: try Trace.lines(of: trace), printed: Trace.printed(during: trace)),
+      Replay(lesson: lesson, result: result, trace: lines, printed: TraceFile.printed(during: trace)),
       RunPage(title: title, recordedIn: trace.appendingPathExtension("jsonl"))
     )
   }

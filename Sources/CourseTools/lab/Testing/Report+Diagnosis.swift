@@ -30,7 +30,8 @@ extension Report {
     func rank(_ warning: CompilerWarning) -> Int {
       suspects.locations.firstIndex { $0.path == warning.path && $0.lines.contains(warning.line) } ?? .max
     }
-    let shown = warnings.sorted { (rank($0), $0.isAboutLet ? 1 : 0) < (rank($1), $1.isAboutLet ? 1 : 0) }.prefix(limit)
+    func sortKey(_ warning: CompilerWarning) -> (Int, Int) { (rank(warning), warning.isAboutLet ? 1 : 0) }
+    let shown = warnings.sorted { sortKey($0) < sortKey($1) }.prefix(limit)
     let rest = warnings.count > limit ? ["… and \(counted(warnings.count - limit, "more warning")); see --verbose"] : []
     return (shown.map(\.text) + rest).joined(separator: "\n")
   }
@@ -39,11 +40,11 @@ extension Report {
   private func locator(with runner: SuiteRunner, starter: StarterCode) throws -> FaultLocator? {
     guard let reportedTest = grade.reportedTest, reportedTest.verdict == .failed else { return nil }
     // A student's own test may itself be wrong, unless the servers violate safety or trap in it.
-    let isOwn = grade.failing.isEmpty
-    let isConclusive =
-      !isOwn || reportedTest.category == .safety || reportedTest.death != nil && reportedTest.lastRun != nil
+    let isStudentTest = grade.failing.isEmpty
+    let crashedInSimulation = reportedTest.death != nil && reportedTest.lastRun != nil
+    let isConclusive = !isStudentTest || reportedTest.category == .safety || crashedInSimulation
     guard isConclusive, let map = try runner.counterMap() else { return nil }
-    let results = grade.results + (isOwn ? [reportedTest] : [])
+    let results = grade.results + (isStudentTest ? [reportedTest] : [])
     return FaultLocator(results, isWholeSuite: only == nil && !stoppedEarly, map: map, origin: starter.origin)
   }
 }

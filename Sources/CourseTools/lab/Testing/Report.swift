@@ -60,7 +60,7 @@ struct Report {
   var total: String {
     if grade.results.isEmpty, let ownTotal { return ownTotal }
     let failed = grade.failing.count { $0.verdict == .failed }
-    let rest = [(failed, "failed"), (grade.failing.count - failed, "open")].filter { $0.0 > 0 }
+    let rest = [(failed, "failed"), (grade.failing.count - failed, "open")].filter { count, _ in count > 0 }
     let passed = "\(grade.passed) of \(counted(grade.results.count, "test")) passed"
     let counts = ([passed] + rest.map { "\($0) \($1)" }).joined(separator: ", ")
     let skipped =
@@ -75,17 +75,17 @@ struct Report {
   }
 
   private var capNotice: String? {
-    grade.mark?.capNotice(citing: witness?.result.test)?.wrapped(to: terminal.reportColumns)
+    grade.mark?.capNotice(citing: evidence?.result.test)?.wrapped(to: terminal.reportColumns)
   }
 
-  private var witness: Witness? { Witness(of: grade, preferring: reportedTest) }
+  private var evidence: SafetyEvidence? { SafetyEvidence(of: grade, preferring: reportedTest) }
 
-  /// The lines that show the harm that the code does; empty if the reported failure says it all.
+  /// The lines that show the harm that the code does; empty if the reported failure already shows it.
   var harm: [String] {
-    guard let witness, reportedTest?.verdict != .failed || !witness.isShown(by: reportedTest) else { return [] }
-    let sentence = witness.sentence(within: 4 * terminal.reportColumns - 30).wrapped(to: terminal.reportColumns)
+    guard let evidence, reportedTest?.verdict != .failed || !evidence.isShown(by: reportedTest) else { return [] }
+    let sentence = evidence.sentence(within: 4 * terminal.reportColumns - 30).wrapped(to: terminal.reportColumns)
     return sentence.lines.map(String.init)
-      + [witness.command(lesson: grade.lesson.number, seedOptions: seedOptions, source: grade.source)]
+      + [evidence.command(lesson: grade.lesson.number, seedOptions: seedOptions, source: grade.source)]
   }
 
   // MARK: The table

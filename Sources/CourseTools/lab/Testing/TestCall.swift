@@ -29,9 +29,13 @@ extension TestCall {
     }
     let statement = Self.statement(in: all[(line - 1)...])
     let names = Set(statement.flatMap(Self.names))
-    let function = (all[..<(line - 1)].lastIndex { $0.hasPrefix("  func ") } ?? line - 1)..<(line - 1)
+    let functionStart = all[..<(line - 1)].lastIndex { $0.hasPrefix("  func ") } ?? line - 1
+    let precedingLines = functionStart..<(line - 1)
     let declarations = names.compactMap { name in
-      function.last { [["let", name], ["var", name]].contains(Array(Self.names(in: all[$0]).prefix(2))) }
+      precedingLines.last { index in
+        let firstWords = Array(Self.names(in: all[index]).prefix(2))
+        return firstWords == ["let", name] || firstWords == ["var", name]
+      }
     }
     self.init(
       lines: declarations.sorted().flatMap { Self.statement(in: all[$0...]) + ["…"] } + statement,
@@ -40,7 +44,8 @@ extension TestCall {
 
   /// The first line, and any further lines up to the end of its brackets.
   private static func statement(in lines: ArraySlice<String>) -> [String] {
-    var (statement, depth) = ([String](), 0)
+    var statement: [String] = []
+    var depth = 0
     for line in lines.prefix(4) {
       statement.append((statement.isEmpty ? "" : "  ") + line.trimmed)
       depth += line.count { "([".contains($0) } - line.count { ")]".contains($0) }
@@ -59,8 +64,9 @@ extension TestCall {
     guard fields.count >= 3, let line = Int(fields[1]), line > 0,
       let pattern = read(fields[0])?.lines.dropFirst(line - 1).first?.firstMatch(of: /for (.+?)(?::.*)? in noted/)?.1
     else { return [] }
-    let (names, parts) = (names(in: String(pattern)), fields.dropFirst(3))
+    let names = names(in: String(pattern))
+    let parts = fields.dropFirst(3)
     let pairs = names.count == parts.count ? Array(zip(names, parts)) : [(String(pattern), fields[2])]
-    return pairs.filter { $0.0 != "_" }.map { "\($0) = \($1.shortened(to: maxValueLength))" }
+    return pairs.filter { name, _ in name != "_" }.map { "\($0) = \($1.shortened(to: maxValueLength))" }
   }
 }

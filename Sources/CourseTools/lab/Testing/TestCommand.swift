@@ -35,8 +35,8 @@ struct TestCommand: Command {
     let terminal = context.terminal.resized
     let notes = try notes(on: outcome, in: context.checkout)
     // Leave room for the notes and for a prompt of two lines. An editor reads all lines, whatever its panel's height.
-    let height =
-      printsEditorProblems ? nil : terminal.rows.map { max(10, $0 - 2 - notes.map(terminal.height).reduce(0, +)) }
+    let reservedRows = 2 + notes.map(terminal.height).reduce(0, +)
+    let height = printsEditorProblems ? nil : terminal.rows.map { max(10, $0 - reservedRows) }
     try context.show(
       format, text: isVerbose ? outcome.text : outcome.summary(fitting: height, on: terminal),
       document: outcome.document)
@@ -99,7 +99,8 @@ extension TestCommand {
       guard seeds == nil, seedBase == nil else {
         throw CommandError.usage("--seed is a single seed, so it cannot be combined with --seeds or --seed-base")
       }
-      (seeds, seedBase) = (1, seed)
+      seeds = 1
+      seedBase = seed
     }
     release = arguments.has("--release")
     format = try arguments.format()

@@ -20,6 +20,8 @@ struct TestLocations {
 
   /// Returns the location in the test, unless that is the failed check itself.
   func caller(of result: TestResult) -> String? {
-    result.verdict != .failed || location(of: result) == result.shownFailure?.check ? nil : location(of: result)
+    guard result.verdict == .failed else { return nil }
+    let location = location(of: result)
+    return location == result.shownFailure?.check ? nil : location
   }
 }

@@ -1,13 +1,8 @@
 import Console
 import Course
 
-/// Builds a lesson, runs its tests, and records the student's progress.
+/// Builds a lesson and runs its tests. `ProgressRecorder` saves the results, and `Outcome` formats them.
 struct TestRun {
-  enum Outcome {
-    case broken(BrokenBuild)
-    case graded(Report)
-  }
-
   /// After this many tests hang, the rest are skipped. They would probably hang too, and each timeout takes seconds.
   private static let maxHangs = 3
 
@@ -22,6 +17,10 @@ struct TestRun {
   private var lesson: Lesson { command.lesson }
   private var tests: [String] { selection.courseTests }
   private var testsLabFiles: Bool { command.source.isOwn && command.source != .latest }
+
+  private var recorder: ProgressRecorder {
+    ProgressRecorder(command: command, context: context, isEnabled: testsLabFiles && !selection.hasOnlyStudentTests)
+  }
 
   /// Before anything is built, refuses a lesson that cannot be built, an unknown test, and a newer progress file.
   init(_ command: TestCommand, in context: Context) throws {
@@ -58,11 +57,12 @@ struct TestRun {
 
   private func buildAndTest(first: String?, preview: ((TestResult) -> Void)?) throws -> Outcome {
     context.announce(build)
-    let filesBefore = try context.checkout.checksum(of: lesson)
+    let checksumBeforeBuild = try context.checkout.checksum(of: lesson)
     var build = build
-    let (errors, ownTestErrors) = try build.build(ownTestsAreOptional: !selection.isOnlyOwn, on: context.terminal)
+    let (errors, ownTestErrors) = try build.build(
+      ownTestsAreOptional: !selection.hasOnlyStudentTests, on: context.terminal)
     if let output = errors {
-      try record { $0.recordBroken(lesson, files: filesBefore) }
+      try recorder.recordBrokenBuild(checksum: checksumBeforeBuild)
       return .broken(
         BrokenBuild(
           output: output, lesson: lesson, source: command.source,
@@ -73,6 +73,7 @@ struct TestRun {
     // The student may edit files while the tests run, so take the checksum of the files that were built.
     let files = try context.checkout.checksum(of: lesson)
     let runner = try SuiteRunner(findingOwnTestsIn: build, terminal: context.terminal)
+    // This throws if `--only` matches none of the student's tests either.
     _ = try selection.allTests(in: runner)
     var report = try test(with: runner, files: files, first: first, preview: preview)
     if command.runsOwnTests { report.ownTestErrors = ownTestErrors }
@@ -85,22 +86,15 @@ struct TestRun {
   private func test(
     with runner: SuiteRunner, files: UInt32, first: String? = nil, preview: ((TestResult) -> Void)? = nil
   ) throws -> Report {
-    let outcome = try selection.isOnlyOwn ? .init() : runTests(with: runner, first: first, preview: preview)
-    if !selection.isOnlyOwn { try requireResults(outcome) }
+    let outcome = try selection.hasOnlyStudentTests ? .init() : runTests(with: runner, first: first, preview: preview)
+    if !selection.hasOnlyStudentTests { try requireResults(outcome) }
     try suite.requireMatch(outcome.results, expecting: outcome.stopReason == nil ? tests : [], of: lesson)
     var grade = Grade(
       lesson: lesson, source: command.source, own: runner.build.own.filter(lesson.stack.contains),
       results: outcome.results.filter(isReported), openHoles: try openHoles())
-    (grade.rubric, grade.mark) = (settings.rubric, mark(for: outcome.results))
-    if !command.isSingleSeed, isAboutThisLesson(grade) {
-      let suite = try context.checkout.suiteChecksum(of: lesson)
-      try record {
-        // Optional exercises are worth no points, and must not be suggested as the next step.
-        let graded = grade.results.filter { $0.points > 0 || PointsTable.isSafetyTest($0.test) }
-        $0.record(
-          graded, of: lesson, from: command.source, isFullSuite: command.only == nil, files: files, suite: suite)
-      }
-    }
+    grade.rubric = settings.rubric
+    grade.mark = mark(for: outcome.results)
+    try recorder.record(grade, checksum: files)
     if command.runsOwnTests { grade.ownResults = try runner.runOwnTests(runRequest(only: command.only)) }
     if grade.allResults.isEmpty { throw CommandError.failed("all of the selected tests are disabled") }
     return Report(
@@ -130,8 +124,8 @@ struct TestRun {
     with runner: SuiteRunner, first: String?, preview: ((TestResult) -> Void)?
   ) throws -> SuiteRunner.Outcome {
     var runRequest = runRequest(only: command.only)
-    let isWatched = command.format == .text && (preview != nil || context.terminal.showsProgress)
-    let early = tests.filter { isWatched && ($0 == first || suite.traits[$0]?.isForgeable == true) }
+    let showsEarlyResults = command.format == .text && (preview != nil || context.terminal.showsProgress)
+    let early = tests.filter { showsEarlyResults && ($0 == first || suite.traits[$0]?.isForgeable == true) }
     var outcome = try runner.runInParallel(runRequest, of: tests.count, startingWith: early) { results in
       let failure = lesson.inOrder(results.filter { $0.kind == .direct && isReported($0) }).reportedFailure
       guard let preview else { return failure.map { "FAIL \($0.test); " } ?? "" }
@@ -141,12 +135,13 @@ struct TestRun {
     }
     guard outcome.stopReason != nil, settings.rubric != nil, command.only == nil else { return outcome }
     // The grader counts the hangs of its two groups of tests separately. The marks agree only if the same tests run.
+    // Its groups are the forgeable tests, which share a process with the student's code, and all others.
     runRequest.options.timeLimit = 2
     for isForgeable in [false, true] {
       let group = tests.filter { suite.traits[$0]?.isForgeable == isForgeable }
-      let done = outcome.results.filter { group.contains($0.test) }
-      runRequest.included = group.filter { !done.map(\.test).contains($0) }
-      runRequest.maxHangs = Self.maxHangs - done.count { $0.death?.kind == .endless }
+      let finished = outcome.results.filter { group.contains($0.test) }
+      runRequest.included = group.filter { !finished.map(\.test).contains($0) }
+      runRequest.maxHangs = Self.maxHangs - finished.count { $0.death?.kind == .endless }
       if runRequest.maxHangs > 0, runRequest.included != [] { outcome.results += try runner.run(runRequest).results }
     }
     return outcome
@@ -170,22 +165,12 @@ struct TestRun {
     }
   }
 
-  /// Whether the result reflects the work on this lesson. Almost every test fails if an earlier lesson has open holes.
-  private func isAboutThisLesson(_ grade: Grade) -> Bool {
-    command.source != .ownStack || grade.openHoles.allSatisfy { $0.number.hasPrefix("\(lesson.number).") }
-  }
-
   /// Throws if no test ran, which must not count as passing.
   private func requireResults(_ outcome: SuiteRunner.Outcome) throws {
     guard outcome.results.isEmpty else { return }
     let reason =
       outcome.unexplainedFailure.map { "exited before its first test. Its last output was:\n\($0)" } ?? "ran no tests"
     throw CommandError.environment("the test process for lesson \(lesson.number) \(reason)")
-  }
-
-  /// Updates the progress file, if the course's tests ran on the lab's own files.
-  private func record(_ change: (inout Progress) -> Void) throws {
-    if testsLabFiles, !selection.isOnlyOwn { try context.updateProgress(change) }
   }
 
   /// The next steps for the student; nil if the reference solution was tested.
@@ -196,52 +181,5 @@ struct TestRun {
       isFullSuite: command.only == nil && !command.isSingleSeed,
       usesCustomSeeds: command.seeds != nil || command.seedBase != nil, openHoles: grade.openHoles,
       unfinished: try LessonStatus(of: lesson, in: context.checkout).next)
-  }
-}
-
-extension TestRun.Outcome {
-  /// Whether all tests passed.
-  var isSuccess: Bool {
-    switch self {
-    case .broken: false
-    case .graded(let report): report.isSuccess
-    }
-  }
-
-  /// The text output with all results.
-  var text: String {
-    switch self {
-    case .broken(let build): build.text
-    case .graded(let report): report.text
-    }
-  }
-
-  /// The short text output. It fits into `height` rows of the terminal, if that is given.
-  func summary(fitting height: Int? = nil, on terminal: Terminal) -> String {
-    switch self {
-    case .broken(let build): return height.map { build.text(fitting: $0, on: terminal) } ?? build.text
-    case .graded(var report):
-      report.terminal = terminal
-      return report.summary(fitting: height ?? Report.defaultHeight)
-    }
-  }
-
-  /// The JSON output.
-  var document: GradeDocument {
-    switch self {
-    case .broken(let broken):
-      var grade = Grade(lesson: broken.lesson, source: broken.source, results: [])
-      grade.mark = broken.mark
-      return GradeDocument(grade, compiler: broken.output.summary)
-    case .graded(let report): return GradeDocument(report.grade, ownTestErrors: report.ownTestErrors?.summary)
-    }
-  }
-}
-
-extension Context {
-  /// Prints what is being built, because the build may take a while.
-  func announce(_ build: SuiteBuild) {
-    terminal.printStatus(
-      "Building lesson \(build.lesson.number): \(build.source.description(for: build.lesson, own: build.own)) …")
   }
 }

@@ -5,7 +5,7 @@ struct TestSelection {
   /// The selected tests that are listed in the lesson's points tables.
   let courseTests: [String]
   /// Whether the name matches none of those, and must be that of a student's test or suite.
-  let isOnlyOwn: Bool
+  let hasOnlyStudentTests: Bool
   private let name: String?
   private let lesson: Lesson
   private let form: Form
@@ -13,17 +13,20 @@ struct TestSelection {
 
   /// Selects a test or a suite, or all tests if `name` is nil. Throws if no test can have that name.
   init(_ name: String?, of lesson: Lesson, in form: Form, _ checkout: Checkout) throws {
-    (self.name, self.lesson, self.form, self.checkout) = (name, lesson, form, checkout)
-    isOnlyOwn =
-      try name.map(checkout.pointsTable(of: lesson, in: form).selected) == []
-      && OwnTestFiles(of: lesson, in: checkout).hasTests
-    courseTests = isOnlyOwn ? [] : try checkout.tests(of: lesson, in: form, matching: name)
+    self.name = name
+    self.lesson = lesson
+    self.form = form
+    self.checkout = checkout
+    let matchingCourseTests = try name.map(checkout.pointsTable(of: lesson, in: form).selected)
+    let matchesNoCourseTest = matchingCourseTests?.isEmpty == true
+    hasOnlyStudentTests = try matchesNoCourseTest && OwnTestFiles(of: lesson, in: checkout).hasTests
+    courseTests = hasOnlyStudentTests ? [] : try checkout.tests(of: lesson, in: form, matching: name)
   }
 
   /// Returns the selected tests in a finished build. Throws if the name matches none.
   func allTests(in runner: SuiteRunner) throws -> [String] {
-    let own = runner.ownTests(matching: name)
-    guard isOnlyOwn, own.isEmpty else { return courseTests + own }
+    let studentTests = runner.ownTests(matching: name)
+    guard hasOnlyStudentTests, studentTests.isEmpty else { return courseTests + studentTests }
     return try checkout.tests(of: lesson, in: form, matching: name, suggesting: runner.ownTests)
   }
 }

@@ -17,7 +17,7 @@ struct TraceFilter: Equatable {
     return [header]
       + trace.dropFirst().filter { line in
         // Output belongs to the line before it.
-        isShown = shows(line) || isShown && Trace.isOutput(line)
+        isShown = shows(line) || (isShown && TraceFile.isOutput(line))
         return isShown
       }
   }
@@ -27,9 +27,10 @@ struct TraceFilter: Equatable {
     guard let time = words.first.flatMap({ Double($0) }) else { return false }
     // Skip the diagram columns between the timestamp and the description.
     let sentence = words.dropFirst().drop { !$0.contains(where: { $0.isLetter || $0.isNumber }) }
-    return time >= from ?? 0 && time <= to ?? .infinity
-      && (server.map { name in sentence.contains { Self.names($0).contains(name) } } ?? true)
-      && (kind.map { sentence.joined(separator: " ").lowercased().contains($0.lowercased()) } ?? true)
+    let isInRange = time >= (from ?? 0) && time <= (to ?? .infinity)
+    let hasServer = server.map { name in sentence.contains { Self.names($0).contains(name) } } ?? true
+    let hasKind = kind.map { sentence.joined(separator: " ").lowercased().contains($0.lowercased()) } ?? true
+    return isInRange && hasServer && hasKind
   }
 
   /// The names in a word such as `S1→S2` or `S2's`.

@@ -25,10 +25,11 @@ struct PlayCommand: Command {
     let lessons =
       lesson.map { [$0] } ?? Lesson.all.filter { !$0.isOptional || context.checkout.exists($0.sourceFolder) }
     for lesson in lessons { try context.require(lesson, from: source) }
-    let stories = try StoryFile.all(of: context.checkout) { context.terminal.printStatus($0) }
+    let scenarios = try StoryFile.all(of: context.checkout) { context.terminal.printStatus($0) }
     var page = Playgrounds(
-      .playground, stories: stories.filter { lessons.map(\.number).contains($0.lesson) }, lessons: lessons)
-    (page.count, page.seed) = (servers, "\(seed)")
+      .playground, stories: scenarios.filter { lessons.map(\.number).contains($0.lesson) }, lessons: lessons)
+    page.count = servers
+    page.seed = "\(seed)"
     context.terminal.printStatus("Building \(subject) for the browser …")
     switch try build(lessons, in: context) {
     case .built(let module):
@@ -36,8 +37,8 @@ struct PlayCommand: Command {
       let path = try write(page, showing: source.isOwn ? "your servers" : "reference servers", in: context.checkout)
       try context.terminal.printLine(PageOpener.current.announcement(of: path))
       return true
-    case .failed(let problems):
-      try context.terminal.printLine(problems.screenful + "\n\n" + Self.restriction)
+    case .failed(let errors):
+      try context.terminal.printLine(errors.screenful + "\n\n" + Self.restriction)
       return false
     case .unsupported(let reason):
       let path = try write(page, showing: "recorded scenarios", in: context.checkout)

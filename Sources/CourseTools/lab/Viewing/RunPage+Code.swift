@@ -11,10 +11,10 @@ extension RunPage {
     lines = recording.text
     do {
       guard let program = try runner.instrumentedProgram() else { return }
-      let starter = StarterCode(of: runner.build.lesson, own: runner.build.own, in: checkout)
+      let starterCode = StarterCode(of: runner.build.lesson, own: runner.build.own, in: checkout)
       // A function with an unfilled hole is unchanged, but it is the student's to write.
       let evaluation = CoverageEvaluation(of: program, in: checkout) {
-        $0.text.containsBytes("hole(\"") ? .lesson : starter.origin(of: $0)
+        $0.text.containsBytes("hole(\"") ? .lesson : starterCode.origin(of: $0)
       }
       let code = try evaluation.executedCode(in: recording)
       guard let listing = CodeListing(code, of: lines, in: TokenizedFiles(in: checkout)) else {

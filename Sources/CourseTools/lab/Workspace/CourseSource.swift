@@ -28,16 +28,22 @@ struct CourseSource {
       guard name.prefix(while: { $0 != "/" }).contains(":") else {
         throw CommandError.usage("there is no file or folder \"\(name)\", and it is not a git URL")
       }
-      (location, kind) = (name, .repository)
+      location = name
+      kind = .repository
       return
     }
     location = local.root.path
-    kind = try local.isFolder("") ? (Self.hasCommits(local) ? .repository : .folder) : Self.kind(ofArchive: name)
+    if local.isFolder("") {
+      kind = try Self.hasCommits(local) ? .repository : .folder
+    } else {
+      kind = try Self.kind(ofArchive: name)
+    }
   }
 
   /// Whether a folder is the top of a git repository with at least one commit.
   private static func hasCommits(_ folder: Checkout) throws -> Bool {
-    guard folder.exists(".git") || folder.exists("HEAD") && folder.isFolder("objects") else { return false }
+    let isBareRepository = folder.exists("HEAD") && folder.isFolder("objects")
+    guard folder.exists(".git") || isBareRepository else { return false }
     guard let git = Git(of: folder) else { return false }
     return try git.output(of: safeDirectoryOptions + ["rev-list", "--all", "--max-count=1"])?.isEmpty != true
   }

@@ -9,9 +9,11 @@ import Testing
 @Suite("The cause of a failed build", .deadline)
 struct BuildFailureTests {
   private static let file = "Labs/2-LogReplication/Log.swift"
-  private static let moved = "<unknown>:0: error: precompiled file 'A.pcm' was compiled with module cache path '/old'"
+  private static let movedCacheError =
+    "<unknown>:0: error: precompiled file 'A.pcm' was compiled with module cache path '/old'"
 
-  /// Builds a student's lab 2 with a compiler that prints this text in Latin-1. Throws unless the student is blamed.
+  /// Builds a student's lab 2 with a compiler that prints this text in Latin-1 and fails. Throws unless the failure is
+  /// attributed to the student's code.
   private func build(printing text: String) throws {
     try withSwift("cat message; exit 1") { build, checkout in
       try #require(text.data(using: .isoLatin1)).write(to: checkout.url("message"))
@@ -39,7 +41,7 @@ struct BuildFailureTests {
       "ld.lld: \u{1B}[0;31merror: \u{1B}[0mundefined symbol: $s14LogReplication0A0V4lastSivg",
       "error: compile command failed due to signal 6\n3.\tWhile type-checking 'append' (at \(file):3:5)",
     ])
-  func student(text: String) {
+  func studentErrors(text: String) {
     #expect(throws: Never.self) { try build(printing: text) }
   }
 
@@ -61,9 +63,9 @@ struct BuildFailureTests {
       ("Sources/1-LeaderElection/Quorum.swift:1:1: error: ambiguous", "failed in Sources/1-"),
       ("Tests/LabSuite/Lab.swift:1:1: error: ambiguous", "failed in Tests/LabSuite"),
       ("\u{1B}[1m<unknown>:0: \u{1B}[1;31merror: \u{1B}[0mclosing 'Log.o': Disk quota exceeded", "the disk quota"),
-      (moved, "module cache path"), ("something new", "something new"), ("", "printed nothing"),
+      (movedCacheError, "module cache path"), ("something new", "something new"), ("", "printed nothing"),
     ])
-  func environment(text: String, cause: String) throws {
+  func environmentErrors(text: String, cause: String) throws {
     let error = try #require(throws: CommandError.self) { try build(printing: text) }
     #expect(error.kind == .environment)
     #expect(error.message.contains(cause))
@@ -72,19 +74,20 @@ struct BuildFailureTests {
   @Test(
     "only stale products are discarded, and the build then succeeds",
     arguments: [
-      (moved, true), ("error: accessing build database \"build.db\": file is not a database", true),
+      (movedCacheError, true), ("error: accessing build database \"build.db\": file is not a database", true),
       ("ld.lld: error: undefined symbol: $s14LogReplication0A0V4lastSivg", true),
       ("\(file):1:8: error: module compiled with Swift 6.2 cannot be imported by the Swift 6.3 compiler", true),
       ("\(file):1:1: error: expected expression", false), ("error: closing 'Log.o': Disk quota exceeded", false),
     ])
   func staleProducts(text: String, isStale: Bool) throws {
     try withSwift("[ ! -e .build/debug/A.o ] || { cat message; exit 1; }") { build, checkout in
-      let kept = [".build/lab/book/index.html", ".build/.lab-lock"]
-      for path in kept + [".build/debug/A.o", "message"] { try checkout.write(text, to: path) }
+      let keptFiles = [".build/lab/book/index.html", ".build/.lab-lock"]
+      for path in keptFiles + [".build/debug/A.o", "message"] { try checkout.write(text, to: path) }
+      // A build returns the compiler's output only if it fails.
       let isBuilt = (try? build.run([], on: .silent) == nil) ?? false
       #expect(isBuilt == isStale)
       #expect(checkout.exists(".build/debug/A.o") != isStale)
-      #expect(kept.map(checkout.exists) == [true, true])
+      #expect(keptFiles.map(checkout.exists) == [true, true])
     }
   }
 
@@ -94,6 +97,7 @@ struct BuildFailureTests {
       _ = try build.run([], on: .silent)
       try FileManager.default.copyContents(at: build.folder.root, to: checkout.url("copy"))
       let copy = BuildFolder(checkout.url("copy"))
+
       #expect(copy.program("raft").path.hasSuffix("/copy/debug/raft"))
       copy.discard("A")
       #expect([".build", "copy"].map { checkout.exists("\($0)/debug/A.build/A.o") } == [true, false])

@@ -9,7 +9,7 @@ import Testing
 @Suite("Build progress", .deadline)
 struct BuildProgressTests {
   /// Appends each text to a log at the given second, and updates the progress then.
-  private func show(_ steps: [(second: Int, text: String)], on terminal: Terminal) throws {
+  private func simulateBuild(_ steps: [(second: Int, text: String)], on terminal: Terminal) throws {
     try withCheckout(of: []) { checkout in
       let start = ContinuousClock.now
       var progress = BuildProgress(log: checkout.url("log"), on: terminal, start: start)
@@ -25,7 +25,7 @@ struct BuildProgressTests {
   @Test("a pipe gets the latest step every few seconds, and nothing for a short build")
   func lines() throws {
     let printed = CapturedOutput()
-    try show(
+    try simulateBuild(
       [
         (4, "[1/9] Compiling A\n"), (5, "[2/9] Compiling B\nB.swift:1:1: warning: unused\n"),
         (7, "[3/9] Compiling C\n"), (10, ""), (20, ""), (21, "Another instance of SwiftPM is already running"),
@@ -40,10 +40,10 @@ struct BuildProgressTests {
 
   @Test("a terminal's line changes every second, even during one long step")
   func terminal() throws {
-    let shown = Mutex<[String]>([])
-    let terminal = Terminal(showsProgress: true) { text, _ in shown.withLock { $0.append(text) } }
-    try show([(1, ""), (2, "[1/9] Compiling A\n"), (2, ""), (3, "")], on: terminal)
+    let writtenTexts = Mutex<[String]>([])
+    let terminal = Terminal(showsProgress: true) { text, _ in writtenTexts.withLock { $0.append(text) } }
+    try simulateBuild([(1, ""), (2, "[1/9] Compiling A\n"), (2, ""), (3, "")], on: terminal)
     let expected = ["1 s  Planning the build", "2 s  [1/9] Compiling A", "3 s  [1/9] Compiling A"]
-    #expect(shown.withLock { $0 } == expected.map { "\r\u{1B}[K  \($0)" })
+    #expect(writtenTexts.withLock { $0 } == expected.map { "\r\u{1B}[K  \($0)" })
   }
 }

@@ -27,10 +27,10 @@ struct ToolOutputTests {
   @Test("an error and a stack frame are in the package under either spelling of its path")
   func links() throws {
     try withLinkedCourse { linked, real in
-      for printed in [linked, real] {
-        let output = CompilerOutput("\(printed.path)/Labs/A.swift:1:1: error: wrong", of: linked.path)
+      for spelling in [linked, real] {
+        let output = CompilerOutput("\(spelling.path)/Labs/A.swift:1:1: error: wrong", of: linked.path)
         #expect(output.files == ["Labs/A.swift"])
-        let frame = "0 0x1f f() + 4 in tests at \(printed.path)/Labs/A.swift:8:1"
+        let frame = "0 0x1f f() + 4 in tests at \(spelling.path)/Labs/A.swift:8:1"
         for package in [linked, real] {
           #expect(CallStack(in: frame, of: package).frames.map(\.location) == ["Labs/A.swift:8"])
         }
@@ -61,7 +61,8 @@ struct ToolOutputTests {
         let arguments = ["-typecheck", option, folder.url("Labs/A.swift").path]
         _ = try ChildProcess(program: Toolchain.find().program("swiftc"), arguments: arguments, output: .file(log))
           .run()
-        #expect(try folder.bytes(of: "log.txt").contains(0x1B) == (option == "-color-diagnostics"))
+        let hasEscapeCharacter = try folder.bytes(of: "log.txt").contains(0x1B)
+        #expect(hasEscapeCharacter == (option == "-color-diagnostics"))
         return CompilerOutput(contentsOf: log, of: folder.root.path)
       }
       #expect(outputs[0].files == ["Labs/A.swift"])

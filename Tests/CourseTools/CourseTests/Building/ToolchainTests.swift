@@ -8,6 +8,7 @@ import Testing
 
 @Suite("Other toolchains", .deadline)
 struct ToolchainTests {
+  /// For each call of the fake `swift`, except for version queries, whether it requested static linking.
   private func staticLinks(in checkout: Checkout) throws -> [Bool] {
     try checkout.text(of: "calls").lines.filter { !$0.contains("--version") }.map {
       $0.contains("--static-swift-stdlib")
@@ -28,7 +29,8 @@ struct ToolchainTests {
   @Test("a crash of SwiftPM is retried once, and is never reported as a compile error")
   func crashes() throws {
     try withSwift("[ -e \"$0.crashed\" ] || { : >\"$0.crashed\"; kill -SEGV $$; }") { build, checkout in
-      let (output, calls) = try (build.run([], on: .silent), checkout.text(of: "calls"))
+      let output = try build.run([], on: .silent)
+      let calls = try checkout.text(of: "calls")
       #expect(output == nil && calls.lines.count == 2)
     }
     try withSwift("kill -SEGV $$") { build, _ in
@@ -51,8 +53,8 @@ struct ToolchainTests {
     arguments: ["no such module 'Testing'", "plugin for module 'TestingMacros' not found"])
   func missingTesting(message: String) throws {
     try withSwift("echo \"Tests/LabSuite/Lab.swift:6:8: error: \(message)\"; exit 1") { build, _ in
-      let problem = try #require(throws: CommandError.self) { try build.run([], on: .silent) }
-      #expect(problem.kind == .environment && problem.message.contains("install Xcode"))
+      let error = try #require(throws: CommandError.self) { try build.run([], on: .silent) }
+      #expect(error.kind == .environment && error.message.contains("install Xcode"))
     }
   }
 
@@ -68,12 +70,13 @@ struct ToolchainTests {
     #expect(throws: CommandError.self) { try BuildFolder.System.selected(in: ["RAFTLABS_BUILD_SYSTEM": "xcode"]) }
   }
 
+  /// The script of a fake `swift` that rejects the native build system.
   private static let withoutNative = "case \"$*\" in *'--build-system native'*) exit 64;; esac"
 
   @Test("Swift Build is the default only if SwiftPM rejects the native build system")
   func withoutNativeBuildSystem() throws {
-    for (script, expected) in [(Self.withoutNative, BuildFolder.System.swiftbuild), ("", .native), ("exit 1", .native)]
-    {
+    let cases: [(String, BuildFolder.System)] = [(Self.withoutNative, .swiftbuild), ("", .native), ("exit 1", .native)]
+    for (script, expected) in cases {
       try withSwift(script) { build, _ in
         let folder = try BuildFolder(build.folder.root, configuration: .debug, selecting: nil, of: build.toolchain)
         #expect(folder.system == expected)
@@ -89,19 +92,19 @@ struct ToolchainTests {
   func proxy() throws {
     try withSwift("") { build, checkout in
       #expect(build.toolchain.hasStaticRuntime)
-      let before = build.toolchain.identity
+      let originalIdentity = build.toolchain.identity
       try checkout.write("another version", to: "usr/bin/swift")
-      #expect(build.toolchain.identity != before)
+      #expect(build.toolchain.identity != originalIdentity)
     }
   }
 
   @Test("a program behind a proxy for `swift` is preferred to one on the PATH")
   func programs() throws {
     try withSwift("") { build, checkout in
-      let own = try checkout.makeFolder("usr/bin").appending(path: "install")
-      try FileManager.default.copyItem(at: build.toolchain.swift, to: own)
+      let bundledProgram = try checkout.makeFolder("usr/bin").appending(path: "install")
+      try FileManager.default.copyItem(at: build.toolchain.swift, to: bundledProgram)
       try FileManager.default.copyItem(at: build.toolchain.swift, to: checkout.url("bin/install"))
-      #expect(try build.toolchain.program("install").standardized == own.standardized)
+      #expect(try build.toolchain.program("install").standardized == bundledProgram.standardized)
     }
   }
 

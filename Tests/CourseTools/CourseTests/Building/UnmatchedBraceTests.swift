@@ -29,8 +29,8 @@ struct UnmatchedBraceTests {
   }
 
   @Test("the indentation locates the brace", arguments: [(6, 4), (10, 8), (11, 7), (12, 2), (14, 1), (8, 9)])
-  func locates(deleted: Int, reported: Int) {
-    #expect(UnmatchedBrace.find(in: code(without: deleted))?.line == reported)
+  func locatesBrace(deletedLine: Int, reportedLine: Int) {
+    #expect(UnmatchedBrace.find(in: code(without: deletedLine))?.line == reportedLine)
   }
 
   @Test("braces in strings and comments do not count")
@@ -44,13 +44,13 @@ struct UnmatchedBraceTests {
       ("cannot find 'b' in scope", "Labs/A.swift:8:12: error: missing '}'"),
       ("unterminated string literal", "Labs/A.swift:2:1: error: unterminated"),
     ])
-  func showsOneError(first: String, shown: String) throws {
+  func showsOneError(firstError: String, expectedError: String) throws {
     try withCheckout(of: []) { checkout in
       try checkout.write(code(without: 10), to: "Labs/A.swift")
-      let log = "/p/Labs/A.swift:2:1: error: \(first)\n/p/Labs/A.swift:13:1: error: expected '}' in struct\n"
+      let log = "/p/Labs/A.swift:2:1: error: \(firstError)\n/p/Labs/A.swift:13:1: error: expected '}' in struct\n"
       var output = CompilerOutput(log, of: "/p")
       output.locateUnmatchedBrace(in: checkout)
-      #expect(output.screenful.hasPrefix(shown) && !output.screenful.contains("in struct"))
+      #expect(output.screenful.hasPrefix(expectedError) && !output.screenful.contains("in struct"))
     }
   }
 }

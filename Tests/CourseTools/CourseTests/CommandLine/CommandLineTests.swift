@@ -8,61 +8,64 @@ import Testing
 
 @Suite("The command line", .deadline)
 struct CommandLineTests {
-  private static let first = Lesson.all[0]
+  private static let firstLesson = Lesson.all[0]
 
-  private static let understood: [(String, any Command)] = [
+  private static let validCommandLines: [(String, any Command)] = [
     ("", MapCommand()),
     ("map", MapCommand()),
     ("--format json", MapCommand(format: .json)),
-    ("start 1", StartCommand(lesson: first)),
-    ("start 1 --no-build", StartCommand(lesson: first, builds: false)),
+    ("start 1", StartCommand(lesson: firstLesson)),
+    ("start 1 --no-build", StartCommand(lesson: firstLesson, builds: false)),
     ("edit --off", EditCommand(lesson: nil)),
-    ("test all --reference", TestCommand(lesson: first, isAll: true, source: .reference)),
-    ("start 1 --format json", StartCommand(lesson: first, format: .json)),
+    ("test all --reference", TestCommand(lesson: firstLesson, isAll: true, source: .reference)),
+    ("start 1 --format json", StartCommand(lesson: firstLesson, format: .json)),
     ("hint", HintCommand()),
-    ("hint 1", HintCommand(target: .lesson(first))),
-    ("hint 1.10", HintCommand(target: .hole("1.10", of: first))),
-    ("hint 1.3 --again", HintCommand(target: .hole("1.3", of: first), mode: .again)),
+    ("hint 1", HintCommand(target: .lesson(firstLesson))),
+    ("hint 1.10", HintCommand(target: .hole("1.10", of: firstLesson))),
+    ("hint 1.3 --again", HintCommand(target: .hole("1.3", of: firstLesson), mode: .again)),
     ("hint --all --format json", HintCommand(mode: .all, format: .json)),
     ("submit", SubmitCommand()),
     ("submit 2 1 2", SubmitCommand(lessons: Array(Lesson.all.prefix(2)))),
-    ("submit 1 --output a.zip --force", SubmitCommand(lessons: [first], output: "a.zip", force: true)),
-    ("test 1", TestCommand(lesson: first)),
-    ("test 1 --reference --release", TestCommand(lesson: first, source: .reference, release: true)),
-    ("test --only A/b 1 --format json", TestCommand(lesson: first, only: "A/b", format: .json)),
-    ("test 1 --only=A/b", TestCommand(lesson: first, only: "A/b")),
+    ("submit 1 --output a.zip --force", SubmitCommand(lessons: [firstLesson], output: "a.zip", force: true)),
+    ("test 1", TestCommand(lesson: firstLesson)),
+    ("test 1 --reference --release", TestCommand(lesson: firstLesson, source: .reference, release: true)),
+    ("test --only A/b 1 --format json", TestCommand(lesson: firstLesson, only: "A/b", format: .json)),
+    ("test 1 --only=A/b", TestCommand(lesson: firstLesson, only: "A/b")),
     (
       "test 1 --seeds 10 --seed-base 18446744073709551615",
-      TestCommand(lesson: first, seeds: 10, seedBase: .max)
+      TestCommand(lesson: firstLesson, seeds: 10, seedBase: .max)
     ),
-    ("test 1 --mine", TestCommand(lesson: first, source: .ownStack)),
-    ("test 1 --seed 7", TestCommand(lesson: first, seeds: 1, seedBase: 7)),
-    ("watch 1", WatchCommand(test: TestCommand(lesson: first))),
+    ("test 1 --mine", TestCommand(lesson: firstLesson, source: .ownStack)),
+    ("test 1 --seed 7", TestCommand(lesson: firstLesson, seeds: 1, seedBase: 7)),
+    ("watch 1", WatchCommand(test: TestCommand(lesson: firstLesson))),
     (
       "watch 1 --mine --only A --seed 0 --release --format json",
       WatchCommand(
         test: TestCommand(
-          lesson: first, source: .ownStack, only: "A", seeds: 1, seedBase: 0, release: true, format: .json))
+          lesson: firstLesson, source: .ownStack, only: "A", seeds: 1, seedBase: 0, release: true, format: .json))
     ),
-    ("diff 1", DiffCommand(lesson: first)),
-    ("diff 1 1.4 --spoil --format json", DiffCommand(lesson: first, only: "1.4", spoil: true, format: .json)),
-    ("replay 1 A/b", ReplayCommand(lesson: first, test: "A/b")),
-    ("replay 1 A/b --mine --format json", ReplayCommand(lesson: first, test: "A/b", source: .ownStack, format: .json)),
+    ("diff 1", DiffCommand(lesson: firstLesson)),
+    ("diff 1 1.4 --spoil --format json", DiffCommand(lesson: firstLesson, only: "1.4", spoil: true, format: .json)),
+    ("replay 1 A/b", ReplayCommand(lesson: firstLesson, test: "A/b")),
+    (
+      "replay 1 A/b --mine --format json",
+      ReplayCommand(lesson: firstLesson, test: "A/b", source: .ownStack, format: .json)
+    ),
     (
       "replay 1 A/b --servers 3 --seed 7 --reference",
-      ReplayCommand(lesson: first, test: "A/b", run: Run(servers: 3, seed: 7), source: .reference)
+      ReplayCommand(lesson: firstLesson, test: "A/b", run: Run(servers: 3, seed: 7), source: .reference)
     ),
   ]
 
   private let commands = Commands(in: .own)
 
-  @Test("a valid command line is parsed", arguments: understood)
-  func understands(line: String, wanted: any Command) throws {
-    guard case .command(let command) = try commands.invocation(of: words(line)) else {
-      Issue.record("\(line) is no command")
+  @Test("a valid command line is parsed", arguments: validCommandLines)
+  func parsesValidCommandLine(line: String, expected: any Command) throws {
+    guard case .command(let command) = try commands.invocation(of: splitArguments(line)) else {
+      Issue.record("\(line) was not parsed as a command")
       return
     }
-    #expect(command.isSame(as: wanted))
+    #expect(command.isSame(as: expected))
   }
 
   @Test(
@@ -70,8 +73,8 @@ struct CommandLineTests {
     arguments: [
       ("help", "help"), ("--help", "help"), ("help cut", "cut"), ("test 1 --help", "test"), ("grade -h", "grade"),
     ])
-  func helps(line: String, subject: String) throws {
-    guard case .help(let text) = try commands.invocation(of: words(line)) else {
+  func printsHelp(line: String, subject: String) throws {
+    guard case .help(let text) = try commands.invocation(of: splitArguments(line)) else {
       Issue.record("\(line) prints no help")
       return
     }
@@ -79,16 +82,16 @@ struct CommandLineTests {
   }
 
   @Test("a tool receives its arguments unchanged")
-  func passesOn() throws {
-    guard case .tool(let tool, let words) = try commands.invocation(of: words("grade a.zip --output g --seeds 3"))
-    else {
-      Issue.record("grade is no program")
+  func forwardsToolArguments() throws {
+    let invocation = try commands.invocation(of: splitArguments("grade a.zip --output g --seeds 3"))
+    guard case .tool(let tool, let arguments) = invocation else {
+      Issue.record("grade was not parsed as a tool")
       return
     }
-    #expect(tool == .grade && words == ["a.zip", "--output", "g", "--seeds", "3"])
+    #expect(tool == .grade && arguments == ["a.zip", "--output", "g", "--seeds", "3"])
   }
 
-  private static let mistakes: [(line: String, message: String)] = [
+  private static let invalidCommandLines: [(line: String, message: String)] = [
     ("test all --only Votes", "need a lesson number"), ("watch all", "there is no lesson"),
     ("tset 1", "commands are start, test, watch, hint, submit, map, "),
     ("test all --only Votes", "need a lesson number"), ("watch all", "there is no lesson"),
@@ -157,16 +160,16 @@ struct CommandLineTests {
     ("histroy a", "; did you mean history?"),
   ]
 
-  @Test("invalid arguments produce a one-line usage error", arguments: mistakes)
-  func refuses(line: String, accepted: String) throws {
-    let problem = try #require(throws: CommandError.self) { try commands.invocation(of: words(line)) }
-    #expect(problem.kind.rawValue == 64)
-    #expect(problem.message.contains(accepted), "\(problem.message)")
-    #expect(!problem.message.contains("\n"))
+  @Test("invalid arguments produce a one-line usage error", arguments: invalidCommandLines)
+  func rejectsInvalidCommandLine(line: String, expectedMessage: String) throws {
+    let error = try #require(throws: CommandError.self) { try commands.invocation(of: splitArguments(line)) }
+    #expect(error.kind.rawValue == 64)  // EX_USAGE
+    #expect(error.message.contains(expectedMessage), "\(error.message)")
+    #expect(!error.message.contains("\n"))
   }
 
   @Test("every command has help with an example", arguments: Commands(in: .own).all.map(\.name))
-  func helps(name: String) throws {
+  func everyCommandHasHelp(name: String) throws {
     let text = try #require(try commands.invocation(of: ["help", name]).help)
     let overview = try #require(try commands.invocation(of: ["help"]).help)
     #expect(text.contains("Example"))
@@ -183,61 +186,64 @@ struct CommandLineTests {
       try checkout.write("func f() { hole(\"1.1\") }\n", to: "Labs/1-LeaderElection/A.swift")
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
+
       #expect(try Tool.demo.run([], in: context) == ExitCode(isSuccess: true))
       #expect(printed.results.contains("0.000  S1 starts\n   20.000  S1 leads"))
       #expect(printed.notes.contains("You have not written the server for lesson 1 yet"))
+
       #expect(try Tool.demo.run(["--plain", "--seed", "9", "2"], in: context) == ExitCode(isSuccess: true))
       #expect(printed.notes.contains("You have not written the server for lesson 2 yet"))
-      let problem = try #require(throws: CommandError.self) { try Tool.quiz.run(["1"], in: context) }
-      #expect(problem.message.contains("hole 1.1 is still open (Labs/1-LeaderElection/A.swift:1)"))
+
+      let error = try #require(throws: CommandError.self) { try Tool.quiz.run(["1"], in: context) }
+      #expect(error.message.contains("hole 1.1 is still open (Labs/1-LeaderElection/A.swift:1)"))
     }
   }
 
-  @Test("before a lab is started, --script prints the lesson's own story, and refuses any other")
-  func printsStory() throws {
+  @Test("before a lab is started, --script prints the lesson's own scenario, and refuses any other")
+  func printsRecordedScenario() throws {
     try withCheckout(of: ["Sources/Visualization/demo/main.swift"]) { checkout in
-      let story = "\(StoryFile.folder)/10-copy-and-switch.md"
-      for path in [story, StoryFile.recordingPath(of: story)] {
+      let scenario = "\(StoryFile.folder)/10-copy-and-switch.md"
+      for path in [scenario, StoryFile.recordingPath(of: scenario)] {
         try checkout.write(Checkout.own.text(of: path), to: path)
       }
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
-      #expect(try Tool.demo.run(["10", "--script", story], in: context) == ExitCode(isSuccess: true))
+      #expect(try Tool.demo.run(["10", "--script", scenario], in: context) == ExitCode(isSuccess: true))
       #expect(printed.results.contains("C2 reports to its user: the value \"old\""))
       #expect(printed.notes.contains("this is a recording of the reference solution"))
-      for words in [["9", "--script", story], ["10", "--script", "mine.md"]] {
-        let problem = try #require(throws: CommandError.self) { try Tool.demo.run(words, in: context) }
-        #expect(problem.message.hasSuffix("finish that lab first"))
+      for arguments in [["9", "--script", scenario], ["10", "--script", "mine.md"]] {
+        let error = try #require(throws: CommandError.self) { try Tool.demo.run(arguments, in: context) }
+        #expect(error.message.hasSuffix("finish that lab first"))
       }
     }
   }
 
   @Test(
-    "a tool says which lessons it applies to",
+    "a tool's error lists the lessons that it applies to",
     arguments: [(Tool.quiz, ["9"]), (.demo, ["9", "--plain"]), (.cluster, ["--lesson", "9"])])
-  func electives(tool: Tool, words: [String]) throws {
+  func unsupportedLesson(tool: Tool, arguments: [String]) throws {
     let context = Context(checkout: .own, terminal: CapturedOutput().terminal)
-    let problem = try #require(throws: CommandError.self) { try tool.run(words, in: context) }
-    #expect(problem.message.contains("covers lessons 1 to 8, but not lesson 9 (quorum journal)"))
+    let error = try #require(throws: CommandError.self) { try tool.run(arguments, in: context) }
+    #expect(error.message.contains("covers lessons 1 to 8, but not lesson 9 (quorum journal)"))
   }
 
   @Test("a tool that is not in the checkout is not listed, and running it gives a one-line error")
-  func missesPrograms() throws {
+  func missingTool() throws {
     try withCheckout(of: ["Sources/Visualization/demo/main.swift"]) { checkout in
       let commands = Commands(in: checkout)
-      let programs = commands.all.compactMap { if case .tool(let tool) = $0 { tool.name } else { nil } }
-      #expect(programs == ["demo"])
+      let toolNames = commands.all.compactMap { if case .tool(let tool) = $0 { tool.name } else { nil } }
+      #expect(toolNames == ["demo"])
       let overview = try #require(try commands.invocation(of: ["help"]).help)
       #expect(!overview.contains("\n  grade"))
       for line in ["grade a --output b", "grade --help", "help grade"] {
-        let problem = try #require(throws: CommandError.self) { try commands.invocation(of: words(line)) }
-        #expect(problem.message == "`lab grade` is not available in this checkout (Sources/Grading/grader is missing)")
-        #expect(problem.kind == .environment)
+        let error = try #require(throws: CommandError.self) { try commands.invocation(of: splitArguments(line)) }
+        #expect(error.message == "`lab grade` is not available in this checkout (Sources/Grading/grader is missing)")
+        #expect(error.kind == .environment)
       }
     }
   }
 
-  private func words(_ line: String) -> [String] { line.split(separator: " ").map(String.init) }
+  private func splitArguments(_ line: String) -> [String] { line.split(separator: " ").map(String.init) }
 }
 
 extension Command {

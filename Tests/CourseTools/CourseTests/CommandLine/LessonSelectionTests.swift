@@ -5,26 +5,27 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// A selection's `own` lessons are built from the student's code, and the others from the reference solutions.
 @Suite("Selecting the servers for the demo", .deadline)
 struct LessonSelectionTests {
   private let first = Lesson.all[0]
   private let second = Lesson.all[1]
-  private let story = Lesson.all[5]
+  private let fullDemoLesson = Lesson.all[5]
   private let solutions = Lesson.all.map { "\($0.sourceFolder)/A.swift" }
 
-  /// Creates a lab with two holes, of which `open` are unfilled.
-  private func leave(_ open: Int, of lesson: Lesson, in checkout: Checkout) throws {
+  /// Creates a lab with two holes, of which `openHoles` are unfilled.
+  private func writeLab(openHoles: Int, of lesson: Lesson, in checkout: Checkout) throws {
     let holes = ["\(lesson.number).1", "\(lesson.number).2"]
     try checkout.write(holes.map { "| \($0) | |\n" }.joined(), to: lesson.handout)
-    try checkout.write(holes.suffix(open).map { "hole(\"\($0)\")\n" }.joined(), to: "\(lesson.labFolder)/A.swift")
+    try checkout.write(holes.suffix(openHoles).map { "hole(\"\($0)\")\n" }.joined(), to: "\(lesson.labFolder)/A.swift")
   }
 
   @Test("the student's code replaces the solution once a hole is filled")
   func ownLesson() throws {
     try withCheckout(of: solutions) { checkout in
-      try leave(2, of: first, in: checkout)
+      try writeLab(openHoles: 2, of: first, in: checkout)
       #expect(try LessonSelection(asFarAsWritten: first, in: checkout)?.own == [])
-      try leave(1, of: first, in: checkout)
+      try writeLab(openHoles: 1, of: first, in: checkout)
       let selection = try #require(try LessonSelection(asFarAsWritten: first, in: checkout))
       #expect(selection.sourceDescription == "These servers run your code for lesson 1.")
       #expect(try selection.unfinishedWork(in: checkout)?.hasPrefix("hole 1.2 is still open") == true)
@@ -32,22 +33,26 @@ struct LessonSelectionTests {
   }
 
   @Test("the demo uses the student's finished lessons, and the reference solutions for the rest")
-  func mixed() throws {
+  func mixedSources() throws {
     try withCheckout(of: solutions) { checkout in
-      try leave(0, of: first, in: checkout)
-      try leave(1, of: second, in: checkout)
-      #expect(try LessonSelection.furthest(upTo: story, in: checkout) == LessonSelection(lesson: story, own: [first]))
+      try writeLab(openHoles: 0, of: first, in: checkout)
+      try writeLab(openHoles: 1, of: second, in: checkout)
+      #expect(
+        try LessonSelection.furthest(upTo: fullDemoLesson, in: checkout)
+          == LessonSelection(lesson: fullDemoLesson, own: [first]))
     }
   }
 
   @Test("a repository with two labs runs the latest finished one")
-  func handout() throws {
+  func studentRepository() throws {
     try withCheckout(of: []) { checkout in
-      for lesson in [first, second] { try leave(2, of: lesson, in: checkout) }
-      #expect(try LessonSelection.furthest(upTo: story, in: checkout) == nil)
-      try leave(0, of: first, in: checkout)
-      try leave(1, of: second, in: checkout)
-      #expect(try LessonSelection.furthest(upTo: story, in: checkout) == LessonSelection(lesson: first, own: [first]))
+      for lesson in [first, second] { try writeLab(openHoles: 2, of: lesson, in: checkout) }
+      #expect(try LessonSelection.furthest(upTo: fullDemoLesson, in: checkout) == nil)
+      try writeLab(openHoles: 0, of: first, in: checkout)
+      try writeLab(openHoles: 1, of: second, in: checkout)
+      #expect(
+        try LessonSelection.furthest(upTo: fullDemoLesson, in: checkout) == LessonSelection(lesson: first, own: [first])
+      )
     }
   }
 

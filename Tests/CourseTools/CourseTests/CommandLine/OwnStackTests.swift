@@ -6,16 +6,21 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("Running a student's own stack", .deadline)
+/// A lesson's stack is that lesson and all that it depends on. `.ownStack`, the option `--mine`, builds all of them
+/// from the student's labs, whereas `.labs`, the default, uses the reference solutions for earlier lessons.
+@Suite("Running a lesson on the student's own earlier labs", .deadline)
 struct OwnStackTests {
-  /// A checkout with labs that are written in either form. Every other lab has an open hole.
+  /// Runs the body in a checkout where the labs with these numbers are finished, in open or in guided form. Every other
+  /// lab has an unfilled hole.
   private func withLabs(open: [Int], guided: [Int] = [], hasSolutions: Bool = true, _ body: (Context) throws -> Void)
     throws
   {
     try withCheckout(of: hasSolutions ? Lesson.all.map { "\($0.sourceFolder)/A.swift" } : []) { checkout in
       for lesson in Lesson.all {
-        let (number, isOpen) = (lesson.number, open.contains(lesson.number))
-        let code = isOpen || guided.contains(number) ? "work" : "hole(\"\(number).1\")"
+        let number = lesson.number
+        let isOpen = open.contains(lesson.number)
+        let isFinished = isOpen || guided.contains(number)
+        let code = isFinished ? "work" : "hole(\"\(number).1\")"
         try checkout.write("| \(number).1 | |\n", to: lesson.handout)
         try checkout.write(code, to: "\(isOpen ? lesson.openFolder : lesson.labFolder)/A.swift")
       }
@@ -44,8 +49,8 @@ struct OwnStackTests {
   @Test("without solutions, the cluster needs lab 6 and no later lab")
   func studentRepository() throws {
     try withLabs(open: [1, 2, 3, 4, 5], hasSolutions: false) { context in
-      let problem = #expect(throws: CommandError.self) { try LessonSelection.forCluster(nil, from: .labs, in: context) }
-      #expect(problem?.message.contains("finish lab 6 first") == true)
+      let error = #expect(throws: CommandError.self) { try LessonSelection.forCluster(nil, from: .labs, in: context) }
+      #expect(error?.message.contains("finish lab 6 first") == true)
     }
     try withLabs(open: [1, 2, 3, 4, 5, 6], hasSolutions: false) { context in
       let selection = try LessonSelection.forCluster(Lesson.all[1], from: .labs, in: context)
@@ -69,9 +74,11 @@ struct OwnStackTests {
   func earlierFailure(number: Int, category: String, isBlamed: Bool) throws {
     try withLabs(open: [1, 2, 3, 4]) { context in
       let checkout = context.checkout
-      let files = try checkout.checksum(of: Lesson.all[number - 1])
-      let result = #"{"test": "A/b", "points": 1, "passed": false, "files": \#(files), "violations": ["\#(category)"]}"#
+      let checksum = try checkout.checksum(of: Lesson.all[number - 1])
+      let result =
+        #"{"test": "A/b", "points": 1, "passed": false, "files": \#(checksum), "violations": ["\#(category)"]}"#
       try checkout.write(#"{"lessons": {"\#(number)": [\#(result)]}}"#, to: Progress.file)
+
       let selection = try LessonSelection(onWrittenLabs: Lesson.all[3], from: .labs, in: checkout)
       #expect(try selection.earlierFailure(in: checkout)?.contains("lab 3, which fails A/b") == (isBlamed ? true : nil))
     }

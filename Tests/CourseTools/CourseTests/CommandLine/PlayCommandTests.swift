@@ -6,26 +6,28 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// `lab play` generates a web page that includes the narrated scenarios in `Notes/stories`, each a `StoryFile`.
 @Suite("lab play", .deadline)
 struct PlayCommandTests {
   @Test("a file in Notes/stories that the page cannot parse is skipped with a note")
   func skipsOtherFiles() throws {
     try withCheckout(of: []) { checkout in
-      let story = "# Alone\n\nLesson 1, 1 server, seed 1.\n"
-      try checkout.write(story, to: "Notes/stories/a.md")
+      let scenario = "# Alone\n\nLesson 1, 1 server, seed 1.\n"
+      try checkout.write(scenario, to: "Notes/stories/a.md")
       try checkout.write("Lesson 1, 3 servers, seed 1.\n", to: "Notes/stories/untitled.md")
       try checkout.write("# Notes\n", to: "Notes/stories/notes.md")
-      var notes = ""
-      #expect(try StoryFile.all(of: checkout) { notes += $0 }.map(\.text) == [story])
-      #expect(notes.contains("untitled.md") && notes.contains("notes.md"))
+      var skipMessages = ""
+      #expect(try StoryFile.all(of: checkout) { skipMessages += $0 }.map(\.text) == [scenario])
+      #expect(skipMessages.contains("untitled.md") && skipMessages.contains("notes.md"))
     }
   }
 
-  @Test("without WebAssembly support, the page has the recorded stories and the command says what is missing")
+  @Test("without WebAssembly support, the page has the recorded scenarios and the command reports what is missing")
   func recordings() throws {
     try withCheckout(of: []) { checkout in
-      let story = "Notes/stories/1-split-vote.md"
-      let files = Checkout.own.files(below: Layout.folder(of: "Viewer")) + [story, StoryFile.recordingPath(of: story)]
+      let scenario = "Notes/stories/1-split-vote.md"
+      let files =
+        Checkout.own.files(below: Layout.folder(of: "Viewer")) + [scenario, StoryFile.recordingPath(of: scenario)]
       for file in files { try checkout.write(Checkout.own.text(of: file), to: file) }
       try checkout.write("", to: "\(Lesson.all[0].sourceFolder)/Server.swift")
       try checkout.write("echo install swiftly; exit 3", to: "\(Layout.folder(of: "WebAssembly"))/build")

@@ -17,9 +17,10 @@ struct ServerComparisonTests {
   }
 
   @Test("each lesson's server adds little to the previous one", arguments: [(1, 2, 45), (2, 4, 60), (4, 5, 100)])
-  func stepsAreSmall(earlier: Int, later: Int, bound: Int) throws {
+  func stepsAreSmall(earlier: Int, later: Int, maxAddedLines: Int) throws {
     let comparison = try compare(earlier, later)
-    #expect(comparison.added <= bound, "\(comparison.earlier) to \(comparison.later) adds \(comparison.added) lines")
+    #expect(
+      comparison.added <= maxAddedLines, "\(comparison.earlier) to \(comparison.later) adds \(comparison.added) lines")
     #expect(!comparison.lines.contains { $0.contains("//") })
   }
 
@@ -32,16 +33,16 @@ struct ServerComparisonTests {
   }
 
   @Test("without the reference solutions, the student's servers are compared")
-  func comparesOwnPages() throws {
-    let pages = ["Labs/1-LeaderElection/ElectingServer.swift", "Labs/2-LogReplication/ReplicatingServer.swift"]
-    try withCheckout(of: pages) { checkout in
+  func comparesStudentServers() throws {
+    let serverFiles = ["Labs/1-LeaderElection/ElectingServer.swift", "Labs/2-LogReplication/ReplicatingServer.swift"]
+    try withCheckout(of: serverFiles) { checkout in
       let comparison = try ServerComparison(from: Lesson.all[0], to: Lesson.all[1], in: checkout)
-      #expect([comparison.earlier, comparison.later] == pages)
+      #expect([comparison.earlier, comparison.later] == serverFiles)
     }
   }
 
   @Test("a lesson without its own server type is rejected")
-  func refusesLessonWithoutPage() {
+  func rejectsLessonWithoutServer() {
     #expect(throws: CommandError.self) { try compare(3, 4) }
   }
 }

@@ -7,8 +7,8 @@ struct ByteSearchTests {
   @Test(
     "it finds the same matches as a search by characters",
     arguments: [("", "a"), ("ab", "abc"), ("aaaaa", "aa"), ("aab§ab", "ab"), ("†\u{0}§†", "†"), ("abc", "abc")])
-  func ranges(text: String, wanted: String) {
-    #expect(text.byteRanges(of: wanted) == text.ranges(of: wanted))
+  func ranges(text: String, pattern: String) {
+    #expect(text.byteRanges(of: pattern) == text.ranges(of: pattern))
   }
 
   @Test(

@@ -6,7 +6,7 @@ import Testing
 @testable import lab
 
 @Suite("Text formatting", .deadline)
-struct LinesTests {
+struct TextTests {
   @Test("words wrap at the last column, with a hanging indent")
   func wraps() {
     #expect("one two three four".wrapped(to: 12, after: "1. ") == "1. one two\n   three\n   four")

@@ -7,88 +7,33 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("The status of a lesson", .deadline)
-struct StandingTests {
-  private let hole = OpenHole(number: "1.1", file: "A.swift", line: 31)
-
-  private func makeStatus(
-    open: [OpenHole] = [], passed: [Bool] = [], suite: SuiteSize = SuiteSize(), hasStarted: Bool = true,
-    hasChanged: Bool = false, isBroken: Bool = false
-  ) -> LessonStatus {
-    LessonStatus(
-      lesson: Lesson.all[0], open: open, holes: open.isEmpty ? 3 : open.count,
-      tests: passed.enumerated().map { Progress.Test(test: "A/t\($0)", points: 2, passed: $1) },
-      suite: suite, hasStarted: hasStarted, hasChanged: hasChanged, isBroken: isBroken)
-  }
-
-  @Test("the next step is to start the lesson, then fill the holes, then pass the tests")
-  func givesOneStep() {
-    let test = "`swift run lab test 1`"
-    let fill = "fill hole 1.1 (A.swift:31) and run \(test)"
-    #expect(makeStatus(open: [hole], hasStarted: false).next == "start lesson 1 with `swift run lab start 1`")
-    #expect(makeStatus(open: [hole]).next == "read Labs/1-LeaderElection/README.md, then \(fill)")
-    #expect(makeStatus(open: [hole], passed: [true]).next == fill)
-    #expect(makeStatus(open: [hole], passed: [true], isBroken: true).next == "run \(test) to see the compile errors")
-    #expect(makeStatus().next == "run the full test suite with \(test)")
-    #expect(makeStatus(passed: [true, false]).next == "fix A/t1, then run `swift run lab test 1 --only A/t1`")
-    #expect(makeStatus(passed: [true], hasChanged: true).next == "run \(test) again, because your files have changed")
-    #expect(makeStatus(passed: [true, true]).next == nil)
-  }
-
-  @Test("a test that failed with --mine is suggested with --mine")
-  func namesStack() {
-    let failing = Progress.Test(test: "A/t", points: 1, passed: false, source: .ownStack)
-    let standing = LessonStatus(
-      lesson: Lesson.all[1], open: [], holes: 3, tests: [failing], suite: SuiteSize(), hasStarted: true,
-      hasChanged: false, isBroken: false)
-    #expect(standing.next == "fix A/t, then run `swift run lab test 2 --only A/t --mine`")
-  }
-
-  @Test("missing files are reported first, and their holes do not count as filled")
-  func bringsBack() {
-    var standing = makeStatus(open: [hole], passed: [true])
-    standing.missing = ["Labs/1-LeaderElection/Election.swift"]
-    #expect(
-      standing.next?.hasPrefix(
-        "Labs/1-LeaderElection/Election.swift is missing; restore the original with `swift run lab start 1`") == true)
-    #expect(standing.filled == nil)
-  }
-
-  @Test("a partly tested lesson is not done")
-  func asksForTheRest() {
-    let part = makeStatus(passed: [true], suite: SuiteSize(tests: 2, points: 5))
-    #expect(part.next == "run the full test suite with `swift run lab test 1`")
-    #expect(part.state == .inProgress)
-    #expect((part.earned, part.points) == (2, 5))
-  }
-}
-
 @Suite("The course map", .deadline)
 struct CourseMapTests {
   private let solution = "// hole 1.1\nx\n// end of hole 1.1\n// hole 1.2\ny\n// end of hole 1.2\n"
 
   /// Runs the body with a checkout whose lesson has two holes, two tests, and the given student file.
   private func withLesson<Result>(
-    _ student: String, withholdsOthers: Bool = false, _ body: (Checkout) throws -> Result
+    _ studentCode: String, withholdsOtherSolutions: Bool = false, _ body: (Checkout) throws -> Result
   ) throws -> Result {
-    let zoo = Lesson.all.map { "\($0.zooFolder)/E01.bug" }
-    return try withCheckout(of: withholdsOthers ? [] : zoo) { checkout in
+    // A lesson that has neither a solution nor known bugs is recognized as withheld from a student repository.
+    let knownBugs = Lesson.all.map { "\($0.zooFolder)/E01.bug" }
+    return try withCheckout(of: withholdsOtherSolutions ? [] : knownBugs) { checkout in
       try checkout.write(solution, to: "Sources/1-LeaderElection/A.swift")
       try checkout.write("| 1.1 | a |\n| 1.2 | b |\n", to: "Labs/1-LeaderElection/README.md")
       try checkout.write("A/a 2\nA/b 3\n", to: "Tests/1-LeaderElection/points.txt")
-      try checkout.write(student, to: "Labs/1-LeaderElection/A.swift")
+      try checkout.write(studentCode, to: "Labs/1-LeaderElection/A.swift")
       return try body(checkout)
     }
   }
 
-  private let plain = Terminal()
+  private let terminal = Terminal()
 
   private func lines(of checkout: Checkout) throws -> [String] {
-    try CourseMap(of: checkout).text(on: plain).lines.map(String.init)
+    try CourseMap(of: checkout).text(on: terminal).lines.map(String.init)
   }
 
   @Test("a lesson that has not been started is shown as such, and is suggested next")
-  func beginsWithTheFirst() throws {
+  func suggestsFirstLesson() throws {
     try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n") { checkout in
       let lines = try lines(of: checkout)
       #expect(lines.contains("  1  Leader election          0 of 2      0 of 2      0 of 5  not started"))
@@ -98,8 +43,8 @@ struct CourseMapTests {
   }
 
   @Test("a lesson whose solution is provided is not assigned, unless the student starts it")
-  func leavesGivenOut() throws {
-    try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n", withholdsOthers: true) { checkout in
+  func skipsProvidedLesson() throws {
+    try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n", withholdsOtherSolutions: true) { checkout in
       try checkout.write("hole(\"2.1\")\n", to: "Labs/2-LogReplication/A.swift")
       try checkout.write("| 2.1 | a |\n", to: "Labs/2-LogReplication/README.md")
       let map = try CourseMap(of: checkout)
@@ -111,15 +56,15 @@ struct CourseMapTests {
     }
   }
 
-  private func addElective(to checkout: Checkout) throws {
+  private func addOptionalLesson(to checkout: Checkout) throws {
     try checkout.write("hole(\"9.1\")\nhole(\"9.2\")\n", to: "Labs/9-QuorumJournal/A.swift")
     try checkout.write("| 9.1 | a |\n| 9.2 | b |\n", to: "Labs/9-QuorumJournal/README.md")
   }
 
   @Test("an optional lesson counts only after the student starts it")
-  func leavesElectiveOut() throws {
+  func optionalLesson() throws {
     try withLesson("") { checkout in
-      try addElective(to: checkout)
+      try addOptionalLesson(to: checkout)
       // The other required lessons are handed out solved.
       try FileManager.default.removeItem(at: checkout.url("Tests/Zoo"))
       for lesson in Lesson.required.dropFirst() {
@@ -134,28 +79,28 @@ struct CourseMapTests {
         isFullSuite: true, files: try checkout.checksum(of: Lesson.all[0]),
         suite: try checkout.suiteChecksum(of: Lesson.all[0]))
       try checkout.save(progress)
-      let before = try CourseMap(of: checkout)
-      #expect(before.current == nil)
-      #expect((before.totals.filled, before.totals.holes) == (2, 2))
-      #expect(before.next.hasPrefix("all required lessons are complete; optionally, start lesson 9"))
+      let mapBeforeStart = try CourseMap(of: checkout)
+      #expect(mapBeforeStart.current == nil)
+      #expect((mapBeforeStart.totals.filled, mapBeforeStart.totals.holes) == (2, 2))
+      #expect(mapBeforeStart.next.hasPrefix("all required lessons are complete; optionally, start lesson 9"))
 
       try checkout.write("hole(\"9.2\")\n", to: "Labs/9-QuorumJournal/A.swift")
-      let after = try CourseMap(of: checkout)
-      #expect(after.current?.lesson.number == 9)
-      #expect((after.totals.filled, after.totals.holes) == (3, 4))
+      let mapAfterStart = try CourseMap(of: checkout)
+      #expect(mapAfterStart.current?.lesson.number == 9)
+      #expect((mapAfterStart.totals.filled, mapAfterStart.totals.holes) == (3, 4))
     }
   }
 
   @Test("an optional lesson is assigned if it is the only lab without a solution")
-  func assignsLoneElective() throws {
-    try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n", withholdsOthers: true) { checkout in
-      try addElective(to: checkout)
+  func assignsOnlyOptionalLesson() throws {
+    try withLesson("hole(\"1.1\")\nhole(\"1.2\")\n", withholdsOtherSolutions: true) { checkout in
+      try addOptionalLesson(to: checkout)
       #expect(try CourseMap(of: checkout).next == "start lesson 9 with `swift run lab start 9`")
     }
   }
 
   @Test("holes, tests and points are counted and totaled")
-  func counts() throws {
+  func totals() throws {
     try withLesson("hole(\"1.2\")\n") { checkout in
       var progress = Progress()
       progress.record(
@@ -173,7 +118,7 @@ struct CourseMapTests {
   }
 
   @Test("untested edits are reported")
-  func noticesEdits() throws {
+  func reportsUntestedEdits() throws {
     try withLesson("") { checkout in
       var progress = Progress()
       let passed = ["A/a", "A/b"].map { TestResult(test: $0, title: "", points: 1, section: "") }
@@ -188,7 +133,7 @@ struct CourseMapTests {
   }
 
   @Test("missing files are reported, with the command that restores them")
-  func tellsOfLosses() throws {
+  func reportsMissingFiles() throws {
     try withCheckout(of: ["Tests/1-LeaderElection/A.swift"]) { checkout in
       let lines = try lines(of: checkout)
       #expect(lines.contains { $0.hasSuffix("  files missing") })
@@ -197,8 +142,8 @@ struct CourseMapTests {
   }
 
   @Test("the course map fits in 80 columns")
-  func fits() throws {
-    let wide = try lines(of: Checkout.own).filter { $0.count > 80 }
-    #expect(wide == [])
+  func fitsTerminal() throws {
+    let wideLines = try lines(of: Checkout.own).filter { $0.count > 80 }
+    #expect(wideLines == [])
   }
 }

@@ -7,6 +7,7 @@ import Testing
 
 @Suite("Scanning declarations", .deadline)
 struct DeclarationTests {
+  /// The qualified names of the declarations in some code.
   private func names(in code: String) -> [String] {
     Declaration.all(in: code).map { ($0.owners + [$0.name]).joined(separator: ".") }
   }
@@ -65,6 +66,7 @@ struct DeclarationTests {
   @Test(
     "lab search lists exactly the tests of the lesson's suite",
     arguments: [
+      // The presets of `lab search` are the test functions of a lesson's search suite.
       ("@Test func bare() {}", ["bare"]),
       ("@Testing.Test\n@MainActor private func qualified() throws {}", ["qualified"]),
       ("@Test(\"func a()\", .enabled { true }, arguments: [1]) func sized(n: Int) {}", ["sized"]),

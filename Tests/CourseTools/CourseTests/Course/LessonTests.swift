@@ -16,7 +16,7 @@ struct LessonTests {
   }
 
   @Test(
-    "a stack has the direct and indirect prerequisites",
+    "a lesson's stack consists of the lesson and its direct and indirect prerequisites",
     arguments: [("1", "lesson 1"), ("2", "lessons 1 and 2"), ("7", "lessons 1 to 5 and 7"), ("8", "lessons 1 to 8")])
   func stack(lesson: String, expected: String) throws {
     #expect(try Lesson.named(lesson).stack.phrase == expected)
@@ -24,12 +24,12 @@ struct LessonTests {
 
   @Test("a finished lesson leads to the next required one, and to the optional ones that it unlocks")
   func nextSteps() throws {
-    func following(_ number: String) throws -> [Int] {
+    func suggestedLessons(_ number: String) throws -> [Int] {
       let steps = NextSteps(lesson: try Lesson.named(number), checkout: .own, isFullSuite: true, usesCustomSeeds: true)
       return steps.text.matches(of: /Start lesson (\d+)/).compactMap { Int($0.1) }
     }
-    #expect(try ["2", "3", "6", "9"].map(following) == [[3], [4, 9], [7], []])
-    #expect(try following("8") == Lesson.all.filter(\.isOptional).map(\.number))
+    #expect(try ["2", "3", "6", "9"].map(suggestedLessons) == [[3], [4, 9], [7], []])
+    #expect(try suggestedLessons("8") == Lesson.all.filter(\.isOptional).map(\.number))
   }
 
   @Test("help names the lessons that a tool applies to")

@@ -6,12 +6,17 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// A mark is a lab's grade out of 100, and the rubric holds its parameters. By default, a safety violation caps the
+/// mark at 60, and broken conventions cost at most 15. See `Notes/reference/marks.md`.
 @Suite("The mark and its rubric", .deadline)
 struct MarkTests {
-  private func test(_ points: Int, _ violation: Failure.Category? = nil, _ traits: PointsTable.Trait...) -> Mark.Test {
+  /// A test that is worth these points. It passed unless it has a violation.
+  private func result(_ points: Int, _ violation: Failure.Category? = nil, _ traits: PointsTable.Trait...) -> Mark.Test
+  {
     Mark.Test("Votes/\(violation == nil ? "lost" : "late")", points: points, traits: traits, violation: violation)
   }
 
+  /// Parses an instructor's settings file.
   private func settings(_ json: String) throws -> CourseSettings {
     try withCheckout(of: []) { folder in
       try folder.write(json, to: "settings.json")
@@ -19,64 +24,69 @@ struct MarkTests {
     }
   }
 
+  /// The mark for these results in lab 1. `rubric` holds the JSON fields that differ from the defaults.
   private func mark(_ tests: Mark.Test..., by rubric: String = "") throws -> Mark {
     Mark(of: tests, inLab: 1, by: try #require(try settings("{ rubric: { \(rubric) } }").rubric))
   }
 
   @Test("conventions cost their points up to the limit, which gives nothing to code that passes no test")
   func conventions() throws {
-    #expect(try mark(test(96), test(4, .convention)).value == 96)
-    #expect(try mark(test(60), test(40, .convention)).value == 85)
-    #expect(try mark(test(72), test(20, .convention), test(8, .progress)).value == 77)
-    #expect(try mark(test(60, .progress), test(40, .convention)).value == 0)
-    #expect(try mark(test(60), test(40, .convention), by: "maxConventionCost: 0").value == 100)
-    #expect(try mark(test(999), test(1, .convention)).value == 99)
+    #expect(try mark(result(96), result(4, .convention)).value == 96)
+    #expect(try mark(result(60), result(40, .convention)).value == 85)
+    #expect(try mark(result(72), result(20, .convention), result(8, .progress)).value == 77)
+    #expect(try mark(result(60, .progress), result(40, .convention)).value == 0)
+    #expect(try mark(result(60), result(40, .convention), by: "maxConventionCost: 0").value == 100)
+    #expect(try mark(result(999), result(1, .convention)).value == 99)
   }
 
   @Test("a safety violation caps the mark, but never raises it")
   func cap() throws {
-    #expect(try mark(test(99), test(1, .safety, .component)).value == 60)
-    #expect(try mark(test(30), test(70, .safety)).value == 30)
-    #expect(try mark(test(99), test(1, .safety), by: "safetyCap: 100").value == 99)
-    let hidden = try mark(test(99), test(1, .safety, .hidden))
-    #expect(hidden.value == 60 && hidden.withoutHiddenTests.value == 100)
+    #expect(try mark(result(99), result(1, .safety, .component)).value == 60)
+    #expect(try mark(result(30), result(70, .safety)).value == 30)
+    #expect(try mark(result(99), result(1, .safety), by: "safetyCap: 100").value == 99)
+    let markWithHiddenTest = try mark(result(99), result(1, .safety, .hidden))
+    #expect(markWithHiddenTest.value == 60 && markWithHiddenTest.withoutHiddenTests.value == 100)
   }
 
   @Test("an inconclusive test caps the mark too, unless its input is invalid or it is withdrawn")
   func inconclusive() throws {
-    func failed(_ reason: Failure.Inconclusive, _ traits: PointsTable.Trait...) -> Mark.Test {
+    func inconclusiveResult(_ reason: Failure.Inconclusive, _ traits: PointsTable.Trait...) -> Mark.Test {
       Mark.Test("Votes/late", points: 1, traits: traits, violation: .progress, inconclusive: reason, holes: ["1.9"])
     }
     for reason in [Failure.Inconclusive.hole, .crash, .notRun] {
-      #expect(try mark(test(99), failed(reason)).value == 60)
-      #expect(try mark(test(1), failed(reason)).capNotice == nil)
+      #expect(try mark(result(99), inconclusiveResult(reason)).value == 60)
+      #expect(try mark(result(1), inconclusiveResult(reason)).capNotice == nil)
     }
-    #expect(try mark(test(99), failed(.hole), failed(.crash)).capNotice?.contains("crash") == true)
-    #expect(try mark(test(99), failed(.crash), test(1, .safety)).capNotice?.contains("safety violation") == true)
-    #expect(try mark(test(99), failed(.crash, .robustness)).value == 99)
-    #expect(try mark(test(99), failed(.crash), by: #"testWeights: { "1": { "Votes/late": 0 } }"#).value == 100)
+    #expect(
+      try mark(result(99), inconclusiveResult(.hole), inconclusiveResult(.crash)).capNotice?.contains("crash") == true)
+    #expect(
+      try mark(result(99), inconclusiveResult(.crash), result(1, .safety)).capNotice?.contains("safety violation")
+        == true)
+    #expect(try mark(result(99), inconclusiveResult(.crash, .robustness)).value == 99)
+    #expect(
+      try mark(result(99), inconclusiveResult(.crash), by: #"testWeights: { "1": { "Votes/late": 0 } }"#).value == 100)
   }
 
   @Test("a test of the suite Safety triggers the cap, and otherwise neither earns nor costs anything")
   func safetySuite() throws {
-    func safety(_ violation: Failure.Category?, _ traits: PointsTable.Trait...) -> Mark.Test {
+    func safetyResult(_ violation: Failure.Category?, _ traits: PointsTable.Trait...) -> Mark.Test {
       Mark.Test("Safety/elections", points: 0, traits: traits, violation: violation)
     }
-    #expect(try mark(test(100), safety(.safety)).value == 60)
-    #expect(try mark(test(100), safety(.progress)).value == 100)
-    #expect(try mark(test(100, .convention), safety(nil)).value == 0)
-    #expect(try mark(test(100), safety(.safety, .direct), by: "onlyUnforgeable: true").value == 100)
-    #expect(try mark(test(100), test(0, .safety)).value == 100)
+    #expect(try mark(result(100), safetyResult(.safety)).value == 60)
+    #expect(try mark(result(100), safetyResult(.progress)).value == 100)
+    #expect(try mark(result(100, .convention), safetyResult(nil)).value == 0)
+    #expect(try mark(result(100), safetyResult(.safety, .direct), by: "onlyUnforgeable: true").value == 100)
+    #expect(try mark(result(100), result(0, .safety)).value == 100)
     let rubric = try #require(try settings(#"{ rubric: { testWeights: { "4": { Safety: 0 } } } }"#).rubric)
-    #expect(Mark(of: [test(100), safety(.safety)], inLab: 4, by: rubric).value == 100)
+    #expect(Mark(of: [result(100), safetyResult(.safety)], inLab: 4, by: rubric).value == 100)
   }
 
   @Test("tests that the starter code passes earn only in proportion to the rest of their group")
   func baseline() throws {
-    #expect(try mark(test(40, nil, .baseline), test(60, .progress)).value == 0)
-    #expect(try mark(test(40, nil, .baseline), test(40, .progress), test(10, nil, .component)).value == 20)
-    #expect(try mark(test(40, nil, .baseline), test(30), test(30, .progress)).value == 50)
-    #expect(try mark(test(40, nil, .baseline), test(60)).value == 100)
+    #expect(try mark(result(40, nil, .baseline), result(60, .progress)).value == 0)
+    #expect(try mark(result(40, nil, .baseline), result(40, .progress), result(10, nil, .component)).value == 20)
+    #expect(try mark(result(40, nil, .baseline), result(30), result(30, .progress)).value == 50)
+    #expect(try mark(result(40, nil, .baseline), result(60)).value == 100)
   }
 
   @Test(
@@ -86,7 +96,7 @@ struct MarkTests {
       (#"testWeights: { "1": { Votes: 2, "Votes/late": 9 } }"#, 10), (#"testWeights: { "2": { Logs: 0 } }"#, 33),
     ])
   func weights(rubric: String, expected: Int) throws {
-    #expect(try mark(test(1), test(1, .safety, .component), by: rubric).value == expected)
+    #expect(try mark(result(1), result(1, .safety, .component), by: rubric).value == expected)
   }
 
   @Test(
@@ -97,12 +107,12 @@ struct MarkTests {
       (#"rubric: { testWeights: { "0": {} } }"#, "lab numbers"), (#"withholdHints: "yes""#, "true or false"),
       (#"rubric: "Course""#, #"must be "course""#),
     ])
-  func refusals(json: String, cause: String) {
+  func rejectsInvalidRubric(json: String, cause: String) {
     #expect(#expect(throws: CommandError.self) { try settings("{ \(json) }") }?.message.contains(cause) == true)
   }
 
   @Test("settings have a rubric only if they contain one or refer to the course's")
-  func optsIn() throws {
+  func rubricIsOptional() throws {
     #expect(try settings(#"{ column: "Lab 1" }"#).rubric == nil)
     let recommended = try #require(try Checkout.own.settings.rubric)
     #expect(try settings(#"{ rubric: "course" }"#).rubric == recommended)
@@ -116,14 +126,15 @@ struct MarkTests {
       (nil, "A safety violation (A/b) caps the mark at 60."), (.crash, "A crash or a hang (A/b) caps the mark at 60."),
       (.hole, "Its cause may be unfilled"),
     ] as [(Failure.Inconclusive?, String)])
-  func shown(reason: Failure.Inconclusive?, notice: String) throws {
+  func reportAndReceiptAgree(reason: Failure.Inconclusive?, notice: String) throws {
     let lesson = Lesson.all[0]
-    let harmless = Failure(property: Failure.unjudged, section: "", holes: ["1.1"], headline: "", report: "")
+    let harmlessFailure = Failure(property: Failure.unjudged, section: "", holes: ["1.1"], headline: "", report: "")
     var failure = Failure(
       property: "Votes", section: "", category: reason == nil ? .safety : .progress,
       holes: reason == .hole ? ["1.2"] : [], headline: "", report: "")
     failure.inconclusive = reason
-    let results = [("A/a", 90, harmless), ("A/b", 10, failure)].map { name, points, failure in
+
+    let results = [("A/a", 90, harmlessFailure), ("A/b", 10, failure)].map { name, points, failure in
       TestResult(test: name, title: "", points: points, section: "", failures: [failure])
     }
     try withCheckout(of: ["\(lesson.labFolder)/A.swift"]) { checkout in
@@ -137,6 +148,7 @@ struct MarkTests {
       var grade = Grade(lesson: lesson, source: .labs, results: results)
       grade.rubric = Rubric()
       grade.mark = Mark(of: try checkout.pointsTable(of: lesson).markedTests(with: results), inLab: 1, by: Rubric())
+
       let printed = CapturedOutput()
       _ = try SubmitCommand(lessons: [lesson]).run(in: Context(checkout: checkout, terminal: printed.terminal))
       for text in [printed.results, Report(grade: grade, terminal: printed.terminal).total] {

@@ -7,6 +7,7 @@ import Testing
 
 @Suite("Next steps after the tests pass", .deadline)
 struct NextStepsTests {
+  /// The suggestions that follow a passing test run, in a checkout that has only these files.
   private func steps(
     lesson: Int = 1, files: [String] = [], source: CodeSource = .labs, isFullSuite: Bool = true,
     usesCustomSeeds: Bool = false,
@@ -35,7 +36,7 @@ struct NextStepsTests {
   }
 
   @Test("steps that are already done or unavailable are omitted")
-  func namesOnlyWhatIsThere() throws {
+  func omitsUnavailableSteps() throws {
     #expect(
       try steps(files: ["Notes/1-leader-election.md"], usesCustomSeeds: true) == """
         Lesson 1 is done. Next steps:
@@ -48,12 +49,12 @@ struct NextStepsTests {
   @Test("a later lesson suggests --mine, and later suggestions keep that option")
   func afterLaterLesson() throws {
     let files = ["Labs/1-LeaderElection/README.md", "Sources/1-LeaderElection/A.swift"]
-    let own = "- Test on top of your own earlier lessons: swift run lab test 2 --mine"
-    #expect(try steps(lesson: 2, files: files).contains(own))
-    #expect(try !steps(lesson: 2).contains(own))
-    let again = try steps(lesson: 2, files: files, source: .ownStack)
-    #expect(!again.contains(own))
-    #expect(again.contains("swift run lab test 2 --mine --seeds 50"))
+    let mineSuggestion = "- Test on top of your own earlier lessons: swift run lab test 2 --mine"
+    #expect(try steps(lesson: 2, files: files).contains(mineSuggestion))
+    #expect(try !steps(lesson: 2).contains(mineSuggestion))
+    let stepsWithMine = try steps(lesson: 2, files: files, source: .ownStack)
+    #expect(!stepsWithMine.contains(mineSuggestion))
+    #expect(stepsWithMine.contains("swift run lab test 2 --mine --seeds 50"))
   }
 
   @Test("the demo and the playground are suggested for the code that passed")
@@ -65,13 +66,13 @@ struct NextStepsTests {
   }
 
   @Test("the handout's closing questions are mentioned, but not printed", arguments: Lesson.all)
-  func asks(lesson: Lesson) throws {
+  func mentionsQuestions(lesson: Lesson) throws {
     let steps = NextSteps(lesson: lesson, checkout: .own, isFullSuite: true, usesCustomSeeds: false).text
     #expect(steps.contains("closing questions in \(lesson.answers)") && !steps.contains("\n  1. "))
   }
 
   @Test("the questions are not repeated once the student has written an answer", arguments: ["", "Because."])
-  func stopsAsking(answer: String) throws {
+  func omitsAnsweredQuestions(answer: String) throws {
     let lesson = Lesson.all[0]
     try withCheckout(of: []) { checkout in
       try checkout.write("Answer in a few sentences each:\n  1. Why?\n", to: lesson.handout)
@@ -82,20 +83,20 @@ struct NextStepsTests {
   }
 
   @Test("a partial run suggests the known remaining work, or the full suite")
-  func afterPart() throws {
-    let test = "fix Votes/late: `swift run lab test 1 --only Votes/late`"
-    #expect(try steps(isFullSuite: false, unfinished: test) == "Next: \(test)")
+  func afterPartialRun() throws {
+    let remainingWork = "fix Votes/late: `swift run lab test 1 --only Votes/late`"
+    #expect(try steps(isFullSuite: false, unfinished: remainingWork) == "Next: \(remainingWork)")
     #expect(try steps(isFullSuite: false) == "Next: run the full test suite with `swift run lab test 1`")
   }
 
   @Test("an open hole that no test reached is reported")
-  func afterUnmetHole() throws {
+  func unreachedHole() throws {
     let hole = OpenHole(number: "1.8", file: "A.swift", line: 3)
     #expect(try steps(open: [hole]).hasPrefix("Next: fill hole 1.8 (A.swift:3). No test reached it"))
   }
 
   @Test("every lesson's lecture note exists")
-  func findsNotes() {
+  func lectureNotesExist() {
     let checkout = Checkout.own
     let missing = Lesson.all.filter { checkout.hasLab($0) && !checkout.exists($0.note) }
     #expect(missing.map(\.note) == [])

@@ -6,10 +6,12 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// An instructor's settings file overrides only the course's settings that it names.
 @Suite("Partial settings", .deadline)
 struct PartialSettingsTests {
   private static let weights: [Int: [String: Double]] = [1: ["A": 2, "A/a": 3], 2: ["Logs": 2]]
 
+  /// Runs the body with a course whose own settings have `weights`, a safety cap of 40, and no hints.
   private func withCourse<Value>(_ body: (Checkout) throws -> Value) throws -> Value {
     let lesson = Lesson.all[0]
     return try withCheckout(of: ["\(lesson.labFolder)/A.swift"]) { course in
@@ -21,7 +23,7 @@ struct PartialSettingsTests {
     }
   }
 
-  private func applying(_ json: String) throws -> CourseSettings {
+  private func settingsAfterApplying(_ json: String) throws -> CourseSettings {
     try withCourse { course in
       try course.write("{ \(json) }", to: "s.json")
       return try course.settings(for: Lesson.all, applying: course.url("s.json"))
@@ -31,27 +33,30 @@ struct PartialSettingsTests {
   @Test(
     "a file changes nothing that it omits",
     arguments: ["", "late: { percentPerDay: 1 }", "withholdNotes: true", "rubric: { componentWeight: 1 }"])
-  func keepsOthers(json: String) throws {
-    let settings = try applying(json)
+  func keepsOmittedSettings(json: String) throws {
+    let settings = try settingsAfterApplying(json)
     #expect(settings.withholdHints && settings.rubric?.safetyCap == 40 && settings.rubric?.testWeights == Self.weights)
   }
 
   @Test("test weights change individually, and are removed only explicitly")
   func mergesWeights() throws {
+    /// The weights after applying these JSON fields to lab 1's weights, and `others` to the rest of the rubric.
     func weights(_ lab: String, with others: String = "") throws -> [Int: [String: Double]]? {
-      try applying(#"rubric: { testWeights: { "1": { \#(lab) } }, \#(others) }"#).rubric?.testWeights
+      try settingsAfterApplying(#"rubric: { testWeights: { "1": { \#(lab) } }, \#(others) }"#).rubric?.testWeights
     }
     #expect(try weights("Exam: 0") == [1: ["A": 2, "A/a": 3, "Exam": 0], 2: ["Logs": 2]])
     #expect(try weights("A: 0")?[1] == ["A": 0])
     #expect(try weights("") == [2: ["Logs": 2]])
-    let all = "safetyCap: 1, maxConventionCost: 1, componentWeight: 1, onlyUnforgeable: false"
-    #expect(try weights("B: 2", with: all) == [1: ["B": 2]])
-    #expect(try applying("rubric: null").rubric == nil)
-    for refused in ["Exan: 0", "A: 0, B: 0"] { #expect(throws: CommandError.self) { try weights(refused) } }
+    let otherKeys = "safetyCap: 1, maxConventionCost: 1, componentWeight: 1, onlyUnforgeable: false"
+    #expect(try weights("B: 2", with: otherKeys) == [1: ["B": 2]])
+    #expect(try settingsAfterApplying("rubric: null").rubric == nil)
+    for invalidWeights in ["Exan: 0", "A: 0, B: 0"] {
+      #expect(throws: CommandError.self) { try weights(invalidWeights) }
+    }
   }
 
-  @Test("a withdrawn test neither lowers the mark nor remains to be fixed")
-  func withdraws() throws {
+  @Test("a test that is withdrawn with the weight 0 neither lowers the mark nor remains to be fixed")
+  func withdrawnTest() throws {
     try withCourse { course in
       let lesson = Lesson.all[0]
       let failure = Failure(property: "Votes", section: "", category: .safety, holes: [], headline: "", report: "")

@@ -11,7 +11,7 @@ import Testing
 struct ProgressTests {
   private let lesson = Lesson.all[0]
 
-  private func read(_ json: String) throws -> lab.Progress {
+  private func readProgress(_ json: String) throws -> lab.Progress {
     try withCheckout(of: []) { checkout in
       try checkout.write(json, to: Progress.file)
       return try checkout.progress
@@ -19,35 +19,38 @@ struct ProgressTests {
   }
 
   @Test("a partial run keeps the results of the other tests")
-  func keepsProgress() {
-    let old = TestResult(test: "A/a", title: "", points: 1, section: "")
-    var new = TestResult(test: "A/b", title: "", points: 1, section: "", lastRun: Run(servers: 3, seed: 1))
+  func partialRun() {
+    let firstTest = TestResult(test: "A/a", title: "", points: 1, section: "")
+    var secondTest = TestResult(test: "A/b", title: "", points: 1, section: "", lastRun: Run(servers: 3, seed: 1))
     var progress = Progress()
-    progress.record([old, new], of: lesson, isFullSuite: true)
-    new.death = Termination(kind: .trapped, words: "")
-    progress.record([new], of: lesson, from: .ownStack, isFullSuite: false)
+    progress.record([firstTest, secondTest], of: lesson, isFullSuite: true)
+
+    secondTest.death = Termination(kind: .trapped, words: "")
+    progress.record([secondTest], of: lesson, from: .ownStack, isFullSuite: false)
     #expect(progress.tests(of: lesson).map(\.passed) == [true, false])
     #expect(progress.tests(of: lesson).map(\.source) == [.labs, .ownStack])
     #expect(progress.tests(of: lesson)[1].run == Run(servers: 3, seed: 1))
-    progress.record([new], of: lesson, isFullSuite: true)
+
+    progress.record([secondTest], of: lesson, isFullSuite: true)
     #expect(progress.tests(of: lesson).map(\.test) == ["A/b"])
   }
 
   @Test("saved progress can be read back")
-  func isKept() throws {
+  func roundTrip() throws {
     var progress = Progress()
     let test = TestResult(test: "A/a", title: "", points: 1, section: "", lastRun: Run(servers: 3, seed: 1))
+    // `files` is the checksum of the student's files.
     progress.record([test], of: lesson, isFullSuite: true, files: 7)
     progress.recordHints(shown: 2, for: "1.3")
     progress.recordBroken(Lesson.all[1], files: 8)
-    #expect(try read(progress.json()) == progress)
+    #expect(try readProgress(progress.json()) == progress)
   }
 
   @Test("missing and unknown fields are accepted")
-  func readsOthers() throws {
+  func missingAndUnknownFields() throws {
     let test = #"{"test": "A/a", "points": 2, "passed": true, "mood": "good"}"#
     for json in [#"{"lessons": {"1": [\#(test)]}}"#, #"{"lessons": {"1": [\#(test)]}, "diary": []}"#] {
-      let progress = try read(json)
+      let progress = try readProgress(json)
       #expect(progress.tests(of: lesson) == [Progress.Test(test: "A/a", points: 2, passed: true)])
       #expect(progress.hintsShown(for: "1.1") == 0)
     }
@@ -64,7 +67,7 @@ struct ProgressTests {
   }
 
   @Test("files are marked as not compiling until they change or compile")
-  func knowsBrokenFiles() {
+  func compileFailure() {
     var progress = Progress()
     progress.recordBroken(lesson, files: 1)
     #expect(progress.isBroken(lesson, files: 1))
@@ -74,13 +77,13 @@ struct ProgressTests {
   }
 
   @Test("the checksum changes when one of the lesson's Swift files changes")
-  func sumsUp() throws {
+  func checksum() throws {
     try withCheckout(of: ["Labs/1-LeaderElection/A.swift", "Labs/1-LeaderElection/README.md"]) { checkout in
-      let before = try checkout.checksum(of: lesson)
+      let originalChecksum = try checkout.checksum(of: lesson)
       try checkout.write("read this", to: "Labs/1-LeaderElection/README.md")
-      #expect(try checkout.checksum(of: lesson) == before)
+      #expect(try checkout.checksum(of: lesson) == originalChecksum)
       try checkout.write("let a = 1", to: "Labs/1-LeaderElection/A.swift")
-      #expect(try checkout.checksum(of: lesson) != before)
+      #expect(try checkout.checksum(of: lesson) != originalChecksum)
     }
   }
 }

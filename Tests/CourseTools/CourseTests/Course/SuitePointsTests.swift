@@ -11,7 +11,7 @@ struct SuitePointsTests {
   private let lesson = Lesson.all[0]
 
   @Test("the points of a lesson add up to 100", arguments: Lesson.all)
-  func areHundred(lesson: Lesson) throws {
+  func totalIsHundred(lesson: Lesson) throws {
     #expect(try Checkout.own.suiteSize(of: lesson).points == 100)
   }
 
@@ -54,9 +54,9 @@ struct SuitePointsTests {
     try withCheckout(of: []) { checkout in
       let path = "\(lesson.testFolder)/points.txt"
       try checkout.write("A/a 1\n\n\(line)\n", to: path)
-      let problem = try #require(throws: CommandError.self) { try checkout.pointsTable(of: lesson) }
-      #expect(problem.message.hasPrefix("\(path):3: "))
-      #expect(throws: problem) { try LessonStatus(of: lesson, in: checkout) }
+      let error = try #require(throws: CommandError.self) { try checkout.pointsTable(of: lesson) }
+      #expect(error.message.hasPrefix("\(path):3: "))
+      #expect(throws: error) { try LessonStatus(of: lesson, in: checkout) }
     }
   }
 
@@ -64,11 +64,12 @@ struct SuitePointsTests {
   func requiresMatch() throws {
     var suite = PointsTable()
     try suite.add("A/a 1\nA/b 1", from: "")
-    func check(_ ran: String...) throws {
-      let results = ran.map { TestResult(test: $0, title: "", points: 0, section: "") }
+    func check(_ executedTests: String...) throws {
+      let results = executedTests.map { TestResult(test: $0, title: "", points: 0, section: "") }
       try suite.requireMatch(results, expecting: suite.names, of: lesson)
     }
     try check("A/b", "A/a")
+    // A test for version 2 of the course states its points itself, so it need not be in the table.
     try suite.requireMatch(
       [TestResult(test: "Older/own", title: "", points: 2, section: "")], expecting: [], of: lesson)
     #expect(

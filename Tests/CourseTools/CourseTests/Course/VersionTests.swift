@@ -25,19 +25,20 @@ struct VersionTests {
 
   @Test(
     "progress files from every version are read, and only results for the current tests count", arguments: 1...4)
-  func reads(version: Int) throws {
+  func readsEveryVersion(version: Int) throws {
     try withProgress(fixtures.text(of: "progress-\(version).json")) { checkout in
       #expect(try checkout.progress.tests(of: lesson).map(\.test) == ["Quorums/majority", "LongRuns/faults"])
       #expect(try checkout.progress.hintsShown(for: "1.1") == 2)
+      // Violations are recorded from version 4 on. Only the results of version 2 match the current tests.
       #expect(try (checkout.progress.tests(of: lesson)[1].violation == .safety) == (version == 4))
-      let standing = try LessonStatus(of: lesson, in: checkout)
-      #expect(standing.earned == (version == 2 ? 5 : 0))
-      #expect((standing.state == .outdated) == (version != 2))
+      let status = try LessonStatus(of: lesson, in: checkout)
+      #expect(status.earned == (version == 2 ? 5 : 0))
+      #expect((status.state == .outdated) == (version != 2))
     }
   }
 
   @Test("changing the tests invalidates earlier results")
-  func outdates() throws {
+  func changedTests() throws {
     try withProgress("{}") { checkout in
       var progress = Progress()
       let passed = TestResult(test: "Quorums/majority", title: "", points: 2, section: "")
@@ -45,10 +46,11 @@ struct VersionTests {
       try checkout.save(progress)
       #expect(CourseVersion(recordedIn: Data(try checkout.bytes(of: Progress.file))) == .current)
       #expect(try LessonStatus(of: lesson, in: checkout).earned == 2)
+
       try checkout.write("// corrected", to: "\(lesson.testFolder)/Helper.swift")
-      let standing = try LessonStatus(of: lesson, in: checkout)
-      #expect(standing.earned == 0)
-      #expect(standing.next == "run `swift run lab test 1` again, because the tests have changed")
+      let status = try LessonStatus(of: lesson, in: checkout)
+      #expect(status.earned == 0)
+      #expect(status.next == "run `swift run lab test 1` again, because the tests have changed")
     }
   }
 
@@ -57,9 +59,9 @@ struct VersionTests {
     let json = #"{"courseVersion": 99, "lessons": "in another shape"}"#
     try withProgress(json) { checkout in
       let context = Context(checkout: checkout, terminal: CapturedOutput().terminal)
-      let problem = try #require(throws: CommandError.self) { try MapCommand().run(in: context) }
-      #expect(problem.message.hasPrefix(".progress.json is from a newer version of RaftLabs (99;"))
-      #expect(throws: problem) { try context.updateProgress { $0.start(lesson) } }
+      let error = try #require(throws: CommandError.self) { try MapCommand().run(in: context) }
+      #expect(error.message.hasPrefix(".progress.json is from a newer version of RaftLabs (99;"))
+      #expect(throws: error) { try context.updateProgress { $0.start(lesson) } }
       #expect(try checkout.text(of: Progress.file) == json)
     }
   }
@@ -81,12 +83,12 @@ struct VersionTests {
   @Test("a compile error in version 1 files gets a specific explanation")
   func explainsOldFiles() {
     let version = LabVersion(of: ["\(lesson.labFolder)/Election.swift": "func campaign() {}"], in: lesson)
-    let broken = BrokenBuild(output: CompilerOutput("", of: "/p"), lesson: lesson, source: .labs, version: version)
-    #expect(broken.text.contains("written for version 1 of the course"))
+    let brokenBuild = BrokenBuild(output: CompilerOutput("", of: "/p"), lesson: lesson, source: .labs, version: version)
+    #expect(brokenBuild.text.contains("written for version 1 of the course"))
   }
 
   @Test("a recording in format 1 is shown in full, and a newer format is rejected")
-  func viewsRuns() throws {
+  func recordingFormats() throws {
     try withCheckout(of: []) { folder in
       let run = try fixtures.text(of: "run-1.jsonl")
       let view = ViewCommand(recording: folder.url("run.jsonl").path, output: folder.url("run.html"))
@@ -94,13 +96,14 @@ struct VersionTests {
       try folder.write(run, to: "run.jsonl")
       #expect(try view.run(in: context))
       #expect(try folder.text(of: "run.html").contains(run.trimmed))
+
       try folder.write(run.replacing(#""format":1"#, with: #""format":2"#), to: "run.jsonl")
       #expect(try #require(throws: CommandError.self) { try view.run(in: context) }.message.contains("newer version"))
     }
   }
 
   @Test("lab prints its version, and a submission records it")
-  func records() throws {
+  func recordsVersion() throws {
     #expect(try ChildProcess.output(of: builtProgram("lab"), ["--version"]) == "RaftLabs \(CourseVersion.current)\n")
     try withProgress("{}") { checkout in
       let manifest = try SubmissionArchive(of: [lesson], in: checkout).manifest.json()

@@ -40,20 +40,23 @@ struct WrittenQuestionsTests {
   @Test("an untouched template is not an answer, and anything else is")
   func answers() throws {
     let questions = try questions(in: handout)
-    let bare = "# Lab 1: written answers\n\nAnswer the questions under \"Before you submit\" in README.md here.\n"
-    let untouched = ["", "\n", bare, questions.template, questions.template.replacing("\n", with: "\r\n")]
+    let bareTemplate =
+      "# Lab 1: written answers\n\nAnswer the questions under \"Before you submit\" in README.md here.\n"
+    let untouched = ["", "\n", bareTemplate, questions.template, questions.template.replacing("\n", with: "\r\n")]
     #expect(untouched.filter(questions.areAnswered) == [])
-    let written = ["Never.", bare + "Never.", questions.template + "> Never.", questions.template + "# Never"]
+    let written = ["Never.", bareTemplate + "Never.", questions.template + "> Never.", questions.template + "# Never"]
     #expect(written.filter(questions.areAnswered) == written)
   }
 
   @Test("the answer key has an answer and a marking guide for each question", arguments: Lesson.all)
   func answerKey(lesson: Lesson) throws {
-    let asked = WrittenQuestions(of: lesson, in: .own).template.matches(of: /\n## Question (\d+)/).map { $0.1 }
+    let questionNumbers = WrittenQuestions(of: lesson, in: .own).template.matches(of: /\n## Question (\d+)/).map {
+      $0.1
+    }
     let key = try Checkout.own.text(of: lesson.answerKey)
-    #expect(asked.count >= 3)
-    #expect(key.matches(of: /\n## (\d+)\./).map { $0.1 } == asked)
-    #expect(key.ranges(of: "**Marking.**").count == asked.count)
+    #expect(questionNumbers.count >= 3)
+    #expect(key.matches(of: /\n## (\d+)\./).map { $0.1 } == questionNumbers)
+    #expect(key.ranges(of: "**Marking.**").count == questionNumbers.count)
   }
 
   @Test("the answer key runs the command of the handout's exercise", arguments: Lesson.all)

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Hints", .deadline)
 struct HintTests {
-  private static let page = """
+  private static let hintFile = """
     # Hints for lesson 1: leader election
 
     ## 1.1 What a majority is
@@ -32,19 +32,19 @@ struct HintTests {
     """
 
   @Test("a hint file is parsed")
-  func reads() throws {
-    let page = HintFile(Self.page)
-    #expect(page.errors == [])
-    #expect(page.holes.map(\.hole) == ["1.1", "1.2"])
-    let hints = try #require(page.hints(for: "1.1"))
+  func parses() throws {
+    let hintFile = HintFile(Self.hintFile)
+    #expect(hintFile.errors == [])
+    #expect(hintFile.holes.map(\.hole) == ["1.1", "1.2"])
+    let hints = try #require(hintFile.hints(for: "1.1"))
     #expect(hints.topic == "What a majority is")
     #expect(hints.steps[0] == "A question, one to three sentences,\nthat goes on.")
     #expect(hints.steps[2] == "Nearly the answer:\n\n    let x = 1\n\n    let y = 2\n\nAnd so on.")
   }
 
   @Test("prose is wrapped, and code is not")
-  func shows() throws {
-    let hints = try #require(HintFile(Self.page).hints(for: "1.1"))
+  func wrapsProse() throws {
+    let hints = try #require(HintFile(Self.hintFile).hints(for: "1.1"))
     #expect(hints.text(through: 1) == "  1. A question, one to three sentences, that goes on.")
     #expect(hints.text(through: 2).hasSuffix("\n\n  2. A pointer."))
     #expect(
@@ -62,12 +62,12 @@ struct HintTests {
       ("## 1.1\n", "line 1: \"## 1.1\" is not part of a hint"),
       ("## 1.1 A\n   a\n", "line 2: \"   a\" is not part of a hint"),
     ])
-  func namesFaults(text: String, fault: String) {
-    #expect(HintFile(text).errors.contains(fault))
+  func reportsFormatErrors(text: String, expectedError: String) {
+    #expect(HintFile(text).errors.contains(expectedError))
   }
 
   @Test("each request reveals one more hint, up to the last")
-  func goesFurther() {
+  func revealModes() {
     #expect((0...4).map { HintCommand.RevealMode.oneMore.shown(after: $0) } == [1, 2, 3, 3, 3])
     #expect((0...4).map { HintCommand.RevealMode.again.shown(after: $0) } == [0, 1, 2, 3, 3])
     #expect((0...4).map { HintCommand.RevealMode.all.shown(after: $0) } == [3, 3, 3, 3, 3])
@@ -75,7 +75,7 @@ struct HintTests {
 
   @Test("the last hint refers to the note, and to the solution if it is available")
   func endsWithNote() throws {
-    let hints = try #require(HintFile(Self.page).hints(for: "1.2"))
+    let hints = try #require(HintFile(Self.hintFile).hints(for: "1.2"))
     let openHole = OpenHole(number: "1.2", file: "A.swift", line: 3)
     func text(shown: Int, hasSolution: Bool, openHole: OpenHole? = openHole, hasMissingFiles: Bool = false) -> String {
       HintReport(
@@ -85,10 +85,10 @@ struct HintTests {
     }
     #expect(
       text(shown: 2, hasSolution: true).hasSuffix("Hint 2 of 3. For the next hint, run `swift run lab hint 1.2`."))
-    let last = text(shown: 3, hasSolution: true)
-    #expect(last.contains("That was the last hint."))
-    #expect(last.contains("Notes/1-leader-election.md"))
-    #expect(last.contains("`swift run lab diff 1 --spoil`"))
+    let lastHint = text(shown: 3, hasSolution: true)
+    #expect(lastHint.contains("That was the last hint."))
+    #expect(lastHint.contains("Notes/1-leader-election.md"))
+    #expect(lastHint.contains("`swift run lab diff 1 --spoil`"))
     #expect(!text(shown: 3, hasSolution: false).contains("diff"))
     #expect(text(shown: 3, hasSolution: true, openHole: nil).hasSuffix("That was the last hint."))
     #expect(text(shown: 1, hasSolution: true, openHole: nil).contains("You have already filled this hole."))
@@ -96,11 +96,11 @@ struct HintTests {
   }
 
   @Test("a missing hint file is reported by name")
-  func namesMissingPage() throws {
+  func reportsMissingFile() throws {
     try withCheckout(of: []) { checkout in
-      let problem = try #require(throws: CommandError.self) { try checkout.hints(of: Lesson.all[0]) }
-      #expect(problem.message.hasPrefix("Notes/Hints/1-leader-election.md is missing"))
-      #expect(problem.kind == .environment)
+      let error = try #require(throws: CommandError.self) { try checkout.hints(of: Lesson.all[0]) }
+      #expect(error.message.hasPrefix("Notes/Hints/1-leader-election.md is missing"))
+      #expect(error.kind == .environment)
     }
   }
 
@@ -110,9 +110,9 @@ struct HintTests {
     let holes = try checkout.files(in: lesson.sourceFolder, endingIn: ".swift").flatMap {
       HoleMarkers(in: try checkout.text(of: "\(lesson.sourceFolder)/\($0)")).holes.map(\.hole)
     }
-    let page = HintFile(try checkout.text(of: lesson.hints))
-    #expect(page.errors == [])
-    #expect(page.holes.map(\.hole) == holes.sorted(by: OpenHole.precedes))
+    let hintFile = HintFile(try checkout.text(of: lesson.hints))
+    #expect(hintFile.errors == [])
+    #expect(hintFile.holes.map(\.hole) == holes.sorted(by: OpenHole.precedes))
     #expect(try checkout.text(of: lesson.hints).lines.allSatisfy { $0.count <= 120 })
   }
 }

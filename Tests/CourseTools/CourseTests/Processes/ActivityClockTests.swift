@@ -5,6 +5,8 @@ import Testing
 @testable import Course
 @testable import SuiteProtocol
 
+/// An `ActivityClock` counts only the time that a process itself is responsible for, so that a busy machine does not
+/// make it exceed a time limit.
 @Suite("The clock for time limits", .deadline)
 struct ActivityClockTests {
   /// The clock after ten samples, each `gap` milliseconds after the last and with `used` more milliseconds of CPU time.
@@ -18,15 +20,16 @@ struct ActivityClockTests {
   }
 
   @Test("computing and sleeping count in full, but never for more than real time")
-  func ownTime() {
+  func countedTime() {
     #expect(clock(gap: 100, used: 100, .runnable).elapsed == .seconds(1))
     #expect(clock(gap: 100, used: 800, .runnable).elapsed == .seconds(1))
     #expect(clock(gap: 100, used: 0, .sleeping).elapsed == .seconds(1))
   }
 
   @Test("waiting for a CPU and being stopped do not count, and a paused machine adds at most half a second")
-  func machineTime() {
-    let (busy, stopped) = (clock(gap: 100, used: 5, .runnable), clock(gap: 100, used: 0, .stalled))
+  func uncountedTime() {
+    let busy = clock(gap: 100, used: 5, .runnable)
+    let stopped = clock(gap: 100, used: 0, .stalled)
     #expect(busy.elapsed == .milliseconds(50) && busy.stalled == .zero)
     #expect(stopped.elapsed == .zero && stopped.stalled == .seconds(1))
     #expect(clock(gap: 60_000, used: 60_000, .runnable).elapsed == .milliseconds(10 * 500))
@@ -38,13 +41,17 @@ struct ActivityClockTests {
       ("exec sleep 100", ProcessStatus.State.sleeping), ("kill -STOP $$", .stalled), ("while :; do :; done", .runnable),
     ])
   func states(script: String, expected: ProcessStatus.State) throws {
-    var (matches, polls) = (0, 0)
+    // The process passes through other states while it starts, so wait for several matching samples in a row.
+    var consecutiveMatches = 0
+    var polls = 0
     _ = try ChildProcess(program: URL(filePath: "/bin/sh"), arguments: ["-c", script], output: .inherited).run {
       process in
       let status = ProcessStatus(of: process)
-      (matches, polls) = (status.state() == expected && status.residentBytes > 0 ? matches + 1 : 0, polls + 1)
-      return matches < 8 && polls < 1000
+      let isMatch = status.state() == expected && status.residentBytes > 0
+      consecutiveMatches = isMatch ? consecutiveMatches + 1 : 0
+      polls += 1
+      return consecutiveMatches < 8 && polls < 1000
     }
-    #expect(matches == 8)
+    #expect(consecutiveMatches == 8)
   }
 }

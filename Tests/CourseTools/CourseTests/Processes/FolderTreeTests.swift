@@ -8,7 +8,7 @@ import Testing
 @Suite("Folders written by code under test", .deadline)
 struct FolderTreeTests {
   @Test("a folder is measured and removed, even if its paths exceed the system's limit")
-  func deep() throws {
+  func deepTree() throws {
     try withCheckout(of: []) { checkout in
       let script = """
         cd "$1"; mkdir tree; cd tree; printf '%100000s' x > large
@@ -17,7 +17,7 @@ struct FolderTreeTests {
         """
       let shell = ChildProcess(
         program: URL(filePath: "/bin/bash"), arguments: ["-c", script, "bash", checkout.root.path],
-        output: .file(checkout.url("said.txt")))
+        output: .file(checkout.url("output.txt")))
       #expect(try shell.run() == .exited(0))
       let tree = FolderTree(checkout.url("tree"))
       #expect(tree.bytes > 200_000)

@@ -8,7 +8,7 @@ import Testing
 struct InterruptTests {
   /// A signal that is sent to one thread behaves like Ctrl-C on macOS: no other thread sees it pending.
   @Test("workers stop if the signal is pending only on the waiting thread", .exitTest)
-  func relays() async {
+  func relaysSignalToWorkers() async {
     await #expect(processExitsWith: .success) { InterruptTests.interruptWorkers() }
   }
 

@@ -11,7 +11,7 @@ import Testing
 struct FormTests {
   private let lesson = Lesson.all[0]
 
-  /// A checkout with two lessons, their solutions, and an empty server for each.
+  /// Runs the body in a checkout with two lessons, their solutions, and an empty server for each.
   private func withLessons(_ body: (Checkout, Context) throws -> Void) throws {
     try withCheckout(of: Lesson.all.map { "\($0.zooFolder)/E01.bug" }) { checkout in
       for lesson in Lesson.all.prefix(2) {
@@ -24,12 +24,13 @@ struct FormTests {
     }
   }
 
+  /// Runs `lab start`, and expects it to succeed.
   private func start(_ lesson: Lesson, in form: Form? = nil, _ context: Context) throws {
     #expect(try StartCommand(lesson: lesson, form: form).run(in: context))
   }
 
   @Test("switching forms in either direction loses no work")
-  func losesNothing() throws {
+  func switchingKeepsWork() throws {
     try withLessons { checkout, context in
       try checkout.write("my guided work", to: "Labs/1-LeaderElection/A.swift")
       try start(lesson, in: .open, context)
@@ -57,8 +58,8 @@ struct FormTests {
   func overwritesNothing() throws {
     try withLessons { checkout, context in
       try checkout.write("from another time", to: "Labs/.guided/1-LeaderElection/A.swift")
-      let problem = try #require(throws: CommandError.self) { try start(lesson, in: .open, context) }
-      #expect(problem.message.contains("Labs/.guided/1-LeaderElection/A.swift already exists"))
+      let error = try #require(throws: CommandError.self) { try start(lesson, in: .open, context) }
+      #expect(error.message.contains("Labs/.guided/1-LeaderElection/A.swift already exists"))
       #expect(try checkout.text(of: "Labs/.guided/1-LeaderElection/A.swift") == "from another time")
       #expect(checkout.form(of: lesson) == .guided)
     }
@@ -81,34 +82,38 @@ struct FormTests {
   }
 
   @Test("a guided lesson needs the reference solution of an earlier open-form lesson")
-  func standsOnParts() throws {
+  func guidedAfterOpen() throws {
     try withLessons { checkout, context in
-      let second = Lesson.all[1]
+      let secondLesson = Lesson.all[1]
       try start(lesson, in: .open, context)
-      #expect(checkout.ownLessons(for: second, .ownStack) == [second])
-      try start(second, in: .open, context)
-      #expect(checkout.ownLessons(for: second, .ownStack) == [lesson, second])
+      // Even with `--mine`, a guided lesson 2 is built on the reference solution for lesson 1.
+      #expect(checkout.ownLessons(for: secondLesson, .ownStack) == [secondLesson])
+      try start(secondLesson, in: .open, context)
+      #expect(checkout.ownLessons(for: secondLesson, .ownStack) == [lesson, secondLesson])
 
       try FileManager.default.removeItem(at: checkout.url("Sources/1-LeaderElection"))
       try FileManager.default.removeItem(at: checkout.url("Sources/2-LogReplication"))
-      try context.require(second, from: .labs)
-      try FormChange(lesson: second, checkout: checkout).switchTo(.guided)
-      let problem = try #require(throws: CommandError.self) { try context.require(second, from: .labs) }
-      #expect(problem.message.contains("`swift run lab start 2 --open`"))
+      try context.require(secondLesson, from: .labs)
+      try FormChange(lesson: secondLesson, checkout: checkout).switchTo(.guided)
+      let error = try #require(throws: CommandError.self) { try context.require(secondLesson, from: .labs) }
+      #expect(error.message.contains("`swift run lab start 2 --open`"))
     }
   }
 
   @Test("a guided lesson that does not depend on an open-form lesson does not need its reference solution")
-  func standsBeside() throws {
-    let (service, next, last) = (Lesson.all[5], Lesson.all[6], Lesson.all[7])
+  func independentOfOpenLesson() throws {
+    // Lesson 8 depends on lesson 6, and lesson 7 does not.
+    let service = Lesson.all[5]
+    let availability = Lesson.all[6]
+    let reads = Lesson.all[7]
     try withCheckout(of: Lesson.all.map { "\($0.labFolder)/A.swift" } + ["\(service.openFolder)/B.swift"]) { checkout in
-      #expect(checkout.lessonLackingComponents(for: next, .labs) == nil)
-      #expect(checkout.lessonLackingComponents(for: last, .labs) == service)
+      #expect(checkout.lessonLackingComponents(for: availability, .labs) == nil)
+      #expect(checkout.lessonLackingComponents(for: reads, .labs) == service)
     }
   }
 
   @Test("the behavior tests of a lesson are worth 100 points", arguments: Lesson.all)
-  func areHundred(lesson: Lesson) throws {
+  func totalIsHundred(lesson: Lesson) throws {
     let tests = try Checkout.own.pointsTable(of: lesson, in: .open)
     #expect(tests.names.reduce(0) { $0 + (tests.points[$1] ?? 0) } == 100)
     #expect(tests.names.allSatisfy { (tests.points[$0] == 0) == PointsTable.isSafetyTest($0) })

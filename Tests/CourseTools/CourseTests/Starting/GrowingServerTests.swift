@@ -7,12 +7,17 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// In open form, `lab start` copies the student's latest Raft server into the new lab in place of the starter, which is
+/// an empty template, and `--latest` tests or submits it as an earlier lab's. Neither applies to lab 3, whose code
+/// wraps the server.
 @Suite("One server for all labs", .deadline)
 struct GrowingServerTests {
   private func lesson(_ number: Int) -> Lesson { Lesson.all[number - 1] }
+
+  /// The path of a file in a lab's open form.
   private func path(_ number: Int, _ file: String) -> String { "\(lesson(number).openFolder)/\(file).swift" }
 
-  /// A checkout with the real starters, in which the student has started a lab and added a helper file.
+  /// Runs the body in a checkout with the real starters, where the student has started a lab and added a helper file.
   private func withServer(in number: Int = 1, helper: String = "struct Tally {}", _ body: (Checkout) throws -> Void)
     throws
   {
@@ -44,12 +49,14 @@ struct GrowingServerTests {
   }
 
   @Test("each lab gets the renamed server, its helpers, and each member and comment of its own starter once")
-  func grows() throws {
+  func carriesServerOver() throws {
     try withServer(helper: #"extension ElectingServer { var name: String { "\(ElectingServer.self)" } }"#) { checkout in
       for number in [2, 4, 5, 7] {
         try start(number, in: checkout)
-        let (starter, files) = (try ServerStarter(of: lesson(number), in: checkout), try code(of: number, in: checkout))
-        let (outline, text) = (TypeOutline(of: starter.typeName, in: files), files.values.joined())
+        let starter = try ServerStarter(of: lesson(number), in: checkout)
+        let files = try code(of: number, in: checkout)
+        let outline = TypeOutline(of: starter.typeName, in: files)
+        let text = files.values.joined()
         #expect(files.count == 3 && outline.lists(starter.protocolName) && !text.contains("ElectingServer"))
         #expect(outline.members("name").count == 1)
         for item in starter.requirements.dropFirst() {
@@ -102,7 +109,7 @@ struct GrowingServerTests {
   }
 
   @Test("a wrapper's lab, and a server whose new name is taken, get the empty starter", arguments: [2, 3])
-  func empty(number: Int) throws {
+  func emptyStarter(number: Int) throws {
     try withServer(helper: "struct ReplicatingServer {}") { checkout in
       try start(number, in: checkout)
       #expect(try code(of: number, in: checkout) == checkout.emptyServer(of: lesson(number)))
@@ -110,7 +117,7 @@ struct GrowingServerTests {
   }
 
   @Test("the latest server replaces an earlier lab's code in a submission, but not in the checkout")
-  func submits() throws {
+  func submitsLatestServer() throws {
     try withServer(in: 7) { checkout in
       #expect(try SubmitCommand(parsing: ["3", "4", "--latest"]).run(in: context(checkout)))
       let archive = String(decoding: try checkout.bytes(of: "submission-3-4.zip"), as: UTF8.self)
@@ -133,7 +140,7 @@ struct GrowingServerTests {
   }
 
   @Test("the copy for --latest follows the student's edits, and points to their files")
-  func stages() throws {
+  func stagesLatestServer() throws {
     try withServer(in: 5) { checkout in
       try checkout.stageLatestServer(for: lesson(2))
       try FileManager.default.moveItem(at: checkout.url(path(5, "Parts/Helper")), to: checkout.url(path(5, "Log")))
@@ -145,12 +152,12 @@ struct GrowingServerTests {
   }
 
   @Test("--latest is refused for a wrapper's lab and for a later lab", arguments: [3, 7])
-  func refuses(number: Int) throws {
+  func rejectsLatestOption(number: Int) throws {
     try withServer(in: 5) { checkout in
-      let problem = try #require(throws: CommandError.self) {
+      let error = try #require(throws: CommandError.self) {
         try context(checkout).require(lesson(number), from: .latest)
       }
-      #expect(problem.message.contains("applies to lessons 1, 2, 4 and 5"))
+      #expect(error.message.contains("applies to lessons 1, 2, 4 and 5"))
     }
   }
 }

@@ -11,7 +11,7 @@ import Testing
 struct StartTests {
   private let lesson = Lesson.all[0]
   private let solution = "func a() {\n  // hole 1.1\n  work()\n  // end of hole 1.1\n}\n"
-  private let untouched = "func a() {\n  hole(\"1.1\")\n}\n"
+  private let starterCode = "func a() {\n  hole(\"1.1\")\n}\n"
 
   private func states(in checkout: Checkout) throws -> [String: LessonFiles.State] {
     let files = try LessonFiles(of: lesson, in: checkout).files
@@ -19,19 +19,19 @@ struct StartTests {
   }
 
   /// Runs git in a checkout.
-  private func git(_ words: String..., in checkout: Checkout) throws {
+  private func git(_ arguments: String..., in checkout: Checkout) throws {
     let options = ["-C", checkout.root.path, "-c", "user.name=A", "-c", "user.email=a@example.org"]
     let log = try checkout.makeFolder(".build").appending(path: "log.txt")
     let child = ChildProcess(
-      program: try #require(Toolchain.onPath("git")), arguments: options + words, output: .file(log))
+      program: try #require(Toolchain.onPath("git")), arguments: options + arguments, output: .file(log))
     try #require(try child.run() == .exited(0))
   }
 
-  /// A repository in which a lesson was handed out, worked on, and committed, without a solution.
+  /// Runs the body in a repository where a lesson was handed out, worked on, and committed, without a solution.
   private func withRepository(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: []) { checkout in
       try git("init", "-q", in: checkout)
-      try checkout.write(untouched, to: "Labs/1-LeaderElection/A.swift")
+      try checkout.write(starterCode, to: "Labs/1-LeaderElection/A.swift")
       try checkout.write("read", to: "Labs/1-LeaderElection/README.md")
       try git("add", "Labs", in: checkout)
       try git("commit", "-qm", "handed out", in: checkout)
@@ -44,14 +44,17 @@ struct StartTests {
   }
 
   @Test("a placeholder does not count as the student's work")
-  func standIn() throws {
+  func placeholderIsNotWork() throws {
     try withCheckout(of: []) { checkout in
+      // A server that reveals earlier answers is stored encoded, and a placeholder stands in until the lab starts.
       let server = "\(lesson.labFolder)/AServer.swift"
-      let hidden = lesson.encodedFile(server, "the page")
-      try checkout.write(hidden.text, to: hidden.path)
+      let encodedServer = lesson.encodedFile(server, "the server")
+      try checkout.write(encodedServer.text, to: encodedServer.path)
       try checkout.write("empty", to: "\(lesson.emptyServerFolder)/AServer.swift")
-      let empty = try #require(checkout.placeholder(server, of: lesson))
-      for (text, state) in [(empty, LessonFiles.State.untouched), ("the page", .untouched), ("my work", .yours)] {
+      let placeholder = try #require(checkout.placeholder(server, of: lesson))
+      for (text, state) in [
+        (placeholder, LessonFiles.State.untouched), ("the server", .untouched), ("my work", .yours),
+      ] {
         try checkout.write(text, to: server)
         #expect(try states(in: checkout)[server] == state, "\(text)")
       }
@@ -59,7 +62,7 @@ struct StartTests {
   }
 
   @Test("missing files are generated from the solution, and existing files are unchanged")
-  func cuts() throws {
+  func generatesMissingFiles() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write("the course's", to: "Sources/1-LeaderElection/A.swift")
       try checkout.write("for all", to: "Sources/1-LeaderElection/B.swift")
@@ -75,7 +78,7 @@ struct StartTests {
       for _ in 1...2 {
         try LessonFiles(of: lesson, in: checkout).restoreMissing(to: checkout)
         #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == "my work")
-        #expect(try checkout.text(of: "Labs/1-LeaderElection/C.swift") == untouched)
+        #expect(try checkout.text(of: "Labs/1-LeaderElection/C.swift") == starterCode)
         #expect(try checkout.text(of: "Labs/1-LeaderElection/Mine.swift") == "my own")
       }
     }
@@ -106,21 +109,24 @@ struct StartTests {
       let printed = CapturedOutput()
       let context = Context(checkout: checkout, terminal: printed.terminal)
       #expect(try ResetCommand(lesson: lesson, names: ["A.swift"]).run(in: context))
-      #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == untouched)
+      #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == starterCode)
       #expect(try checkout.text(of: ".replaced/1-LeaderElection/1/A.swift") == "solved")
       #expect(try checkout.text(of: "Labs/1-LeaderElection/Mine.swift") == "mine")
+
       try checkout.write("again", to: "Labs/1-LeaderElection/A.swift")
       #expect(try ResetCommand(lesson: lesson).run(in: context))
       #expect(!checkout.exists("Labs/1-LeaderElection/Mine.swift"))
       #expect(try checkout.text(of: ".replaced/1-LeaderElection/2/Mine.swift") == "mine")
       #expect(try checkout.text(of: ".replaced/1-LeaderElection/2/A.swift") == "again")
       #expect(printed.results.contains("Your previous files were saved in .replaced/1-LeaderElection/2."))
+
       #expect(try ResetCommand(lesson: lesson).run(in: context))
       #expect(printed.results.contains("Nothing to reset"))
-      let problem = try #require(throws: CommandError.self) {
+
+      let error = try #require(throws: CommandError.self) {
         try ResetCommand(lesson: lesson, names: ["B.swift"]).run(in: context)
       }
-      #expect(problem.message.contains("lesson 1 has no file \"B.swift\"; its files are A.swift"))
+      #expect(error.message.contains("lesson 1 has no file \"B.swift\"; its files are A.swift"))
     }
   }
 
@@ -129,23 +135,23 @@ struct StartTests {
     try withCheckout(of: []) { checkout in
       try checkout.write("mine", to: "Labs/1-LeaderElection/A.swift")
       let context = Context(checkout: checkout, terminal: CapturedOutput().terminal)
-      let problem = try #require(throws: CommandError.self) { try ResetCommand(lesson: lesson).run(in: context) }
-      #expect(problem.kind == .environment)
+      let error = try #require(throws: CommandError.self) { try ResetCommand(lesson: lesson).run(in: context) }
+      #expect(error.kind == .environment)
       #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == "mine")
     }
   }
 
   @Test("no lab is generated from a solution with invalid markers")
-  func refusesFaults() throws {
+  func invalidMarkers() throws {
     try withCheckout(of: []) { checkout in
       try checkout.write("// hole 1.1\nx\n", to: "Sources/1-LeaderElection/A.swift")
-      let problem = try #require(throws: CommandError.self) { try LessonFiles(of: lesson, in: checkout) }
-      #expect(problem.message.contains("Sources/1-LeaderElection/A.swift, line 1"))
+      let error = try #require(throws: CommandError.self) { try LessonFiles(of: lesson, in: checkout) }
+      #expect(error.message.contains("Sources/1-LeaderElection/A.swift, line 1"))
     }
   }
 
   @Test("without a solution, files are restored from git", .requires("git"))
-  func takesFromGit() throws {
+  func restoresFromGit() throws {
     try withRepository { checkout in
       #expect(
         try states(in: checkout) == [
@@ -154,7 +160,7 @@ struct StartTests {
         ])
       try FileManager.default.removeItem(at: checkout.url("Labs"))
       try LessonFiles(of: lesson, in: checkout).restoreMissing(to: checkout)
-      #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == untouched)
+      #expect(try checkout.text(of: "Labs/1-LeaderElection/A.swift") == starterCode)
       #expect(try checkout.text(of: "Labs/1-LeaderElection/README.md") == "read")
       // Files that the student created are not restored.
       #expect(!checkout.exists("Labs/1-LeaderElection/Mine.swift"))
@@ -162,7 +168,7 @@ struct StartTests {
   }
 
   @Test("files with an unknown original are not created")
-  func makesNothingUp() throws {
+  func unknownOriginals() throws {
     try withCheckout(of: ["Labs/1-LeaderElection/README.md"]) { checkout in
       let files = try LessonFiles(of: lesson, in: checkout)
       #expect(!files.hasCode)
@@ -170,7 +176,7 @@ struct StartTests {
   }
 
   @Test("start prints the reading list, the open holes and the next step")
-  func tells() throws {
+  func printsSummary() throws {
     let holes = [("1.1", "B"), ("1.2", "A"), ("1.3", "A")].map {
       OpenHole(number: $0, file: "Labs/1-LeaderElection/\($1).swift", line: 3)
     }
@@ -178,8 +184,8 @@ struct StartTests {
       LessonFiles.File(path: "Labs/1-LeaderElection/A.swift", state: .yours, text: ""),
       LessonFiles.File(path: "Labs/1-LeaderElection/B.swift", state: .missing, text: ""),
     ]
-    let beginning = StartSummary(lesson: lesson, files: files, open: holes, hasHandout: true, next: "read")
-    let text = beginning.text(on: Terminal())
+    let summary = StartSummary(lesson: lesson, files: files, open: holes, hasHandout: true, next: "read")
+    let text = summary.text(on: Terminal())
     for line in [
       "  yours      Labs/1-LeaderElection/A.swift", "  created    Labs/1-LeaderElection/B.swift",
       "  - Labs/1-LeaderElection/README.md", "3 holes are open: 1 in B.swift, 2 in A.swift. For a hint, run",
@@ -194,7 +200,7 @@ struct StartTests {
   func agreesWithHandout(lesson: Lesson) throws {
     let handout = try Checkout.own.text(of: lesson.handout)
     for section in lesson.reading.matches(of: /§\d+(\.\d+)*|Figures? \d+/) {
-      #expect(handout.contains(section.0), "\(lesson.handout) does not say \(section.0)")
+      #expect(handout.contains(section.0), "\(lesson.handout) does not mention \(section.0)")
     }
   }
 }

@@ -6,7 +6,8 @@ import Testing
 
 @testable import Course
 
-/// `RAFTLABS_TELL=1` regenerates the points in the open form's starters.
+/// A starter is the empty server of a lab's open form. Its comments list requirements, each tagged with its tests and
+/// their points, as in `[Votes/late: 2 points]`. Set `RAFTLABS_TELL=1` to regenerate those points.
 @Suite("The starters' lists of requirements", .deadline)
 struct StarterTests {
   private let checkout = Checkout.own
@@ -14,12 +15,13 @@ struct StarterTests {
   @Test("each item names tests of the open form, and states their points", arguments: Lesson.all)
   func points(lesson: Lesson) throws {
     let points = try checkout.pointsTable(of: lesson, in: .open).points
-    var listed: [String] = []
+    var listedTests: [String] = []
     for (path, text) in try checkout.sources(in: lesson.emptyServerFolder) {
       let expected = text.replacing(/\[(.+): \d+ points?\]/) { item in
         let tests = item.1.components(separatedBy: ", ")
-        listed += tests
-        return "[\(item.1): \(counted(tests.reduce(0) { $0 + points[$1, default: 0] }, "point"))]"
+        listedTests += tests
+        let total = tests.reduce(0) { $0 + points[$1, default: 0] }
+        return "[\(item.1): \(counted(total, "point"))]"
       }
       if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" {
         try checkout.write(expected, to: path)
@@ -27,7 +29,7 @@ struct StarterTests {
         #expect(text == expected, "The points in \(path) are out of date. Regenerate them with RAFTLABS_TELL=1.")
       }
     }
-    #expect(!listed.isEmpty)
-    #expect(listed.filter { points[$0, default: 0] == 0 } == [])
+    #expect(!listedTests.isEmpty)
+    #expect(listedTests.filter { points[$0, default: 0] == 0 } == [])
   }
 }

@@ -25,6 +25,7 @@ struct DeadlineTests {
 
   @Test("a test that is blocked on a child process ends the run, and is named", .exitTest)
   func hang() async throws {
+    // The detector exits with 124, as `timeout` does.
     let result = try await #require(processExitsWith: .exitCode(124), observing: [\.standardErrorContent]) {
       try await HangDetector.shared.watch("Sleepy/forever", seconds: 1) {
         let script = ["-c", "sleep 30; echo survived >&2"]
@@ -42,8 +43,11 @@ struct DeadlineTests {
   @Test("a test may take any time while others finish, or while one with a longer limit runs")
   func waiting() {
     var state = HangDetector.State()
+    /// Advances the detector by some seconds, and returns the hangs that it reports.
     func reports(in seconds: Int) -> [String] { (1...seconds).compactMap { _ in state.tick() } }
     #expect(reports(in: 100).isEmpty)
+
+    // Each running test has a name and a limit in seconds.
     state.running[UUID()] = ("waiting", 2)
     for seconds in [2, 2, 50] {
       let other = UUID()

@@ -26,11 +26,12 @@ struct DocumentationTests {
   /// The arguments of each `lab` command in a document's code blocks and inline code.
   private func labCommands(in path: String) throws -> [[String]] {
     let pieces = try checkout.text(of: path).replacing("\\\n", with: " ").split(separator: "```")
-    let code = pieces.enumerated().flatMap { index, piece in
-      index.isMultiple(of: 2)
-        ? piece.split(separator: "`", omittingEmptySubsequences: false).enumerated()
-          .filter { !$0.offset.isMultiple(of: 2) }.map { $0.element.replacing("\n", with: " ") }
-        : piece.split(separator: "\n")
+    let code = pieces.enumerated().flatMap { index, piece -> [Substring] in
+      let isCodeBlock = !index.isMultiple(of: 2)
+      if isCodeBlock { return piece.split(separator: "\n") }
+      let spans = piece.split(separator: "`", omittingEmptySubsequences: false).enumerated()
+      let inlineCode = spans.filter { !$0.offset.isMultiple(of: 2) }
+      return inlineCode.map { $0.element.replacing("\n", with: " ") }
     }
     return code.filter { $0.containsBytes("lab ") }.compactMap { line in
       line.firstMatch(of: /(?:^|swift run |&& )lab ([^#|>&;]*)/).map { $0.1.split(separator: " ").map(String.init) }
@@ -57,18 +58,18 @@ struct DocumentationTests {
 
   @Test("each lesson's note has figures, which have alternative text and appear only where they are handed out")
   func figures() throws {
-    var shown: [String: Set<String>] = [:]
+    var figuresByDocument: [String: Set<String>] = [:]
     for path in Self.documents {
       let text = try checkout.text(of: path)
       for link in MarkdownLink.all(in: text, at: path) where link.path.hasPrefix(Lesson.figureFolder + "/") {
         #expect(text.contains("\n\n!\(link.source)\n\n") && link.label.count > 40, "\(path): \(link.source)")
         let lesson = Lesson.all.first { [$0.note, $0.handout].contains(path) }
         #expect(link.path.hasPrefix("\(Lesson.figureFolder)/\(lesson?.number ?? 0)-"), "\(path): \(link.path)")
-        shown[path, default: []].insert(link.path)
+        figuresByDocument[path, default: []].insert(link.path)
       }
     }
-    #expect(Lesson.all.filter { shown[$0.note, default: []].count < 2 }.map(\.number) == [])
-    #expect(Set(shown.values.joined()) == Set(checkout.files(below: Lesson.figureFolder)))
+    #expect(Lesson.all.filter { figuresByDocument[$0.note, default: []].count < 2 }.map(\.number) == [])
+    #expect(Set(figuresByDocument.values.joined()) == Set(checkout.files(below: Lesson.figureFolder)))
   }
 
   @Test("figures share one style, and need no other file")
@@ -82,7 +83,7 @@ struct DocumentationTests {
     }
   }
 
-  @Test("each common question links to a run")
+  @Test("each common question links to a scenario")
   func commonQuestions() throws {
     let path = "Notes/questions.md"
     for question in try checkout.text(of: path).split(separator: "\n## ").dropFirst() {
@@ -95,18 +96,19 @@ struct DocumentationTests {
   func index() throws {
     let linked = MarkdownLink.all(in: try checkout.text(of: "Notes/README.md"), at: "Notes/README.md").map(\.path)
     let notes = Self.documents.filter { $0.hasPrefix("Notes/") && $0 != "Notes/README.md" }
-    #expect(notes.filter { note in !linked.contains { note == $0 || note.hasPrefix($0 + "/") } } == [])
+    let unlinkedNotes = notes.filter { note in !linked.contains { note == $0 || note.hasPrefix($0 + "/") } }
+    #expect(unlinkedNotes == [])
   }
 
   @Test("lab commands exist, and their options are in their help")
   func commands() throws {
     for path in Self.documents {
-      for words in try labCommands(in: path) {
-        guard let name = words.first, name != "help", name.first?.isLowercase == true else { continue }
+      for arguments in try labCommands(in: path) {
+        guard let name = arguments.first, name != "help", name.first?.isLowercase == true else { continue }
         guard case .help(let help) = try Commands(in: checkout).invocation(of: ["help", name]) else { continue }
-        let options = words.compactMap { $0.firstMatch(of: /^\[?(--[a-z-]+)/).map { String($0.1) } }
+        let options = arguments.compactMap { $0.firstMatch(of: /^\[?(--[a-z-]+)/).map { String($0.1) } }
         let documented = Set(help.matches(of: /--[a-z-]+/).map { String($0.0) } + ["--help"])
-        #expect(options.filter { !documented.contains($0) } == [], "\(path): lab \(words.joined(separator: " "))")
+        #expect(options.filter { !documented.contains($0) } == [], "\(path): lab \(arguments.joined(separator: " "))")
       }
     }
   }
@@ -116,13 +118,15 @@ struct DocumentationTests {
     // The CI stage `own-tests` runs the examples of the guide to writing tests.
     let placeholders = ["TEST", "MyTests", "MyTests/isolatedLeader", "downtime"]
     for path in Self.documents {
-      for words in try labCommands(in: path) where words.count > 2 {
-        guard let lesson = Lesson.all.first(where: { "\($0.number)" == words[1] }) else { continue }
-        let selected = zip(words, words.dropFirst()).filter { $0.0 == "--only" }.map(\.1)
-        let tests = try words[0] == "search" ? checkout.presets(of: lesson) : checkout.pointsTable(of: lesson).tests
-        for name in selected + (words[0] == "replay" ? [words[2]] : []) where !placeholders.contains(name) {
+      for arguments in try labCommands(in: path) where arguments.count > 2 {
+        guard let lesson = Lesson.all.first(where: { "\($0.number)" == arguments[1] }) else { continue }
+        let selected = zip(arguments, arguments.dropFirst()).filter { $0.0 == "--only" }.map(\.1)
+        let tests = try arguments[0] == "search" ? checkout.presets(of: lesson) : checkout.pointsTable(of: lesson).tests
+        let replayed = arguments[0] == "replay" ? [arguments[2]] : []
+        for name in selected + replayed where !placeholders.contains(name) {
           #expect(
-            tests.contains { $0 == name || $0.hasPrefix(name + "/") }, "\(path): lab \(words.joined(separator: " "))")
+            tests.contains { $0 == name || $0.hasPrefix(name + "/") },
+            "\(path): lab \(arguments.joined(separator: " "))")
         }
       }
     }
@@ -137,10 +141,11 @@ struct DocumentationTests {
   @Test("the README's hole is quoted from lab 1")
   func quotedHole() throws {
     // A student may have filled the hole in `Labs/`.
-    let untouched = try LabFiles(lesson: Lesson.all[0], checkout: checkout).starterFiles()
-    try expectSwiftBlocks(of: "README.md", in: untouched.map(\.text))
+    let starterFiles = try LabFiles(lesson: Lesson.all[0], checkout: checkout).starterFiles()
+    try expectSwiftBlocks(of: "README.md", in: starterFiles.map(\.text))
   }
 
+  /// Expects every Swift code block of a document to occur in one of the texts, apart from its indentation.
   private func expectSwiftBlocks(of document: String, in texts: [String]) throws {
     func unindented(_ text: some StringProtocol) -> String {
       "\n" + String(text).lines.map { $0.trimmed + "\n" }.joined()
@@ -157,9 +162,9 @@ struct DocumentationTests {
   @Test("CI stages mentioned in the documentation exist")
   func stages() throws {
     for path in Self.documents {
-      let named = try checkout.text(of: path).matches(of: /\.ci\/run((?: [a-z][a-z0-9-]*)+)/)
+      let stages = try checkout.text(of: path).matches(of: /\.ci\/run((?: [a-z][a-z0-9-]*)+)/)
         .flatMap { $0.1.split(separator: " ") }.filter { !["affected", "all", "list"].contains($0) }
-      let scripts = named.map { $0.firstMatch(of: /^(zoo|designs|steps)-/)?.1 ?? $0 }
+      let scripts = stages.map { $0.firstMatch(of: /^(zoo|designs|steps)-/)?.1 ?? $0 }
       #expect(scripts.filter { !checkout.exists(".ci/stages/\($0).sh") } == [], "\(path)")
     }
   }

@@ -21,7 +21,7 @@ struct LayoutTests {
   private let checkout = Checkout.own
 
   /// Runs `swift package COMMAND` with a build folder of its own.
-  private func swiftPackage(_ command: String, in package: Checkout) throws -> (isGood: Bool, output: String) {
+  private func swiftPackage(_ command: String, in package: Checkout) throws -> (succeeded: Bool, output: String) {
     try withCheckout(of: []) { scratch in
       let options = ["--package-path", package.root.path, "--scratch-path", scratch.url("build").path]
       let log = scratch.url("log")
@@ -36,11 +36,12 @@ struct LayoutTests {
   func matchesManifest() throws {
     let json = try swiftPackage("dump-package", in: checkout).output
     let targets = try JSONDecoder().decode(Manifest.self, from: Data(json.utf8)).targets
-    // A student may have set `mine`, which moves a lesson to `Labs/`.
+    // A student may have set `mine` in the manifest, which moves a lesson to `Labs/`.
     let paths = targets.reduce(into: [String: String]()) { paths, target in
       paths[target.name] = Lesson.all.first { $0.labFolder == target.path }?.sourceFolder ?? target.path
     }
     var expected = Layout.folders
+    // These folders are not targets.
     for name in ["EmptyServers", "submissions", "Viewer", "WebAssembly"] { expected[name] = nil }
     for lesson in Lesson.all {
       expected[lesson.submissionTarget] = lesson.submissionFolder
@@ -49,13 +50,14 @@ struct LayoutTests {
       #expect(Lesson.all.filter { imported.contains($0.name) }.withPrerequisites == lesson.prerequisites)
     }
     #expect(paths.filter { $0.value.hasPrefix("Sources/") } == expected)
-    let tested = paths.values.filter { $0.hasPrefix("Tests/") }.map { $0 + "/" }
-    let untested = checkout.files(in: "Tests", endingIn: ".swift").map { "Tests/\($0)" }.filter { path in
+
+    let testFolders = paths.values.filter { $0.hasPrefix("Tests/") }.map { $0 + "/" }
+    let orphanedFiles = checkout.files(in: "Tests", endingIn: ".swift").map { "Tests/\($0)" }.filter { path in
       // CoverageHook is a target only in instrumented builds.
-      !tested.contains(where: path.hasPrefix)
+      !testFolders.contains(where: path.hasPrefix)
         && !path.contains(/\/(Grading\/Fixtures|Dependent|CoverageHook)\//)
     }
-    #expect(untested == [], "these files belong to no target")
+    #expect(orphanedFiles == [], "these files belong to no target")
     #expect(checkout.courseVersion == .current)
   }
 
@@ -74,8 +76,8 @@ struct LayoutTests {
         checkout.text(of: "Package.swift").replacing(/let mine: .*/, with: "let mine: Set<Int> = []"),
         to: "Package.swift")
       try FileManager.default.removeItem(at: copy.url(Layout.folder(of: module)))
-      let (isGood, output) = try swiftPackage("describe", in: copy)
-      #expect(!isGood)
+      let (succeeded, output) = try swiftPackage("describe", in: copy)
+      #expect(!succeeded)
       #expect(output.contains(Layout.folder(of: module)))
     }
   }

@@ -13,7 +13,7 @@ struct StyleTests {
 
   @Test("lessons import only their prerequisites and the vocabulary; the simulator and the tools import no lesson")
   func layers() throws {
-    let modules = (Array(Layers.closed.keys) + Layers.withoutLessons).map { ($0, Layout.folder(of: $0)) }
+    let modules = (Array(Layers.allowedImports.keys) + Layers.withoutLessons).map { ($0, Layout.folder(of: $0)) }
     for (layer, folder) in modules + Lesson.all.map({ ($0.name, $0.emptyServerFolder) }) {
       let files = try checkout.sources(in: folder)
       #expect(!files.isEmpty, "\(layer) has no sources")
@@ -43,16 +43,16 @@ struct StyleTests {
   }
 
   @Test("hole markers are well formed and numbered consecutively", arguments: Lesson.all)
-  func marks(lesson: Lesson) throws {
-    let faults = try LabFiles(lesson: lesson, checkout: checkout).markerErrors()
-    #expect(faults.map { "\($0.file):\($0.line): \($0.message)" } == [])
+  func holeMarkers(lesson: Lesson) throws {
+    let errors = try LabFiles(lesson: lesson, checkout: checkout).markerErrors()
+    #expect(errors.map { "\($0.file):\($0.line): \($0.message)" } == [])
   }
 }
 
 /// Which modules may import which.
 private enum Layers {
   /// The modules that run without a clock or I/O, and everything that each may import.
-  static let closed: [String: Set<String>] = Lesson.all.reduce(into: [
+  static let allowedImports: [String: Set<String>] = Lesson.all.reduce(into: [
     "Vocabulary": ["Synchronization"],
     "Bytes": [],
     "Classroom": ["Vocabulary"],
@@ -71,12 +71,12 @@ private enum Layers {
   static let withoutLessons: Set = ["Linearizability", "Console", "SuiteProtocol", "Course", "lab", "author", "grader"]
 
   static func allows(_ layer: String, toImport module: String) -> Bool {
-    if let allowed = closed[layer] { return allowed.contains(module) }
+    if let allowed = allowedImports[layer] { return allowed.contains(module) }
     return !withoutLessons.contains(layer) || !Lesson.all.contains { $0.name == module }
   }
 
   static func module(importedBy line: Substring) -> String? {
-    // Few lines hold the word, and to look for it takes less time.
+    // A substring search is much faster than the regular expression, and rules out most lines.
     guard line.contains("import ") else { return nil }
     return line.firstMatch(
       of: /^\s*(?:@\w+(?:\(\w+\))? )*(?:\w+ )?import (?:(?:struct|class|enum|func|protocol|typealias|var|let) )?(\w+)/

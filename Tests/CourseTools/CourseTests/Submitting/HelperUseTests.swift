@@ -7,10 +7,13 @@ import Testing
 @testable import Course
 @testable import lab
 
+/// A helper is a declaration that a student has added to one lab and uses in a later one. The reference solution lacks
+/// it, so the later lab can be graded only together with the student's earlier lab.
 @Suite("Helpers in earlier labs", .deadline)
 struct HelperUseTests {
-  private static let (first, second) = (Lesson.all[0], Lesson.all[1])
-  private static let given = """
+  private static let first = Lesson.all[0]
+  private static let second = Lesson.all[1]
+  private static let firstStarter = """
     public struct Votes {
       private var cast = 0
       public var total = 0
@@ -18,15 +21,17 @@ struct HelperUseTests {
     }
 
     """
-  private static let starter = "import LeaderElection\nfunc commit(_ votes: Votes) { print([1].count) }\n"
+  private static let secondStarter = "import LeaderElection\nfunc commit(_ votes: Votes) { print([1].count) }\n"
 
-  /// Runs the body in a student repository, with code added to labs 1 and 2.
+  /// Runs the body in a student repository, with `added` appended to lab 1 and `use` to lab 2.
   private func withLabs<Result>(_ added: String, _ use: String, _ body: (Checkout) throws -> Result) throws -> Result {
     try withCheckout(of: []) { checkout in
-      let files = ["\(Self.first.labFolder)/A.swift": Self.given, "\(Self.second.labFolder)/B.swift": Self.starter]
+      let files = [
+        "\(Self.first.labFolder)/A.swift": Self.firstStarter, "\(Self.second.labFolder)/B.swift": Self.secondStarter,
+      ]
       let record = HandoutRecord(files: [:], labs: files.mapValues { Data($0.utf8) })
       try checkout.write(record.json(), to: HandoutRecord.file)
-      for (path, text) in files { try checkout.write(text + (text == Self.given ? added : use), to: path) }
+      for (path, text) in files { try checkout.write(text + (text == Self.firstStarter ? added : use), to: path) }
       return try body(checkout)
     }
   }
@@ -44,13 +49,13 @@ struct HelperUseTests {
       ("extension Votes { public static let none = 0 }", "Votes.none", "Votes.none"),
       ("public typealias Ballot = Int", "let b: Ballot = 0", "Ballot"),
     ])
-  func finds(added: String, use: String, name: String) throws {
+  func findsHelper(added: String, use: String, name: String) throws {
     let helpers = try withLabs(added, "func f() { \(use) }") { try HelperUse(by: Self.second, in: $0) }
     #expect(helpers.helpers.map(\.name) == [name] && helpers.notice?.contains("`\(name)`") == true)
   }
 
   @Test(
-    "given, private and unused declarations are not",
+    "provided, private and unused declarations are not named",
     arguments: [
       ("// edited", "v.hasQuorum(1); v.total"), ("func median() {}", "median()"),
       ("extension Votes { public func hasQuorum(where f: () -> Bool) {} }", "v.hasQuorum(1)"),
@@ -58,7 +63,7 @@ struct HelperUseTests {
       ("extension Votes { public var count: Int { 0 } }", "// count"),
       ("public func median() {}", "} func median() { median()"), ("public struct {{{ public func", "f("),
     ])
-  func ignores(added: String, use: String) throws {
+  func ignoresOtherDeclarations(added: String, use: String) throws {
     #expect(try withLabs(added, "func f() { \(use) }") { try HelperUse(by: Self.second, in: $0).notice } == nil)
   }
 
@@ -86,7 +91,7 @@ struct HelperUseTests {
   }
 
   @Test(
-    "only another Swift release is mentioned",
+    "a notice mentions the Swift release only if it differs from the course's",
     arguments: [
       ("Swift version \(Toolchain.pinnedVersion) (swift-RELEASE)\nTarget: aarch64-unknown-linux-gnu", nil),
       ("Apple Swift version 7.1 (swiftlang-7.1.0.4 clang-1)\nTarget: arm64-apple-macosx26.0", "You have Swift 7.1,"),

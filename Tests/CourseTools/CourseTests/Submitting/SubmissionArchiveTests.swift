@@ -12,6 +12,7 @@ struct SubmissionArchiveTests {
   private let lesson = Lesson.all[0]
   private let files = ["Labs/1-LeaderElection/A.swift", "Labs/1-LeaderElection/Deep/B.swift"]
 
+  /// Runs the body in a checkout with a student's files for labs 1 and 2.
   private func withWork<Result>(_ body: (Checkout) throws -> Result) throws -> Result {
     try withCheckout(of: files + ["Labs/1-LeaderElection/README.md", "Labs/2-LogReplication/C.swift"]) { checkout in
       try checkout.write("let ä = \"†\"\n", to: files[0])
@@ -26,7 +27,7 @@ struct SubmissionArchiveTests {
   }
 
   @Test("the archive contains the lessons' code and a manifest")
-  func holdsCode() throws {
+  func containsCode() throws {
     try withWork { checkout in
       let archive = try SubmissionArchive(of: [lesson], in: checkout)
       #expect(archive.files.map(\.path) == files)
@@ -38,18 +39,18 @@ struct SubmissionArchiveTests {
 
   @Test("the archive's bytes depend only on its files")
   func isReproducible() throws {
-    let one = try withWork { try SubmissionArchive(of: [lesson], in: $0).zip() }
-    let two = try withWork { try SubmissionArchive(of: [lesson], in: $0).zip() }
-    #expect(one == two)
-    let other = try withWork { checkout in
+    let firstArchive = try withWork { try SubmissionArchive(of: [lesson], in: $0).zip() }
+    let secondArchive = try withWork { try SubmissionArchive(of: [lesson], in: $0).zip() }
+    #expect(firstArchive == secondArchive)
+    let editedArchive = try withWork { checkout in
       try checkout.write("// other\n", to: files[1])
       return try SubmissionArchive(of: [lesson], in: checkout).zip()
     }
-    #expect(one != other)
+    #expect(firstArchive != editedArchive)
   }
 
   @Test("written answers are included, and any other file is reported")
-  func holdsAnswers() throws {
+  func containsAnswers() throws {
     try withWork { checkout in
       try checkout.write(WrittenQuestions(of: lesson, in: checkout).template, to: lesson.answers)
       #expect(try SubmissionArchive(of: [lesson], in: checkout).manifest.files == files)
@@ -60,7 +61,7 @@ struct SubmissionArchiveTests {
   }
 
   @Test("unzip reads the archive", .requires("unzip"))
-  func isUnderstood() throws {
+  func isValidZip() throws {
     try withWork { checkout in
       try SubmissionArchive(of: [lesson], in: checkout).write(to: checkout.url("mine.zip"), force: false)
       let unzip = ChildProcess(
@@ -75,16 +76,18 @@ struct SubmissionArchiveTests {
   }
 
   @Test("an earlier submission is overwritten, but any other file requires --force")
-  func overwritesItsOwn() throws {
+  func overwritesOnlySubmissions() throws {
     try withWork { checkout in
       let archive = try SubmissionArchive(of: [lesson], in: checkout)
       let file = checkout.url("mine.zip")
       try archive.write(to: file, force: false)
       try archive.write(to: file, force: false)
+
       try checkout.write("precious", to: "mine.zip")
-      let problem = try #require(throws: CommandError.self) { try archive.write(to: file, force: false) }
-      #expect(problem.message.contains("add --force"))
+      let error = try #require(throws: CommandError.self) { try archive.write(to: file, force: false) }
+      #expect(error.message.contains("add --force"))
       #expect(try checkout.text(of: "mine.zip") == "precious")
+
       try archive.write(to: file, force: true)
       #expect(SubmissionArchive.isSubmission(try checkout.bytes(of: "mine.zip")))
       #expect(throws: CommandError.self) { try archive.write(to: checkout.url("Labs"), force: true) }
@@ -98,10 +101,10 @@ struct SubmissionArchiveTests {
     func warnings(_ open: [OpenHole], _ tests: [lab.Progress.Test], changed: Bool = false, broken: Bool = false)
       -> [String]
     {
-      let standing = LessonStatus(
+      let status = LessonStatus(
         lesson: lesson, open: open, holes: 3, tests: tests, hasChanged: changed, isBroken: broken)
       let manifest = SubmissionArchive.Manifest(version: nil, lessons: [1], files: files, hasRubric: false)
-      return SubmissionReceipt(archive: "a.zip", manifest: manifest, statuses: [standing]).document.warnings
+      return SubmissionReceipt(archive: "a.zip", manifest: manifest, statuses: [status]).document.warnings
     }
     let command = "`swift run lab test 1`"
     #expect(warnings([], [test]) == [])

@@ -38,7 +38,8 @@ struct UnansweredQuestionsTests {
     """
   }
 
-  private static let incomplete: [(String, [Int])] = [
+  /// Answers files, each with the numbers of the questions that it leaves unanswered.
+  private static let incompleteFiles: [(String, [Int])] = [
     ("", [1, 2, 3]), (" \n", [1, 2, 3]), ("# My answers\n", [1, 2, 3]), (filled(), [1, 2, 3]),
     ("Alice\n" + filled(), [1, 2, 3]), (filled().replacing("it\n> safe", with: "it safe"), [1, 2, 3]),
     (filled().replacing("When?", with: "At what time?"), [1, 2, 3]), (filled("Yes.", "", "Two."), [2]),
@@ -46,7 +47,7 @@ struct UnansweredQuestionsTests {
     ("1. Yes.\n2.\n3. How many?", [2, 3]), ("## Question 2\nNever.", [1, 3]),
   ]
 
-  private static let complete: [String] = [
+  private static let completeFiles: [String] = [
     filled("Safe.", "Never.", "2"), filled("> Yes.", "```\nnever\n```", "2."), filled("是", "从不", "两个"),
     filled() + "1. Yes.\n2. Never.\n3. Two.", "1. Yes.\n2. Never.\n3. Two.\n" + filled(),
     "1) Yes.\n2) Never.\n3) Two.", "**Q1:** Yes.\n**Q2:** Never.\n**Q3:** Two.", "Q1 Yes.\nQ2 Never.\nQ3 Two.",
@@ -55,13 +56,13 @@ struct UnansweredQuestionsTests {
   ]
 
   /// Checks the unanswered questions in a text, however an editor has saved it.
-  private func expect(_ expected: [Int], in text: String) throws {
+  private func expectUnanswered(_ expected: [Int], in text: String) throws {
     let lesson = Lesson.all[0]
-    let windows = "\u{FEFF}" + text.replacing("\n", with: "\r\n")
-    let wide: [UInt8] = windows.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
+    let windowsText = "\u{FEFF}" + text.replacing("\n", with: "\r\n")
+    let utf16Bytes: [UInt8] = windowsText.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }
     try withCheckout(of: []) { checkout in
       try checkout.write(Self.handout, to: lesson.handout)
-      for bytes in [Array(text.utf8), Array(windows.utf8), wide] {
+      for bytes in [Array(text.utf8), Array(windowsText.utf8), utf16Bytes] {
         try Data(bytes).write(to: checkout.url(lesson.answers))
         let archive = try SubmissionArchive(of: [lesson], in: checkout)
         #expect(archive.unanswered[lesson] == expected, "\(text)")
@@ -71,12 +72,12 @@ struct UnansweredQuestionsTests {
 
   @Test("questions without an answer are found")
   func findsUnanswered() throws {
-    for (text, expected) in Self.incomplete { try expect(expected, in: text) }
+    for (text, expected) in Self.incompleteFiles { try expectUnanswered(expected, in: text) }
   }
 
   @Test("answers count in any usual layout")
   func acceptsLayouts() throws {
-    for text in Self.complete { try expect([], in: text) }
+    for text in Self.completeFiles { try expectUnanswered([], in: text) }
   }
 
   @Test("dividing the answers loses no text, and keeps a file whole if its numbers are unclear")
@@ -84,11 +85,11 @@ struct UnansweredQuestionsTests {
     try withCheckout(of: []) { checkout in
       try checkout.write(Self.handout, to: Lesson.all[0].handout)
       let questions = WrittenQuestions(of: Lesson.all[0], in: checkout)
-      for text in Self.complete {
+      for text in Self.completeFiles {
         let answers = questions.answers(in: text)
-        let shown = answers.other + answers.byQuestion.values.joined()
+        let retainedText = answers.other + answers.byQuestion.values.joined()
         for word in ["Yes", "Never", "Two", "从不", "any time"] where text.contains(word) {
-          #expect(shown.contains(word))
+          #expect(retainedText.contains(word))
         }
       }
       #expect(questions.answers(in: Self.filled("> A.", "", "C.")).byQuestion[3] == "C.")

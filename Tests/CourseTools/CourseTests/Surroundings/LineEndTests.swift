@@ -11,13 +11,13 @@ import Testing
 struct LineEndTests {
   private let lesson = Lesson.all[0]
   private let solution = "func f() -> Bool {\n  // hole 1.1: return false\n  return true\n  // end of hole 1.1\n}\n"
-  private let untouched = "func f() -> Bool {\n  return hole(\"1.1\", false)\n}\n"
+  private let starterCode = "func f() -> Bool {\n  return hole(\"1.1\", false)\n}\n"
 
-  /// A checkout in which a carriage return stands before every line feed.
+  /// Runs the body in a checkout whose files have CRLF line endings.
   private func withWindowsCheckout(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: []) { checkout in
       let texts = [
-        "Sources/1-LeaderElection/A.swift": solution, "Labs/1-LeaderElection/A.swift": untouched,
+        "Sources/1-LeaderElection/A.swift": solution, "Labs/1-LeaderElection/A.swift": starterCode,
         "Labs/1-LeaderElection/README.md": "# Lab 1\n\n| hole | |\n| --- | --- |\n| 1.1 | a majority |\n",
         "Notes/Hints/1-leader-election.md": "# Hints\n\n## 1.1 A majority\n\n1. Half?\n2. §5.2\n3. More:\n\n       a\n",
         "Tests/1-LeaderElection/points.txt": "# Points\nVotes/late 2\n",
@@ -32,8 +32,8 @@ struct LineEndTests {
     try withWindowsCheckout { checkout in
       let labs = LabFiles(lesson: lesson, checkout: checkout)
       #expect(try labs.markerErrors().isEmpty)
-      let cuts = try labs.starterFiles()
-      #expect(cuts.map(\.text) == [untouched])
+      let starterFiles = try labs.starterFiles()
+      #expect(starterFiles.map(\.text) == [starterCode])
       #expect(try checkout.openHoles(of: lesson).map(\.location) == ["Labs/1-LeaderElection/A.swift:2"])
       #expect(try checkout.holeCount(of: lesson) == 1)
       #expect(try checkout.pointsTable(of: lesson).names == ["Votes/late"])
@@ -52,9 +52,9 @@ struct LineEndTests {
       let progress = try checkout.text(of: Progress.file).replacing("\n", with: "\r\n")
       try checkout.write(progress, to: Progress.file)
       #expect(try checkout.progress.hintsShown(for: "1.1") == 3)
-      let passages = try SolutionComparison(of: lesson, in: checkout).passages
-      #expect(passages.map(\.own) == [["  return hole(\"1.1\", false)"]])
-      #expect(passages.map(\.solution) == [["  return true"]])
+      let hunks = try SolutionComparison(of: lesson, in: checkout).passages
+      #expect(hunks.map(\.own) == [["  return hole(\"1.1\", false)"]])
+      #expect(hunks.map(\.solution) == [["  return true"]])
     }
   }
 

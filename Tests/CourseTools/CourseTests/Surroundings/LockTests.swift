@@ -15,31 +15,31 @@ struct LockTests {
     try withCheckout(of: []) { checkout in
       let folder = try checkout.makeFolder(".build/lab")
       let printed = CapturedOutput()
-      let first = try #require(try FolderLock(folder))
+      let firstLock = try #require(try FolderLock(folder))
       let isReleased = Mutex(false)
-      // The note is the only sign that the second command is waiting.
+      // The status message is the only sign that the second command is waiting.
       let terminal = Terminal { text, _ in
         printed.terminal.printStatus(text.trimmed)
         isReleased.withLock { isReleased in
-          if !isReleased { first.release() }
+          if !isReleased { firstLock.release() }
           isReleased = true
         }
       }
-      let isSecond = try FolderLock.withLock(folder, on: terminal) { isReleased.withLock { $0 } }
-      #expect(isSecond)
+      let ranAfterRelease = try FolderLock.withLock(folder, on: terminal) { isReleased.withLock { $0 } }
+      #expect(ranAfterRelease)
       #expect(printed.notes.lines == ["Waiting for another `lab` command that is using \(folder.path) …"])
       #expect(try FolderLock(folder) != nil, "the lock is released at the end")
     }
   }
 
   @Test("the lock does not depend on SwiftPM's lock file")
-  func isNotSwiftPMs() throws {
+  func independentOfSwiftPM() throws {
     try withCheckout(of: [".build/lab/.lock"]) { checkout in
       let lock = try #require(try FolderLock(checkout.url(".build/lab")))
       defer { lock.release() }
       try FileManager.default.removeItem(at: checkout.url(".build/lab/.lock"))
-      let second = try FolderLock(checkout.url(".build/lab"))
-      #expect(second == nil)
+      let secondLock = try FolderLock(checkout.url(".build/lab"))
+      #expect(secondLock == nil)
     }
   }
 

@@ -14,32 +14,34 @@ struct OutputTests {
     try #require(full >= 0)
     defer { close(full) }
     let terminal = Terminal { text, stream in if stream == .standardOutput { try Output.write(text, to: full) } }
-    let problem = try #require(throws: CommandError.self) { try terminal.printLine("a result") }
-    #expect(problem.kind == .environment)
-    #expect(problem.message == "cannot write the output: No space left on device")
+    let error = try #require(throws: CommandError.self) { try terminal.printLine("a result") }
+    #expect(error.kind == .environment)
+    #expect(error.message == "cannot write the output: No space left on device")
     let code = Program(name: "lab").exitCode(of: [], on: terminal) { _, terminal in
       try terminal.printLine("a result")
       return ExitCode(isSuccess: true)
     }
-    #expect(code.rawValue == 70)
+    #expect(code.rawValue == 70)  // An environment error
   }
 
   @Test("a closed pipe is an error, and does not kill the process")
   func closedPipe() throws {
     Output.ignoreSIGPIPE()
-    var ends: [Int32] = [0, 0]
-    #expect(pipe(&ends) == 0)
-    close(ends[0])
-    defer { close(ends[1]) }
-    let problem = try #require(throws: CommandError.self) { try Output.write("a result", to: ends[1]) }
-    #expect(problem.message == "cannot write the output: Broken pipe")
+    var descriptors: [Int32] = [0, 0]
+    #expect(pipe(&descriptors) == 0)
+    let readEnd = descriptors[0]
+    let writeEnd = descriptors[1]
+    close(readEnd)
+    defer { close(writeEnd) }
+    let error = try #require(throws: CommandError.self) { try Output.write("a result", to: writeEnd) }
+    #expect(error.message == "cannot write the output: Broken pipe")
   }
 
   @Test("a failure to write to standard error does not affect the exit code")
-  func losesNotes() {
-    let code = Program(name: "lab").exitCode(of: [], on: Terminal { _, _ in throw CommandError.environment("closed") })
-    {
-      $1.printStatus("a note")
+  func unwritableStandardError() {
+    let closedTerminal = Terminal { _, _ in throw CommandError.environment("closed") }
+    let code = Program(name: "lab").exitCode(of: [], on: closedTerminal) { _, terminal in
+      terminal.printStatus("a note")
       return ExitCode(isSuccess: true)
     }
     #expect(code.rawValue == 0)

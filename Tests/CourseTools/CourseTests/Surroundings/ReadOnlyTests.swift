@@ -14,16 +14,16 @@ struct ReadOnlyTests {
   /// Simulates a read-only checkout with files in place of folders and a folder in place of a file. Permissions would
   /// not work, because the tests may run as root.
   private func withReadOnlyCheckout(_ body: (Context, CapturedOutput) throws -> Void) throws {
-    let zoo = Lesson.all.map { "\($0.zooFolder)/E01.bug" }
-    try withCheckout(of: [".build", "\(Progress.file)/.keep"] + zoo) { checkout in
+    let knownBugs = Lesson.all.map { "\($0.zooFolder)/E01.bug" }
+    try withCheckout(of: [".build", "\(Progress.file)/.keep"] + knownBugs) { checkout in
       try checkout.write("// hole 1.1\nx\n// end of hole 1.1\n", to: "Sources/1-LeaderElection/A.swift")
       try checkout.write("hole(\"1.1\")\n", to: "Labs/1-LeaderElection/A.swift")
       try checkout.write("| 1.1 | a |\n", to: "Labs/1-LeaderElection/README.md")
       try checkout.write("## 1.1 A majority\n1. a\n2. b\n3. c\n", to: lesson.hints)
       let printed = CapturedOutput()
-      let before = checkout.entries(in: "")
+      let originalEntries = checkout.entries(in: "")
       try body(Context(checkout: checkout, terminal: printed.terminal), printed)
-      #expect(checkout.entries(in: "") == before)
+      #expect(checkout.entries(in: "") == originalEntries)
     }
   }
 
@@ -61,9 +61,9 @@ struct ReadOnlyTests {
   @Test("a command that needs to write reports the path that it cannot write")
   func refusesToStart() throws {
     try withReadOnlyCheckout { context, _ in
-      let problem = try #require(throws: CommandError.self) { try StartCommand(lesson: lesson).run(in: context) }
-      #expect(problem.kind == .environment)
-      #expect(problem.message.contains(".build/lab"))
+      let error = try #require(throws: CommandError.self) { try StartCommand(lesson: lesson).run(in: context) }
+      #expect(error.kind == .environment)
+      #expect(error.message.contains(".build/lab"))
     }
   }
 }

@@ -9,10 +9,13 @@ import Testing
 struct EventStreamTests {
   private let trap = Termination(kind: .trapped, words: "trapped")
 
+  /// The results from an event stream with these lines, if its process then trapped.
   private func results(_ lines: String...) throws -> [TestResult] {
-    let ledger = lines.map { $0 + "\n" }.joined()
-    return TestResult.results(from: try EventStreamText(ledger).events(), cause: trap)
+    let stream = lines.map { $0 + "\n" }.joined()
+    return TestResult.results(from: try EventStreamText(stream).events(), cause: trap)
   }
+
+  // These helpers each return one line of the stream. The key `played` is the number of seeds that were simulated.
 
   private func began(_ test: String) -> String {
     #"{"event":"began","test":"\#(test)","title":"a title","points":5,"section":"§5.2","place":"A.swift:1"}"#
@@ -26,14 +29,15 @@ struct EventStreamTests {
       + #""failing":2,"played":20,"holes":["1.10","1.9"],"headline":"two leaders","report":"one\ntwo","events":9}"#
   }
 
-  @Test("a crash after foreign input is a convention, until that input is over or the next run starts")
+  @Test("a crash after foreign input breaks only a convention, until that input is over or the next run starts")
   func foreignInput() throws {
-    let foreign = #"{"event":"foreignInput","test":"A/a","report":"The test used a stranger."}"#
+    // Foreign input is input that a test writes, and that a cluster of the student's servers may never produce.
+    let foreign = #"{"event":"foreignInput","test":"A/a","report":"The test used an unknown server."}"#
     let crashed = try results(began("A/a"), run("A/a", seed: 1), foreign)[0]
     #expect(crashed.violations == [.convention] && crashed.category == .convention && crashed.inconclusive == nil)
     for next in [#"{"event":"foreignInput","test":"A/a"}"#, run("A/a", seed: 2)] {
-      let later = try results(began("A/a"), run("A/a", seed: 1), foreign, next)[0]
-      #expect(later.violations == [.progress] && later.inconclusive == .crash)
+      let laterCrash = try results(began("A/a"), run("A/a", seed: 1), foreign, next)[0]
+      #expect(laterCrash.violations == [.progress] && laterCrash.inconclusive == .crash)
     }
   }
 
@@ -49,20 +53,21 @@ struct EventStreamTests {
 
   @Test("a test's seed count is that of its largest case, or zero if it did not finish")
   func countsSeeds() throws {
-    func played(_ seeds: Int) -> String { #"{"event":"played","test":"A/a","seeds":\#(seeds),"digest":"d"}"# }
-    #expect(try results(began("A/a"), played(20), ended("A/a"), began("A/a"), played(5), ended("A/a"))[0].seeds == 20)
+    func simulated(_ seeds: Int) -> String { #"{"event":"played","test":"A/a","seeds":\#(seeds),"digest":"d"}"# }
+    #expect(
+      try results(began("A/a"), simulated(20), ended("A/a"), began("A/a"), simulated(5), ended("A/a"))[0].seeds == 20)
     #expect(try results(began("A/a"), run("A/a", seed: 7))[0].seeds == 0)
   }
 
   @Test("the progress line shows the running test and the total")
   func countsWhileRunning() {
-    var count = TestProcessMonitor.ProgressCounter(done: 3, of: 40)
-    let entries = [began("A/a"), ended("A/a"), began("A/a"), ended("A/a"), began("A/b"), run("A/b", seed: 1)].map {
+    var counter = TestProcessMonitor.ProgressCounter(done: 3, of: 40)
+    let lines = [began("A/a"), ended("A/a"), began("A/a"), ended("A/a"), began("A/b"), run("A/b", seed: 1)].map {
       $0[...]
     }
-    #expect(count.add(entries) == "test 5 of 40: a title")
-    #expect(count.add([run("A/b", seed: 2)[...]]) == nil)
-    #expect(count.add([began("A/c")[...]]) == "test 6 of 40: a title")
+    #expect(counter.add(lines) == "test 5 of 40: a title")
+    #expect(counter.add([run("A/b", seed: 2)[...]]) == nil)
+    #expect(counter.add([began("A/c")[...]]) == "test 6 of 40: a title")
   }
 
   @Test(
@@ -94,7 +99,7 @@ struct EventStreamTests {
   }
 
   @Test("a test that started but did not end is blamed for the crash")
-  func findsTheDead() throws {
+  func blamesUnfinishedTest() throws {
     let results = try results(
       began("A/a"), ended("A/a"), began("A/b"), ended("A/b"), began("A/b"), run("A/b", seed: 8), run("A/b", seed: 9))
     #expect(results.map(\.passed) == [true, false])
@@ -103,7 +108,7 @@ struct EventStreamTests {
   }
 
   @Test("the watchdog's reason takes precedence over the inferred one")
-  func believesTheWatchdog() throws {
+  func prefersWatchdogReason() throws {
     for kind in [Termination.Kind.endless, .memory, .exited] {
       let stopped = #"{"event":"stopped","kind":"\#(kind.rawValue)","test":"A/a","why":"did what it did"}"#
       #expect(try results(began("A/a"), stopped)[0].death == Termination(kind: kind, words: "did what it did"))
@@ -111,15 +116,15 @@ struct EventStreamTests {
   }
 
   @Test("a run with zero servers means that the test calls the student's code directly")
-  func knowsDirectCalls() throws {
-    let none = #"{"event":"run","test":"A/a","servers":0,"seed":0}"#
-    #expect(try results(began("A/a"), none)[0].lastRun == nil)
+  func directCalls() throws {
+    let directCall = #"{"event":"run","test":"A/a","servers":0,"seed":0}"#
+    #expect(try results(began("A/a"), directCall)[0].lastRun == nil)
   }
 
   @Test("a truncated last line is ignored, and any other invalid line is an error")
-  func readsWhatIsThere() throws {
-    let cut = began("A/a") + "\n" + #"{"event":"run","te"#
-    #expect(try EventStreamText(cut).events().count == 1)
+  func truncatedAndInvalidLines() throws {
+    let truncatedStream = began("A/a") + "\n" + #"{"event":"run","te"#
+    #expect(try EventStreamText(truncatedStream).events().count == 1)
     #expect(throws: CommandError.self) { try EventStreamText("{}\n" + self.began("A/a") + "\n").events() }
     #expect(try EventStreamText("").events() == [])
   }
@@ -139,31 +144,32 @@ struct EventStreamTests {
       ("exited with unexpected signal code 11", "infinite recursion"),
       ("nothing unusual", "called exit"),
     ])
-  func tellsTheCause(output: String, words: String) {
-    let round = TestProcessResult(events: [], exitStatus: .exited(1), output: output)
-    let cause = round.cause?.words ?? ""
-    #expect(cause.contains(words), "\(cause)")
+  func parsesCrashCause(output: String, expectedCause: String) {
+    let process = TestProcessResult(events: [], exitStatus: .exited(1), output: output)
+    let cause = process.cause?.words ?? ""
+    #expect(cause.contains(expectedCause), "\(cause)")
   }
 
   @Test("a process that the monitor terminated reports the exceeded limit")
-  func tellsItsOwnStops() {
-    let silent = TestProcessResult(
+  func reportsExceededLimit() {
+    let unresponsive = TestProcessResult(
       events: [], exitStatus: .signalled(9), output: "", killReason: .unresponsive(seconds: 70))
-    let hungry = TestProcessResult(events: [], exitStatus: .signalled(9), output: "", killReason: .memory(mebibytes: 5))
-    #expect(silent.cause?.kind == .endless)
-    #expect(hungry.cause?.words == "used more than 5 MiB of memory")
+    let outOfMemory = TestProcessResult(
+      events: [], exitStatus: .signalled(9), output: "", killReason: .memory(mebibytes: 5))
+    #expect(unresponsive.cause?.kind == .endless)
+    #expect(outOfMemory.cause?.words == "used more than 5 MiB of memory")
   }
 
   @Test("test names are matched exactly, even if they contain regular expression syntax")
   func escapesNames() throws {
-    let exact = try Regex(TestPattern.exactly(["A/is+b", "B/c"], in: "ALab"))
-    #expect("ALab.A/is+b(servers:)".contains(exact))
-    #expect("ALab.A/is+b()".contains(exact))
-    #expect("ALab.B/c()".contains(exact))
-    #expect(!"ALab.A/is+better()".contains(exact))
-    #expect(!"ALab.A/iisb()".contains(exact))
-    let group = try Regex(TestPattern.named("First", in: "ALab"))
-    #expect("ALab.First/a()".contains(group))
-    #expect(!"ALab.FirstLeader/a()".contains(group))
+    let exactPattern = try Regex(TestPattern.exactly(["A/is+b", "B/c"], in: "ALab"))
+    #expect("ALab.A/is+b(servers:)".contains(exactPattern))
+    #expect("ALab.A/is+b()".contains(exactPattern))
+    #expect("ALab.B/c()".contains(exactPattern))
+    #expect(!"ALab.A/is+better()".contains(exactPattern))
+    #expect(!"ALab.A/iisb()".contains(exactPattern))
+    let suitePattern = try Regex(TestPattern.named("First", in: "ALab"))
+    #expect("ALab.First/a()".contains(suitePattern))
+    #expect(!"ALab.FirstLeader/a()".contains(suitePattern))
   }
 }

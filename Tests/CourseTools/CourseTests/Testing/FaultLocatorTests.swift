@@ -4,24 +4,27 @@ import Testing
 
 @testable import Course
 
+/// A suspect is a function that probably contains the bug, according to the coverage counters that each test executed.
 @Suite("Choosing suspects", .deadline)
 struct FaultLocatorTests {
-  /// Counter N belongs to the function `fN`, on line N + 1. `f6` is from an earlier lesson, and `f7` is given.
+  /// Counter N belongs to the function `fN`, on line N + 1. `f6` is from an earlier lesson, and `f7` is provided.
   private let map = CounterMap(
     (1...8).map { CounterMap.Record(count: $0, filenames: ["/p/A.swift"], regions: [[$0, 11, $0, 13]]) }
   ) { _ in (0..<8).map { "func f\($0)() {}\n" }.joined() }
 
+  /// A passing test that executed these counters.
   private func passing(_ test: String, _ executed: Set<Int>) -> TestResult {
     TestResult(test: test, title: "", points: 1, section: "", executed: executed)
   }
 
-  /// A failure whose run took these steps, in chronological order.
+  /// A failing test. Each step, in chronological order, lists the counters that one call or event executed.
   private func failing(
     _ test: String, _ steps: [Int]..., isSimulated: Bool = false, category: Failure.Category = .progress
   ) -> TestResult {
     var failure = Failure(property: "Rule", section: "", category: category, headline: "", report: "")
     var diagnosis = Diagnosis()
-    (diagnosis.steps, diagnosis.executed) = (steps.reversed(), Array(steps.joined()))
+    diagnosis.steps = steps.reversed()
+    diagnosis.executed = Array(steps.joined())
     failure.diagnosis = diagnosis
     return TestResult(test: test, title: "", points: 1, section: "", failures: [failure], sizes: isSimulated ? [3] : [])
   }
@@ -30,20 +33,20 @@ struct FaultLocatorTests {
     FaultLocator(results, isWholeSuite: true, map: map) { ["f6": .earlierLesson, "f7": .given][$0.name] ?? .lesson }
   }
 
-  /// The prime suspects for the last result.
-  private func prime(_ results: TestResult...) -> [String] {
+  /// The names of the likeliest suspects for the last result.
+  private func primeSuspects(_ results: TestResult...) -> [String] {
     locator(results).suspects(of: results[results.count - 1]).prime.map(\.name)
   }
 
   @Test("a component check names the function that it called, even if another bug fails more tests")
   func namesCalledFunction() {
-    #expect(prime(failing("A/a", [0]), failing("A/b", [0]), failing("A/c", [0], [1, 7])) == ["f1"])
+    #expect(primeSuspects(failing("A/a", [0]), failing("A/b", [0]), failing("A/c", [0], [1, 7])) == ["f1"])
   }
 
   @Test("of nested calls, the suspect is the one that fails alone or that no passing test executes")
   func separatesNestedCalls() {
-    #expect(prime(failing("A/a", [0]), failing("A/b", [0, 1])) == ["f0"])
-    #expect(prime(passing("A/a", [0]), failing("A/b", [0, 1])) == ["f1"])
+    #expect(primeSuspects(failing("A/a", [0]), failing("A/b", [0, 1])) == ["f0"])
+    #expect(primeSuspects(passing("A/a", [0]), failing("A/b", [0, 1])) == ["f1"])
   }
 
   @Test("a function that the reported run did not execute is never a suspect, also after shrinking")
@@ -55,22 +58,23 @@ struct FaultLocatorTests {
 
   @Test("in a simulation, passing component tests clear a function, and the last events decide among the rest")
   func narrowsSimulation() {
-    #expect(prime(passing("A/a", [4]), failing("B/a", [0, 1], [2], [3, 4], isSimulated: true)) == ["f3"])
+    #expect(primeSuspects(passing("A/a", [4]), failing("B/a", [0, 1], [2], [3, 4], isSimulated: true)) == ["f3"])
   }
 
   @Test("weak evidence names nothing, and a tie between holes gives no hint")
-  func abstains() {
-    let (wide, tie) = (failing("A/a", [0, 1, 2, 3], isSimulated: true), failing("A/a", [0, 1]))
-    #expect(locator([wide]).suspects(of: wide).functions.isEmpty)
-    let suspects = locator([tie]).suspects(of: tie)
+  func weakEvidence() {
+    let wideFailure = failing("A/a", [0, 1, 2, 3], isSimulated: true)
+    let tiedFailure = failing("A/a", [0, 1])
+    #expect(locator([wideFailure]).suspects(of: wideFailure).functions.isEmpty)
+    let suspects = locator([tiedFailure]).suspects(of: tiedFailure)
     #expect(suspects.hole(\.name) == nil)
     #expect(suspects.hole { $0.name == "f1" ? "2.3" : nil } == "2.3")
   }
 
   @Test("an earlier lesson is suspected only for code that no passing test executes")
   func trustsEarlierLessons() {
-    #expect(prime(passing("A/a", [0, 6]), failing("A/b", [0], [6])) == ["f0"])
-    #expect(prime(passing("A/a", [0]), failing("A/b", [0], [6])) == ["f6"])
+    #expect(primeSuspects(passing("A/a", [0, 6]), failing("A/b", [0], [6])) == ["f0"])
+    #expect(primeSuspects(passing("A/a", [0]), failing("A/b", [0], [6])) == ["f6"])
   }
 
   @Test("a trap names the student's innermost function, and nothing without a backtrace")

@@ -23,6 +23,8 @@ struct LocatingTests {
     """
 
   /// The counters are: `count` 0, `outer` 1 and 2, its closure 3, `inner` 4, `last` 5 and 6, and `other` 7.
+  ///
+  /// Each tuple has a function's first counter plus one, and the line and column of its body's start and end.
   private let map = CounterMap(
     [
       (1, 2, 14, 2, 15), (2, 5, 4, 7, 3), (4, 6, 17, 6, 35), (5, 9, 18, 9, 30), (6, 10, 15, 10, 36),
@@ -40,6 +42,7 @@ struct LocatingTests {
 
   @Test("an endless loop is in the function that keeps running without being called, not in the ones that it calls")
   func findsLoops() {
+    // `spinning` lists the counters that are still increasing.
     #expect(map.loopingFunction(spinning: [2, 3, 4])?.name == "outer")
     #expect(map.loopingFunction(spinning: [1, 2, 3, 4]) == nil)
   }
@@ -48,7 +51,8 @@ struct LocatingTests {
   func comparesWithOriginal() throws {
     let original =
       "func outer(_ n: Int) {\n  hole(\"2.3\")\n}\nfunc inner() {\n  print(1)\n}\nfunc a() { hole(\"2.4\") }"
-    let (outer, inner) = (try #require(map.function(of: 1)), try #require(map.function(of: 4)))
+    let outer = try #require(map.function(of: 1))
+    let inner = try #require(map.function(of: 4))
     #expect(!outer.isUnchanged(in: original) && outer.hole(in: original) == "2.3")
     #expect(inner.isUnchanged(in: original) && inner.hole(in: original) == nil)
   }

@@ -9,12 +9,12 @@ import Testing
 @Suite("Recognizing a student's own tests", .deadline)
 struct OwnTestFilesTests {
   private let lesson = Lesson.all[0]
-  private let listed = #"struct Votes { @Test(.graded("§5")) func late() {} }"#
+  private let courseTest = #"struct Votes { @Test(.graded("§5")) func late() {} }"#
 
   private func withCourse(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: []) { checkout in
       try checkout.write("Votes/late 100\n", to: "\(lesson.testFolder)/points.txt")
-      try checkout.write(listed, to: "\(lesson.testFolder)/Votes.swift")
+      try checkout.write(courseTest, to: "\(lesson.testFolder)/Votes.swift")
       try body(checkout)
     }
   }
@@ -36,12 +36,12 @@ struct OwnTestFilesTests {
     ])
   func classifies(name: String, text: String, isOwn: Bool) throws {
     try withCourse { checkout in
-      let before = try checkout.suiteChecksum(of: lesson)
+      let originalChecksum = try checkout.suiteChecksum(of: lesson)
       try checkout.write(text, to: "\(lesson.testFolder)/\(name)")
       let files = try OwnTestFiles(of: lesson, in: checkout)
       #expect(files.hasTests == isOwn)
       #expect(files.ambiguousPaths.isEmpty == (name != "Copy.swift"))
-      #expect(try (checkout.suiteChecksum(of: lesson) == before) == isOwn)
+      #expect(try (checkout.suiteChecksum(of: lesson) == originalChecksum) == isOwn)
     }
   }
 
@@ -49,8 +49,8 @@ struct OwnTestFilesTests {
   func addedFunction() throws {
     try withCourse { checkout in
       #expect(throws: CommandError.self) { try TestSelection("mine", of: lesson, in: .guided, checkout) }
-      try checkout.write(listed + "\n@Test func mine() {}", to: "\(lesson.testFolder)/Votes.swift")
-      #expect(try TestSelection("mine", of: lesson, in: .guided, checkout).isOnlyOwn)
+      try checkout.write(courseTest + "\n@Test func mine() {}", to: "\(lesson.testFolder)/Votes.swift")
+      #expect(try TestSelection("mine", of: lesson, in: .guided, checkout).hasOnlyStudentTests)
       #expect(try OwnTestFiles(of: lesson, in: checkout).paths.isEmpty)
     }
   }

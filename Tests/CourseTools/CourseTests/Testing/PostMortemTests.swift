@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Tests that terminate their process", .deadline)
 struct PostMortemTests {
-  private let output = """
+  private let crashOutput = """
     Swift/ContiguousArrayBuffer.swift:692: Fatal error: Index out of range
 
     Thread 2 crashed:
@@ -22,7 +22,7 @@ struct PostMortemTests {
     5 [ra]           0x00005587c69e2170 Logs.receives() + 8 in tests at /p/Tests/2-LogReplication/Logs.swift:200:5
     """
 
-  private func dead(_ run: Run?) -> TestResult {
+  private func crashedTest(_ run: Run?) -> TestResult {
     TestResult(
       test: "Logs/receives", title: "", points: 1, section: "", lastRun: run,
       death: Termination(kind: .trapped, words: "trapped: Index out of range"))
@@ -30,20 +30,20 @@ struct PostMortemTests {
 
   @Test("the backtrace gives the innermost lesson frame and the test's statement")
   func findsCalls() {
-    let stack = CallStack(in: output, of: URL(filePath: "/p"))
+    let stack = CallStack(in: crashOutput, of: URL(filePath: "/p"))
     #expect(stack.frames.count == 6)
     #expect(
       stack.lessonFrame
         == CallStack.StackFrame(function: "Log.receive(_:into:)", path: "Labs/2-LogReplication/Log.swift", line: 88))
     #expect(stack.testFrame?.location == "Tests/2-LogReplication/Logs.swift:212")
-    #expect(CallStack(in: output, of: URL(filePath: "/q")) == CallStack())
+    #expect(CallStack(in: crashOutput, of: URL(filePath: "/q")) == CallStack())
     #expect(CallStack(in: "nothing of the kind", of: URL(filePath: "/p")).lessonFrame == nil)
   }
 
   @Test("a direct call reports the location, the calling statement and the output")
-  func tellsOfDirectCalls() {
-    var postMortem = PostMortem(result: dead(nil), lesson: 2, source: .labs, rerun: .terminated(trace: []))
-    postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
+  func reportsDirectCall() {
+    var postMortem = PostMortem(result: crashedTest(nil), lesson: 2, source: .labs, rerun: .terminated(trace: []))
+    postMortem.stack = CallStack(in: crashOutput, of: URL(filePath: "/p"))
     postMortem.testCall.lines = ["let received = request(&log)"]
     postMortem.printed = ["here"]
     #expect(
@@ -61,7 +61,7 @@ struct PostMortemTests {
   }
 
   @Test("a call is shown in full, with its variables' declarations and loop values")
-  func tellsArguments() {
+  func showsArguments() {
     let text = """
         func stores() {
           for (terms, _, index) in noted(cases) {
@@ -71,6 +71,8 @@ struct PostMortemTests {
               log.store(
                 zeros, after: index)
       """
+    // Each record has the file and line of a `noted` loop, its current element, and that element's parts. The last two
+    // records are invalid.
     let cases = ["T\t2\t([1, 2], 7, 3)\t[1, 2]\t7\t3", "T\t5\t9", "T\t-1\t9", "cut sho"]
     let call = TestCall(at: 6, in: text, cases: cases) { _ in text }
     #expect(call.lines == ["var log = Log(terms)", "…", "log.store(", "  zeros, after: index)"])
@@ -79,27 +81,27 @@ struct PostMortemTests {
   }
 
   @Test("a simulated run reports the event instead of the test's statement")
-  func tellsOfRuns() {
+  func reportsSimulatedRun() {
     var postMortem = PostMortem(
-      result: dead(Run(servers: 3, seed: 7)), lesson: 2, source: .labs,
+      result: crashedTest(Run(servers: 3, seed: 7)), lesson: 2, source: .labs,
       rerun: .terminated(trace: ["names", "an event"]))
-    postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
+    postMortem.stack = CallStack(in: crashOutput, of: URL(filePath: "/p"))
     #expect(
       postMortem.text.contains("Location: Log.receive(_:into:) at Labs/2-LogReplication/Log.swift:88\n\nThe last"))
     #expect(postMortem.text.contains("The run stopped during this event:\n\n  an event"))
   }
 
   @Test("open holes, crashes and failed tests are printed as compiler diagnostics")
-  func tellsEditors() {
-    var bad = dead(nil)
-    bad.place = "Logs.swift:199"
-    var open = TestResult(test: "Logs/hints", title: "", points: 1, section: "")
-    open.failures = [Failure(property: "P", section: "", holes: ["2.1"], headline: "x", report: "")]
+  func printsEditorDiagnostics() {
+    var crashed = crashedTest(nil)
+    crashed.place = "Logs.swift:199"
+    var unfinished = TestResult(test: "Logs/hints", title: "", points: 1, section: "")
+    unfinished.failures = [Failure(property: "P", section: "", holes: ["2.1"], headline: "x", report: "")]
     let grade = Grade(
-      lesson: Lesson.all[1], source: .labs, results: [bad, open],
+      lesson: Lesson.all[1], source: .labs, results: [crashed, unfinished],
       openHoles: [OpenHole(number: "2.1", file: "Labs/2-LogReplication/Log.swift", line: 30)])
-    var postMortem = PostMortem(result: bad, lesson: 2, source: .labs, rerun: .terminated(trace: []))
-    postMortem.stack = CallStack(in: output, of: URL(filePath: "/p"))
+    var postMortem = PostMortem(result: crashed, lesson: 2, source: .labs, rerun: .terminated(trace: []))
+    postMortem.stack = CallStack(in: crashOutput, of: URL(filePath: "/p"))
     let locations = TestLocations(files: [
       "Tests/2-LogReplication/LongLogs.swift", "Tests/2-LogReplication/Parts/Logs.swift",
     ])

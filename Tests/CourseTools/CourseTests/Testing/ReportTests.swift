@@ -8,14 +8,16 @@ import Testing
 @Suite("The text report", .deadline)
 struct ReportTests {
   private let lesson = Lesson.all[0]
-  private let plain = Terminal(columns: 120)
+  private let terminal = Terminal(columns: 120)
 
+  /// A test worth 5 points. It passed unless it has failures or terminated its process.
   private func result(_ test: String, failures: [Failure] = [], termination: Termination? = nil) -> TestResult {
     TestResult(
       test: test, title: "a title", points: 5, section: "§5.2", seconds: 0.125, failures: failures,
       lastRun: Run(servers: 3, seed: 7), death: termination)
   }
 
+  /// A failure in a run that reached these open holes.
   private func failure(_ headline: String, holes: [String]) -> Failure {
     Failure(property: "Election Safety", section: "§5.2", holes: holes, headline: headline, report: "REPORT")
   }
@@ -25,7 +27,7 @@ struct ReportTests {
     func text(of count: Int) -> String {
       var results = (1...count).map { result("A/t\($0)") }
       for index in results.indices { results[index].printed = "one\ntwo" }
-      return Report(grade: Grade(lesson: lesson, source: .labs, results: results), terminal: plain).text
+      return Report(grade: Grade(lesson: lesson, source: .labs, results: results), terminal: terminal).text
     }
     #expect(text(of: 1).contains("In A/t1, your code printed:\n  one\n  two"))
     #expect(text(of: 4).contains("in 4 passing tests. To see it, select one test with `--only A/t1`."))
@@ -33,17 +35,17 @@ struct ReportTests {
 
   @Test("the report has all results, a summary of other failures, and the first hole's failure in full")
   func showsFirstFailure() {
-    var good = result("A/good")
-    good.seeds = 20
+    var passing = result("A/good")
+    passing.seeds = 20
     let grade = Grade(
       lesson: lesson, source: .labs,
       results: [
-        good, result("A/bad", failures: [failure("two leaders", holes: ["1.10"])]),
+        passing, result("A/bad", failures: [failure("two leaders", holes: ["1.10"])]),
         result("B/worse", failures: [failure("no leader", holes: ["1.9"])]),
       ],
       openHoles: [OpenHole(number: "1.9", file: "A.swift", line: 3)])
     #expect(
-      Report(grade: grade, terminal: plain).text == """
+      Report(grade: grade, terminal: terminal).text == """
         Lesson 1, leader election: your files in Labs/1-LeaderElection
 
                 points  seeds    time  test
@@ -68,11 +70,11 @@ struct ReportTests {
   }
 
   @Test("tests that were not run are counted")
-  func countsMissing() {
+  func countsSkippedTests() {
     let grade = Grade(lesson: lesson, source: .labs, results: [result("A/bad", termination: nil)])
-    #expect(!Report(grade: grade, terminal: plain).text.contains("not run"))
+    #expect(!Report(grade: grade, terminal: terminal).text.contains("not run"))
     #expect(
-      Report(grade: grade, skippedCount: 2, terminal: plain).text.contains(
+      Report(grade: grade, skippedCount: 2, terminal: terminal).text.contains(
         "\n2 other tests were not run, because too many tests timed out."))
   }
 
@@ -85,55 +87,57 @@ struct ReportTests {
         OpenHole(number: "1.1", file: "A.swift", line: 3), OpenHole(number: "1.7", file: "B.swift", line: 5),
         OpenHole(number: "2.3", file: "C.swift", line: 7),
       ])
-    #expect(Report(grade: grade, terminal: plain).text.contains("Fill hole 1.1 first (A.swift:3)"))
+    #expect(Report(grade: grade, terminal: terminal).text.contains("Fill hole 1.1 first (A.swift:3)"))
   }
 
   @Test("a test that terminates its process fails, even if it reached an open hole")
-  func judgesDeaths() {
-    let dead = result(
+  func crashAtOpenHole() {
+    let crashed = result(
       "A/dies", failures: [failure("x", holes: ["1.1"])], termination: Termination(kind: .trapped, words: "trapped"))
-    #expect(dead.verdict == .failed)
+    #expect(crashed.verdict == .failed)
     #expect(result("A/open", failures: [failure("x", holes: ["1.1"])]).verdict == .open)
     #expect(result("A/good").verdict == .passed)
   }
 
   @Test("the heading names the tested files and the student's earlier lessons")
-  func namesStack() {
+  func headingNamesFiles() {
     let third = Lesson.all[2]
     func heading(_ source: CodeSource) -> String {
       let grade = Grade(lesson: third, source: source, results: [result("A/good")])
-      return String(Report(grade: grade, terminal: plain).text.lines[0])
+      return String(Report(grade: grade, terminal: terminal).text.lines[0])
     }
     #expect(heading(.labs) == "Lesson 3, persistence: your files in Labs/3-Persistence")
     #expect(heading(.ownStack) == heading(.labs) + ", with your own lessons 1 and 2")
     #expect(CodeSource.ownStack.description(for: lesson, own: [lesson]) == "your files in Labs/1-LeaderElection")
   }
 
-  private func failure(_ servers: Int, failing: Int = 1, of played: Int = 1, _ headline: String) -> Failure {
+  /// A failure on `failing` of `seedCount` seeds, in a cluster of this size.
+  private func failure(_ servers: Int, failing: Int = 1, of seedCount: Int = 1, _ headline: String) -> Failure {
     Failure(
-      run: Run(servers: servers, seed: 7), failing: failing, played: played, property: "Liveness", section: "§5.2",
+      run: Run(servers: servers, seed: 7), failing: failing, played: seedCount, property: "Liveness", section: "§5.2",
       headline: headline, report: "REPORT")
   }
 
   @Test("each other failure takes one line, with the cluster sizes and seeds for which it fails")
-  func listsOthers() {
-    var some = result("B/some", failures: [failure(5, failing: 2, of: 20, "no leader")])
-    some.sizes = [1, 3, 5]
-    var all = result("C/all", failures: [failure(3, "two leaders\nsecond line"), failure(5, "two")])
-    all.sizes = [3, 5]
-    let long = result("D/long", failures: [failure(3, String(repeating: "long ", count: 30))])
-    let cut = String(repeating: "long ", count: 30).prefix(120 - "  D/long  …".count)
+  func listsOtherFailures() {
+    var failsOnSomeSeeds = result("B/some", failures: [failure(5, failing: 2, of: 20, "no leader")])
+    failsOnSomeSeeds.sizes = [1, 3, 5]
+    var failsAlways = result("C/all", failures: [failure(3, "two leaders\nsecond line"), failure(5, "two")])
+    failsAlways.sizes = [3, 5]
+    let longFailure = result("D/long", failures: [failure(3, String(repeating: "long ", count: 30))])
+    let truncatedHeadline = String(repeating: "long ", count: 30).prefix(120 - "  D/long  …".count)
     let open = result("E/open", failures: [failure("two", holes: ["1.2"])])
-    let focus = result("A/bad", failures: [failure(1, "bad")])
-    let grade = Grade(lesson: lesson, source: .labs, results: [focus, some, all, long, open])
-    let text = Report(grade: grade, terminal: plain).text
+    let reported = result("A/bad", failures: [failure(1, "bad")])
+    let grade = Grade(
+      lesson: lesson, source: .labs, results: [reported, failsOnSomeSeeds, failsAlways, longFailure, open])
+    let text = Report(grade: grade, terminal: terminal).text
     #expect(
       text.contains(
         """
         Other failures:
           B/some  with 5 servers, on 2 of 20 seeds: no leader
           C/all   two leaders
-          D/long  \(cut)…
+          D/long  \(truncatedHeadline)…
 
         1 other test reached an open hole and cannot be judged yet.
 
@@ -143,7 +147,7 @@ struct ReportTests {
   }
 
   @Test("the full failure lists the cluster sizes that fail and pass")
-  func tellsOfSizes() {
+  func listsClusterSizes() {
     var result = result("A/bad", failures: [failure(3, "bad"), failure(5, "bad")])
     #expect(result.otherCases == "1 other case of this test also failed.")
     result.sizes = [3, 5]
@@ -157,8 +161,8 @@ struct ReportTests {
     #expect(self.result("A/bad", failures: [failure(1, "bad")]).otherCases == nil)
   }
 
-  @Test("tests are sorted by chapter, and keep their order within a chapter")
-  func ordersByChapter() {
+  @Test("tests are sorted by suite, and keep their order within a suite")
+  func ordersBySuite() {
     let results = ["Timers/b", "Timers/a", "Unknown/x", "Quorums/c", "Rules/d"].map { result($0) }
     let grade = Grade(lesson: lesson, source: .labs, results: results)
     #expect(grade.results.map(\.test) == ["Quorums/c", "Rules/d", "Timers/b", "Timers/a", "Unknown/x"])
@@ -167,131 +171,46 @@ struct ReportTests {
   @Test("if all tests pass, the report has only the table and the totals")
   func showsSuccess() {
     let grade = Grade(lesson: lesson, source: .reference, results: [result("A/good")])
-    let text = Report(grade: grade, terminal: plain).text
+    let text = Report(grade: grade, terminal: terminal).text
     #expect(text.hasSuffix("1 of 1 test passed, 5 of 5 points."))
-    #expect(Report(grade: grade, next: "NEXT", terminal: plain).text == text + "\n\nNEXT")
+    #expect(Report(grade: grade, next: "NEXT", terminal: terminal).text == text + "\n\nNEXT")
     #expect(text.hasPrefix("Lesson 1, leader election: the reference solution in Sources/1-LeaderElection"))
   }
 
   @Test("a crash is reported with its last event and the command that replays it")
-  func tellsOfDeath() {
-    let dead = result("A/dies", termination: Termination(kind: .trapped, words: "trapped"))
+  func reportsCrash() {
+    let crashed = result("A/dies", termination: Termination(kind: .trapped, words: "trapped"))
     let trace = ["names"] + (1...30).map { "event \($0)" }
-    let text = PostMortem(result: dead, lesson: 1, source: .labs, rerun: .terminated(trace: trace)).text
+    let text = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .terminated(trace: trace)).text
     #expect(text.contains("The run with 3 servers and seed 7 trapped"))
     #expect(text.contains("\n\n  names\n  … 5 earlier lines omitted\n  event 6\n"))
     #expect(text.contains("The run stopped during this event:\n\n  event 30"))
     #expect(text.hasSuffix("swift run lab replay 1 A/dies --servers 3 --seed 7"))
     #expect(
-      PostMortem(result: dead, lesson: 2, source: .ownStack, rerun: .terminated(trace: trace)).text.hasSuffix(
+      PostMortem(result: crashed, lesson: 2, source: .ownStack, rerun: .terminated(trace: trace)).text.hasSuffix(
         "--seed 7 --mine"))
   }
 
   @Test("a crash names the unfilled holes that its run had reached")
   func blamesHoles() {
-    let dead = result("A/dies", termination: Termination(kind: .trapped, words: "trapped"))
-    var postMortem = PostMortem(result: dead, lesson: 1, source: .labs, rerun: .terminated(trace: []))
+    let crashed = result("A/dies", termination: Termination(kind: .trapped, words: "trapped"))
+    var postMortem = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .terminated(trace: []))
     #expect(!postMortem.text.contains("unfilled"))
     postMortem.holes = ["1.3"]
     #expect(postMortem.text.contains("It had reached unfilled hole 1.3, which may be the cause."))
   }
 
   @Test("a crash that does not recur in the same run is reported as nondeterminism")
-  func tellsOfChance() {
-    let dead = result("A/dies", termination: Termination(kind: .exited, words: "called exit"))
-    let text = PostMortem(result: dead, lesson: 1, source: .labs, rerun: .completed).text
+  func reportsNondeterminism() {
+    let crashed = result("A/dies", termination: Termination(kind: .exited, words: "called exit"))
+    let text = PostMortem(result: crashed, lesson: 1, source: .labs, rerun: .completed).text
     #expect(text.contains("the code is not deterministic"))
-  }
-
-  @Test("errors in the student's files come first, without duplicates")
-  func sortsCompilerOutput() {
-    let output = """
-      [3/6] Compiling LeaderElection Quorum.swift
-      /p/Sources/B.swift:1:1: error: other
-      1 | other
-      /p/Labs/1-LeaderElection/A.swift:2:5: warning: unused
-       2 | unused
-      /p/Labs/1-LeaderElection/A.swift:3:5: error: mine
-       3 | mine
-         | `- error: mine
-
-      [4/6] Emitting module LeaderElection
-      /p/Labs/1-LeaderElection/A.swift:3:5: error: mine
-       3 | mine
-         | `- error: mine
-      """
-    #expect(
-      CompilerOutput(output, of: "/p").summary == """
-        Labs/1-LeaderElection/A.swift:3:5: error: mine
-         3 | mine
-           | `- error: mine
-
-        Sources/B.swift:1:1: error: other
-        1 | other
-        """)
-    #expect(
-      CompilerOutput(output, of: "/p").files == ["Labs/1-LeaderElection/A.swift", "Sources/B.swift"])
-    #expect(CompilerOutput("error: no such module\n", of: "/p").summary == "error: no such module")
-  }
-
-  /// Compiler output with one error at each of these locations.
-  private func errors(in locations: [String]) -> CompilerOutput {
-    CompilerOutput(locations.map { "/p/\($0): error: wrong\n 1 | wrong\n\n" }.joined(), of: "/p")
-  }
-
-  @Test("one screenful of errors is shown, and the rest are counted")
-  func limitsCompilerOutput() {
-    let many = errors(in: (1...30).map { "Labs/1-LeaderElection/A.swift:\($0):1" })
-    #expect(many.screenful.lines.count <= 45)
-    #expect(many.screenful.hasSuffix("A.swift:13:1: error: wrong\n 1 | wrong\n\n… and 17 more errors"))
-    #expect(errors(in: ["Labs/A.swift:1:1"]).screenful == "Labs/A.swift:1:1: error: wrong\n 1 | wrong")
-  }
-
-  @Test("only the beginning of a huge compiler output is parsed")
-  func endsFloods() {
-    let flood = errors(in: (1...40_000).map { "Labs/1-LeaderElection/A.swift:\($0):1" })
-    #expect(flood.summary.hasPrefix("Labs/1-LeaderElection/A.swift:1:1: error: wrong"))
-    #expect(flood.summary.utf8.count < 1 << 20)
-  }
-
-  @Test("a missing file is reported, with the command that restores it")
-  func tellsWhatIsMissing() {
-    let broken = BrokenBuild(
-      output: errors(in: ["Labs/1-LeaderElection/B.swift:1:1"]), lesson: Lesson.all[0], source: .labs,
-      missing: ["Labs/1-LeaderElection/Election.swift"])
-    #expect(
-      broken.text.lines.last?.hasPrefix(
-        "Labs/1-LeaderElection/Election.swift is missing. Run `swift run lab start 1` to restore the original") == true)
-  }
-
-  @Test("a clash with one of Foundation's types is explained", arguments: ["Timer", "Progress", "Entry"])
-  func explainsClashes(type: String) {
-    let error = "/p/Labs/4-Snapshots/A.swift:1:1: error: '\(type)' is ambiguous for type lookup in this context\n"
-    let broken = BrokenBuild(output: CompilerOutput(error, of: "/p"), lesson: Lesson.all[3], source: .labs)
-    #expect(broken.text.contains("Foundation has a `\(type)` too") == (type != "Entry"))
-  }
-
-  @Test("the verdict names the lesson whose files do not compile")
-  func tellsWhoseErrors() {
-    func verdict(on locations: [String], _ source: CodeSource = .ownStack) -> String {
-      let broken = BrokenBuild(output: errors(in: locations), lesson: Lesson.all[1], source: source)
-      return String(broken.text.lines.last ?? "")
-    }
-    let (first, second) = ("Labs/1-LeaderElection/A.swift:1:1", "Labs/2-LogReplication/A.swift:1:1")
-    #expect(verdict(on: [second]) == "Your code for lesson 2 does not compile yet.")
-    #expect(
-      verdict(on: [second, first])
-        == "Lesson 2 depends on your code for lesson 1, which does not compile. Run `swift run lab test 1` and fix"
-        + " that lesson first.")
-    #expect(verdict(on: ["Tests/2-LogReplication/A.swift:1:1"]).hasPrefix("The errors are in code that calls yours"))
-    #expect(verdict(on: [], .labs) == "The code does not compile yet.")
-    #expect(verdict(on: [first], .reference) == "The reference solution for lesson 2 does not compile.")
   }
 
   @Test(
     "times have two decimal places",
     arguments: [(0, "0.00"), (0.004, "0.00"), (0.129, "0.13"), (1.999, "2.00"), (12.5, "12.50")])
-  func writesTimes(seconds: Double, text: String) {
+  func formatsTimes(seconds: Double, text: String) {
     #expect(seconds.twoDecimals == text)
   }
 }

@@ -11,7 +11,7 @@ struct SuiteProtocolTests {
 
   @Test("each event is one line with fixed field names, and decodes to the same event")
   func lines() throws {
-    let direct = Failure(property: "P", section: "", headline: "h", report: "r")
+    let directCallFailure = Failure(property: "P", section: "", headline: "h", report: "r")
     let lines: [(SuiteEvent.Payload, String)] = [
       (
         .began(title: "t", points: 2, section: "§5", location: "A.swift:3"),
@@ -27,7 +27,7 @@ struct SuiteProtocolTests {
           + #""test":"A/a"}"#
       ),
       (
-        .failed(direct),
+        .failed(directCallFailure),
         #"{"event":"failed","events":0,"failing":1,"headline":"h","holes":[],"played":1,"property":"P","report":"r","#
           + #""section":"","seed":0,"servers":0,"test":"A/a"}"#
       ),
@@ -46,12 +46,15 @@ struct SuiteProtocolTests {
   @Test("options from a tool are passed unchanged, and override the user's variables")
   func passesOptions() throws {
     var options = SuiteOptions()
-    (options.onlyRun, options.seedBase, options.ledger) = (Run(servers: 3, seed: .max), .max, "a \"b\"/c")
-    (options.player, options.serverCommand) = (.failing, ["grader", "two\nlines"])
+    options.onlyRun = Run(servers: 3, seed: .max)
+    options.seedBase = .max
+    options.ledger = "a \"b\"/c"
+    options.player = .failing
+    options.serverCommand = ["grader", "two\nlines"]
     let json = try options.encoded()
     let environment = [SuiteOptions.variable: json, "RAFTLABS_SEEDS": "1", "RAFTLABS_TIME_LIMIT": "999"]
     #expect(try SuiteOptions(environment: environment) == options)
-    // The hostile submissions in the grader's tests look for the ledger under this key.
+    // `ledger` is the path of the event stream. The hostile submissions in the grader's tests read it from this key.
     let fields = try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any]
     #expect(fields?["ledger"] as? String == options.ledger)
   }
@@ -60,8 +63,12 @@ struct SuiteProtocolTests {
   func readsVariables() throws {
     var expected = SuiteOptions()
     #expect(try SuiteOptions(environment: [:]) == expected)
-    (expected.seeds, expected.seedBase, expected.timeLimit) = (40, 0, 86_400)
-    (expected.ledger, expected.trace, expected.mine) = ("l", "t", [1, 2])
+    expected.seeds = 40
+    expected.seedBase = 0
+    expected.timeLimit = 86_400
+    expected.ledger = "l"
+    expected.trace = "t"
+    expected.mine = [1, 2]
     let environment = [
       "RAFTLABS_SEEDS": "40", "RAFTLABS_SEED_BASE": "0", "RAFTLABS_TIME_LIMIT": "86400", "RAFTLABS_LEDGER": "l",
       "RAFTLABS_TRACE": "t", "RAFTLABS_MINE": "1,2",

@@ -13,12 +13,17 @@ struct SummaryTests {
   /// A report whose failing run has this many events. The second one is a cause, and the last one the violation.
   private func report(events count: Int, on terminal: Terminal = Terminal(columns: 80)) -> Report {
     var diagnosis = Diagnosis()
-    (diagnosis.meaning, diagnosis.advice) = ("At most one leader.", "Trace the votes.")
+    diagnosis.meaning = "At most one leader."
+    diagnosis.advice = "Trace the votes."
     diagnosis.shrinking = Shrinking(from: 5000, to: count)
+    func role(of event: Int) -> Diagnosis.Event.Role {
+      if event == count - 1 { return .violation }
+      return event == 1 ? .cause : .other
+    }
     diagnosis.events = (0..<count).map {
       Diagnosis.Event(
         number: $0, time: "\($0).000", text: "event \($0)", printed: $0 == 1 ? ["hello"] : [],
-        role: $0 == count - 1 ? .violation : $0 == 1 ? .cause : .other)
+        role: role(of: $0))
     }
     var failure = Failure(
       run: Run(servers: 3, seed: 7), failing: 2, played: 9, property: "Election Safety", section: "§5.2",
@@ -40,8 +45,9 @@ struct SummaryTests {
   @Test("a rare safety failure is shown before a convention that fails in a short script")
   func safetyFirst() {
     let convention = Failure(property: "Votes", section: "", category: .convention, headline: "", report: "")
-    let script = TestResult(test: "Votes/short", title: "", points: 1, section: "", failures: [convention], sizes: [3])
-    let grade = Grade(lesson: lesson, source: .labs, results: [script] + report(events: 3).grade.results)
+    let scriptedTest = TestResult(
+      test: "Votes/short", title: "", points: 1, section: "", failures: [convention], sizes: [3])
+    let grade = Grade(lesson: lesson, source: .labs, results: [scriptedTest] + report(events: 3).grade.results)
     #expect(grade.reportedTest?.test == "LongRuns/bad")
   }
 
@@ -78,7 +84,7 @@ struct SummaryTests {
   }
 
   @Test("a long run loses its unmarked events first, oldest first")
-  func keepsMarks() {
+  func keepsMarkedEvents() {
     let text = report(events: 90).summary(fitting: 38)
     #expect(text.lines.count == 38)
     #expect(text.contains(">  1.000  event 1\n") && text.contains("! 89.000"))
@@ -89,8 +95,9 @@ struct SummaryTests {
   func fits(columns: Int, rows: Int) {
     let terminal = Terminal(usesColor: true, columns: columns)
     let text = report(events: 90, on: terminal).summary(fitting: rows)
-    let visible = text.replacing(/\e\[\d+m/, with: "")
-    #expect(visible.lines.reduce(0) { $0 + max(1, ($1.count + columns - 1) / columns) } <= rows)
+    let textWithoutColors = text.replacing(/\e\[\d+m/, with: "")
+    let rowsPerLine = textWithoutColors.lines.map { max(1, ($0.count + columns - 1) / columns) }
+    #expect(rowsPerLine.reduce(0, +) <= rows)
     guard columns > 20 else { return }
     #expect(text.contains("Election Safety") && text.contains("but there are two") && text.contains("A.swift:9"))
   }
@@ -116,15 +123,15 @@ struct SummaryTests {
     #expect(report.text.contains(lines + "Labs/A.swift:1: "))
   }
 
-  @Test("compiler errors give way to the verdict in a small terminal")
+  @Test("in a small terminal, compiler errors are cut short to leave room for the verdict")
   func fitsErrors() {
     let output = (1...30).map { "/p/Labs/1-LeaderElection/A.swift:\($0):1: error: wrong\n 1 | wrong\n\n" }.joined()
-    let broken = BrokenBuild(output: CompilerOutput(output, of: "/p"), lesson: lesson, source: .labs)
-    let text = broken.text(fitting: 12, on: Terminal())
+    let brokenBuild = BrokenBuild(output: CompilerOutput(output, of: "/p"), lesson: lesson, source: .labs)
+    let text = brokenBuild.text(fitting: 12, on: Terminal())
     #expect(text.lines.count <= 12 && text.contains("A.swift:1:1") && text.hasSuffix("does not compile yet."))
   }
 
-  @Test("the diagnosis crosses the event stream, but stays out of the JSON output")
+  @Test("the diagnosis is sent through the event stream, but is omitted from the JSON output")
   func keepsJSON() throws {
     let grade = report(events: 3).grade
     let event = SuiteEvent(.failed(try #require(grade.reportedTest?.shownFailure)), of: "LongRuns/bad")

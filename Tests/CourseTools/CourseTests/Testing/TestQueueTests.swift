@@ -12,12 +12,12 @@ struct TestQueueTests {
     try withCheckout(of: []) { folder in
       let tests = (1...50).reversed().map { "Suite/test\($0)" }
       let queue = try TestQueue(at: folder.url("queue"), excluding: [tests[7]])
-      let ran = Mutex<[String]>([])
+      let executedTests = Mutex<[String]>([])
       try Parallel.forEach([1, 2, 3, 4]) { _ in
-        let own = tests.filter(queue.claim)
-        ran.withLock { $0 += own }
+        let claimedTests = tests.filter(queue.claim)
+        executedTests.withLock { $0 += claimedTests }
       }
-      #expect(ran.withLock { $0.sorted() } == tests.filter { $0 != tests[7] }.sorted())
+      #expect(executedTests.withLock { $0.sorted() } == tests.filter { $0 != tests[7] }.sorted())
       queue.close()
       #expect(!queue.claim("Suite/late"))
       #expect(queue.claimed == tests)

@@ -21,16 +21,16 @@ struct TraceFilterTests {
       ("--server S1 --kind vote --from 15", [3]),
     ])
   func filters(options: String, indices: [Int]) throws {
-    let words = ["1", "A/b"] + options.split(separator: " ").map(String.init)
-    let command = try ReplayCommand(parsing: words[...])
+    let arguments = ["1", "A/b"] + options.split(separator: " ").map(String.init)
+    let command = try ReplayCommand(parsing: arguments[...])
     #expect(command.filter.lines(of: trace) == [trace[0]] + indices.map { trace[$0] })
   }
 
   @Test("an invalid time is rejected")
-  func refuses() throws {
-    let problem = try #require(throws: CommandError.self) {
+  func rejectsInvalidTime() throws {
+    let error = try #require(throws: CommandError.self) {
       try ReplayCommand(parsing: ["1", "A/b", "--from", "soon"][...])
     }
-    #expect(problem.message.contains("--from 250, not \"soon\""))
+    #expect(error.message.contains("--from 250, not \"soon\""))
   }
 }

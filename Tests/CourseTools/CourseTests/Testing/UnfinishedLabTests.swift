@@ -10,15 +10,17 @@ import Testing
 struct UnfinishedLabTests {
   private static let call = #"return hole("1.2", false)"#
 
-  private func file(_ body: String, neighbor: String = #"hole("1.1")"#) -> String {
-    "struct A {\n  func a() { \(neighbor) }\n  func b() -> Bool {\n\(body)\n  }\n}\n"
+  /// A lab file in which hole 1.2's function has this body, and hole 1.1's has `firstBody`.
+  private func file(_ body: String, firstBody: String = #"hole("1.1")"#) -> String {
+    "struct A {\n  func a() { \(firstBody) }\n  func b() -> Bool {\n\(body)\n  }\n}\n"
   }
 
   /// The open holes once hole 1.1 is filled, and hole 1.2 has this body.
   private func holes(_ body: String) -> [OpenHole] {
-    OpenHole.holes(in: file(body, neighbor: "if x { y() }"), of: "A.swift", original: file(Self.call))
+    OpenHole.holes(in: file(body, firstBody: "if x { y() }"), of: "A.swift", original: file(Self.call))
   }
 
+  /// The short report when one test passes, and another reaches hole 1.2, whose function has this body.
   private func summary(_ body: String, failure: Failure? = nil, only: String? = nil) -> String {
     let open = Failure(property: "Roles", section: "", holes: ["1.2"], headline: "A candidate did it.", report: "")
     let results = [
@@ -30,7 +32,7 @@ struct UnfinishedLabTests {
   }
 
   @Test(
-    "a call beside the student's code is left over",
+    "a call to `hole` that remains beside the student's code is recognized as left over",
     arguments: [
       "x = 1\n\(call)", "\(call)\nx = 1", "if x { return true } else { \(call) }", #"return hole("1.2", x > 1)"#,
     ])
@@ -51,7 +53,7 @@ struct UnfinishedLabTests {
     #expect(text.contains("Delete the call to `hole` at A.swift:5") && !text.contains("Fill hole"))
   }
 
-  @Test("an open test names its hole, and not what the placeholder did")
+  @Test("a test that reaches an open hole names that hole, and not what the placeholder did")
   func namesHole() {
     let text = summary(Self.call)
     #expect(text.contains("this test needs hole 1.2.") && !text.contains("A candidate"))

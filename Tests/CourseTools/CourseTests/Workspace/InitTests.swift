@@ -9,14 +9,14 @@ import Testing
 
 @Suite("Creating a workspace", .deadline, .requires("git", "tar", "gzip"))
 struct InitTests {
-  private static let lab = "Labs/1-LeaderElection/Election.swift"
+  private static let labFile = "Labs/1-LeaderElection/Election.swift"
 
-  /// Runs the body in a folder that holds a small handout, `my course`, in which a person has worked.
+  /// Runs the body in a folder that holds `my course`, a small student repository with build products and progress.
   private func withCourse(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: ["my course/.build/a.o", "my course/.progress.json"]) { folder in
       try folder.write("Package(name: \"RaftLabs\")", to: "my course/Package.swift")
       try folder.write(".build/\n.progress.json\n", to: "my course/.gitignore")
-      try folder.write("original", to: "my course/\(Self.lab)")
+      try folder.write("original", to: "my course/\(Self.labFile)")
       try body(folder)
     }
   }
@@ -27,8 +27,10 @@ struct InitTests {
     try #require(output != nil, "\(script)")
   }
 
-  private static let commit = "cd 'my course'; git init; git add -A; git -c user.name=a -c user.email=a@b commit -m a"
+  private static let commitScript =
+    "cd 'my course'; git init; git add -A; git -c user.name=a -c user.email=a@b commit -m a"
 
+  /// Runs `lab init` to create `new/raft`. In `source`, `$` stands for the folder's path.
   @discardableResult
   private func initialize(from source: String, in folder: Checkout) throws -> CapturedOutput {
     let printed = CapturedOutput()
@@ -40,17 +42,17 @@ struct InitTests {
   @Test(
     "every kind of source produces a repository with the course, but no build products or progress",
     arguments: [
-      ("true", "$/my course"), ("cd 'my course'; git init", "$/my course/"), (commit, "$/my course"),
-      (commit, "file://$/my course"), ("tar -czf c.tar.gz 'my course'", "$/c.tar.gz"),
-      ("tar -cf c.tar -C 'my course' .", "$/c.tar"), ("\(commit); git clone --bare . ../c.git", "$/c.git"),
+      ("true", "$/my course"), ("cd 'my course'; git init", "$/my course/"), (commitScript, "$/my course"),
+      (commitScript, "file://$/my course"), ("tar -czf c.tar.gz 'my course'", "$/c.tar.gz"),
+      ("tar -cf c.tar -C 'my course' .", "$/c.tar"), ("\(commitScript); git clone --bare . ../c.git", "$/c.git"),
     ])
   func creates(preparation: String, source: String) throws {
     try withCourse { folder in
       try shell(preparation, in: folder)
       #expect(try initialize(from: source, in: folder).results.contains("lab test 1"))
       let workspace = Checkout(root: folder.url("new/raft"))
-      #expect(try workspace.text(of: Self.lab) == "original")
-      #expect(try Git(of: workspace)?.output(of: ["show", "HEAD:\(Self.lab)"]) == "original")
+      #expect(try workspace.text(of: Self.labFile) == "original")
+      #expect(try Git(of: workspace)?.output(of: ["show", "HEAD:\(Self.labFile)"]) == "original")
       #expect(!workspace.exists(".build") && !workspace.exists(".progress.json"))
       #expect(folder.exists("my course/.progress.json"))
     }
@@ -70,9 +72,9 @@ struct InitTests {
   @Test("uncommitted changes of a repository are left out, with a note")
   func uncommitted() throws {
     try withCourse { folder in
-      try shell("\(Self.commit); echo changed >\(Self.lab)", in: folder)
+      try shell("\(Self.commitScript); echo changed >\(Self.labFile)", in: folder)
       #expect(try initialize(from: "$/my course", in: folder).notes.contains("uncommitted changes"))
-      #expect(try folder.text(of: "new/raft/\(Self.lab)") == "original")
+      #expect(try folder.text(of: "new/raft/\(Self.labFile)") == "original")
     }
   }
 
@@ -86,8 +88,8 @@ struct InitTests {
   func refusesSource(preparation: String, source: String, cause: String) throws {
     try withCourse { folder in
       try shell(preparation, in: folder)
-      let problem = try #require(throws: CommandError.self) { try initialize(from: source, in: folder) }
-      #expect(problem.message.contains(cause))
+      let error = try #require(throws: CommandError.self) { try initialize(from: source, in: folder) }
+      #expect(error.message.contains(cause))
       #expect(!folder.exists("new"))
     }
   }
@@ -96,8 +98,8 @@ struct InitTests {
   func refusesFolder() throws {
     try withCourse { folder in
       try folder.write("mine", to: "new/raft/.notes")
-      let problem = try #require(throws: CommandError.self) { try initialize(from: "$/my course", in: folder) }
-      #expect(problem.message.contains("already exists"))
+      let error = try #require(throws: CommandError.self) { try initialize(from: "$/my course", in: folder) }
+      #expect(error.message.contains("already exists"))
       #expect(folder.files(below: "new") == ["new/raft/.notes"])
     }
   }

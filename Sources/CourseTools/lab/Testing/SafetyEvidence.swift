@@ -4,24 +4,24 @@ import Course
 /// The failure that best shows why a lab is unsafe or its mark is capped.
 ///
 /// The reported test is chosen to locate the bug, and often shows only that a component returned a wrong value.
-struct Witness {
+struct SafetyEvidence {
   let result: TestResult
   /// Nil if the test terminated its process.
   let failure: Failure?
 
-  /// Selects the witness. `reported` wins a tie, because one failure is less to read than two.
+  /// Selects the failure. `reported` wins a tie, because one failure is less to read than two.
   init?(of grade: Grade, preferring reported: TestResult?) {
     let capping = grade.mark?.cappingTests.map(\.name) ?? grade.results.filter { $0.violation == .safety }.map(\.test)
     let results = grade.results.map { $0.test == reported?.test ? reported ?? $0 : $0 }
-    let candidates = results.filter { capping.contains($0.test) }.compactMap { Witness(in: $0) }
+    let candidates = results.filter { capping.contains($0.test) }.compactMap { SafetyEvidence(in: $0) }
     guard let best = candidates.min(by: { $0.precedes($1) }) else { return nil }
     self = candidates.first { $0.result.test == reported?.test && $0.directness == best.directness } ?? best
   }
 
   private init?(in result: TestResult) {
-    let unsafe = result.failures.filter {
-      result.violation == .safety
-        ? $0.category == .safety : result.death == nil && $0.inconclusive == .hole && $0.holes == result.limitingHoles
+    let unsafe = result.failures.filter { failure in
+      if result.violation == .safety { return failure.category == .safety }
+      return result.death == nil && failure.inconclusive == .hole && failure.holes == result.limitingHoles
     }
     // Several scenarios of a test can have the same run, and its replay shows only one of their failures.
     let replayable = unsafe.filter { failure in
@@ -30,7 +30,7 @@ struct Witness {
       return replay.shownFailure == failure
     }
     let candidates = replayable.isEmpty ? unsafe : replayable
-    let best = candidates.map { Witness(result: result, failure: $0) }.min { $0.precedes($1) }
+    let best = candidates.map { SafetyEvidence(result: result, failure: $0) }.min { $0.precedes($1) }
     guard best != nil || result.death != nil else { return nil }
     self.init(result: result, failure: best?.failure)
   }
@@ -45,12 +45,16 @@ struct Witness {
   /// Lower for a simulated run, for one of only the student's servers, and for a more visible harm.
   private var directness: [Int] {
     let hasEvents = failure.map { $0.diagnosis?.events.isEmpty == false } ?? (run != nil)
-    return [
-      run == nil ? 2 : hasEvents ? 0 : 1, failure?.diagnosis?.guarantee ?? .max, failure?.scriptedPeer == nil ? 0 : 1,
-    ]
+    let runRank =
+      switch (run != nil, hasEvents) {
+      case (true, true): 0
+      case (true, false): 1
+      case (false, _): 2
+      }
+    return [runRank, failure?.diagnosis?.guarantee ?? .max, failure?.scriptedPeer == nil ? 0 : 1]
   }
 
-  private func precedes(_ other: Witness) -> Bool {
+  private func precedes(_ other: SafetyEvidence) -> Bool {
     (directness + [failure?.events ?? 0]).lexicographicallyPrecedes(other.directness + [other.failure?.events ?? 0])
   }
 
@@ -61,7 +65,7 @@ struct Witness {
 
   /// What happened in the run, in about `length` characters.
   ///
-  /// A client's history speaks for itself. Any other run ends at the first unsafe step, so its consequence follows.
+  /// A client's history already shows the harm. Any other run ends at the first unsafe step, so its consequence follows.
   func sentence(within length: Int) -> String {
     guard let failure else { return "Crash: The run \(result.death?.words ?? "")".shortened(to: length) }
     let consequence = failure.diagnosis?.guarantee == 0 ? "" : failure.diagnosis?.consequence.map { " \($0)" } ?? ""

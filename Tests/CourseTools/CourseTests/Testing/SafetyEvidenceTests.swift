@@ -5,15 +5,20 @@ import Testing
 @testable import Course
 @testable import lab
 
-@Suite("The harm in a capped report", .deadline)
-struct WitnessTests {
-  private let component = TestResult(
+/// An unsafe lab's mark is capped. The report leads with a failed component test, which locates the bug, and adds a
+/// "Harm:" line about the simulated run that best shows the bug's effect.
+@Suite("The evidence for a capped mark", .deadline)
+struct SafetyEvidenceTests {
+  private let componentFailure = TestResult(
     test: "Replicas/snapshots", title: "a title", points: 1, section: "",
     failures: [
       Failure(property: "Snapshots", section: "§7", category: .convention, headline: "No sessions.", report: "")
     ])
 
-  private func unsafe(_ test: String, _ headline: String, guarantee: Int? = nil, holes: [String] = []) -> TestResult {
+  /// A test with an unsafe run. `guarantee` ranks how visible the harm is; 0 means that a client observed it.
+  private func unsafeResult(_ test: String, _ headline: String, guarantee: Int? = nil, holes: [String] = [])
+    -> TestResult
+  {
     var failure = Failure(
       run: Run(servers: 3, seed: 7), property: "A rule", section: "§8", category: holes.isEmpty ? .safety : .progress,
       holes: holes, headline: headline, report: "")
@@ -27,19 +32,22 @@ struct WitnessTests {
     return TestResult(test: test, title: "", points: 1, section: "", failures: [failure], sizes: [3])
   }
 
+  /// The report for lab 6, in which these tests fail and 97 points' worth of tests pass.
   private func report(_ failing: TestResult..., open: [OpenHole] = []) throws -> Report {
     let lesson = try Lesson.named("6")
     let results = [TestResult(test: "Stores/basics", title: "", points: 97, section: "")] + failing
     var grade = Grade(lesson: lesson, source: .labs, results: results, openHoles: open)
     let rubric = try #require(try Checkout.own.settings(for: [lesson]).rubric)
-    (grade.rubric, grade.mark) = (rubric, Mark(of: PointsTable().markedTests(with: results), inLab: 6, by: rubric))
+    grade.rubric = rubric
+    grade.mark = Mark(of: PointsTable().markedTests(with: results), inLab: 6, by: rubric)
     return Report(grade: grade, terminal: Terminal(columns: 80))
   }
 
   @Test("a component failure comes with the most visible harm, and the command for that very run")
   func showsBoth() throws {
     let report = try report(
-      component, unsafe("Restarts/early", "S1 replied early."), unsafe("Restarts/read", "C2 read 7.", guarantee: 0))
+      componentFailure, unsafeResult("Restarts/early", "S1 replied early."),
+      unsafeResult("Restarts/read", "C2 read 7.", guarantee: 0))
     let harm = """
       Harm: C2 read 7.
       Replay:  swift run lab replay 6 Restarts/read --servers 3 --seed 7 --original
@@ -53,34 +61,35 @@ struct WitnessTests {
 
   @Test("a long description keeps its result, its consequence and its command, however full the screen is")
   func keepsConsequence() throws {
-    let words = String(repeating: "word ", count: 200)
-    var long = component
-    long.failures = [Failure(property: "Snapshots", section: "", headline: words, report: "")]
-    let text = try report(long, unsafe("Restarts/early", words + "but it did.")).summary(fitting: 20)
+    let longText = String(repeating: "word ", count: 200)
+    var verboseFailure = componentFailure
+    verboseFailure.failures = [Failure(property: "Snapshots", section: "", headline: longText, report: "")]
+    let text = try report(verboseFailure, unsafeResult("Restarts/early", longText + "but it did.")).summary(fitting: 20)
     #expect(text.replacing("\n", with: " ").contains("but it did. State can diverge. Replay:  swift run lab replay"))
   }
 
   @Test("a failure that shows the harm itself appears once")
   func noRepetition() throws {
-    let text = try report(unsafe("Restarts/a", "S1 did a."), unsafe("Restarts/b", "S1 did b.")).summary(fitting: 22)
+    let text = try report(unsafeResult("Restarts/a", "S1 did a."), unsafeResult("Restarts/b", "S1 did b.")).summary(
+      fitting: 22)
     #expect(text.ranges(of: "Harm:").count == 1 && text.ranges(of: "S1 did").count == 1)
   }
 
   @Test("of several failures with the same run, the harm is the one that the replay shows")
   func sameRun() throws {
-    var result = unsafe("Safety/many", "The first scenario failed.")
-    result.failures += unsafe("Safety/many", "The second scenario failed.", guarantee: 0).failures
+    var result = unsafeResult("Safety/many", "The first scenario failed.")
+    result.failures += unsafeResult("Safety/many", "The second scenario failed.", guarantee: 0).failures
     let replayed = try #require(result.shownFailure?.headline)
-    #expect(try report(component, result).harm.first?.hasPrefix("Harm: \(replayed)") == true)
+    #expect(try report(componentFailure, result).harm.first?.hasPrefix("Harm: \(replayed)") == true)
   }
 
   @Test("a lab that is not capped shows no harm")
-  func uncapped() throws { #expect(try !report(component).summary(fitting: 22).contains("Harm")) }
+  func uncapped() throws { #expect(try !report(componentFailure).summary(fitting: 22).contains("Harm")) }
 
   @Test("an unsafe run that reached an open hole is shown, and is not blamed on the hole alone")
   func openHole() throws {
     let report = try report(
-      unsafe("Partitions/churn", "C2 read 7.", guarantee: 0, holes: ["6.21"]),
+      unsafeResult("Partitions/churn", "C2 read 7.", guarantee: 0, holes: ["6.21"]),
       open: [OpenHole(number: "6.21", file: "A.swift", line: 1)])
     let text = report.summary(fitting: 22).replacing("\n", with: " ")
     #expect(text.contains("unfilled hole 6.21, or code that is already written. Harm: C2 read 7."))
@@ -92,7 +101,7 @@ struct WitnessTests {
     var trapped = TestResult(test: "LongRuns/faults", title: "", points: 1, section: "", sizes: [5])
     trapped.lastRun = Run(servers: 5, seed: 2)
     trapped.death = Termination(kind: .trapped, words: "trapped: Index out of range")
-    let text = try report(component, trapped).summary(fitting: 22)
+    let text = try report(componentFailure, trapped).summary(fitting: 22)
     #expect(
       text.contains("Crash: The run trapped: Index out of range\nReplay:  swift run lab replay 6 LongRuns/faults"))
   }
