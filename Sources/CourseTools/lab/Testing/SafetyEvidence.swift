@@ -65,7 +65,7 @@ struct SafetyEvidence {
 
   /// What happened in the run, in about `length` characters.
   ///
-  /// A client's history already shows the harm. Any other run ends at the first unsafe step, so its consequence follows.
+  /// A client's history shows the harm. Any other run ends at the first unsafe step, so its consequence follows.
   func sentence(within length: Int) -> String {
     guard let failure else { return "Crash: The run \(result.death?.words ?? "")".shortened(to: length) }
     let consequence = failure.diagnosis?.guarantee == 0 ? "" : failure.diagnosis?.consequence.map { " \($0)" } ?? ""
