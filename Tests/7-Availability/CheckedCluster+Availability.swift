@@ -1,50 +1,9 @@
 import Availability
 import Checkers
 import LabSuite
-import Persistence
 import SafetyScenarios
 import Simulator
-import Testing
 import Vocabulary
-
-/// Runs tests against this lesson's server.
-let lab = Lab<Submitted<AvailableServer>>(lesson: 7)
-
-/// Runs tests against this lesson's server wrapped in `Durable`, so that it writes its state to disk.
-let durableLab = Lab<Submitted<Durable<AvailableServer>>>(lesson: 7)
-
-/// A cluster of this lesson's servers.
-typealias Cluster = CheckedCluster<Submitted<AvailableServer>>
-
-/// Returns a configuration with these voters and learners.
-func voters(_ voters: ServerSet, learners: ServerSet = []) -> Configuration {
-  Configuration(voters: voters, learners: learners)
-}
-
-/// The default maximum election timeout.
-let electionTimeout = ElectionSettings().timeout.upperBound
-
-/// Enforces a rule's conventions in short randomized runs, which reach situations that a script does not.
-func examineUnderFaults(_ rule: Property, seeds: Int, at location: SourceLocation = #_sourceLocation) {
-  lab.enforcing(rule).auditing(.availability).examineMix(servers: 5, seeds: seeds, coversPairs: false, at: location) {
-    cluster in
-    cluster.auditors.append(LeaseRules())
-    try cluster.run(for: .seconds(4), mixing: [.propose, .compact, .change, .setLearners, .transfer])
-  }
-}
-
-/// Runs a scenario under every partition of a cluster with two learners, and of the joint configurations that promote
-/// a learner and demote a voter.
-func examineEveryPartition(
-  at location: SourceLocation = #_sourceLocation, _ story: @escaping (inout Cluster, LeaderSide) throws -> Void
-) {
-  lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder, at: location) { cluster in
-    let leader = try cluster.awaitReadiness()
-    try cluster.make(.setLearners([4, 5]), at: leader, voters([1, 2, 3], learners: [4, 5]))
-    let demotion = MembershipChange.setLearners([ServerID(leader.number % 3 + 1), 4, 5])
-    try cluster.inEveryPartition(around: leader, alsoDuring: [.add(4), demotion], story)
-  }
-}
 
 /// Scenario steps for servers that use PreVote.
 extension CheckedCluster where Server: LeadershipTransferring {
@@ -52,7 +11,7 @@ extension CheckedCluster where Server: LeadershipTransferring {
   mutating func campaign(_ candidate: ServerID, with voters: ServerSet) throws {
     let term = self.term(candidate)
     try fire(.election, of: candidate)
-    for voter in voters where self.term(candidate) == term { try ask(voter, by: candidate) }
+    for voter in voters where self.term(candidate) == term { try exchangePreVote(from: candidate, to: voter) }
     try require(
       self.term(candidate) == term.next, .progress(.preVote),
       """
@@ -62,7 +21,7 @@ extension CheckedCluster where Server: LeadershipTransferring {
   }
 
   /// Delivers a PreVote request and its reply.
-  mutating func ask(_ voter: ServerID, by candidate: ServerID) throws {
+  mutating func exchangePreVote(from candidate: ServerID, to voter: ServerID) throws {
     try deliver(.preVote, from: candidate, to: voter)
     try deliver(.preVoteReply, from: voter, to: candidate)
   }
@@ -84,10 +43,11 @@ extension CheckedCluster where Server: LeadershipTransferring {
   }
 }
 
+/// Scenario steps and checks for an elected leader.
 extension CheckedCluster where Server: Reconfigurable {
   /// Waits for a leader that has committed its whole log, including an entry from its own term, and returns it.
   @discardableResult
-  mutating func awaitReadiness(within limit: Duration = .seconds(5)) throws -> ServerID {
+  mutating func awaitReadyLeader(within limit: Duration = .seconds(5)) throws -> ServerID {
     let end = now + limit
     while now < end {
       try ensureEntryInTerm()
@@ -106,8 +66,9 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Requests a change, checks that the leader accepts it, and waits until `expected` is committed.
-  mutating func make(
-    _ change: MembershipChange, at leader: ServerID, _ expected: Configuration, within limit: Duration = .seconds(3)
+  mutating func commitChange(
+    _ change: MembershipChange, at leader: ServerID, expecting expected: Configuration,
+    within limit: Duration = .seconds(3)
   ) throws {
     let answer = try self.change(change, at: leader)
     try require(
@@ -117,19 +78,20 @@ extension CheckedCluster where Server: Reconfigurable {
       "\(answer?.description ?? "nothing")".
       """,
       advice: "Check which reasons for refusing a change apply in this state.")
-    let isMade = try run(until: { $0.committedConfiguration == expected }, within: limit)
+
+    let isCommitted = try run(until: { $0.committedConfiguration == expected }, within: limit)
     try require(
-      isMade, .progress(.changesComplete),
+      isCommitted, .progress(.changesComplete),
       """
       \(leader) was asked to \(change). Expected \(expected) to be committed within \(limit), but the committed \
       configuration is \(committedConfiguration).
       """)
   }
 
-  /// Checks that `leader` is the leader of `term`.
-  func expectStays(_ leader: ServerID, in term: Term, _ check: Check, _ story: String) throws {
+  /// Checks that `leader` is the leader of `term`. `context` begins the failure message.
+  func expectLeader(_ leader: ServerID, in term: Term, _ check: Check, _ context: String) throws {
     try require(
       self.leader == leader && self.term(leader) == term, check,
-      "\(story). Expected \(leader) to be the leader of term \(term), but the state is: \(summary(of: running)).")
+      "\(context). Expected \(leader) to be the leader of term \(term), but the state is: \(summary(of: running)).")
   }
 }

@@ -12,52 +12,13 @@ struct EarlierLessons {
   @Test("The first leader appends its configuration, and only eligible servers start elections", .graded("§6"))
   func beginning() {
     lab.examine(servers: 3, voters: [1]) { cluster in
-      let first = cluster.committed.first?.content
-      try require(
-        cluster.leads(1) && first == .configuration(voters([1])), .convention(.latestConfiguration),
-        """
-        S1 was started as the only voter. Expected it to become leader immediately and commit its configuration as the \
-        first entry, but \(cluster.summary(of: [1])) and has committed \(first.map { "\($0)" } ?? "nothing").
-        """,
-        advice: "The first leader appends its configuration instead of a no-op. A sole voter commits without waiting.")
-      let log = [Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(voters([1, 2])))]
-      let disk = DiskImage(savedState: PersistentState(term: 1, entries: log))
-      var server = try lab.start(3, in: .none, from: disk).server
-      let heartbeat = AppendEntries(term: 1, previous: at(1, 2), commitIndex: .zero)
-      _ = server.receive(.appendEntries(heartbeat), from: 2)
-      let stale = AppendEntries(term: 0, previous: .origin, commitIndex: .zero)
-      try require(
-        server.receive(.appendEntries(stale), from: 1).contains(
-          .send(.appendEntriesReply(stale.reply(.refused, in: 1)), to: 1)), .convention(.staleTerm),
-        "Expected S3 to answer a heartbeat from an earlier term with a refusal in term 1, but it sent no such reply."
-      )
-      var asked = server
-      for case .send(.preVote, _) in asked.receive(.timeoutNow(TimeoutNow(term: 1)), from: 2) {
-        throw Violation(
-          .convention(.leadershipTransfer), "Expected S3 to start an election on TimeoutNow, but it sent a PreVote.")
-      }
-      let asks = server.timerFired(.election).contains { if case .send = $0 { true } else { false } }
-      try require(
-        asks && asked.status.term > 1, asks ? .convention(.candidacy) : .progress(.candidacy),
-        """
-        S3's log contains the uncommitted configurations {S2, S3} and {S1, S2}. Its removal is not committed, so it \
-        may be the only server that can win. Expected it to react to both an election timeout and S2's TimeoutNow, but \
-        it ignored \(asks ? "the TimeoutNow" : "the timeout").
-        """)
-      let joining = [voters([1, 2, 3]), voters([1, 2, 3], learners: [4])].map { Entry(term: 1, .configuration($0)) }
-      var learner = try lab.start(4, in: .none, from: DiskImage(savedState: PersistentState(term: 1, entries: joining)))
-        .server
-      let sends = learner.timerFired(.election).contains { if case .send = $0 { true } else { false } }
-      try require(
-        !sends, .convention(.learners),
-        """
-        S4 is a learner in the latest configuration in its log, which is uncommitted. Expected it to send nothing when \
-        its election timer expired, but it sent a message.
-        """,
-        advice: "Start a PreVote round only if the server is allowed to start an election.")
+      try expectSoleVoterCommitsConfiguration(in: cluster)
+      try expectElectionsBeforeRemovalIsCommitted()
+      try expectLearnerStartsNoElection()
     }
+
     lab.examine(servers: 3) { cluster in
-      try cluster.crash(cluster.awaitReadiness())
+      try cluster.crash(cluster.awaitReadyLeader())
       _ = try cluster.run(until: { $0.leader != nil }, within: .seconds(5))
       let leader = try cluster.leader ?? cluster.awaitLeader()
       try require(
@@ -67,9 +28,67 @@ struct EarlierLessons {
     }
   }
 
+  private func expectSoleVoterCommitsConfiguration(in cluster: Cluster) throws {
+    let firstEntry = cluster.committed.first?.content
+    try require(
+      cluster.leads(1) && firstEntry == .configuration(voters([1])), .convention(.latestConfiguration),
+      """
+      S1 was started as the only voter. Expected it to become leader immediately and commit its configuration as the \
+      first entry, but \(cluster.summary(of: [1])) and has committed \(firstEntry.map { "\($0)" } ?? "nothing").
+      """,
+      advice: "The first leader appends its configuration instead of a no-op. A sole voter commits without waiting.")
+  }
+
+  /// Checks that a server whose removal is uncommitted still refuses stale requests and starts elections.
+  private func expectElectionsBeforeRemovalIsCommitted() throws {
+    let log = [Entry(term: 1, .configuration(voters([2, 3]))), Entry(term: 1, .configuration(voters([1, 2])))]
+    let disk = DiskImage(savedState: PersistentState(term: 1, entries: log))
+    var server = try lab.start(3, in: .none, from: disk).server
+    let heartbeat = AppendEntries(term: 1, previous: at(1, 2), commitIndex: .zero)
+    _ = server.receive(.appendEntries(heartbeat), from: 2)
+
+    let staleHeartbeat = AppendEntries(term: 0, previous: .origin, commitIndex: .zero)
+    let refusal = Effect.send(.appendEntriesReply(staleHeartbeat.reply(.refused, in: 1)), to: 1)
+    try require(
+      server.receive(.appendEntries(staleHeartbeat), from: 1).contains(refusal), .convention(.staleTerm),
+      "Expected S3 to answer a heartbeat from an earlier term with a refusal in term 1, but it sent no such reply.")
+
+    // A copy of the server receives TimeoutNow, and the original's election timer expires.
+    var transferTarget = server
+    for case .send(.preVote, _) in transferTarget.receive(.timeoutNow(TimeoutNow(term: 1)), from: 2) {
+      throw Violation(
+        .convention(.leadershipTransfer), "Expected S3 to start an election on TimeoutNow, but it sent a PreVote.")
+    }
+    let sendsOnTimeout = server.timerFired(.election).contains { if case .send = $0 { true } else { false } }
+    try require(
+      sendsOnTimeout && transferTarget.status.term > 1,
+      sendsOnTimeout ? .convention(.candidacy) : .progress(.candidacy),
+      """
+      S3's log contains the uncommitted configurations {S2, S3} and {S1, S2}. Its removal is not committed, so it \
+      may be the only server that can win. Expected it to react to both an election timeout and S2's TimeoutNow, but \
+      it ignored \(sendsOnTimeout ? "the TimeoutNow" : "the timeout").
+      """)
+  }
+
+  private func expectLearnerStartsNoElection() throws {
+    let log = [voters([1, 2, 3]), voters([1, 2, 3], learners: [4])].map { Entry(term: 1, .configuration($0)) }
+    let disk = DiskImage(savedState: PersistentState(term: 1, entries: log))
+    var learner = try lab.start(4, in: .none, from: disk).server
+
+    let sendsOnTimeout = learner.timerFired(.election).contains { if case .send = $0 { true } else { false } }
+    try require(
+      !sendsOnTimeout, .convention(.learners),
+      """
+      S4 is a learner in the latest configuration in its log, which is uncommitted. Expected it to send nothing when \
+      its election timer expired, but it sent a message.
+      """,
+      advice: "Start a PreVote round only if the server is allowed to start an election.")
+  }
+
   @Test("The conventions of the earlier labs still hold", .graded("§5.1, §5.3"))
   func conventions() {
     let rules = [.followerProgress, .compaction] + Property.ofElections + Property.ofReplication
+    // `replay` drives the cluster, and also delivers delayed and duplicate copies of its messages.
     Scenarios(lab).earlierConventions(rules, settings: compacting) { replay, cluster in
       try replay.sendSnapshot(in: &cluster)
       try replay.removeAndAdd(in: &cluster)
@@ -94,12 +113,13 @@ struct EarlierLessons {
   @Test("A leader that steps down during a change reports the outcome as undecided", .graded("§6"))
   func undecided() {
     lab.examine(servers: 3) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       try cluster.run(for: .milliseconds(100))
       cluster.isolate(leader)
       try cluster.change(.remove(ServerID(leader.number % 3 + 1)), at: leader)
-      let isOver = try cluster.run(until: { !$0.leads(leader) }, within: .seconds(3))
-      guard try cluster.reached(isOver, "\(leader) to step down") else { return }
+      let hasSteppedDown = try cluster.run(until: { !$0.leads(leader) }, within: .seconds(3))
+      guard try cluster.reached(hasSteppedDown, "\(leader) to step down") else { return }
+
       let outcome = cluster.simulation.world.outcomes.last
       let isDone = if case .done = outcome { true } else { false }
       try require(
@@ -115,26 +135,30 @@ struct EarlierLessons {
   func compaction() {
     let settings = Settings(snapshots: SnapshotSettings(interval: 200, chunkSize: 8))
     lab.examine(servers: 3, settings: settings, covering: .crash, .compaction) { cluster in
-      let leader = try cluster.awaitReadiness()
-      let (follower, other) = (ServerID(leader.number % 3 + 1), ServerID((leader.number + 1) % 3 + 1))
+      let leader = try cluster.awaitReadyLeader()
+      let follower = ServerID(leader.number % 3 + 1)
+      let otherFollower = ServerID((leader.number + 1) % 3 + 1)
       try cluster.crash(follower)
-      for number in 1...30 { try cluster.commit(command(number), by: [leader, other]) }
+      for number in 1...30 { try cluster.commit(command(number), by: [leader, otherFollower]) }
       try cluster.run(for: .milliseconds(100))
+
       // Deliver a delayed request for entries that have since been compacted.
-      let early = AppendEntries(
+      let delayedRequest = AppendEntries(
         term: cluster.term(leader), previous: .origin, entries: Array(cluster.committed.prefix(3)), commitIndex: 1)
-      try cluster.inject(.appendEntries(early), from: leader, to: other)
+      try cluster.inject(.appendEntries(delayedRequest), from: leader, to: otherFollower)
+
       try cluster.restart(follower)
-      let isSent = try cluster.run(
+      let hasReplied = try cluster.run(
         until: { cluster in !cluster.inFlight(.installSnapshotReply).isEmpty }, within: .seconds(2))
       try require(
-        isSent, .progress(.snapshotSending),
+        hasReplied, .progress(.snapshotSending),
         """
         \(follower) restarted and needs entries that \(leader) has compacted. Expected it to receive a snapshot chunk \
         and reply within two seconds, but it sent no InstallSnapshot reply.
         """)
+
       try cluster.run(for: .milliseconds(10))
-      try cluster.commit(command("more"), by: [leader, other])
+      try cluster.commit(command("more"), by: [leader, otherFollower])
       let base = cluster.status(leader)?.base
       try cluster.compact(leader)
       try require(
@@ -146,6 +170,7 @@ struct EarlierLessons {
         its log.
         """,
         advice: "Postpone compaction while a follower is receiving a snapshot.")
+
       try expectSnapshotRequest(settings)
     }
   }
@@ -156,9 +181,9 @@ struct EarlierLessons {
     let disk = DiskImage(savedState: PersistentState(term: 1, entries: entries))
     var server = try lab.start(1, in: voters([1, 2, 3]), settings: settings, from: disk).server
     let heartbeat = AppendEntries(term: 1, previous: at(1, 10), commitIndex: 8)
-    let isDue = server.receive(.appendEntries(heartbeat), from: 2).contains(.takeSnapshot(through: 8))
+    let requestsSnapshot = server.receive(.appendEntries(heartbeat), from: 2).contains(.takeSnapshot(through: 8))
     try require(
-      isDue, .convention(.compaction),
+      requestsSnapshot, .convention(.compaction),
       """
       S1 has committed 8 of its 10 entries of 25 bytes each, and the snapshot interval is 200 bytes. Expected it to \
       request a snapshot through index 8, but it did not.

@@ -4,7 +4,8 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how the given code stops the log of a leader that leaves the voters, so that its successor wins at once.
+/// Tests that a leader that leaves the voters stops accepting commands, so that its successor has the whole log and is
+/// elected immediately. This is given code, not part of the exercise.
 @Suite("Handovers under load", .ungraded)
 struct Handovers {
   /// A small window, so that the followers' logs differ in length under load.
@@ -18,15 +19,16 @@ struct Handovers {
   func busy(servers: Int, method: MembershipSettings.Method) {
     lab.examine(servers: servers + 2, voters: ServerSet(first: servers), seeds: 3, settings: Self.settings(method)) {
       cluster in
-      let leader = try cluster.awaitReadiness()
-      let spares = cluster.servers.subtracting(ServerSet(first: servers))
-      let replacements: [MembershipChange] = method == .jointConsensus ? [.replace(with: spares)] : []
-      try cluster.propose(to: leader, for: 60)
+      let leader = try cluster.awaitReadyLeader()
+      let spareServers = cluster.servers.subtracting(ServerSet(first: servers))
+      let replacements: [MembershipChange] = method == .jointConsensus ? [.replace(with: spareServers)] : []
+      try cluster.proposeSteadily(to: leader, milliseconds: 60)
+
       for change in [.remove(leader), .setLearners([leader])] + replacements {
         try cluster.branch { cluster in
           let term = cluster.term(leader)
           try cluster.change(change, at: leader)
-          try cluster.propose(to: leader, for: 1000)
+          try cluster.proposeSteadily(to: leader, milliseconds: 1000)
           _ = try cluster.run(until: { $0.leader != nil }, within: .milliseconds(30))
           try require(
             cluster.leader.map(cluster.term) == term.next, .convention(.leadershipTransfer),
@@ -46,7 +48,8 @@ struct Handovers {
       try cluster.run(for: .milliseconds(100))
       try cluster.change(.remove(1), at: 1)
       try cluster.expectProposal(isAccepted: false, "S1 has just appended its own removal")
-      // S3 answers heartbeats, so CheckQuorum does not end the wait.
+
+      // S3 gets no entries, so the removal cannot be committed. It answers heartbeats, so S1 keeps its quorum.
       let end = cluster.now + electionTimeout
       repeat {
         for envelope in cluster.inFlight(.appendEntries) where envelope.receiver == 3 {
@@ -56,6 +59,7 @@ struct Handovers {
       } while try cluster.step(until: end) != nil
       try cluster.expectProposal(
         isAccepted: true, "S3 has received no entries for \(electionTimeout) since S1's removal")
+
       _ = try cluster.run(until: { !$0.leads(1) }, within: .seconds(1))
       try cluster.commit(command("end"), by: [2, 3])
     }
@@ -69,10 +73,12 @@ struct Handovers {
       try cluster.change(.remove(1), at: 1)
       cluster.dropAll()
       for id in cluster.servers { try cluster.restart(id) }
+
       try cluster.elect(1, with: [2, 3])
       try cluster.expectProposal(isAccepted: false, "S1 was reelected before its removal was committed")
+
       try cluster.run(for: .milliseconds(30))
-      try cluster.expectStays(2, in: 3, .convention(.leadershipTransfer), "S1 had 30 ms to hand over")
+      try cluster.expectLeader(2, in: 3, .convention(.leadershipTransfer), "S1 had 30 ms to hand over")
     }
   }
 
@@ -93,14 +99,15 @@ struct Handovers {
 
 extension Cluster {
   /// Proposes a command every millisecond, until `leader` steps down or this many milliseconds have passed.
-  fileprivate mutating func propose(to leader: ServerID, for milliseconds: Int) throws {
+  fileprivate mutating func proposeSteadily(to leader: ServerID, milliseconds: Int) throws {
     for number in 1...milliseconds where leads(leader) {
       try propose(command(number), to: leader)
       try run(for: .milliseconds(1))
     }
   }
 
-  fileprivate mutating func expectProposal(isAccepted: Bool, _ situation: String) throws {
+  /// Proposes a command to S1, and checks that it is either accepted or postponed because of the handover.
+  fileprivate mutating func expectProposal(isAccepted: Bool, _ context: String) throws {
     let answer = try propose(command("x"), to: 1)
     let isExpected =
       switch answer {
@@ -111,7 +118,7 @@ extension Cluster {
     try require(
       isExpected, .convention(.leadershipTransfer),
       """
-      \(situation). Expected S1 to \(isAccepted ? "accept" : "postpone") a command, but got the answer \
+      \(context). Expected S1 to \(isAccepted ? "accept" : "postpone") a command, but got the answer \
       "\(answer?.description ?? "nothing")".
       """)
   }

@@ -13,22 +13,26 @@ struct Learners {
     lab.enforcing(.learners, .candidacy).examine(
       servers: 5, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration
     ) { cluster in
-      let leader = try cluster.awaitReadiness()
-      try cluster.make(.setLearners([4, 5]), at: leader, voters([1, 2, 3], learners: [4, 5]))
+      let leader = try cluster.awaitReadyLeader()
+      try cluster.commitChange(.setLearners([4, 5]), at: leader, expecting: voters([1, 2, 3], learners: [4, 5]))
       try expectRefusals(at: leader, &cluster)
       try cluster.commit(command("for all"), by: [1, 2, 3, 4, 5])
+
+      // A learner must ignore TimeoutNow. Then the leader is left with only the learners.
       try cluster.inject(.timeoutNow(TimeoutNow(term: cluster.term(leader))), from: leader, to: 4)
       cluster.partition([leader, 4, 5], from: ServerSet([1, 2, 3]).subtracting([leader]))
       let position = try cluster.accept(command("for none"), by: leader)
       try cluster.run(for: .milliseconds(50))
-      let transfer = try cluster.transferLeadership(to: nil, at: leader)
+
+      let transferAnswer = try cluster.transferLeadership(to: nil, at: leader)
       try cluster.conventions.require(
-        [1, 2, 3].contains { transfer == .accepted(to: $0) }, .convention(.learners),
+        [1, 2, 3].contains { transferAnswer == .accepted(to: $0) }, .convention(.learners),
         """
         \(leader) was asked to transfer leadership without a target, while it could reach only the learners. \
-        Expected it to choose a voter, but got the answer "\(transfer?.description ?? "nothing")".
+        Expected it to choose a voter, but got the answer "\(transferAnswer?.description ?? "nothing")".
         """,
         advice: "Choose the successor only among the voters.")
+
       try cluster.run(for: .milliseconds(200))
       try require(
         cluster.commitIndex(leader) < position.index, .safety(.learners),
@@ -37,6 +41,7 @@ struct Learners {
         \(leader)'s commit index is \(cluster.commitIndex(leader)).
         """)
       try cluster.expectNoLeader(among: [4, 5], for: .seconds(2))
+
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("end"), by: [1, 2, 3, 4, 5])
@@ -52,12 +57,13 @@ struct Learners {
       The leader was asked to make S4 and S5 the learners, which they already are. Expected the answer \
       "\(ChangeAnswer.refused(.unchanged))", but got "\(answer?.description ?? "none")".
       """)
-    let removal = try cluster.change(.remove(4), at: leader)
+
+    let removalAnswer = try cluster.change(.remove(4), at: leader)
     try cluster.conventions.require(
-      removal == .refused(.notMember(4)), .convention(.learners),
+      removalAnswer == .refused(.notMember(4)), .convention(.learners),
       """
       Expected \(leader) to refuse to remove S4 with `notMember`, because S4 is a learner, but got the answer \
-      "\(removal?.description ?? "none")".
+      "\(removalAnswer?.description ?? "none")".
       """)
   }
 
@@ -67,10 +73,12 @@ struct Learners {
   func promotion(ofLeader: Bool) {
     lab.enforcing(.learners).examine(servers: 4, voters: [1, 2, 3], seeds: 3, covering: .committedConfiguration) {
       cluster in
-      var leader = try cluster.awaitReadiness()
-      try cluster.make(.setLearners([4]), at: leader, voters([1, 2, 3], learners: [4]))
+      var leader = try cluster.awaitReadyLeader()
+      try cluster.commitChange(.setLearners([4]), at: leader, expecting: voters([1, 2, 3], learners: [4]))
       try removeCrashedLearner(at: leader, &cluster)
-      try cluster.make(.setLearners([4]), at: leader, voters([1, 2, 3], learners: [4]))
+      try cluster.commitChange(.setLearners([4]), at: leader, expecting: voters([1, 2, 3], learners: [4]))
+
+      // S4 cannot be promoted while it is down.
       try cluster.crash(4)
       try cluster.change(.add(4), at: leader)
       try cluster.run(for: .milliseconds(300))
@@ -83,20 +91,24 @@ struct Learners {
         advice:
           "Reset S4's progress when its promotion starts. Old replies do not prove that S4 is still running.")
       _ = try cluster.run(until: { $0.simulation.world.outcomes.last == .notCaughtUp([4]) }, within: .seconds(5))
+
       try cluster.start(4)
-      try cluster.make(.add(4), at: leader, voters([1, 2, 3, 4]))
-      leader = try cluster.awaitReadiness()
+      try cluster.commitChange(.add(4), at: leader, expecting: voters([1, 2, 3, 4]))
+
+      leader = try cluster.awaitReadyLeader()
       let demoted = ofLeader ? leader : ServerID(leader.number % 4 + 1)
-      let rest = cluster.servers.subtracting([demoted])
-      try cluster.make(.setLearners([demoted]), at: leader, voters(rest, learners: [demoted]))
+      let remainingVoters = cluster.servers.subtracting([demoted])
+      try cluster.commitChange(
+        .setLearners([demoted]), at: leader, expecting: voters(remainingVoters, learners: [demoted]))
       let outcome = cluster.simulation.world.outcomes.last
       try cluster.conventions.require(
-        outcome == .done(voters(rest, learners: [demoted])), .convention(.learners),
+        outcome == .done(voters(remainingVoters, learners: [demoted])), .convention(.learners),
         """
         Expected the leader to announce that \(demoted)'s demotion to learner is done, but the last outcome is \
         "\(outcome.map { "\($0)" } ?? "none")".
         """
       )
+
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("end"), by: cluster.servers)
       try cluster.conventions.require(
@@ -108,7 +120,7 @@ struct Learners {
   /// Removes the learner S4 while it is down, and checks that it learns of its removal after restarting.
   private func removeCrashedLearner(at leader: ServerID, _ cluster: inout Cluster) throws {
     try cluster.crash(4)
-    try cluster.make(.setLearners([]), at: leader, voters([1, 2, 3]))
+    try cluster.commitChange(.setLearners([]), at: leader, expecting: voters([1, 2, 3]))
     try cluster.start(4)
     try cluster.run(for: .milliseconds(300))
     try cluster.conventions.require(
@@ -122,28 +134,30 @@ struct Learners {
 
   @Test("Learners remain learners across crashes and snapshots", .graded("§7, thesis §4.2.1"))
   func restarts() {
-    let compacting = Settings(snapshots: SnapshotSettings(interval: nil))
+    let manualSnapshots = Settings(snapshots: SnapshotSettings(interval: nil))
     durableLab.examine(
-      servers: 5, voters: [1, 2, 3], seeds: 3, settings: compacting, covering: .compaction, .crash, .installedSnapshot
-    ) {
-      cluster in
-      let leader = try cluster.awaitReadiness()
+      servers: 5, voters: [1, 2, 3], seeds: 3, settings: manualSnapshots, covering: .compaction, .crash,
+      .installedSnapshot
+    ) { cluster in
+      let leader = try cluster.awaitReadyLeader()
       cluster.isolate(5)
-      try cluster.make(.setLearners([4, 5]), at: leader, voters([1, 2, 3], learners: [4, 5]))
+      try cluster.commitChange(.setLearners([4, 5]), at: leader, expecting: voters([1, 2, 3], learners: [4, 5]))
       try cluster.commit(command("before"), by: [1, 2, 3, 4])
+
       for id: ServerID in [1, 2, 3, 4] { try cluster.compact(id) }
       for id in cluster.servers { try cluster.restart(id) }
       cluster.reconnect()
       try cluster.run(for: .seconds(2))
       try cluster.commit(command("after"), by: cluster.servers)
+
       for id in cluster.servers {
-        let found = cluster.status(id)?.configuration ?? .none
+        let configuration = cluster.status(id)?.configuration ?? .none
         try require(
-          found == voters([1, 2, 3], learners: [4, 5]),
-          found.voters.isDisjoint(with: [4, 5]) ? .progress(.learners) : .safety(.learners),
+          configuration == voters([1, 2, 3], learners: [4, 5]),
+          configuration.voters.isDisjoint(with: [4, 5]) ? .progress(.learners) : .safety(.learners),
           """
           All servers restarted after a snapshot recorded S4 and S5 as learners. Expected \(id)'s configuration to \
-          have the voters {S1, S2, S3} and those learners, but it is \(found).
+          have the voters {S1, S2, S3} and those learners, but it is \(configuration).
           """
         )
       }

@@ -14,22 +14,27 @@ struct Limits {
   func uncommitted() {
     let settings = Settings(availability: AvailabilitySettings(uncommittedBytes: 200))
     lab.examine(servers: 3, seeds: 3, settings: settings, covering: .partition) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       for round in 1...3 {
         cluster.isolate(leader)
-        var accepted = 0
-        while case .accepted? = try cluster.propose(command("12345678"), to: leader), accepted < 20 { accepted += 1 }
+        var acceptedCount = 0
+        while case .accepted? = try cluster.propose(command("12345678"), to: leader), acceptedCount < 20 {
+          acceptedCount += 1
+        }
+
+        // Once everything is committed, even a command that exceeds the limit by itself is accepted.
         cluster.reconnect()
         try cluster.run(for: .milliseconds(100))
-        try cluster.awaitReadiness()
+        try cluster.awaitReadyLeader()
         try cluster.accept(command(String(repeating: "x", count: 500)), by: leader)
         try cluster.run(for: .milliseconds(100))
-        try cluster.awaitReadiness()
+        try cluster.awaitReadyLeader()
+
         try require(
-          accepted == 8, .convention(.flowControl),
+          acceptedCount == 8, .convention(.flowControl),
           """
           \(leader) was partitioned and could not commit (round \(round)). Expected it to accept 8 commands of \
-          25 bytes under the limit of 200 bytes, but it accepted \(accepted).
+          25 bytes under the limit of 200 bytes, but it accepted \(acceptedCount).
           """)
       }
       try cluster.commit(command("end"))
@@ -47,6 +52,7 @@ struct Limits {
       cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 1, entries: entries)), of: 1) }
       try cluster.start(1)
       try cluster.elect(1, with: [2])
+
       let answer = try cluster.propose(command("12345678"), to: 1)
       // Once those entries are committed, a command of any size is accepted.
       if try cluster.reached(cluster.terms(1).last == cluster.term(1), "S1 to append a no-op") {
@@ -68,26 +74,29 @@ struct Limits {
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .lostMessage) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
+
       // Drop S3's replies.
       cluster.world { $0.cut(from: [3], to: [1]) }
-      var (requests, entries) = (0, 0)
+      var requestCount = 0
+      var entryCount = 0
       for number in 1...1000 {
         try cluster.accept(command(number), by: 1)
         guard number % 20 == 0 else { continue }
-        for case .appendEntries(let request) in cluster.inFlight(.appendEntries).filter({ $0.receiver == 3 })
-          .map(\.message) where !request.entries.isEmpty
-        {
-          requests += 1
-          entries += request.entries.count
+        let messagesToS3 = cluster.inFlight(.appendEntries).filter { $0.receiver == 3 }.map(\.message)
+        for case .appendEntries(let request) in messagesToS3 where !request.entries.isEmpty {
+          requestCount += 1
+          entryCount += request.entries.count
         }
         try cluster.run(for: .milliseconds(10))
       }
+
       try require(
-        requests <= 3 && entries <= 30, .convention(.flowControl),
+        requestCount <= 3 && entryCount <= 30, .convention(.flowControl),
         """
-        Expected S1 to send at most 3 requests and 30 entries to S3, which does not reply, but it sent \(requests) \
-        requests and \(entries) entries.
+        Expected S1 to send at most 3 requests and 30 entries to S3, which does not reply, but it sent \(requestCount) \
+        requests and \(entryCount) entries.
         """)
+
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
       try cluster.awaitSameLogs(of: cluster.servers)
@@ -99,12 +108,15 @@ struct Limits {
     let settings = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 2))
     lab.enforcing(.requestNumbers).examine(servers: 3, seeds: 5, settings: settings, covering: .lostMessage) {
       cluster in
-      try cluster.awaitReadiness()
+      try cluster.awaitReadyLeader()
       for round in 1...30 {
-        let leader = try cluster.awaitReadiness()
+        let leader = try cluster.awaitReadyLeader()
+        // Alternate between losing requests and losing replies, and switch followers every two rounds.
         let follower = ServerID((leader.number + round / 2 % 2) % 3 + 1)
-        cluster.world {
-          $0.cut(from: round % 2 == 0 ? [leader] : [follower], to: round % 2 == 0 ? [follower] : [leader])
+        if round.isMultiple(of: 2) {
+          cluster.world { $0.cut(from: [leader], to: [follower]) }
+        } else {
+          cluster.world { $0.cut(from: [follower], to: [leader]) }
         }
         for number in 1...4 { try cluster.accept(command(number), by: leader) }
         try cluster.run(for: .milliseconds(40))
@@ -121,18 +133,20 @@ struct Limits {
     lab.examine(servers: 3, settings: settings, link: inOrder, covering: .lostMessage) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
+
       cluster.world { $0.cut(from: [3], to: [1]) }
       for number in 1...2 { try cluster.accept(command(number), by: 1) }
       try cluster.run(for: .milliseconds(10))
       cluster.reconnect()
       try cluster.run(for: .milliseconds(100))
+
       for number in 3...4 { try cluster.accept(command(number), by: 1) }
-      let requests = cluster.inFlight(.appendEntries).count { $0.receiver == 3 }
+      let requestCount = cluster.inFlight(.appendEntries).count { $0.receiver == 3 }
       try require(
-        requests == 2, .convention(.flowControl),
+        requestCount == 2, .convention(.flowControl),
         """
         S3's replies to two requests were dropped, but its reply to a later heartbeat arrived. The replication window \
-        is 2. Expected S1 to send 2 requests to S3 for the next two commands, but it sent \(requests).
+        is 2. Expected S1 to send 2 requests to S3 for the next two commands, but it sent \(requestCount).
         """)
     }
   }

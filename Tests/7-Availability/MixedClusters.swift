@@ -31,12 +31,14 @@ struct MixedClusters {
   func onlyCandidate() {
     lab.examine(servers: 4, voters: [1, 2, 4], seeds: 10, covering: .preVote, .election) { cluster in
       useForeignInput("servers of lab 5 in the same cluster")
-      try cluster.awaitReadiness()
+      try cluster.awaitReadyLeader()
+
       // S1 implements PreVote, but S2 and S4 do not. Only S1 and S4 store the last command, and then S4 crashes.
       cluster.isolate(2)
       try cluster.commit(command("precious"), by: [1, 4])
       try cluster.crash(4)
       cluster.reconnect()
+
       let isElected = try cluster.run(until: { $0.leads(1) }, within: .seconds(5))
       try require(
         isElected, .progress(.liveness),

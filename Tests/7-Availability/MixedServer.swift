@@ -5,7 +5,9 @@ import Vocabulary
 /// A server in a cluster that is partway through an upgrade. Servers with even IDs run lesson 5's code, without
 /// PreVote.
 enum MixedServer: Reconfigurable {
+  /// A server that has not been upgraded yet.
   case former(ReconfigurableServer)
+  /// An upgraded server.
   case present(AvailableServer)
 
   static func boot(

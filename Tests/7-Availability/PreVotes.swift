@@ -13,31 +13,34 @@ struct PreVotes {
     [false, true])
   func isolated(servers: Int, restarts: Bool) {
     lab.examine(servers: servers, seeds: 3, covering: .preVote, .partition) { cluster in
-      let leader = try cluster.awaitReadiness()
-      let victim = ServerID(leader.number % servers + 1)
+      let leader = try cluster.awaitReadyLeader()
+      let follower = ServerID(leader.number % servers + 1)
       try cluster.run(for: .milliseconds(100))
-      let term = cluster.term(victim)
-      cluster.isolate(victim)
-      if restarts { try cluster.restart(victim) }
-      try cluster.commit(command("meanwhile"), by: cluster.servers.subtracting([victim]))
+      let term = cluster.term(follower)
+
+      cluster.isolate(follower)
+      if restarts { try cluster.restart(follower) }
+      try cluster.commit(command("meanwhile"), by: cluster.servers.subtracting([follower]))
       try cluster.run(for: .seconds(3))
+
       try require(
-        cluster.term(victim) == term, .convention(.preVote),
+        cluster.term(follower) == term, .convention(.preVote),
         """
-        Expected \(victim) to stay in term \(term) while it was partitioned for ten election timeouts, but it is in \
-        term \(cluster.term(victim)).
+        Expected \(follower) to stay in term \(term) while it was partitioned for ten election timeouts, but it is in \
+        term \(cluster.term(follower)).
         """)
       try require(
-        cluster.role(victim) == .follower(of: nil), .convention(.roles),
+        cluster.role(follower) == .follower(of: nil), .convention(.roles),
         """
-        Expected \(victim) to be a follower with no known leader after its election timer expired, but it is \
-        \(cluster.role(victim)?.description ?? "down").
+        Expected \(follower) to be a follower with no known leader after its election timer expired, but it is \
+        \(cluster.role(follower)?.description ?? "down").
         """,
         advice: "A server must forget its leader when it starts a PreVote round.")
+
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
-      try cluster.expectStays(
-        leader, in: term, .convention(.preVote), "\(victim) reconnected after a partition of three seconds")
+      try cluster.expectLeader(
+        leader, in: term, .convention(.preVote), "\(follower) reconnected after a partition of three seconds")
       try cluster.commit(command("together"), by: cluster.servers)
     }
   }
@@ -48,13 +51,15 @@ struct PreVotes {
     arguments: [3, 5])
   func oneLink(servers: Int) {
     lab.enforcing(.stickiness).examine(servers: servers, seeds: 3, covering: .preVote) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       try cluster.run(for: .milliseconds(100))
-      let (term, victim) = (cluster.term(leader), ServerID(leader.number % servers + 1))
-      cluster.world { $0.cut(from: [leader], to: [victim]) }
+      let term = cluster.term(leader)
+      let follower = ServerID(leader.number % servers + 1)
+
+      cluster.world { $0.cut(from: [leader], to: [follower]) }
       try cluster.run(for: .seconds(5))
-      try cluster.expectStays(
-        leader, in: term, .convention(.preVote), "Only the messages from \(leader) to \(victim) are dropped")
+      try cluster.expectLeader(
+        leader, in: term, .convention(.preVote), "Only the messages from \(leader) to \(follower) are dropped")
     }
   }
 
@@ -63,7 +68,7 @@ struct PreVotes {
     lab.examine(servers: 3, link: inOrder, covering: .election) { cluster in
       try cluster.fire(.election, of: 1)
       try cluster.fire(.election, of: 2)
-      for candidate: ServerID in [1, 2] { try cluster.ask(3, by: candidate) }
+      for candidate: ServerID in [1, 2] { try cluster.exchangePreVote(from: candidate, to: 3) }
       for candidate: ServerID in [1, 2] {
         let votes: ServerSet = if case .candidate(let votes) = cluster.role(candidate) { votes } else { [] }
         try cluster.conventions.require(
@@ -74,6 +79,7 @@ struct PreVotes {
           """,
           advice: "A quorum of granted PreVotes starts an election, but none of them counts as a vote.")
       }
+
       try cluster.exchange(.requestVote, from: 1, to: 3)
       try cluster.deliver(.requestVote, from: 2, to: 3)
       try cluster.deliverAll(.requestVoteReply)
@@ -97,6 +103,7 @@ struct PreVotes {
       cluster.isolate(1)
       try cluster.run(for: .milliseconds(160))
       cluster.dropAll()
+
       // S2 grants S3's PreVote, but the reply is delayed until S1 has reconnected.
       try cluster.fire(.election, of: 3)
       try cluster.deliver(.preVote, from: 3, to: 2)
@@ -111,6 +118,7 @@ struct PreVotes {
         the reply and stay in term 1, but it is in term \(cluster.term(3)).
         """,
         advice: "Count a PreVote reply only if it is from the latest round and the term, vote and role are unchanged.")
+
       try cluster.fire(.election, of: 3)
       try cluster.deliver(reply)
       try require(
@@ -120,6 +128,7 @@ struct PreVotes {
         reply and stay in term 1, but it is in term \(cluster.term(3)).
         """,
         advice: "Count a PreVote reply only if it is from the latest round and the term, vote and role are unchanged.")
+
       try cluster.inject(cluster.append([], after: .origin, of: 2), from: 2, to: 3)
       try cluster.fireIfArmed(Timer("stickiness"), of: 3)
       try cluster.fire(.election, of: 3)
@@ -131,6 +140,7 @@ struct PreVotes {
         Expected S3 to ignore the reply and stay in term 2, but it is in term \(cluster.term(3)).
         """, advice: "Rounds from different terms must not be confused.")
     }
+
     examineUnderFaults(.preVote, seeds: 4)
   }
 
@@ -138,24 +148,27 @@ struct PreVotes {
   func ignored() {
     lab.enforcing(.stickiness).examine(servers: 4, voters: [1, 2, 3], absent: [1, 2], covering: .ignoredCandidate) {
       cluster in
-      let question = Message.preVote(PreVote(term: 2, number: 1, last: .origin))
+      let preVote = Message.preVote(PreVote(term: 2, number: 1, last: .origin))
       let request = RequestVote(term: 2, last: .origin)
-      // S3 follows S1, and S4 has no configuration and an empty log. The simulator's rules check that they ignore these
+
+      // S3 follows S1, and S4 has no configuration and an empty log. The simulator checks that both ignore these
       // messages.
       try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
       // A request that conflicts with the log also renews stickiness, because its reply counts toward a lease.
       try cluster.inject(cluster.append([], after: at(1, 1), of: 1), from: 1, to: 3)
-      for message in [question, .requestVote(request)] { try cluster.inject(message, from: 2, to: 3) }
-      for message in [question, .requestVoteInTransfer(request)] { try cluster.inject(message, from: 2, to: 4) }
+      for message in [preVote, .requestVote(request)] { try cluster.inject(message, from: 2, to: 3) }
+      for message in [preVote, .requestVoteInTransfer(request)] { try cluster.inject(message, from: 2, to: 4) }
+
       let step = try cluster.inject(.requestVoteInTransfer(request), from: 2, to: 3)
       try require(
         step.vote?.granted == true, .convention(.leadershipTransfer),
         "Expected S3, a follower of S1, to grant its vote to S2 in a transfer election, but it did not.",
         advice: "Leader stickiness does not apply to `.requestVoteInTransfer`.")
+
       // S4 learns a term but receives no entries, so it must keep ignoring all candidates.
       try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 4)
       try cluster.fireIfArmed(Timer("stickiness"), of: 4)
-      for message in [question, .requestVote(request), .requestVoteInTransfer(request)] {
+      for message in [preVote, .requestVote(request), .requestVoteInTransfer(request)] {
         try cluster.inject(message, from: 2, to: 4)
       }
     }
@@ -166,8 +179,9 @@ struct PreVotes {
   func refusedLeader() {
     lab.examine(servers: 3, absent: [1, 2, 3]) { _ in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .noop)]
-      var server = try lab.start(3, in: .none, from: DiskImage(savedState: PersistentState(term: 1, entries: log)))
-        .server
+      let disk = DiskImage(savedState: PersistentState(term: 1, entries: log))
+      var server = try lab.start(3, in: .none, from: disk).server
+
       // S3 refuses S2, which lacks the last entry, but S2 wins with S1's vote. A duplicate of the request arrives after
       // S3's stickiness has ended.
       let request = Message.requestVote(RequestVote(term: 2, last: at(1, 1)))
@@ -191,18 +205,19 @@ struct PreVotes {
     lab.examine(servers: 3, link: inOrder, covering: .preVote) { cluster in
       try cluster.fire(.election, of: 1)
       try cluster.deliver(.preVote, from: 1, to: 3)
-      var late = try cluster.intercept(.preVoteReply, from: 3, to: 1)
-      try cluster.ask(2, by: 1)
+      var lateGrant = try cluster.intercept(.preVoteReply, from: 3, to: 1)
+      try cluster.exchangePreVote(from: 1, to: 2)
       if asksAgain {
         // The votes are delayed, so S1 starts a PreVote round for the next term.
         try cluster.fire(.election, of: 1)
         try cluster.deliver(.preVote, from: 1, to: 3)
-        late = try cluster.intercept(.preVoteReply, from: 3, to: 1)
+        lateGrant = try cluster.intercept(.preVoteReply, from: 3, to: 1)
       }
+
       try cluster.exchange(.requestVote, from: 1, to: 2)
       // This variant is for designs that keep collecting votes during the new round. The reference solution does not.
       guard cluster.leads(1) || !asksAgain else { return }
-      try cluster.deliver(late)
+      try cluster.deliver(lateGrant)
       try require(
         cluster.leads(1), .convention(.preVote),
         """
@@ -220,24 +235,26 @@ struct PreVotes {
       try cluster.start(3)
       // A server may already be sticky after a restart, as it is in lesson 8.
       if cluster.status(3)?.isSticky == true { try cluster.run(for: ElectionSettings().minimumTimeout) }
+
       for (last, expected) in [(at(1, 9), false), (at(2, 1), false), (at(2, 2), true), (at(3, 1), true)] {
         let step = try cluster.inject(.preVote(PreVote(term: 3, number: 1, last: last)), from: 1, to: 3)
         let replies = step.sent.compactMap { message, _ in
           if case .preVoteReply(let reply) = message { reply.granted } else { nil }
         }
-        let found: String = replies.first.map { $0 ? "a grant" : "a refusal" } ?? "no reply"
+        let firstReply: String = replies.first.map { $0 ? "a grant" : "a refusal" } ?? "no reply"
         try require(
           replies == [expected], .convention(.preVote),
           """
           S3, whose log ends at 2.2, received a PreVote from S1, whose log ends at \(last). Expected the reply to be \
-          \(expected ? "a grant" : "a refusal"), but got \(replies.count > 1 ? "\(replies.count) replies" : found).
+          \(expected ? "a grant" : "a refusal"), but got \(replies.count > 1 ? "\(replies.count) replies" : firstReply).
           """)
       }
+
       try expectIgnoresConfiguration()
     }
   }
 
-  /// Checks that a server supports a candidate whatever its own configuration says, which may be out of date.
+  /// Checks that a server supports a candidate regardless of its own configuration, which may be out of date.
   private func expectIgnoresConfiguration() throws {
     let last = at(1, 3)
     let requests: [Message] = [
@@ -278,14 +295,15 @@ struct PreVotes {
       cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 1, entries: [joint])), of: 3) }
       try cluster.start(3)
       try cluster.fire(.election, of: 3)
-      for (voter, answer) in [(1, true), (2, true), (4, false), (5, true)] as [(ServerID, Bool)] {
-        guard case .preVote(let question)? = cluster.inFlight(.preVote).first(where: { $0.receiver == voter })?.message
-        else {
+
+      for (voter, isGranted) in [(1, true), (2, true), (4, false), (5, true)] as [(ServerID, Bool)] {
+        let envelope = cluster.inFlight(.preVote).first { $0.receiver == voter }
+        guard case .preVote(let request)? = envelope?.message else {
           throw Violation(
             .convention(.preVote),
             "Expected S3 to send \(voter) a PreVote when its election timer expired, but it did not.")
         }
-        try cluster.inject(.preVoteReply(question.reply(granted: answer, in: 1)), from: voter, to: 3)
+        try cluster.inject(.preVoteReply(request.reply(granted: isGranted, in: 1)), from: voter, to: 3)
         try require(
           cluster.term(3) == (voter == 5 ? 2 : 1), .convention(.preVote),
           """
@@ -295,10 +313,15 @@ struct PreVotes {
           """)
       }
     }
+
     examineEveryPartition { cluster, side in
+      // `side` is the part of the cluster that the leader can still reach.
       let term = cluster.term(side.leader)
       try cluster.restart(side.leader)
-      if side.isQuorum { return _ = try cluster.awaitLeader(of: side.servers) }
+      if side.isQuorum {
+        try cluster.awaitLeader(of: side.servers)
+        return
+      }
       try cluster.run(for: electionTimeout * 3)
       try require(
         side.servers.allSatisfy { cluster.term($0) == term }, .convention(.preVote),
@@ -315,7 +338,7 @@ struct PreVotes {
       // S1 and S2 are candidates in term 1. S3 votes for S1 and starts a PreVote round before S2's request arrives.
       try cluster.fire(.election, of: 1)
       try cluster.fire(.election, of: 2)
-      for candidate: ServerID in [1, 2] { try cluster.ask(3, by: candidate) }
+      for candidate: ServerID in [1, 2] { try cluster.exchangePreVote(from: candidate, to: 3) }
       try cluster.deliver(.requestVote, from: 1, to: 3)
       try cluster.fire(.election, of: 3)
       let step = try cluster.deliver(.requestVote, from: 2, to: 3)
@@ -331,19 +354,21 @@ struct PreVotes {
   @Test(
     "A crashed leader is replaced within three terms", .graded("Thesis §9.6"), arguments: [3, 5])
   func reelection(servers: Int) {
+    // A server must keep retrying, however many of its PreVotes are lost.
     lab.examine(servers: servers) { cluster in
       try cluster.loseEvery(.preVote)
       try cluster.awaitLeader(within: .seconds(30))
     }
+
     lab.examine(servers: servers, seeds: 10, covering: .crash) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let term = cluster.term(leader)
       try cluster.crash(leader)
       try cluster.awaitLeader(within: .seconds(2))
-      let terms = cluster.term(cluster.leader ?? leader).number - term.number
+      let termCount = cluster.term(cluster.leader ?? leader).number - term.number
       try require(
-        terms <= 3, .convention(.liveness),
-        "The leader of term \(term) crashed. Expected a new leader within 3 terms, but it took \(terms).")
+        termCount <= 3, .convention(.liveness),
+        "The leader of term \(term) crashed. Expected a new leader within 3 terms, but it took \(termCount).")
     }
   }
 
@@ -367,21 +392,25 @@ struct PreVotes {
   @Test("A pre-candidate that cannot win does not delay other candidates", .graded("hashicorp/raft #609"))
   func impatience() {
     lab.examine(servers: 3, seeds: 5, covering: .preVote) { cluster in
-      let leader = try cluster.awaitReadiness()
-      let (behind, other) = (ServerID(leader.number % 3 + 1), ServerID((leader.number + 1) % 3 + 1))
-      cluster.isolate(behind)
-      try cluster.commit(command("missing"), by: [leader, other])
+      let leader = try cluster.awaitReadyLeader()
+      let laggingFollower = ServerID(leader.number % 3 + 1)
+      let otherFollower = ServerID((leader.number + 1) % 3 + 1)
+
+      cluster.isolate(laggingFollower)
+      try cluster.commit(command("missing"), by: [leader, otherFollower])
+
       // The lagging server keeps starting PreVote rounds, but only the other follower can be elected.
       cluster.reconnect()
-      cluster.world { $0.cut(from: [leader], to: [behind]) }
+      cluster.world { $0.cut(from: [leader], to: [laggingFollower]) }
       try cluster.run(for: .milliseconds(200))
       try cluster.crash(leader)
-      let isElected = try cluster.run(until: { $0.leads(other) }, within: .seconds(2))
+
+      let isElected = try cluster.run(until: { $0.leads(otherFollower) }, within: .seconds(2))
       try require(
         isElected, .progress(.liveness),
         """
-        The leader \(leader) crashed. \(behind) lacks an entry and keeps sending PreVotes. Expected \(other) to become \
-        leader within two seconds, but the state is: \(cluster.summary(of: cluster.running)).
+        The leader \(leader) crashed. \(laggingFollower) lacks an entry and keeps sending PreVotes. Expected \
+        \(otherFollower) to become leader within two seconds, but the state is: \(cluster.summary(of: cluster.running)).
         """,
         advice: "A PreVote must not restart the receiver's election timer or make the receiver sticky.")
     }

@@ -12,18 +12,21 @@ struct Priorities {
   /// transfer.
   private let limit = Duration.seconds(3)
 
-  private func awaitBest(_ best: ServerID, _ story: String, _ cluster: inout Cluster) throws {
-    let leads = try cluster.run(until: { $0.leader == best }, within: limit)
+  /// Checks that `preferred` becomes leader in time, and then remains the leader for five seconds.
+  private func expectTakeover(by preferred: ServerID, _ context: String, _ cluster: inout Cluster) throws {
+    let isElected = try cluster.run(until: { $0.leader == preferred }, within: limit)
     try require(
-      leads, .convention(.leadershipTransfer),
+      isElected, .convention(.leadershipTransfer),
       """
-      \(story). Expected \(best), the available server with the highest priority, to become leader within \(limit), \
-      but the state is: \(cluster.summary(of: cluster.running)).
+      \(context). Expected \(preferred), the available server with the highest priority, to become leader within \
+      \(limit), but the state is: \(cluster.summary(of: cluster.running)).
       """)
-    let term = cluster.term(best)
+
+    let term = cluster.term(preferred)
     try cluster.run(for: .seconds(5))
-    try cluster.expectStays(
-      best, in: term, .progress(.stability), "\(best) has the highest priority and became leader five seconds ago")
+    try cluster.expectLeader(
+      preferred, in: term, .progress(.stability),
+      "\(preferred) has the highest priority and became leader five seconds ago")
   }
 
   @Test(
@@ -31,28 +34,28 @@ struct Priorities {
     .exercise("SOFAJRaft, NuRaft"), arguments: [3, 5])
   func highest(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .timeoutNow) { cluster in
-      try cluster.awaitReadiness()
-      try awaitBest(1, "The cluster has elected a leader", &cluster)
+      try cluster.awaitReadyLeader()
+      try expectTakeover(by: 1, "The cluster has elected a leader", &cluster)
       try cluster.crash(1)
-      try awaitBest(2, "S1 is down", &cluster)
+      try expectTakeover(by: 2, "S1 is down", &cluster)
       try cluster.restart(1)
-      try awaitBest(1, "S1 has restarted", &cluster)
+      try expectTakeover(by: 1, "S1 has restarted", &cluster)
     }
   }
 
   @Test("Leadership is not transferred to an unreachable server", .exercise("Thesis §3.10"))
   func unreachable() {
     lab.examine(servers: 3, seeds: 5, covering: .timeoutNow) { cluster in
-      try cluster.awaitReadiness()
-      try awaitBest(1, "The cluster has elected a leader", &cluster)
+      try cluster.awaitReadyLeader()
+      try expectTakeover(by: 1, "The cluster has elected a leader", &cluster)
       cluster.isolate(1)
-      try awaitBest(2, "S1 is partitioned", &cluster)
+      try expectTakeover(by: 2, "S1 is partitioned", &cluster)
       for number in 1...20 {
         _ = try cluster.accept(command(number), by: 2)
         try cluster.run(for: .milliseconds(100))
       }
       try cluster.heal()
-      try awaitBest(1, "S1 has reconnected", &cluster)
+      try expectTakeover(by: 1, "S1 has reconnected", &cluster)
     }
   }
 }

@@ -5,7 +5,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Safety checks that earn no points. A violation caps the mark like any other.
+/// Safety checks that earn no points. A violation still caps the lab's grade, as it does in any other suite.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -28,9 +28,9 @@ struct Safety {
     scenarios.everyClusterSize()
     scenarios.everyOriginOfOldEntries()
     scenarios.everyStageOfChange()
-    let old = voters([1, 2, 3], learners: [4, 5])
-    scenarios.everyQuorum(in: [old])
-    scenarios.everyQuorum(in: [old, Configuration(groups: [[1, 2, 3], [1]], learners: [2, 3, 4, 5])])
+    let withLearners = voters([1, 2, 3], learners: [4, 5])
+    scenarios.everyQuorum(in: [withLearners])
+    scenarios.everyQuorum(in: [withLearners, Configuration(groups: [[1, 2, 3], [1]], learners: [2, 3, 4, 5])])
   }
 
   @Test("A follower in any state handles every snapshot and request safely, twice", .graded("§7, Figure 13"))
@@ -54,9 +54,10 @@ struct Safety {
 
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {
-    scenarios.oldMessages {
-      $0.auditors.append(LeaseRules())
+    scenarios.oldMessages { cluster in
+      cluster.auditors.append(LeaseRules())
     } work: { replay, cluster in
+      // `replay` drives the cluster, and also delivers delayed and duplicate copies of its messages.
       try replay.sendSnapshot(in: &cluster)
       try replay.removeAndAdd(in: &cluster)
       try cluster.transferLeadership(to: 2, at: 1)
@@ -72,9 +73,13 @@ struct Safety {
 
   @Test("No request or failed transfer lets a server bypass lab 8's leases", .graded("Thesis §3.10, §6.4.1"))
   func transfers() {
-    let requests: [(inout Cluster) throws -> Void] =
-      [2, 3, 4, nil].map { target in { try $0.transferLeadership(to: target, at: 1) } }
-      + [MembershipChange.add(4), .remove(1), .remove(3)].map { change in { try $0.change(change, at: 1) } }
+    typealias Action = (inout Cluster) throws -> Void
+    let transfers: [Action] = [2, 3, 4, nil].map { target in { try $0.transferLeadership(to: target, at: 1) } }
+    let changes: [Action] = [MembershipChange.add(4), .remove(1), .remove(3)].map { change in
+      { try $0.change(change, at: 1) }
+    }
+    let requests = transfers + changes
+
     scenarios.lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
       cluster.auditors.append(LeaseRules())
       try cluster.startTerm(of: 1, with: [2])
@@ -83,18 +88,20 @@ struct Safety {
       try cluster.begin(.setLearners([4]), at: 1)
       try cluster.commitLog(of: 1, with: [2, 4])
       cluster.dropAll()
-      for first in requests {
+
+      // Try every pair of actions. `explore` runs each on a copy of the cluster, where the auditors check it.
+      for firstRequest in requests {
         try cluster.explore { cluster in
-          try first(&cluster)
-          for next in requests + [loseElections, reelectLeader] { try cluster.explore(next) }
+          try firstRequest(&cluster)
+          for nextAction in requests + [dropVotes, reelectLeader] { try cluster.explore(nextAction) }
         }
       }
     }
-    lateTimeoutNow()
+    examineLateTimeoutNow()
   }
 
   /// S2 gets TimeoutNow while only it has S1's last entry, or after S1 has given up and committed more without it.
-  private func lateTimeoutNow() {
+  private func examineLateTimeoutNow() {
     scenarios.lab.examine(servers: 5, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2, 3])
       try cluster.commitLog(of: 1, with: [2, 3, 4, 5])
@@ -102,7 +109,9 @@ struct Safety {
       try cluster.transferLeadership(to: 2, at: 1)
       try cluster.replicate(from: 1, to: [2], expecting: "a TimeoutNow") { !$0.inFlight(.timeoutNow).isEmpty }
       let request = try cluster.intercept(.timeoutNow, from: 1, to: 2)
+
       try cluster.explore { try $0.deliver(request) }
+
       try cluster.fire(Timer("transfer"), of: 1)
       try cluster.accept(command("b"), by: 1)
       try cluster.commitLog(of: 1, with: [3, 4, 5])
@@ -112,8 +121,8 @@ struct Safety {
     }
   }
 
-  /// Loses all votes, so that the target of a transfer has to start another election.
-  private func loseElections(in cluster: inout Cluster) throws {
+  /// Drops all votes, so that the target of a transfer has to start another election.
+  private func dropVotes(in cluster: inout Cluster) throws {
     let end = cluster.now + electionTimeout * 2
     while let step = try cluster.step(until: end) {
       if step.vote != nil { cluster.drop(.requestVoteReply) }

@@ -11,45 +11,50 @@ struct Stalls {
   @Test("A change is refused if the new voters have no active quorum", .graded("etcd #6156"), arguments: [false, true])
   func lostQuorum(isLeaderDown: Bool) {
     lab.examine(servers: 4, voters: [1, 2, 3], seeds: 5, covering: .crash) { cluster in
-      let first = try cluster.awaitReadiness()
-      let down = isLeaderDown ? first : ServerID(first.number % 3 + 1)
-      try cluster.crash(down)
-      // A new leader has never heard from the crashed server. The old leader needs two periods to forget it.
+      let firstLeader = try cluster.awaitReadyLeader()
+      let crashed = isLeaderDown ? firstLeader : ServerID(firstLeader.number % 3 + 1)
+      try cluster.crash(crashed)
+      // A new leader has had no reply from the crashed server. The old leader needs two periods to forget it.
       if !isLeaderDown { try cluster.run(for: electionTimeout * 2) }
-      let leader = try cluster.awaitReadiness()
-      let healthy = ServerID(6 - leader.number - down.number)
-      let unsafe: [MembershipChange] = [
-        .remove(healthy), .remove(leader), .replace(with: [leader, down]), .replace(with: [down, 4]),
+      let leader = try cluster.awaitReadyLeader()
+      // The IDs of the three voters add up to 6.
+      let healthy = ServerID(6 - leader.number - crashed.number)
+
+      let unsafeChanges: [MembershipChange] = [
+        .remove(healthy), .remove(leader), .replace(with: [leader, crashed]), .replace(with: [crashed, 4]),
         .setLearners([healthy]),
       ]
-      for change in unsafe {
+      for change in unsafeChanges {
         let answer = try cluster.change(change, at: leader)
         try require(
           answer == .refused(.noVoterLeft), .convention(.changesComplete),
           """
-          \(down) is down. Expected \(leader) to refuse the request to \(change), which leaves no active quorum, with \
-          "\(ChangeAnswer.refused(.noVoterLeft))", but got "\(answer?.description ?? "nothing")".
+          \(crashed) is down. Expected \(leader) to refuse the request to \(change), which leaves no active quorum, \
+          with "\(ChangeAnswer.refused(.noVoterLeft))", but got "\(answer?.description ?? "nothing")".
           """)
       }
-      let safe: [(MembershipChange, Configuration)] = [
-        (.remove(down), voters([leader, healthy])), (.add(4), voters([1, 2, 3, 4])),
-        (.replace(with: [leader, down, 4]), voters([leader, down, 4])),
-        (.setLearners([down]), voters([leader, healthy], learners: [down])),
+
+      let safeChanges: [(MembershipChange, Configuration)] = [
+        (.remove(crashed), voters([leader, healthy])), (.add(4), voters([1, 2, 3, 4])),
+        (.replace(with: [leader, crashed, 4]), voters([leader, crashed, 4])),
+        (.setLearners([crashed]), voters([leader, healthy], learners: [crashed])),
       ]
-      for (change, result) in safe {
+      for (change, configuration) in safeChanges {
         var copy = cluster
-        try copy.make(change, at: leader, result)
+        try copy.commitChange(change, at: leader, expecting: configuration)
       }
-      try cluster.start(down)
+
+      try cluster.start(crashed)
       try cluster.run(for: .milliseconds(100))
-      try cluster.make(.remove(healthy), at: leader, voters([leader, down]))
+      try cluster.commitChange(.remove(healthy), at: leader, expecting: voters([leader, crashed]))
     }
   }
 
   @Test("A server that alone reaches a majority is elected if its log is up-to-date", .graded("Omni-Paxos"))
   func star() {
     lab.examine(servers: 5, seeds: 5) { cluster in
-      let hub = ServerID(try cluster.awaitReadiness().number % 5 + 1)
+      let leader = try cluster.awaitReadyLeader()
+      let hub = ServerID(leader.number % 5 + 1)
       try cluster.run(for: .milliseconds(100))
       cluster.keepOnlyLinks(of: hub)
       _ = try cluster.run(until: { $0.leads(hub) }, within: .seconds(5))
@@ -60,14 +65,15 @@ struct Stalls {
   @Test("No leader is elected if the only server that reaches a majority is behind", .graded("Omni-Paxos"))
   func constrainedElection() {
     lab.examine(servers: 5, seeds: 3, covering: .preVote) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       let hub = ServerID(leader.number % 5 + 1)
       let others = cluster.servers.subtracting([leader, hub])
       cluster.isolate(hub)
       try cluster.commit(command("missed"), by: others.union([leader]))
       try cluster.crash(leader)
       cluster.keepOnlyLinks(of: hub)
-      guard try cluster.stalls() else { return }
+      guard try cluster.remainsLeaderless() else { return }
+
       // One more link is enough.
       let pair = ServerSet(others.prefix(2))
       cluster.world { $0.reconnect(from: pair, to: pair) }
@@ -78,26 +84,31 @@ struct Stalls {
   @Test("No leader is elected while only a learner has the newest log", .graded("etcd #12359"))
   func learnerAhead() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder, covering: .preVote) { cluster in
-      let first = try cluster.awaitReadiness()
-      try cluster.make(.setLearners([4]), at: first, voters([1, 2, 3], learners: [4]))
+      let firstLeader = try cluster.awaitReadyLeader()
+      try cluster.commitChange(.setLearners([4]), at: firstLeader, expecting: voters([1, 2, 3], learners: [4]))
       try cluster.run(for: .milliseconds(100))
+
       // The leader starts to promote S4, but only S4 receives the new configuration.
-      let others = ServerSet([1, 2, 3]).subtracting([first])
-      cluster.partition([first], from: others)
-      try cluster.change(.add(4), at: first)
+      let others = ServerSet([1, 2, 3]).subtracting([firstLeader])
+      cluster.partition([firstLeader], from: others)
+      try cluster.change(.add(4), at: firstLeader)
       _ = try cluster.run(until: { cluster in others.contains(where: cluster.leads) }, within: .seconds(3))
-      let second = cluster.leader ?? first
+      let secondLeader = cluster.leader ?? firstLeader
+
       // The next leader overwrites that configuration on S4, and crashes before any voter has its entry.
-      cluster.drop(.appendEntries, of: others.subtracting([second]).union([first]))
+      cluster.drop(.appendEntries, of: others.subtracting([secondLeader]).union([firstLeader]))
       try cluster.run(for: .milliseconds(3))
-      try cluster.crash(second)
+      try cluster.crash(secondLeader)
       cluster.reconnect()
       try cluster.run(for: electionTimeout * 2)
-      guard try cluster.stalls() else { return }
-      var forced = cluster
-      try forced.resetPeers(to: forced.running, at: 4)
-      try forced.commit(command("x"))
-      try cluster.start(second)
+      guard try cluster.remainsLeaderless() else { return }
+
+      // Either a forced reset or the crashed leader's return ends the stall.
+      var copy = cluster
+      try copy.resetPeers(to: copy.running, at: 4)
+      try copy.commit(command("x"))
+
+      try cluster.start(secondLeader)
       try cluster.commit(command("x"))
     }
   }
@@ -105,7 +116,7 @@ struct Stalls {
 
 extension Cluster {
   /// Returns whether five seconds pass without a leader. A design that safely avoids the stall is not at fault.
-  fileprivate mutating func stalls() throws -> Bool {
+  fileprivate mutating func remainsLeaderless() throws -> Bool {
     let isElected = try run(until: { $0.leader != nil }, within: .seconds(5))
     return try reached(!isElected, "five seconds without a leader")
   }

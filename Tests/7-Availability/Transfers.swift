@@ -9,9 +9,9 @@ import Vocabulary
 @Suite("Leadership transfer")
 struct Transfers {
   /// Requests a transfer and checks that the leader accepts it.
-  private func begin(to target: ServerID?, at leader: ServerID, _ cluster: inout Cluster) throws {
+  private func startTransfer(to target: ServerID?, at leader: ServerID, _ cluster: inout Cluster) throws {
     let answer = try cluster.transferLeadership(to: target, at: leader)
-    guard case .accepted(let found)? = answer, target ?? found == found else {
+    guard case .accepted(let chosenTarget)? = answer, target == nil || target == chosenTarget else {
       throw Violation(
         .progress(.leadershipTransfer),
         """
@@ -33,11 +33,12 @@ struct Transfers {
       "Expected \(leader) to abort the failed transfer, but it accepted no command for ten election timeouts.")
   }
 
+  /// Checks the outcome that was reported for the latest transfer.
   private func expectOutcome(_ expected: TransferOutcome, _ cluster: Cluster) throws {
-    let found = cluster.simulation.world.transferOutcomes.last
+    let outcome = cluster.simulation.world.transferOutcomes.last
     try cluster.conventions.require(
-      found == expected, .convention(.leadershipTransfer),
-      "Expected the last transfer outcome to be \"\(expected)\", but it is \"\(found?.description ?? "none")\".")
+      outcome == expected, .convention(.leadershipTransfer),
+      "Expected the last transfer outcome to be \"\(expected)\", but it is \"\(outcome?.description ?? "none")\".")
   }
 
   @Test(
@@ -45,14 +46,14 @@ struct Transfers {
     arguments: [2, 3, 5])
   func around(servers: Int) {
     lab.examine(servers: servers, seeds: 3, covering: .timeoutNow) { cluster in
-      try cluster.awaitReadiness()
+      try cluster.awaitReadyLeader()
       for target in cluster.servers {
-        let leader = try cluster.awaitReadiness()
+        let leader = try cluster.awaitReadyLeader()
         guard target != leader else { continue }
         let term = cluster.term(leader)
-        try begin(to: target, at: leader, &cluster)
+        try startTransfer(to: target, at: leader, &cluster)
         _ = try cluster.run(until: { $0.leads(target) }, within: .milliseconds(100))
-        try cluster.expectStays(
+        try cluster.expectLeader(
           target, in: term.next, .convention(.leadershipTransfer),
           "\(leader) started a transfer to \(target), which has 100 ms to take over")
         try cluster.run(for: .milliseconds(20))
@@ -60,17 +61,22 @@ struct Transfers {
         try cluster.commit(command("of \(target)"))
       }
     }
-    guard servers == 5 else { return }
+    if servers == 5 { examineTransfersWithinPartitions() }
+  }
+
+  /// If the leader's side of a partition is a quorum, leadership can be transferred to any voter on that side.
+  private func examineTransfersWithinPartitions() {
     examineEveryPartition { cluster, side in
       guard side.isQuorum else { return }
       // A joint configuration ends meanwhile.
       try cluster.run(for: .milliseconds(200))
-      for target in cluster.committedConfiguration.voters.intersection(side.servers).subtracting([side.leader]) {
+      let reachableVoters = cluster.committedConfiguration.voters.intersection(side.servers)
+      for target in reachableVoters.subtracting([side.leader]) {
         try cluster.branch { cluster in
           let term = cluster.term(side.leader)
-          try begin(to: target, at: side.leader, &cluster)
+          try startTransfer(to: target, at: side.leader, &cluster)
           _ = try cluster.run(until: { $0.leads(target) }, within: .milliseconds(100))
-          try cluster.expectStays(
+          try cluster.expectLeader(
             target, in: term.next, .convention(.leadershipTransfer),
             "\(side). It started a transfer to \(target), which has 100 ms to take over")
         }
@@ -81,28 +87,31 @@ struct Transfers {
   @Test("A transfer without a target chooses the most up-to-date responsive voter", .graded("Thesis §3.10"))
   func best() {
     lab.examine(servers: 5, seeds: 5, covering: .timeoutNow, .crash) { cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       try cluster.run(for: .milliseconds(100))
       // Crash the first follower, which has the whole log.
-      let first: ServerID = leader == 1 ? 2 : 1
-      try cluster.crash(first)
+      let firstFollower: ServerID = leader == 1 ? 2 : 1
+      try cluster.crash(firstFollower)
       try cluster.run(for: .seconds(1))
+
       let term = cluster.term(leader)
-      try begin(to: nil, at: leader, &cluster)
+      try startTransfer(to: nil, at: leader, &cluster)
       let isDone = try cluster.run(until: { $0.leader != leader && $0.leader != nil }, within: .milliseconds(100))
       try require(
         isDone && cluster.term(cluster.leader ?? leader) == term.next, .convention(.leadershipTransfer),
         """
-        \(leader) started a transfer without a target while \(first) was down. Expected another server to become the \
-        leader of term \(term.next) within 100 ms, but the state is: \(cluster.summary(of: cluster.running)).
+        \(leader) started a transfer without a target while \(firstFollower) was down. Expected another server to \
+        become the leader of term \(term.next) within 100 ms, but the state is: \(cluster.summary(of: cluster.running)).
         """)
     }
+
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       try cluster.accept(command("new"), by: 1)
       try cluster.replicate(from: 1, to: [3])
       cluster.dropAll()
+
       // Start a new CheckQuorum period. Replies from the previous period must still count.
       try cluster.fireIfArmed(Timer("quorum check"), of: 1)
       let answer = try cluster.transferLeadership(to: nil, at: 1)
@@ -119,16 +128,19 @@ struct Transfers {
 
   @Test("A lagging target catches up first, and no command is lost", .graded("hashicorp/raft #581"))
   func underLoad() {
-    let small = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 5), window: 1))
-    lab.examine(servers: 3, seeds: 5, settings: small, covering: .timeoutNow) { cluster in
-      let leader = try cluster.awaitReadiness()
-      let (target, term) = (ServerID(leader.number % 3 + 1), cluster.term(leader))
+    let smallBatches = Settings(
+      replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 5), window: 1))
+    lab.examine(servers: 3, seeds: 5, settings: smallBatches, covering: .timeoutNow) { cluster in
+      let leader = try cluster.awaitReadyLeader()
+      let target = ServerID(leader.number % 3 + 1)
+      let term = cluster.term(leader)
       cluster.isolate(target)
-      var accepted = LogPosition.origin
-      for number in 1...100 { accepted = try cluster.accept(command(number), by: leader) }
+      var lastAccepted = LogPosition.origin
+      for number in 1...100 { lastAccepted = try cluster.accept(command(number), by: leader) }
       try cluster.run(for: .milliseconds(100))
       cluster.reconnect()
-      try begin(to: target, at: leader, &cluster)
+
+      try startTransfer(to: target, at: leader, &cluster)
       let answer = try cluster.propose(command("too late"), to: leader)
       try require(
         answer == .postponed(.leadershipTransfer(to: target)), .convention(.leadershipTransfer),
@@ -136,26 +148,32 @@ struct Transfers {
         Expected \(leader) to postpone a command during the transfer to \(target), but got the answer \
         "\(answer?.description ?? "nothing")".
         """)
+
       _ = try cluster.run(until: { $0.leads(target) }, within: electionTimeout)
-      try cluster.expectStays(
+      try cluster.expectLeader(
         target, in: term.next, .convention(.leadershipTransfer),
         "A transfer to \(target) started while \(target) was 100 entries behind")
       try cluster.run(for: .milliseconds(200))
-      try cluster.awaitApplied(accepted)
+      try cluster.awaitApplied(lastAccepted)
     }
   }
 
   @Test("A transfer to a crashed server is aborted, and the leader continues", .graded("Thesis §3.10"))
   func down() {
     lab.enforcing(.leadershipTransfer).examine(servers: 3, seeds: 3, covering: .crash) { cluster in
-      let leader = try cluster.awaitReadiness()
-      let (target, term) = (ServerID(leader.number % 3 + 1), cluster.term(leader))
+      let leader = try cluster.awaitReadyLeader()
+      let target = ServerID(leader.number % 3 + 1)
+      let term = cluster.term(leader)
       try cluster.crash(target)
-      try begin(to: target, at: leader, &cluster)
+      try startTransfer(to: target, at: leader, &cluster)
+
+      // On a copy of the cluster, check that the transfer is aborted at all, and that a second one is too.
       var copy = cluster
       try awaitAbort(at: leader, &copy)
       try copy.transferLeadership(to: target, at: leader)
       try awaitAbort(at: leader, &copy)
+
+      // On the original, check when it is aborted.
       try cluster.run(for: electionTimeout - .milliseconds(1))
       try require(
         cluster.simulation.world.transferOutcomes.isEmpty, .convention(.leadershipTransfer),
@@ -164,27 +182,30 @@ struct Transfers {
         ended earlier.
         """
       )
+
       try cluster.run(for: .milliseconds(2))
       try expectOutcome(.givenUp(target), cluster)
-      try cluster.expectStays(
+      try cluster.expectLeader(
         leader, in: term, .convention(.leadershipTransfer),
         "The transfer to \(target) was aborted because that server is down")
       try cluster.accept(command("again"), by: leader)
+
       // The leader accepts another transfer after aborting the first.
-      try begin(to: ServerID(target.number % 3 + 1), at: leader, &cluster)
+      try startTransfer(to: ServerID(target.number % 3 + 1), at: leader, &cluster)
       _ = try cluster.run(until: { $0.leader != leader && $0.leader != nil }, within: .milliseconds(100))
       try cluster.start(target)
       try cluster.run(for: .seconds(1))
       try cluster.commit(command("end"))
+
       // A leader that loses its quorum during a transfer steps down in its own term, and must report that too.
-      let last = try cluster.awaitReadiness()
-      let next = ServerID(last.number % 3 + 1)
-      cluster.isolate(last)
+      let lastLeader = try cluster.awaitReadyLeader()
+      let lastTarget = ServerID(lastLeader.number % 3 + 1)
+      cluster.isolate(lastLeader)
       cluster.dropAll()
-      try begin(to: next, at: last, &cluster)
-      for _ in 1...2 where cluster.leads(last) { try cluster.fireIfArmed(Timer("quorum check"), of: last) }
-      guard try cluster.reached(!cluster.leads(last), "\(last) to step down") else { return }
-      try expectOutcome(.steppedDown(for: next), cluster)
+      try startTransfer(to: lastTarget, at: lastLeader, &cluster)
+      for _ in 1...2 where cluster.leads(lastLeader) { try cluster.fireIfArmed(Timer("quorum check"), of: lastLeader) }
+      guard try cluster.reached(!cluster.leads(lastLeader), "\(lastLeader) to step down") else { return }
+      try expectOutcome(.steppedDown(for: lastTarget), cluster)
     }
   }
 
@@ -193,19 +214,22 @@ struct Transfers {
     lab.examine(servers: 3, link: inOrder, covering: .lostMessage, .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
-      try begin(to: 2, at: 1, &cluster)
+
+      try startTransfer(to: 2, at: 1, &cluster)
       try cluster.fire(.heartbeat, of: 1)
-      let before = cluster.inFlight(.timeoutNow).count
+      let timeoutNowCount = cluster.inFlight(.timeoutNow).count
       try cluster.replicate(from: 1, to: [3])
       try require(
-        cluster.inFlight(.timeoutNow).count == before, .convention(.leadershipTransfer),
+        cluster.inFlight(.timeoutNow).count == timeoutNowCount, .convention(.leadershipTransfer),
         "Expected S1 not to resend TimeoutNow to the target, S2, when S3 replied to a heartbeat, but it did.")
+
       cluster.drop(.timeoutNow)
       _ = try cluster.run(until: { $0.leads(2) }, within: .milliseconds(100))
-      try cluster.expectStays(2, in: 2, .convention(.leadershipTransfer), "S1's first TimeoutNow to S2 was dropped")
+      try cluster.expectLeader(2, in: 2, .convention(.leadershipTransfer), "S1's first TimeoutNow to S2 was dropped")
+
       // If every TimeoutNow is lost, the transfer is aborted, although the target keeps replying.
       try cluster.run(for: .milliseconds(100))
-      try begin(to: 3, at: 2, &cluster)
+      try startTransfer(to: 3, at: 2, &cluster)
       try awaitAbort(at: 2, &cluster)
       try expectOutcome(.givenUp(3), cluster)
     }
@@ -217,11 +241,12 @@ struct Transfers {
     lab.examine(servers: 3, link: inOrder, covering: .timeoutNow) { cluster in
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
-      try begin(to: 2, at: 1, &cluster)
+      try startTransfer(to: 2, at: 1, &cluster)
       _ = try cluster.run(until: { !$0.inFlight(.timeoutNow).isEmpty }, within: electionTimeout)
       let request = try cluster.intercept(.timeoutNow, from: 1, to: 2)
       try cluster.deliver(request)
       try cluster.run(for: .milliseconds(100))
+
       for (sender, receiver) in [(1, 2), (1, 3), (3, 1)] as [(ServerID, ServerID)] {
         try cluster.inject(request.message, from: sender, to: receiver)
         // No correct server sends this, so only the reference solution has to ignore it.
@@ -229,7 +254,7 @@ struct Transfers {
           try cluster.inject(.timeoutNow(TimeoutNow(term: 2)), from: sender, to: receiver)
         }
         try cluster.run(for: .milliseconds(50))
-        try cluster.expectStays(
+        try cluster.expectLeader(
           2, in: 2, .convention(.leadershipTransfer),
           "\(receiver) received TimeoutNow from \(sender), which is not the leader"
         )
@@ -243,18 +268,20 @@ struct Transfers {
       try cluster.elect(1, with: [2])
       try cluster.run(for: .milliseconds(100))
       for (leader, target) in [(1, 2), (2, 1)] as [(ServerID, ServerID)] {
-        try begin(to: target, at: leader, &cluster)
+        try startTransfer(to: target, at: leader, &cluster)
         try cluster.run(for: .milliseconds(50))
         _ = try cluster.run(until: { $0.leads(target) }, within: electionTimeout)
-        try cluster.awaitReadiness()
+        try cluster.awaitReadyLeader()
       }
+
       try cluster.inject(.timeoutNow(TimeoutNow(term: 1)), from: 1, to: 2)
-      try cluster.expectStays(
+      try cluster.expectLeader(
         1, in: 3, .convention(.leadershipTransfer), "S2 received a duplicate of S1's TimeoutNow from term 1")
       try cluster.run(for: .milliseconds(100))
+
       // The timer from S1's first transfer is still armed. It must not abort this transfer.
       try cluster.crash(3)
-      try begin(to: 3, at: 1, &cluster)
+      try startTransfer(to: 3, at: 1, &cluster)
       let outcomes = cluster.simulation.world.transferOutcomes
       try cluster.run(for: .milliseconds(140))
       try require(
@@ -270,7 +297,7 @@ struct Transfers {
   @Test("An impossible transfer is refused with the right reason", .graded("Thesis §3.10"))
   func refusals() {
     lab.examine(servers: 4, voters: [1, 2, 3], link: inOrder) { cluster in
-      func expect(_ target: ServerID?, at id: ServerID, _ expected: TransferAnswer) throws {
+      func expectTransfer(to target: ServerID?, at id: ServerID, answers expected: TransferAnswer) throws {
         let answer = try cluster.transferLeadership(to: target, at: id)
         try require(
           answer == expected, .convention(.leadershipTransfer),
@@ -280,22 +307,27 @@ struct Transfers {
           """,
           advice: "Check which reasons for refusing a transfer apply in this state, and which one takes precedence.")
       }
-      // S4 has no configuration, so it must not vote. The simulator's rules check this when the request arrives.
+
+      // S4 has no configuration, so it must not vote. The simulator checks this when the request arrives.
       try cluster.inject(.requestVoteInTransfer(RequestVote(term: 1, last: at(1, 1))), from: 1, to: 4)
-      try expect(2, at: 1, .refused(.notLeader(nil)))
+      try expectTransfer(to: 2, at: 1, answers: .refused(.notLeader(nil)))
+
       try cluster.elect(1, with: [2])
       cluster.dropAll()
-      try expect(nil, at: 1, .refused(.noCandidate))
+      try expectTransfer(to: nil, at: 1, answers: .refused(.noCandidate))
       try cluster.run(for: .milliseconds(100))
-      try expect(2, at: 3, .refused(.notLeader(1)))
-      try expect(1, at: 1, .refused(.leadsAlready))
-      try expect(4, at: 1, .refused(.notVoter(4)))
+      try expectTransfer(to: 2, at: 3, answers: .refused(.notLeader(1)))
+      try expectTransfer(to: 1, at: 1, answers: .refused(.leadsAlready))
+      try expectTransfer(to: 4, at: 1, answers: .refused(.notVoter(4)))
+
       try cluster.change(.add(4), at: 1)
-      try expect(2, at: 1, .refused(.membershipChange))
+      try expectTransfer(to: 2, at: 1, answers: .refused(.membershipChange))
       try cluster.run(for: .seconds(1))
+
       try cluster.crash(4)
-      try expect(4, at: 1, .accepted(to: 4))
-      try expect(2, at: 1, .refused(.anotherTransfer(to: 4)))
+      try expectTransfer(to: 4, at: 1, answers: .accepted(to: 4))
+      try expectTransfer(to: 2, at: 1, answers: .refused(.anotherTransfer(to: 4)))
+
       let answer = try cluster.change(.remove(4), at: 1)
       try require(
         answer == .refused(.leadershipTransfer), .convention(.leadershipTransfer),

@@ -6,8 +6,10 @@ import LogReplication
 import Membership
 import Vocabulary
 
-/// Checks every short sequence of calls to this lesson's components.
+/// Checks every short sequence of calls to this lesson's components against the expected results in `Tables`. A `step`
+/// changes the state, a `call` also returns a result, and a `query` reads the state after each sequence.
 enum ExhaustiveChecks {
+  /// The state of a server that may start PreVote rounds.
   private struct Server: Hashable {
     var candidacy = PreCandidacy()
     var election = Election(1, recovering: PersistentState(term: 3))
@@ -25,10 +27,12 @@ enum ExhaustiveChecks {
     check.step("election.follow(S2)") { server, _ in _ = server.election.follow(2, in: server.election.term) }
     for configuration in Configuration.samples.dropFirst(2).prefix(3) {
       check.call("ask(in: \(configuration))", if: { $0.rounds.count < 2 }) { server, _ in
-        var (effects, requests, earlier) = (Effects(), [String](), server.rounds)
+        var effects = Effects()
+        var requests: [String] = []
+        let earlierRounds = server.rounds
         server.candidacy.ask(server.election, last: last, in: configuration, into: &effects)
         for case .send(.preVote(let request), let voter) in effects.list {
-          server.rounds = earlier + [request.number]
+          server.rounds = earlierRounds + [request.number]
           requests.append("a PreVote to \(voter) for term \(request.term) with the last position \(request.last)")
         }
         return requests.sorted()
@@ -66,6 +70,7 @@ enum ExhaustiveChecks {
     try check.run(on: "QuorumCheck", against: .quorumCheck, for: .quorumCheck)
   }
 
+  /// A log, and the size of its uncommitted entries.
   private struct Backlog: Hashable {
     var log = Log([Entry(term: 1, .noop), Entry(term: 1, .command([1]))], after: at(1, 1), commitIndex: 2)
     var size: UncommittedSize
@@ -79,13 +84,14 @@ enum ExhaustiveChecks {
     for limit in [8, 26, 27] { check.query("admits(9, limit: \(limit))") { $0.size.admits(9, limit: limit) } }
     check.step("the log gets an entry of 9 bytes") { backlog, _ in backlog.log.append(Entry(term: 2, .noop)) }
     check.step("the log commits another entry, if it has one") { backlog, _ in
-      var applied = Effects()
-      backlog.log.commit(through: backlog.log.commitIndex.next, into: &applied)
+      var effects = Effects()
+      backlog.log.commit(through: backlog.log.commitIndex.next, into: &effects)
     }
     check.step("update(from: log)") { backlog, _ in backlog.size.update(from: backlog.log) }
     try check.run(on: "UncommittedSize", against: .uncommittedSize, for: .flowControl)
   }
 
+  /// The state of S1 as the leader of term 2.
   private struct Leader: Hashable {
     let log: Log
     let history: ConfigurationHistory
@@ -99,7 +105,7 @@ enum ExhaustiveChecks {
   }
 
   static func tenure() throws {
-    let starts = Configuration.samples.flatMap { configuration in
+    let initialStates = Configuration.samples.flatMap { configuration in
       (Index(0)...2).map { committed in
         (
           "S1 leads term 2. Its log has a no-op and \(configuration), and is committed through index \(committed)",
@@ -107,7 +113,7 @@ enum ExhaustiveChecks {
         )
       }
     }
-    var check = ExhaustiveCheck(depth: 2, from: starts)
+    var check = ExhaustiveCheck(depth: 2, from: initialStates)
     check.query("quorumCheck.active") { $0.tenure.quorumCheck.active }
     check.query("postponement(of: a no-op), with a limit of 50 bytes") {
       $0.tenure.postponement(of: Entry(term: 2, .noop), AvailabilitySettings(uncommittedBytes: 50))
@@ -119,7 +125,8 @@ enum ExhaustiveChecks {
       check.query("refusal(of: \(change))") { $0.tenure.refusal(of: change, $0.history, $0.log) }
     }
     for learners: ServerSet in [[], [1], [3], [3, 4], [1, 2], [1, 2, 3, 4]] {
-      let refusal = { (leader: Leader) in leader.tenure.refusal(of: .setLearners(learners), leader.history, leader.log)
+      let refusal = { (leader: Leader) in
+        leader.tenure.refusal(of: .setLearners(learners), leader.history, leader.log)
       }
       check.query("refusal(of: .setLearners(\(learners)))", refusal)
       check.query("history.current.changingLearners(to: \(learners))", if: { refusal($0) == nil }) {
@@ -127,14 +134,16 @@ enum ExhaustiveChecks {
       }
     }
     let isIdle = { (leader: Leader) in leader.tenure.refusal(ofTransferTo: 2, leader.history, leader.log) == nil }
-    check.step("a transfer to S2 begins", if: isIdle) { leader, _ in leader.tenure.transfer = LeadershipTransfer(to: 2)
+    check.step("a transfer to S2 begins", if: isIdle) { leader, _ in
+      leader.tenure.transfer = LeadershipTransfer(to: 2)
     }
     check.step("leadership.begin(.add(S4))", if: isIdle) { leader, _ in
       leader.tenure.leadership.begin(.add(4), leader.history, leader.log)
     }
     for (term, id) in [(1, 2), (2, 2), (3, 2), (2, 3)] as [(Term, ServerID)] {
       check.step("receivedReply(of: \(term), from: \(id))", if: { $0.history.current.members.contains(id) }) {
-        leader, effects in leader.tenure.receivedReply(of: term, from: id, leader.log, into: &effects)
+        leader, effects in
+        leader.tenure.receivedReply(of: term, from: id, leader.log, into: &effects)
       }
     }
     try check.run(on: "Tenure", against: .tenure, for: .leadershipTransfer)

@@ -42,12 +42,12 @@ struct TransferParts {
         ([2, 3, 4, 5], 3), ([2, 4, 5], 4), ([2, 5], 2), ([5], 5), ([6], nil), ([], nil),
       ]
       for (candidates, expected) in noted(cases) {
-        let found = LeadershipTransfer.successor(among: candidates, followers)
+        let successor = LeadershipTransfer.successor(among: candidates, followers)
         try require(
-          found == expected, .convention(.leadershipTransfer),
+          successor == expected, .convention(.leadershipTransfer),
           """
           S2 has 3 entries, S3 and S4 have 5, S5 has none, and S6 is not a follower. Expected the successor among \
-          \(candidates) to be \(expected.map { "\($0)" } ?? "none"), but got \(found.map { "\($0)" } ?? "none").
+          \(candidates) to be \(expected.map { "\($0)" } ?? "none"), but got \(successor.map { "\($0)" } ?? "none").
           """,
           advice: "Consider only the given candidates, and pick the first one with the highest match index.")
       }
@@ -58,10 +58,13 @@ struct TransferParts {
   func consent() {
     lab.inspect {
       let request = RequestVote(term: 3, last: at(2, 5))
-      var (election, effects) = (Effects(), Effects())
-      election.arm(.election, .seconds(1))
-      for voter: ServerID in [2, 3] { election.send(.requestVote(request), to: voter) }
-      effects.append(transferElection: election)
+      var electionEffects = Effects()
+      electionEffects.arm(.election, .seconds(1))
+      for voter: ServerID in [2, 3] { electionEffects.send(.requestVote(request), to: voter) }
+
+      var effects = Effects()
+      effects.append(transferElection: electionEffects)
+
       let expected: [Effect] = [
         .arm(.election, .seconds(1) ... .seconds(1)), .send(.requestVoteInTransfer(request), to: 2),
         .send(.requestVoteInTransfer(request), to: 3),
