@@ -22,29 +22,33 @@ struct Compositions {
       try cluster.fire(.heartbeat, of: 1)
       try cluster.deliver(.appendEntries, from: 1, to: follower)
       let reply = try cluster.intercept(.appendEntriesReply, from: follower, to: 1)
+
       cluster.isolate(1)
       cluster.dropAll()
       try cluster.deliver(reply)
-      let early = try cluster.read(as: 1, at: 1)
+
+      let earlyRead = try cluster.sendRead(number: 1, at: 1)
       try require(
-        early.served == [1], .convention(.lease),
+        earlyRead.served == [1], .convention(.lease),
         "Expected \(follower)'s reply to give S1 a lease, but a read had to wait.")
+
       try cluster.run(for: .milliseconds(160))
       try cluster.deliver(reply)
-      let late = try cluster.read(as: 2, at: 1)
+      let lateRead = try cluster.sendRead(number: 2, at: 1)
       try require(
-        late.served.isEmpty, .safety(.lease),
+        lateRead.served.isEmpty, .safety(.lease),
         "Expected a copy of \(follower)'s reply from 160 ms ago to support no lease, but S1 served a read.")
     }
   }
 
   @Test("A restarted server keeps its promise, whether `Durable` is inside or outside", .graded("Thesis §6.4.1"))
   func order() {
-    func check<Server: LeadershipTransferring>(_: Server.Type) {
+    // The promise is to ignore candidates for the minimum election timeout after acknowledging a heartbeat.
+    func checkPromise<Server: LeadershipTransferring>(_: Server.Type) {
       Scenarios(Lab<Server>(lesson: 8).checkingOnlySafety).everyAcknowledgment(restarts: true, settings: withLeases)
     }
-    check(Durable<StoreServer>.self)
-    check(ReadingServer<Store, Durable<AvailableServer>>.self)
+    checkPromise(Durable<StoreServer>.self)
+    checkPromise(ReadingServer<Store, Durable<AvailableServer>>.self)
   }
 
   @Test("Two journals, two state machines, and an old journal below the service are refused", .graded("lesson 8"))
@@ -55,12 +59,14 @@ struct Compositions {
       try expectRefusal(of: ServiceServer<Store, ServiceServer<Store, AvailableServer>>.self, naming: "state machine")
       try expectRefusal(of: ServiceServer<Store, Durable<StoreServer>>.self, naming: "state machine")
       try expectRefusal(of: ReadingServer<Store, StoreServer>.self, naming: "state machine")
+      // "RaftLab1" is the header of a journal in an older format.
       try expectRefusal(
         of: ReadingServer<Store, Durable<AvailableServer>>.self, files: ["journal": bytes("RaftLab1")],
         naming: "outermost")
     }
   }
 
+  /// Checks that a server refuses to boot from these files, with an error message that contains `remedy`.
   private func expectRefusal<Server: RaftServer>(
     of _: Server.Type, files: [String: [UInt8]] = [:], naming remedy: String
   ) throws {

@@ -11,10 +11,10 @@ struct Leases {
   @Test("A leader with a lease answers immediately and sends no messages", .graded("Thesis §6.4.1"), arguments: [3, 5])
   func atOnce(servers: Int) {
     lab.examine(servers: servers, seeds: 3, settings: withLeases) { cluster in
-      let leader = try cluster.begin()
+      let leader = try cluster.writeOldValueAndAwaitLeader()
       try cluster.run(for: .milliseconds(200))
       for number in 1...20 {
-        let step = try cluster.read(as: UInt64(number), at: leader)
+        let step = try cluster.sendRead(number: UInt64(number), at: leader)
         try require(
           step.effects.count == 1 && step.responses.count == 1, .convention(.lease),
           """
@@ -35,7 +35,7 @@ struct Leases {
     settings.reads.clockDrift = drift
     let lease = settings.election.minimumTimeout * (100 - drift) / 100
     lab.enforcing(.lease).examine(servers: 3, settings: settings, link: inOrder) { cluster in
-      let leader = try cluster.begin()
+      let leader = try cluster.writeOldValueAndAwaitLeader()
       let followers = cluster.servers.subtracting([leader])
       var number: UInt64 = 0
       for follower in followers {
@@ -44,17 +44,18 @@ struct Leases {
         // The leader receives only one reply to this heartbeat, and none to later ones.
         cluster.world { $0.cut(from: followers.subtracting([follower]), to: [leader]) }
         try cluster.fire(.heartbeat, of: leader)
-        let beginning = cluster.now
+        let leaseStart = cluster.now
         try cluster.run(for: .milliseconds(10))
         cluster.world { $0.cut(from: followers, to: [leader]) }
-        let moments: [(Duration, Bool)] = [
+
+        let moments: [(age: Duration, isValid: Bool)] = [
           (.milliseconds(20), true), (lease - .milliseconds(1), true), (lease + .milliseconds(1), false),
         ]
         // A leader is allowed to drop a lease two heartbeats after it began.
         for (age, isValid) in moments where !isValid || age < .milliseconds(2 * interval) {
-          try cluster.run(for: (beginning + age).duration(since: cluster.now))
+          try cluster.run(for: (leaseStart + age).duration(since: cluster.now))
           number += 1
-          let step = try cluster.read(as: number, at: leader)
+          let step = try cluster.sendRead(number: number, at: leader)
           try cluster.conventions.require(
             step.served.contains(number) == isValid, isValid ? .convention(.lease) : .safety(.lease),
             """
@@ -65,13 +66,14 @@ struct Leases {
           if !isValid { try expectNoRenewal(by: follower, of: leader, cluster) }
         }
       }
-      // A read is still unconfirmed. A new lease must serve the next one all the same.
+
+      // An earlier read is still unconfirmed, but a new lease must serve the next read anyway.
       cluster.reconnect()
       let end = cluster.now + .milliseconds(10)
       try cluster.fire(.heartbeat, of: leader)
       repeat { cluster.drop(.confirmLeadership) } while try cluster.step(until: end) != nil
       try cluster.conventions.require(
-        try cluster.read(as: 99, at: leader).served.contains(99), .convention(.lease),
+        try cluster.sendRead(number: 99, at: leader).served.contains(99), .convention(.lease),
         "Expected \(leader) to use its lease for a new read while an earlier read was unconfirmed, but it did not.")
     }
   }
@@ -83,11 +85,12 @@ struct Leases {
     var cluster = original
     try cluster.fire(.heartbeat, of: leader)
     cluster.drop(.appendEntries)
-    for case .confirmLeadership(let question) in cluster.inFlight(.confirmLeadership).map(\.message) {
+
+    for case .confirmLeadership(let request) in cluster.inFlight(.confirmLeadership).map(\.message) {
       // A design in which the request does make its receiver sticky may renew the lease.
-      let step = try cluster.inject(.confirmLeadership(question), from: leader, to: follower)
+      let step = try cluster.inject(.confirmLeadership(request), from: leader, to: follower)
       for case .arm(Timer("stickiness"), _) in step.effects where cluster.conventions != .all { return }
-      try cluster.inject(.confirmLeadershipReply(question.reply(in: question.term)), from: follower, to: leader)
+      try cluster.inject(.confirmLeadershipReply(request.reply(in: request.term)), from: follower, to: leader)
     }
     try cluster.expectNoLeaseForFollowers(
       at: leader, "The lease of \(leader) has expired, and \(follower) has answered only a ConfirmLeadership since")
@@ -100,25 +103,28 @@ struct Leases {
     var settings = withLeases
     settings.election.heartbeatInterval = .milliseconds(interval)
     lab.examine(servers: 3, seeds: 10, settings: settings, link: inOrder, covering: .partition) { cluster in
-      let leader = try cluster.begin()
+      let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.run(for: .milliseconds(300))
+
       _ = try cluster.run(until: { $0.inFlight(.appendEntriesReply).count == 2 }, within: .milliseconds(200))
-      let late = cluster.inFlight(.appendEntriesReply)
-      for envelope in late { cluster.world { $0.drop(envelope) } }
+      let lateReplies = cluster.inFlight(.appendEntriesReply)
+      for envelope in lateReplies { cluster.world { $0.drop(envelope) } }
       cluster.isolate(leader)
-      cluster.world { $0.cutOff(1, from: [leader]) }
+      cluster.world { $0.cutOff(ClientID(1), from: [leader]) }
+
       // Wait until the lease has almost expired. Shortly after that, the followers may elect another leader.
       try cluster.run(for: .milliseconds(120))
-      for envelope in late { try cluster.deliver(envelope) }
+      for envelope in lateReplies { try cluster.deliver(envelope) }
       try cluster.run(for: .milliseconds(32))
       if cluster.leader == leader { try cluster.fire(.election, of: follower) }
       _ = try cluster.run(until: { $0.leader != leader }, within: .milliseconds(100))
+
       try cluster.write("new")
-      try cluster.read(as: 1, at: leader)
+      try cluster.sendRead(number: 1, at: leader)
       try cluster.run(for: .milliseconds(10))
-      try cluster.expectNothingOld(
-        as: 1, at: leader, .lease,
+      try cluster.expectNoStaleRead(
+        number: 1, at: leader, .lease,
         """
         \(leader) was isolated after sending a heartbeat, the replies arrived 120 ms late, and the next leader stored \
         \"new\"
@@ -131,22 +137,25 @@ struct Leases {
     arguments: [false, true])
   func transfer(isGivenUp: Bool) {
     lab.examine(servers: 3, seeds: 5, settings: withLeases, link: inOrder, covering: .timeoutNow) { cluster in
-      let leader = try cluster.begin()
+      let leader = try cluster.writeOldValueAndAwaitLeader()
       let target = ServerID(leader.number % 3 + 1)
       try cluster.run(for: .milliseconds(200))
       try cluster.fire(.heartbeat, of: leader)
       try cluster.run(for: .milliseconds(10))
-      for named in [target, nil] {
+
+      for requestedTarget in [target, nil] {
         // The target lacks an entry, so the leader cannot send TimeoutNow yet.
         var copy = cluster
         try copy.propose([], to: leader)
-        try copy.transferLeadership(to: named, at: leader)
-        let story = "\(leader) has accepted a transfer to \(named?.description ?? "the best voter")"
+        try copy.transferLeadership(to: requestedTarget, at: leader)
+        let context = "\(leader) has accepted a transfer to \(requestedTarget?.description ?? "the best voter")"
         try copy.conventions.requireIfStrict(
-          copy.immediateReadIndex(at: leader) == nil, .lease, "\(story). Expected it to have no lease, but it has one.")
+          copy.immediateReadIndex(at: leader) == nil, .lease,
+          "\(context). Expected it to have no lease, but it has one.")
         try copy.awaitTimeoutNow()
-        try copy.expectNoLeaseForFollowers(at: leader, "\(story), and has sent TimeoutNow")
+        try copy.expectNoLeaseForFollowers(at: leader, "\(context), and has sent TimeoutNow")
       }
+
       try cluster.transferLeadership(to: target, at: leader)
       try cluster.awaitTimeoutNow()
       let request = try cluster.intercept(.timeoutNow, from: leader, to: target)
@@ -155,16 +164,18 @@ struct Leases {
         let end = cluster.now + withLeases.election.timeout.upperBound + .milliseconds(110)
         while try cluster.step(until: end) != nil { cluster.drop(.timeoutNow) }
       }
+
       try cluster.expectNoLeaseForFollowers(at: leader, "\(leader) has accepted a leadership transfer in this term")
       cluster.isolate(leader)
-      cluster.world { $0.cutOff(1, from: [leader]) }
+      cluster.world { $0.cutOff(ClientID(1), from: [leader]) }
       try cluster.deliver(request)
       _ = try cluster.run(until: { $0.leads(target) }, within: .milliseconds(50))
       try cluster.write("new")
-      try cluster.read(as: 1, at: leader)
+
+      try cluster.sendRead(number: 1, at: leader)
       try cluster.run(for: .milliseconds(10))
-      try cluster.expectNothingOld(
-        as: 1, at: leader, .lease,
+      try cluster.expectNoStaleRead(
+        number: 1, at: leader, .lease,
         """
         \(leader) accepted a transfer to \(target)\(isGivenUp ? ", aborted it," : "") and was isolated. \(target) then \
         received TimeoutNow, and the next leader stored \"new\"
@@ -175,31 +186,34 @@ struct Leases {
   @Test("A new leader uses its lease only after committing an entry from its own term", .graded("Thesis §6.4.1"))
   func newLeader() {
     lab.examine(servers: 3, seeds: 8, settings: withLeases, link: inOrder, covering: .crash) { cluster in
-      let leader = try cluster.begin()
+      let leader = try cluster.writeOldValueAndAwaitLeader()
       try cluster.run(for: .milliseconds(100))
       try cluster.write("new")
       try cluster.crash(leader)
       _ = try cluster.run(until: { $0.leader != nil }, within: .seconds(3))
-      guard let next = cluster.leader else {
+      guard let successor = cluster.leader else {
         throw Violation(.progress(.liveness), "Expected the two remaining servers to elect a leader, but they did not.")
       }
+
       // The follower receives a heartbeat before the leader's first entry.
       cluster.drop(.appendEntries)
-      try cluster.fire(.heartbeat, of: next)
+      try cluster.fire(.heartbeat, of: successor)
       _ = try cluster.run(until: { !$0.inFlight(.appendEntriesReply).isEmpty }, within: .milliseconds(20))
       try cluster.deliverAll(.appendEntriesReply)
-      if let index = cluster.immediateReadIndex(at: next) {
+
+      if let index = cluster.immediateReadIndex(at: successor) {
         try require(
           index.intValue >= cluster.committed.count, .safety(.lease),
           """
-          Index \(cluster.committed.count) is committed. Expected the new leader, \(next), to send a read index that \
-          covers that entry, but it sent \(index).
+          Index \(cluster.committed.count) is committed. Expected the new leader, \(successor), to send a read index \
+          that covers that entry, but it sent \(index).
           """)
       }
-      try cluster.read(as: 1, at: next)
-      try cluster.expect(
-        "new", as: 1, at: next, .lease, within: .milliseconds(200),
-        "The previous leader stored \"new\" and crashed, and \(next) has just been elected",
+
+      try cluster.sendRead(number: 1, at: successor)
+      try cluster.expectRead(
+        number: 1, at: successor, returns: "new", .lease, within: .milliseconds(200),
+        "The previous leader stored \"new\" and crashed, and \(successor) has just been elected",
         advice: "A lease only rules out other leaders. The leader must also know which entries are committed.")
     }
   }
@@ -210,12 +224,13 @@ struct Leases {
   func otherTerms(isRefusal: Bool) {
     lab.examine(servers: 3, seeds: 2, settings: withLeases, covering: .partition) { cluster in
       for id in cluster.servers { try cluster.depose(id, in: 1) }
-      let leader = try cluster.begin()
+      let leader = try cluster.writeOldValueAndAwaitLeader()
       let follower = ServerID(leader.number % 3 + 1)
       try cluster.delayQuorumCheck(of: leader)
       cluster.isolate(leader)
       try cluster.run(for: .milliseconds(200))
       guard try cluster.reached(cluster.leads(leader), "\(leader) to remain the leader") else { return }
+
       // When a follower refuses a request from an earlier term, the reply has the current term but the old request's
       // number.
       let reply =
@@ -224,13 +239,14 @@ struct Leases {
         : cluster.reply(.matched(through: .zero), of: 1, number: 1000)
       // The wrapped server of lab 7 sends both replies, whatever the design of this lab.
       try cluster.deliver(copyOf: reply, from: follower, to: leader)
-      let step = try cluster.read(as: 1, at: leader)
-      let what = isRefusal ? "a rejection of a request" : "a reply"
+
+      let step = try cluster.sendRead(number: 1, at: leader)
+      let replyDescription = isRefusal ? "a rejection of a request" : "a reply"
       try require(
         step.served.isEmpty, .safety(.lease),
         """
         Expected a read to wait because \(leader) has no lease, but it was answered immediately. \(leader) has been \
-        isolated for 200 ms, and since then has received only \(what) from an older term.
+        isolated for 200 ms, and since then has received only \(replyDescription) from an older term.
         """,
         advice: "Count only replies that acknowledge a heartbeat from the leader's current term.")
     }
@@ -238,32 +254,36 @@ struct Leases {
 
   @Test("A server ignores candidates right after a restart, but not after its first start", .graded("Thesis §6.4.1"))
   func promise() {
+    // A follower that acknowledges a heartbeat promises to be sticky: to ignore candidates for the minimum election
+    // timeout. Leases depend on that promise.
     lab.enforcing(.lease, .stickiness).examine(
       servers: 4, voters: [1, 2, 3], absent: [1, 2, 3, 4], settings: withLeases
     ) { cluster in
-      let fresh = cluster
+      let unusedCluster = cluster
       cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 2)), of: 3) }
       // S4 joined later, so only its log shows that it is a voter.
       let log = [Entry(term: 1, .configuration(Configuration(voters: [1, 2, 3, 4])))]
       cluster.world { $0.setDisk(DiskImage(savedState: PersistentState(term: 2, entries: log)), of: 4) }
       try cluster.startAll(except: [1])
+
       // Neither a request from a former leader nor a PreVote changes anything.
       try cluster.inject(cluster.append([], after: .origin, of: 1), from: 1, to: 3)
       try cluster.inject(.preVote(PreVote(term: 9, number: 1, last: at(1, 1))), from: 1, to: 3)
-      let cases: [(ServerID, Int, Bool)] = [
+
+      let cases: [(server: ServerID, milliseconds: Int, grantsVote: Bool)] = [
         (2, 0, true), (3, 0, false), (4, 0, false), (3, 149, false), (3, 150, true),
       ]
-      for (server, moment, expected) in cases {
-        try cluster.run(for: .milliseconds(moment) - cluster.now.duration(since: .start))
+      for (server, milliseconds, expected) in cases {
+        try cluster.run(for: .milliseconds(milliseconds) - cluster.now.duration(since: .start))
         let step = try cluster.inject(cluster.request(of: 9, last: at(1, 1)), from: 1, to: server)
         // Without leases, a restarted server has no promise to keep.
-        if step.vote?.granted == true, !expected, try !fresh.usesLeases() { return }
+        if step.vote?.granted == true, !expected, try !unusedCluster.usesLeases() { return }
         try cluster.conventions.require(
           (step.vote?.granted == true) == expected, expected ? .convention(.lease) : .safety(.lease),
           """
-          Expected \(server) to \(expected ? "grant" : "ignore") S1's vote request \(moment) ms after starting, but it \
-          \(step.vote.map { $0.granted ? "granted it" : "refused it" } ?? "did not reply"). S2 started with an empty \
-          disk, and S3 and S4 with term 2 on their disks.
+          Expected \(server) to \(expected ? "grant" : "ignore") S1's vote request \(milliseconds) ms after starting, \
+          but it \(step.vote.map { $0.granted ? "granted it" : "refused it" } ?? "did not reply"). S2 started with an \
+          empty disk, and S3 and S4 with term 2 on their disks.
           """,
           advice:
             """
@@ -277,18 +297,21 @@ struct Leases {
   @Test("A restart does not let a voter break the leader's lease", .graded("Thesis §6.4.1"))
   func restart() {
     lab.examine(servers: 3, seeds: 10, settings: withLeases, link: inOrder, covering: .crash) { cluster in
-      let fresh = cluster
-      let leader = try cluster.begin()
-      let (voter, candidate) = (ServerID(leader.number % 3 + 1), ServerID((leader.number + 1) % 3 + 1))
+      let unusedCluster = cluster
+      let leader = try cluster.writeOldValueAndAwaitLeader()
+      let voter = ServerID(leader.number % 3 + 1)
+      let candidate = ServerID((leader.number + 1) % 3 + 1)
       try cluster.run(for: .milliseconds(200))
+
       cluster.world { $0.cut(from: [leader], to: [candidate]) }
       _ = try cluster.run(until: { !$0.inFlight(.preVote).isEmpty }, within: .seconds(1))
       try cluster.restart(voter)
       cluster.isolate(leader)
-      cluster.world { $0.cutOff(1, from: [leader]) }
+      cluster.world { $0.cutOff(ClientID(1), from: [leader]) }
+
       let isElected = try cluster.run(until: { $0.leads(candidate) }, within: .milliseconds(60))
       try require(
-        !isElected || !fresh.usesLeases(), .safety(.lease),
+        !isElected || !unusedCluster.usesLeases(), .safety(.lease),
         """
         Expected \(voter) to ignore candidates for the minimum election timeout after restarting, but \(candidate) was \
         elected within 60 ms. \(voter) had acknowledged a heartbeat from \(leader) just before the restart.
@@ -301,25 +324,28 @@ struct Leases {
   @Test("A leader that removes itself stops using its lease", .graded("Thesis §6.4.1"))
   func removal() {
     lab.examine(servers: 2, seeds: 3, settings: withLeases, link: inOrder, covering: .crash) { cluster in
-      let leader = try cluster.begin()
+      let leader = try cluster.writeOldValueAndAwaitLeader()
       let successor = ServerID(leader.number % 2 + 1)
       try cluster.run(for: .milliseconds(200))
       try cluster.fire(.heartbeat, of: leader)
       try cluster.run(for: .milliseconds(10))
+
       try cluster.change(.remove(leader), at: leader)
-      let alone = Configuration(voters: [successor])
+      let finalConfiguration = Configuration(voters: [successor])
       _ = try cluster.run(
-        until: { $0.simulation.server(successor)?.configuration == alone }, within: .milliseconds(100))
+        until: { $0.simulation.server(successor)?.configuration == finalConfiguration }, within: .milliseconds(100))
+
       cluster.isolate(leader)
       cluster.dropAll()
-      cluster.world { $0.cutOff(1, from: [leader]) }
+      cluster.world { $0.cutOff(ClientID(1), from: [leader]) }
       try cluster.restart(successor)
       try cluster.write("new")
+
       try cluster.expectNoLeaseForFollowers(at: leader, "\(leader) has removed itself, and \(successor) is the leader")
-      try cluster.read(as: 1, at: leader)
+      try cluster.sendRead(number: 1, at: leader)
       try cluster.run(for: .milliseconds(10))
-      try cluster.expectNothingOld(
-        as: 1, at: leader, .lease,
+      try cluster.expectNoStaleRead(
+        number: 1, at: leader, .lease,
         """
         \(leader) removed itself and was isolated before the change was committed. \(successor) then restarted, became \
         leader as the only voter and stored \"new\"
@@ -329,16 +355,6 @@ struct Leases {
 }
 
 extension Cluster {
-  /// Returns whether the design serves reads under a lease, judging by a copy of a cluster that has not run yet.
-  func usesLeases() throws -> Bool {
-    var copy = self
-    try copy.startAll()
-    let leader = try copy.begin()
-    try copy.fire(.heartbeat, of: leader)
-    try copy.replicate(from: leader, to: simulation.configuration.voters.subtracting([leader]))
-    return try reached(!copy.read(as: 1, at: leader).served.isEmpty, "a read under a lease")
-  }
-
   /// Runs until a TimeoutNow is in flight.
   fileprivate mutating func awaitTimeoutNow() throws {
     let isSent = try run(until: { !$0.inFlight(.timeoutNow).isEmpty }, within: .milliseconds(300))
@@ -348,17 +364,17 @@ extension Cluster {
   /// Returns the read index that a copy of the leader sends immediately in reply to a follower's ReadIndex, if any.
   fileprivate func immediateReadIndex(at leader: ServerID) -> Index? {
     guard var server = simulation.server(leader) else { return nil }
-    let question = ReadIndex(term: term(leader), read: ReadID(client: reader, number: 99))
-    let effects = server.receive(.readIndex(question), from: ServerID(leader.number % servers.count + 1))
-    for case .send(.readIndexReply(let reply), _) in effects where reply.read == question.read { return reply.index }
+    let request = ReadIndex(term: term(leader), read: ReadID(client: reader, number: 99))
+    let effects = server.receive(.readIndex(request), from: ServerID(leader.number % servers.count + 1))
+    for case .send(.readIndexReply(let reply), _) in effects where reply.read == request.read { return reply.index }
     return nil
   }
 
   /// Checks that a leader without a usable lease does not answer a follower's ReadIndex immediately either.
-  fileprivate func expectNoLeaseForFollowers(at leader: ServerID, _ story: String) throws {
+  fileprivate func expectNoLeaseForFollowers(at leader: ServerID, _ context: String) throws {
     try require(
       immediateReadIndex(at: leader) == nil, .safety(.lease),
-      "\(story). Expected it not to answer a follower's ReadIndex immediately, but it did.",
+      "\(context). Expected it not to answer a follower's ReadIndex immediately, but it did.",
       advice: "A follower's read needs the same checks as a read from the leader's own client.")
   }
 }
@@ -367,7 +383,7 @@ extension Cluster {
 extension Leases {
   /// Runs a workload of reads and writes while leaders are isolated repeatedly. A second on the leader's clock takes
   /// `rate` times as long as a second on the other clocks.
-  private func play(_ cluster: inout Cluster, rate: Double) throws {
+  private func runWorkload(on cluster: inout Cluster, leaderClockRate rate: Double) throws {
     cluster.add((1...3).map { _ in SubmittedClient(of: cluster.servers, cluster.simulation.settings.service) })
     cluster.setWorkload(mostlyReads(keys: 1))
     for _ in 1...4 {
@@ -392,27 +408,30 @@ extension Leases {
     var settings = withLeases
     settings.election.timeout = .milliseconds(150) ... .milliseconds(160)
     settings.service = ServiceSettings(retry: .milliseconds(1) ... .milliseconds(2), maxRetryTimeout: .milliseconds(2))
-    let fast = Link(latency: .microseconds(100) ... .microseconds(500))
-    lab.examine(servers: 3, seeds: 50, settings: settings, link: fast, covering: .partition, .restart) { cluster in
+    let fastLink = Link(latency: .microseconds(100) ... .microseconds(500))
+    lab.examine(servers: 3, seeds: 50, settings: settings, link: fastLink, covering: .partition, .restart) { cluster in
       // Any two clocks either agree or differ by the maximum drift that the settings allow.
       for id in cluster.servers {
         let rate = cluster.simulation.world.random.chance(0.5) ? 1.05 : 0.95
         cluster.world { $0.setClockRate(rate, of: id) }
       }
-      let leader = try cluster.begin()
-      let moment = cluster.simulation.world.random.nanoseconds(in: .milliseconds(110) ... .milliseconds(200))
-      try cluster.run(for: .nanoseconds(moment))
+
+      let leader = try cluster.writeOldValueAndAwaitLeader()
+      let delay = cluster.simulation.world.random.nanoseconds(in: .milliseconds(110) ... .milliseconds(200))
+      try cluster.run(for: .nanoseconds(delay))
       cluster.isolate(leader)
-      cluster.world { $0.cutOff(1, from: [leader]) }
+      cluster.world { $0.cutOff(ClientID(1), from: [leader]) }
       if cluster.simulation.world.random.chance(0.3) { try cluster.restart(ServerID(leader.number % 3 + 1)) }
       _ = try cluster.run(until: { $0.leader != leader && $0.leader != nil }, within: .seconds(3))
-      let place = cluster.call(put("new"), by: 1)
-      for _ in 1...1000 where cluster.calls[place].outcome == nil { try cluster.run(for: .milliseconds(1)) }
-      try cluster.awaitEnd(of: [place])
-      try cluster.read(as: 1, at: leader)
+
+      let callIndex = cluster.call(put("new"), by: 1)
+      for _ in 1...1000 where cluster.calls[callIndex].outcome == nil { try cluster.run(for: .milliseconds(1)) }
+      try cluster.awaitEnd(of: [callIndex])
+
+      try cluster.sendRead(number: 1, at: leader)
       try cluster.run(for: .milliseconds(1))
-      try cluster.expectNothingOld(
-        as: 1, at: leader, .lease,
+      try cluster.expectNoStaleRead(
+        number: 1, at: leader, .lease,
         "\(leader) is isolated, the clocks drift by up to 10 %, and the next leader has just stored \"new\"")
     }
   }
@@ -422,7 +441,7 @@ extension Leases {
     arguments: [0.9, 1, 1.11])
   func clocks(rate: Double) {
     lab.examine(servers: 3, seeds: 10, settings: withLeases, covering: .partition) { cluster in
-      try play(&cluster, rate: rate)
+      try runWorkload(on: &cluster, leaderClockRate: rate)
       _ = try cluster.reached(cluster.coverage[.immediateAnswer] > 0, "a read under a lease")
       try cluster.expectLinearizable()
     }
@@ -434,14 +453,14 @@ extension Leases {
   func wrongClocks(bound: Int) {
     // The leader's clock runs at a quarter of the speed, which is a drift of 75 %. A bound above that must be safe.
     let isSafe = bound > 75
-    // Only the reference solution has to show a stale read. A more cautious design may avoid it.
-    let expected: Coverage.Counter = !isSafe && lab.conventions == .all ? .staleRead : .partition
+    // Only the reference solution has to produce a stale read. A more cautious design may avoid it.
+    let requiredEvent: Coverage.Counter = !isSafe && lab.conventions == .all ? .staleRead : .partition
     let settings = Settings(reads: ReadSettings(mode: .lease, clockDrift: bound))
-    lab.examine(servers: 3, seeds: isSafe ? 10 : 20, settings: settings, covering: expected) { cluster in
-      try play(&cluster, rate: 4)
+    lab.examine(servers: 3, seeds: isSafe ? 10 : 20, settings: settings, covering: requiredEvent) { cluster in
+      try runWorkload(on: &cluster, leaderClockRate: 4)
       if isSafe {
         try cluster.expectLinearizable()
-      } else if expected == .staleRead, (try? cluster.expectLinearizable()) == nil {
+      } else if requiredEvent == .staleRead, (try? cluster.expectLinearizable()) == nil {
         cluster.world { $0.coverage[.staleRead] += 1 }
       }
     }

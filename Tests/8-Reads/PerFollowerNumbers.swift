@@ -1,7 +1,7 @@
 import Availability
 import Vocabulary
 
-/// A correct lab 7 whose request numbers are not comparable across followers: those for S3 are far ahead.
+/// A correct lab 7 server whose request numbers are not comparable across followers: those for S3 are far ahead.
 struct PerFollowerNumbers: LeadershipTransferring {
   private var server: AvailableServer
   private static let offset: UInt64 = 1000
@@ -26,10 +26,15 @@ struct PerFollowerNumbers: LeadershipTransferring {
       let number = RequestNumber(reply.number.number - Self.offset)
       message = .appendEntriesReply(AppendEntries.Reply(term: reply.term, number: number, outcome: reply.outcome))
     }
-    return handle { ((), $0.receive(message, from: sender)) }.1
+    let effects = server.receive(message, from: sender)
+    return effects.map(renumber)
   }
 
-  mutating func timerFired(_ timer: Timer) -> [Effect] { handle { ((), $0.timerFired(timer)) }.1 }
+  mutating func timerFired(_ timer: Timer) -> [Effect] {
+    let effects = server.timerFired(timer)
+    return effects.map(renumber)
+  }
+
   mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) { handle { $0.propose(command) } }
   mutating func change(_ change: MembershipChange) -> (ChangeAnswer, [Effect]) { handle { $0.change(change) } }
   mutating func resetPeers(to voters: ServerSet) -> (ChangeAnswer, [Effect]) { handle { $0.resetPeers(to: voters) } }
@@ -42,11 +47,13 @@ struct PerFollowerNumbers: LeadershipTransferring {
     handle { $0.transferLeadership(to: target) }
   }
 
+  /// Forwards an event to the wrapped server, and renumbers the requests that it sends.
   private mutating func handle<Answer>(_ event: (inout AvailableServer) -> (Answer, [Effect])) -> (Answer, [Effect]) {
     let (answer, effects) = event(&server)
     return (answer, effects.map(renumber))
   }
 
+  /// Adds the offset to the number of an AppendEntries to S3.
   private func renumber(_ effect: Effect) -> Effect {
     guard case .send(.appendEntries(let request), 3) = effect else { return effect }
     let renumbered = AppendEntries(

@@ -13,19 +13,25 @@ struct ReadCommands {
     lab.inspect {
       var store = Store()
       _ = store.apply([StoreCommand.put("a", [1, 2]).bytes])
-      let cases: [([UInt8], StoreResult?)] = [
-        (StoreCommand.get("a").bytes, .value([1, 2])), (StoreCommand.get("b").bytes, .value(nil)),
-        (StoreCommand.put("a", [1]).bytes, nil), (StoreCommand.append("a", []).bytes, nil),
-        (StoreCommand.delete("b").bytes, nil), (StoreCommand.compareAndSwap("a", [9], [1]).bytes, nil), ([7, 7], nil),
+      let malformed: [UInt8] = [7, 7]
+      let cases: [(command: [UInt8], expected: StoreResult?)] = [
+        (StoreCommand.get("a").bytes, .value([1, 2])),
+        (StoreCommand.get("b").bytes, .value(nil)),
+        (StoreCommand.put("a", [1]).bytes, nil),
+        (StoreCommand.append("a", []).bytes, nil),
+        (StoreCommand.delete("b").bytes, nil),
+        (StoreCommand.compareAndSwap("a", [9], [1]).bytes, nil),
+        (malformed, nil),
       ]
+
       for (command, expected) in noted(cases) {
-        let found = store.read(command)
+        let result = store.read(command)
         let name = StoreText.command(command) ?? "malformed bytes"
         try require(
-          found == expected?.bytes, found != nil && command != [7, 7] ? .safety(.store) : .convention(.store),
+          result == expected?.bytes, result != nil && command != malformed ? .safety(.store) : .convention(.store),
           """
           Expected `read` to return \(expected.map { StoreText.result($0.bytes) } ?? "nil") for \(name), but got \
-          \(found.map { words(.done($0)) } ?? "nil"). The key \"a\" has the value [1, 2].
+          \(result.map { describe(.done($0)) } ?? "nil"). The key \"a\" has the value [1, 2].
           """,
           advice: expected == nil
             ? "`read` must return nil for every command that can change the store."

@@ -4,7 +4,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how often the given code starts a lease.
+/// Tests how often the leader starts a new lease. This is given code, not part of the exercise.
 @Suite("Lease renewal", .ungraded)
 struct Renewals {
   @Test(
@@ -16,24 +16,26 @@ struct Renewals {
       timeout: .milliseconds(1500) ... .seconds(3), heartbeatInterval: .milliseconds(interval))
     lab.examine(servers: 3, settings: Settings(election: election, reads: ReadSettings(mode: .lease))) { cluster in
       try cluster.fire(.election, of: 1)
-      let leader = try cluster.begin()
+      let leader = try cluster.writeOldValueAndAwaitLeader()
       let latency = Duration.milliseconds(roundTrip / 2)
       cluster.world { $0.network.changeAll { $0.latency = latency...latency } }
       try cluster.run(for: .milliseconds(1400))
+
       for number in 1...200 as ClosedRange<UInt64> {
         try require(
-          !cluster.read(as: number, at: leader).served.isEmpty, .convention(.lease),
+          !cluster.sendRead(number: number, at: leader).served.isEmpty, .convention(.lease),
           """
           A lease lasts for 1,350 ms, heartbeats are \(interval) ms apart, and a round trip takes \(roundTrip) ms. \
           Expected \(leader) to answer every read immediately, but read \(number) had to wait.
           """)
         try cluster.run(for: .milliseconds(13))
       }
+
       // Every lease began before the partition.
       cluster.isolate(leader)
       try cluster.run(for: .milliseconds(1350))
       try require(
-        cluster.read(as: 201, at: leader).served.isEmpty, .safety(.lease),
+        cluster.sendRead(number: 201, at: leader).served.isEmpty, .safety(.lease),
         "\(leader) has been isolated for 1,350 ms. Expected it to have no lease, but it answered a read.")
     }
   }
@@ -44,17 +46,17 @@ struct Renewals {
     let election = ElectionSettings(heartbeatInterval: .milliseconds(10))
     lab.examine(servers: 3, settings: Settings(election: election, reads: ReadSettings(mode: .lease)), link: inOrder) {
       cluster in
-      let leader = try cluster.begin()
+      let leader = try cluster.writeOldValueAndAwaitLeader()
       for number in 1...6 as ClosedRange<UInt64> {
         try cluster.run(for: .milliseconds(100 + 10 * number))
-        // This is what the leader sees if its heartbeats are so late that its leases expire first.
+        // Simulate heartbeats that are so late that both leases expire first.
         for timer in [Timer("first lease"), Timer("second lease")]
         where cluster.simulation.world.deadline(of: timer, at: leader) != nil {
           try cluster.fire(timer, of: leader)
         }
         try cluster.run(for: .milliseconds(15))
         try require(
-          !cluster.read(as: number, at: leader).served.isEmpty, .convention(.lease),
+          !cluster.sendRead(number: number, at: leader).served.isEmpty, .convention(.lease),
           "The leases of \(leader) expired before its latest heartbeat. Expected it to have a new one, but it has none."
         )
       }

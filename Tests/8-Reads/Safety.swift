@@ -9,7 +9,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Safety checks that earn no points. A violation caps the mark like any other.
+/// Safety checks that earn no points. A violation still caps the lab's grade, as it does in any other suite.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -23,8 +23,8 @@ struct Safety {
   @Test("A pause between any two of a leader's effects does not extend its lease", .graded("Thesis §6.4.1"))
   func pauses() {
     let events: [(inout Cluster) throws -> Void] = [
-      { try $0.fire(.heartbeat, of: 1) }, { try $0.read(as: 1, at: 1) },
-      { try $0.send(Request(number: 1, .open), from: 8, to: 1) },
+      { try $0.fire(.heartbeat, of: 1) }, { try $0.sendRead(number: 1, at: 1) },
+      { try $0.send(Request(number: 1, .open), from: ClientID(8), to: 1) },
     ]
     scenarios.lab.examine(servers: 3, settings: withLeases, link: inOrder) { cluster in
       try cluster.fire(.election, of: 1)
@@ -37,21 +37,23 @@ struct Safety {
     }
   }
 
-  /// Pauses S1 after each of its next effects, until the followers' promises have ended. Only their replies reach it.
-  private func pauseAfterEachEffect(count: Int, in cluster: inout Cluster, _ event: (inout Cluster) throws -> Void)
-    throws
-  {
+  /// For each of S1's next `count` effects, pauses S1 after that effect on a copy of the cluster. The pause outlasts
+  /// the followers' promises to ignore candidates, and only their replies reach S1.
+  private func pauseAfterEachEffect(
+    count: Int, in cluster: inout Cluster, _ event: (inout Cluster) throws -> Void
+  ) throws {
     let pause = withLeases.election.minimumTimeout + .milliseconds(5)
-    for effects in 1...count {
+    for effectCount in 1...count {
       try cluster.explore { cluster in
-        cluster.world { $0.pause(1, afterEffects: effects, for: pause) }
+        cluster.world { $0.pause(1, afterEffects: effectCount, for: pause) }
         try event(&cluster)
         guard try cluster.run(until: { !$0.isResponsive(1) }, within: .milliseconds(15)) else { return }
         try cluster.run(for: .milliseconds(5))
         cluster.isolate(1)
         try cluster.run(for: pause)
+
         try require(
-          try !cluster.read(as: 2, at: 1).served.contains(2), .safety(.lease),
+          try !cluster.sendRead(number: 2, at: 1).served.contains(2), .safety(.lease),
           """
           S1 paused for \(pause) between two of its effects, and has reached no follower since. Expected its lease to \
           be over, because the followers may have elected another leader, but it served a read.
@@ -63,8 +65,9 @@ struct Safety {
   @Test("Any message can arrive late, twice, after a restart or after a reelection", .graded("§5.1"))
   func oldMessages() {
     scenarios.oldMessages(prepare: startAudit) { replay, cluster in
+      // `replay` delivers copies of earlier messages again. The event count serves as a unique request number.
       for id: ServerID in [1, 2, 1, 2] {
-        try cluster.read(as: UInt64(cluster.coverage.events), at: id)
+        try cluster.sendRead(number: UInt64(cluster.coverage.events), at: id)
         try replay.replay(at: id, in: &cluster)
         try replay.run(&cluster, for: .milliseconds(10))
       }
@@ -73,6 +76,7 @@ struct Safety {
 
   @Test("A restarted server keeps its promise, whatever it has saved and then receives", .graded("Thesis §6.4.1"))
   func restarts() {
+    // The promise is to ignore candidates for the minimum election timeout after acknowledging a heartbeat.
     // The leader may use leases even if the restarted server's own settings do not.
     for settings in [withLeases, Settings()] {
       scenarios.everyAcknowledgment(restarts: true, settings: settings) { _ in
@@ -85,13 +89,14 @@ struct Safety {
 
   @Test("A waiting read is not released by a new term, or by the replies to an earlier read", .graded("Thesis §6.4"))
   func overlappingReads() {
-    examine(servers: 3) { cluster in
-      for first: ServerID in [1, 2] {
+    examineWithLeader(servers: 3) { cluster in
+      // Every 2 ms during read 1, try each disturbance. `explore` runs it on a copy, where the auditors check it.
+      for firstServer: ServerID in [1, 2] {
         try cluster.explore { cluster in
-          try cluster.read(as: 1, at: first)
+          try cluster.sendRead(number: 1, at: firstServer)
           for _ in 1...5 {
-            for second: ServerID in [1, 2] {
-              try cluster.explore { try readAgain(at: second, after: first, in: &$0) }
+            for secondServer: ServerID in [1, 2] {
+              try cluster.explore { try readAgain(at: secondServer, after: firstServer, in: &$0) }
             }
             for id: ServerID in [1, 2] { try cluster.explore { try $0.depose(id) } }
             try cluster.run(for: .milliseconds(2))
@@ -102,63 +107,70 @@ struct Safety {
   }
 
   /// Delays the messages of read 1, commits an entry without S2, starts more reads, and delivers those messages twice.
-  private func readAgain(at id: ServerID, after first: ServerID, in cluster: inout Cluster) throws {
-    let delayed = cluster.simulation.world.inFlight
+  private func readAgain(at id: ServerID, after firstServer: ServerID, in cluster: inout Cluster) throws {
+    let delayedMessages = cluster.simulation.world.inFlight
     cluster.dropAll()
     try cluster.accept(command("new"), by: 1)
     try cluster.commitLog(of: 1, with: [3])
     cluster.drop(.appendEntries)
-    try cluster.read(as: 2, at: id)
-    try cluster.send(Request(number: 1, .command(get, in: 1), consistency: .linearizable), from: 8, to: id)
+
+    try cluster.sendRead(number: 2, at: id)
+    try cluster.send(Request(number: 1, .command(get, in: 1), consistency: .linearizable), from: ClientID(8), to: id)
     for _ in 1...2 {
-      for envelope in delayed { try cluster.deliver(envelope) }
-      try cluster.read(as: 1, at: first)
+      for envelope in delayedMessages { try cluster.deliver(envelope) }
+      try cluster.sendRead(number: 1, at: firstServer)
     }
     try cluster.deliverMessages(within: cluster.servers)
   }
 
   @Test("A follower that restores a snapshot keeps waiting for the rest of its read index", .graded("Thesis §6.4"))
   func readDuringSnapshot() {
-    examine(servers: 3) { cluster in
+    examineWithLeader(servers: 3) { cluster in
       for number in 1...2 {
         try cluster.accept(command(number), by: 1)
         try cluster.commitLog(of: 1, with: [3])
         if number == 1 { try cluster.compact(1) }
       }
+
       cluster.dropAll()
-      try cluster.read(as: 1, at: 2)
+      try cluster.sendRead(number: 1, at: 2)
       try cluster.run(for: .milliseconds(100))
     }
   }
 
   @Test("A read is safe after any two transfers or changes, accepted or not", .graded("Thesis §6.4, §6.4.1"))
   func adminRequests() {
-    let requests: [(inout Cluster) throws -> Void] =
-      [1, 2, nil].map { target in { try $0.transferLeadership(to: target, at: 1) } }
-      + [1, 2].map { id in { try $0.change(.remove(id), at: 1) } }
+    typealias Action = (inout Cluster) throws -> Void
+    let transfers: [Action] = [1, 2, nil].map { target in { try $0.transferLeadership(to: target, at: 1) } }
+    let removals: [Action] = [1, 2].map { id in { try $0.change(.remove(id), at: 1) } }
+    let requests = transfers + removals
+
     for mode in [ReadSettings.Mode.readIndex, .lease] {
-      examine(servers: 2, Settings(membership: oneAtATime.membership, reads: ReadSettings(mode: mode))) { cluster in
-        for (first, second) in requests.flatMap({ first in requests.map { (first, $0) } }) {
-          try cluster.explore { cluster in
-            try first(&cluster)
-            try second(&cluster)
-            try cluster.read(as: 1, at: 1)
+      let settings = Settings(membership: MembershipSettings(method: .singleServer), reads: ReadSettings(mode: mode))
+      examineWithLeader(servers: 2, settings) { cluster in
+        for firstRequest in requests {
+          for secondRequest in requests {
+            try cluster.explore { cluster in
+              try firstRequest(&cluster)
+              try secondRequest(&cluster)
+              try cluster.sendRead(number: 1, at: 1)
+            }
           }
         }
       }
     }
   }
 
-  /// Runs a scenario in which S1 is an established leader, and must have evidence for every read that it serves.
-  private func examine(
-    servers: Int, _ settings: Settings = Settings(), _ story: @escaping (inout Cluster) throws -> Void
+  /// Runs a scenario in which S1 is an established leader. Auditors check that a quorum or a lease justifies each read.
+  private func examineWithLeader(
+    servers: Int, _ settings: Settings = Settings(), _ scenario: @escaping (inout Cluster) throws -> Void
   ) {
     scenarios.lab.examine(servers: servers, settings: settings, link: inOrder) { cluster in
       startAudit(&cluster)
       try cluster.fire(.election, of: 1)
       try cluster.run(for: .milliseconds(70))
       try require(cluster.leads(1), .progress(.liveness), "Expected S1 to win the first election, but it did not.")
-      try story(&cluster)
+      try scenario(&cluster)
     }
   }
 

@@ -3,31 +3,34 @@ import LabSuite
 import Reads
 import Vocabulary
 
-/// Checks every short sequence of calls to this lesson's components.
+/// Checks every short sequence of calls to this lesson's components against the expected results in `Tables`. A `step`
+/// changes the state, a `call` also returns a result, and a `query` reads the state after each sequence.
 enum ExhaustiveChecks {
   private static let reads = [(1, 1), (1, 2), (2, 1)].map { ReadID(client: ClientID($0), number: $1) }
-  /// A result is unsafe if it releases a read too early.
-  private static let names = reads.map(\.description)
+  /// A result that contains one of these names unexpectedly is unsafe, because it releases a read too early.
+  private static let readNames = reads.map(\.description)
 
   static func rounds() throws {
     var check = ExhaustiveCheck(depth: 7, from: [("S1 leads term 2", ReadRounds(by: 1, in: 2))])
     check.query("reads") { $0.reads.map(\.id) }
     for read in reads.prefix(2) { check.step("add(\(read))") { rounds, _ in rounds.add(PendingRead(read, at: 1)) } }
     check.call("begin()") { rounds, _ in rounds.begin() }
-    for (id, term, round) in [(2, 2, 1), (3, 2, 1), (2, 2, 2), (3, 1, 1), (3, 3, 1)]
-      as [(ServerID, Term, RequestNumber)]
-    {
+    let replies: [(ServerID, Term, RequestNumber)] = [(2, 2, 1), (3, 2, 1), (2, 2, 2), (3, 1, 1), (3, 3, 1)]
+    for (id, term, round) in replies {
       check.step("receive(a reply for term \(term) and round \(round), from: \(id))") { rounds, _ in
         rounds.receive(ConfirmLeadership.Reply(term: term, round: round), from: id)
       }
     }
     for configuration in Configuration.samples {
       check.step("ask(\(configuration))") { rounds, effects in rounds.ask(configuration, into: &effects) }
-      check.call("end(in: \(configuration))", unsafe: names) { rounds, _ in rounds.end(in: configuration).map(\.id) }
+      check.call("end(in: \(configuration))", unsafe: readNames) { rounds, _ in
+        rounds.end(in: configuration).map(\.id)
+      }
     }
     try check.run(on: "ReadRounds", against: .rounds, for: .readIndex)
   }
 
+  /// A leader's lease, and the number of the request with which the latest lease began.
   private struct Leader: Hashable {
     var lease = LeaderLease(Settings())
     var latest = RequestNumber.zero
@@ -41,14 +44,14 @@ enum ExhaustiveChecks {
         $0.lease.isValid(for: 1, in: configuration)
       }
     }
-    for first: RequestNumber in [1, 2, 3] {
-      check.step("begin(with: \(first))", if: { $0.latest.next == first }) { leader, effects in
-        leader.latest = first
-        leader.lease.begin(with: first, into: &effects)
+    for number: RequestNumber in [1, 2, 3] {
+      check.step("begin(with: \(number))", if: { $0.latest.next == number }) { leader, effects in
+        leader.latest = number
+        leader.lease.begin(with: number, into: &effects)
       }
       for id: ServerID in [2, 3] {
-        check.step("receivedReply(to: \(first), from: \(id))", if: { first <= $0.latest }) { leader, _ in
-          leader.lease.receivedReply(to: first, from: id)
+        check.step("receivedReply(to: \(number), from: \(id))", if: { number <= $0.latest }) { leader, _ in
+          leader.lease.receivedReply(to: number, from: id)
         }
       }
     }
@@ -75,7 +78,7 @@ enum ExhaustiveChecks {
     }
     for applied: Index in [1, 2] {
       // Any reply's index is safe, so releasing a read early may break only the rule that the first reply counts.
-      check.call("takeReady(applied: \(applied))", unsafe: applied == 2 ? names : []) { forwarded, _ in
+      check.call("takeReady(applied: \(applied))", unsafe: applied == 2 ? readNames : []) { forwarded, _ in
         forwarded.takeReady(applied: applied).map(\.id)
       }
     }

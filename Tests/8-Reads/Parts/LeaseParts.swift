@@ -7,14 +7,16 @@ import Vocabulary
 /// Component tests for `LeaderLease` (thesis §6.4.1).
 @Suite("Lease bookkeeping")
 struct LeaseParts {
-  private let three = Configuration(voters: [1, 2, 3])
+  private let threeVoters = Configuration(voters: [1, 2, 3])
 
-  /// Starts a lease and returns its timer.
-  private func begin(_ lease: inout LeaderLease, with first: RequestNumber, _ settings: Settings) throws -> Timer {
+  /// Starts a lease with the request numbered `first`, checks its duration, and returns its timer.
+  private func beginLease(_ lease: inout LeaderLease, with first: RequestNumber, _ settings: Settings) throws -> Timer {
     var effects = Effects()
     lease.begin(with: first, into: &effects)
-    let (least, drift) = (settings.election.minimumTimeout, settings.reads.clockDrift)
-    let expected = least * (100 - drift) / 100
+
+    let minimumTimeout = settings.election.minimumTimeout
+    let drift = settings.reads.clockDrift
+    let expected = minimumTimeout * (100 - drift) / 100
     let isTooLong = effects.list.contains {
       if case .arm(_, let range) = $0 { range.upperBound > expected } else { false }
     }
@@ -23,18 +25,18 @@ struct LeaseParts {
         isTooLong ? .safety(.lease) : .convention(.lease),
         """
         Expected `begin` to arm one timer for \(expected), but its effects were \(effects.list). The minimum election \
-        timeout is \(least), and the clock drift is \(drift) %.
+        timeout is \(minimumTimeout), and the clock drift is \(drift) %.
         """)
     }
     return timer
   }
 
-  private func expect(_ lease: LeaderLease, _ expected: Bool, _ story: String) throws {
+  private func expect(_ lease: LeaderLease, isValid expected: Bool, _ context: String) throws {
     try require(
-      lease.isValid(for: 1, in: three) == expected, expected ? .convention(.lease) : .safety(.lease),
+      lease.isValid(for: 1, in: threeVoters) == expected, expected ? .convention(.lease) : .safety(.lease),
       """
-      Expected S1's lease to be \(expected ? "valid" : "invalid") \(story), but `isValid` returned \(!expected). The \
-      configuration is \(three).
+      Expected S1's lease to be \(expected ? "valid" : "invalid") \(context), but `isValid` returned \(!expected). The \
+      configuration is \(threeVoters).
       """)
   }
 
@@ -42,7 +44,7 @@ struct LeaseParts {
   func timers() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
-      let timers = try [10, 20, 30].map { try begin(&lease, with: $0, withLeases) }
+      let timers = try [10, 20, 30].map { try beginLease(&lease, with: $0, withLeases) }
       try require(
         timers[0] != timers[1] && timers[0] == timers[2], .convention(.lease),
         "Expected three consecutive leases to alternate between two timers, but they used \(timers).")
@@ -53,12 +55,13 @@ struct LeaseParts {
   func alone() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
-      let timer = try begin(&lease, with: 10, withLeases)
-      try expect(lease, false, "before any follower has replied")
-      let one = Configuration(voters: [1], learners: [2])
+      let timer = try beginLease(&lease, with: 10, withLeases)
+      try expect(lease, isValid: false, "before any follower has replied")
+
+      let soleVoter = Configuration(voters: [1], learners: [2])
       for expected in [true, false] {
         try require(
-          lease.isValid(for: 1, in: one) == expected, .convention(.lease),
+          lease.isValid(for: 1, in: soleVoter) == expected, .convention(.lease),
           """
           Expected the lease of the only voter to be \(expected ? "valid before" : "invalid after") its timer expires, \
           but `isValid` returned \(!expected).
@@ -75,17 +78,19 @@ struct LeaseParts {
       for drift in noted([0, 10, 50]) {
         let settings = Settings(reads: ReadSettings(mode: .lease, clockDrift: drift))
         var lease = LeaderLease(settings)
-        try expect(lease, false, "before any lease has begun")
-        let timer = try begin(&lease, with: 10, settings)
-        try expect(lease, false, "before any follower has replied")
+        try expect(lease, isValid: false, "before any lease has begun")
+        let timer = try beginLease(&lease, with: 10, settings)
+        try expect(lease, isValid: false, "before any follower has replied")
+
         lease.receivedReply(to: 9, from: 2)
-        try expect(lease, false, "when the lease began with request 10 and S2 replied to request 9")
+        try expect(lease, isValid: false, "when the lease began with request 10 and S2 replied to request 9")
         lease.receivedReply(to: 12, from: 2)
-        try expect(lease, true, "when the lease began with request 10 and S2 replied to request 12")
+        try expect(lease, isValid: true, "when the lease began with request 10 and S2 replied to request 12")
+
         lease.timerFired(timer)
-        try expect(lease, false, "after its timer expired")
+        try expect(lease, isValid: false, "after its timer expired")
         lease.receivedReply(to: 12, from: 3)
-        try expect(lease, false, "when a reply arrives after its timer expired")
+        try expect(lease, isValid: false, "when a reply arrives after its timer expired")
       }
     }
   }
@@ -94,42 +99,44 @@ struct LeaseParts {
   func overlap() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
-      let first = try begin(&lease, with: 10, withLeases)
+      let firstTimer = try beginLease(&lease, with: 10, withLeases)
       lease.receivedReply(to: 10, from: 2)
-      _ = try begin(&lease, with: 20, withLeases)
-      try expect(lease, true, "when S2 acknowledged the first lease and a second lease has begun")
-      lease.timerFired(first)
-      try expect(lease, false, "when the first lease has expired and no follower has acknowledged the second")
+      _ = try beginLease(&lease, with: 20, withLeases)
+      try expect(lease, isValid: true, "when S2 acknowledged the first lease and a second lease has begun")
+
+      lease.timerFired(firstTimer)
+      try expect(lease, isValid: false, "when the first lease has expired and no follower has acknowledged the second")
       lease.receivedReply(to: 20, from: 3)
-      try expect(lease, true, "when the first lease has expired and S3 has acknowledged the second")
+      try expect(lease, isValid: true, "when the first lease has expired and S3 has acknowledged the second")
     }
   }
 
   @Test("Each lease needs its own quorum", .graded("Thesis §6.4.1"))
   func quorum() {
     lab.inspect {
-      let five = Configuration(voters: [1, 2, 3, 4, 5])
+      let fiveVoters = Configuration(voters: [1, 2, 3, 4, 5])
       var lease = LeaderLease(withLeases)
-      _ = try begin(&lease, with: 10, withLeases)
+      _ = try beginLease(&lease, with: 10, withLeases)
       lease.receivedReply(to: 10, from: 2)
-      _ = try begin(&lease, with: 20, withLeases)
+      _ = try beginLease(&lease, with: 20, withLeases)
       lease.receivedReply(to: 12, from: 3)
       try require(
-        lease.isValid(for: 1, in: five), .convention(.lease),
+        lease.isValid(for: 1, in: fiveVoters), .convention(.lease),
         """
         Expected S1's lease to be valid after S2 and S3 acknowledged it, but it is invalid. The configuration is \
-        \(five).
+        \(fiveVoters).
         """)
+
       lease = LeaderLease(withLeases)
-      _ = try begin(&lease, with: 10, withLeases)
+      _ = try beginLease(&lease, with: 10, withLeases)
       lease.receivedReply(to: 10, from: 2)
-      _ = try begin(&lease, with: 20, withLeases)
+      _ = try beginLease(&lease, with: 20, withLeases)
       lease.receivedReply(to: 20, from: 2)
       try require(
-        !lease.isValid(for: 1, in: five), .safety(.lease),
+        !lease.isValid(for: 1, in: fiveVoters), .safety(.lease),
         """
         Expected S1 to have no valid lease when only S2 has acknowledged its two leases, but it has one. The \
-        configuration is \(five).
+        configuration is \(fiveVoters).
         """)
     }
   }
@@ -138,14 +145,16 @@ struct LeaseParts {
   func revoked() {
     lab.inspect {
       var lease = LeaderLease(withLeases)
-      _ = try begin(&lease, with: 10, withLeases)
+      _ = try beginLease(&lease, with: 10, withLeases)
       lease.receivedReply(to: 10, from: 2)
       lease.revoke()
-      try expect(lease, false, "after `revoke()`, although S2 had acknowledged it")
+      try expect(lease, isValid: false, "after `revoke()`, although S2 had acknowledged it")
+
       var effects = Effects()
       lease.begin(with: 20, into: &effects)
       lease.receivedReply(to: 20, from: 2)
-      try expect(lease, false, "after `revoke()`, even when S2 acknowledges later heartbeats")
+      try expect(lease, isValid: false, "after `revoke()`, even when S2 acknowledges later heartbeats")
+
       try ExhaustiveChecks.lease()
     } whileOpen: {
       try ExhaustiveChecks.lease()

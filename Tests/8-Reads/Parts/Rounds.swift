@@ -4,10 +4,11 @@ import Reads
 import Testing
 import Vocabulary
 
-/// Component tests for `ReadRounds` and `LeaderReads` (thesis §6.4).
+/// Component tests for `ReadRounds` and `LeaderReads` (thesis §6.4). `ReadRounds.ask` sends ConfirmLeadership to the
+/// voters that have not confirmed the current round.
 @Suite("Rounds")
 struct Rounds {
-  private let three = Configuration(voters: [1, 2, 3])
+  private let threeVoters = Configuration(voters: [1, 2, 3])
 
   private func read(_ number: UInt64) -> PendingRead { PendingRead(ReadID(client: 1, number: number), at: 1) }
 
@@ -16,7 +17,7 @@ struct Rounds {
   }
 
   /// Returns the state of S1, the leader of term 2, with a round in progress for one read.
-  private func underWay() throws -> ReadRounds {
+  private func roundInProgress() throws -> ReadRounds {
     var rounds = ReadRounds(by: 1, in: 2)
     rounds.add(read(1))
     try require(
@@ -31,10 +32,11 @@ struct Rounds {
   /// Returns the round number in the ConfirmLeadership that `rounds` sends to S2.
   private func round(of rounds: ReadRounds) throws -> RequestNumber {
     var effects = Effects()
-    rounds.ask(three, into: &effects)
-    for case .send(.confirmLeadership(let question), to: 2) in effects.list { return question.round }
+    rounds.ask(threeVoters, into: &effects)
+    for case .send(.confirmLeadership(let request), to: 2) in effects.list { return request.round }
     throw Violation(
-      .progress(.readIndex), "Expected S1 to send ConfirmLeadership to S2 during a round in \(three), but it did not.")
+      .progress(.readIndex),
+      "Expected S1 to send ConfirmLeadership to S2 during a round in \(threeVoters), but it did not.")
   }
 
   @Test(
@@ -46,6 +48,7 @@ struct Rounds {
       try require(
         !rounds.begin(), .convention(.readIndex),
         "Expected `begin` to return false when no read is waiting, but it returned true.")
+
       for number in noted([1, 2, 1] as [UInt64]) { rounds.add(read(number)) }
       try require(
         rounds.count == 2, .convention(.readIndex),
@@ -53,6 +56,7 @@ struct Rounds {
       try require(
         rounds.begin(), .progress(.readIndex),
         "Expected `begin` to start a round for two waiting reads, but it did not.")
+
       rounds.add(read(3))
       try require(
         !rounds.begin(), .convention(.readIndex),
@@ -69,15 +73,15 @@ struct Rounds {
   private let joint = Configuration(groups: [[1, 2, 3], [3, 4]], learners: [7])
 
   /// Checks which voters `ask` sends ConfirmLeadership to in the current round.
-  private func expect(_ voters: [ServerID], askedBy rounds: ReadRounds, _ story: String) throws {
+  private func expectRequests(to voters: [ServerID], from rounds: ReadRounds, _ context: String) throws {
     var effects = Effects()
     rounds.ask(joint, into: &effects)
-    let question = Message.confirmLeadership(ConfirmLeadership(term: 2, round: try round(of: rounds)))
+    let request = Message.confirmLeadership(ConfirmLeadership(term: 2, round: try round(of: rounds)))
     try require(
-      effects.list.count == voters.count && voters.allSatisfy { effects.list.contains(.send(question, to: $0)) },
+      effects.list.count == voters.count && voters.allSatisfy { effects.list.contains(.send(request, to: $0)) },
       .convention(.readIndex),
       """
-      Expected S1 to send ConfirmLeadership with term 2 and the current round number to \(voters) \(story), but its \
+      Expected S1 to send ConfirmLeadership with term 2 and the current round number to \(voters) \(context), but its \
       effects were \(effects.list). The configuration is \(joint).
       """)
   }
@@ -85,7 +89,8 @@ struct Rounds {
   @Test("ConfirmLeadership goes to all other voters", .graded("Thesis §6.4"))
   func asked() {
     lab.inspect {
-      try expect([2, 3, 4], askedBy: try underWay(), "before any voter has replied")
+      try expectRequests(to: [2, 3, 4], from: try roundInProgress(), "before any voter has replied")
+
       var effects = Effects()
       ReadRounds(by: 1, in: 2).ask(joint, into: &effects)
       try require(
@@ -97,9 +102,9 @@ struct Rounds {
   @Test("ConfirmLeadership is not resent to voters that have replied", .graded("Thesis §6.4"))
   func questions() {
     lab.inspect {
-      var rounds = try underWay()
+      var rounds = try roundInProgress()
       rounds.receive(reply(try round(of: rounds)), from: 3)
-      try expect([2, 4], askedBy: rounds, "after S3 replied")
+      try expectRequests(to: [2, 4], from: rounds, "after S3 replied")
     }
   }
 
@@ -107,25 +112,28 @@ struct Rounds {
   func ends() {
     lab.inspect {
       let joint = Configuration(groups: [[1, 2, 3], [3, 4, 5]])
-      let cases: [(Configuration, [ServerID], Bool)] = [
-        (three, [], false), (three, [2], true), (three, [2, 2], true), (joint, [2, 3], false), (joint, [3, 4], true),
+      let cases: [(configuration: Configuration, replies: [ServerID], endsRound: Bool)] = [
+        (threeVoters, [], false), (threeVoters, [2], true), (threeVoters, [2, 2], true), (joint, [2, 3], false),
+        (joint, [3, 4], true),
         (Configuration(voters: [1]), [], true), (Configuration(voters: [1, 2, 3, 4]), [2], false),
         (Configuration(voters: [2, 3, 4]), [2], false), (Configuration(voters: [1, 2, 3], learners: [7]), [7], false),
       ]
       for (configuration, voters, expected) in noted(cases) {
-        var rounds = try underWay()
+        var rounds = try roundInProgress()
         rounds.add(read(2))
         let round = try round(of: rounds)
         for voter in noted(voters) { rounds.receive(reply(round), from: voter) }
-        let found = rounds.end(in: configuration)
+
+        let confirmedReads = rounds.end(in: configuration)
         try require(
-          found == (expected ? [read(1)] : []),
-          found.contains { !expected || $0 != read(1) } ? .safety(.readIndex) : .progress(.readIndex),
+          confirmedReads == (expected ? [read(1)] : []),
+          confirmedReads.contains { !expected || $0 != read(1) } ? .safety(.readIndex) : .progress(.readIndex),
           """
           Expected `end` to return \(expected ? "the reads [1]" : "no reads") after replies from \(voters), but got \
-          \(found.map(\.id.number)). S1 is the leader of \(configuration), read 1 is in the current round, and read 2 \
-          is waiting.
+          \(confirmedReads.map(\.id.number)). S1 is the leader of \(configuration), read 1 is in the current round, \
+          and read 2 is waiting.
           """)
+
         try require(
           rounds.begin() == expected, expected ? .progress(.readIndex) : .convention(.readIndex),
           "Expected `begin` to return \(expected) for a waiting read when the previous round "
@@ -137,35 +145,39 @@ struct Rounds {
   @Test("Replies from earlier rounds or other terms do not count", .graded("etcd-io/raft 63903dd"))
   func lateReplies() {
     lab.inspect {
-      var rounds = try underWay()
-      let first = try round(of: rounds)
-      rounds.receive(reply(first), from: 2)
-      _ = rounds.end(in: three)
+      var rounds = try roundInProgress()
+      let firstRound = try round(of: rounds)
+      rounds.receive(reply(firstRound), from: 2)
+      _ = rounds.end(in: threeVoters)
       checkSetup(
         rounds.reads.isEmpty,
         """
-        S2 confirmed S1's first round in \(three). Expected no unconfirmed reads after `receive` and `end`, but found \
-        \(rounds.reads.map(\.id.number)).
+        S2 confirmed S1's first round in \(threeVoters). Expected no unconfirmed reads after `receive` and `end`, but \
+        found \(rounds.reads.map(\.id.number)).
         """)
+
       rounds.add(read(2))
       let hasBegun = rounds.begin()
       checkSetup(hasBegun, "Expected `begin` to start a second round for a waiting read, but it returned false.")
       try require(
-        !rounds.end(in: three).contains(read(2)), .safety(.readIndex),
+        !rounds.end(in: threeVoters).contains(read(2)), .safety(.readIndex),
         """
         Expected the second round to start with no acknowledgments, but it ended immediately. S2 replied only to the \
         first round.
         """)
-      let second = try round(of: rounds)
+
+      let secondRound = try round(of: rounds)
       let cases: [(ConfirmLeadership.Reply, String)] = [
-        (reply(first), "to round 1"), (reply(second, of: 3), "in term 3"), (reply(second, of: 1), "in term 1"),
+        (reply(firstRound), "to round 1"), (reply(secondRound, of: 3), "in term 3"),
+        (reply(secondRound, of: 1), "in term 1"),
       ]
-      for (late, story) in noted(cases) {
-        rounds.receive(late, from: 3)
+      for (lateReply, context) in noted(cases) {
+        rounds.receive(lateReply, from: 3)
         try require(
-          !rounds.end(in: three).contains(read(2)), .safety(.readIndex),
-          "Expected S3's reply \(story) not to count toward S1's second round in term 2, but it ended the round.")
+          !rounds.end(in: threeVoters).contains(read(2)), .safety(.readIndex),
+          "Expected S3's reply \(context) not to count toward S1's second round in term 2, but it ended the round.")
       }
+
       try ExhaustiveChecks.rounds()
     } whileOpen: {
       try ExhaustiveChecks.rounds()
@@ -179,9 +191,9 @@ struct Rounds {
       let cases: [(Index, Bool)] = [(0, false), (6, false), (7, false), (8, true), (9, true)]
       for (commitIndex, expected) in noted(cases) {
         // Index 7 already covers every entry that an earlier leader can have committed.
-        let early: Check = commitIndex == 7 ? .convention(.readIndex) : .safety(.readIndex)
+        let checkIfEarly: Check = commitIndex == 7 ? .convention(.readIndex) : .safety(.readIndex)
         try require(
-          reads.knowsCommitted(commitIndex) == expected, expected ? .progress(.readIndex) : early,
+          reads.knowsCommitted(commitIndex) == expected, expected ? .progress(.readIndex) : checkIfEarly,
           """
           Expected `knowsCommitted(\(commitIndex))` to return \(expected) when the leader's first entry is at index 8, \
           but it returned \(!expected).
