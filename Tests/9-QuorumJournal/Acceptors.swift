@@ -6,19 +6,20 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests one node's part in a recovery.
+/// Tests how one node handles Prepare and Accept, the two requests with which a new writer recovers a segment. A
+/// string such as "a b" stands for one edit per word.
 @Suite("Acceptors")
 struct Acceptors {
   @Test("Prepare returns the copy of the requested segment, unless it is empty", .graded("HDFS-3077"))
   func prepared() {
     lab.examine(servers: 1) { cluster in
-      try cluster.ask(.segment(1, .prepare, in: 1), expecting: .prepared(nil), .segmentRecovery)
-      try cluster.fill(1, with: "a b", in: 1)
-      try cluster.fill(3, with: "", in: 1)
-      try cluster.ask(.segment(3, .prepare, in: 2), from: 2, expecting: .prepared(nil), .segmentRecovery)
+      try cluster.send(.segment(1, .prepare, in: 1), expecting: .prepared(nil), .segmentRecovery)
+      try cluster.startSegment(1, with: "a b", in: 1)
+      try cluster.startSegment(3, with: "", in: 1)
+      try cluster.send(.segment(3, .prepare, in: 2), from: 2, expecting: .prepared(nil), .segmentRecovery)
       let copy = segment(1, "a b", .open, in: 1)
-      try cluster.ask(.segment(1, .prepare, in: 2), from: 2, expecting: .prepared(copy), .segmentRecovery)
-      try cluster.ask(.segment(1, .append(edits("c"), at: 3), in: 1), expecting: .fenced(by: 2), .fencing)
+      try cluster.send(.segment(1, .prepare, in: 2), from: 2, expecting: .prepared(copy), .segmentRecovery)
+      try cluster.send(.segment(1, .append(edits("c"), at: 3), in: 1), expecting: .fenced(by: 2), .fencing)
     }
   }
 
@@ -26,13 +27,13 @@ struct Acceptors {
   func accepted() {
     lab.examine(servers: 1) { cluster in
       var epoch: Epoch = 1
-      try cluster.fill(1, with: "a b", in: epoch)
+      try cluster.startSegment(1, with: "a b", in: epoch)
       // The new edits are the same, then as many but different, then fewer, and then more.
-      for words in ["a b", "x y", "x", "x y z"] {
+      for contents in ["a b", "x y", "x", "x y z"] {
         epoch = epoch.next
-        try cluster.ask(.segment(1, .accept(edits(words)), in: epoch), expecting: .done)
+        try cluster.send(.segment(1, .accept(edits(contents)), in: epoch), expecting: .done)
         try cluster.restart(1)
-        try cluster.expectSegments(segment(1, words, .accepted, in: epoch), or: .segmentRecovery)
+        try cluster.expectSegments(segment(1, contents, .accepted, in: epoch), rule: .segmentRecovery)
       }
     }
   }
@@ -40,37 +41,44 @@ struct Acceptors {
   @Test("An accepted copy can be finalized, but not extended", .graded("HDFS-3077"))
   func closed() {
     lab.examine(servers: 1) { cluster in
-      try cluster.ask(.segment(1, .accept(edits("a")), in: 2), expecting: .done)
+      try cluster.send(.segment(1, .accept(edits("a")), in: 2), expecting: .done)
       let append = JournalRequest.segment(1, .append(edits("b"), at: 2), in: 2)
-      try cluster.branch { try $0.ask(append, expecting: .outOfSync, .segmentRecovery) }
-      try cluster.ask(.segment(1, .finalize(end: 2), in: 2), expecting: .done)
-      try cluster.ask(.segment(1, .accept(edits("a")), in: 3), expecting: .done)
-      try cluster.expectSegments(segment(1, "a", .finalized, in: 2), or: .finalizedSegments)
+      try cluster.branch { try $0.send(append, expecting: .outOfSync, .segmentRecovery) }
+      try cluster.send(.segment(1, .finalize(end: 2), in: 2), expecting: .done)
+      try cluster.send(.segment(1, .accept(edits("a")), in: 3), expecting: .done)
+      try cluster.expectSegments(segment(1, "a", .finalized, in: 2), rule: .finalizedSegments)
     }
   }
 
   @Test("Starting a segment discards a copy that an earlier recovery had accepted", .graded("HDFS-3077"))
   func startedAgain() {
     lab.enforcing(.segmentRecovery).examine(servers: 1) { cluster in
-      try cluster.ask(.segment(1, .accept(edits("a")), in: 2), expecting: .done)
-      try cluster.ask(.segment(1, .start, in: 3), from: 2, expecting: .done)
-      try cluster.expectSegments(segment(1, "", .open, in: 3), or: .segmentRecovery)
+      try cluster.send(.segment(1, .accept(edits("a")), in: 2), expecting: .done)
+      try cluster.send(.segment(1, .start, in: 3), from: 2, expecting: .done)
+      try cluster.expectSegments(segment(1, "", .open, in: 3), rule: .segmentRecovery)
     }
   }
 
   @Test("After a crash at any point of Accept, a node has either the old copy or the new one", .graded("HDFS-3077"))
   func atomic() {
     lab.examine(servers: 1) { cluster in
-      try cluster.fill(1, with: "a b c", in: 1)
-      let (old, new) = (segment(1, "a b c", .open, in: 1), segment(1, "x y", .accepted, in: 2))
-      try cluster.crashEverywhere(in: .segment(1, .accept(new.edits), in: 2)) { cluster, hasReplied in
+      try cluster.startSegment(1, with: "a b c", in: 1)
+      let oldCopy = segment(1, "a b c", .open, in: 1)
+      let newCopy = segment(1, "x y", .accepted, in: 2)
+
+      try cluster.crashAtEveryPoint(of: .segment(1, .accept(newCopy.edits), in: 2)) { cluster, hasReplied in
         let copies = try cluster.segments(of: 1) ?? []
+        // `preserves` compares the edits, and the rank that a recovery would give each copy.
         try require(
-          copies.preserves([new]) || (copies.preserves([old]) && !hasReplied), .safety(.segmentRecovery),
-          "Expected S1 to restart with \(hasReplied ? "" : "\(old), or with ")\(new), but it has \(copies.inWords).",
+          copies.preserves([newCopy]) || (copies.preserves([oldCopy]) && !hasReplied), .safety(.segmentRecovery),
+          """
+          Expected S1 to restart with \(hasReplied ? "" : "\(oldCopy), or with ")\(newCopy), but it has \
+          \(copies.inWords).
+          """,
           advice: "Which writes does Accept make, and what is on the disk if only some of them happen?")
+
         // The torn write must not damage what the node saves next.
-        try cluster.ask(.segment(1, .accept(new.edits), in: 3), from: 2, expecting: .done)
+        try cluster.send(.segment(1, .accept(newCopy.edits), in: 3), from: 2, expecting: .done)
         try cluster.restart(1)
       }
     }
@@ -78,11 +86,16 @@ struct Acceptors {
 
   @Test("Each request has the specified result on every kind of copy", .graded("HDFS-3077"))
   func everyCopy() {
-    let (empty, open) = (segment(1, "", .open, in: 2), segment(1, "a b", .open, in: 2))
-    let (accepted, finalized) = (segment(1, "a b", .accepted, in: 2), segment(1, "a b", .finalized, in: 2))
-    let (restarted, reaccepted) = (segment(1, "", .open, in: 3), segment(1, "a b", .accepted, in: 3))
+    let empty = segment(1, "", .open, in: 2)
+    let open = segment(1, "a b", .open, in: 2)
+    let accepted = segment(1, "a b", .accepted, in: 2)
+    let finalized = segment(1, "a b", .finalized, in: 2)
+    let restarted = segment(1, "", .open, in: 3)
+    let reaccepted = segment(1, "a b", .accepted, in: 3)
     // The batch repeats the copy's edits, which does not make it a duplicate.
-    let (append, finalize) = (SegmentOperation.append(open.edits, at: 3), SegmentOperation.finalize(end: 3))
+    let append = SegmentOperation.append(open.edits, at: 3)
+    let finalize = SegmentOperation.finalize(end: 3)
+
     let copies = [nil, empty, open, accepted, finalized]
     // The copy that results from each of `copies`, or nil if the node is out of sync.
     let table: [(operation: SegmentOperation, epoch: Epoch, results: [Segment?])] = [
@@ -93,26 +106,30 @@ struct Acceptors {
       (finalize, 3, [nil, nil, nil, nil, finalized]),
       (.accept(open.edits), 3, [reaccepted, reaccepted, reaccepted, reaccepted, finalized]),
     ]
+
     lab.enforcing(.nodeReplies).examine(servers: 1) { cluster in
-      for (place, copy) in copies.enumerated() {
-        for later in [nil, segment(9, "y", .open, in: 2), segment(9, "y", .finalized, in: 2)] {
-          let stored = [copy, later].compactMap { $0 }
+      for (column, copy) in copies.enumerated() {
+        for laterSegment in [nil, segment(9, "y", .open, in: 2), segment(9, "y", .finalized, in: 2)] {
+          let storedCopies = [copy, laterSegment].compactMap { $0 }
           try cluster.branch { cluster in
-            try cluster.store(stored)
-            let last = stored.last { !$0.edits.isEmpty }?.first
-            try cluster.ask(.newEpoch(3), expecting: .granted(lastSegment: last), .segmentRecovery)
+            try cluster.store(storedCopies)
+            let lastSegment = storedCopies.last { !$0.edits.isEmpty }?.first
+            try cluster.send(.newEpoch(3), expecting: .granted(lastSegment: lastSegment), .segmentRecovery)
             let prepared = JournalReply.prepared(copy == empty ? nil : copy)
-            try cluster.ask(.segment(1, .prepare, in: 3), expecting: prepared, .segmentRecovery)
+            try cluster.send(.segment(1, .prepare, in: 3), expecting: prepared, .segmentRecovery)
           }
+
           for (operation, epoch, results) in table {
             try cluster.branch { cluster in
-              try cluster.store(stored)
-              try cluster.ask(.segment(1, operation, in: epoch), expecting: results[place] == nil ? .outOfSync : .done)
-              try cluster.expectEdits(of: [results[place] ?? copy, later].compactMap { $0 })
+              try cluster.store(storedCopies)
+              try cluster.send(
+                .segment(1, operation, in: epoch), expecting: results[column] == nil ? .outOfSync : .done)
+              try cluster.expectEdits(of: [results[column] ?? copy, laterSegment].compactMap { $0 })
             }
           }
         }
       }
+
       try cluster.checkEverySequence()
     }
   }

@@ -6,7 +6,7 @@ import QuorumJournal
 import Simulator
 import Vocabulary
 
-/// Helpers for tests that use the clients C1 to C4.
+/// Helpers for tests that use the clients C1 to C4. C4 also serves as the reader.
 extension Cluster {
   /// The identifiers of the clients.
   var clients: [ClientID] { simulation.clients.ids }
@@ -23,7 +23,7 @@ extension Cluster {
   }
 
   /// Adds the clients, and makes C1 the writer.
-  mutating func begin() throws {
+  mutating func startFirstWriter() throws {
     addClients()
     try perform(.takeOver, by: 1)
   }
@@ -70,16 +70,17 @@ extension Cluster {
     _ command: JournalCommand, by client: ClientID, expecting expected: CallOutcome,
     _ property: Property = .writerProgress
   ) throws {
-    let messages = coverage[.message]
+    let initialMessageCount = coverage[.message]
     let outcome = try attempt(command, by: client)
+    // The category of the failure if the outcome is not the expected one.
     let check: Check =
       switch (command, expected, outcome) {
-      // The cluster's rules have checked the edits, so a difference concerns only the numbering.
+      // The simulator has checked the edits, so a difference concerns only the numbering.
       case (_, .done, .done?): .convention(property)
       case (_, .done, _): .progress(property)
       case (_, _, .done?): .safety(property)
       // A refusal promises that the batch will never appear in the journal.
-      case (.write, _, .refused?) where coverage[.message] > messages: .safety(property)
+      case (.write, _, .refused?) where coverage[.message] > initialMessageCount: .safety(property)
       default: .convention(property)
       }
     try conventions.require(
@@ -91,14 +92,14 @@ extension Cluster {
 
   /// Checks that a client refuses a command without sending anything.
   mutating func expectRefusal(of command: JournalCommand, by client: ClientID) throws {
-    let messages = coverage[.message]
+    let initialMessageCount = coverage[.message]
     let outcome = try attempt(command, by: client)
-    if case .refused? = outcome, coverage[.message] == messages { return }
+    if case .refused? = outcome, coverage[.message] == initialMessageCount { return }
     throw Violation(
       .convention(.writerProgress),
       """
-      Expected \(client) to refuse "\(command)" without contacting a node, but \(coverage[.message] - messages) \
-      messages were sent and it reported "\(describe(outcome))".
+      Expected \(client) to refuse "\(command)" without contacting a node, but \
+      \(coverage[.message] - initialMessageCount) messages were sent and it reported "\(describe(outcome))".
       """)
   }
 
@@ -138,8 +139,8 @@ extension Cluster {
     var responses: [ClientEnvelope] = []
     for _ in 0..<1000 {
       guard let envelope = simulation.world.inFlightOfClients.first else { break }
-      if case .request(let request) = envelope.content, let value = JournalRequest(request),
-        !isDelivered(value, envelope.server)
+      if case .request(let request) = envelope.content, let journalRequest = JournalRequest(request),
+        !isDelivered(journalRequest, envelope.server)
       {
         world { $0.drop(envelope) }
       } else {
@@ -159,13 +160,13 @@ extension Cluster {
   }
 
   /// Reads the journal through C4, and checks that its edits are the given words.
-  mutating func expectLog(_ words: String, through nodes: ServerSet? = nil, or property: Property) throws {
+  mutating func expectLog(_ words: String, through nodes: ServerSet? = nil, rule property: Property) throws {
     let actual = try read(through: nodes).flatMap(\.edits)
-    // The cluster's rules have checked that no acknowledged edit is missing. Any other submitted edit may appear once.
-    let submitted = calls.flatMap {
+    // The simulator has checked that no acknowledged edit is missing. Any other submitted edit may appear once.
+    let submittedEdits = calls.flatMap {
       if case .write(let edits)? = JournalCommand($0.command) { edits } else { [Edit]() }
     }
-    let isPossible = Set(actual).intersection(submitted).count == actual.count
+    let isPossible = Set(actual).intersection(submittedEdits).count == actual.count
     let check: Check = edits(words).starts(with: actual) ? .convention(property) : .progress(property)
     try require(
       actual == edits(words), isPossible ? check : .safety(property),
@@ -178,16 +179,20 @@ extension Cluster {
   }
 
   /// Heals all faults. A new writer must then be able to take over and write, and every majority must show the same
-  /// journal. The cluster's rules check that it has all acknowledged edits.
+  /// journal. The simulator checks that it has all acknowledged edits.
   mutating func expectRecovery(by client: ClientID, through nodes: ServerSet? = nil) throws {
     try heal()
     try run(for: .milliseconds(20))
     try takeOver(by: client, through: nodes ?? servers)
     try write("last", by: client)
-    let logs = try [majorities[0], majorities[majorities.count - 1]].map { try read(through: $0).flatMap(\.edits) }
+
+    let firstLog = try read(through: majorities[0]).flatMap(\.edits)
+    let secondLog = try read(through: majorities[majorities.count - 1]).flatMap(\.edits)
     try require(
-      logs[0] == logs[1], .safety(.journalReads),
-      "Expected all majorities to show the same journal, but C4 read \(logs[0].inWords) and then \(logs[1].inWords).")
+      firstLog == secondLog, .safety(.journalReads),
+      """
+      Expected all majorities to show the same journal, but C4 read \(firstLog.inWords) and then \(secondLog.inWords).
+      """)
   }
 
   private func describe(_ outcome: CallOutcome?) -> String { outcome.map(wording.outcome) ?? "nothing" }

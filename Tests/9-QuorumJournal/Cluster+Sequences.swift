@@ -7,28 +7,32 @@ import Vocabulary
 
 /// Checks every short sequence of requests to the node S1.
 extension Cluster {
-  /// Finds the sequences with a wrong result, and repeats them with the usual checks, which categorize the failure.
+  /// Finds the sequences with a wrong result, and replays them with the usual checks, which categorize the failure.
   mutating func checkEverySequence() throws {
-    var start = tracing(nil)
-    start.end = nil
-    var check = ExhaustiveCheck(depth: 4, from: [("a new node", try Node(start))])
+    var initialCluster = tracing(nil)
+    initialCluster.end = nil
+    var check = ExhaustiveCheck(depth: 4, from: [("a new node", try Node(initialCluster))])
     // Replies are recorded in their binary encoding, so that the expected ones can be decoded.
     check.query("lastPromise") { JournalReply.promise($0.promise).encoding }
-    for first in Node.segments {
-      check.query("\(first)") { JournalReply.segments($0.nonempty.filter { $0.first == first }).encoding }
+    for first in Node.segmentStarts {
+      check.query("\(first)") { JournalReply.segments($0.nonemptyCopies.filter { $0.first == first }).encoding }
     }
     check.query("restart") { node in
       var restarted = node.cluster
-      return (try? restarted.expectRestart(with: node.nonempty)) != nil
+      return (try? restarted.expectRestart(with: node.nonemptyCopies)) != nil
     }
     for request in Node.requests {
-      check.call("\(request)", if: { $0.allows(request) }) { node, _ in (try? node.ask(request))?.encoding }
+      check.call("\(request)", if: { $0.allows(request) }) { node, _ in (try? node.send(request))?.encoding }
     }
-    var repeated: Set<[String?]> = []
-    for mismatch in try withoutCoverage({ try check.mismatches(with: .node) })
-    where repeated.insert(mismatch.path.calls.suffix(2) + [mismatch.expected]).inserted {
+
+    let mismatches = try withoutCoverage { try check.mismatches(with: .node) }
+    // Replay only one of the sequences that end in the same two calls and expect the same result.
+    var replayedEndings: Set<[String?]> = []
+    for mismatch in mismatches {
+      let ending: [String?] = mismatch.path.calls.suffix(2) + [mismatch.expected]
+      guard replayedEndings.insert(ending).inserted else { continue }
       do {
-        try branch { try $0.repeat(mismatch) }
+        try branch { try $0.replay(mismatch) }
       } catch var violation as Violation {
         violation.checkTitle = "Every short sequence of requests to a node has the specified results"
         throw violation
@@ -36,19 +40,23 @@ extension Cluster {
     }
   }
 
-  private mutating func `repeat`(_ mismatch: ExhaustiveCheck<Node>.Mismatch) throws {
+  /// Sends a sequence's requests, and checks its last call, which is either a request or one of the queries.
+  private mutating func replay(_ mismatch: ExhaustiveCheck<Node>.Mismatch) throws {
     let requests = mismatch.path.calls.map { text in Node.requests.first { "\($0)" == text } }
-    for case let request? in requests.dropLast() { try ask(request) }
+    for case let request? in requests.dropLast() { try send(request) }
     let node = try Node(self)
-    let expected = try? JournalReply(encoding: mismatch.expected.split { !$0.isNumber }.compactMap { UInt8($0) })
+
+    // The table holds an expected reply as a printed array of bytes.
+    let encoding = mismatch.expected.split { !$0.isNumber }.compactMap { UInt8($0) }
+    let expected = try? JournalReply(encoding: encoding)
     switch (requests.last ?? nil, expected) {
-    case (let request?, .fenced(let promise)?): try ask(request, expecting: .fenced(by: promise), .fencing)
-    case (let request?, let reply?): try ask(request, expecting: reply)
+    case (let request?, .fenced(let promise)?): try send(request, expecting: .fenced(by: promise), .fencing)
+    case (let request?, let reply?): try send(request, expecting: reply)
     case (_, .segments(let copies)?):
-      let others = node.nonempty.filter { "\($0.first)" != mismatch.path.calls.last }
-      try expectEdits(of: (others + copies).sorted { $0.first < $1.first })
-    case (_, let promise?): try ask(.lastPromise, expecting: promise)
-    case (_, nil): try expectRestart(with: node.nonempty)
+      let otherCopies = node.nonemptyCopies.filter { "\($0.first)" != mismatch.path.calls.last }
+      try expectEdits(of: (otherCopies + copies).sorted { $0.first < $1.first })
+    case (_, let promise?): try send(.lastPromise, expecting: promise)
+    case (_, nil): try expectRestart(with: node.nonemptyCopies)
     }
   }
 
@@ -60,19 +68,21 @@ extension Cluster {
 
 /// A cluster of one node, identified by what the node reports.
 private struct Node: Hashable {
-  static let segments: [Index] = [1, 3]
+  /// The first indexes of the two segments that the requests refer to.
+  static let segmentStarts: [Index] = [1, 3]
 
   static let requests: [JournalRequest] =
     [1, 2, 3].map(JournalRequest.newEpoch)
-    + segments.flatMap { first in
+    + segmentStarts.flatMap { first in
       [1, 2].flatMap { epoch in operations(on: first, in: epoch).map { .segment(first, $0, in: epoch) } }
     }
 
   private static func operations(on first: Index, in epoch: Epoch) -> [SegmentOperation] {
-    let (all, second) = (edits(epoch == 1 ? "a b" : "x y"), first.next)
+    let batch = edits(epoch == 1 ? "a b" : "x y")
+    let second = first.next
     return [
-      .start, .prepare, .accept([all[0]]), .accept(edits("a b")), .finalize(end: second), .finalize(end: second.next),
-      .append([all[0]], at: first), .append(all, at: first), .append([all[1]], at: second),
+      .start, .prepare, .accept([batch[0]]), .accept(edits("a b")), .finalize(end: second), .finalize(end: second.next),
+      .append([batch[0]], at: first), .append(batch, at: first), .append([batch[1]], at: second),
     ]
   }
 
@@ -81,18 +91,20 @@ private struct Node: Hashable {
   private let copies: [Segment]
 
   init(_ cluster: Cluster) throws {
-    (self.cluster, promise, copies) = (cluster, cluster.term(1), try cluster.segments(of: 1) ?? [])
+    self.cluster = cluster
+    promise = cluster.term(1)
+    copies = try cluster.segments(of: 1) ?? []
   }
 
-  var nonempty: [Segment] { copies.filter { !$0.edits.isEmpty } }
+  var nonemptyCopies: [Segment] { copies.filter { !$0.edits.isEmpty } }
 
-  mutating func ask(_ request: JournalRequest) throws -> JournalReply? {
-    let reply = try cluster.ask(request)
+  mutating func send(_ request: JournalRequest) throws -> JournalReply? {
+    let reply = try cluster.send(request)
     self = try Node(cluster)
     return reply
   }
 
-  /// Whether a writer can send the request, no other test charges for it, and it breaks none of the rules.
+  /// Whether a writer can send the request, no other test awards points for it, and it breaks none of the rules.
   func allows(_ request: JournalRequest) -> Bool {
     if request == .newEpoch(promise) || (try? cluster.isForeign(request)) == true { return false }
     // Only a crash in the middle of a batch leaves a copy that the batch overlaps, and `Segments` tests that.
@@ -103,10 +115,10 @@ private struct Node: Hashable {
       return false
     }
     var node = self
-    return (try? node.ask(request)) != nil
+    return (try? node.send(request)) != nil
   }
 
-  static func == (one: Node, other: Node) -> Bool { (one.promise, one.copies) == (other.promise, other.copies) }
+  static func == (lhs: Node, rhs: Node) -> Bool { lhs.promise == rhs.promise && lhs.copies == rhs.copies }
 
   func hash(into hasher: inout Hasher) {
     hasher.combine(promise)

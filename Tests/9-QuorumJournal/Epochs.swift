@@ -13,22 +13,25 @@ struct Epochs {
     "A writer asks for the epoch after the highest promise that a majority reports", .graded("HDFS-3077"),
     arguments: [3, 5])
   func highest(servers: Int) {
-    lab.examine(servers: servers, link: orderly) { cluster in
+    lab.examine(servers: servers, link: fifoLink) { cluster in
       cluster.addClients()
-      try cluster.ask(.newEpoch(7), from: 9, expecting: .granted(lastSegment: nil))
+      try cluster.send(.newEpoch(7), from: 9, expecting: .granted(lastSegment: nil))
       cluster.connect(1, to: cluster.majorities[0])
-      var asked: [Epoch] = []
+
+      var requestedEpochs: [Epoch] = []
       // No node receives the request, so this test does not depend on the rest of a takeover.
       try cluster.attempt(.takeOver, by: 1) { request, _ in
         guard case .newEpoch(let epoch) = request else { return true }
-        asked.append(epoch)
+        requestedEpochs.append(epoch)
         return false
       }
+
       try require(
-        !asked.isEmpty && asked.allSatisfy { $0 == 8 }, asked.isEmpty ? .progress(.oneWriter) : .convention(.oneWriter),
+        !requestedEpochs.isEmpty && requestedEpochs.allSatisfy { $0 == 8 },
+        requestedEpochs.isEmpty ? .progress(.oneWriter) : .convention(.oneWriter),
         """
         S1 has promised epoch 7 and the other nodes nothing. Expected C1 to ask for epoch 8, but it asked for \
-        \(asked).
+        \(requestedEpochs).
         """,
         advice: "Which promises did the majority report, and how does the writer derive its epoch from them?")
     }
@@ -43,6 +46,7 @@ struct Epochs {
         cluster.submit(.takeOver, by: client)
         cluster.submit(.write(edits("\(client)")), by: client)
       }
+
       try cluster.finishCalls()
       try cluster.expectRecovery(by: 1)
     }
@@ -50,26 +54,29 @@ struct Epochs {
 
   @Test("A writer that has been replaced gets no further batch acknowledged, and stops", .graded("HDFS-3077"))
   func oldWriter() {
-    lab.examine(servers: 3, link: orderly) { cluster in
-      try cluster.begin()
+    lab.examine(servers: 3, link: fifoLink) { cluster in
+      try cluster.startFirstWriter()
       try cluster.write("a", by: 1)
-      // S1 never hears of the new writer, and still stores the old writer's batch.
+
+      // S1 receives nothing from the new writer, and still stores the old writer's batch.
       try cluster.takeOver(by: 2, through: [2, 3])
       try cluster.perform(.write(edits("x")), by: 1, expecting: .unknown, .fencing)
       try cluster.expectRefusal(of: .write(edits("y")), by: 1)
+
       try cluster.write("b", by: 2)
       try cluster.takeOver(by: 1, through: [1, 2])
-      try cluster.expectLog("a b", or: .acknowledgedEdits)
+      try cluster.expectLog("a b", rule: .acknowledgedEdits)
     }
   }
 
   @Test("A writer goes on if only a minority has promised a newer epoch", .graded("HDFS-3077"))
   func minorityRefuses() {
-    lab.examine(servers: 3, link: orderly) { cluster in
-      try cluster.begin()
-      try cluster.ask(.newEpoch(5), from: 9, expecting: .granted(lastSegment: nil))
+    lab.examine(servers: 3, link: fifoLink) { cluster in
+      try cluster.startFirstWriter()
+      try cluster.send(.newEpoch(5), from: 9, expecting: .granted(lastSegment: nil))
       // S1's refusal arrives first.
       for node in [2, 3] as ServerSet { cluster.world { $0.pause(node, for: .milliseconds(20)) } }
+
       let outcome = try cluster.attempt(.write(edits("a")), by: 1)
       try require(
         outcome.flatMap { JournalResult($0) } != nil, .convention(.writerProgress),

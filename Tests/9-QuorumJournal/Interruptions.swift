@@ -10,8 +10,8 @@ import Vocabulary
 @Suite("Interruptions")
 struct Interruptions {
   /// Leaves a finalized segment, and copies of the next segment with one, two and three edits.
-  private func diverge(_ cluster: inout Cluster) throws {
-    try cluster.begin()
+  private func createDivergentCopies(in cluster: inout Cluster) throws {
+    try cluster.startFirstWriter()
     try cluster.write("a", by: 1)
     try cluster.perform(.roll, by: 1)
     try cluster.write("b", by: 1)
@@ -21,7 +21,7 @@ struct Interruptions {
   }
 
   /// Returns the number of requests that reach these nodes in an undisturbed takeover.
-  private func requests(in cluster: inout Cluster, through nodes: ServerSet) throws -> Int {
+  private func countRequests(in cluster: inout Cluster, through nodes: ServerSet) throws -> Int {
     var count = 0
     try cluster.branch { cluster in
       cluster.connect(2, to: nodes)
@@ -36,19 +36,19 @@ struct Interruptions {
 
   @Test("A recovery can stop after any request, and any majority can then finish it", .graded("HDFS-3077"))
   func everyRequest() {
-    lab.examine(servers: 3, link: orderly) { cluster in
-      try diverge(&cluster)
-      for first in cluster.majorities {
-        for count in 0...(try requests(in: &cluster, through: first)) {
-          for second in cluster.majorities {
+    lab.examine(servers: 3, link: fifoLink) { cluster in
+      try createDivergentCopies(in: &cluster)
+      for firstMajority in cluster.majorities {
+        for deliveredCount in 0...(try countRequests(in: &cluster, through: firstMajority)) {
+          for secondMajority in cluster.majorities {
             try cluster.branch { cluster in
-              var left = count
-              cluster.connect(2, to: first)
+              var remaining = deliveredCount
+              cluster.connect(2, to: firstMajority)
               try cluster.attempt(.takeOver, by: 2) { _, _ in
-                left -= 1
-                return left >= 0
+                remaining -= 1
+                return remaining >= 0
               }
-              try cluster.expectRecovery(by: 3, through: second)
+              try cluster.expectRecovery(by: 3, through: secondMajority)
             }
           }
         }
@@ -58,19 +58,19 @@ struct Interruptions {
 
   @Test("Any two requests of a recovery can be lost", .graded("HDFS-3077"))
   func everyPair() {
-    lab.examine(servers: 3, link: orderly) { cluster in
-      try diverge(&cluster)
-      let count = try requests(in: &cluster, through: cluster.servers)
-      for one in 0..<count {
-        for other in one + 1..<count {
+    lab.examine(servers: 3, link: fifoLink) { cluster in
+      try createDivergentCopies(in: &cluster)
+      let requestCount = try countRequests(in: &cluster, through: cluster.servers)
+      for firstLost in 0..<requestCount {
+        for secondLost in firstLost + 1..<requestCount {
           try cluster.branch { cluster in
-            var number = -1
+            var requestIndex = -1
             try cluster.attempt(.takeOver, by: 2) { _, _ in
-              number += 1
-              return number != one && number != other
+              requestIndex += 1
+              return requestIndex != firstLost && requestIndex != secondLost
             }
             try cluster.attempt(.write(edits("f")), by: 2)
-            try cluster.expectRecovery(by: 3, through: cluster.majorities[(one + other) % 3])
+            try cluster.expectRecovery(by: 3, through: cluster.majorities[(firstLost + secondLost) % 3])
           }
         }
       }
@@ -79,27 +79,30 @@ struct Interruptions {
 
   @Test("A node can crash after any effect of a recovery or a write", .graded("HDFS-3077"))
   func everyEffect() {
-    lab.enforcing(.persistBeforeReply, .durability).examine(servers: 3, link: orderly) { cluster in
-      try diverge(&cluster)
+    lab.enforcing(.persistBeforeReply, .durability).examine(servers: 3, link: fifoLink) { cluster in
+      try createDivergentCopies(in: &cluster)
+
       var faults = MemoryDisk.Faults()
       faults.tearsWrites = true
       faults.syncTime = .microseconds(100) ... .microseconds(100)
-      for victim in cluster.servers {
-        // The writer depends on the victim, and the next writer depends on what the victim has kept.
-        let majorities = cluster.majorities.filter { $0.contains(victim) }
-        var (effects, hasCrashed) = (0, true)
-        while hasCrashed, effects < 200 {
+
+      for node in cluster.servers {
+        // The writer needs the node that crashes, and the next writer needs what that node has kept.
+        let majorities = cluster.majorities.filter { $0.contains(node) }
+        var effectCount = 0
+        var hasCrashed = true
+        while hasCrashed, effectCount < 200 {
           try cluster.branch { cluster in
-            cluster.world { $0.setDiskFaults(faults, of: victim) }
-            cluster.world { $0.crash(victim, afterEffects: effects) }
+            cluster.world { $0.setDiskFaults(faults, of: node) }
+            cluster.world { $0.crash(node, afterEffects: effectCount) }
             cluster.connect(2, to: majorities[0])
             for command in [.takeOver, .write(edits("f")), .roll] as [JournalCommand] {
               try cluster.attempt(command, by: 2)
             }
-            hasCrashed = !cluster.running.contains(victim)
+            hasCrashed = !cluster.running.contains(node)
             try cluster.expectRecovery(by: 3, through: majorities[1])
           }
-          effects += 1
+          effectCount += 1
         }
       }
     }

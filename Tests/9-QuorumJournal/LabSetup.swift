@@ -6,15 +6,15 @@ import QuorumJournal
 import Simulator
 import Vocabulary
 
-/// Advice for the rules of earlier lessons, whose own advice is about Raft servers.
-private let borrowedAdvice: [Property: String] = [
+/// Replacement advice for the rules that this lesson shares with earlier ones, whose own advice is about Raft servers.
+private let journalAdvice: [Property: String] = [
   .durability: "Compare what the node wrote to its disk with what it restores at startup.",
   .persistBeforeReply:
     "Read the node's effects in order. If it crashed right after the reply, what would be on its disk?",
 ]
 
 /// The test harness for this lesson.
-let lab = Lab<Submitted<JournalNode>>(lesson: 9).advising(borrowedAdvice)
+let lab = Lab<Submitted<JournalNode>>(lesson: 9).advising(journalAdvice)
   .usingClusters { count, settings, link, seed, trace in
     Cluster(journalOf: count, settings: settings, link: link, seed: seed, trace: trace)
   }
@@ -24,12 +24,12 @@ typealias Cluster = CheckedCluster<Submitted<JournalNode>>
 
 /// Links on which a client's next request cannot overtake its previous one, so that a node falls out of sync only if
 /// the test makes it miss a request.
-let orderly = Link(latency: .milliseconds(2) ... .milliseconds(3))
+let fifoLink = Link(latency: .milliseconds(2) ... .milliseconds(3))
 
 /// Returns one edit for each word.
 func edits(_ words: String) -> [Edit] { words.split(separator: " ").map { Edit($0.utf8) } }
 
-/// Returns a copy of a segment with one edit for each word.
+/// Returns a copy of a segment whose first index is `first`, with one edit for each word.
 func segment(_ first: Index, _ words: String, _ state: Segment.State, in epoch: Epoch) -> Segment {
   Segment(first: first, epoch: epoch, state: state, edits: edits(words))
 }

@@ -9,13 +9,13 @@ import Vocabulary
 /// Tests competing writers and a reader under random faults.
 @Suite("Long runs")
 struct LongRuns {
-  /// Gives the links and disks this run's fault rates.
-  private func drawFaults(for cluster: inout Cluster) {
-    var mix = FaultMix()
-    mix.loss = Double(cluster.number(in: 0...4)) / 100
-    mix.duplication = Double(cluster.number(in: 0...20)) / 100
-    mix.delay = Double(cluster.number(in: 0...4)) / 100
-    cluster.world { $0.setLinks(mix) }
+  /// Chooses random fault rates for this run's links and disks.
+  private func configureRandomFaults(for cluster: inout Cluster) {
+    var linkFaults = FaultMix()
+    linkFaults.loss = Double(cluster.number(in: 0...4)) / 100
+    linkFaults.duplication = Double(cluster.number(in: 0...20)) / 100
+    linkFaults.delay = Double(cluster.number(in: 0...4)) / 100
+    cluster.world { $0.setLinks(linkFaults) }
     cluster.world { $0.network.changeAll { $0.maxDelay = .milliseconds(100) } }
     for node in cluster.servers {
       var faults = MemoryDisk.Faults()
@@ -26,37 +26,41 @@ struct LongRuns {
   }
 
   /// Restarts crashed nodes, and sometimes crashes one or cuts off the writer.
-  private func disturb(_ cluster: inout Cluster, writer: ClientID) throws {
+  private func injectRandomFaults(into cluster: inout Cluster, writer: ClientID) throws {
     if cluster.chance(0.5) { try cluster.startAll() }
     if cluster.chance(0.06) {
-      let (victim, effects) = (cluster.anyServer(), cluster.number(in: 0...5))
-      cluster.world { $0.crash(victim, afterEffects: effects) }
+      let node = cluster.anyServer()
+      let effectCount = cluster.number(in: 0...5)
+      cluster.world { $0.crash(node, afterEffects: effectCount) }
     }
     // A writer that reaches only one node leaves different copies behind, in whichever step it is.
     if cluster.chance(0.06) { cluster.connect(writer, to: [cluster.anyServer()]) }
   }
 
-  /// Submits a command. Replaced writers keep writing, because nobody tells them.
-  private func act(in cluster: inout Cluster, writer: inout ClientID, round: Int) {
-    func submit(_ command: JournalCommand, by client: ClientID) {
-      if cluster.calls.last(where: { $0.client == client && $0.outcome == nil }) == nil {
-        cluster.submit(command, by: client)
-      }
+  /// Sometimes starts a takeover, and then submits a random command. Replaced writers keep writing, because they are
+  /// not notified.
+  private func submitRandomCommands(in cluster: inout Cluster, writer: inout ClientID, round: Int) {
+    func submitIfIdle(_ command: JournalCommand, by client: ClientID) {
+      let isBusy = cluster.calls.contains { $0.client == client && $0.outcome == nil }
+      if !isBusy { cluster.submit(command, by: client) }
     }
-    let last = cluster.calls.last { $0.client == writer }
-    let hasStopped = last == nil || (last?.outcome).map { JournalResult($0) == nil } == true
-    if hasStopped || cluster.chance(0.02) {
+
+    let lastCall = cluster.calls.last { $0.client == writer }
+    let hasFailed = lastCall?.outcome.map { JournalResult($0) == nil } == true
+    if lastCall == nil || hasFailed || cluster.chance(0.02) {
       writer = ClientID(cluster.number(in: 1...3))
       let majority = cluster.majorities[cluster.number(in: 0...cluster.majorities.count - 1)]
       cluster.connect(writer, to: cluster.chance(0.5) ? majority : cluster.servers)
-      submit(.takeOver, by: writer)
+      submitIfIdle(.takeOver, by: writer)
     }
-    let (other, choice) = (ClientID(cluster.number(in: 1...3)), cluster.number(in: 1...10))
+
+    let randomClient = ClientID(cluster.number(in: 1...3))
+    let choice = cluster.number(in: 1...10)
     switch choice {
-    case 1: submit(.roll, by: writer)
-    case 2: submit(.read, by: 4)
-    case 3, 4: submit(.write(edits("x\(round)")), by: other)
-    default: submit(.write(edits(choice == 5 ? "e\(round) f\(round)" : "e\(round)")), by: writer)
+    case 1: submitIfIdle(.roll, by: writer)
+    case 2: submitIfIdle(.read, by: 4)
+    case 3, 4: submitIfIdle(.write(edits("x\(round)")), by: randomClient)
+    default: submitIfIdle(.write(edits(choice == 5 ? "e\(round) f\(round)" : "e\(round)")), by: writer)
     }
   }
 
@@ -69,13 +73,15 @@ struct LongRuns {
       servers: servers, seeds: 30, settings: settings, covering: .crash, .restart, .lostMessage, .duplicateMessage
     ) { cluster in
       cluster.addClients()
-      drawFaults(for: &cluster)
+      configureRandomFaults(for: &cluster)
+
       var writer: ClientID = 1
       for round in 1...150 {
-        try disturb(&cluster, writer: writer)
-        act(in: &cluster, writer: &writer, round: round)
+        try injectRandomFaults(into: &cluster, writer: writer)
+        submitRandomCommands(in: &cluster, writer: &writer, round: round)
         try cluster.run(for: .milliseconds(cluster.number(in: 2...16)))
       }
+
       try cluster.heal()
       try cluster.finishCalls()
       // Wait until the delayed requests have arrived, so that none of them fences the last writer.

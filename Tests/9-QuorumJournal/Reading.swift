@@ -11,23 +11,24 @@ import Vocabulary
 struct Reading {
   @Test("Every majority shows all acknowledged edits, although no node has them all", .graded("HDFS-3077"))
   func everyMajority() {
-    lab.examine(servers: 3, link: orderly) { cluster in
-      try cluster.begin()
+    lab.examine(servers: 3, link: fifoLink) { cluster in
+      try cluster.startFirstWriter()
       for (word, majority) in zip(["a", "b", "c"], cluster.majorities) {
         cluster.connect(1, to: cluster.servers)
         try cluster.perform(.roll, by: 1)
         cluster.connect(1, to: majority)
         try cluster.write(word, by: 1)
       }
-      for majority in cluster.majorities { try cluster.expectLog("a b c", through: majority, or: .journalReads) }
+
+      for majority in cluster.majorities { try cluster.expectLog("a b c", through: majority, rule: .journalReads) }
     }
   }
 
   @Test("A read fences no one, and a failed read does not stop the writer", .graded("HDFS-3077"))
   func harmless() {
-    lab.enforcing(.journalReads).examine(servers: 3, link: orderly) { cluster in
-      try cluster.begin()
-      try cluster.expectLog("", or: .journalReads)
+    lab.enforcing(.journalReads).examine(servers: 3, link: fifoLink) { cluster in
+      try cluster.startFirstWriter()
+      try cluster.expectLog("", rule: .journalReads)
       cluster.connect(1, to: [1])
       try cluster.perform(.read, by: 1, expecting: .unknown, .journalReads)
       cluster.connect(1, to: cluster.servers)

@@ -5,7 +5,7 @@ import QuorumJournal
 import Testing
 import Vocabulary
 
-/// Component tests for choosing among copies and assembling a reader's journal.
+/// Component tests for choosing among copies of a segment, and for assembling a reader's journal from them.
 @Suite("Choices")
 struct Choices {
   private func expect(_ better: Segment, beats worse: Segment) throws {
@@ -17,12 +17,12 @@ struct Choices {
       "Expected \(worse), not to be better than \(better), but it is.")
   }
 
-  private func expectTie(_ one: Segment, _ other: Segment) throws {
+  private func expectTie(_ first: Segment, _ second: Segment) throws {
     try require(
-      !one.isBetter(than: other) && !other.isBetter(than: one), .convention(.segmentRecovery),
+      !first.isBetter(than: second) && !second.isBetter(than: first), .convention(.segmentRecovery),
       """
-      Expected a tie between \(one), and \(other), but the \(one.isBetter(than: other) ? "first" : "second") is \
-      better. Their epochs are \(one.epoch) and \(other.epoch).
+      Expected a tie between \(first), and \(second), but the \(first.isBetter(than: second) ? "first" : "second") is \
+      better. Their epochs are \(first.epoch) and \(second.epoch).
       """)
   }
 
@@ -31,8 +31,10 @@ struct Choices {
     let hasSameEdits = actual.flatMap(\.edits) == expected.flatMap(\.edits)
     try require(
       actual == expected, hasSameEdits ? .convention(.journalReads) : .safety(.journalReads),
-      "The copies are \(copies.inWords). Expected `assembled()` to return \(expected.inWords), but it returned \(actual.inWords)."
-    )
+      """
+      The copies are \(copies.inWords). Expected `assembled()` to return \(expected.inWords), but it returned \
+      \(actual.inWords).
+      """)
   }
 
   @Test("A finalized copy beats any unfinalized copy, and ties with another finalized one", .graded("HDFS-3077"))
@@ -66,8 +68,11 @@ struct Choices {
   @Test("A reader takes the best copy of each segment, up to a gap or an unfinalized segment", .graded("HDFS-3077"))
   func assembled() {
     lab.inspect {
-      let (first, second) = (segment(1, "a b", .finalized, in: 2), segment(3, "c", .finalized, in: 2))
-      let (stale, last) = (segment(1, "a b x", .open, in: 1), segment(4, "d e", .open, in: 2))
+      let first = segment(1, "a b", .finalized, in: 2)
+      let second = segment(3, "c", .finalized, in: 2)
+      let stale = segment(1, "a b x", .open, in: 1)
+      let last = segment(4, "d e", .open, in: 2)
+
       try expect([], assembles: [])
       try expect([last, stale, segment(4, "d", .open, in: 2), second, first, first], assembles: [first, second, last])
       try expect([first, last], assembles: [first])
