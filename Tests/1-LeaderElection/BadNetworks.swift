@@ -5,18 +5,26 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests elections with one-way partitions, paused servers and lossy links.
+///
+/// LeaderElectionLab.swift explains the test harness and the categories of failures.
 @Suite("Unreliable networks")
 struct BadNetworks {
   @Test("A leader whose outgoing messages are dropped is replaced", .graded("§5.1"), arguments: [3, 5])
   func sendsNothing(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .partition) { cluster in
-      let old = try cluster.awaitLeader()
-      cluster.world { $0.cut(from: [old], to: $0.servers) }
+      let oldLeader = try cluster.awaitLeader()
+      // `world` is the simulated environment. `cut` drops messages in one direction only.
+      cluster.world { $0.cut(from: [oldLeader], to: $0.servers) }
       try cluster.run(for: .seconds(1))
-      let leader = try cluster.awaitLeader()
+      let newLeader = try cluster.awaitLeader()
       try require(
-        leader != old, .progress(.liveness),
-        "Expected a new leader after all messages from \(old) were dropped, but the servers still follow \(old).")
+        newLeader != oldLeader, .progress(.liveness),
+        """
+        Expected a new leader after all messages from \(oldLeader) were dropped, but the servers still follow \
+        \(oldLeader).
+        """
+      )
     }
   }
 
@@ -27,7 +35,9 @@ struct BadNetworks {
       cluster.world { $0.cut(from: $0.servers, to: [leader]) }
       let term = cluster.term(leader)
       try cluster.run(for: .seconds(5))
-      // A leader with CheckQuorum (lesson 7) steps down instead, and the others elect a new one.
+
+      // A leader with CheckQuorum (lesson 7) steps down instead, and the others elect a new one. So only the
+      // reference solution must pass this first check.
       try cluster.conventions.requireIfStrict(
         cluster.leads(leader) && cluster.term(leader) == term, .stability,
         "Expected \(leader) to remain the leader of term \(term), but \(cluster.summary(of: [leader])).")
@@ -35,6 +45,7 @@ struct BadNetworks {
         !cluster.leads(leader) || cluster.agree(cluster.servers), .progress(.stability),
         "Expected all servers to follow \(leader) while it leads, but \(cluster.summary(of: cluster.servers))."
       )
+
       try cluster.heal()
       try cluster.awaitLeader()
     }
@@ -91,15 +102,18 @@ struct BadNetworks {
     lab.examine(servers: servers, seeds: 10, covering: .lostMessage, .duplicateMessage, .reorderedMessage) { cluster in
       cluster.world { world in
         world.network.changeAll { link in
+          // These are probabilities per message.
           link.loss = 0.33
           link.duplication = 0.3
           link.delay = 0.2
         }
       }
-      let elected = try cluster.run(until: { $0.leader != nil }, within: .seconds(10))
+
+      let hasLeader = try cluster.run(until: { $0.leader != nil }, within: .seconds(10))
       try require(
-        elected, .progress(.liveness),
+        hasLeader, .progress(.liveness),
         "Expected a leader within 10 seconds with a third of all messages dropped, but none was elected.")
+
       try cluster.run(for: .seconds(3))
       try cluster.heal()
       try cluster.run(for: .seconds(1))

@@ -5,10 +5,14 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests the first election of a new cluster on a reliable network.
+///
+/// LeaderElectionLab.swift explains the test harness and the categories of failures.
 @Suite("The first leader")
 struct FirstLeader {
   @Test("A cluster of any size elects a leader", .graded("§5.2"), arguments: [1, 2, 3, 4, 5, 7])
   func isElected(servers: Int) {
+    // A design that does not support a single voter is excused here, because another test covers that case.
     lab.excusingSoleVoter.examine(servers: servers, seeds: 20, covering: .election, .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       try cluster.run(for: .seconds(1))
@@ -36,6 +40,7 @@ struct FirstLeader {
   func requestsVotes() {
     lab.examine(servers: 5) { cluster in
       for term: Term in [1, 2] {
+        // `campaign` fires the server's election timer, and returns what the server did in response.
         let receivers = try cluster.campaign(1).receivers(of: .requestVote)
         try require(
           receivers == [2, 3, 4, 5], .progress(.liveness),
@@ -56,32 +61,34 @@ struct FirstLeader {
   func needsMajority(servers: Int) {
     lab.examine(servers: servers, covering: .electedLeader) { cluster in
       try cluster.campaign(1)
-      let needed = servers / 2
-      for (votes, voter) in cluster.servers.subtracting([1]).enumerated() where votes < needed {
+      let votesNeededFromOthers = servers / 2
+      for (votesReceived, voter) in cluster.servers.subtracting([1]).enumerated()
+      where votesReceived < votesNeededFromOthers {
         try require(
           !cluster.leads(1), .safety(.electionSafety),
-          "Expected S1 to remain a candidate with \(votes + 1) of \(servers) votes, but it became leader.")
+          "Expected S1 to remain a candidate with \(votesReceived + 1) of \(servers) votes, but it became leader.")
         try cluster.exchange(.requestVote, from: 1, to: voter)
       }
       try require(
         cluster.leads(1), .progress(.liveness),
-        "Expected S1 to become leader with \(needed + 1) of \(servers) votes, but it did not.")
+        "Expected S1 to become leader with \(votesNeededFromOthers + 1) of \(servers) votes, but it did not.")
     }
   }
 
   @Test("A new leader immediately sends a heartbeat to every other server", .graded("§5.2"), arguments: [3, 5])
   func sendsAtOnce(servers: Int) {
     lab.examine(servers: servers, covering: .electedLeader) { cluster in
-      try expectHeartbeatsAtOnce(&cluster)
+      try expectImmediateHeartbeats(&cluster)
+
       // A higher term deposes S1, which then wins another election.
-      try cluster.inject(cluster.vote(false, of: 5), from: 2, to: 1)
+      try cluster.inject(cluster.voteReply(granted: false, term: 5), from: 2, to: 1)
       cluster.dropAll()
-      try expectHeartbeatsAtOnce(&cluster)
+      try expectImmediateHeartbeats(&cluster)
     }
   }
 
   /// Elects S1 and checks that it sends heartbeats while handling the deciding vote.
-  private func expectHeartbeatsAtOnce(_ cluster: inout Cluster) throws {
+  private func expectImmediateHeartbeats(_ cluster: inout Cluster) throws {
     let others = cluster.servers.subtracting([1])
     try cluster.campaign(1)
     for voter in others {
@@ -112,10 +119,11 @@ struct FirstLeader {
 
   @Test("The first heartbeat arrives before another server starts an election", .graded("§5.2"))
   func slowHeartbeats() {
-    let rare = Settings(election: ElectionSettings(heartbeatInterval: .milliseconds(140)))
-    lab.examine(servers: 5, seeds: 20, settings: rare, covering: .electedLeader) { cluster in
-      let elected = try cluster.run(until: { $0.leader != nil }, within: .seconds(5))
-      try require(elected, .progress(.liveness), "Expected a leader within 5 seconds, but none was elected.")
+    // The interval is almost the minimum election timeout, so the leader cannot wait for its heartbeat timer.
+    let settings = Settings(election: ElectionSettings(heartbeatInterval: .milliseconds(140)))
+    lab.examine(servers: 5, seeds: 20, settings: settings, covering: .electedLeader) { cluster in
+      let hasLeader = try cluster.run(until: { $0.leader != nil }, within: .seconds(5))
+      try require(hasLeader, .progress(.liveness), "Expected a leader within 5 seconds, but none was elected.")
       // Vote replies and the first heartbeats each take at most 5 ms to arrive.
       try cluster.run(for: .milliseconds(20))
       try cluster.expectNoElection(for: .seconds(2))
@@ -133,15 +141,14 @@ struct FirstLeader {
       try require(
         cluster.leads(1), .progress(.liveness),
         "Expected S1 to become leader after receiving every vote, but it did not.")
-      // PreVote (lesson 7) adds one request for each other server.
-      let expected = (cluster.coverage[.preVote] > 0 ? 4 : 3) * (servers - 1)
+
+      // `coverage` counts the events of the run. PreVote (lesson 7) adds one request for each other server.
+      let messagesPerPeer = cluster.coverage[.preVote] > 0 ? 4 : 3
+      let expected = messagesPerPeer * (servers - 1)
+      let messageCount = cluster.coverage[.message]
       try require(
-        cluster.coverage[.message] == expected,
-        .convention(cluster.coverage[.message] > expected ? .cost : .stability),
-        """
-        Expected an election among \(servers) servers to take \(expected) messages, but it took \
-        \(cluster.coverage[.message]).
-        """)
+        messageCount == expected, .convention(messageCount > expected ? .cost : .stability),
+        "Expected an election among \(servers) servers to take \(expected) messages, but it took \(messageCount).")
     }
   }
 }

@@ -5,11 +5,16 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests how a server handles a message from a term other than its own. Above all, a higher term makes it a follower
+/// (§5.1).
+///
+/// LeaderElectionLab.swift explains the test harness and the categories of failures.
 @Suite("Newer terms")
 struct NewerTerms {
   private static let kinds: [Message.Kind] = [.requestVote, .requestVoteReply, .appendEntries, .appendEntriesReply]
 
-  private func message(_ kind: Message.Kind, of term: Term) -> Message {
+  /// Returns a message of the given kind. If it is a reply, it is a refusal.
+  private func message(_ kind: Message.Kind, term: Term) -> Message {
     switch kind {
     case .requestVote: .requestVote(RequestVote(term: term, last: .origin))
     case .requestVoteReply: .requestVoteReply(RequestVote.Reply(term: term, granted: false))
@@ -18,7 +23,8 @@ struct NewerTerms {
     }
   }
 
-  /// Checks that the server also handles the message normally after adopting its term.
+  /// Checks that the server also handles the message normally after adopting its term. A step's `vote` is the
+  /// RequestVote reply that the server sent, and its `answer` is the AppendEntries reply.
   private func expectReply(in step: Step, to kind: Message.Kind) throws {
     if kind == .requestVote {
       try require(
@@ -44,7 +50,7 @@ struct NewerTerms {
   func leader(kind: Message.Kind) {
     lab.examine(servers: 3) { cluster in
       try cluster.elect(1, with: [2, 3])
-      let step = try cluster.inject(message(kind, of: 5), from: 3, to: 1)
+      let step = try cluster.inject(message(kind, term: 5), from: 3, to: 1)
       if kind == .requestVote, try cluster.isIgnoredByStickyLeader(step) { return }
       try require(
         !cluster.leads(1) && cluster.term(1) == 5, .progress(.termRule),
@@ -61,16 +67,17 @@ struct NewerTerms {
     lab.enforcing(.termRule, .currentTerm, .roles, .voteRule, .replication, .logMatching).examine(servers: 3) {
       cluster in
       try cluster.campaign(1)
+      // S1 is a candidate, and S2 is a follower.
       for (id, term): (ServerID, Term) in [(1, 5), (2, 6)] {
-        let step = try cluster.inject(message(kind, of: term), from: 3, to: id)
+        let step = try cluster.inject(message(kind, term: term), from: 3, to: id)
         try expectReply(in: step, to: kind)
-        let received = "\(id) received \(kind.withArticle) from term \(term)"
+        let context = "\(id) received \(kind.withArticle) from term \(term)"
         try require(
           cluster.term(id) == term, .progress(.termRule),
-          "\(received). Expected it to adopt that term, but it is in term \(cluster.term(id)).")
+          "\(context). Expected it to adopt that term, but it is in term \(cluster.term(id)).")
         if case .follower = cluster.role(id) { continue }
         throw Violation(
-          .progress(.termRule), "\(received). Expected it to become a follower, but \(cluster.summary(of: [id])).")
+          .progress(.termRule), "\(context). Expected it to become a follower, but \(cluster.summary(of: [id])).")
       }
     }
   }
@@ -81,6 +88,7 @@ struct NewerTerms {
       try cluster.campaign(3)
       cluster.dropAll()
       try cluster.elect(1, with: [2])
+
       let step = try cluster.deliver(.appendEntries, from: 1, to: 3)
       try require(
         cluster.follows(3, 1), .progress(.roles),
@@ -99,7 +107,7 @@ struct NewerTerms {
   func formerLeader() {
     lab.enforcing(.staleTerm, .currentTerm).examine(servers: 3, absent: [2, 3]) { cluster in
       for _ in 1...3 { try cluster.campaign(1) }
-      let step = try cluster.inject(cluster.heartbeat(of: 2), from: 2, to: 1)
+      let step = try cluster.inject(cluster.heartbeat(term: 2), from: 2, to: 1)
       try require(
         cluster.role(1) == .candidate(votes: [1]), .convention(.staleTerm),
         "Expected S1 to remain a candidate in term 3 after a heartbeat from term 2, but \(cluster.summary(of: [1])).")
@@ -116,10 +124,11 @@ struct NewerTerms {
   func lateCandidate() {
     lab.examine(servers: 3) { cluster in
       try cluster.campaign(2)
-      let late = try cluster.intercept(.requestVote, from: 2, to: 1)
+      let delayedRequest = try cluster.intercept(.requestVote, from: 2, to: 1)
       cluster.dropAll()
       try cluster.elect(1, with: [3])
-      let step = try cluster.deliver(late)
+
+      let step = try cluster.deliver(delayedRequest)
       try require(
         cluster.leads(1), .convention(.stability),
         "Expected S1 to remain the leader after a delayed vote request from its own term, but it stepped down.")
@@ -139,42 +148,52 @@ struct NewerTerms {
     .graded("§5.1"))
   func laterLessons() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
-      try cluster.inject(cluster.heartbeat(of: 2), from: 2, to: 1)
-      let metadata = SnapshotMetadata(last: .origin, configuration: cluster.simulation.configuration)
-      for term: Term in [1, 2, 4] {
-        let chunk = InstallSnapshot(term: term, snapshot: metadata, offset: 0, data: [], isLast: true)
-        let step = try cluster.inject(.installSnapshot(chunk), from: 2, to: 1)
-        // A server from lab 4 or later handles the snapshot.
-        let isHandled = step.sent.map(\.message.kind) == [.installSnapshotReply]
-        try require(
-          step.sent.isEmpty || isHandled, .convention(.roles),
-          """
-          Expected S1 to send no messages in response to InstallSnapshot, which this lesson ignores, but it sent \
-          \(step.sent.count).
-          """)
-        try require(
-          cluster.term(1) == max(2, term), term > 2 ? .convention(.termRule) : .convention(.roles),
-          """
-          S1 was in term 2 and received InstallSnapshot from term \(term). Expected it to be in term \(max(2, term)), \
-          but it is in term \(cluster.term(1)).
-          """)
-        try require(
-          [.follower(of: 2), .follower(of: nil)].contains(cluster.role(1)), .convention(.roles),
-          "Expected S1 to remain a follower after InstallSnapshot, but it changed its role or its leader.")
-        try require(
-          term > 2 || isHandled || !step.arms(.election), .convention(.electionTimer),
-          "Expected S1 to ignore InstallSnapshot in this lesson, but it restarted its election timer.")
-      }
-      var server = try #require(cluster.simulation.server(1))
-      let before = server
-      for timer in [Timer("of a later lesson"), .heartbeat] {
-        let effects = server.timerFired(timer)
-        let story = "The \"\(timer)\" timer expired on follower S1"
-        try require(effects.isEmpty, .convention(.roles), "\(story). Expected no effects, but got \(effects.count).")
-        try require(
-          server.status == before.status && server.persistent == before.persistent, .convention(.roles),
-          "\(story). Expected its state to stay the same, but it changed.")
-      }
+      try cluster.inject(cluster.heartbeat(term: 2), from: 2, to: 1)
+      try expectSnapshotChangesOnlyTerm(&cluster)
+      try expectUnrelatedTimersAreIgnored(cluster)
+    }
+  }
+
+  /// Sends InstallSnapshot from an older, the same and a newer term to S1, which is a follower in term 2.
+  private func expectSnapshotChangesOnlyTerm(_ cluster: inout Cluster) throws {
+    let metadata = SnapshotMetadata(last: .origin, configuration: cluster.simulation.configuration)
+    for term: Term in [1, 2, 4] {
+      let chunk = InstallSnapshot(term: term, snapshot: metadata, offset: 0, data: [], isLast: true)
+      let step = try cluster.inject(.installSnapshot(chunk), from: 2, to: 1)
+      // A server from lab 4 or later handles the snapshot.
+      let isHandled = step.sent.map(\.message.kind) == [.installSnapshotReply]
+      try require(
+        step.sent.isEmpty || isHandled, .convention(.roles),
+        """
+        Expected S1 to send no messages in response to InstallSnapshot, which this lesson ignores, but it sent \
+        \(step.sent.count).
+        """)
+      try require(
+        cluster.term(1) == max(2, term), term > 2 ? .convention(.termRule) : .convention(.roles),
+        """
+        S1 was in term 2 and received InstallSnapshot from term \(term). Expected it to be in term \(max(2, term)), \
+        but it is in term \(cluster.term(1)).
+        """)
+      try require(
+        [.follower(of: 2), .follower(of: nil)].contains(cluster.role(1)), .convention(.roles),
+        "Expected S1 to remain a follower after InstallSnapshot, but it changed its role or its leader.")
+      try require(
+        term > 2 || isHandled || !step.arms(.election), .convention(.electionTimer),
+        "Expected S1 to ignore InstallSnapshot in this lesson, but it restarted its election timer.")
+    }
+  }
+
+  /// Fires timers that a follower never arms on a copy of follower S1.
+  private func expectUnrelatedTimersAreIgnored(_ cluster: Cluster) throws {
+    var server = try #require(cluster.simulation.server(1))
+    let original = server
+    for timer in [Timer("of a later lesson"), .heartbeat] {
+      let effects = server.timerFired(timer)
+      let context = "The \"\(timer)\" timer expired on follower S1"
+      try require(effects.isEmpty, .convention(.roles), "\(context). Expected no effects, but got \(effects.count).")
+      try require(
+        server.status == original.status && server.persistent == original.persistent, .convention(.roles),
+        "\(context). Expected its state to stay the same, but it changed.")
     }
   }
 
@@ -182,7 +201,8 @@ struct NewerTerms {
   func echoesNumber() {
     lab.examine(servers: 3, absent: [2, 3]) { cluster in
       for (number, term): (RequestNumber, Term) in [(7, 2), (0, 2), (9, 1)] {
-        let step = try cluster.inject(cluster.heartbeat(of: term, number: number), from: 2, to: 1)
+        let step = try cluster.inject(cluster.heartbeat(term: term, number: number), from: 2, to: 1)
+        // A server may drop the stale request from term 1 without a reply.
         guard step.answer != nil || term == 2 else { continue }
         try require(
           step.answer != nil, .progress(.roles),
@@ -201,22 +221,24 @@ struct NewerTerms {
   @Test("A stale leader steps down within one round trip of being reconnected", .graded("§5.1"))
   func partitionedLeader() {
     lab.examine(servers: 3, seeds: 5, covering: .partition) { cluster in
-      let old = try cluster.awaitLeader()
-      let others = cluster.servers.subtracting([old])
-      cluster.isolate(old)
-      let new = try cluster.awaitLeader(of: others)
+      let oldLeader = try cluster.awaitLeader()
+      let others = cluster.servers.subtracting([oldLeader])
+      cluster.isolate(oldLeader)
+      let newLeader = try cluster.awaitLeader(of: others)
+
       // The new leader's messages are still blocked, so the old leader can learn the new term only from a reply.
-      let third = others.subtracting([new])
+      let follower = others.subtracting([newLeader])
       cluster.world { world in
-        world.reconnect(from: [old], to: others)
-        world.reconnect(from: third, to: [old])
+        world.reconnect(from: [oldLeader], to: others)
+        world.reconnect(from: follower, to: [oldLeader])
       }
+      // This allows for one heartbeat interval of 50 ms and one round trip.
       try cluster.run(for: .milliseconds(65))
       try require(
-        !cluster.leads(old), .convention(.termRule),
+        !cluster.leads(oldLeader), .convention(.termRule),
         """
-        Expected the stale leader \(old) to step down within 65 ms of reconnecting to a server with a higher term, but \
-        it is still the leader.
+        Expected the stale leader \(oldLeader) to step down within 65 ms of reconnecting to a server with a higher \
+        term, but it is still the leader.
         """,
         advice: "Check that servers reply to a stale heartbeat with their own term, and that the leader adopts it.")
     }
@@ -224,12 +246,12 @@ struct NewerTerms {
 }
 
 extension CheckedCluster {
-  /// Whether the leader S1 ignored a message because it is sticky (§6), as a server from lab 5 or later is. A server
-  /// that does not report its stickiness is recognized by the timer that a follower arms.
+  /// Whether the leader S1 ignored a vote request because of leader stickiness (§6), which servers have from lab 5 on.
+  /// If a server does not report its stickiness, this checks whether a heartbeat makes a follower arm that timer.
   fileprivate func isIgnoredByStickyLeader(_ step: Step) throws -> Bool {
     guard leads(1), step.sent.isEmpty else { return false }
     if simulation.server(1)?.membership?.isSticky == true { return true }
     var copy = self
-    return try copy.inject(heartbeat(of: term(1)), from: 1, to: 3).arms(Timer("stickiness"))
+    return try copy.inject(heartbeat(term: term(1)), from: 1, to: 3).arms(Timer("stickiness"))
   }
 }

@@ -5,20 +5,24 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests that a cluster replaces a leader that has crashed or is partitioned, provided that a quorum remains.
+///
+/// LeaderElectionLab.swift explains the test harness and the categories of failures.
 @Suite("Reelection")
 struct Reelection {
   @Test("A crashed leader is replaced, and rejoins as a follower", .graded("§5.2"), arguments: [3, 4, 5, 7])
   func crash(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .crash, .restart) { cluster in
-      let first = try cluster.awaitLeader()
-      try cluster.crash(first)
-      let second = try cluster.awaitLeader()
-      try cluster.start(first)
+      let oldLeader = try cluster.awaitLeader()
+      try cluster.crash(oldLeader)
+      let newLeader = try cluster.awaitLeader()
+
+      try cluster.start(oldLeader)
       try cluster.run(for: .seconds(1))
       try require(
-        cluster.follows(first, second), .progress(.stability),
+        cluster.follows(oldLeader, newLeader), .progress(.stability),
         """
-        Expected \(first) to follow the new leader \(second) after restarting, but \
+        Expected \(oldLeader) to follow the new leader \(newLeader) after restarting, but \
         \(cluster.summary(of: cluster.servers)).
         """)
     }
@@ -40,15 +44,16 @@ struct Reelection {
     "A partitioned leader is replaced, and steps down when the partition heals", .graded("§5.1"), arguments: [3, 5])
   func partitionedLeader(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .partition) { cluster in
-      let old = try cluster.awaitLeader()
-      cluster.isolate(old)
-      let new = try cluster.awaitLeader(of: cluster.servers.subtracting([old]))
+      let oldLeader = try cluster.awaitLeader()
+      cluster.isolate(oldLeader)
+      let newLeader = try cluster.awaitLeader(of: cluster.servers.subtracting([oldLeader]))
+
       try cluster.heal()
       try cluster.run(for: .milliseconds(500))
       try require(
-        cluster.follows(old, new), .progress(.stability),
+        cluster.follows(oldLeader, newLeader), .progress(.stability),
         """
-        Expected \(old) to follow \(new) 500 ms after the partition healed, but \
+        Expected \(oldLeader) to follow \(newLeader) 500 ms after the partition healed, but \
         \(cluster.summary(of: cluster.servers)).
         """)
     }
@@ -58,10 +63,13 @@ struct Reelection {
   func quorum(servers: Int) {
     lab.examine(servers: servers, seeds: 10, covering: .crash) { cluster in
       let leader = try cluster.awaitLeader()
-      let lost = Array(cluster.servers.subtracting([leader]).prefix((servers - 1) / 2)) + [leader]
-      for id in lost { try cluster.crash(id) }
+      let followers = cluster.servers.subtracting([leader])
+      // The remaining servers are one short of a quorum.
+      let crashed = Array(followers.prefix((servers - 1) / 2)) + [leader]
+      for id in crashed { try cluster.crash(id) }
       try cluster.expectNoLeader(among: cluster.running, for: .seconds(3))
-      try cluster.start(lost[0])
+
+      try cluster.start(crashed[0])
       try cluster.awaitLeader()
     }
   }
@@ -82,8 +90,9 @@ struct Reelection {
     lab.examine(servers: 5, seeds: 10, covering: .partition) { cluster in
       try cluster.awaitLeader()
       for minority: ServerSet in [[1, 2], [4, 5], [2, 3]] {
-        cluster.partition(minority, from: cluster.servers.subtracting(minority))
-        try cluster.awaitLeader(of: cluster.servers.subtracting(minority))
+        let majority = cluster.servers.subtracting(minority)
+        cluster.partition(minority, from: majority)
+        try cluster.awaitLeader(of: majority)
         try cluster.heal()
         try cluster.awaitLeader()
       }

@@ -5,12 +5,16 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests that a cluster recovers from an election in which no candidate gets a majority.
+///
+/// LeaderElectionLab.swift explains the test harness and the categories of failures.
 @Suite("Split votes")
 struct SplitVotes {
   @Test(
     "After a split vote, one candidate times out first and wins", .graded("§5.2"), arguments: [2, 3, 4, 5, 7])
   func ends(servers: Int) {
     lab.examine(servers: servers, seeds: 20, covering: .electedLeader) { cluster in
+      // `campaign` fires a server's election timer, so every server votes for itself in term 1.
       for id in cluster.servers { try cluster.campaign(id) }
       try cluster.deliverAll(.requestVote)
       try cluster.deliverAll(.requestVoteReply)
@@ -26,6 +30,7 @@ struct SplitVotes {
     lab.examine(servers: 3, covering: .election) { cluster in
       for id in cluster.servers { try cluster.campaign(id) }
       cluster.dropAll()
+
       try cluster.campaign(2)
       try require(
         cluster.role(2) == .candidate(votes: [2]), .convention(.roles),
@@ -33,6 +38,7 @@ struct SplitVotes {
         Expected S2 to start its second election as a candidate with only its own vote, but \
         \(cluster.summary(of: [2])).
         """)
+
       for voter: ServerID in [1, 3] {
         let reply = try cluster.deliver(.requestVote, from: 2, to: voter).vote
         try require(
@@ -45,8 +51,8 @@ struct SplitVotes {
 
   @Test("A leader is elected even with a narrow range of election timeouts", .graded("§5.2, §9.3"))
   func narrow() {
-    let narrow = Settings(election: ElectionSettings(timeout: .milliseconds(150) ... .milliseconds(170)))
-    lab.examine(servers: 5, seeds: 10, settings: narrow, covering: .electedLeader) { cluster in
+    let settings = Settings(election: ElectionSettings(timeout: .milliseconds(150) ... .milliseconds(170)))
+    lab.examine(servers: 5, seeds: 10, settings: settings, covering: .electedLeader) { cluster in
       try cluster.awaitLeader(within: .seconds(20))
     }
   }

@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// The net effect of a list of effects on one timer.
+/// How one timer has changed after a host has performed all of an event's effects.
 enum TimerChange: Hashable {
   /// The timer is neither armed nor canceled.
   case none
@@ -36,6 +36,9 @@ extension Effects {
 
   /// The messages that these effects send, in order.
   var sent: [(message: Message, receiver: ServerID)] {
-    list.compactMap { if case .send(let message, let receiver) = $0 { (message, receiver) } else { nil } }
+    list.compactMap { effect in
+      guard case .send(let message, let receiver) = effect else { return nil }
+      return (message, receiver)
+    }
   }
 }

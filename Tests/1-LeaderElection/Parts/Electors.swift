@@ -5,16 +5,19 @@ import Testing
 import Vocabulary
 
 /// Component tests for `Elector`, which adds timers and messages to an election.
+///
+/// LeaderElectionLab.swift explains the test harness and the categories of failures.
 @Suite("Election timers and messages")
 struct Electors {
-  private let cluster = Configuration(voters: [1, 2, 3], learners: [4])
-  private let alone = Configuration(voters: [1])
+  private let threeVotersAndLearner = Configuration(voters: [1, 2, 3], learners: [4])
+  private let soleVoter = Configuration(voters: [1])
   private let settings = ElectionSettings(
     timeout: .milliseconds(200) ... .milliseconds(350), heartbeatInterval: .milliseconds(60))
 
-  private var electionTimeout: TimerChange { .restarted(settings.timeout) }
-  private var heartbeatInterval: TimerChange { .restarted(settings.heartbeatInterval...settings.heartbeatInterval) }
+  private var armedForElection: TimerChange { .restarted(settings.timeout) }
+  private var armedForHeartbeat: TimerChange { .restarted(settings.heartbeatInterval...settings.heartbeatInterval) }
 
+  /// Returns the elector of S1, with the given persistent state.
   private func elector(term: Term = .zero, vote: ServerID? = nil) -> Elector {
     Elector(1, recovering: PersistentState(term: term, vote: vote), settings: settings)
   }
@@ -23,7 +26,7 @@ struct Electors {
   private func leader() -> Elector {
     var elector = elector()
     var effects = Effects()
-    elector.startElection(in: alone, last: .origin, into: &effects)
+    elector.startElection(in: soleVoter, last: .origin, into: &effects)
     checkElection(elector.election, is: .leader, in: 1, after: "`startElection` as the only voter")
     return elector
   }
@@ -31,34 +34,44 @@ struct Electors {
   /// Returns an elector that is a candidate in the term after `term`.
   private func candidate(in configuration: Configuration, after term: Term = .zero) -> Elector {
     var elector = elector(term: term)
-    _ = effects { elector.startElection(in: configuration, last: .origin, into: &$0) }
+    _ = collectEffects { elector.startElection(in: configuration, last: .origin, into: &$0) }
     checkElection(elector.election, is: .candidate(votes: [1]), in: term.next, after: "`startElection`")
     return elector
   }
 
-  private func effects(_ act: (inout Effects) -> Void) -> Effects {
+  /// Returns the effects that `body` emits.
+  private func collectEffects(_ body: (inout Effects) -> Void) -> Effects {
     var effects = Effects()
-    act(&effects)
+    body(&effects)
     return effects
   }
 
   private func grantsVote(_ effects: Effects) -> Bool {
-    effects.sent.contains { if case .requestVoteReply(let reply) = $0.message { reply.granted } else { false } }
+    effects.sent.contains { message, _ in
+      guard case .requestVoteReply(let reply) = message else { return false }
+      return reply.granted
+    }
   }
 
-  private func expect(
-    _ effects: Effects, _ story: String, election: TimerChange = .none, heartbeat: TimerChange = .none
+  /// Checks how the effects change the election and heartbeat timers. By default, neither may change.
+  private func expectTimers(
+    _ effects: Effects, _ context: String, election: TimerChange = .none, heartbeat: TimerChange = .none
   ) throws {
     for (timer, expected) in [(Timer.election, election), (.heartbeat, heartbeat)] {
       let change = effects.change(of: timer)
       // Canceling a heartbeat timer that is not running is harmless.
-      let isFine = change == expected || (expected == .none && timer == .heartbeat && change == .stopped)
-      let rule: Property = timer == .election ? .electionTimer : expected == .stopped ? .roles : .stability
-      let isMissing = expected != .none && expected != .stopped && (change == .none || change == .stopped)
+      let isAcceptable = change == expected || (expected == .none && timer == .heartbeat && change == .stopped)
+      let rule: Property =
+        switch (timer, expected) {
+        case (.election, _): .electionTimer
+        case (_, .stopped): .roles
+        default: .stability
+        }
+      let mustBeArmed = expected != .none && expected != .stopped
+      let isMissing = mustBeArmed && (change == .none || change == .stopped)
       try require(
-        isFine,
-        isMissing ? .progress(rule) : .convention(rule),
-        "\(story). Expected the \(timer) timer to be \(expected), but it was \(change).",
+        isAcceptable, isMissing ? .progress(rule) : .convention(rule),
+        "\(context). Expected the \(timer) timer to be \(expected), but it was \(change).",
         advice: "Check every place that arms or cancels the \(timer) timer.")
     }
   }
@@ -67,8 +80,8 @@ struct Electors {
   func waits() {
     lab.inspect {
       var elector = elector(term: 4, vote: 2)
-      let effects = effects { elector.start(in: cluster, last: .origin, into: &$0) }
-      try expect(effects, "S1 booted in a cluster with three voters", election: electionTimeout)
+      let effects = collectEffects { elector.start(in: threeVotersAndLearner, last: .origin, into: &$0) }
+      try expectTimers(effects, "S1 booted in a cluster with three voters", election: armedForElection)
       try require(
         elector.election.role == .follower(of: nil) && elector.term == 4,
         elector.isLeader || elector.term < 4 ? .safety(.roles) : .convention(.roles),
@@ -89,30 +102,38 @@ struct Electors {
       var elector = elector(term: 4, vote: 2)
       let last = LogPosition(term: 3, index: 7)
       for term in noted([5, 6] as [Term]) {
-        let effects = effects { elector.startElection(in: cluster, last: last, into: &$0) }
-        try expect(effects, "S1 started an election", election: electionTimeout)
+        let effects = collectEffects { elector.startElection(in: threeVotersAndLearner, last: last, into: &$0) }
+        try expectTimers(effects, "S1 started an election", election: armedForElection)
+        let check: Check =
+          if elector.isLeader {
+            .safety(.roles)
+          } else if elector.term < term {
+            .progress(.roles)
+          } else {
+            .convention(.roles)
+          }
         try require(
-          elector.election.role == .candidate(votes: [1]) && elector.term == term,
-          elector.isLeader ? .safety(.roles) : elector.term < term ? .progress(.roles) : .convention(.roles),
+          elector.election.role == .candidate(votes: [1]) && elector.term == term, check,
           """
           S1 started an election. Expected it to be a candidate with only its own vote in term \(term), but it is \
           \(elector.election.role) in term \(elector.term).
           """
         )
+
+        let receivers = effects.sent.map(\.receiver)
+        let includesAllVoters = receivers.contains(2) && receivers.contains(3)
         try require(
-          effects.sent.map(\.receiver).sorted() == [2, 3],
-          ServerSet([2, 3]).allSatisfy(effects.sent.map(\.receiver).contains)
-            ? .convention(.cost) : .progress(.liveness),
+          receivers.sorted() == [2, 3], includesAllVoters ? .convention(.cost) : .progress(.liveness),
           """
           Expected vote requests to [S2, S3] only, since S4 is a learner, but got requests to \
-          \(effects.sent.map(\.receiver)).
+          \(receivers).
           """,
           advice: "Check which servers a candidate sends RequestVote to.")
         for (message, receiver) in effects.sent {
-          let overstates = if case .requestVote(let request) = message { request.last > last } else { false }
+          let overstatesLog = if case .requestVote(let request) = message { request.last > last } else { false }
           try require(
             message == .requestVote(RequestVote(term: term, last: last)),
-            overstates ? .safety(.voteRule) : .progress(.voteRule),
+            overstatesLog ? .safety(.voteRule) : .progress(.voteRule),
             """
             Expected S1 to send \(receiver) a RequestVote with term \(term) and last log position 3.7, but it sent \
             "\(message)".
@@ -126,7 +147,7 @@ struct Electors {
   func leadsAlone() {
     lab.inspect {
       var elector = elector(term: 4)
-      let effects = effects { elector.start(in: alone, last: .origin, into: &$0) }
+      let effects = collectEffects { elector.start(in: soleVoter, last: .origin, into: &$0) }
       try require(
         elector.isLeader && elector.term == 5, .convention(.liveness),
         """
@@ -134,14 +155,14 @@ struct Electors {
         \(elector.election.role) in term \(elector.term).
         """)
       try require(
-        effects.change(of: .heartbeat) == heartbeatInterval, .progress(.stability),
+        effects.change(of: .heartbeat) == armedForHeartbeat, .progress(.stability),
         """
-        S1 became leader. Expected the heartbeat timer to be \(heartbeatInterval), but it was \
+        S1 became leader. Expected the heartbeat timer to be \(armedForHeartbeat), but it was \
         \(effects.change(of: .heartbeat)).
         """,
         advice: "Check every place that arms or cancels the heartbeat timer.")
       try require(
-        effects.change(of: .election) != electionTimeout, .convention(.electionTimer),
+        effects.change(of: .election) != armedForElection, .convention(.electionTimer),
         "Expected no election timer on S1 after it became leader, but the timer is armed.")
       try require(
         effects.sent.isEmpty, .convention(.cost),
@@ -153,15 +174,15 @@ struct Electors {
   func leaderStartsNone() {
     lab.inspect {
       var elector = leader()
-      let effects = effects { elector.startElection(in: cluster, last: .origin, into: &$0) }
-      let story = "`startElection` was called on the leader of term 1"
+      let effects = collectEffects { elector.startElection(in: threeVotersAndLearner, last: .origin, into: &$0) }
+      let context = "`startElection` was called on the leader of term 1"
       try require(
         elector.isLeader && elector.term == 1, .convention(.stability),
-        "\(story). Expected no change, but it is \(elector.election.role) in term \(elector.term).",
+        "\(context). Expected no change, but it is \(elector.election.role) in term \(elector.term).",
         advice: "Check that only followers and candidates start elections.")
       try require(
         effects.list.isEmpty, .convention(.stability),
-        "\(story). Expected no effects, but got \(effects.list.count).",
+        "\(context). Expected no effects, but got \(effects.list.count).",
         advice: "Check the role before emitting any effect.")
     }
   }
@@ -170,8 +191,8 @@ struct Electors {
   func stepsDown() {
     lab.inspect {
       var elector = leader()
-      let down = effects { elector.stepDown(into: &$0) }
-      try expect(down, "The leader stepped down", election: electionTimeout, heartbeat: .stopped)
+      let effects = collectEffects { elector.stepDown(into: &$0) }
+      try expectTimers(effects, "The leader stepped down", election: armedForElection, heartbeat: .stopped)
       try require(
         elector.election.role == .follower(of: nil) && elector.term == 1,
         elector.isLeader ? .progress(.roles) : .convention(.roles),
@@ -193,7 +214,7 @@ struct Electors {
     lab.inspect {
       var elector = leader()
       for term in noted([0, 1] as [Term]) {
-        let none = effects { elector.observe(term, into: &$0) }
+        let effects = collectEffects { elector.observe(term, into: &$0) }
         try require(
           elector.isLeader, .progress(.roles),
           """
@@ -201,14 +222,23 @@ struct Electors {
           \(elector.election.role).
           """)
         try require(
-          none.list.isEmpty, .convention(.roles),
-          "Expected no effects when the leader of term 1 observed term \(term), but got \(none.list.count).")
+          effects.list.isEmpty, .convention(.roles),
+          "Expected no effects when the leader of term 1 observed term \(term), but got \(effects.list.count).")
       }
-      let newer = effects { elector.observe(2, into: &$0) }
-      try expect(newer, "The leader of term 1 observed term 2", election: electionTimeout, heartbeat: .stopped)
+
+      let higherTermEffects = collectEffects { elector.observe(2, into: &$0) }
+      try expectTimers(
+        higherTermEffects, "The leader of term 1 observed term 2", election: armedForElection, heartbeat: .stopped)
+      let check: Check =
+        if elector.term != 2 {
+          .progress(.termRule)
+        } else if elector.isLeader {
+          .safety(.termRule)
+        } else {
+          .convention(.termRule)
+        }
       try require(
-        elector.term == 2 && elector.election.role == .follower(of: nil),
-        elector.term != 2 ? .progress(.termRule) : elector.isLeader ? .safety(.termRule) : .convention(.termRule),
+        elector.term == 2 && elector.election.role == .follower(of: nil), check,
         """
         The leader of term 1 observed term 2. Expected it to be a follower with no known leader in term 2, but it is \
         \(elector.election.role) in term \(elector.term).
@@ -220,9 +250,10 @@ struct Electors {
   func keepsWaiting() {
     lab.inspect {
       var follower = elector(term: 3)
-      try expect(effects { follower.observe(9, into: &$0) }, "A follower in term 3 observed term 9")
-      var candidate = candidate(in: cluster)
-      try expect(effects { candidate.observe(9, into: &$0) }, "A candidate in term 1 observed term 9")
+      try expectTimers(collectEffects { follower.observe(9, into: &$0) }, "A follower in term 3 observed term 9")
+
+      var candidate = candidate(in: threeVotersAndLearner)
+      try expectTimers(collectEffects { candidate.observe(9, into: &$0) }, "A candidate in term 1 observed term 9")
       try require(
         candidate.term == 9, .progress(.termRule),
         "Expected the candidate to adopt term 9 after observing it, but it is in term \(candidate.term).")
@@ -233,64 +264,82 @@ struct Electors {
   func votes() {
     lab.inspect {
       var elector = elector(term: 2)
-      let own = LogPosition(term: 1, index: 4)
-      let cases: [(candidate: ServerID, last: LogPosition, granted: Bool, why: String)] = [
+      let voterLast = LogPosition(term: 1, index: 4)
+      let cases: [(candidate: ServerID, last: LogPosition, granted: Bool, reason: String)] = [
         (2, LogPosition(term: 1, index: 3), false, "the candidate's log is shorter than S1's"),
-        (3, own, true, "S1 has not voted"),
-        (2, own, false, "S1 has already voted for S3"), (3, own, true, "S1 has already voted for the same candidate"),
+        (3, voterLast, true, "S1 has not voted"),
+        (2, voterLast, false, "S1 has already voted for S3"),
+        (3, voterLast, true, "S1 has already voted for the same candidate"),
       ]
-      for (candidate, last, granted, why) in noted(cases) {
-        let effects = effects {
-          elector.receiveRequestVote(RequestVote(term: 2, last: last), from: candidate, last: own, into: &$0)
+      for (candidate, last, granted, reason) in noted(cases) {
+        let effects = collectEffects {
+          elector.receiveRequestVote(RequestVote(term: 2, last: last), from: candidate, last: voterLast, into: &$0)
         }
         let expected = Message.requestVoteReply(RequestVote.Reply(term: 2, granted: granted))
+        let check: Check =
+          if granted == grantsVote(effects) {
+            .convention(.voteRule)
+          } else if granted {
+            .progress(.voteRule)
+          } else {
+            .safety(.voteRule)
+          }
         try require(
-          effects.sent.count == 1 && effects.sent[0] == (expected, candidate),
-          granted == grantsVote(effects) ? .convention(.voteRule) : granted ? .progress(.voteRule) : .safety(.voteRule),
+          effects.sent.count == 1 && effects.sent[0] == (expected, candidate), check,
           """
-          \(candidate) requested a vote, and \(why). Expected S1 to send "\(expected)" to \(candidate), but it sent \
+          \(candidate) requested a vote, and \(reason). Expected S1 to send "\(expected)" to \(candidate), but it sent \
           \(effects.sent.map { "\"\($0.message)\" to \($0.receiver)" }).
           """)
-        try expect(
+        try expectTimers(
           effects, "S1 \(granted ? "voted" : "refused to vote") for \(candidate)",
-          election: granted ? electionTimeout : .none)
+          election: granted ? armedForElection : .none)
       }
-      try expectRefusalsOfCandidate()
+      try expectCandidateRefusesVotes()
     }
   }
 
-  private func expectRefusalsOfCandidate() throws {
-    var candidate = candidate(in: cluster, after: 2)
+  /// Checks that a candidate refuses requests from its own term and an earlier one, and leaves its timers unchanged.
+  private func expectCandidateRefusesVotes() throws {
+    var candidate = candidate(in: threeVotersAndLearner, after: 2)
     for term in noted([3, 2] as [Term]) {
       let request = RequestVote(term: term, last: .origin)
-      let effects = effects { candidate.receiveRequestVote(request, from: 2, last: .origin, into: &$0) }
-      let story = "A candidate in term 3 received a RequestVote from term \(term)"
+      let effects = collectEffects { candidate.receiveRequestVote(request, from: 2, last: .origin, into: &$0) }
+      let context = "A candidate in term 3 received a RequestVote from term \(term)"
       let refusal = Message.requestVoteReply(RequestVote.Reply(term: 3, granted: false))
+      let check: Check =
+        if term < 3 {
+          .convention(.staleTerm)
+        } else if grantsVote(effects) {
+          .safety(.voteRule)
+        } else {
+          .convention(.voteRule)
+        }
       try require(
-        effects.sent.map(\.message) == [refusal],
-        term < 3 ? .convention(.staleTerm) : grantsVote(effects) ? .safety(.voteRule) : .convention(.voteRule),
-        "\(story). Expected it to send \([refusal]), but it sent \(effects.sent.map(\.message)).")
-      try expect(effects, story)
+        effects.sent.map(\.message) == [refusal], check,
+        "\(context). Expected it to send \([refusal]), but it sent \(effects.sent.map(\.message)).")
+      try expectTimers(effects, context)
     }
   }
 
   @Test("§5.2: a candidate switches to the heartbeat timer only when a vote completes a quorum", .graded("§5.2"))
   func wins() {
     lab.inspect {
-      let five = Configuration(voters: [1, 2, 3, 4, 5])
-      var elector = candidate(in: five)
+      let fiveVoters = Configuration(voters: [1, 2, 3, 4, 5])
+      var elector = candidate(in: fiveVoters)
       for (voter, isDecisive) in noted([(2, false), (3, true), (4, false), (5, false)] as [(ServerID, Bool)]) {
-        let effects = effects {
+        let effects = collectEffects {
           elector.receiveRequestVoteReply(
-            RequestVote.Reply(term: 1, granted: true), from: voter, in: five, into: &$0)
+            RequestVote.Reply(term: 1, granted: true), from: voter, in: fiveVoters, into: &$0)
         }
-        try expect(
+        try expectTimers(
           effects, "S1, one of five voters, received a vote from \(voter)", election: isDecisive ? .stopped : .none,
-          heartbeat: isDecisive ? heartbeatInterval : .none)
+          heartbeat: isDecisive ? armedForHeartbeat : .none)
+        // Servers S1 through `voter` have voted for S1.
+        let hasQuorum = voter >= 3
         try require(
-          elector.isLeader == (voter >= 3), voter >= 3 ? .progress(.liveness) : .safety(.electionSafety),
+          elector.isLeader == hasQuorum, hasQuorum ? .progress(.liveness) : .safety(.electionSafety),
           """
-          Expected S1 to be \(voter >= 3 ? "the leader" : "a candidate") with \(voter.number) of 5 votes, but it is \
+          Expected S1 to be \(hasQuorum ? "the leader" : "a candidate") with \(voter.number) of 5 votes, but it is \
           \(elector.election.role).
           """)
       }
@@ -303,23 +352,24 @@ struct Electors {
       var elector = elector(term: 3)
       let cases: [(leader: ServerID, term: Term, isFollowed: Bool)] = [(2, 3, true), (2, 3, true), (3, 2, false)]
       for (leader, term, isFollowed) in noted(cases) {
-        var follows = false
-        let effects = effects { follows = elector.follow(leader, in: term, into: &$0) }
+        var didFollow = false
+        let effects = collectEffects { didFollow = elector.follow(leader, in: term, into: &$0) }
         try require(
-          follows == isFollowed, isFollowed ? .progress(.roles) : .safety(.staleTerm),
+          didFollow == isFollowed, isFollowed ? .progress(.roles) : .safety(.staleTerm),
           """
           S1 is in term 3. Expected `follow` to return \(isFollowed) for a leader from term \(term), but it returned \
-          \(follows).
+          \(didFollow).
           """)
-        try expect(
+        try expectTimers(
           effects, "S1 is in term 3 and received a message from the leader of term \(term)",
-          election: isFollowed ? electionTimeout : .none)
+          election: isFollowed ? armedForElection : .none)
       }
       try require(
         elector.election.role == .follower(of: 2), .convention(.roles),
         "Expected S1 to be a follower of S2, but it is \(elector.election.role).")
       try ExhaustiveChecks.elector()
     } whileOpen: {
+      // These checks run instead if the ones above reach a hole that the student has not filled yet.
       try ExhaustiveChecks.elector()
     }
   }

@@ -5,22 +5,24 @@ import Testing
 import Vocabulary
 
 /// Component tests for `Configuration.hasQuorum`.
+///
+/// LeaderElectionLab.swift explains the test harness and the categories of failures.
 @Suite("Quorums")
 struct Quorums {
   @Test(
     "§5.2: a majority is more than half of the voters", .graded("§5.2"))
   func majority() {
     lab.inspect {
-      let cases: [(Int, Int)] = [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5)]
-      for (servers, needed) in noted(cases) {
+      let cases: [(servers: Int, quorumSize: Int)] = [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5)]
+      for (servers, quorumSize) in noted(cases) {
         let configuration = Configuration(voters: ServerSet(first: servers))
         for count in noted(0...servers) {
-          let decides = configuration.hasQuorum(ServerSet(first: count))
+          let isQuorum = configuration.hasQuorum(ServerSet(first: count))
           try require(
-            decides == (count >= needed), decides ? .safety(.majority) : .progress(.majority),
+            isQuorum == (count >= quorumSize), isQuorum ? .safety(.majority) : .progress(.majority),
             """
             Expected hasQuorum(\(ServerSet(first: count))) with voters \(ServerSet(first: servers)) to return \
-            \(!decides), but it returned \(decides).
+            \(!isQuorum), but it returned \(isQuorum).
             """)
         }
       }
@@ -46,7 +48,8 @@ struct Quorums {
     }
   }
 
-  /// Each case lists the voter groups, a set of servers, and whether that set is a quorum.
+  /// Each case lists the voter groups, a set of servers, and whether that set is a quorum. A joint
+  /// configuration (§6) has two groups, the old voters and the new ones.
   private static let groupCases: [(groups: [ServerSet], servers: ServerSet, isQuorum: Bool)] = [
     ([[1, 2, 3], [3, 4, 5]], [2, 3, 4], true),
     ([[1, 2, 3], [3, 4, 5]], [1, 2, 3], false),
