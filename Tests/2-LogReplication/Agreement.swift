@@ -5,17 +5,22 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests that a leader accepts commands, and that all servers commit and apply them in the same order. `at(2, 5)` is
+/// the log position with term 2 and index 5, written 2.5.
+///
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Agreement")
 struct Agreement {
   @Test("A new leader appends and commits a no-op entry", .graded("§8"), arguments: 1...7)
   func beginsWithNoop(servers: Int) {
+    // A design that does not support a single voter is excused here, because another test covers that case.
     lab.excusingSoleVoter.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       let position = at(cluster.term(leader), 1)
       // From lab 5 on, a cluster's first leader appends its configuration instead.
-      let logs: [[Entry.Content]] = [[.noop], [.configuration(cluster.simulation.configuration)]]
+      let allowedLogs: [[Entry.Content]] = [[.noop], [.configuration(cluster.simulation.configuration)]]
       try require(
-        logs.contains(cluster.log(leader).map(\.content)), .convention(.replication),
+        allowedLogs.contains(cluster.log(leader).map(\.content)), .convention(.replication),
         """
         Expected \(leader)'s log to contain one no-op entry after its election, but it contains \
         \(cluster.log(leader).map { "\($0.content)" }).
@@ -23,6 +28,8 @@ struct Agreement {
         advice: "Check what a server appends when it becomes leader (§8).")
       try cluster.awaitApplied(position, within: .seconds(1))
     }
+
+    // A sole voter appends another no-op when it is reelected after a restart.
     guard servers == 1 else { return }
     lab.excusingSoleVoter.enforcing(.replication).examine(servers: 1) { cluster in
       try cluster.awaitLeader()
@@ -40,10 +47,12 @@ struct Agreement {
     arguments: [3, 5])
   func firstEntryIsSent(servers: Int) {
     lab.examine(servers: servers, absent: ServerSet(first: servers), link: inOrder) { cluster in
+      // Every server starts with three entries from term 1.
       for id in cluster.servers { try cluster.start(id, holding: [1, 1, 1]) }
       let others = cluster.servers.subtracting([1])
       let voters = ServerSet(others.prefix(servers / 2))
       try cluster.elect(1, with: voters)
+
       let sent = cluster.inFlight(.appendEntries).filter { $0.sender == 1 }
       let receivers = sent.reduce(into: ServerSet()) { $0.insert($1.receiver) }
       try require(
@@ -53,6 +62,7 @@ struct Agreement {
         \(receivers).
         """,
         advice: "Check which servers a new leader replicates to, and when it sends its first requests.")
+
       for envelope in sent {
         guard case .appendEntries(let request) = envelope.message else { continue }
         try require(
@@ -70,7 +80,11 @@ struct Agreement {
   func basic(servers: Int) {
     lab.excusingSoleVoter.examine(servers: servers, seeds: 5, covering: .electedLeader) { cluster in
       for number in 1...10 { try cluster.commit(command(number)) }
-      let commands = cluster.committed.compactMap { if case .command(let bytes) = $0.content { bytes } else { nil } }
+
+      let commands = cluster.committed.compactMap { entry -> [UInt8]? in
+        guard case .command(let bytes) = entry.content else { return nil }
+        return bytes
+      }
       try require(
         commands == (1...10).map { command($0) }, .progress(.stateMachineSafety),
         """
@@ -78,6 +92,7 @@ struct Agreement {
         \(commands.map { String(decoding: $0, as: UTF8.self) }).
         """
       )
+
       try cluster.run(for: .milliseconds(200))
       try cluster.awaitSameLogs(of: cluster.servers)
     }
@@ -100,18 +115,24 @@ struct Agreement {
     lab.examine(servers: servers, seeds: 5, covering: .electedLeader, .partition) { cluster in
       let leader = try cluster.awaitLeader()
       try cluster.commit(command("before"))
-      let minority = ServerSet([leader] + cluster.servers.subtracting([leader]).prefix(max(0, servers / 2 - 1)))
+
+      // The leader's side has at most half of the servers.
+      let followers = cluster.servers.subtracting([leader])
+      let minority = ServerSet([leader] + followers.prefix(max(0, servers / 2 - 1)))
       cluster.partition(minority, from: cluster.servers.subtracting(minority))
-      let committed = cluster.commitIndex(leader)
+      let oldCommitIndex = cluster.commitIndex(leader)
       try cluster.accept(command("minority"), by: leader)
       try cluster.run(for: .seconds(2))
+
       try require(
-        cluster.commitIndex(leader) == committed, .safety(.leaderCompleteness),
+        cluster.commitIndex(leader) == oldCommitIndex, .safety(.leaderCompleteness),
         """
         \(leader) can reach only \(minority) in a cluster of \(servers) servers. Expected its commit index to stay at \
-        \(committed), but it is \(cluster.commitIndex(leader)).
+        \(oldCommitIndex), but it is \(cluster.commitIndex(leader)).
         """
       )
+
+      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.recover()
     }
   }
@@ -123,15 +144,20 @@ struct Agreement {
       try cluster.restart(1)
       try cluster.commit(command("b"))
     }
+
     // From lab 5 on, a removed server can depose a sole voter.
     lab.examine(servers: 2, voters: [1], absent: [2], covering: .electedLeader) { cluster in
       try cluster.awaitLeader()
+      // If the leader has appended no no-op, this proposes a command in its place.
       try cluster.ensureEntryInTerm()
       try cluster.accept(command("a"), by: 1)
+
+      // S2 sends an AppendEntries refusal from term 9.
       try cluster.inject(cluster.reply(.refused, of: 9), from: 2, to: 1)
       try require(
         !cluster.leads(1), .progress(.termRule),
         "Expected S1, the leader of term 1, to step down on a reply from term 9, but it is still the leader.")
+
       try cluster.fire(.election, of: 1)
       try require(
         cluster.leads(1), .progress(.liveness),
@@ -150,21 +176,22 @@ struct Agreement {
   @Test("A server with no known leader refuses commands and appends nothing", .graded("§8"))
   func refuses() {
     lab.examine(servers: 3) { cluster in
-      for story in ["a follower", "a candidate"] {
-        let answer = try cluster.propose(command("early"), to: 1)
+      for role in ["a follower", "a candidate"] {
+        let result = try cluster.propose(command("early"), to: 1)
         try require(
-          answer == .refused(leader: nil), .convention(.proposals),
+          result == .refused(leader: nil), .convention(.proposals),
           """
-          S1 is \(story) with no known leader. Expected it to refuse the command without naming a leader, but it \
-          returned "\(answer.map { "\($0)" } ?? "")".
+          S1 is \(role) with no known leader. Expected it to refuse the command without naming a leader, but it \
+          returned "\(result.map { "\($0)" } ?? "")".
           """)
         try require(
           cluster.log(1).isEmpty, .convention(.proposals),
           """
-          S1 is \(story) and refused a command. Expected its log to stay empty, but its length is \
+          S1 is \(role) and refused a command. Expected its log to stay empty, but its length is \
           \(cluster.log(1).count).
           """,
           advice: "Check the role before appending the command.")
+        // Fire S1's election timer, so that it is a candidate in the next iteration.
         try cluster.campaign(1)
       }
     }
@@ -174,35 +201,39 @@ struct Agreement {
     "Only the leader accepts commands, and followers redirect to it", .graded("§8"),
     arguments: [3, 5])
   func proposals(servers: Int) {
+    // First check the rule under random faults, and then with a fixed schedule.
     lab.enforcing(.proposals, .roles).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
+
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
-      let before = try cluster.propose(command("early"), to: 1)
+      let earlyResult = try cluster.propose(command("early"), to: 1)
       try require(
-        before == .refused(leader: nil), .convention(.proposals),
+        earlyResult == .refused(leader: nil), .convention(.proposals),
         """
         There is no leader yet. Expected S1 to refuse the command without naming a leader, but it returned \
-        "\(before.map { "\($0)" } ?? "")".
+        "\(earlyResult.map { "\($0)" } ?? "")".
         """
       )
+
       let leader = try cluster.awaitLeader()
       for id in cluster.servers.subtracting([leader]) {
-        let answer = try cluster.propose(command("elsewhere"), to: id)
+        let result = try cluster.propose(command("elsewhere"), to: id)
         try require(
-          answer == .refused(leader: leader), .convention(.proposals),
+          result == .refused(leader: leader), .convention(.proposals),
           """
           Expected follower \(id) to refuse the command and name \(leader) as the leader, but it returned \
-          "\(answer.map { "\($0)" } ?? "")".
+          "\(result.map { "\($0)" } ?? "")".
           """
         )
       }
-      let last = cluster.status(leader)?.last.index ?? 0
+
+      let lastIndex = cluster.status(leader)?.last.index ?? 0
       for number in 1...3 {
         let position = try cluster.accept(command(number), by: leader)
         try require(
-          position.index == last.advanced(by: number), .convention(.proposals),
+          position.index == lastIndex.advanced(by: number), .convention(.proposals),
           """
-          The leader's log ended at index \(last). Expected command \(number) to be accepted at index \
-          \(last.advanced(by: number)), but got index \(position.index).
+          The leader's log ended at index \(lastIndex). Expected command \(number) to be accepted at index \
+          \(lastIndex.advanced(by: number)), but got index \(position.index).
           """
         )
       }
@@ -240,6 +271,7 @@ struct Agreement {
       let position = try cluster.accept(command("last"), by: leader)
       try cluster.awaitApplied(position)
     }
+
     guard servers == 5 else { return }
     // The reply that completes a majority for index 2 acknowledges a later index.
     lab.examine(servers: 5, link: inOrder) { cluster in

@@ -5,6 +5,9 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests replication with partitions and lossy links.
+///
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Unreliable networks")
 struct BadNetworks {
   @Test("Logs converge despite dropped, delayed and duplicated messages", .graded("§5.3"), arguments: [3, 5])
@@ -12,6 +15,7 @@ struct BadNetworks {
     lab.examine(servers: servers, seeds: 10, covering: .lostMessage, .duplicateMessage, .reorderedMessage) { cluster in
       cluster.world { world in
         world.network.changeAll { link in
+          // These are probabilities per message.
           link.loss = 0.33
           link.duplication = 0.3
           link.delay = 0.2
@@ -21,6 +25,7 @@ struct BadNetworks {
         if let leader = cluster.leader { _ = try cluster.propose(command(number), to: leader) }
         try cluster.run(for: .milliseconds(50))
       }
+      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.recover()
     }
   }
@@ -32,6 +37,7 @@ struct BadNetworks {
     lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
       let follower: ServerID = leader == 1 ? 2 : 1
+      // `cut` drops messages in one direction only.
       cluster.world { $0.cut(from: $0.servers, to: [follower]) }
       for number in 1...10 {
         if let leader = cluster.leader { _ = try cluster.propose(command(number), to: leader) }
@@ -48,14 +54,16 @@ struct BadNetworks {
     lab.examine(servers: servers, seeds: 5, covering: .partition) { cluster in
       let leader = try cluster.awaitLeader()
       try cluster.run(for: .milliseconds(200))
-      let committed = cluster.commitIndex(leader)
+      let oldCommitIndex = cluster.commitIndex(leader)
+
       cluster.world { $0.cut(from: $0.servers, to: [leader]) }
       for number in 1...10 { try cluster.accept(command(number), by: leader) }
       try cluster.run(for: .seconds(1))
+
       try require(
-        cluster.commitIndex(leader) == committed || !cluster.leads(leader), .safety(.leaderCompleteness),
+        cluster.commitIndex(leader) == oldCommitIndex || !cluster.leads(leader), .safety(.leaderCompleteness),
         """
-        \(leader) cannot receive replies. Expected its commit index to stay at \(committed), but it is \
+        \(leader) cannot receive replies. Expected its commit index to stay at \(oldCommitIndex), but it is \
         \(cluster.commitIndex(leader)).
         """)
       try cluster.recover()

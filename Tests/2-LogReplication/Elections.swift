@@ -7,8 +7,12 @@ import Testing
 import Vocabulary
 
 /// Tests the election restriction: a candidate wins only if its log is at least as up-to-date as a majority's (§5.4.1).
+/// The `scenarios` are in Tests/SafetyScenarios, because later labs run them too.
+///
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Elections")
 struct Elections {
+  /// `row` selects a pair of logs, the candidate's and the voter's, from the scenario's table.
   @Test(
     "A server votes only for an up-to-date candidate, and then adopts the winner's log",
     .graded("§5.4.1"), arguments: 0..<8)
@@ -22,25 +26,32 @@ struct Elections {
     arguments: [3, 5])
   func rejoin(servers: Int) {
     lab.examine(servers: servers, seeds: 5, covering: .partition, .electedLeader) { cluster in
-      let old = try cluster.awaitLeader()
+      let oldLeader = try cluster.awaitLeader()
       try cluster.commit(command("both"))
-      cluster.isolate(old)
-      for number in 1...3 { try cluster.accept(command("lost \(number)"), by: old) }
-      let others = cluster.servers.subtracting([old])
+
+      // The old leader appends entries that it cannot replicate, while the others commit one under a new leader.
+      cluster.isolate(oldLeader)
+      for number in 1...3 { try cluster.accept(command("lost \(number)"), by: oldLeader) }
+      let others = cluster.servers.subtracting([oldLeader])
       try cluster.commit(command("kept"), by: others)
-      let new = try cluster.awaitLeader(of: others)
-      cluster.isolate(new)
-      cluster.world { $0.reconnect(from: [old], to: others.subtracting([new])) }
-      cluster.world { $0.reconnect(from: others.subtracting([new]), to: [old]) }
-      let rest = cluster.servers.subtracting([new])
-      if rest.count > servers / 2 { try cluster.commit(command("later"), by: rest) }
+      let newLeader = try cluster.awaitLeader(of: others)
+
+      // The old leader rejoins while the new one is partitioned. Its log is behind, so it must not be reelected.
+      cluster.isolate(newLeader)
+      let followers = others.subtracting([newLeader])
+      cluster.world { $0.reconnect(from: [oldLeader], to: followers) }
+      cluster.world { $0.reconnect(from: followers, to: [oldLeader]) }
+      let connected = cluster.servers.subtracting([newLeader])
+      if connected.count > servers / 2 { try cluster.commit(command("later"), by: connected) }
+
+      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.recover()
-      let lost = cluster.committed.filter { $0.content == .command(command("lost 1")) }
+      let wronglyCommitted = cluster.committed.filter { $0.content == .command(command("lost 1")) }
       try require(
-        lost.isEmpty, .safety(.leaderCompleteness),
+        wronglyCommitted.isEmpty, .safety(.leaderCompleteness),
         """
-        \(old) accepted a command while partitioned, and a new leader then committed other entries. Expected that \
-        command to be discarded, but it was committed.
+        \(oldLeader) accepted a command while partitioned, and a new leader then committed other entries. Expected \
+        that command to be discarded, but it was committed.
         """
       )
     }

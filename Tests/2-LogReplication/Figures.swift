@@ -6,9 +6,11 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Reproduces the scenarios in Figures 7 and 8 of the paper.
+/// Reproduces Figures 7 and 8 of the paper. The `scenarios` are in Tests/SafetyScenarios, because later labs run them
+/// too.
 @Suite("Figures 7 and 8")
 struct Figures {
+  /// `follower` selects one of the figure's logs (a) to (f).
   @Test(
     "Figure 7: the leader repairs each follower's log", .graded("§5.3, Figure 7"), arguments: 0..<6)
   func figure7(follower: Int) { scenarios.figure7(follower: follower) }

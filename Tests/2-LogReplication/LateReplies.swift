@@ -6,7 +6,10 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests requests and replies that are delayed, duplicated, reordered, or left over from an earlier term.
+/// Tests requests and replies that are delayed, duplicated, reordered, or left over from an earlier term. The
+/// `scenarios` are in Tests/SafetyScenarios, because later labs run them too.
+///
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Late replies")
 struct LateReplies {
   @Test("A reply acknowledges only the entries in its request", .graded("§5.3"))
@@ -24,21 +27,30 @@ struct LateReplies {
   @Test("A delayed conflict at an acknowledged index is ignored", .graded("§5.3"))
   func lateConflict() {
     lab.examine(servers: 3, absent: [1], link: inOrder) { cluster in
+      // S1 starts with three entries from term 1. S2's log is empty, so it rejects S1's first request.
       try cluster.start(1, holding: [1, 1, 1])
       try cluster.startTerm(of: 1, with: [2])
-      let conflicts = try scenarios.record(.appendEntriesReply, ["a"], in: &cluster).filter {
-        if case .appendEntriesReply(let reply) = $0.message, case .conflict = reply.outcome { true } else { false }
+      // Replicate one command, and keep copies of S2's replies.
+      let replies = try scenarios.record(.appendEntriesReply, ["a"], in: &cluster)
+      let conflicts = replies.filter { envelope in
+        guard case .appendEntriesReply(let reply) = envelope.message, case .conflict = reply.outcome else {
+          return false
+        }
+        return true
       }
+      // A design that causes no conflict here skips the rest of the test.
       guard try cluster.reached(!conflicts.isEmpty, "S2 to report a conflict") else { return }
       try cluster.replicate(from: 1, to: [2])
-      let before = cluster.progress(of: 2, at: 1)
+
+      let oldProgress = cluster.progress(of: 2, at: 1)
       for conflict in conflicts { try cluster.deliver(conflict) }
+      let newProgress = cluster.progress(of: 2, at: 1)
       try require(
-        cluster.progress(of: 2, at: 1) == before, .convention(.followerProgress),
+        newProgress == oldProgress, .convention(.followerProgress),
         """
-        Expected a stale conflict from S2 to leave matchIndex at \(before?.matchIndex ?? 0) and nextIndex at \
-        \(before?.nextIndex ?? 0), but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
-        \(cluster.progress(of: 2, at: 1)?.nextIndex ?? 0).
+        Expected a stale conflict from S2 to leave matchIndex at \(oldProgress?.matchIndex ?? 0) and nextIndex at \
+        \(oldProgress?.nextIndex ?? 0), but got \(newProgress?.matchIndex ?? 0) and \
+        \(newProgress?.nextIndex ?? 0).
         """)
     }
   }
@@ -50,6 +62,7 @@ struct LateReplies {
       try cluster.start(2, holding: [])
       try cluster.start(3, holding: [])
       try cluster.startTerm(of: 1, with: [3])
+
       // Each of S2's replies arrives five times.
       for _ in 1...5 where cluster.log(2).isEmpty {
         for request in cluster.interceptAll(.appendEntries, from: 1, to: 2) { try cluster.deliver(request) }
@@ -69,6 +82,8 @@ struct LateReplies {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
+
+      // S3 sends an AppendEntries refusal from term 9.
       let step = try cluster.inject(cluster.reply(.refused, of: 9), from: 3, to: 1)
       try require(
         cluster.term(1) == 9, .progress(.termRule),
@@ -89,14 +104,16 @@ struct LateReplies {
   func refused() {
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
-      let before = cluster.progress(of: 2, at: 1)
+      let oldProgress = cluster.progress(of: 2, at: 1)
+
       let step = try cluster.inject(cluster.reply(.refused, of: 1), from: 2, to: 1)
+      let newProgress = cluster.progress(of: 2, at: 1)
       try require(
-        cluster.progress(of: 2, at: 1) == before, .convention(.followerProgress),
+        newProgress == oldProgress, .convention(.followerProgress),
         """
-        Expected a refusal from S1's own term to leave S2's matchIndex at \(before?.matchIndex ?? 0) and nextIndex at \
-        \(before?.nextIndex ?? 0), but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0) and \
-        \(cluster.progress(of: 2, at: 1)?.nextIndex ?? 0).
+        Expected a refusal from S1's own term to leave S2's matchIndex at \(oldProgress?.matchIndex ?? 0) and \
+        nextIndex at \(oldProgress?.nextIndex ?? 0), but got \(newProgress?.matchIndex ?? 0) and \
+        \(newProgress?.nextIndex ?? 0).
         """)
       try require(
         step.receivers(of: .appendEntries).isEmpty, .convention(.followerProgress),

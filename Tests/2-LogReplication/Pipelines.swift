@@ -5,9 +5,14 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests how efficiently a leader replicates (thesis §10.2.2). The window is the maximum number of requests with
+/// entries that can be in flight to one follower.
+///
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Pipelining and batching")
 struct Pipelines {
-  private func sizes(_ envelopes: [Envelope], to id: ServerID) -> [Int] {
+  /// Returns the number of entries in each AppendEntries request to the given server.
+  private func entryCounts(of envelopes: [Envelope], to id: ServerID) -> [Int] {
     envelopes.compactMap { envelope in
       guard envelope.receiver == id, case .appendEntries(let request) = envelope.message else { return nil }
       return request.entries.count
@@ -22,21 +27,23 @@ struct Pipelines {
       cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
+
       for number in 1...10 { try cluster.accept(command(number), by: 1) }
-      let sent = sizes(cluster.inFlight(.appendEntries), to: 2)
+      let initialCounts = entryCounts(of: cluster.inFlight(.appendEntries), to: 2)
       try require(
-        sent.count == width, .convention(sent.count < width ? .replication : .cost),
+        initialCounts.count == width, .convention(initialCounts.count < width ? .replication : .cost),
         """
         S1 accepted ten proposals with a window size of \(width). Expected \(width) request(s) in flight to S2, but \
-        got \(sent.count).
+        got \(initialCounts.count).
         """)
+
       try cluster.exchange(.appendEntries, from: 1, to: 2)
-      let then = sizes(cluster.inFlight(.appendEntries), to: 2)
+      let countsAfterReply = entryCounts(of: cluster.inFlight(.appendEntries), to: 2)
       try require(
-        then.count == width && then.reduce(0, +) == 9, .convention(.replication),
+        countsAfterReply.count == width && countsAfterReply.reduce(0, +) == 9, .convention(.replication),
         """
         After the first reply, expected the remaining 9 entries to be in flight in \
-        \(width == 1 ? "1 request" : "\(width) requests"), but got requests with entry counts \(then).
+        \(width == 1 ? "1 request" : "\(width) requests"), but got requests with entry counts \(countsAfterReply).
         """)
     }
   }
@@ -48,8 +55,11 @@ struct Pipelines {
     lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
-      for number in 1...40 { try cluster.accept(Array(repeating: 1, count: [10, 900, 100, 5000][number % 4]), by: 1) }
-      if sizes(cluster.inFlight(.appendEntries), to: 2).isEmpty { try cluster.fire(.heartbeat, of: 1) }
+
+      let commandSizes = [10, 900, 100, 5000]
+      for number in 1...40 { try cluster.accept(Array(repeating: 1, count: commandSizes[number % 4]), by: 1) }
+      if entryCounts(of: cluster.inFlight(.appendEntries), to: 2).isEmpty { try cluster.fire(.heartbeat, of: 1) }
+
       while let envelope = cluster.inFlight(.appendEntries).first(where: { $0.receiver == 2 }) {
         guard case .appendEntries(let request) = envelope.message else { continue }
         let bytes = request.entries.reduce(0) { $0 + $1.size }
@@ -70,16 +80,19 @@ struct Pipelines {
     lab.examine(servers: servers, seeds: 3, link: inOrder, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
       let others = cluster.servers.subtracting([leader])
-      let before = others.map { cluster.simulation.world.traffic(from: leader, to: $0).bytes }
-      let size = 5000
-      for number in 1...20 { try cluster.accept(Array(repeating: UInt8(number), count: size), by: leader) }
+      let initialByteCounts = others.map { cluster.simulation.world.traffic(from: leader, to: $0).bytes }
+      let commandSize = 5000
+      for number in 1...20 { try cluster.accept(Array(repeating: UInt8(number), count: commandSize), by: leader) }
       try cluster.commit(command("end"))
-      for (id, earlier) in zip(others, before) {
-        let bytes = cluster.simulation.world.traffic(from: leader, to: id).bytes - earlier
+
+      // Allow 30% for headers and heartbeats.
+      let maxBytes = 20 * commandSize * 13 / 10
+      for (id, initialBytes) in zip(others, initialByteCounts) {
+        let bytes = cluster.simulation.world.traffic(from: leader, to: id).bytes - initialBytes
         try require(
-          bytes < 20 * size * 13 / 10, .convention(.cost),
+          bytes < maxBytes, .convention(.cost),
           """
-          Expected \(leader) to send \(id) fewer than \(20 * size * 13 / 10) bytes for 20 commands of \(size) bytes \
+          Expected \(leader) to send \(id) fewer than \(maxBytes) bytes for 20 commands of \(commandSize) bytes \
           each, but it sent \(bytes).
           """
         )
@@ -89,12 +102,15 @@ struct Pipelines {
 
   @Test("Every request from a leader to one follower has a unique number", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
+    // First check the rule under random faults, and then with a fixed schedule.
     lab.enforcing(.requestNumbers).examine(servers: 3, seeds: 8) { try $0.proposeUnderFaults() }
+
     lab.examine(servers: 3, link: inOrder) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.fire(.heartbeat, of: 1)
       for letter in ["a", "b"] { try cluster.accept(command(letter), by: 1) }
       try cluster.fire(.heartbeat, of: 1)
+
       for follower: ServerID in [2, 3] {
         let numbers = cluster.inFlight(.appendEntries).filter { $0.receiver == follower }.compactMap { envelope in
           if case .appendEntries(let request) = envelope.message { request.number } else { nil }
@@ -111,13 +127,14 @@ struct Pipelines {
   func burst() {
     lab.examine(servers: 3, seeds: 3, link: inOrder, covering: .electedLeader) { cluster in
       let leader = try cluster.awaitLeader()
-      let before = cluster.coverage[.message]
+      // `coverage` counts the events of the run.
+      let countAtStart = cluster.coverage[.message]
       for number in 1...1000 { try cluster.accept(command(number), by: leader) }
       try cluster.commit(command("end"))
-      let messages = cluster.coverage[.message] - before
+      let messageCount = cluster.coverage[.message] - countAtStart
       try require(
-        messages < 120, .convention(.cost),
-        "Expected 1001 commands to take fewer than 120 messages, but they took \(messages).")
+        messageCount < 120, .convention(.cost),
+        "Expected 1001 commands to take fewer than 120 messages, but they took \(messageCount).")
     }
   }
 
@@ -128,7 +145,8 @@ struct Pipelines {
       let others = cluster.servers.subtracting([1])
       try cluster.startTerm(of: 1, with: others)
       try cluster.replicate(from: 1, to: others)
-      let before = cluster.coverage[.message]
+
+      let countAtStart = cluster.coverage[.message]
       try cluster.accept(command("a"), by: 1)
       // No heartbeat is needed: the leader sends the command at once, and commits it when the replies arrive.
       for id in others { _ = try cluster.converse(1, with: id) }
@@ -138,12 +156,14 @@ struct Pipelines {
         Expected commit index 2 after S1 appended two entries and all messages were delivered, but got \
         \(cluster.commitIndex(1)).
         """)
-      let messages = cluster.coverage[.message] - before
+
+      let messageCount = cluster.coverage[.message] - countAtStart
+      let expected = 2 * (servers - 1)
       try require(
-        messages == 2 * (servers - 1), .convention(messages > 2 * (servers - 1) ? .cost : .replication),
+        messageCount == expected, .convention(messageCount > expected ? .cost : .replication),
         """
-        Expected one command in a cluster of \(servers) servers to take \(2 * (servers - 1)) messages, but it took \
-        \(messages).
+        Expected one command in a cluster of \(servers) servers to take \(expected) messages, but it took \
+        \(messageCount).
         """)
     }
   }
@@ -154,22 +174,25 @@ struct Pipelines {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))
       try cluster.run(for: .milliseconds(300))
-      let (messages, bytes) = (cluster.coverage[.message], cluster.coverage.bytes)
+
+      let coverageAtStart = cluster.coverage
       try cluster.run(for: .seconds(2))
-      let (sent, size) = (cluster.coverage[.message] - messages, cluster.coverage.bytes - bytes)
+      let messageCount = cluster.coverage[.message] - coverageAtStart[.message]
+      let byteCount = cluster.coverage.bytes - coverageAtStart.bytes
+
       let expected = 2 * (servers - 1) * 40
       try require(
-        sent <= expected + 2 * servers, .convention(.cost),
+        messageCount <= expected + 2 * servers, .convention(.cost),
         """
         Expected about \(expected) messages in two idle seconds (40 heartbeats and 40 replies per follower), but got \
-        \(sent).
+        \(messageCount).
         """
       )
       try require(
-        size < sent * 60, .convention(sent == 0 ? .stability : .cost),
+        byteCount < messageCount * 60, .convention(messageCount == 0 ? .stability : .cost),
         """
-        Expected an idle cluster to send heartbeats and replies averaging under 60 bytes, but it sent \(size) bytes in \
-        \(sent) messages.
+        Expected an idle cluster to send heartbeats and replies averaging under 60 bytes, but it sent \(byteCount) \
+        bytes in \(messageCount) messages.
         """)
     }
   }

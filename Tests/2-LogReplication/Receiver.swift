@@ -6,7 +6,11 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Tests how a follower handles requests, including stale ones. The test itself acts as the leader, S1.
+/// Tests how a follower, S2, handles requests, including stale ones. The test itself acts as the leader, S1. `at(2, 5)`
+/// is the log position with term 2 and index 5, written 2.5. The `scenarios` are in Tests/SafetyScenarios, because
+/// later labs run them too.
+///
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Receiving entries")
 struct Receiver {
   @Test(
@@ -16,11 +20,13 @@ struct Receiver {
 
   @Test("A conflict hint skips a whole term", .graded("§5.3, end"))
   func hint() {
+    // The list gives the terms of the entries in S2's log.
     scenarios.examineFollower([1, 1, 2, 2, 3, 3]) { cluster in
       let cases: [(previous: LogPosition, hint: LogPosition)] = [
         (at(4, 9), at(3, 6)), (at(2, 9), at(2, 4)), (at(2, 6), at(2, 4)), (at(1, 5), at(1, 2)),
       ]
       for (previous, expected) in cases {
+        // Send a heartbeat from term 4. The step's `answer` is S2's reply.
         let step = try cluster.inject(cluster.append([], after: previous, of: 4), from: 1, to: 2)
         guard case .conflict(_, let hint)? = step.answer?.outcome else {
           throw Violation(
@@ -67,6 +73,7 @@ struct Receiver {
         let request = AppendEntries(
           term: term, number: RequestNumber(number), previous: previous, entries: [], commitIndex: 0)
         let reply = try cluster.inject(.appendEntries(request), from: 1, to: 2).answer
+        // A follower may drop the stale request from term 1 without a reply.
         guard reply != nil || term == 2 else { continue }
         try require(
           reply != nil, .progress(.roles), "Expected S2 to reply to an AppendEntries request, but it sent no reply.",
@@ -86,26 +93,31 @@ struct Receiver {
     .graded("§5.3"))
   func impossible() {
     scenarios.examineFollower([1, 1]) { cluster in
-      let far = LogPosition(term: 1, index: Index(.max))
-      let metadata = SnapshotMetadata(last: far, configuration: cluster.simulation.configuration)
-      for message in [
-        cluster.append([], after: far, of: 1), cluster.append(entries([1]), after: far, of: 1),
-        cluster.reply(.matched(through: Index(.max)), of: 1), cluster.reply(.conflict(at: far, hint: far), of: 1),
+      let farPosition = LogPosition(term: 1, index: Index(.max))
+      let metadata = SnapshotMetadata(last: farPosition, configuration: cluster.simulation.configuration)
+      let invalidMessages: [Message] = [
+        cluster.append([], after: farPosition, of: 1),
+        cluster.append(entries([1]), after: farPosition, of: 1),
+        cluster.reply(.matched(through: Index(.max)), of: 1),
+        cluster.reply(.conflict(at: farPosition, hint: farPosition), of: 1),
         cluster.reply(.refused, of: 1),
         .installSnapshot(InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [], isLast: false)),
-      ] {
+      ]
+      for message in invalidMessages {
         try cluster.inject(message, from: 1, to: 2)
         try scenarios.expectTerms([1, 1], cluster, "S2 received \"\(message)\"")
       }
+
+      // A follower never arms these timers.
       var server = try #require(cluster.simulation.server(2))
-      let before = server
+      let original = server
       for timer in [Timer("of a later lesson"), .heartbeat] {
         let effects = server.timerFired(timer)
-        let story = "The \"\(timer)\" timer expired on follower S2"
-        try require(effects.isEmpty, .convention(.roles), "\(story). Expected no effects, but got \(effects.count).")
+        let context = "The \"\(timer)\" timer expired on follower S2"
+        try require(effects.isEmpty, .convention(.roles), "\(context). Expected no effects, but got \(effects.count).")
         try require(
-          server.status == before.status && server.persistent == before.persistent, .convention(.roles),
-          "\(story). Expected its state to stay the same, but it changed.")
+          server.status == original.status && server.persistent == original.persistent, .convention(.roles),
+          "\(context). Expected its state to stay the same, but it changed.")
       }
     }
   }

@@ -5,6 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests how a leader repairs a follower's log that is behind or has diverged. A conflict is a follower's reply when
+/// its log lacks the request's previous position.
+///
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Log repair")
 struct Repair {
   @Test(
@@ -13,18 +17,20 @@ struct Repair {
   func perTerm(terms: Int) {
     lab.examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
       // The leader has 50 entries from each even term, and the follower has 50 from each odd term.
-      let common = Array(repeating: Term(1), count: 20)
-      let last = UInt64(2 * terms)
-      func log(_ numbers: some Sequence<UInt64>) -> [Term] {
-        common + numbers.flatMap { Array(repeating: Term($0), count: 50) }
+      let commonPrefix = Array(repeating: Term(1), count: 20)
+      let lastTerm = UInt64(2 * terms)
+      func logTerms(_ divergentTerms: some Sequence<UInt64>) -> [Term] {
+        commonPrefix + divergentTerms.flatMap { Array(repeating: Term($0), count: 50) }
       }
-      try cluster.start(1, holding: log(stride(from: 2, through: last, by: 2)), term: Term(last + 2))
-      try cluster.start(2, holding: log(stride(from: 3, through: last + 1, by: 2)), term: Term(last + 2))
-      try cluster.start(3, holding: common, term: Term(last + 2))
+      // `holding` lists the terms of the entries that a server starts with.
+      try cluster.start(1, holding: logTerms(stride(from: 2, through: lastTerm, by: 2)), term: Term(lastTerm + 2))
+      try cluster.start(2, holding: logTerms(stride(from: 3, through: lastTerm + 1, by: 2)), term: Term(lastTerm + 2))
+      try cluster.start(3, holding: commonPrefix, term: Term(lastTerm + 2))
+
       // S1's log ends in an older term than S2's, so S1 needs S3's vote.
       try cluster.startTerm(of: 1, with: [3])
       cluster.drop(.requestVote)
-      let conflicts = try cluster.replicate(from: 1, to: [2])
+      let conflictCount = try cluster.replicate(from: 1, to: [2])
       try require(
         cluster.log(2) == cluster.log(1), .progress(.replication),
         """
@@ -32,9 +38,9 @@ struct Repair {
         delivered, but it differs and ends at \(cluster.status(2)?.last ?? .origin).
         """)
       try require(
-        conflicts <= 2 * terms + 1, .convention(.cost),
+        conflictCount <= 2 * terms + 1, .convention(.cost),
         """
-        Each log has \(terms) divergent term(s). Expected at most \(2 * terms + 1) conflicts, but got \(conflicts).
+        Each log has \(terms) divergent term(s). Expected at most \(2 * terms + 1) conflicts, but got \(conflictCount).
         """,
         advice: "Check that a conflict hint skips a whole term, and that the leader uses the hint to lower nextIndex.")
     }
@@ -47,7 +53,8 @@ struct Repair {
       try cluster.start(2, holding: [1, 1, 1])
       try cluster.start(3, holding: [])
       try cluster.startTerm(of: 1, with: [2])
-      let conflicts = try cluster.replicate(from: 1, to: [2])
+
+      let conflictCount = try cluster.replicate(from: 1, to: [2])
       try require(
         cluster.log(2) == cluster.log(1), .progress(.replication),
         """
@@ -55,13 +62,13 @@ struct Repair {
         delivered, but it differs and ends at \(cluster.status(2)?.last ?? .origin).
         """)
       try require(
-        conflicts <= 2, .convention(.cost),
-        "Expected at most two conflicts, since S2's log is a prefix of S1's, but got \(conflicts).",
+        conflictCount <= 2, .convention(.cost),
+        "Expected at most two conflicts, since S2's log is a prefix of S1's, but got \(conflictCount).",
         advice: "Check that a conflict hint skips a whole term, and that the leader uses the hint to lower nextIndex.")
-      let messages = cluster.simulation.world.traffic(from: 1, to: 2).messages
+      let messageCount = cluster.simulation.world.traffic(from: 1, to: 2).messages
       try require(
-        messages <= 10, .convention(.cost),
-        "Expected S1 to send 998 entries in at most 10 messages, but it used \(messages).")
+        messageCount <= 10, .convention(.cost),
+        "Expected S1 to send 998 entries in at most 10 messages, but it used \(messageCount).")
     }
   }
 
@@ -105,6 +112,7 @@ struct Repair {
         let majority = cluster.servers.subtracting(minority)
         cluster.partition(minority, from: majority)
         for number in 1...50 { try cluster.accept(command("lost \(number)"), by: leader) }
+
         let successor = try cluster.awaitLeader(of: majority)
         for number in 1...50 { try cluster.accept(command("kept \(number)"), by: successor) }
         try cluster.run(for: .milliseconds(300))

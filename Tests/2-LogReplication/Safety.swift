@@ -2,7 +2,8 @@ import LabSuite
 import SafetyScenarios
 import Testing
 
-/// Safety checks that earn no points. A violation caps the mark like any other.
+/// Safety checks that earn no points. Like any safety violation, a failure here caps the lab's grade. The `scenarios`
+/// are in Tests/SafetyScenarios, because later labs run them too.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)

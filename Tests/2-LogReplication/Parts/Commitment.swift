@@ -4,63 +4,69 @@ import LogReplication
 import Testing
 import Vocabulary
 
-/// Component tests for `Replication.commitIndex`.
+/// Component tests for `Replication.commitIndex`, which decides how much of its log a leader may commit.
+///
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Commitment")
 struct Commitment {
   /// Returns the commit index that leader S1 computes from the terms in its log and each follower's `matchIndex`.
   /// By default, all servers are voters.
   private func commitIndex(
-    _ terms: [Term], of term: Term, matching: [Index], committed: Index = 0, in given: Configuration? = nil
+    logTerms: [Term], leaderTerm: Term, matchIndexes: [Index], alreadyCommitted: Index = 0,
+    in configuration: Configuration? = nil
   ) -> Index {
-    var log = Log(entries(terms))
-    log.setUpCommitIndex(committed)
+    var log = Log(entries(logTerms))
+    log.setUpCommitIndex(alreadyCommitted)
     var effects = Effects()
-    let voters = ServerSet(first: matching.count + 1)
-    let configuration = given ?? Configuration(voters: voters)
+    let servers = ServerSet(first: matchIndexes.count + 1)
+    let followers = servers.subtracting([1])
+    let configuration = configuration ?? Configuration(voters: servers)
     var replication = Replication(
-      by: 1, in: term, to: voters.subtracting([1]), after: log.last, settings: ReplicationSettings())
+      by: 1, in: leaderTerm, to: followers, after: log.last, settings: ReplicationSettings())
     replication.sendHeartbeats(from: log, into: &effects)
-    for (number, (id, index)) in noted(zip(voters.subtracting([1]), matching).enumerated()) {
+
+    for (number, (id, index)) in noted(zip(followers, matchIndexes).enumerated()) {
       // Handle the reply with a copy of the log, so that only the `commitIndex` call below determines the result.
-      var copy = Log(entries(terms))
+      var logCopy = Log(entries(logTerms))
       replication.receive(
         AppendEntries.Reply(
-          term: term, number: RequestNumber(UInt64(number)), outcome: .matched(through: index)),
-        from: id, &copy, in: configuration, into: &effects)
+          term: leaderTerm, number: RequestNumber(UInt64(number)), outcome: .matched(through: index)),
+        from: id, &logCopy, in: configuration, into: &effects)
     }
+
     let recorded = replication.followers.map(\.matchIndex)
     checkSetup(
-      recorded == matching || matching.contains { $0 > log.last.index },
+      recorded == matchIndexes || matchIndexes.contains { $0 > log.last.index },
       """
-      Expected the followers to have matchIndex \(matching) after `Replication.receive` handled replies with those \
+      Expected the followers to have matchIndex \(matchIndexes) after `Replication.receive` handled replies with those \
       matches, but got \(recorded).
       """)
     return replication.commitIndex(of: log, in: configuration)
   }
 
   /// Each case lists the terms in the leader's log, its term, each follower's `matchIndex`, and the expected result.
-  private static let cases: [(terms: [Term], term: Term, matching: [Index], committed: Index, why: String)] = [
-    ([1, 1, 1], 1, [], 3, "the leader is the only server"),
-    ([1, 1, 1], 1, [0], 0, "one of two servers has the entries"),
-    ([1, 1, 1], 1, [2], 2, "both servers have index 2"),
-    ([1, 1, 1], 1, [0, 0], 0, "one of three servers has the entries"),
-    ([1, 1, 1], 1, [2, 0], 2, "two of three servers, including the leader, have index 2"),
-    ([1, 1, 1], 1, [3, 1], 3, "two of three servers have index 3"),
-    ([1, 1, 1], 1, [3, 0, 0], 0, "two of four servers are not a majority"),
-    ([1, 1, 1], 1, [3, 2, 0], 2, "three of four servers have index 2"),
-    ([1, 1, 1], 1, [3, 2, 1, 0], 2, "three of five servers have index 2"),
-    ([1, 1, 1], 1, [0, 0, 2, 3], 2, "the leader and the last two of its four followers have index 2"),
-    ([1, 1, 1], 1, [3, 3, 0, 0, 0], 0, "three of six servers are not a majority"),
-    ([1, 1, 1], 1, [1, 2, 3, 0, 0, 0], 1, "four of seven servers have index 1"),
-    ([1, 1, 2], 2, [3, 0], 3, "an entry from the current term commits all earlier entries"),
-    ([1, 1, 2], 2, [2, 0], 0, "only entries from an earlier term are replicated"),
-    ([1, 1, 2], 3, [3, 0], 0, "the log has no entry from the current term"),
-    ([1, 2, 2, 4], 4, [3, 3, 4, 0], 0, "only two of five servers have the entry from the current term"),
+  private static let cases: [(terms: [Term], term: Term, matchIndexes: [Index], expected: Index, summary: String)] = [
+    ([1, 1, 1], 1, [], 3, "The leader is the only server"),
+    ([1, 1, 1], 1, [0], 0, "One of two servers has the entries"),
+    ([1, 1, 1], 1, [2], 2, "Both servers have index 2"),
+    ([1, 1, 1], 1, [0, 0], 0, "One of three servers has the entries"),
+    ([1, 1, 1], 1, [2, 0], 2, "Two of three servers, including the leader, have index 2"),
+    ([1, 1, 1], 1, [3, 1], 3, "Two of three servers have index 3"),
+    ([1, 1, 1], 1, [3, 0, 0], 0, "Two of four servers are not a majority"),
+    ([1, 1, 1], 1, [3, 2, 0], 2, "Three of four servers have index 2"),
+    ([1, 1, 1], 1, [3, 2, 1, 0], 2, "Three of five servers have index 2"),
+    ([1, 1, 1], 1, [0, 0, 2, 3], 2, "The leader and the last two of its four followers have index 2"),
+    ([1, 1, 1], 1, [3, 3, 0, 0, 0], 0, "Three of six servers are not a majority"),
+    ([1, 1, 1], 1, [1, 2, 3, 0, 0, 0], 1, "Four of seven servers have index 1"),
+    ([1, 1, 2], 2, [3, 0], 3, "An entry from the current term commits all earlier entries"),
+    ([1, 1, 2], 2, [2, 0], 0, "Only entries from an earlier term are replicated"),
+    ([1, 1, 2], 3, [3, 0], 0, "The log has no entry from the current term"),
+    ([1, 2, 2, 4], 4, [3, 3, 4, 0], 0, "Only two of five servers have the entry from the current term"),
   ]
 
   /// Lessons 5 and 7 replicate to servers that do not vote, and use joint configurations. In each case the leader's log
   /// ends at index 3.
-  private static let configurations: [(Configuration, matching: [Index], committed: Index)] = [
+  private static let configurations: [(Configuration, matchIndexes: [Index], expected: Index)] = [
     (Configuration(voters: [1, 2, 3], learners: [4, 5]), [0, 0, 3, 3], 0),
     (Configuration(voters: [1, 2, 3], learners: [4, 5]), [2, 0, 0, 0], 2),
     (Configuration(voters: [1]), [0, 0], 3),
@@ -74,38 +80,41 @@ struct Commitment {
     "§5.4.2: a leader commits an entry from its own term once a majority stores it", .graded("§5.3, §5.4.2"))
   func majority() {
     lab.inspect {
-      for (terms, term, matching, committed, why) in noted(Self.cases) {
-        let index = commitIndex(terms, of: term, matching: matching)
+      for (terms, term, matchIndexes, expected, summary) in noted(Self.cases) {
+        let index = commitIndex(logTerms: terms, leaderTerm: term, matchIndexes: matchIndexes)
         try require(
-          index == committed, index > committed ? .safety(.leaderCompleteness) : .progress(.replication),
+          index == expected, index > expected ? .safety(.leaderCompleteness) : .progress(.replication),
           """
-          \(why.prefix(1).uppercased() + why.dropFirst()). The leader of term \(term) has log terms \(terms), and its \
-          followers have matchIndex \(matching). Expected commit index \(committed), but got \(index).
+          \(summary). The leader of term \(term) has log terms \(terms), and its \
+          followers have matchIndex \(matchIndexes). Expected commit index \(expected), but got \(index).
           """)
       }
-      for (configuration, matching, committed) in noted(Self.configurations) {
-        let index = commitIndex([1, 1, 1], of: 1, matching: matching, in: configuration)
+
+      for (configuration, matchIndexes, expected) in noted(Self.configurations) {
+        let index = commitIndex(logTerms: [1, 1, 1], leaderTerm: 1, matchIndexes: matchIndexes, in: configuration)
         try require(
-          index == committed, index > committed ? .safety(.leaderCompleteness) : .progress(.replication),
+          index == expected, index > expected ? .safety(.leaderCompleteness) : .progress(.replication),
           """
           The configuration is \(configuration). The log of the leader, S1, ends at index 3, and its followers have \
-          matchIndex \(matching), starting with S2. Expected commit index \(committed), but got \(index).
+          matchIndex \(matchIndexes), starting with S2. Expected commit index \(expected), but got \(index).
           """,
           advice: "Ask the configuration whether a set of servers is a quorum. Not every follower is a voter.")
       }
+
       // Committing an entry that every server stores is safe (§5.4.2), so these cases come last.
-      for (term, stored) in noted([(2, 2), (3, 3)] as [(Term, Index)]) {
-        let index = commitIndex([1, 1, 2], of: term, matching: [stored, stored])
+      for (term, matchIndex) in noted([(2, 2), (3, 3)] as [(Term, Index)]) {
+        let index = commitIndex(logTerms: [1, 1, 2], leaderTerm: term, matchIndexes: [matchIndex, matchIndex])
         try require(
-          index == 0, index > stored ? .safety(.leaderCompleteness) : .convention(.leaderCompleteness),
+          index == 0, index > matchIndex ? .safety(.leaderCompleteness) : .convention(.leaderCompleteness),
           """
-          The leader of term \(term) has log terms [1, 1, 2]. Both followers have matchIndex \(stored), which covers \
-          no entry from that term. Expected commit index 0, but got \(index).
+          The leader of term \(term) has log terms [1, 1, 2]. Both followers have matchIndex \(matchIndex), which \
+          covers no entry from that term. Expected commit index 0, but got \(index).
           """)
       }
     } whileOpen: {
-      // Without replies, only the leader's own log can test the rule of §5.4.2.
-      let index = commitIndex([1, 1, 2], of: 3, matching: [])
+      // This runs instead if the checks above reach a hole that the student has not filled yet. Without replies,
+      // only the leader's own log can test the rule of §5.4.2.
+      let index = commitIndex(logTerms: [1, 1, 2], leaderTerm: 3, matchIndexes: [])
       try require(
         index == 0, .convention(.leaderCompleteness),
         """
@@ -117,7 +126,7 @@ struct Commitment {
   @Test("Figure 2, State: the commit index never decreases", .graded("§5.4"))
   func neverDecreases() {
     lab.inspect {
-      let index = commitIndex([1, 1, 2], of: 2, matching: [0, 0], committed: 2)
+      let index = commitIndex(logTerms: [1, 1, 2], leaderTerm: 2, matchIndexes: [0, 0], alreadyCommitted: 2)
       try require(
         index == 2, index > 2 ? .safety(.leaderCompleteness) : .convention(.commitIndex),
         """
@@ -130,12 +139,12 @@ struct Commitment {
   @Test("A matchIndex past the end of the leader's log commits nothing", .graded("§5.3"))
   func impossible() {
     lab.inspect {
-      let beyond = commitIndex([1, 1], of: 1, matching: [7, 9])
+      let index = commitIndex(logTerms: [1, 1], leaderTerm: 1, matchIndexes: [7, 9])
       try require(
-        beyond == 0, .convention(.followerProgress),
+        index == 0, .convention(.followerProgress),
         """
         The leader's log ends at index 2, but two followers reported matches through 7 and 9. Expected commit index 0, \
-        but got \(beyond).
+        but got \(index).
         """)
     }
   }

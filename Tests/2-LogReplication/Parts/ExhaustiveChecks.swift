@@ -3,9 +3,12 @@ import LabSuite
 import LogReplication
 import Vocabulary
 
-/// Checks every short sequence of calls to this lesson's components.
+/// Checks every short sequence of calls to this lesson's components against the reference solution's results.
+///
+/// A `query` reads the state, a `step` changes it, and a `call` changes it and returns a result. Their labels are the
+/// keys of the expected results in `Tables`. `at(1, 2)` is the log position with term 1 and index 2, written 1.2.
 enum ExhaustiveChecks {
-  private static func log(_ terms: [Term]) -> Log { Log(terms.map { Entry(term: $0, .noop) }) }
+  private static func makeLog(terms: [Term]) -> Log { Log(terms.map { Entry(term: $0, .noop) }) }
 
   static func log() throws {
     var check = ExhaustiveCheck(
@@ -13,7 +16,8 @@ enum ExhaustiveChecks {
     check.query("the terms of the entries") { $0.entries.map(\.term) }
     check.query("commitIndex") { $0.commitIndex }
     for index in Index(0)...4 {
-      // No leader contradicts the origin or a base. `Logs/contains` checks index 1 of an uncompacted log.
+      // A wrong `true` is unsafe only beyond index 1, because no leader contradicts the origin or a compacted entry.
+      // The test `Logs/contains` checks index 1 of an uncompacted log.
       let unsafeResults: [String] = index > 1 ? ["true"] : []
       for position in [1, 2, 3].map({ at($0, index) }) {
         check.query("contains(\(position))", unsafe: unsafeResults) { $0.contains(position) }
@@ -21,64 +25,73 @@ enum ExhaustiveChecks {
       }
       check.step("commit(through: \(index))") { log, effects in log.commit(through: index, into: &effects) }
     }
-    for leader in [log([1, 1, 1]), log([1, 2, 2]), log([1, 1, 3])] {
-      for (first, count) in (0...3).flatMap({ first in (0...3 - first).map { (first, $0) } }) {
-        let previous = Log(Array(leader.entries.prefix(first))).last
-        let entries = Array(leader.entries[first..<first + count])
+
+    // Receive every contiguous range of entries from each of three leaders.
+    let ranges = (0...3).flatMap { start in (start...3).map { end in start..<end } }
+    for leaderLog in [makeLog(terms: [1, 1, 1]), makeLog(terms: [1, 2, 2]), makeLog(terms: [1, 1, 3])] {
+      for range in ranges {
+        let previous = Log(Array(leaderLog.entries.prefix(range.lowerBound))).last
+        let entries = Array(leaderLog.entries[range])
         // A leader has every committed entry.
         let isPossible = { (log: Log) in
-          previous.index >= log.base.index && leader.term(at: log.commitIndex) == log.term(at: log.commitIndex)
+          previous.index >= log.base.index && leaderLog.term(at: log.commitIndex) == log.term(at: log.commitIndex)
         }
-        for committed: Index in [0, 2] {
-          let request = AppendEntries(term: 3, previous: previous, entries: entries, commitIndex: committed)
-          let text = "receive(entries from the terms \(entries.map(\.term)) after \(previous), committed \(committed))"
-          check.call(text, if: isPossible) { log, effects in log.receive(request, into: &effects) }
+        for leaderCommit: Index in [0, 2] {
+          let request = AppendEntries(term: 3, previous: previous, entries: entries, commitIndex: leaderCommit)
+          let label =
+            "receive(entries from the terms \(entries.map(\.term)) after \(previous), committed \(leaderCommit))"
+          check.call(label, if: isPossible) { log, effects in log.receive(request, into: &effects) }
         }
       }
     }
     try check.run(on: "Log", against: .log, for: .replication)
   }
 
+  /// The state that the `Progress` check explores.
   private struct Follower: Hashable {
     var progress = Progress(of: 2, after: at(1, 2), next: 1)
-    var latest: RequestNumber = 1
+    var latestNumber: RequestNumber = 1
   }
 
   static func progress() throws {
-    let (log, settings) = (log([1, 1, 3, 3]), ReplicationSettings(batch: .init(entries: 1), window: 1))
+    let log = makeLog(terms: [1, 1, 3, 3])
+    let settings = ReplicationSettings(batch: .init(entries: 1), window: 1)
     let start = "The leader's log has the terms [1, 1, 3, 3]. The window and the batch size are 1, and nextIndex is 3"
     var check = ExhaustiveCheck(depth: 4, from: [(start, Follower())])
     check.query("matchIndex") { $0.progress.matchIndex }
     check.query("nextIndex") { $0.progress.nextIndex }
     check.call("nextRequest") { follower, _ in
-      follower.latest = follower.latest.next
-      return follower.progress.nextRequest(in: 3, number: follower.latest, of: log, settings)
+      follower.latestNumber = follower.latestNumber.next
+      return follower.progress.nextRequest(in: 3, number: follower.latestNumber, of: log, settings)
     }
-    let conflicts = [
+
+    let conflicts: [(rejected: LogPosition, hint: LogPosition)] = [
       (at(1, 1), .origin), (at(1, 2), at(1, 1)), (at(3, 3), at(2, 3)), (at(3, 3), .origin), (at(3, 4), at(3, 3)),
     ]
     let outcomes: [AppendEntries.Reply.Outcome] =
-      (Index(1)...4).map { .matched(through: $0) } + conflicts.map { .conflict(at: $0, hint: $1) }
+      (Index(1)...4).map { .matched(through: $0) } + conflicts.map { .conflict(at: $0.rejected, hint: $0.hint) }
     for outcome in outcomes {
       for isLatest in [true, false] {
         check.step("receive(\(outcome), in reply to the \(isLatest ? "latest" : "first") request)") { follower, _ in
-          let reply = AppendEntries.Reply(term: 3, number: isLatest ? follower.latest : 1, outcome: outcome)
-          follower.progress.receive(reply, log, next: follower.latest.next)
+          let reply = AppendEntries.Reply(term: 3, number: isLatest ? follower.latestNumber : 1, outcome: outcome)
+          follower.progress.receive(reply, log, next: follower.latestNumber.next)
         }
       }
     }
     try check.run(on: "Progress", against: .progress, for: .followerProgress)
   }
 
+  /// The state that the `Replication` check explores.
   private struct Leader: Hashable {
-    var log = ExhaustiveChecks.log([1, 3, 3])
+    var log = ExhaustiveChecks.makeLog(terms: [1, 3, 3])
     var replication = Replication(by: 1, in: 3, to: [2, 3], after: at(1, 1), settings: ReplicationSettings())
     let configuration: Configuration
   }
 
   static func replication() throws {
     let starts = Configuration.samples.map { configuration in
-      var (leader, heartbeats) = (Leader(configuration: configuration), Effects())
+      var leader = Leader(configuration: configuration)
+      var heartbeats = Effects()
       leader.replication.sendHeartbeats(from: leader.log, into: &heartbeats)
       return ("S1 leads term 3 in \(configuration). Its log has the terms [1, 3, 3], and nextIndex is 2", leader)
     }
@@ -89,6 +102,7 @@ enum ExhaustiveChecks {
     for (term, id) in [(3, 2), (3, 3), (2, 3), (3, 4)] as [(Term, ServerID)] {
       for outcome in outcomes {
         check.step("receive(\(outcome), in term \(term), from: \(id))") { leader, effects in
+          // The heartbeat to S2 was request 0, and the one to S3 was request 1.
           let reply = AppendEntries.Reply(term: term, number: id == 2 ? 0 : 1, outcome: outcome)
           leader.replication.receive(reply, from: id, &leader.log, in: leader.configuration, into: &effects)
         }

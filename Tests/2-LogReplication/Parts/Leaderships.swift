@@ -5,23 +5,26 @@ import Testing
 import Vocabulary
 
 /// Component tests for `Replication`, the leader's state for all of its followers. S1 is the leader of term 2.
+/// `at(2, 5)` is the log position with term 2 and index 5, written 2.5.
+///
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Replicating to all followers")
 struct Leaderships {
-  private let five = Configuration(voters: [1, 2, 3, 4, 5])
+  private let fiveVoters = Configuration(voters: [1, 2, 3, 4, 5])
 
   /// Returns S1's replication state and a log with terms [1, 2, 2, 2]. The last three entries have not been sent yet.
-  private func leadership(of configuration: Configuration) -> (Replication, Log) {
+  private func newLeader(in configuration: Configuration) -> (Replication, Log) {
     let others = configuration.voters.subtracting([1])
     let replication = Replication(by: 1, in: 2, to: others, after: at(1, 1), settings: ReplicationSettings())
     return (replication, Log(entries([1, 2, 2, 2])))
   }
 
   /// Returns the same state for five servers, after S1 has sent the entries to S2 to S5 in requests 0 to 3.
-  private func awaitingReplies() -> (Replication, Log) {
-    var (replication, log) = leadership(of: five)
+  private func leaderAwaitingReplies() -> (Replication, Log) {
+    var (replication, log) = newLeader(in: fiveVoters)
     var effects = Effects()
-    replication.replicate(&log, in: five, into: &effects)
-    let sent = requests(effects)
+    replication.replicate(&log, in: fiveVoters, into: &effects)
+    let sent = requests(in: effects)
     checkSetup(
       sent.map(\.receiver) == [2, 3, 4, 5] && sent.allSatisfy { $0.request.entries.count == 3 },
       """
@@ -34,31 +37,32 @@ struct Leaderships {
     return (replication, log)
   }
 
-  private func requests(_ effects: Effects) -> [(request: AppendEntries, receiver: ServerID)] {
-    effects.list.compactMap {
-      if case .send(.appendEntries(let request), let receiver) = $0 { (request, receiver) } else { nil }
+  /// Returns the AppendEntries requests that the effects send, in order.
+  private func requests(in effects: Effects) -> [(request: AppendEntries, receiver: ServerID)] {
+    effects.list.compactMap { effect in
+      guard case .send(.appendEntries(let request), let receiver) = effect else { return nil }
+      return (request, receiver)
     }
   }
 
-  private func match(
-    _ index: Index, by follower: ServerID, to number: RequestNumber, term: Term = 2, _ replication: inout Replication,
-    _ log: inout Log
+  /// Delivers a follower's reply that its log matches through `index`, and returns the leader's effects.
+  private func acknowledge(
+    through index: Index, from follower: ServerID, request number: RequestNumber, term: Term = 2,
+    _ replication: inout Replication, _ log: inout Log
   ) -> Effects {
     var effects = Effects()
-    replication.receive(
-      AppendEntries.Reply(term: term, number: number, outcome: .matched(through: index)), from: follower, &log,
-      in: five,
-      into: &effects)
+    let reply = AppendEntries.Reply(term: term, number: number, outcome: .matched(through: index))
+    replication.receive(reply, from: follower, &log, in: fiveVoters, into: &effects)
     return effects
   }
 
   @Test("Figure 2, Leaders: the leader sends new entries to every follower", .graded("§5.3"))
   func replicates() {
     lab.inspect {
-      var (replication, log) = leadership(of: five)
+      var (replication, log) = newLeader(in: fiveVoters)
       var effects = Effects()
-      replication.replicate(&log, in: five, into: &effects)
-      let sent = requests(effects)
+      replication.replicate(&log, in: fiveVoters, into: &effects)
+      let sent = requests(in: effects)
       try require(
         sent.map(\.receiver) == [2, 3, 4, 5] && sent.allSatisfy { $0.request.entries.count == 3 },
         ServerSet(sent.map(\.receiver)) == [2, 3, 4, 5] ? .convention(.replication) : .progress(.replication),
@@ -67,11 +71,16 @@ struct Leaderships {
         \(sent.map { "\($0.request.entries.count) to \($0.receiver)" }).
         """
       )
-      var again = Effects()
-      replication.replicate(&log, in: five, into: &again)
+
+      var secondEffects = Effects()
+      replication.replicate(&log, in: fiveVoters, into: &secondEffects)
       try require(
-        again.list.isEmpty, .convention(.cost),
-        "Expected no effects from calling `replicate` again after all entries were sent, but got \(again.list.count).")
+        secondEffects.list.isEmpty, .convention(.cost),
+        """
+        Expected no effects from calling `replicate` again after all entries were sent, but got \
+        \(secondEffects.list.count).
+        """
+      )
       try require(
         log.commitIndex == 0, .safety(.leaderCompleteness),
         "Expected commit index 0 before any follower has replied, but got \(log.commitIndex).")
@@ -81,10 +90,10 @@ struct Leaderships {
   @Test("§5.3: a leader that is a quorum by itself commits immediately", .graded("§5.3"))
   func commitsAlone() {
     lab.inspect {
-      let alone = Configuration(voters: [1])
-      var (replication, log) = leadership(of: alone)
+      let soleVoter = Configuration(voters: [1])
+      var (replication, log) = newLeader(in: soleVoter)
       var effects = Effects()
-      replication.replicate(&log, in: alone, into: &effects)
+      replication.replicate(&log, in: soleVoter, into: &effects)
       try require(
         log.commitIndex == 4, .progress(.replication),
         "Expected S1, the only voter, to commit all four entries, but its commit index is \(log.commitIndex).")
@@ -98,23 +107,31 @@ struct Leaderships {
     "Every request in a term has a unique number, including heartbeats", .graded("Figure 2, AppendEntries RPC"))
   func numbers() {
     lab.inspect {
-      var (replication, log) = leadership(of: five)
+      var (replication, log) = newLeader(in: fiveVoters)
       var effects = Effects()
-      replication.replicate(&log, in: five, into: &effects)
+      replication.replicate(&log, in: fiveVoters, into: &effects)
       replication.sendHeartbeats(from: log, into: &effects)
       _ = log.append(Entry(term: 2, .noop))
-      replication.replicate(&log, in: five, into: &effects)
+      replication.replicate(&log, in: fiveVoters, into: &effects)
       replication.sendHeartbeats(from: log, into: &effects)
-      let numbers = requests(effects).map(\.request.number)
+
+      let numbers = requests(in: effects).map(\.request.number)
+      let check: Check =
+        if numbers.count == 16 {
+          .convention(.requestNumbers)
+        } else if numbers.count > 16 {
+          .convention(.cost)
+        } else {
+          .progress(.replication)
+        }
       try require(
-        numbers == (0..<16).map { RequestNumber($0) },
-        numbers.count == 16
-          ? .convention(.requestNumbers) : numbers.count > 16 ? .convention(.cost) : .progress(.replication),
+        numbers == (0..<16).map { RequestNumber($0) }, check,
         """
         S1 has four followers, and ran two rounds of `replicate`, with new entries, and `sendHeartbeats`. Expected 16 \
         requests numbered 0 to 15 in order, but got \(numbers).
         """)
-      let receivers = requests(effects).suffix(4).map(\.receiver)
+
+      let receivers = requests(in: effects).suffix(4).map(\.receiver)
       try require(
         receivers == [2, 3, 4, 5],
         ServerSet(receivers) == [2, 3, 4, 5] ? .convention(.stability) : .progress(.stability),
@@ -131,22 +148,30 @@ struct Leaderships {
       var replication = Replication(by: 1, in: 2, to: [2, 3, 4, 5], after: .origin, settings: settings)
       var log = Log(entries([2, 2, 2, 2, 2]))
       var effects = Effects()
-      replication.replicate(&log, in: five, into: &effects)
-      let numbers = requests(effects).filter { $0.receiver == 2 }.map(\.request.number)
+      replication.replicate(&log, in: fiveVoters, into: &effects)
+      let numbers = requests(in: effects).filter { $0.receiver == 2 }.map(\.request.number)
       try require(
         Set(numbers).count == numbers.count, .convention(.requestNumbers),
         "Expected each request to S2 to have a unique number, but got \(numbers).")
+
       // The requests to S2 are numbered 0 and 1. A single acknowledgment commits nothing in a five-server cluster.
-      let answer = match(2, by: 2, to: 1, &replication, &log)
-      for (sent, indexes) in [(requests(effects), [1, 2]), (requests(answer), [3, 4])] as [(_, [Index])] {
-        let toS2 = sent.filter { $0.receiver == 2 }.map(\.request.lastIndex)
+      let effectsOfReply = acknowledge(through: 2, from: 2, request: 1, &replication, &log)
+      let rounds: [(effects: Effects, expected: [Index])] = [(effects, [1, 2]), (effectsOfReply, [3, 4])]
+      for (effects, expected) in rounds {
+        let lastIndexes = requests(in: effects).filter { $0.receiver == 2 }.map(\.request.lastIndex)
+        let check: Check =
+          if lastIndexes.count > expected.count {
+            .convention(.cost)
+          } else if lastIndexes.isEmpty {
+            .progress(.replication)
+          } else {
+            .convention(.replication)
+          }
         try require(
-          toS2 == indexes,
-          toS2.count > indexes.count
-            ? .convention(.cost) : toS2.isEmpty ? .progress(.replication) : .convention(.replication),
+          lastIndexes == expected, check,
           """
-          With one entry per request and a window of two, expected the requests to S2 to end at indexes \(indexes), \
-          but got \(toS2).
+          With one entry per request and a window of two, expected the requests to S2 to end at indexes \(expected), \
+          but got \(lastIndexes).
           """)
       }
     }
@@ -156,25 +181,27 @@ struct Leaderships {
     "Figure 2, Leaders: a reply advances the commit index before more entries are sent", .graded("§5.3"))
   func receives() {
     lab.inspect {
-      var (replication, log) = awaitingReplies()
-      let first = match(4, by: 2, to: 0, &replication, &log)
+      var (replication, log) = leaderAwaitingReplies()
+      let firstEffects = acknowledge(through: 4, from: 2, request: 0, &replication, &log)
       try require(
-        first.list.isEmpty, first.applied.isEmpty ? .convention(.cost) : .safety(.leaderCompleteness),
+        firstEffects.list.isEmpty, firstEffects.applied.isEmpty ? .convention(.cost) : .safety(.leaderCompleteness),
         """
         Only two of five servers have the entries. Expected S2's reply to cause no effects, but got \
-        \(first.list.count).
+        \(firstEffects.list.count).
         """)
+
       // The leader should send this new entry when it handles the next reply.
       _ = log.append(Entry(term: 2, .noop))
-      let second = match(4, by: 3, to: 1, &replication, &log)
+      let secondEffects = acknowledge(through: 4, from: 3, request: 1, &replication, &log)
       try require(
-        second.applied == [1, 2, 3, 4],
-        second.applied.count > 4 ? .safety(.leaderCompleteness) : .progress(.replication),
+        secondEffects.applied == [1, 2, 3, 4],
+        secondEffects.applied.count > 4 ? .safety(.leaderCompleteness) : .progress(.replication),
         """
         Three of five servers have four entries. Expected S1 to apply indexes [1, 2, 3, 4], but it applied \
-        \(second.applied).
+        \(secondEffects.applied).
         """)
-      let sent = requests(second)
+
+      let sent = requests(in: secondEffects)
       try require(
         sent.count == 1 && sent.first?.receiver == 3 && sent.first?.request.entries.count == 1,
         .convention(sent.count > 1 ? .cost : .replication),
@@ -188,6 +215,7 @@ struct Leaderships {
         "Expected the request to carry the new commit index, 4, but got \(sent.first?.request.commitIndex ?? 0).")
       try ExhaustiveChecks.replication()
     } whileOpen: {
+      // These checks run instead if the ones above reach a hole that the student has not filled yet.
       try ExhaustiveChecks.replication()
     }
   }
@@ -195,20 +223,20 @@ struct Leaderships {
   @Test("Replies from other terms or unknown servers are ignored", .graded("§5.3"))
   func ignores() {
     lab.inspect {
-      var (replication, log) = awaitingReplies()
-      let before = replication
+      var (replication, log) = leaderAwaitingReplies()
+      let original = replication
       for (follower, term) in noted([(2, 1), (2, 3), (9, 2), (1, 2)] as [(ServerID, Term)]) {
-        let ignored = match(4, by: follower, to: 0, term: term, &replication, &log)
-        let story =
+        let effects = acknowledge(through: 4, from: follower, request: 0, term: term, &replication, &log)
+        let context =
           "S1 is the leader of term 2, with followers S2 to S5, and received a reply from \(follower) with term \(term)"
         try require(
-          replication == before,
+          replication == original,
           term < 2 && replication.status.contains { $0.matchIndex > 0 }
             ? .safety(.followerProgress) : .convention(.followerProgress),
-          "\(story). Expected it to ignore the reply, but its replication state changed.")
+          "\(context). Expected it to ignore the reply, but its replication state changed.")
         try require(
-          ignored.list.isEmpty, .convention(.followerProgress),
-          "\(story). Expected no effects, but got \(ignored.list.count).")
+          effects.list.isEmpty, .convention(.followerProgress),
+          "\(context). Expected no effects, but got \(effects.list.count).")
       }
     }
   }
@@ -216,16 +244,15 @@ struct Leaderships {
   @Test("Entries lost with a follower's disk do not count toward a quorum", .graded("§5.3, §5.4"))
   func lostDisk() {
     lab.inspect {
-      var (replication, log) = awaitingReplies()
+      var (replication, log) = leaderAwaitingReplies()
       var effects = Effects()
-      _ = match(4, by: 2, to: 0, &replication, &log)
+      _ = acknowledge(through: 4, from: 2, request: 0, &replication, &log)
       replication.sendHeartbeats(from: log, into: &effects)
       // S2, whose log is now empty, rejects the heartbeat (request 4).
-      replication.receive(
-        AppendEntries.Reply(term: 2, number: 4, outcome: .conflict(at: at(2, 4), hint: .origin)), from: 2, &log,
-        in: five,
-        into: &effects)
-      _ = match(4, by: 3, to: 1, &replication, &log)
+      let rejection = AppendEntries.Reply(term: 2, number: 4, outcome: .conflict(at: at(2, 4), hint: .origin))
+      replication.receive(rejection, from: 2, &log, in: fiveVoters, into: &effects)
+      _ = acknowledge(through: 4, from: 3, request: 1, &replication, &log)
+
       try require(
         log.commitIndex == 0, .convention(.leaderCompleteness),
         """
@@ -239,9 +266,10 @@ struct Leaderships {
     "Existing followers keep their progress, and new ones start at the end of the log", .graded("§6"))
   func setsFollowers() {
     lab.inspect {
-      var (replication, log) = awaitingReplies()
-      _ = match(4, by: 3, to: 1, &replication, &log)
+      var (replication, log) = leaderAwaitingReplies()
+      _ = acknowledge(through: 4, from: 3, request: 1, &replication, &log)
       replication.setFollowers([3, 6], after: log.last)
+
       let status = replication.status
       try require(
         status == [
@@ -257,8 +285,9 @@ struct Leaderships {
         replication.servers.contains(3) && replication.servers.contains(6)
           ? .convention(.followerProgress) : .progress(.followerProgress),
         "Expected the followers to be {S3, S6}, but got \(replication.servers).")
+
       // A reply to a request from before S6 became a follower must be ignored.
-      _ = match(4, by: 6, to: 2, &replication, &log)
+      _ = acknowledge(through: 4, from: 6, request: 2, &replication, &log)
       try require(
         replication.status.last?.matchIndex == 0, .convention(.followerProgress),
         "Expected S1 to ignore a reply from S6, which has not been sent any request yet, but S6's matchIndex changed.")

@@ -5,6 +5,10 @@ import Testing
 import Vocabulary
 
 /// Component tests for `Log`, without a leader or a network.
+///
+/// `at(2, 5)` is the log position with term 2 and index 5, written 2.5, and `entries([1, 2])` creates entries with
+/// those terms. A log's base is the position just before its first entry: the origin, 0.0, unless it is compacted.
+/// LogReplicationLab.swift explains the test harness and the categories of failures.
 @Suite("Logs")
 struct Logs {
   @Test("§5.3, Log Matching: a log contains exactly the positions of its base and entries", .graded("§5.3"))
@@ -18,27 +22,31 @@ struct Logs {
           "Expected contains(\(position)) to return true for a log with terms [1, 1, 2], but it returned false.",
           advice: advice)
       }
+
       try require(
         !Log().contains(at(1, 1)), .safety(.logMatching),
         "Expected contains(1.1) to return false for an empty log, but it returned true.", advice: advice)
       for position in noted([at(2, 1), at(1, 3), at(2, 4), at(0, 1), at(1, 0), at(1, Index(.max))]) {
+        // Only the origin has term 0 or index 0, so no leader sends a position in which just one of them is 0.
+        let isWellFormed = (position.term == 0) == (position.index == 0)
         try require(
-          !log.contains(position),
-          (position.term == 0) == (position.index == 0) ? .safety(.logMatching) : .convention(.logMatching),
+          !log.contains(position), isWellFormed ? .safety(.logMatching) : .convention(.logMatching),
           "Expected contains(\(position)) to return false for a log with terms [1, 1, 2], but it returned true.",
           advice: advice)
       }
       try require(
         Log().contains(.origin), .progress(.logMatching),
         "Expected contains(.origin) to return true for an empty log, but it returned false.", advice: advice)
+
       let compacted = Log(entries([2, 3], after: 4), after: at(2, 4))
       // The base is committed, so no current leader has another term at its index.
-      for (position, isHeld) in noted([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
+      for (position, isContained) in noted([(at(2, 4), true), (at(3, 6), true), (at(1, 4), false)]) {
         try require(
-          compacted.contains(position) == isHeld, isHeld ? .progress(.logMatching) : .convention(.logMatching),
+          compacted.contains(position) == isContained,
+          isContained ? .progress(.logMatching) : .convention(.logMatching),
           """
-          Expected contains(\(position)) to return \(isHeld) for a log with base 2.4 and terms [2, 3], but it returned \
-          \(!isHeld).
+          Expected contains(\(position)) to return \(isContained) for a log with base 2.4 and terms [2, 3], but it \
+          returned \(!isContained).
           """,
           advice: advice)
       }
@@ -46,7 +54,7 @@ struct Logs {
   }
 
   /// Each case lists a log's terms, a position in another log, and the highest index that the two logs could share.
-  private static let hints: [(log: [Term], other: LogPosition, shared: Index)] = [
+  private static let hintCases: [(log: [Term], other: LogPosition, shared: Index)] = [
     ([], at(3, 7), 0),
     ([1, 1, 1], at(1, 7), 3),
     ([1, 1, 1], at(4, 7), 3),
@@ -60,46 +68,47 @@ struct Logs {
     ([1, 2, 3], at(9, Index(.max)), 3),
   ]
 
-  private let sharing = "The result must be the last entry whose index and term do not exceed the position's."
+  private let hintAdvice = "The result must be the last entry whose index and term do not exceed the position's."
 
   @Test("§5.3, end: highestShared excludes entries with a higher term or index", .graded("§5.3, end"))
   func hints() {
     lab.inspect {
-      for (terms, other, shared) in noted(Self.hints) {
-        let hint = Log(entries(terms)).highestShared(withLogThatHolds: other)
-        let expected = at(shared == 0 ? 0 : terms[Int(shared.number) - 1], shared)
+      for (terms, otherPosition, sharedIndex) in noted(Self.hintCases) {
+        let hint = Log(entries(terms)).highestShared(withLogThatHolds: otherPosition)
+        let expected = at(sharedIndex == 0 ? 0 : terms[Int(sharedIndex.number) - 1], sharedIndex)
         try require(
           hint == expected, .convention(.followerProgress),
           """
-          Expected highestShared(withLogThatHolds: \(other)) to return \(expected) for a log with terms \(terms), but \
-          it returned \(hint).
-          """, advice: sharing)
+          Expected highestShared(withLogThatHolds: \(otherPosition)) to return \(expected) for a log with terms \
+          \(terms), but it returned \(hint).
+          """, advice: hintAdvice)
       }
+
       let compacted = Log(entries([4, 5], after: 4), after: at(2, 4))
-      let others = [(at(3, 6), at(2, 4)), (at(4, 6), at(4, 5)), (at(1, 2), at(2, 4)), (at(9, 4), at(2, 4))]
-      for (other, expected) in noted(others) {
-        let hint = compacted.highestShared(withLogThatHolds: other)
+      let compactedCases = [(at(3, 6), at(2, 4)), (at(4, 6), at(4, 5)), (at(1, 2), at(2, 4)), (at(9, 4), at(2, 4))]
+      for (otherPosition, expected) in noted(compactedCases) {
+        let hint = compacted.highestShared(withLogThatHolds: otherPosition)
         try require(
           hint == expected, .convention(.followerProgress),
           """
-          Expected highestShared(withLogThatHolds: \(other)) to return \(expected) for a log with base 2.4 and terms \
-          [4, 5], but it returned \(hint).
-          """, advice: sharing)
+          Expected highestShared(withLogThatHolds: \(otherPosition)) to return \(expected) for a log with base 2.4 and \
+          terms [4, 5], but it returned \(hint).
+          """, advice: hintAdvice)
       }
     }
   }
 
   /// Each case lists a log's terms, the terms of the new entries, the index that they follow, and the resulting log.
-  private static let storing: [(log: [Term], new: [Term], after: Index, result: [Term], why: String)] = [
-    ([], [1, 1], 0, [1, 1], "the log is empty"),
-    ([1, 1], [2], 2, [1, 1, 2], "the new entry follows the last entry"),
-    ([1, 1, 1], [1, 1], 0, [1, 1, 1], "a request arrives late"),
-    ([1, 1, 1], [], 1, [1, 1, 1], "a heartbeat arrives late"),
-    ([1, 1, 1], [1, 1, 1], 1, [1, 1, 1, 1], "the log already has some of the entries"),
-    ([1, 1, 1], [2], 1, [1, 2], "the new entry conflicts"),
-    ([1, 1, 1, 1], [1, 2], 1, [1, 1, 2], "the conflict is in the middle of the request"),
-    ([1, 2, 2], [3], 0, [3], "the first entry of the log conflicts"),
-    ([1, 1, 2], [1, 2, 2], 0, [1, 2, 2], "the log has an entry from the new term, but at a later index"),
+  private static let storeCases: [(log: [Term], new: [Term], after: Index, result: [Term], summary: String)] = [
+    ([], [1, 1], 0, [1, 1], "The log is empty"),
+    ([1, 1], [2], 2, [1, 1, 2], "The new entry follows the last entry"),
+    ([1, 1, 1], [1, 1], 0, [1, 1, 1], "A request arrives late"),
+    ([1, 1, 1], [], 1, [1, 1, 1], "A heartbeat arrives late"),
+    ([1, 1, 1], [1, 1, 1], 1, [1, 1, 1, 1], "The log already has some of the entries"),
+    ([1, 1, 1], [2], 1, [1, 2], "The new entry conflicts"),
+    ([1, 1, 1, 1], [1, 2], 1, [1, 1, 2], "The conflict is in the middle of the request"),
+    ([1, 2, 2], [3], 0, [3], "The first entry of the log conflicts"),
+    ([1, 1, 2], [1, 2, 2], 0, [1, 2, 2], "The log has an entry from the new term, but at a later index"),
   ]
 
   @Test(
@@ -107,26 +116,31 @@ struct Logs {
     .graded("Figure 2, AppendEntries 3, 4"))
   func stores() {
     lab.inspect {
-      var tolerated: Violation?
-      for (terms, new, index, result, why) in noted(Self.storing) {
+      // This is thrown last, so that it cannot hide a safety violation in a later case.
+      var conventionViolation: Violation?
+      for (terms, newTerms, index, expectedTerms, summary) in noted(Self.storeCases) {
         var log = Log(entries(terms))
         let previous = at(log.term(at: index) ?? 0, index)
-        log.store(entries(new, after: index), after: previous)
-        let matching = zip(entries(terms), entries(result)).prefix { $0 == $1 }.map(\.0)
-        let isLoss = !log.entries.starts(with: matching)
-        let found: [Term] = log.entries.map(\.term)
+        log.store(entries(newTerms, after: index), after: previous)
+
+        let entriesToKeep = zip(entries(terms), entries(expectedTerms)).prefix { $0 == $1 }.map(\.0)
+        let hasLostEntries = !log.entries.starts(with: entriesToKeep)
+        let actualTerms: [Term] = log.entries.map(\.term)
         let explanation = """
-          \(why.prefix(1).uppercased() + why.dropFirst()). A log with terms \(terms) stored entries with terms \(new) \
-          after index \(index). Expected terms \(result), but got \
-          \(found == result ? "those terms with an entry at the wrong index" : "\(found)").
+          \(summary). A log with terms \(terms) stored entries with terms \(newTerms) \
+          after index \(index). Expected terms \(expectedTerms), but got \
+          \(actualTerms == expectedTerms ? "those terms with an entry at the wrong index" : "\(actualTerms)").
           """
         // By Log Matching, a log that has the request's last entry may assume that it has the others.
-        if terms != result, log.entries == entries(terms), log.entries.last == entries(result).last {
-          tolerated = Violation(.convention(.logMatching), explanation)
+        if terms != expectedTerms, log.entries == entries(terms), log.entries.last == entries(expectedTerms).last {
+          conventionViolation = Violation(.convention(.logMatching), explanation)
           continue
         }
-        try require(log.entries == entries(result), isLoss ? .safety(.durability) : .safety(.logMatching), explanation)
+        try require(
+          log.entries == entries(expectedTerms), hasLostEntries ? .safety(.durability) : .safety(.logMatching),
+          explanation)
       }
+
       var log = Log([Entry(term: 1, .command(command("x")))])
       log.store([Entry(term: 2, .command(command("x")))], after: .origin)
       try require(
@@ -136,7 +150,7 @@ struct Logs {
         \(log.entries.map(\.term)).
         """,
         advice: "Two leaders can append identical commands, so compare terms instead of contents.")
-      if let tolerated { throw tolerated }
+      if let conventionViolation { throw conventionViolation }
     }
   }
 
@@ -145,26 +159,32 @@ struct Logs {
     lab.inspect {
       let sizes = [100, 10, 10, 500, 10]
       let log = Log(sizes.map { Entry(term: 1, .command(Array(repeating: 1, count: $0))) })
-      let ten = log.entries[1].size
+      let smallEntrySize = log.entries[1].size
       let cases: [(after: Index, limit: ReplicationSettings.Batch, count: Int)] = [
         (0, ReplicationSettings.Batch(entries: 3, bytes: 10_000), 3),
         (0, ReplicationSettings.Batch(entries: 9, bytes: 10_000), 5),
         (4, ReplicationSettings.Batch(entries: 3, bytes: 10_000), 1),
         (5, ReplicationSettings.Batch(entries: 3, bytes: 10_000), 0),
-        (1, ReplicationSettings.Batch(entries: 9, bytes: 2 * ten), 2),
-        (1, ReplicationSettings.Batch(entries: 9, bytes: 2 * ten - 1), 1),
+        (1, ReplicationSettings.Batch(entries: 9, bytes: 2 * smallEntrySize), 2),
+        (1, ReplicationSettings.Batch(entries: 9, bytes: 2 * smallEntrySize - 1), 1),
         (0, ReplicationSettings.Batch(entries: 9, bytes: 1), 1),
         (3, ReplicationSettings.Batch(entries: 9, bytes: 1), 1),
         (2, ReplicationSettings.Batch(entries: 1, bytes: 10_000), 1),
       ]
       for (index, limit, count) in noted(cases) {
         let batch = log.entries(after: index, limit: limit)
-        let expected = Array(log.entries[Int(index.number)...].prefix(count))
+        let remaining = log.entries[Int(index.number)...]
+        let expected = Array(remaining.prefix(count))
+        let check: Check =
+          if !remaining.starts(with: batch) {
+            .safety(.replication)
+          } else if batch.isEmpty {
+            .progress(.replication)
+          } else {
+            .convention(batch.count > count ? .cost : .replication)
+          }
         try require(
-          batch == expected,
-          !log.entries[Int(index.number)...].starts(with: batch)
-            ? .safety(.replication)
-            : batch.isEmpty ? .progress(.replication) : .convention(batch.count > count ? .cost : .replication),
+          batch == expected, check,
           """
           The log's entries have sizes \(log.entries.map(\.size)), the entry limit is \(limit.entries), and the byte \
           limit is \(limit.bytes). Expected a batch of length \(count) starting after index \(index), but got \
@@ -179,17 +199,25 @@ struct Logs {
   func commits() {
     lab.inspect {
       var log = Log(entries([1, 1, 2, 2]))
-      let stages: [(through: Index, applied: [Index], commitIndex: Index)] = [
+      let steps: [(through: Index, applied: [Index], commitIndex: Index)] = [
         (0, [], 0), (2, [1, 2], 2), (1, [], 2), (2, [], 2), (3, [3], 3), (9, [4], 4), (9, [], 4),
       ]
-      for (index, indexes, commitIndex) in noted(stages) {
+      for (index, indexes, commitIndex) in noted(steps) {
         var effects = Effects()
-        let before = log.commitIndex
+        let oldCommitIndex = log.commitIndex
         log.commit(through: index, into: &effects)
-        let fault: Check = log.commitIndex > commitIndex ? .safety(.stateMachineSafety) : .progress(.replication)
+        let check: Check =
+          if log.commitIndex < oldCommitIndex {
+            .safety(.commitIndex)
+          } else if log.commitIndex > 4 {
+            .convention(.commitIndex)
+          } else if log.commitIndex > commitIndex {
+            .safety(.stateMachineSafety)
+          } else {
+            .progress(.replication)
+          }
         try require(
-          log.commitIndex == commitIndex,
-          log.commitIndex < before ? .safety(.commitIndex) : log.commitIndex > 4 ? .convention(.commitIndex) : fault,
+          log.commitIndex == commitIndex, check,
           """
           Expected commit index \(commitIndex) after commit(through: \(index)) on a log with four entries, but got \
           \(log.commitIndex).
@@ -209,55 +237,56 @@ struct Logs {
   @Test("§7: entries up to a log's base count as committed and are not applied again", .graded("§7"))
   func base() {
     lab.inspect {
-      let cases: [(known: Index, commitIndex: Index, applied: [Index])] = [
+      let cases: [(initialCommitIndex: Index, commitIndex: Index, applied: [Index])] = [
         (0, 4, [5, 6]), (4, 4, [5, 6]), (5, 5, [6]),
       ]
-      for (known, commitIndex, applied) in noted(cases) {
-        var log = Log(entries([2, 3], after: 4), after: at(2, 4), commitIndex: known)
-        let story = "A log was created with base 2.4, terms [2, 3] and commitIndex \(known)"
+      for (initialCommitIndex, commitIndex, applied) in noted(cases) {
+        var log = Log(entries([2, 3], after: 4), after: at(2, 4), commitIndex: initialCommitIndex)
+        let context = "A log was created with base 2.4, terms [2, 3] and commitIndex \(initialCommitIndex)"
         try require(
           log.commitIndex == commitIndex,
           log.commitIndex > commitIndex ? .safety(.commitIndex) : .progress(.commitIndex),
-          "\(story). Expected commit index \(commitIndex), but got \(log.commitIndex).",
+          "\(context). Expected commit index \(commitIndex), but got \(log.commitIndex).",
           advice: "Check the initial commit index: everything up to the base is committed.")
         try require(
           log.last == at(3, 6), .safety(.logMatching),
-          "\(story). Expected its last position to be 3.6, but got \(log.last).",
+          "\(context). Expected its last position to be 3.6, but got \(log.last).",
           advice: "Check the index arithmetic: the first entry comes right after the base.")
         try require(
           log.term(at: 5) == 2 && log.term(at: 3) == nil,
           log.term(at: 5) == 2 ? .convention(.logMatching) : .safety(.logMatching),
           """
-          \(story). Expected term 2 at index 5 and nil at index 3, but got \(log.term(at: 5).map { "\($0)" } ?? "nil") \
-          and \(log.term(at: 3).map { "\($0)" } ?? "nil").
+          \(context). Expected term 2 at index 5 and nil at index 3, but got \
+          \(log.term(at: 5).map { "\($0)" } ?? "nil") and \(log.term(at: 3).map { "\($0)" } ?? "nil").
           """,
           advice: "Check the index arithmetic: the first entry comes right after the base.")
+
         var effects = Effects()
         log.commit(through: 6, into: &effects)
         try require(
           effects.applied == applied,
           effects.applied.isEmpty ? .progress(.stateMachineSafety) : .safety(.stateMachineSafety),
-          "\(story). Expected commit(through: 6) to apply indexes \(applied), but it applied \(effects.applied).")
+          "\(context). Expected commit(through: 6) to apply indexes \(applied), but it applied \(effects.applied).")
       }
     }
   }
 
   /// Each case lists a request and the expected outcome, log terms and commit index. The receiver always starts with
   /// log terms [1, 1, 2, 2] and commit index 1.
-  private static let requests:
+  private static let receiveCases:
     [(
-      previous: LogPosition, new: [Term], committed: Index, outcome: AppendEntries.Reply.Outcome, terms: [Term],
-      commitIndex: Index, why: String
+      previous: LogPosition, new: [Term], leaderCommit: Index, outcome: AppendEntries.Reply.Outcome, terms: [Term],
+      commitIndex: Index, summary: String
     )] = [
-      (at(2, 4), [3], 0, .matched(through: 5), [1, 1, 2, 2, 3], 1, "the entry follows the last entry"),
-      (at(1, 2), [], 9, .matched(through: 2), [1, 1, 2, 2], 2, "a heartbeat checks an earlier position"),
-      (at(1, 2), [2], 9, .matched(through: 3), [1, 1, 2, 2], 3, "the log already has the entry"),
-      (at(1, 2), [3], 9, .matched(through: 3), [1, 1, 3], 3, "the entry conflicts"),
-      (at(1, 2), [2], 2, .matched(through: 3), [1, 1, 2, 2], 2, "the leader sends an uncommitted entry"),
-      (.origin, [], 9, .matched(through: 0), [1, 1, 2, 2], 1, "a heartbeat checks the origin"),
-      (at(2, 6), [3], 9, .conflict(at: at(2, 6), hint: at(2, 4)), [1, 1, 2, 2], 1, "the request leaves a gap"),
-      (at(1, 4), [3], 9, .conflict(at: at(1, 4), hint: at(1, 2)), [1, 1, 2, 2], 1, "the previous term is too low"),
-      (at(3, 3), [3], 9, .conflict(at: at(3, 3), hint: at(2, 3)), [1, 1, 2, 2], 1, "the previous term is too high"),
+      (at(2, 4), [3], 0, .matched(through: 5), [1, 1, 2, 2, 3], 1, "The entry follows the last entry"),
+      (at(1, 2), [], 9, .matched(through: 2), [1, 1, 2, 2], 2, "A heartbeat checks an earlier position"),
+      (at(1, 2), [2], 9, .matched(through: 3), [1, 1, 2, 2], 3, "The log already has the entry"),
+      (at(1, 2), [3], 9, .matched(through: 3), [1, 1, 3], 3, "The entry conflicts"),
+      (at(1, 2), [2], 2, .matched(through: 3), [1, 1, 2, 2], 2, "The leader sends an uncommitted entry"),
+      (.origin, [], 9, .matched(through: 0), [1, 1, 2, 2], 1, "A heartbeat checks the origin"),
+      (at(2, 6), [3], 9, .conflict(at: at(2, 6), hint: at(2, 4)), [1, 1, 2, 2], 1, "The request leaves a gap"),
+      (at(1, 4), [3], 9, .conflict(at: at(1, 4), hint: at(1, 2)), [1, 1, 2, 2], 1, "The previous term is too low"),
+      (at(3, 3), [3], 9, .conflict(at: at(3, 3), hint: at(2, 3)), [1, 1, 2, 2], 1, "The previous term is too high"),
     ]
 
   @Test(
@@ -265,46 +294,61 @@ struct Logs {
     .graded("Figure 2, AppendEntries 2 to 5"))
   func receives() {
     lab.inspect {
-      for (previous, new, committed, outcome, terms, commitIndex, why) in noted(Self.requests) {
+      for (previous, newTerms, leaderCommit, outcome, terms, commitIndex, summary) in noted(Self.receiveCases) {
         var log = Log(entries([1, 1, 2, 2]))
         log.setUpCommitIndex(1)
         var effects = Effects()
         let request = AppendEntries(
-          term: 3, previous: previous, entries: entries(new, after: previous.index), commitIndex: committed)
-        let received = log.receive(request, into: &effects)
+          term: 3, previous: previous, entries: entries(newTerms, after: previous.index), commitIndex: leaderCommit)
+        let actualOutcome = log.receive(request, into: &effects)
+
         let original = Log(entries([1, 1, 2, 2]))
-        let isIgnored = received.match <= previous.index && log.entries == original.entries
+        let isIgnored = actualOutcome.matchIndex <= previous.index && log.entries == original.entries
         // An entry that conflicts with the leader's log is uncommitted, so removing it early loses nothing.
         let isHarmless =
           !original.contains(previous) && log.entries == Array(original.entries.prefix(Int(previous.index.number) - 1))
-        let story =
-          "\(why.prefix(1).uppercased() + why.dropFirst()). A log with terms [1, 1, 2, 2] received \"\(request)\""
+        let context = "\(summary). A log with terms [1, 1, 2, 2] received \"\(request)\""
+        let logCheck: Check =
+          if isHarmless {
+            .convention(.logMatching)
+          } else if isIgnored {
+            .progress(.logMatching)
+          } else {
+            .safety(.logMatching)
+          }
         try require(
-          log.entries.map(\.term) == terms,
-          isHarmless ? .convention(.logMatching) : isIgnored ? .progress(.logMatching) : .safety(.logMatching),
-          "\(story). Expected log terms \(terms), but got \(log.entries.map(\.term)).")
+          log.entries.map(\.term) == terms, logCheck,
+          "\(context). Expected log terms \(terms), but got \(log.entries.map(\.term)).")
         try require(
           log.commitIndex == commitIndex,
           log.commitIndex > commitIndex ? .safety(.stateMachineSafety) : .progress(.replication),
-          "\(story). Expected commit index \(commitIndex), but got \(log.commitIndex).")
-        // Committed entries always match the leader's.
+          "\(context). Expected commit index \(commitIndex), but got \(log.commitIndex).")
+
+        // Committed entries always match the leader's, so acknowledging them is safe.
+        let outcomeCheck: Check =
+          if actualOutcome.matchIndex > max(outcome.matchIndex, commitIndex) {
+            .safety(.followerProgress)
+          } else if actualOutcome.matchIndex < outcome.matchIndex {
+            .progress(.followerProgress)
+          } else {
+            .convention(.followerProgress)
+          }
         try require(
-          received == outcome,
-          received.match > max(outcome.match, commitIndex)
-            ? .safety(.followerProgress)
-            : received.match < outcome.match ? .progress(.followerProgress) : .convention(.followerProgress),
-          "\(story). Expected the outcome \"\(outcome)\", but got \"\(received)\".",
+          actualOutcome == outcome, outcomeCheck,
+          "\(context). Expected the outcome \"\(outcome)\", but got \"\(actualOutcome)\".",
           advice: """
             A match reports the request's last index. A conflict reports the request's previous position and a hint.
             """)
+
         let applied = commitIndex > 1 ? Array(Index(2)...commitIndex) : []
         try require(
           effects.applied == applied,
           effects.applied.isEmpty ? .progress(.stateMachineSafety) : .safety(.stateMachineSafety),
-          "\(story). Expected it to apply indexes \(applied), but it applied \(effects.applied).")
+          "\(context). Expected it to apply indexes \(applied), but it applied \(effects.applied).")
       }
       try ExhaustiveChecks.log()
     } whileOpen: {
+      // These checks run instead if the ones above reach a hole that the student has not filled yet.
       try ExhaustiveChecks.log()
     }
   }
@@ -312,7 +356,7 @@ struct Logs {
 
 extension AppendEntries.Reply.Outcome {
   /// The index that this outcome acknowledges, or zero if it is not a match.
-  fileprivate var match: Index { if case .matched(let index) = self { index } else { .zero } }
+  fileprivate var matchIndex: Index { if case .matched(let index) = self { index } else { .zero } }
 }
 
 extension Log {
