@@ -6,9 +6,14 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Systematically crashes servers between every pair of consecutive effects.
+/// Systematically crashes servers between every pair of consecutive effects, and in the middle of writes.
+///
+/// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Crashes")
 struct Crashes {
+  /// The contents of a disk, by file name.
+  private typealias Files = [String: [UInt8]]
+
   /// Runs a short scenario: an election, three commands, a partition that isolates the leader, and a second election.
   private func runScenario(_ cluster: inout Cluster) throws {
     try cluster.startAll()
@@ -34,13 +39,15 @@ struct Crashes {
   func anywhere(servers: Int) {
     lab.examine(servers: servers, absent: ServerSet(first: servers), covering: .crash, .restart) { cluster in
       for victim in cluster.servers {
-        for effects in 0..<(servers == 1 ? 25 : 70) {
+        for effectCount in 0..<(servers == 1 ? 25 : 70) {
           var copy = cluster
           // The crash point is counted from the first effect of startup.
           try copy.start(victim)
-          copy.world { $0.crash(victim, afterEffects: effects) }
+          copy.world { $0.crash(victim, afterEffects: effectCount) }
           try runScenario(&copy)
+          // `recover` heals all faults, commits a command, and checks that all logs converge.
           try copy.recover()
+          // The harness checks `covering` on the original cluster, so pass it the copy's event counts.
           cluster.simulation.world.coverage = copy.coverage
         }
       }
@@ -49,15 +56,19 @@ struct Crashes {
 
   @Test("Servers recover when a crash loses or tears unsynced writes", .graded("Figure 2"), arguments: [1, 3])
   func disks(servers: Int) {
+    // Seed 16 is always among the seeds.
     lab.alwaysRunning(seeds: 16).examine(servers: servers, seeds: 30, covering: .crash, .restart) { cluster in
       for id in cluster.servers {
-        let (tears, forgets) = (id.number % 2 == 0, cluster.simulation.world.random.chance(0.5))
+        let tearsWrites = id.number % 2 == 0
+        let losesAnyWrite = cluster.simulation.world.random.chance(0.5)
         cluster.setDisk(of: id) { faults in
-          faults.tearsWrites = tears || forgets
-          faults.forgetsAnyWrite = forgets
+          faults.tearsWrites = tearsWrites || losesAnyWrite
+          // With this fault, a crash can lose any subset of the unsynced writes, and not only the latest ones.
+          faults.forgetsAnyWrite = losesAnyWrite
           faults.syncTime = .zero ... .milliseconds(5)
         }
       }
+
       for number in 1...12 {
         let victim = ServerID(1 + number % servers)
         cluster.world { $0.crash(victim, afterEffects: number % 5) }
@@ -74,15 +85,16 @@ struct Crashes {
     arguments: [[1], [1, 2, 3]] as [ServerSet], [false, true])
   func everyPart(voters: ServerSet, endsInZeros: Bool) {
     lab.examine(servers: voters.count, absent: voters) { _ in
-      var files: [String: [UInt8]] = [:]
+      var files: Files = [:]
       for term: Term in [1, 2] {
-        let firstRun = try startAndSaveTerm(from: files, in: term, voters)
-        for crashState in try crashStates(of: firstRun.effects, on: files, endsInZeros) {
-          let next = try startAndSaveTerm(from: crashState, in: 5, voters)
-          for crashState in try crashStates(of: next.effects, on: crashState, endsInZeros) {
-            _ = try start(from: crashState, voters)
+        let firstRun = try startAndSave(term: term, from: files, voters: voters)
+        // S1 crashes at each point of saving `term`, restarts, and crashes again at each point of saving term 5.
+        for crashState in try crashStates(of: firstRun.effects, on: files, endsInZeros: endsInZeros) {
+          let secondRun = try startAndSave(term: 5, from: crashState, voters: voters)
+          for secondCrashState in try crashStates(of: secondRun.effects, on: crashState, endsInZeros: endsInZeros) {
+            _ = try start(from: secondCrashState, voters: voters)
           }
-          let recoveredTerm = try start(from: next.files, voters).server.status.term
+          let recoveredTerm = try start(from: secondRun.files, voters: voters).server.status.term
           try require(
             recoveredTerm >= 5, .safety(.recovery),
             """
@@ -92,25 +104,28 @@ struct Crashes {
         }
         files = firstRun.files
       }
-      let syncs = try start(from: files, [1, 2, 3]).effects.filter { $0 == .sync }.count
+
+      let syncCount = try start(from: files, voters: [1, 2, 3]).effects.filter { $0 == .sync }.count
       try require(
-        syncs == 0, .convention(.cost), "Expected no sync when S1 starts with nothing to save, but it synced.")
+        syncCount == 0, .convention(.cost), "Expected no sync when S1 starts with nothing to save, but it synced.")
     }
   }
 
   /// Starts S1 from `files` and makes it save `term`. Returns its effects and the resulting files.
-  private func startAndSaveTerm(
-    from files: [String: [UInt8]], in term: Term, _ voters: ServerSet
-  ) throws -> (effects: [Effect], files: [String: [UInt8]]) {
-    var (server, effects) = try start(from: files, voters)
+  private func startAndSave(
+    term: Term, from files: Files, voters: ServerSet
+  ) throws -> (effects: [Effect], files: Files) {
+    var (server, effects) = try start(from: files, voters: voters)
+    // The candidate's log ends at term 9 and index 9, so it is more up-to-date than S1's.
     effects += server.receive(.requestVote(RequestVote(term: term, last: at(9, 9))), from: 2)
     var disk = MemoryDisk(DiskImage(files: files))
     for case .write(let write) in effects { try disk.perform(write) }
     return (effects, disk.files())
   }
 
+  /// Starts S1 from `files` outside any cluster. A failure to start fails the test.
   private func start(
-    from files: [String: [UInt8]], _ voters: ServerSet
+    from files: Files, voters: ServerSet
   ) throws -> (server: Submitted<Durable<ReplicatingServer>>, effects: [Effect]) {
     do {
       return try lab.start(1, in: Configuration(voters: voters), from: DiskImage(files: files))
@@ -128,17 +143,18 @@ struct Crashes {
   /// Returns the disk contents that a crash during `effects` can leave: a prefix of each write, with or without the
   /// earlier unsynced writes. With `endsInZeros`, the rest of the write is zero-filled, as on some file systems.
   private func crashStates(
-    of effects: [Effect], on files: [String: [UInt8]], _ endsInZeros: Bool
-  ) throws -> [[String: [UInt8]]] {
+    of effects: [Effect], on files: Files, endsInZeros: Bool
+  ) throws -> [Files] {
     var disk = MemoryDisk(DiskImage(files: files))
-    var (synced, states) = (disk, [files])
+    var syncedDisk = disk
+    var states = [files]
     for effect in effects {
-      if effect == .sync { synced = disk }
+      if effect == .sync { syncedDisk = disk }
       guard case .write(let write) = effect else { continue }
       if case .bytes(let bytes, let file, let offset) = write {
         for length in [1, bytes.count / 2, bytes.count - 1, bytes.count] {
           let zeros = [UInt8](repeating: 0, count: endsInZeros ? bytes.count - length : 0)
-          for var crashedDisk in [disk, synced] {
+          for var crashedDisk in [disk, syncedDisk] {
             try crashedDisk.perform(.bytes(bytes.prefix(length) + zeros, of: file, at: offset))
             states.append(crashedDisk.files())
           }
@@ -152,9 +168,9 @@ struct Crashes {
   @Test("A server recovers after its disk fails at any operation", .graded("Figure 2"), arguments: [1, 3])
   func failures(servers: Int) {
     lab.examine(servers: servers, absent: ServerSet(first: servers), covering: .crash) { cluster in
-      for operations in 0..<16 {
+      for operationCount in 0..<16 {
         var copy = cluster
-        copy.setDisk(of: 1) { $0.operationsBeforeFailure = operations }
+        copy.setDisk(of: 1) { $0.operationsBeforeFailure = operationCount }
         try runScenario(&copy)
         cluster.simulation.world.coverage = copy.coverage
         // Whether or not the failure has stopped it, S1 restarts from what is on its disk, which works again.
@@ -170,25 +186,33 @@ struct Crashes {
   func damage() {
     lab.examine(servers: 3, covering: .crash) { cluster in
       for number in 1...3 { try cluster.commit(command(number)) }
-      let saved = cluster.state(2)
+      let savedState = cluster.state(2)
       try cluster.crash(2)
       let files = cluster.simulation.world.disk(of: 2).files()
       try require(
         !files.isEmpty, .safety(.durability),
         "Expected S2 to have saved the three committed entries, but it wrote no file.")
-      var tolerated: Violation?
+
+      // This is thrown last, so that it cannot hide a safety violation in a later case.
+      var conventionViolation: Violation?
       for (file, bytes) in files.sorted(by: { $0.key < $1.key }) {
         for offset in stride(from: 0, to: bytes.count, by: 3) {
           var copy = cluster
-          copy.world { $0.changeDisk(of: 2) { $0.damage(file) { $0[offset] ^= 0x10 } } }
+          // Flip one bit.
+          copy.world { world in
+            world.changeDisk(of: 2) { disk in disk.damage(file) { $0[offset] ^= 0x10 } }
+          }
           guard (try? copy.simulation.boot(2)) != nil else { continue }
-          let story = "Expected S2 to refuse to start because byte \(offset) of its file \"\(file)\" is damaged"
-          try require(copy.state(2) == saved, .safety(.recovery), "\(story), but it started with a different state.")
-          tolerated = tolerated ?? Violation(.convention(.recovery), "\(story), but it started.")
+          let context = "Expected S2 to refuse to start because byte \(offset) of its file \"\(file)\" is damaged"
+          try require(
+            copy.state(2) == savedState, .safety(.recovery), "\(context), but it started with a different state.")
+          conventionViolation = conventionViolation ?? Violation(.convention(.recovery), "\(context), but it started.")
         }
       }
+
+      // The other two servers still make progress.
       try cluster.commit(command("without"), by: [1, 3])
-      if let tolerated { throw tolerated }
+      if let conventionViolation { throw conventionViolation }
     }
   }
 }

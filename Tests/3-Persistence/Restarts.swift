@@ -5,6 +5,10 @@ import Simulator
 import Testing
 import Vocabulary
 
+/// Tests that the term, the vote and the log survive a restart. `at(2, 5)` is the log position with term 2 and index 5,
+/// written 2.5.
+///
+/// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Restarts")
 struct Restarts {
   @Test(
@@ -14,16 +18,18 @@ struct Restarts {
     lab.examine(servers: servers, seeds: 3, covering: .crash, .restart) { cluster in
       for number in 1...5 { try cluster.commit(command(number)) }
       for id in cluster.servers {
-        let (log, term) = (cluster.log(id), cluster.term(id))
+        let oldLog = cluster.log(id)
+        let oldTerm = cluster.term(id)
         try cluster.restart(id)
         try require(
-          cluster.log(id) == log, .safety(.durability),
-          "After \(id) restarted: \(difference(of: cluster.log(id), from: log)).")
+          cluster.log(id) == oldLog, .safety(.durability),
+          "After \(id) restarted: \(difference(of: cluster.log(id), from: oldLog)).")
         try require(
-          cluster.term(id) >= term, .safety(.monotonicTerms),
-          "Expected \(id) to restart in term \(term) or higher, but it is in term \(cluster.term(id)).")
+          cluster.term(id) >= oldTerm, .safety(.monotonicTerms),
+          "Expected \(id) to restart in term \(oldTerm) or higher, but it is in term \(cluster.term(id)).")
         try cluster.commit(command("after \(id)"))
       }
+      // `recover` heals all faults, commits a command, and checks that all logs converge.
       try cluster.recover()
     }
   }
@@ -35,10 +41,11 @@ struct Restarts {
     lab.examine(servers: servers, seeds: 3, covering: .crash, .restart) { cluster in
       for round in 1...servers {
         let position = try cluster.commit(command("before \(round)"))
-        let some = (0..<(servers / 2)).reduce(into: ServerSet()) { $0.insert(ServerID(1 + (round + $1) % servers)) }
-        for id in some { try cluster.crash(id) }
-        try cluster.commit(command("without \(some)"))
-        for id in some { try cluster.start(id) }
+        // A different minority crashes in each round.
+        let minority = ServerSet((0..<servers / 2).map { offset in ServerID(1 + (round + offset) % servers) })
+        for id in minority { try cluster.crash(id) }
+        try cluster.commit(command("without \(minority)"))
+        for id in minority { try cluster.start(id) }
         try cluster.awaitApplied(position)
       }
       try cluster.recover()
@@ -55,10 +62,15 @@ struct Restarts {
         for id in cluster.servers { try cluster.crash(id) }
         try cluster.startAll()
       }
+
+      // The new leader commits the old entries together with an entry from its own term (§5.4.2).
       let leader = try cluster.awaitLeader()
       try cluster.ensureEntryInTerm()
       try cluster.awaitApplied(cluster.status(leader)?.last ?? .origin, within: .seconds(1))
-      let proposed = (1...3).flatMap { round in (1...3).map { Entry.Content.command(command("\(round).\($0)")) } }
+
+      let proposed = (1...3).flatMap { round in
+        (1...3).map { number in Entry.Content.command(command("\(round).\(number)")) }
+      }
       let commands = cluster.log(leader).filter { proposed.contains($0.content) }
       try require(
         commands.count >= 9, .safety(.durability),
@@ -82,28 +94,36 @@ struct Restarts {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
       // If the server already knows the term, the vote is the only state that changes.
       if knowsTerm { try cluster.depose(2) }
+      // S1 requests a vote in term 1, and S2 grants it.
       try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try cluster.restart(2)
-      let step = try cluster.inject(cluster.request(of: 1, last: .origin), from: 3, to: 2)
+
+      let rivalStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 3, to: 2)
       try cluster.expectVote(
-        false, in: step, by: .oneVote,
-        "S2 voted for S1 and restarted. Expected it to refuse S3's request in the same term, but it \(step.verdict).")
-      let again = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+        false, in: rivalStep, by: .oneVote,
+        """
+        S2 voted for S1 and restarted. Expected it to refuse S3's request in the same term, but it \(rivalStep.verdict).
+        """
+      )
+
+      let repeatedStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
       try cluster.expectVote(
-        true, in: again, by: .oneVote,
-        "S2 voted for S1 and restarted. Expected it to grant S1's repeated request, but it \(again.verdict).")
+        true, in: repeatedStep, by: .oneVote,
+        "S2 voted for S1 and restarted. Expected it to grant S1's repeated request, but it \(repeatedStep.verdict).")
     }
   }
 
   @Test("A term survives a crash even if the server neither voted nor stored an entry in it", .graded("Figure 2"))
   func term() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
+      // S2 stores an entry from term 1, and then learns of term 5 from a reply.
       try cluster.inject(cluster.append(entries([1]), after: .origin, of: 1), from: 1, to: 2)
       try cluster.inject(cluster.reply(.refused, of: 5), from: 3, to: 2)
       try cluster.restart(2)
       try require(
         cluster.term(2) == 5, .convention(.monotonicTerms),
         "Expected S2 to restart in term 5, as before its crash, but it is in term \(cluster.term(2)).")
+
       let step = try cluster.inject(cluster.append(entries([4], after: 1), after: at(1, 1), of: 4), from: 1, to: 2)
       try cluster.conventions.require(
         step.answer?.outcome == .refused, .convention(.staleTerm),
@@ -114,8 +134,10 @@ struct Restarts {
   @Test("Acknowledged entries survive a crash, and overwritten entries do not reappear", .graded("Figure 2, §5.3"))
   func truncation() {
     lab.examine(servers: 3, absent: [1, 3], covering: .crash) { cluster in
+      // S2 stores four entries from term 1. The leader of term 2 then replaces the last two with one of its own.
       try cluster.send(entries([1, 1, 1, 1]), to: 2)
       try cluster.inject(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 3, to: 2)
+
       for _ in 1...2 {
         try cluster.restart(2)
         try require(
@@ -123,6 +145,7 @@ struct Restarts {
           "Expected S2's log to have terms [1, 1, 2] after a restart, but it has \(cluster.terms(2))."
         )
       }
+
       // The candidate's log is longer, but its last term is older.
       let step = try cluster.inject(cluster.request(of: 3, last: at(1, 5)), from: 1, to: 2)
       try cluster.expectVote(

@@ -2,7 +2,7 @@ import LabSuite
 import SafetyScenarios
 import Testing
 
-/// Safety checks that earn no points. A violation caps the mark like any other.
+/// Safety checks that earn no points. Like any safety violation, a failure here caps the lab's grade.
 @Suite("Safety")
 struct Safety {
   private let scenarios = Scenarios(lab.checkingOnlySafety)
@@ -17,43 +17,48 @@ struct Safety {
   func laterLabs() {
     lab.inspect {
       // Each kind of event follows each kind, itself included, with and without a restart in between.
-      for first in noted(LaterEvent.allCases) {
+      for firstEvent in noted(LaterLabEvent.allCases) {
         var run = try CrashingRun()
-        for event in [.receiveCommands, .overwrite, .vote, .receiveConfigurations] as [LaterEvent] {
+        for event in [.receiveCommands, .overwrite, .vote, .receiveConfigurations] as [LaterLabEvent] {
           try run.perform(event)
         }
-        try run.perform(first, crashing: .everywhereAndContinuing)
-        if first == .compactSome { try run.damageEveryByte() }
-        if first == .lead { try run.perform(.lead) { _ in } }
-        var restarted = run
-        try restarted.restart()
-        for second in noted(LaterEvent.allCases) {
-          var (running, restarted) = (run, restarted)
-          try running.perform(second, crashing: .everywhere)
-          try restarted.perform(second)
+        try run.perform(firstEvent, crashing: .everywhereAndContinuing)
+        if firstEvent == .compactSome { try run.damageEveryByte() }
+        // The leader then sends a heartbeat without changing its state.
+        if firstEvent == .lead { try run.perform(.lead) { _ in } }
+
+        var restartedRun = run
+        try restartedRun.restart()
+        for secondEvent in noted(LaterLabEvent.allCases) {
+          var withoutRestart = run
+          try withoutRestart.perform(secondEvent, crashing: .everywhere)
+          var withRestart = restartedRun
+          try withRestart.perform(secondEvent)
         }
       }
       try replaceSnapshotsWithinTerm()
     }
   }
 
-  /// A snapshot of each origin follows one of each origin, although no term changes. Entries follow both.
+  /// Saves two snapshots in the same term, each followed by entries. Tries every pair of ways to get a snapshot, with
+  /// and without a restart in between.
   private func replaceSnapshotsWithinTerm() throws {
-    let origins: [(inout CrashingRun) throws -> Void] = [
-      { try $0.perform(.compactSome) }, { try $0.perform(.compactAll) },
+    let snapshotActions: [(inout CrashingRun) throws -> Void] = [
+      { try $0.perform(.compactSome) },
+      { try $0.perform(.compactAll) },
       { try $0.perform(.install) { $0.installWithinTerm() } },
     ]
-    for first in origins {
-      var start = try CrashingRun()
-      for event in [LaterEvent.vote, .receiveCommands] { try start.perform(event) }
-      try first(&start)
-      try start.perform(.receiveCommands)
-      for restarts in [false, true] {
-        if restarts { try start.restart() }
-        for second in origins {
-          var run = start
-          try second(&run)
-          for event in [LaterEvent.serveClient, .overwrite] { try run.perform(event) }
+    for saveFirstSnapshot in snapshotActions {
+      var baseRun = try CrashingRun()
+      for event in [LaterLabEvent.vote, .receiveCommands] { try baseRun.perform(event) }
+      try saveFirstSnapshot(&baseRun)
+      try baseRun.perform(.receiveCommands)
+      for shouldRestart in [false, true] {
+        if shouldRestart { try baseRun.restart() }
+        for saveSecondSnapshot in snapshotActions {
+          var run = baseRun
+          try saveSecondSnapshot(&run)
+          for event in [LaterLabEvent.serveClient, .overwrite] { try run.perform(event) }
         }
       }
     }

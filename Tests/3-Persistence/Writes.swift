@@ -6,24 +6,28 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Checks the number and order of a durable server's writes and syncs.
+/// Checks the number and order of a durable server's writes and syncs. `at(2, 5)` is the log position with term 2 and
+/// index 5, written 2.5.
+///
+/// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Writes")
 struct Writes {
-  /// If `records` is true, requires one write and one sync before any message is sent or entry applied. Otherwise
-  /// requires no write and no sync. Only replying or applying too early is unsafe; the rest is up to `conventions`.
-  private func expectWrittenFirst(
-    _ step: Step, _ story: String, records: Bool, _ conventions: Conventions = lab.conventions
+  /// If `mustSave` is true, requires one write and one sync before any message is sent or entry applied. Otherwise
+  /// requires no write and no sync. Only replying or applying too early is unsafe. The other checks are conventions, and
+  /// apply only if `conventions` enforces them.
+  private func expectDiskEffects(
+    _ step: Step, _ context: String, mustSave: Bool, conventions: Conventions = lab.conventions
   ) throws {
-    let writes = step.effects.indices.filter { if case .write = step.effects[$0] { true } else { false } }
-    let syncs = step.effects.indices.filter { step.effects[$0] == .sync }
-    if records {
-      let saved = writes.first.flatMap { write in syncs.first { $0 > write } }
+    let writeIndexes = step.effects.indices.filter { if case .write = step.effects[$0] { true } else { false } }
+    let syncIndexes = step.effects.indices.filter { step.effects[$0] == .sync }
+    if mustSave {
+      let syncAfterFirstWrite = writeIndexes.first.flatMap { write in syncIndexes.first { $0 > write } }
       let explanation = """
-        \(story): expected a write and then a sync before any message is sent or entry applied, got these effects: \
+        \(context): expected a write and then a sync before any message is sent or entry applied, got these effects: \
         \(step.effects.map(\.kind).joined(separator: ", ")).
         """
-      var isSavedFirst = saved != nil
-      for effect in step.effects[..<(saved ?? step.effects.count)] {
+      var isSavedFirst = syncAfterFirstWrite != nil
+      for effect in step.effects[..<(syncAfterFirstWrite ?? step.effects.count)] {
         switch effect {
         // A request promises nothing, so a server can safely send it while it saves (compare thesis §10.2.1).
         case .send(.appendEntries, _), .send(.requestVote, _): isSavedFirst = false
@@ -33,25 +37,30 @@ struct Writes {
       }
       try conventions.require(isSavedFirst, .convention(.persistBeforeReply), explanation)
     }
+    let expectedCount = mustSave ? 1 : 0
     try conventions.require(
-      (writes.count, syncs.count) == (records ? (1, 1) : (0, 0)), .convention(.cost),
+      writeIndexes.count == expectedCount && syncIndexes.count == expectedCount, .convention(.cost),
       """
-      \(story): expected \(records ? "one write and one sync" : "no write and no sync"), got \(writes.count) write(s) \
-      and \(syncs.count) sync(s).
+      \(context): expected \(mustSave ? "one write and one sync" : "no write and no sync"), got \(writeIndexes.count) \
+      write(s) and \(syncIndexes.count) sync(s).
       """)
   }
 
   @Test("A vote is synced before the reply", .graded("Figure 2"))
   func votes() {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
-      let first = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
-      try expectWrittenFirst(first, "S2 grants a vote", records: true)
-      let again = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
-      try expectWrittenFirst(again, "S2 grants the same vote again", records: false)
-      let refused = try cluster.inject(cluster.request(of: 1, last: .origin), from: 3, to: 2)
-      try expectWrittenFirst(refused, "S2 refuses a vote", records: false)
-      let newer = try cluster.inject(cluster.reply(.refused, of: 5), from: 3, to: 2)
-      try expectWrittenFirst(newer, "S2 learns of a higher term", records: true)
+      // S1 requests a vote in term 1. The returned step holds the effects with which S2 handles the request.
+      let voteStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      try expectDiskEffects(voteStep, "S2 grants a vote", mustSave: true)
+
+      let repeatedVoteStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 1, to: 2)
+      try expectDiskEffects(repeatedVoteStep, "S2 grants the same vote again", mustSave: false)
+
+      let refusalStep = try cluster.inject(cluster.request(of: 1, last: .origin), from: 3, to: 2)
+      try expectDiskEffects(refusalStep, "S2 refuses a vote", mustSave: false)
+
+      let higherTermStep = try cluster.inject(cluster.reply(.refused, of: 5), from: 3, to: 2)
+      try expectDiskEffects(higherTermStep, "S2 learns of a higher term", mustSave: true)
     }
   }
 
@@ -59,7 +68,7 @@ struct Writes {
   func candidates() {
     lab.enforcing(.persistBeforeReply).examine(servers: 3, absent: [2, 3]) { cluster in
       let step = try cluster.campaign(1)
-      try expectWrittenFirst(step, "S1 starts an election", records: true, cluster.conventions)
+      try expectDiskEffects(step, "S1 starts an election", mustSave: true, conventions: cluster.conventions)
     }
   }
 
@@ -68,26 +77,32 @@ struct Writes {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       for (previous, term): (LogPosition, Term) in [(.origin, 1), (at(1, 1), 1), (at(1, 1), 2)] {
         let request = cluster.append(entries([term], after: previous.index), after: previous, of: term)
-        try expectWrittenFirst(
-          try cluster.inject(request, from: 1, to: 2), "S2 receives an entry from term \(term)", records: true)
+        try expectDiskEffects(
+          try cluster.inject(request, from: 1, to: 2), "S2 receives an entry from term \(term)", mustSave: true)
       }
     }
+
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
-      let two = cluster.append(entries([1, 1]), after: .origin, of: 1)
-      try expectWrittenFirst(
-        try cluster.inject(two, from: 1, to: 2), "S2 receives two entries from a new term", records: true)
-      try expectWrittenFirst(
-        try cluster.inject(two, from: 1, to: 2), "S2 receives the same two entries again", records: false)
+      let twoEntries = cluster.append(entries([1, 1]), after: .origin, of: 1)
+      try expectDiskEffects(
+        try cluster.inject(twoEntries, from: 1, to: 2), "S2 receives two entries from a new term", mustSave: true)
+      try expectDiskEffects(
+        try cluster.inject(twoEntries, from: 1, to: 2), "S2 receives the same two entries again", mustSave: false)
+
       let heartbeat = cluster.append([], after: at(1, 2), of: 1, committed: 2)
-      try expectWrittenFirst(
+      try expectDiskEffects(
         try cluster.inject(heartbeat, from: 1, to: 2), "S2 receives a heartbeat that commits its entries",
-        records: false)
-      let gap = cluster.append(entries([1], after: 8), after: at(1, 8), of: 1)
-      try expectWrittenFirst(
-        try cluster.inject(gap, from: 1, to: 2), "S2 receives an entry that would leave a gap", records: false)
-      let other = cluster.append(entries([2], after: 2), after: at(1, 2), of: 2)
-      try expectWrittenFirst(
-        try cluster.inject(other, from: 3, to: 2), "S2 receives an entry from a new leader", records: true)
+        mustSave: false)
+
+      let requestWithGap = cluster.append(entries([1], after: 8), after: at(1, 8), of: 1)
+      try expectDiskEffects(
+        try cluster.inject(requestWithGap, from: 1, to: 2), "S2 receives an entry that would leave a gap",
+        mustSave: false)
+
+      let requestFromNewLeader = cluster.append(entries([2], after: 2), after: at(1, 2), of: 2)
+      try expectDiskEffects(
+        try cluster.inject(requestFromNewLeader, from: 3, to: 2), "S2 receives an entry from a new leader",
+        mustSave: true)
     }
   }
 
@@ -99,29 +114,32 @@ struct Writes {
       if servers > 1 { try cluster.elect(1, with: [2]) } else { try cluster.awaitLeader() }
       cluster.dropAll()
       try cluster.accept([UInt8](repeating: 1, count: 10_000), by: 1)
-      guard let (answer, step) = cluster.simulation.propose(command("a"), to: 1), case .accepted = answer else {
+
+      guard let (result, step) = cluster.simulation.propose(command("a"), to: 1), case .accepted = result else {
         throw Violation(.progress(.proposals), "Expected the leader, S1, to accept a command, but it refused.")
       }
-      try expectWrittenFirst(step, "The leader accepts a command", records: true, .all)
-      let size = step.effects.reduce(0) { size, effect in
-        if case .write(.bytes(let bytes, _, _)) = effect { size + bytes.count } else { size }
-      }
+      try expectDiskEffects(step, "The leader accepts a command", mustSave: true, conventions: .all)
+
+      var bytesWritten = 0
+      for case .write(.bytes(let bytes, _, _)) in step.effects { bytesWritten += bytes.count }
       try require(
-        size < 1000, .convention(.cost),
+        bytesWritten < 1000, .convention(.cost),
         """
         A leader with a 10,000-byte log accepted a one-byte command. Expected it to write only the new entry, but it \
-        wrote \(size) bytes.
+        wrote \(bytesWritten) bytes.
         """)
+
       guard servers > 1 else { return }
       // This event changes both the term and the log.
       let request = cluster.append(Array(cluster.log(1).prefix(1)), after: .origin, of: 1)
-      try expectWrittenFirst(
-        try cluster.inject(request, from: 1, to: 3), "S3 receives an entry from a new term", records: true, .all)
+      try expectDiskEffects(
+        try cluster.inject(request, from: 1, to: 3), "S3 receives an entry from a new term", mustSave: true,
+        conventions: .all)
     }
   }
 
   /// Returns each server's number of writes and syncs so far.
-  private func operations(in cluster: Cluster) -> [Int] {
+  private func diskOperationCounts(in cluster: Cluster) -> [Int] {
     cluster.servers.map { cluster.simulation.world.disk(of: $0) }.map { $0.writes + $0.syncs }
   }
 
@@ -130,17 +148,18 @@ struct Writes {
     lab.examine(servers: servers, seeds: 3, covering: .electedLeader) { cluster in
       try cluster.commit(command("a"))
       try cluster.run(for: .milliseconds(300))
-      let before = operations(in: cluster)
+      let initialCounts = diskOperationCounts(in: cluster)
       try require(
-        !before.contains(0), .safety(.persistBeforeReply),
+        !initialCounts.contains(0), .safety(.persistBeforeReply),
         "Expected every server to save the committed entry, but at least one wrote nothing.")
+
       try cluster.run(for: .seconds(2))
-      let after = operations(in: cluster)
+      let finalCounts = diskOperationCounts(in: cluster)
       try require(
-        before == after, .convention(.cost),
+        initialCounts == finalCounts, .convention(.cost),
         """
         Expected no writes or syncs during two idle seconds, but the counts per server were \
-        \(zip(after, before).map { $0 - $1 }).
+        \(zip(finalCounts, initialCounts).map { $0 - $1 }).
         """)
     }
   }

@@ -4,21 +4,25 @@ import Persistence
 import Testing
 import Vocabulary
 
-/// Component tests for `TermRuns` and `SavedState`, which compute the records that an event requires.
+/// Component tests for `TermRuns` and `SavedState`, which compute the journal records that an event requires.
+/// `TermRuns` stores the terms of the saved log, run-length encoded. `at(2, 5)` is the log position with term 2 and
+/// index 5, written 2.5. A log's base is the position just before its first entry.
+///
+/// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Changes")
 struct Changes {
-  private let comparison =
+  private let comparisonAdvice =
     "Compare the saved state with the current state. At which index do the two logs first differ?"
 
   /// Categorizes a wrong matching index. If it is too high, new entries are not saved. If it is too low, acknowledged
   /// entries are truncated and rewritten, and a torn write loses them. Beyond the last index, the server traps.
-  private func check(agreement: Index, expected: Index, last: Int) -> Check {
-    guard agreement > expected else { return .safety(.durability) }
-    return agreement.number > last ? .progress(.persistBeforeReply) : .safety(.persistBeforeReply)
+  private func classify(matchingIndex: Index, expected: Index, lastIndex: Int) -> Check {
+    guard matchingIndex > expected else { return .safety(.durability) }
+    return matchingIndex.number > lastIndex ? .progress(.persistBeforeReply) : .safety(.persistBeforeReply)
   }
 
   /// The terms of a saved log and of the current log, and the last index at which they match.
-  private static let logs: [(saved: [Term], now: [Term], same: Index)] = [
+  private static let logs: [(saved: [Term], current: [Term], lastMatchingIndex: Index)] = [
     ([], [], 0), ([], [1], 0), ([1], [1], 1), ([1, 1], [1, 1, 1], 2), ([1, 1, 1], [1], 1),
     ([1, 1, 1], [1, 2], 1), ([1, 1, 2, 2, 3], [1, 1, 2, 4], 3), ([1, 1, 2, 2], [3], 0),
     ([1, 2, 3, 4], [1, 2, 3, 5, 5], 3), ([2, 2, 2, 2, 2], [2, 2, 2, 3, 3], 3),
@@ -27,18 +31,18 @@ struct Changes {
   @Test("Two logs match up to the last index at which their terms are equal", .graded("§5.3"))
   func agreement() {
     lab.inspect {
-      for (saved, now, same) in noted(Self.logs) {
-        let index = TermRuns(of: entries(saved)).agreement(with: entries(now))
+      for (saved, current, expected) in noted(Self.logs) {
+        let index = TermRuns(of: entries(saved)).agreement(with: entries(current))
         try require(
-          index == same, check(agreement: index, expected: same, last: now.count),
-          "Expected logs with terms \(saved) and \(now) to match through index \(same), but got \(index).",
-          advice: comparison)
+          index == expected, classify(matchingIndex: index, expected: expected, lastIndex: current.count),
+          "Expected logs with terms \(saved) and \(current) to match through index \(expected), but got \(index).",
+          advice: comparisonAdvice)
       }
     }
   }
 
   /// The same kind of cases for logs whose base is 2.3.
-  private static let compactedLogs: [(saved: [Term], now: [Term], same: Index)] = [
+  private static let compactedLogs: [(saved: [Term], current: [Term], lastMatchingIndex: Index)] = [
     ([], [], 3), ([2], [2], 4), ([2], [2, 3], 4), ([2, 2], [2], 4), ([2, 2, 2], [2, 3], 4), ([2], [3], 3),
     ([2, 2, 3, 3], [2, 2, 4, 4, 4], 5),
   ]
@@ -46,13 +50,16 @@ struct Changes {
   @Test("The last matching index is also correct for logs that start after a snapshot", .graded("§7, Log Matching"))
   func agreementAfterSnapshot() {
     lab.inspect {
-      for (saved, now, same) in noted(Self.compactedLogs) {
+      for (saved, current, expected) in noted(Self.compactedLogs) {
         let runs = TermRuns(of: entries(saved, after: 3), after: at(2, 3))
-        let index = runs.agreement(with: entries(now, after: 3))
+        let index = runs.agreement(with: entries(current, after: 3))
         try require(
-          index == same, check(agreement: index, expected: same, last: 3 + now.count),
-          "Expected logs with base 2.3 and terms \(saved) and \(now) to match through index \(same), but got \(index).",
-          advice: comparison)
+          index == expected, classify(matchingIndex: index, expected: expected, lastIndex: 3 + current.count),
+          """
+          Expected logs with base 2.3 and terms \(saved) and \(current) to match through index \(expected), but got \
+          \(index).
+          """,
+          advice: comparisonAdvice)
       }
     }
   }
@@ -61,16 +68,18 @@ struct Changes {
   func termRuns() {
     lab.inspect {
       var runs = TermRuns(of: entries([1, 1, 3, 3, 4], after: 3), after: at(1, 3))
-      func expect(_ terms: [Term?]) throws {
+      /// Checks the terms from index 4 on. Nil means that the log has no entry at that index.
+      func expectTerms(_ terms: [Term?]) throws {
         let log = entries(terms.compactMap { $0 }, after: 3)
-        let agreement = runs.agreement(with: log)
+        let matchingIndex = runs.agreement(with: log)
         try require(
-          agreement == runs.last, check(agreement: agreement, expected: runs.last, last: 3 + log.count),
+          matchingIndex == runs.last,
+          classify(matchingIndex: matchingIndex, expected: runs.last, lastIndex: 3 + log.count),
           """
           Expected a log with base 1.3 and terms \(log.map(\.term)) to match itself through index \(runs.last), but \
-          got \(agreement).
+          got \(matchingIndex).
           """,
-          advice: comparison)
+          advice: comparisonAdvice)
         for (index, term) in noted(zip(Index(4)..., terms)) {
           try require(
             runs.term(at: index) == term, .safety(.persistBeforeReply),
@@ -81,15 +90,16 @@ struct Changes {
             advice: "Check how appending and truncating update the runs, and the first index of each run.")
         }
       }
-      try expect([1, 1, 3, 3, 4, nil])
+
+      try expectTerms([1, 1, 3, 3, 4, nil])
       runs.truncate(after: 6)
-      try expect([1, 1, 3, nil, nil])
+      try expectTerms([1, 1, 3, nil, nil])
       runs.append(entries([3, 5], after: 6)[...])
-      try expect([1, 1, 3, 3, 5, nil])
+      try expectTerms([1, 1, 3, 3, 5, nil])
       runs.truncate(after: 3)
-      try expect([nil, nil])
+      try expectTerms([nil, nil])
       runs.append(entries([5], after: 3)[...])
-      try expect([5, nil])
+      try expectTerms([5, nil])
       runs.truncate(after: 3)
       try require(
         runs.last == 3 && runs.base == at(1, 3), .safety(.persistBeforeReply),
@@ -105,15 +115,15 @@ struct Changes {
   private func advice(for record: Record?) -> String {
     switch record {
     case .term: "Compare both the term and the vote with the saved ones. Either can change without the other."
-    case .append, .truncate: comparison
+    case .append, .truncate: comparisonAdvice
     case .snapshot: "A snapshot record belongs only in a rewritten journal."
     case nil: "Return at most one record of each kind."
     }
   }
 
   /// Reports missing records, extra records and a wrong order as violations of different rules.
-  private func expect(_ records: [Record], toBe expected: [Record], _ story: String) throws {
-    let explanation = "\(story): expected the records \(expected), got \(records)."
+  private func expect(_ records: [Record], toBe expected: [Record], _ context: String) throws {
+    let explanation = "\(context): expected the records \(expected), got \(records)."
     // Other records may save the same state. The crash tests detect whether anything is lost.
     try require(
       expected.allSatisfy { records.contains($0) }, .progress(.persistBeforeReply), explanation,
@@ -124,27 +134,39 @@ struct Changes {
     try require(records == expected, .progress(.recovery), explanation)
   }
 
-  private static func state(_ term: Term, _ vote: ServerID?, _ terms: [Term]) -> PersistentState {
+  /// Returns a state whose log has entries from the given terms.
+  private static func state(term: Term, vote: ServerID?, log terms: [Term]) -> PersistentState {
     PersistentState(term: term, vote: vote, entries: entries(terms))
   }
 
   /// A server's state before and after an event, and the records that the event requires.
-  private static let changes: [(why: String, before: PersistentState, after: PersistentState, records: [Record])] = [
-    ("nothing changes", state(1, 2, [1]), state(1, 2, [1]), []),
-    ("the term increases", state(1, 2, [1]), state(3, nil, [1]), [.term(3, vote: nil)]),
-    ("the server votes", state(1, nil, [1]), state(1, 3, [1]), [.term(1, vote: 3)]),
-    ("an entry is appended", state(1, nil, [1]), state(1, nil, [1, 1]), [.entries([1], after: 1)]),
+  private static let changes: [(context: String, old: PersistentState, new: PersistentState, records: [Record])] = [
+    ("Nothing changes", state(term: 1, vote: 2, log: [1]), state(term: 1, vote: 2, log: [1]), []),
     (
-      "entries arrive from a new leader", state(1, 2, []), state(2, nil, [1, 2]),
+      "The term increases", state(term: 1, vote: 2, log: [1]), state(term: 3, vote: nil, log: [1]),
+      [.term(3, vote: nil)]
+    ),
+    ("The server votes", state(term: 1, vote: nil, log: [1]), state(term: 1, vote: 3, log: [1]), [.term(1, vote: 3)]),
+    (
+      "An entry is appended", state(term: 1, vote: nil, log: [1]), state(term: 1, vote: nil, log: [1, 1]),
+      [.entries([1], after: 1)]
+    ),
+    (
+      "Entries arrive from a new leader", state(term: 1, vote: 2, log: []), state(term: 2, vote: nil, log: [1, 2]),
       [.term(2, vote: nil), .entries([1, 2], after: 0)]
     ),
     (
-      "conflicting entries are replaced", state(2, 2, [1, 1, 1]), state(2, 2, [1, 2]),
+      "Conflicting entries are replaced", state(term: 2, vote: 2, log: [1, 1, 1]),
+      state(term: 2, vote: 2, log: [1, 2]),
       [.truncate(after: 1), .entries([2], after: 1)]
     ),
-    ("entries are removed", state(2, 2, [1, 1, 1]), state(2, 2, [1]), [.truncate(after: 1)]),
     (
-      "the term increases and conflicting entries are replaced", state(2, 2, [1, 2]), state(3, nil, [1, 3, 3]),
+      "Entries are removed", state(term: 2, vote: 2, log: [1, 1, 1]), state(term: 2, vote: 2, log: [1]),
+      [.truncate(after: 1)]
+    ),
+    (
+      "The term increases and conflicting entries are replaced", state(term: 2, vote: 2, log: [1, 2]),
+      state(term: 3, vote: nil, log: [1, 3, 3]),
       [.term(3, vote: nil), .truncate(after: 1), .entries([3, 3], after: 1)]
     ),
   ]
@@ -152,15 +174,15 @@ struct Changes {
   @Test("An event produces one record per change, in a crash-safe order", .graded("Figure 2"))
   func records() {
     lab.inspect {
-      for (why, before, after, expected) in noted(Self.changes) {
-        var saved = SavedState(before)
-        let records = saved.records(for: after)
-        let story = why.prefix(1).uppercased() + why.dropFirst()
-        try expect(records, toBe: expected, story)
-        let again = saved.records(for: after)
+      for (context, oldState, newState, expected) in noted(Self.changes) {
+        var saved = SavedState(oldState)
+        let records = saved.records(for: newState)
+        try expect(records, toBe: expected, context)
+
+        let secondRecords = saved.records(for: newState)
         try require(
-          again.isEmpty, .convention(.cost),
-          "\(story). Expected no records from a second call with the same state, but got \(again).",
+          secondRecords.isEmpty, .convention(.cost),
+          "\(context). Expected no records from a second call with the same state, but got \(secondRecords).",
           advice: "A change counts as saved once its records are returned. Does `records(for:)` update the saved state?"
         )
       }
@@ -170,15 +192,15 @@ struct Changes {
   @Test("Each event's records build on the state saved by the previous event", .graded("Figure 2"))
   func successive() {
     lab.inspect {
-      var saved = SavedState(Self.state(1, nil, []))
-      let stages: [(state: PersistentState, records: [Record])] = [
-        (Self.state(1, nil, [1, 1]), [.entries([1, 1], after: 0)]),
-        (Self.state(2, 3, [1, 1]), [.term(2, vote: 3)]),
-        (Self.state(2, 3, [1, 2, 2]), [.truncate(after: 1), .entries([2, 2], after: 1)]),
-        (Self.state(2, 3, [1, 2, 2, 2]), [.entries([2], after: 3)]),
-        (Self.state(3, nil, [1, 2]), [.term(3, vote: nil), .truncate(after: 2)]),
+      var saved = SavedState(Self.state(term: 1, vote: nil, log: []))
+      let steps: [(state: PersistentState, records: [Record])] = [
+        (Self.state(term: 1, vote: nil, log: [1, 1]), [.entries([1, 1], after: 0)]),
+        (Self.state(term: 2, vote: 3, log: [1, 1]), [.term(2, vote: 3)]),
+        (Self.state(term: 2, vote: 3, log: [1, 2, 2]), [.truncate(after: 1), .entries([2, 2], after: 1)]),
+        (Self.state(term: 2, vote: 3, log: [1, 2, 2, 2]), [.entries([2], after: 3)]),
+        (Self.state(term: 3, vote: nil, log: [1, 2]), [.term(3, vote: nil), .truncate(after: 2)]),
       ]
-      for (state, expected) in noted(stages) {
+      for (state, expected) in noted(steps) {
         let records = saved.records(for: state)
         try expect(records, toBe: expected, "The state changes to \(state)")
       }

@@ -10,6 +10,7 @@ import Vocabulary
 /// The expected bytes were computed by an independent program from `Notes/reference/journal-format.md`.
 @Suite("Formats")
 struct Formats {
+  /// A list of records, the state that they produce, and the bytes of their journal.
   private struct Sample {
     let name: String
     let records: [Record]
@@ -78,13 +79,14 @@ struct Formats {
       """),
   ]
 
-  private func expect(_ bytes: [UInt8], _ sample: Sample, _ story: String) throws {
+  /// Compares a journal with the sample's, and reports the first field that differs.
+  private func expectBytes(_ bytes: [UInt8], toMatch sample: Sample, _ context: String) throws {
     let fields = JournalField.all(in: sample.bytes, frames: sample.records.count)
     var encoding = Encoding()
     for field in fields { encoding.add(field.name, Array(sample.bytes[field.range])) }
     guard let difference = encoding.difference(from: bytes) else { return }
     throw Violation(
-      .convention(.recovery), "\(story). \(difference.text)",
+      .convention(.recovery), "\(context). \(difference.text)",
       advice: fields.first { $0.name == difference.field }?.advice ?? JournalField.adviceOnExtraBytes)
   }
 
@@ -94,13 +96,15 @@ struct Formats {
   func written() {
     lab.inspect {
       for sample in noted(Self.samples) {
-        try expect(try journal(sample.records), sample, "`append` received \(sample.name), one record per call")
-        var one = Journal()
-        guard case .bytes(let bytes, _, _)? = one.append(sample.records) else {
+        try expectBytes(
+          try journalBytes(sample.records), toMatch: sample, "`append` received \(sample.name), one record per call")
+
+        var journal = Journal()
+        guard case .bytes(let bytes, _, _)? = journal.append(sample.records) else {
           throw Violation(
             .progress(.recovery), "Expected a write when appending \(sample.name) to a journal, but got none.")
         }
-        try expect(bytes, sample, "`append` received \(sample.name), in a single call")
+        try expectBytes(bytes, toMatch: sample, "`append` received \(sample.name), in a single call")
       }
     }
   }
@@ -109,30 +113,38 @@ struct Formats {
     "The decoder rejects trailing bytes, truncated records and invalid fields",
     .graded("Notes/reference/journal-format.md"))
   func decodes() {
+    // A record's first byte is its kind. These two kinds extend to the end of the record, so a truncated one can be
+    // valid. So can a snapshot with an extra byte.
+    let appendKind: UInt8 = 2
+    let snapshotKind: UInt8 = 4
     lab.inspect {
       for sample in noted(Self.samples) {
         let scan = Scan(sample.bytes)
-        var place = 8
-        while let payload = try scan.frame(at: place) {
-          let longer = Array(payload) + [0]
+        // The first frame follows the 8-byte signature.
+        var offset = 8
+        while let payload = try scan.frame(at: offset) {
+          let withTrailingByte = Array(payload) + [0]
           try require(
-            (try? Record(decoding: longer[...])) == nil || payload.first == 4, .convention(.recovery),
+            (try? Record(decoding: withTrailingByte[...])) == nil || payload.first == snapshotKind,
+            .convention(.recovery),
             "Expected an error for a record of kind \(payload.first ?? 0) with a trailing byte, but it was decoded.")
-          for length in noted(0..<payload.count) where payload.first != 4 && payload.first != 2 {
+          for length in noted(0..<payload.count) where payload.first != snapshotKind && payload.first != appendKind {
             try require(
               (try? Record(decoding: payload.prefix(length))) == nil, .convention(.recovery),
               "Expected an error for a \(payload.count)-byte record truncated to \(length) bytes, but it was decoded.")
           }
-          place = payload.endIndex + 4
+          // Skip the record's 4-byte checksum.
+          offset = payload.endIndex + 4
         }
       }
+
       // Invalid records: a command that claims to be 4 GiB long, an out-of-range server number, an unknown record kind,
       // and an unknown entry kind.
-      let command: [UInt8] = [2] + Array(repeating: 0, count: 16) + [1, 255, 255, 255, 255, 7]
-      let vote: [UInt8] = [1] + Array(repeating: 0, count: 8) + [65]
-      let kind: [UInt8] = [5] + Array(repeating: 0, count: 8)
-      let entry: [UInt8] = [2] + Array(repeating: 0, count: 16) + [3]
-      for bytes in noted([command, vote, kind, entry, []]) {
+      let oversizedCommand: [UInt8] = [2] + Array(repeating: 0, count: 16) + [1, 255, 255, 255, 255, 7]
+      let invalidVote: [UInt8] = [1] + Array(repeating: 0, count: 8) + [65]
+      let unknownRecordKind: [UInt8] = [5] + Array(repeating: 0, count: 8)
+      let unknownEntryKind: [UInt8] = [2] + Array(repeating: 0, count: 16) + [3]
+      for bytes in noted([oversizedCommand, invalidVote, unknownRecordKind, unknownEntryKind, []]) {
         try require(
           (try? Record(decoding: bytes[...])) == nil, .convention(.recovery),
           "Expected an error for the invalid record \(bytes), but it was decoded.")

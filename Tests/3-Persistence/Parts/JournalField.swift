@@ -27,32 +27,39 @@ struct JournalField {
       "the signature", count: 8, expecting: Array("RaftLab2".utf8),
       advice: "Check that the first write starts at offset 0 with the signature, and that no later write overlaps it.")
     for frame in (1...).prefix(frames) {
-      let place = offset
-      let length = read(
+      let frameOffset = offset
+      let lengthBytes = read(
         "the length of frame \(frame)", count: 4,
         advice: """
           Frames follow the signature without gaps, one per record. Check where each write starts, and that only the \
           first one includes the signature.
           """)
+      // The checksum covers the length as an 8-byte number.
       read(
-        "the length checksum of frame \(frame)", count: 4, expecting: checksum(of: length + [0, 0, 0, 0], at: place),
-        advice: "This checksum covers the frame's offset in the file, \(place). Which offset do you pass to `frame`?")
+        "the length checksum of frame \(frame)", count: 4,
+        expecting: checksum(of: lengthBytes + [0, 0, 0, 0], at: frameOffset),
+        advice:
+          "This checksum covers the frame's offset in the file, \(frameOffset). Which offset do you pass to `frame`?")
+      // The length is little-endian.
+      let recordLength = lengthBytes.reversed().reduce(0) { $0 << 8 | Int($1) }
       let record = read(
-        "the record of frame \(frame)", count: length.reversed().reduce(0) { $0 << 8 | Int($1) },
+        "the record of frame \(frame)", count: recordLength,
         advice: "Check the order of the records, and whether a later write overlaps this one. Is `length` up to date?")
       read(
-        "the record checksum of frame \(frame)", count: 4, expecting: checksum(of: record, at: place),
+        "the record checksum of frame \(frame)", count: 4, expecting: checksum(of: record, at: frameOffset),
         advice: """
-          This checksum covers the record and the frame's offset, \(place). Check whether a later write overlaps the \
-          frame. Is `length` up to date?
+          This checksum covers the record and the frame's offset, \(frameOffset). Check whether a later write overlaps \
+          the frame. Is `length` up to date?
           """)
     }
     return fields
   }
 
-  private static func checksum(of bytes: ArraySlice<UInt8>, at place: Int) -> [UInt8] {
+  /// Returns the stored form of a checksum: the CRC-32C of the frame's offset and `bytes`, with the two highest bits
+  /// set.
+  private static func checksum(of bytes: ArraySlice<UInt8>, at frameOffset: Int) -> [UInt8] {
     var checksum = Checksum()
-    checksum.add(UInt64(place))
+    checksum.add(UInt64(frameOffset))
     checksum.add(bytes)
     return withUnsafeBytes(of: (checksum.value | 0xC000_0000).littleEndian, Array.init)
   }
@@ -61,12 +68,12 @@ struct JournalField {
 /// Checks that a component test's setup produced a well-formed journal with the given number of frames.
 func checkJournal(_ bytes: [UInt8], frames: Int) {
   guard frames > 0 else { return }
-  func defect() -> String? {
+  func firstDefect() -> String? {
     let fields = JournalField.all(in: bytes, frames: frames)
     if let field = fields.first(where: { !$0.isValid }) { return "\(field.name) is missing or wrong. \(field.advice)" }
     return fields.last?.range.upperBound == bytes.count ? nil : "more bytes follow. \(JournalField.adviceOnExtraBytes)"
   }
   checkSetup(
-    defect() == nil,
-    "Expected `Journal.append` to produce an intact journal with \(frames) record(s), but \(defect() ?? "")")
+    firstDefect() == nil,
+    "Expected `Journal.append` to produce an intact journal with \(frames) record(s), but \(firstDefect() ?? "")")
 }

@@ -5,16 +5,23 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Component tests for `Recovery` on intact, torn and corrupt journals.
+/// Component tests for `Recovery` on intact, torn and corrupt journals. A recovery's `repair` is the list of writes
+/// that remove a torn tail. A journal is an 8-byte signature followed by frames. A frame is an 8-byte header (the
+/// length of its record and a checksum), the record, and a 4-byte checksum. A torn frame is one that a crash left
+/// incomplete.
+///
+/// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Recoveries")
 struct Recoveries {
   @Test("Recovery returns the state that was written", .graded("Figure 2, Persistent state"))
   func roundTrip() {
     lab.inspect {
-      for count in noted(0...sample.count) {
-        let bytes = try intactJournal(Array(sample.prefix(count)))
+      for recordCount in noted(0...sampleRecords.count) {
+        let bytes = try intactJournal(Array(sampleRecords.prefix(recordCount)))
         let recovery = try Recovery(of: bytes)
-        try expectState(recovery.state, toBe: state(after: count), "After reading a journal with \(count) record(s)")
+        try expectState(
+          recovery.state, toBe: sampleState(after: recordCount), "After reading a journal with \(recordCount) record(s)"
+        )
         try require(
           recovery.journal.length == bytes.count, .progress(.recovery),
           "Expected length \(bytes.count) for an intact journal, but got \(recovery.journal.length).")
@@ -22,14 +29,15 @@ struct Recoveries {
           recovery.repair.isEmpty, .convention(.recovery),
           "Expected no repair for an intact journal, but got \(recovery.repair).")
       }
-      let none = try Recovery(of: nil)
-      try expectState(none.state, toBe: PersistentState(), "After recovery without a journal")
+
+      let emptyRecovery = try Recovery(of: nil)
+      try expectState(emptyRecovery.state, toBe: PersistentState(), "After recovery without a journal")
       try require(
-        none.repair.isEmpty, .convention(.recovery),
-        "Expected no repair when there is no journal, but got \(none.repair).")
+        emptyRecovery.repair.isEmpty, .convention(.recovery),
+        "Expected no repair when there is no journal, but got \(emptyRecovery.repair).")
       try require(
-        none.journal.length == 0, .progress(.recovery),
-        "Expected length 0 when there is no journal, but got \(none.journal.length).")
+        emptyRecovery.journal.length == 0, .progress(.recovery),
+        "Expected length 0 when there is no journal, but got \(emptyRecovery.journal.length).")
     }
   }
 
@@ -37,41 +45,48 @@ struct Recoveries {
     "A torn tail is truncated wherever it ends, and earlier records are recovered", .graded("braft, etcd: torn tails"))
   func torn() {
     lab.inspect {
-      let whole = try intactJournal(sample)
-      let places = try framePlaces()
-      for length in noted(0...whole.count) {
-        let count = places.lastIndex { $0 <= length } ?? 0
-        for zeros in noted([0, 1, 9, 100]) {
-          let bytes = Array(whole.prefix(length)) + Array(repeating: 0, count: zeros)
-          let story = "A \(whole.count)-byte journal was truncated to \(length) bytes and zero-padded to \(bytes.count)"
+      let intactBytes = try intactJournal(sampleRecords)
+      let frameOffsets = try sampleFrameOffsets()
+      for length in noted(0...intactBytes.count) {
+        let completeRecords = frameOffsets.lastIndex { $0 <= length } ?? 0
+        for zeroCount in noted([0, 1, 9, 100]) {
+          let bytes = Array(intactBytes.prefix(length)) + Array(repeating: 0, count: zeroCount)
+          let context =
+            "A \(intactBytes.count)-byte journal was truncated to \(length) bytes and zero-padded to \(bytes.count)"
           let recovery: Recovery
           do {
             recovery = try Recovery(of: bytes)
           } catch {
             throw Violation(
-              .progress(.recovery), "\(story). Expected recovery to drop the torn tail, but got an error: \(error)")
+              .progress(.recovery), "\(context). Expected recovery to drop the torn tail, but got an error: \(error)")
           }
-          try expectState(recovery.state, toBe: state(after: count), "\(story) (complete records: \(count))")
-          try expectContinues(after: recovery, with: bytes)
+          try expectState(
+            recovery.state, toBe: sampleState(after: completeRecords),
+            "\(context) (complete records: \(completeRecords))")
+          try expectAppendable(after: recovery, with: bytes)
         }
       }
     }
   }
 
   /// Requires that the repaired journal can be appended to and read again.
-  private func expectContinues(after recovery: Recovery, with bytes: [UInt8]) throws {
+  private func expectAppendable(after recovery: Recovery, with bytes: [UInt8]) throws {
     var journal = recovery.journal
     var disk = MemoryDisk(DiskImage(files: [Journal.file: bytes]))
     for write in recovery.repair { try disk.perform(write) }
     if let write = journal.append([.term(99, vote: 7)]) { try disk.perform(write) }
-    let second = try Recovery(of: disk.files()[Journal.file])
-    let story = "After repairing a torn journal, appending term 99 and reading it again"
-    try require(second.state.term == 99, .safety(.recovery), "\(story): expected term 99, got \(second.state.term).")
+
+    let secondRecovery = try Recovery(of: disk.files()[Journal.file])
+    let context = "After repairing a torn journal, appending term 99 and reading it again"
     try require(
-      second.state.entries == recovery.state.entries, .safety(.recovery),
-      "\(story): \(difference(of: second.state.entries, from: recovery.state.entries)).")
+      secondRecovery.state.term == 99, .safety(.recovery),
+      "\(context): expected term 99, got \(secondRecovery.state.term).")
     try require(
-      second.repair.isEmpty, .convention(.recovery), "\(story): expected no further repair, got \(second.repair).")
+      secondRecovery.state.entries == recovery.state.entries, .safety(.recovery),
+      "\(context): \(difference(of: secondRecovery.state.entries, from: recovery.state.entries)).")
+    try require(
+      secondRecovery.repair.isEmpty, .convention(.recovery),
+      "\(context): expected no further repair, got \(secondRecovery.repair).")
   }
 
   @Test(
@@ -79,79 +94,83 @@ struct Recoveries {
     .graded("braft, etcd: checksums"))
   func flipped() {
     lab.inspect {
-      let whole = try intactJournal(sample)
-      let places = try framePlaces()
-      var tolerated: Violation?
-      for bit in noted(0..<(8 * whole.count)) {
-        var bytes = whole
+      let intactBytes = try intactJournal(sampleRecords)
+      let frameOffsets = try sampleFrameOffsets()
+      // This is thrown last, so that it cannot hide a safety violation in a later case.
+      var conventionViolation: Violation?
+      for bit in noted(0..<(8 * intactBytes.count)) {
+        var bytes = intactBytes
         bytes[bit / 8] ^= 1 << UInt8(bit % 8)
         do {
           let recovery = try Recovery(of: bytes)
           let violation = Violation(
-            recovery == (try? Recovery(of: whole)) ? .convention(.recovery) : .safety(.recovery),
+            recovery == (try? Recovery(of: intactBytes)) ? .convention(.recovery) : .safety(.recovery),
             """
             Expected `CorruptJournal` after flipping bit \(bit % 8) of byte \(bit / 8), but the journal was read as \
             \(recovery.state).
             """)
           guard violation.category == .convention else { throw violation }
-          tolerated = tolerated ?? violation
+          conventionViolation = conventionViolation ?? violation
         } catch let corrupt as CorruptJournal {
-          let expected = places.last { $0 <= bit / 8 } ?? 0
+          let expectedOffset = frameOffsets.last { $0 <= bit / 8 } ?? 0
           try require(
-            corrupt.offset == expected && corrupt.description.contains("\"\(Journal.file)\""), .convention(.recovery),
+            corrupt.offset == expectedOffset && corrupt.description.contains("\"\(Journal.file)\""),
+            .convention(.recovery),
             """
-            Byte \(bit / 8) is damaged. Expected an error that names the file and offset \(expected), but got: \
+            Byte \(bit / 8) is damaged. Expected an error that names the file and offset \(expectedOffset), but got: \
             \(corrupt)
             """)
         }
       }
-      if let tolerated { throw tolerated }
+      if let conventionViolation { throw conventionViolation }
     }
   }
 
   @Test("Zeros in the middle of a journal are corruption, not a torn tail", .graded("braft, etcd: checksums"))
   func zeroed() {
     lab.inspect {
-      let whole = try intactJournal(sample)
-      let places = try framePlaces()
-      var tolerated: Violation?
-      for (place, next) in noted(zip(places, places.dropFirst())) {
+      let intactBytes = try intactJournal(sampleRecords)
+      let frameOffsets = try sampleFrameOffsets()
+      var conventionViolation: Violation?
+      for (frameStart, frameEnd) in noted(zip(frameOffsets, frameOffsets.dropFirst())) {
         // Zero the length checksum, the record checksum or the whole frame, except at the end of the file.
-        for zeros in noted([place + 4..<place + 8, next - 4..<next, place..<next]) where zeros.upperBound < whole.count
-        {
-          var bytes = whole
-          for byte in zeros { bytes[byte] = 0 }
-          let offset: Int?
+        let ranges = [frameStart + 4..<frameStart + 8, frameEnd - 4..<frameEnd, frameStart..<frameEnd]
+        for zeroedRange in noted(ranges) where zeroedRange.upperBound < intactBytes.count {
+          var bytes = intactBytes
+          for byte in zeroedRange { bytes[byte] = 0 }
+          let errorOffset: Int?
           do throws(CorruptJournal) {
             _ = try Recovery(of: bytes)
-            offset = nil
+            errorOffset = nil
           } catch {
-            offset = error.offset
+            errorOffset = error.offset
           }
           let explanation = """
-            Bytes \(zeros) of a \(whole.count)-byte journal were zeroed. Expected an error at offset \(place), but got \
-            \(offset.map { "one at offset \($0)" } ?? "no error").
+            Bytes \(zeroedRange) of a \(intactBytes.count)-byte journal were zeroed. Expected an error at offset \
+            \(frameStart), but got \(errorOffset.map { "one at offset \($0)" } ?? "no error").
             """
-          if offset == nil, (try? Recovery(of: bytes)) == (try? Recovery(of: whole)) {
-            tolerated = tolerated ?? Violation(.convention(.recovery), explanation)
+          if errorOffset == nil, (try? Recovery(of: bytes)) == (try? Recovery(of: intactBytes)) {
+            conventionViolation = conventionViolation ?? Violation(.convention(.recovery), explanation)
             continue
           }
-          try require(offset == place, offset == nil ? .safety(.recovery) : .convention(.recovery), explanation)
+          try require(
+            errorOffset == frameStart, errorOffset == nil ? .safety(.recovery) : .convention(.recovery), explanation)
         }
       }
-      if let tolerated { throw tolerated }
+      if let conventionViolation { throw conventionViolation }
     }
   }
 
   @Test("A record that cannot be replayed is reported at its frame's offset", .graded("Figure 2, Persistent state"))
   func impossible() {
     lab.inspect {
-      let end = try intactJournal(sample).count
-      let records: [Record] = [
+      let invalidFrameOffset = try intactJournal(sampleRecords).count
+      // The sample journal ends in term 3, with a vote for S64 and four entries.
+      let invalidRecords: [Record] = [
         .term(2, vote: nil), .term(3, vote: 5), .entries([3], after: 5), .entries([4], after: 4), .truncate(after: 5),
       ]
-      for record in noted(records) {
-        let bytes = try intactJournal(sample + [record, .term(9, vote: nil)])
+      for record in noted(invalidRecords) {
+        let bytes = try intactJournal(sampleRecords + [record, .term(9, vote: nil)])
         do {
           _ = try Recovery(of: bytes)
           throw Violation(
@@ -162,8 +181,11 @@ struct Recoveries {
             """)
         } catch let corrupt as CorruptJournal {
           try require(
-            corrupt.offset == end && !corrupt.reason.isEmpty, .convention(.recovery),
-            "Expected an error with offset \(end) and a reason for the invalid record, but got: \(corrupt)")
+            corrupt.offset == invalidFrameOffset && !corrupt.reason.isEmpty, .convention(.recovery),
+            """
+            Expected an error with offset \(invalidFrameOffset) and a reason for the invalid record, but got: \(corrupt)
+            """
+          )
         }
       }
     }
@@ -172,12 +194,14 @@ struct Recoveries {
   @Test("A frame that was moved to another offset is corrupt", .graded("braft, etcd: checksums"))
   func elsewhere() {
     lab.inspect {
-      let whole = try intactJournal(sample)
-      let second = try intactJournal(Array(sample.prefix(1))).count
-      let terms = try intactJournal([.term(1, vote: nil), .term(2, vote: nil), .term(3, vote: nil)])
-      let frame = (terms.count - 8) / 3
-      let withoutSecond = Array(terms[..<(8 + frame)] + terms[(8 + 2 * frame)...])
-      for bytes in noted([withoutSecond, whole + whole[8...], Array(whole[..<8]) + whole[second...]]) {
+      let intactBytes = try intactJournal(sampleRecords)
+      let secondFrameOffset = try intactJournal(Array(sampleRecords.prefix(1))).count
+      let threeFrames = try intactJournal([.term(1, vote: nil), .term(2, vote: nil), .term(3, vote: nil)])
+      let frameSize = (threeFrames.count - 8) / 3
+      let withoutSecondFrame = Array(threeFrames[..<(8 + frameSize)] + threeFrames[(8 + 2 * frameSize)...])
+      let withFramesRepeated = intactBytes + intactBytes[8...]
+      let withoutFirstFrame = Array(intactBytes[..<8]) + intactBytes[secondFrameOffset...]
+      for bytes in noted([withoutSecondFrame, withFramesRepeated, withoutFirstFrame]) {
         try require(
           (try? Recovery(of: bytes)) == nil, .convention(.recovery),
           "Expected an error for a frame that was moved to another offset, but the journal was accepted.")
@@ -189,14 +213,15 @@ struct Recoveries {
   func otherFile() {
     lab.inspect {
       for text in noted(["RaftLab1", "RaftLab3 and more", "#!/bin/sh", "Hello", "Raft"]) {
+        // "Raft" is a prefix of the signature, "RaftLab2", so that file is a torn journal.
         guard text != "Raft" else {
-          let torn = try Recovery(of: Array(text.utf8))
+          let recovery = try Recovery(of: Array(text.utf8))
           try require(
-            torn.journal.length == 0, .progress(.recovery),
-            "Expected length 0 for a journal with a torn signature, but got \(torn.journal.length).")
+            recovery.journal.length == 0, .progress(.recovery),
+            "Expected length 0 for a journal with a torn signature, but got \(recovery.journal.length).")
           try require(
-            torn.repair == [.cut(Journal.file, to: 0)], .convention(.recovery),
-            "Expected the repair of a torn signature to truncate the file to 0 bytes, but got \(torn.repair).")
+            recovery.repair == [.cut(Journal.file, to: 0)], .convention(.recovery),
+            "Expected the repair of a torn signature to truncate the file to 0 bytes, but got \(recovery.repair).")
           continue
         }
         do {

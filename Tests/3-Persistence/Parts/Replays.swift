@@ -4,7 +4,10 @@ import Persistence
 import Testing
 import Vocabulary
 
-/// Component tests for `PersistentState.replay`, which applies valid records and rejects invalid ones.
+/// Component tests for `PersistentState.replay`, which applies valid journal records and rejects invalid ones.
+/// `at(2, 5)` is the log position with term 2 and index 5, written 2.5.
+///
+/// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Replays")
 struct Replays {
   private let snapshot = Snapshot(
@@ -14,10 +17,11 @@ struct Replays {
   func changes() {
     lab.inspect {
       var replayed = PersistentState()
-      for (count, record) in noted(zip(1..., sample)) {
+      for (count, record) in noted(zip(1..., sampleRecords)) {
         try replayed.replay(record)
-        try expectState(replayed, toBe: state(after: count), "After replaying \"\(record)\"")
+        try expectState(replayed, toBe: sampleState(after: count), "After replaying \"\(record)\"")
       }
+
       var compacted = PersistentState(term: 3)
       try compacted.replay(.snapshot(snapshot))
       try compacted.replay(.entries([2, 3, 3], after: 3))
@@ -27,14 +31,14 @@ struct Replays {
     }
   }
 
-  /// Valid records after `sample`, which leaves term 3, a vote for S64, and four entries, the last from term 2.
-  private static let possible: [Record] = [
+  /// Valid records after `sampleRecords`, which leaves term 3, a vote for S64, and four entries, the last from term 2.
+  private static let validRecords: [Record] = [
     .term(3, vote: 64), .term(4, vote: nil), .term(4, vote: 1), .entries([2, 3], after: 4), .truncate(after: 4),
     .truncate(after: 0), .append([], after: 4),
   ]
 
-  /// Records that a correct server never writes after `sample`.
-  private static let impossible: [(why: String, record: Record)] = [
+  /// Records that a correct server never writes after `sampleRecords`.
+  private static let invalidRecords: [(reason: String, record: Record)] = [
     ("the term decreases", .term(2, vote: nil)),
     ("the vote changes", .term(3, vote: 5)),
     ("the vote is withdrawn", .term(3, vote: nil)),
@@ -53,23 +57,24 @@ struct Replays {
   @Test("A record that no correct server could have written is rejected", .graded("Figure 2, Persistent state"))
   func refuses() {
     lab.inspect {
-      for record in noted(Self.possible) {
-        var end = state(after: sample.count)
+      for record in noted(Self.validRecords) {
+        var state = sampleState(after: sampleRecords.count)
         do {
-          try end.replay(record)
+          try state.replay(record)
         } catch {
           throw Violation(
             .progress(.recovery),
             "Expected the valid record \"\(record)\" to be replayed, but it was rejected: \(error)")
         }
       }
-      for (why, record) in noted(Self.impossible) {
-        var end = state(after: sample.count)
+
+      for (reason, record) in noted(Self.invalidRecords) {
+        var state = sampleState(after: sampleRecords.count)
         try require(
-          (try? end.replay(record)) == nil, .convention(.recovery),
-          "Expected the record \"\(record)\" to be rejected because \(why), but it was replayed.")
+          (try? state.replay(record)) == nil, .convention(.recovery),
+          "Expected the record \"\(record)\" to be rejected because \(reason), but it was replayed.")
         try expectState(
-          end, toBe: state(after: sample.count), "The rejected record \"\(record)\" changed the state",
+          state, toBe: sampleState(after: sampleRecords.count), "The rejected record \"\(record)\" changed the state",
           else: .convention(.recovery))
       }
     }
@@ -95,28 +100,30 @@ struct Replays {
   @Test("A snapshot must be unique, precede all entries, and have a valid position", .graded("§7"))
   func snapshots() {
     lab.inspect {
-      func metadata(_ last: LogPosition) -> Record {
+      func snapshotRecord(through last: LogPosition) -> Record {
         .snapshot(Snapshot(SnapshotMetadata(last: last, configuration: Configuration(voters: [1])), data: []))
       }
-      let cases: [(records: [Record], why: String)] = [
+      let cases: [(records: [Record], description: String)] = [
         ([.snapshot(snapshot), .snapshot(snapshot)], "a second snapshot"),
-        ([metadata(at(4, 3))], "a snapshot with a higher term than the server's"),
-        ([metadata(at(0, 0))], "a snapshot with index 0"),
-        ([metadata(at(1, Index(1 << 62)))], "a snapshot with index 2^62"),
+        ([snapshotRecord(through: at(4, 3))], "a snapshot with a higher term than the server's"),
+        ([snapshotRecord(through: at(0, 0))], "a snapshot with index 0"),
+        ([snapshotRecord(through: at(1, Index(1 << 62)))], "a snapshot with index 2^62"),
         ([.snapshot(snapshot), .entries([2], after: 0)], "entries that do not directly follow the snapshot"),
         ([.snapshot(snapshot), .entries([1], after: 3)], "entries with a lower term than the snapshot's"),
         ([.snapshot(snapshot), .truncate(after: 2)], "a truncation to an index inside the snapshot"),
       ]
-      for (records, why) in noted(cases) {
+      for (records, description) in noted(cases) {
         var state = PersistentState(term: 3)
         try require(
           (try? records.forEach { try state.replay($0) }) == nil, .convention(.recovery),
-          "Expected replay to reject \(why), but it accepted the records.")
+          "Expected replay to reject \(description), but it accepted the records.")
       }
+
+      // These are the lowest and the highest valid index.
       for index in noted([1, Index(1 << 62 - 1)]) {
         var state = PersistentState(term: 3)
         try require(
-          (try? state.replay(metadata(at(3, index)))) != nil, .progress(.recovery),
+          (try? state.replay(snapshotRecord(through: at(3, index)))) != nil, .progress(.recovery),
           "Expected a server in term 3 to accept a snapshot with term 3 and index \(index), but it was rejected.")
       }
       try ExhaustiveChecks.replay()

@@ -5,18 +5,24 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// Component tests for `Journal.replace`, which rewrites the journal when the base of the log changes (lesson 4).
+/// Component tests for `Journal.replace`, which rewrites the journal when a snapshot changes the log's base, the
+/// position just before its first entry (lesson 4). `at(2, 5)` is the log position with term 2 and index 5, written
+/// 2.5.
+///
+/// PersistenceLab.swift explains the test harness and the categories of failures.
 @Suite("Rewriting")
 struct Rewriting {
   private let snapshot = Snapshot(
     SnapshotMetadata(last: at(2, 3), configuration: Configuration(groups: [[1, 2, 3], [3, 64]])), data: Array(0..<200))
 
-  private var compacted: PersistentState {
+  private var compactedState: PersistentState {
     PersistentState(term: 3, vote: 64, snapshot: snapshot, entries: entries([2, 3], after: 3))
   }
 
-  private func disk(holding state: PersistentState) throws -> (disk: MemoryDisk, journal: Journal) {
-    var (disk, journal) = (MemoryDisk(), Journal())
+  /// Returns a disk with a synced journal of `state`, and the `Journal` that wrote it.
+  private func makeDisk(holding state: PersistentState) throws -> (disk: MemoryDisk, journal: Journal) {
+    var disk = MemoryDisk()
+    var journal = Journal()
     if let write = journal.append(SavedState.allRecords(of: state)) { try disk.perform(write) }
     try disk.sync()
     return (disk, journal)
@@ -25,45 +31,50 @@ struct Rewriting {
   @Test("A rewritten journal contains the whole state and accepts new records", .graded("Figure 2, §7"))
   func continues() {
     lab.inspect {
-      var (disk, journal) = try disk(holding: state(after: sample.count))
+      var (disk, journal) = try makeDisk(holding: sampleState(after: sampleRecords.count))
       for round in 1...2 {
-        for effect in journal.replace(with: SavedState.allRecords(of: compacted)) { try disk.perform(effect) }
-        let found = try disk.recovered()
-        try expectState(found, toBe: compacted, "After rewrite \(round) of the journal")
+        for effect in journal.replace(with: SavedState.allRecords(of: compactedState)) { try disk.perform(effect) }
+        let recovered = try disk.recovered()
+        try expectState(recovered, toBe: compactedState, "After rewrite \(round) of the journal")
       }
-      var longer = compacted
-      longer.entries += entries([3], after: 5)
-      var saved = SavedState(compacted)
-      if let write = journal.append(saved.records(for: longer)) { try disk.perform(write) }
-      let found = try disk.recovered()
-      try expectState(found, toBe: longer, "After appending an entry to the rewritten journal")
+
+      var extendedState = compactedState
+      extendedState.entries += entries([3], after: 5)
+      var saved = SavedState(compactedState)
+      if let write = journal.append(saved.records(for: extendedState)) { try disk.perform(write) }
+      let recovered = try disk.recovered()
+      try expectState(recovered, toBe: extendedState, "After appending an entry to the rewritten journal")
     }
   }
 
   @Test("A crash during a rewrite leaves either the old or the new journal intact", .graded("Figure 2, §7"))
   func crashes() {
     lab.inspect {
-      let before = state(after: sample.count)
+      let oldState = sampleState(after: sampleRecords.count)
       for seed in noted(UInt64(0)..<360) {
         var random = Random(seed: seed)
-        var (disk, journal) = try disk(holding: before)
+        var (disk, journal) = try makeDisk(holding: oldState)
+        // A crash may leave the last write incomplete, lose any subset of the unsynced writes, or both.
         disk.faults.tearsWrites = seed % 2 == 0
         disk.faults.forgetsAnyWrite = seed % 3 == 0
         // Leave a file behind, as an interrupted rewrite would.
         try disk.perform(.bytes(Array(repeating: 9, count: 5000), of: Journal.newFile, at: 0))
         try disk.sync()
-        let effects = journal.replace(with: SavedState.allRecords(of: compacted))
+
+        let effects = journal.replace(with: SavedState.allRecords(of: compactedState))
         // Six consecutive seeds cover every combination of faults at one crash point.
-        let performed = Int(seed / 6) % (effects.count + 1)
-        for effect in effects.prefix(performed) { try disk.perform(effect) }
+        let performedCount = Int(seed / 6) % (effects.count + 1)
+        for effect in effects.prefix(performedCount) { try disk.perform(effect) }
         disk.crash(keeping: PersistentState(), &random)
-        let found = try disk.recovered()
+
+        let recovered = try disk.recovered()
+        let isInterrupted = performedCount < effects.count
         try require(
-          found == compacted || found == before && performed < effects.count, .safety(.recovery),
+          recovered == compactedState || (isInterrupted && recovered == oldState), .safety(.recovery),
           """
-          The server crashed after effect \(performed) of \(effects.count) of a rewrite. Expected to recover \
-          \(performed < effects.count ? "the old or the new state" : "the new state"), but got \
-          \(found == before ? "the old state" : found.description).
+          The server crashed after effect \(performedCount) of \(effects.count) of a rewrite. Expected to recover \
+          \(isInterrupted ? "the old or the new state" : "the new state"), but got \
+          \(recovered == oldState ? "the old state" : recovered.description).
           """,
           advice: Property.persistBeforeReply.advice)
       }
@@ -73,18 +84,24 @@ struct Rewriting {
   @Test("`Durable` rewrites the journal when the base of the log changes", .graded("§7"))
   func rewrites() {
     lab.inspect {
-      var (disk, _) = try disk(holding: state(after: sample.count))
+      var (disk, _) = try makeDisk(holding: sampleState(after: sampleRecords.count))
       var (server, _) = try Durable<ScriptedServer>.boot(
         1, in: Configuration(voters: [1, 2, 3]), settings: Settings(), from: DiskImage(files: disk.files()))
-      var longer = compacted
-      longer.entries += entries([3], after: 5)
-      let later = Snapshot(SnapshotMetadata(last: at(3, 5), configuration: Configuration(voters: [1])), data: [1])
-      let shorter = PersistentState(term: 3, vote: 64, snapshot: later, entries: entries([3], after: 5))
-      let stages: [(state: PersistentState, story: String, writes: ClosedRange<Int>)] = [
-        (compacted, "The log was compacted", 1...5), (compacted, "Nothing changed", 0...0),
-        (longer, "An entry was appended", 1...1), (shorter, "The log was compacted again", 1...5),
+      var extendedState = compactedState
+      extendedState.entries += entries([3], after: 5)
+      let secondSnapshot = Snapshot(
+        SnapshotMetadata(last: at(3, 5), configuration: Configuration(voters: [1])), data: [1])
+      let recompactedState = PersistentState(
+        term: 3, vote: 64, snapshot: secondSnapshot, entries: entries([3], after: 5))
+      let steps: [(state: PersistentState, context: String, allowedWrites: ClosedRange<Int>)] = [
+        (compactedState, "The log was compacted", 1...5),
+        (compactedState, "Nothing changed", 0...0),
+        (extendedState, "An entry was appended", 1...1),
+        (recompactedState, "The log was compacted again", 1...5),
       ]
-      for (state, story, writes) in noted(stages) {
+
+      for (state, context, allowedWrites) in noted(steps) {
+        // Simulate an event in which the inner server changes its state and returns one effect.
         let (_, effects) = server.handle { inner in
           inner.persistent = state
           return ((), [.disarm(.heartbeat)])
@@ -93,15 +110,19 @@ struct Rewriting {
         try require(
           effects.last == .disarm(.heartbeat),
           effects.contains(.disarm(.heartbeat)) ? .convention(.persistBeforeReply) : .safety(.persistBeforeReply),
-          "\(story). Expected the inner server's effects to come last, but they do not.")
+          "\(context). Expected the inner server's effects to come last, but they do not.")
+
         for effect in effects.dropLast() { try disk.perform(effect) }
-        let made = effects.filter { if case .write = $0 { true } else { false } }.count
-        let bound = made < writes.lowerBound ? "at least \(writes.lowerBound)" : "at most \(writes.upperBound)"
+        let writeCount = effects.filter { if case .write = $0 { true } else { false } }.count
+        let bound =
+          writeCount < allowedWrites.lowerBound
+          ? "at least \(allowedWrites.lowerBound)" : "at most \(allowedWrites.upperBound)"
         try require(
-          writes.contains(made), made < writes.lowerBound ? .safety(.persistBeforeReply) : .convention(.cost),
-          "\(story). Expected \(bound) write(s), but got \(made).")
-        let found = try disk.recovered()
-        try expectState(found, toBe: state, "\(story), and the journal was read back")
+          allowedWrites.contains(writeCount),
+          writeCount < allowedWrites.lowerBound ? .safety(.persistBeforeReply) : .convention(.cost),
+          "\(context). Expected \(bound) write(s), but got \(writeCount).")
+        let recovered = try disk.recovered()
+        try expectState(recovered, toBe: state, "\(context), and the journal was read back")
       }
     }
   }

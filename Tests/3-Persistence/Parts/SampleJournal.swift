@@ -12,7 +12,7 @@ extension Record {
 }
 
 /// The records of a server that voted, stored entries, and overwrote some of them.
-let sample: [Record] = [
+let sampleRecords: [Record] = [
   .term(1, vote: 2),
   .entries([1, 1, 1], after: 0),
   .term(2, vote: nil),
@@ -26,12 +26,14 @@ let sample: [Record] = [
   .term(3, vote: 64),
 ]
 
-/// Returns the state after the first `count` records of `sample`.
-func state(after count: Int) -> PersistentState {
+/// Returns the state after the first `count` records of `sampleRecords`.
+func sampleState(after count: Int) -> PersistentState {
   var state = PersistentState()
-  for record in sample.prefix(count) {
+  for record in sampleRecords.prefix(count) {
     switch record {
-    case .term(let term, let vote): (state.term, state.vote) = (term, vote)
+    case .term(let term, let vote):
+      state.term = term
+      state.vote = vote
     case .append(let entries, _): state.entries += entries
     case .truncate(let index): state.entries.removeSubrange(Int(index.number)...)
     case .snapshot(let snapshot): state.snapshot = snapshot
@@ -41,7 +43,7 @@ func state(after count: Int) -> PersistentState {
 }
 
 /// Returns the contents of a journal to which `records` were appended one at a time.
-func journal(_ records: [Record]) throws -> [UInt8] {
+func journalBytes(_ records: [Record]) throws -> [UInt8] {
   var journal = Journal()
   var disk = MemoryDisk()
   for record in records {
@@ -49,6 +51,7 @@ func journal(_ records: [Record]) throws -> [UInt8] {
   }
   guard !records.isEmpty else { return [] }
   let bytes = disk.files()[Journal.file] ?? []
+  // Each frame adds an 8-byte header and a 4-byte checksum to its record.
   try require(
     bytes.count > 12 * records.count, .progress(.recovery),
     """
@@ -58,14 +61,15 @@ func journal(_ records: [Record]) throws -> [UInt8] {
   return bytes
 }
 
-/// Returns `journal(records)` for a component test whose messages assume that the journal is intact.
+/// Returns `journalBytes(records)` for a component test whose messages assume that the journal is intact.
 func intactJournal(_ records: [Record]) throws -> [UInt8] {
-  let bytes = try journal(records)
+  let bytes = try journalBytes(records)
   checkJournal(bytes, frames: records.count)
   return bytes
 }
 
-/// Returns the offset of each frame in the journal for `sample`, followed by the journal's length.
-func framePlaces() throws -> [Int] {
-  try [8] + (1...sample.count).map { try journal(Array(sample.prefix($0))).count }
+/// Returns the offset of each frame in the journal for `sampleRecords`, followed by the journal's length.
+func sampleFrameOffsets() throws -> [Int] {
+  // The first frame follows the 8-byte signature.
+  try [8] + (1...sampleRecords.count).map { try journalBytes(Array(sampleRecords.prefix($0))).count }
 }

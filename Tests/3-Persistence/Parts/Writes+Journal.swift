@@ -6,17 +6,20 @@ import Simulator
 import Testing
 import Vocabulary
 
-// Tests of `Durable` that depend on the course's journal format.
+// Tests of `Durable` that depend on the course's journal format. A torn record is one that a crash left incomplete.
+// `at(2, 5)` is the log position with term 2 and index 5, written 2.5.
 
 extension Writes {
   @Test(
     "Replacing a long torn record with a shorter record leaves no stale bytes", .graded("braft: recovery"))
   func leftovers() {
     lab.examine(servers: 3, absent: [1, 2, 3], covering: .crash) { cluster in
-      let long = Record.append([Entry(term: 3, .command(Array(repeating: 7, count: 500)))], after: 4)
-      let torn = try journal(sample + [long]).dropLast(9)
-      cluster.world { $0.setDisk(DiskImage(files: [Journal.file: Array(torn)]), of: 2) }
+      let longRecord = Record.append([Entry(term: 3, .command(Array(repeating: 7, count: 500)))], after: 4)
+      let tornBytes = try journalBytes(sampleRecords + [longRecord]).dropLast(9)
+      cluster.world { $0.setDisk(DiskImage(files: [Journal.file: Array(tornBytes)]), of: 2) }
       try cluster.start(2)
+
+      // S2 saves a vote in term 9, which is a much shorter record.
       try cluster.inject(cluster.request(of: 9, last: at(9, 9)), from: 1, to: 2)
       try cluster.restart(2)
       try require(
@@ -29,15 +32,21 @@ extension Writes {
   @Test("A torn tail is truncated and synced before anything else is written", .graded("braft: recovery"))
   func repair() {
     lab.examine(servers: 1, absent: [1]) { cluster in
-      let whole = try journal(sample)
-      try expectRepaired(first: DiskImage(files: [Journal.file: Array(whole.dropLast(3))]))
-      try expectNothingWritten(for: DiskImage(files: [Journal.file: whole]))
+      let intactBytes = try journalBytes(sampleRecords)
+      let tornBytes = Array(intactBytes.dropLast(3))
+      try expectRepairComesFirst(on: DiskImage(files: [Journal.file: tornBytes]))
+      try expectNothingWritten(for: DiskImage(files: [Journal.file: intactBytes]))
+
       // An interrupted rewrite left a temporary file, which must be ignored.
-      let interrupted = DiskImage(files: [Journal.file: whole, Journal.newFile: try journal([sample[0]])])
-      let server = try lab.start(1, in: Configuration(voters: [1, 2, 3]), from: interrupted).server
-      try expectState(server.persistent, toBe: state(after: sample.count), "After an interrupted rewrite")
-      try expectNothingWritten(for: DiskImage(files: [Journal.file: whole, Journal.newFile: [7, 7]]))
-      cluster.world { $0.setDisk(DiskImage(files: [Journal.file: Array(whole.dropLast(3))]), of: 1) }
+      let interruptedDisk = DiskImage(files: [
+        Journal.file: intactBytes, Journal.newFile: try journalBytes([sampleRecords[0]]),
+      ])
+      let server = try lab.start(1, in: Configuration(voters: [1, 2, 3]), from: interruptedDisk).server
+      try expectState(server.persistent, toBe: sampleState(after: sampleRecords.count), "After an interrupted rewrite")
+      try expectNothingWritten(for: DiskImage(files: [Journal.file: intactBytes, Journal.newFile: [7, 7]]))
+
+      // The last of the seven sample records is torn, so S1 recovers the state after the first six.
+      cluster.world { $0.setDisk(DiskImage(files: [Journal.file: tornBytes]), of: 1) }
       try cluster.start(1)
       try cluster.crash(1)
       try cluster.start(1)
@@ -49,10 +58,10 @@ extension Writes {
         """,
         advice: "A sole voter starts an election at startup. Is that new term saved after the repair?")
       try require(
-        cluster.log(1).prefix(4) == state(after: 6).entries.prefix(4), .safety(.durability),
+        cluster.log(1).prefix(4) == sampleState(after: 6).entries.prefix(4), .safety(.durability),
         """
-        Expected S1's log to start with the recovered entries, with terms \(state(after: 6).entries.map(\.term)), but \
-        its terms are \(cluster.terms(1)).
+        Expected S1's log to start with the recovered entries, with terms \
+        \(sampleState(after: 6).entries.map(\.term)), but its terms are \(cluster.terms(1)).
         """)
     }
   }
@@ -60,19 +69,19 @@ extension Writes {
   @Test("A startup failure reports where the journal is damaged and what to do", .graded("braft: recovery"))
   func bootFailure() {
     lab.examine(servers: 1, absent: [1]) { _ in
-      var damaged = try journal(sample)
-      damaged[20] ^= 1
+      var damagedBytes = try journalBytes(sampleRecords)
+      damagedBytes[20] ^= 1
       do {
-        _ = try startedServer(from: DiskImage(files: [Journal.file: damaged]))
+        _ = try startupEffects(from: DiskImage(files: [Journal.file: damagedBytes]))
         throw Violation(
           .safety(.recovery),
           "Expected the server to refuse to start because byte 20 of its journal is damaged, but it started."
         )
       } catch let failure as BootFailure {
-        for words in ["\"\(Journal.file)\"", "byte 8", "must not start"] {
+        for phrase in ["\"\(Journal.file)\"", "byte 8", "must not start"] {
           try require(
-            failure.description.contains(words), .convention(.recovery),
-            "The frame at byte 8 is damaged. Expected the error message to contain '\(words)', but got: \(failure)")
+            failure.description.contains(phrase), .convention(.recovery),
+            "The frame at byte 8 is damaged. Expected the error message to contain '\(phrase)', but got: \(failure)")
         }
       }
     }
@@ -82,12 +91,15 @@ extension Writes {
 
   private typealias Server = Durable<ScriptedServer>
 
+  private static func effects<Outcome>(of call: (outcome: Outcome, effects: [Effect])) -> [Effect] { call.effects }
+
+  /// One event of each kind. `ScriptedServer` handles each by incrementing its term and canceling a timer.
   private static let events: [(name: String, handle: @Sendable (inout Server) -> [Effect])] = [
     ("a message", { $0.receive(.requestVote(RequestVote(term: 1, last: .origin)), from: 2) }),
     ("a timeout", { $0.timerFired(.election) }),
-    ("a command", { $0.propose(command("a")).1 }),
+    ("a command", { effects(of: $0.propose(command("a"))) }),
     ("a client request", { $0.receive(Request(number: 1, .open), from: 1) }),
-    ("a compaction", { $0.compact(through: 1, []).1 }),
+    ("a compaction", { effects(of: $0.compact(through: 1, [])) }),
   ]
 
   @Test(
@@ -106,9 +118,9 @@ extension Writes {
           effects.contains(.disarm(.heartbeat)) ? .convention(.persistBeforeReply) : .safety(.persistBeforeReply),
           "Expected the inner server's effect to come last after \(event.name), but got \(effects).")
         for effect in effects.dropLast() { try disk.perform(effect) }
-        let found = try disk.recovered()
+        let recovered = try disk.recovered()
         try expectState(
-          found, toBe: PersistentState(term: Term(term)), "State on disk after \(event.name)",
+          recovered, toBe: PersistentState(term: Term(term)), "State on disk after \(event.name)",
           else: .safety(.persistBeforeReply)
         )
       }
@@ -121,10 +133,14 @@ extension Writes {
     var copy = server
     let inner = server.server
     let snapshot = server.stateMachineSnapshot
-    let facts: [(name: String, isForwarded: Bool)] = [
-      ("the result of a proposal", copy.propose(command("a")).0 == .refused(leader: 2)),
-      ("the outcome of a compaction", copy.compact(through: 7, []).0 == .beyondCommitted(7)),
-      ("the status", server.status == inner.status), ("the membership", server.membership == inner.membership),
+    let (proposal, _) = copy.propose(command("a"))
+    let (compaction, _) = copy.compact(through: 7, [])
+    // The constants are the values that `ScriptedServer` returns.
+    let comparisons: [(name: String, isForwarded: Bool)] = [
+      ("the result of a proposal", proposal == .refused(leader: 2)),
+      ("the outcome of a compaction", compaction == .beyondCommitted(7)),
+      ("the status", server.status == inner.status),
+      ("the membership", server.membership == inner.membership),
       ("the base of the log", server.base == at(2, 3)),
       ("the state machine's snapshot", snapshot?.last == 5 && snapshot?.data == [6]),
       ("`compactsLog`", Server.compactsLog && !Durable<ReplicatingServer>.compactsLog),
@@ -133,7 +149,7 @@ extension Writes {
         Server.holdsStateMachine && !Durable<ReplicatingServer>.holdsStateMachine
       ),
     ]
-    for (name, isForwarded) in facts {
+    for (name, isForwarded) in comparisons {
       try require(
         isForwarded, .convention(.roles),
         "Expected `Durable` to forward \(name) from the inner server, but it returned a different value.",
@@ -143,9 +159,9 @@ extension Writes {
 }
 
 /// Requires that startup first truncates the torn tail and syncs, even if it also has new state to write.
-private func expectRepaired(first disk: DiskImage) throws {
+private func expectRepairComesFirst(on disk: DiskImage) throws {
   for voters: ServerSet in [[1, 2, 3], [1]] {
-    let effects = try startedServer(of: voters, from: disk)
+    let effects = try startupEffects(voters: voters, from: disk)
     guard case .write(.cut(Journal.file, _))? = effects.first, effects.dropFirst().first == .sync else {
       throw Violation(
         .progress(.recovery),
@@ -159,13 +175,14 @@ private func expectRepaired(first disk: DiskImage) throws {
 
 /// Requires that starting from this disk causes no write and no sync.
 private func expectNothingWritten(for disk: DiskImage) throws {
-  let effects = try startedServer(from: disk).map(\.kind)
+  let effects = try startupEffects(from: disk).map(\.kind)
   try require(
     !effects.contains("write") && !effects.contains("sync"), .convention(.cost),
     "Expected no write and no sync when starting from an intact journal with nothing to save, but got: "
       + "\(effects.joined(separator: ", ")).")
 }
 
-private func startedServer(of voters: ServerSet = [1, 2, 3], from disk: DiskImage) throws -> [Effect] {
+/// Starts S1 from the disk outside any cluster, and returns its effects.
+private func startupEffects(voters: ServerSet = [1, 2, 3], from disk: DiskImage) throws -> [Effect] {
   try lab.start(1, in: Configuration(voters: voters), from: disk).effects
 }
