@@ -2,13 +2,13 @@ import LeaderElection
 import LogReplication
 import Vocabulary
 
-// Servers that are no values: what they know stands in a table that all copies share, and that survives a crash.
+// Servers without value semantics: their state is in global variables, which all copies share and a crash preserves.
 
-/// What the servers of this process know, by their names.
-nonisolated(unsafe) private var electing: [ServerID: LeaderElection.ElectingServer] = [:]
-nonisolated(unsafe) private var replicating: [ServerID: ReplicatingServer] = [:]
+/// The state of every server in this process.
+nonisolated(unsafe) private var electingServers: [ServerID: LeaderElection.ElectingServer] = [:]
+nonisolated(unsafe) private var replicatingServers: [ServerID: ReplicatingServer] = [:]
 
-/// A right server of lesson 1, but for where it keeps its state.
+/// A server of lesson 1 that is correct, except that it keeps its state in a global variable.
 struct ElectingServer: RaftServer {
   let id: ServerID
 
@@ -16,24 +16,24 @@ struct ElectingServer: RaftServer {
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (ElectingServer, [Effect]) {
     let (server, effects) = LeaderElection.ElectingServer.boot(id, in: configuration, settings: settings, from: disk)
-    electing[id] = server
+    electingServers[id] = server
     return (ElectingServer(id: id), effects)
   }
 
   mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
-    electing[id]?.receive(message, from: sender) ?? []
+    electingServers[id]?.receive(message, from: sender) ?? []
   }
 
-  mutating func timerFired(_ timer: Timer) -> [Effect] { electing[id]?.timerFired(timer) ?? [] }
+  mutating func timerFired(_ timer: Timer) -> [Effect] { electingServers[id]?.timerFired(timer) ?? [] }
 
-  var persistent: PersistentState { electing[id]?.persistent ?? PersistentState() }
+  var persistent: PersistentState { electingServers[id]?.persistent ?? PersistentState() }
 
   var status: Status {
-    electing[id]?.status ?? Status(term: 0, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: 0)
+    electingServers[id]?.status ?? Status(term: 0, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: 0)
   }
 }
 
-/// A server of lesson 3 that writes nothing: after a crash it finds its term, its vote and its log in the table.
+/// A server of lesson 3 that never writes to disk. It recovers its term, vote and log from a global variable.
 struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   static var writesToDisk: Bool { true }
   let id: ServerID
@@ -41,26 +41,27 @@ struct Durable<Server: ReplicatedLog>: ReplicatedLog {
   static func boot(
     _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
   ) -> (Durable, [Effect]) {
-    let kept = replicating[id]?.persistent ?? PersistentState()
+    let savedState = replicatingServers[id]?.persistent ?? PersistentState()
     let (server, effects) = ReplicatingServer.boot(
-      id, in: configuration, settings: settings, from: DiskImage(savedState: kept))
-    replicating[id] = server
+      id, in: configuration, settings: settings, from: DiskImage(savedState: savedState))
+    replicatingServers[id] = server
     return (Durable(id: id), effects)
   }
 
   mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
-    replicating[id]?.receive(message, from: sender) ?? []
+    replicatingServers[id]?.receive(message, from: sender) ?? []
   }
 
-  mutating func timerFired(_ timer: Timer) -> [Effect] { replicating[id]?.timerFired(timer) ?? [] }
+  mutating func timerFired(_ timer: Timer) -> [Effect] { replicatingServers[id]?.timerFired(timer) ?? [] }
 
   mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
-    replicating[id]?.propose(command) ?? (.refused(leader: nil), [])
+    replicatingServers[id]?.propose(command) ?? (.refused(leader: nil), [])
   }
 
-  var persistent: PersistentState { replicating[id]?.persistent ?? PersistentState() }
+  var persistent: PersistentState { replicatingServers[id]?.persistent ?? PersistentState() }
 
   var status: Status {
-    replicating[id]?.status ?? Status(term: 0, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: 0)
+    replicatingServers[id]?.status
+      ?? Status(term: 0, vote: nil, role: .follower(of: nil), last: .origin, commitIndex: 0)
   }
 }

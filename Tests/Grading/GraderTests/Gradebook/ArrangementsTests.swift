@@ -7,26 +7,29 @@ import Testing
 @testable import Course
 @testable import grader
 
+/// An arrangement is an extension, a lateness or a team that the instructor enters in `manual.csv`.
 @Suite("Extensions, lateness and teams", .deadline)
 struct ArrangementsTests {
-  private static let late = "{ late: { percentPerDay: 10 } }"
+  private static let lateRule = "{ late: { percentPerDay: 10 } }"
+  /// Points by submission. Canvas names an upload `student_LATE_userID_uploadID_file`.
   private static let uploads = ["ann_LATE_4101_901_a": 100, "cy_LATE_4103_903_a": 100]
 
   /// A Canvas export, with a column that the instructor has added.
   private static func roster(adding heading: String? = nil, _ cells: String...) -> String {
     let rows = ["Student,ID,SIS Login ID", "Ann,4101,a", "Ben,4102,b", "Cy,4103,c", "Dee,4104,d"]
-    return zip(rows, [heading] + cells + ["", "", "", ""]).map { heading == nil ? $0 : "\($0),\($1 ?? "")" }
-      .joined(separator: "\n")
+    guard let heading else { return rows.joined(separator: "\n") }
+    let column = [heading] + cells + ["", "", "", ""]
+    return zip(rows, column).map { row, cell in "\(row),\(cell)" }.joined(separator: "\n")
   }
 
   private func marks(in folder: SampleFolder) throws -> [String] { try folder.column("Raft", in: "grades/roster.csv") }
 
   @Test("manual.csv overrides the roster and Canvas's marker, and an extension prevents a zero")
-  func applies() throws {
+  func overridesRoster() throws {
     let manual = try String(contentsOf: Fixture.url("manual-1/arrangements.csv"), encoding: .utf8)
-    try SampleFolder.with(Self.uploads, manual: manual) { folder in
+    try SampleFolder.with(points: Self.uploads, manual: manual) { folder in
       for roster in [Self.roster(adding: "days late", "9"), Self.roster()] {
-        let report = try folder.merge(roster: roster, settings: Self.late, options: ["--missing", "zero"])
+        let report = try folder.merge(roster: roster, settings: Self.lateRule, options: ["--missing", "zero"])
         #expect(try marks(in: folder) == ["90.00", "90.00", "100.00", ""], "\(report)")
         #expect(report.contains("Dee: has an extension") && report.contains("teammate's submission:\n  Ben"))
         #expect(try folder.column("remarks")[0] == "late; an extension of 2 days was applied")
@@ -37,7 +40,7 @@ struct ArrangementsTests {
   }
 
   @Test("in Moodle, students who have not submitted can have an extension, or share a teammate's lateness")
-  func moodle() throws {
+  func appliesToMoodle() throws {
     let worksheet = """
       Identifier,Full name,Status,Grade,Maximum grade
       Participant 501,Ann,Submitted for grading - 1 day 3 hours late,,100.00
@@ -45,15 +48,15 @@ struct ArrangementsTests {
       Participant 503,Cy,No submission,,100.00
       """
     let manual = "student,extension,team\nAnn,,A\nBen,,A\nCy,3,"
-    try SampleFolder.with(["Ann_501_assignsubmission_file": 100], manual: manual) { folder in
-      let report = try folder.merge(roster: worksheet, settings: Self.late)
-      #expect(try folder.column() == ["80.00", "80.00", ""], "\(report)")
+    try SampleFolder.with(points: ["Ann_501_assignsubmission_file": 100], manual: manual) { folder in
+      let report = try folder.merge(roster: worksheet, settings: Self.lateRule)
+      #expect(try folder.column("result") == ["80.00", "80.00", ""], "\(report)")
     }
   }
 
   @Test("a team in manual.csv replaces the roster's, and `none` leaves it")
   func replacesTeams() throws {
-    try SampleFolder.with(["ann": 80, "cy": 60], manual: "student,team\nBen,none\nDee,Red") { folder in
+    try SampleFolder.with(points: ["ann": 80, "cy": 60], manual: "student,team\nBen,none\nDee,Red") { folder in
       try folder.merge(roster: Self.roster(adding: "group", "Red", "Red", "Blue", "Blue"))
       #expect(try marks(in: folder) == ["80.00", "", "60.00", "80.00"])
     }
@@ -66,34 +69,39 @@ struct ArrangementsTests {
       ("group", "1", "team", "1"),
     ])
   func keepsColumns(heading: String, value: String, manualHeading: String, manualValue: String) throws {
-    try SampleFolder.with(Self.uploads) { folder in
-      try folder.merge(roster: Self.roster(adding: heading, value, value), settings: Self.late)
-      let before = try marks(in: folder)
+    try SampleFolder.with(points: Self.uploads) { folder in
+      try folder.merge(roster: Self.roster(adding: heading, value, value), settings: Self.lateRule)
+      let originalMarks = try marks(in: folder)
       for output in ["grades", "new", "grades"] {
         let message = try folder.merge(into: output, roster: Self.roster())
         #expect(message.contains("lacks the column \"\(heading)\"") && message.contains("Ann, Ben"), "\(message)")
       }
-      #expect(try marks(in: folder) == before && folder.files.text(of: "grades/inputs/roster/roster").contains(heading))
+      #expect(
+        try marks(in: folder) == originalMarks && folder.files.text(of: "grades/inputs/roster/roster").contains(heading)
+      )
       try folder.files.write("id,\(manualHeading)\n4101,\(manualValue)\n4102,\(manualValue)", to: "grades/manual.csv")
-      #expect(try folder.merge().contains("Wrote") && marks(in: folder) == before)
+      #expect(try folder.merge().contains("Wrote") && marks(in: folder) == originalMarks)
     }
   }
 
   @Test("a fresh roster may drop an empty column, a student, or a column that the settings turn off")
   func acceptsFreshRosters() throws {
     let changes = [
-      (Self.roster(adding: "days late"), Self.roster(), Self.late),
-      (Self.roster(adding: "days late", "", "", "", "3"), Self.roster().replacing("\nDee,4104,d", with: ""), Self.late),
-      (Self.roster(adding: "days late", "3"), Self.roster(adding: "hours late", "70"), Self.late),
+      (Self.roster(adding: "days late"), Self.roster(), Self.lateRule),
+      (
+        Self.roster(adding: "days late", "", "", "", "3"), Self.roster().replacing("\nDee,4104,d", with: ""),
+        Self.lateRule
+      ),
+      (Self.roster(adding: "days late", "3"), Self.roster(adding: "hours late", "70"), Self.lateRule),
       (
         Self.roster(adding: "group", "A", "A"), Self.roster(),
         "{ late: { percentPerDay: 10 }, columns: { group: null } }"
       ),
     ]
-    for (old, new, settings) in changes {
-      try SampleFolder.with(Self.uploads) { folder in
-        try folder.merge(roster: old, settings: Self.late)
-        let report = try folder.merge(roster: new, settings: settings)
+    for (oldRoster, newRoster, settings) in changes {
+      try SampleFolder.with(points: Self.uploads) { folder in
+        try folder.merge(roster: oldRoster, settings: Self.lateRule)
+        let report = try folder.merge(roster: newRoster, settings: settings)
         #expect(report.contains("Wrote 2 marks"), "\(report)")
       }
     }
@@ -106,8 +114,8 @@ struct ArrangementsTests {
       ("ann,,2027-01-09,", "whole number of days"), ("ann,,yes,", "whole number of days"), ("ann,,,Red", "--roster"),
       ("ann,,1,\nann,,2,", "combine the rows"),
     ])
-  func refuses(row: String, reason: String) throws {
-    try SampleFolder.with(["ann": 80], manual: "student,days late,extension,team\n" + row) { folder in
+  func refusesUnclearCell(row: String, reason: String) throws {
+    try SampleFolder.with(points: ["ann": 80], manual: "student,days late,extension,team\n" + row) { folder in
       let message = try folder.merge()
       #expect(message.contains(reason) && message.contains("manual.csv, line"), "\(message)")
     }
@@ -116,8 +124,8 @@ struct ArrangementsTests {
   @Test(
     "an attempt that the settings exclude or reassign does not make its author's ID ambiguous",
     arguments: [("ann_4101_901_a", "null"), ("4101", "null"), ("ann_4101_901_a", "\"4102\"")])
-  func excludes(submission: String, owner: String) throws {
-    try SampleFolder.with(["ann_4101_901_a": 80, "4101": 80], manual: "student,adjustment\n4101,-5") { folder in
+  func ignoresExcludedAttempts(submission: String, owner: String) throws {
+    try SampleFolder.with(points: ["ann_4101_901_a": 80, "4101": 80], manual: "student,adjustment\n4101,-5") { folder in
       let report = try folder.merge(
         roster: Self.roster(), settings: "{ late: { percentPerDay: 10 }, submissions: { \"\(submission)\": \(owner) } }"
       )

@@ -27,12 +27,12 @@ struct AttemptTests {
       ("Default group_assignsubmission_file", Attempt(student: "Default group")),
       ("lab_1_2_alice", Attempt(student: "lab_1_2_alice")), ("", Attempt(student: "")),
     ])
-  func reads(name: String, attempt: Attempt) {
+  func parsesUploadName(name: String, attempt: Attempt) {
     #expect(Attempt(named: name) == attempt)
   }
 
   @Test("attempts from one source are ordered by number, then by modification time")
-  func orders() {
+  func ordersAttempts() {
     let first = Attempt(student: "a", number: 1, changed: 9)
     let second = Attempt(student: "a", number: 2, changed: 5)
     #expect(first.isBefore(second) && !second.isBefore(first) && !first.isBefore(first))
@@ -41,11 +41,11 @@ struct AttemptTests {
   }
 
   @Test("shards partition the submissions evenly", arguments: [1, 3, 7, 20])
-  func shards(count: Int) throws {
-    let all = Array(0..<17)
-    let parts = try (1...count).map { try Shard("\($0)/\(count)").part(of: all) }
-    #expect(parts.flatMap(\.self).sorted() == all)
-    let sizes = parts.map(\.count).sorted()
+  func shardsAreEven(count: Int) throws {
+    let submissions = Array(0..<17)
+    let shards = try (1...count).map { try Shard("\($0)/\(count)").part(of: submissions) }
+    #expect(shards.flatMap(\.self).sorted() == submissions)
+    let sizes = shards.map(\.count).sorted()
     let spread = sizes[count - 1] - sizes[0]
     #expect(spread <= 1)
   }

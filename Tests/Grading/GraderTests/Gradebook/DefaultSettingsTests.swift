@@ -11,6 +11,7 @@ import Testing
 struct DefaultSettingsTests {
   private let lessons = [Lesson.all[0]]
 
+  /// Runs `body` in a checkout with the settings `course`. `file` is the contents of the `--settings` file, if any.
   private func withSettings<Value>(
     course: String = "rubric: { safetyCap: 40 }", file: String? = nil,
     _ body: (GradebookOptions, Context) throws -> Value
@@ -27,8 +28,11 @@ struct DefaultSettingsTests {
     }
   }
 
-  private func cap(file: String? = nil, lackingRubric claims: [Bool?] = [nil]) throws -> Int? {
-    let origins = claims.map { $0.map { SubmissionOrigin(version: .current, lacksRubric: $0) } }
+  /// The cap on the mark after a safety violation that a new grade folder gets; nil if it gets no rubric.
+  ///
+  /// - Parameter claims: for each submission, whether it claims that its course had no rubric; nil for no claim.
+  private func safetyCap(file: String? = nil, lackingRubric claims: [Bool?] = [nil]) throws -> Int? {
+    let origins = claims.map { claim in claim.map { SubmissionOrigin(version: .current, lacksRubric: $0) } }
     return try withSettings(file: file) { options, context in
       try RubricChoice(given: options, inherited: options, in: context).rubric(for: lessons) { origins }?.safetyCap
     }
@@ -36,37 +40,37 @@ struct DefaultSettingsTests {
 
   @Test("a new folder gets the course's rubric, unless the file turns it off")
   func newFolder() throws {
-    #expect(
-      try [nil, "", "withholdHints: true", "rubric: {}", "rubric: null"].map { try cap(file: $0) } == [
-        40, 40, 40, 40, nil,
-      ])
+    let files = [nil, "", "withholdHints: true", "rubric: {}", "rubric: null"]
+    #expect(try files.map { try safetyCap(file: $0) } == [40, 40, 40, 40, nil])
   }
 
   @Test("a class that has no rubric gets one only on request, and one student cannot claim that for a class")
   func olderClass() throws {
-    #expect(try cap(lackingRubric: [true, true, nil]) == nil)
-    #expect(try cap(file: "withholdHints: true", lackingRubric: [true]) == nil)
-    #expect(try cap(file: #"rubric: "course""#, lackingRubric: [true]) == 40)
-    #expect(try cap(lackingRubric: [true, nil]) == 40)
+    #expect(try safetyCap(lackingRubric: [true, true, nil]) == nil)
+    #expect(try safetyCap(file: "withholdHints: true", lackingRubric: [true]) == nil)
+    #expect(try safetyCap(file: #"rubric: "course""#, lackingRubric: [true]) == 40)
+    #expect(try safetyCap(lackingRubric: [true, nil]) == 40)
   }
 
   @Test("the course's late rule needs lateness data only to fill in a roster")
   func lateRule() throws {
-    try SampleFolder.with(["ann": 80]) { folder in
+    try SampleFolder.with(points: ["ann": 80]) { folder in
       var options = GradebookOptions()
       options.courseSettings = "{ late: { percentPerDay: 10 } }"
       try GradeReports(in: folder.files.url("grades")).write(options)
-      #expect(try folder.merge().contains("The late rule was not applied") && folder.column() == ["80.00"])
+      #expect(try folder.merge().contains("The late rule was not applied") && folder.column("result") == ["80.00"])
       #expect(try folder.merge(roster: "name\nann\n").contains("no lateness data"))
       try folder.merge(roster: "name,days late\nann,1\n")
-      #expect(try folder.column() == ["72.00"])
+      #expect(try folder.column("result") == ["72.00"])
     }
   }
 
   @Test("an existing folder keeps its rubric, or its lack of one", arguments: [3, 4])
   func existingFolder(version: Int) throws {
     let plan = try #require(try GradeReports(in: Fixture.url("grades-\(version)")).readPlan())
-    let rubric = try withSettings { try RubricChoice(given: $0, inherited: $0, in: $1).rubric(for: plan) }
+    let rubric = try withSettings { options, context in
+      try RubricChoice(given: options, inherited: options, in: context).rubric(for: plan)
+    }
     #expect(rubric == plan.rubric)
   }
 
@@ -77,11 +81,11 @@ struct DefaultSettingsTests {
     try withSettings(course: course, file: #"rubric: "course""#) { options, context in
       let choice = RubricChoice(given: options, inherited: options, in: context)
       #expect(try choice.rubric(for: plan) == plan.rubric)
-      var shard = plan
-      shard.rubric = try choice.rubric(for: lessons) { [] }
-      #expect(plan.difference(from: shard) == nil)
-      shard.rubric?.testWeights[1] = ["A": 2]
-      #expect(plan.difference(from: shard) == "rubric")
+      var shardPlan = plan
+      shardPlan.rubric = try choice.rubric(for: lessons) { [] }
+      #expect(plan.difference(from: shardPlan) == nil)
+      shardPlan.rubric?.testWeights[1] = ["A": 2]
+      #expect(plan.difference(from: shardPlan) == "rubric")
     }
   }
 
@@ -96,11 +100,11 @@ struct DefaultSettingsTests {
       let reports = GradeReports(in: context.checkout.url("grades"))
       try reports.write(options)
       try context.checkout.write("{ late: { percentPerDay: 50 } }", to: CourseSettings.file)
-      var later = try GradebookOptions().inheriting(from: reports, on: .silent)
-      try later.useCourseSettings(isNewFolder: false, in: context)
-      let settings = try GradeSettings(later, labs: [1])
+      var inheritedOptions = try GradebookOptions().inheriting(from: reports, on: .silent)
+      try inheritedOptions.useCourseSettings(isNewFolder: false, in: context)
+      let settings = try GradeSettings(inheritedOptions, labs: [1])
       try settings.checkWithoutRoster()
-      #expect(settings.result(of: SampleClass.grade("a", 100), daysLate: 2) == result)
+      #expect(settings.result(of: SampleGrades.grade("a", points: 100), daysLate: 2) == result)
     }
   }
 }

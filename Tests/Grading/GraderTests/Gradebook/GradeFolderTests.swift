@@ -8,25 +8,22 @@ import Testing
 @testable import Course
 @testable import grader
 
-/// What can be done with folders of grades, and with submissions, without grading.
+/// Tests `merge`, `compare` and `setup`, which run without grading a submission.
 @Suite("The subcommands of lab grade", .deadline)
 struct GradeFolderTests {
-  /// A context that keeps what is said.
-  private final class Listener: Sendable {
+  /// Records everything that a command prints, on both output streams.
+  private final class OutputRecorder: Sendable {
     private let text = Mutex("")
 
-    var said: String { text.withLock(\.self) }
+    var printed: String { text.withLock(\.self) }
 
     func context(in checkout: Checkout) -> Context {
       Context(checkout: checkout, terminal: Terminal { line, _ in self.text.withLock { $0 += line } })
     }
   }
 
-  private func plan(_ line: String = "--seed-base 7") throws -> GradingPlan {
-    let words = "a --output b --labs 1 \(line)".split(separator: " ").map(String.init)
-    return try GradingPlan(
-      for: try GradeOptions(parsing: words), course: "x",
-      tools: GradingPlan.Tools(compiler: "Swift", sandbox: 7), stored: nil)
+  private func plan(_ flags: String = "--seed-base 7") throws -> GradingPlan {
+    try GradingPlan.sample(for: .sample("--labs 1 \(flags)"))
   }
 
   private func write(_ grades: [SubmissionGrade], _ plan: GradingPlan, to folder: URL) throws {
@@ -36,22 +33,22 @@ struct GradeFolderTests {
   }
 
   @Test("grades from several machines are merged only if they have the same grading plan")
-  func merges() throws {
+  func mergesOnlyEqualPlans() throws {
     try withCheckout(of: []) { folder in
       try write([SampleGrades.alice], plan(), to: folder.url("1"))
       try write([SampleGrades.bob, SampleGrades.carol], plan(), to: folder.url("2"))
       try write([], plan(), to: folder.url("3"))
       try write([], plan("--seed-base 8"), to: folder.url("4"))
-      let parts = ["1", "2", "3", "4"].map { folder.url($0).path }
+      let inputs = ["1", "2", "3", "4"].map { folder.url($0).path }
       let output = folder.url("all").path
-      let listener = Listener()
-      try MergeCommand(parsing: parts.dropLast() + ["--output", output]).run(in: listener.context(in: folder))
-      #expect(listener.said.hasPrefix("3 submissions (1 not graded): mean 6.00"))
+      let recorder = OutputRecorder()
+      try MergeCommand(parsing: inputs.dropLast() + ["--output", output]).run(in: recorder.context(in: folder))
+      #expect(recorder.printed.hasPrefix("3 submissions (1 not graded): mean 6.00"))
       #expect(try folder.text(of: "all/grades.csv").lines.map { $0.prefix(4) } == ["stud", "alic", "bob,", "caro"])
-      let problem = #expect(throws: CommandError.self) {
-        try MergeCommand(parsing: parts + ["--output", output]).run(in: listener.context(in: folder))
+      let error = #expect(throws: CommandError.self) {
+        try MergeCommand(parsing: inputs + ["--output", output]).run(in: recorder.context(in: folder))
       }
-      #expect(problem?.message.contains("was graded with a different --seed-base") == true)
+      #expect(error?.message.contains("was graded with a different --seed-base") == true)
     }
   }
 
@@ -62,14 +59,14 @@ struct GradeFolderTests {
       let tests: [Test]
     }
     try withCheckout(of: []) { folder in
-      let second = SubmissionGrade(
+      let secondAttempt = SubmissionGrade(
         submission: "alice", digest: "0123456789", labs: SampleGrades.bob.labs,
         attempt: Attempt(student: "alice", changed: 1), visibility: .hidden)
       try write([SampleGrades.alice], plan(), to: folder.url("1"))
-      try write([second], plan(), to: folder.url("2"))
+      try write([secondAttempt], plan(), to: folder.url("2"))
       for (rule, names) in [("latest", ["alice"]), ("all", ["alice", "alice-01234567"])] {
-        let words = ["1", "2", "--output", rule].map { $0.hasPrefix("--") ? $0 : folder.url($0).path }
-        try MergeCommand(parsing: words + ["--attempts", rule]).run(in: Listener().context(in: folder))
+        let arguments = ["1", "2", "--output", rule].map { $0.hasPrefix("--") ? $0 : folder.url($0).path }
+        try MergeCommand(parsing: arguments + ["--attempts", rule]).run(in: OutputRecorder().context(in: folder))
         #expect(GradeReports(in: folder.url(rule)).readGrades().map(\.submission).sorted() == names)
         let results = try folder.bytes(of: "\(rule)/submissions/\(names[names.count - 1])/results.json")
         let tests = try JSONDecoder().decode(Results.self, from: Data(results)).tests
@@ -83,16 +80,17 @@ struct GradeFolderTests {
     arguments: [AttemptRule.latest, .best])
   func countsByRule(rule: AttemptRule) throws {
     try withCheckout(of: []) { folder in
-      let worse = SubmissionGrade(
+      let worseAttempt = SubmissionGrade(
         submission: "alice", digest: "0123456789", labs: SampleGrades.carol.labs,
         attempt: Attempt(student: "alice", changed: 1))
-      try write([worse], plan(), to: folder.url("new"))
+      try write([worseAttempt], plan(), to: folder.url("new"))
       try write([SampleGrades.alice], plan(), to: folder.url("old"))
-      let listener = Listener()
-      for words in [[folder.url("new").path, "--attempts", rule.rawValue], [folder.url("old").path]] {
-        try MergeCommand(parsing: words + ["--output", folder.url("all").path]).run(in: listener.context(in: folder))
+      let recorder = OutputRecorder()
+      for arguments in [[folder.url("new").path, "--attempts", rule.rawValue], [folder.url("old").path]] {
+        try MergeCommand(parsing: arguments + ["--output", folder.url("all").path])
+          .run(in: recorder.context(in: folder))
       }
-      #expect(listener.said.contains("mean 3.00") == (rule == .best))
+      #expect(recorder.printed.contains("mean 3.00") == (rule == .best))
       #expect(try folder.text(of: "all/grades.csv").contains("the \(rule.rawValue) of 2 submissions counts"))
     }
   }
@@ -100,14 +98,16 @@ struct GradeFolderTests {
   @Test("a merge inherits its inputs' options even if the roster and settings files are deleted, and rejects conflicts")
   func keepsOptions() throws {
     try withCheckout(of: []) { folder in
+      /// Runs `lab grade merge` with these arguments, in which `@name` is a path in the folder.
       func merge(_ line: String) throws {
-        let words = line.split(separator: " ").map {
+        let arguments = line.split(separator: " ").map {
           $0.hasPrefix("@") ? folder.url("\($0.dropFirst())").path : "\($0)"
         }
-        try MergeCommand(parsing: words).run(in: Listener().context(in: folder))
+        try MergeCommand(parsing: arguments).run(in: OutputRecorder().context(in: folder))
       }
-      try SampleClass.write(
-        [SampleClass.grade("a_101_901_x", 80), SampleClass.grade("a_101_902_x", 40)], to: folder.url("a"))
+      try SampleGrades.write(
+        [SampleGrades.grade("a_101_901_x", points: 80), SampleGrades.grade("a_101_902_x", points: 40)],
+        to: folder.url("a"))
       try folder.write("name,id,days late\na,101,1\n", to: "class.csv")
       try folder.write(#"{"late": {"percentPerDay": 50}}"#, to: "late.json")
       try merge("@a --output @best --attempts best --roster @class.csv --settings @late.json --points 10")
@@ -115,10 +115,11 @@ struct GradeFolderTests {
       for name in ["class.csv", "late.json"] { try FileManager.default.removeItem(at: folder.url(name)) }
       try merge("@best @a --output @all")
       #expect(try folder.text(of: "all/roster.csv").hasSuffix("a,101,1,4.00\n"))
-      let problem = #expect(throws: CommandError.self) { try merge("@best @latest --output @mixed") }
-      #expect(problem?.message.contains("different --attempts") == true)
+      let error = #expect(throws: CommandError.self) { try merge("@best @latest --output @mixed") }
+      #expect(error?.message.contains("different --attempts") == true)
       try folder.write("{", to: "a/submissions/a_101_902_x/grade.json")
-      #expect(#expect(throws: CommandError.self) { try merge("@a --output @cut") }?.message.contains("damaged") == true)
+      let damageError = #expect(throws: CommandError.self) { try merge("@a --output @cut") }
+      #expect(damageError?.message.contains("damaged") == true)
     }
   }
 
@@ -128,10 +129,10 @@ struct GradeFolderTests {
     #expect(try GradeReports(in: fixture).readUngraded(counting: .latest).map(\.attempt.account) == ["4101"])
     try withCheckout(of: []) { folder in
       try folder.write(#"{"format": 2}"#, to: "received.json")
-      let problem = #expect(throws: CommandError.self) {
+      let error = #expect(throws: CommandError.self) {
         try GradeReports(in: folder.root).readUngraded(counting: .latest)
       }
-      #expect(problem?.message.contains("newer version") == true)
+      #expect(error?.message.contains("newer version") == true)
     }
   }
 
@@ -144,12 +145,12 @@ struct GradeFolderTests {
   }
 
   @Test("comparing two grade folders lists the changes")
-  func compares() throws {
-    var better = SampleGrades.alice
-    better.labs[0] = SampleGrades.lab(
+  func listsChanges() throws {
+    var improvedGrade = SampleGrades.alice
+    improvedGrade.labs[0] = SampleGrades.lab(
       1, .reference, ["FirstLeader/isElected", "Votes/late"].map { SampleGrades.test($0, of: 2) })
     let changes = GradeChange.changes(
-      from: [SampleGrades.alice, SampleGrades.bob], to: [better, SampleGrades.bob, SampleGrades.carol])
+      from: [SampleGrades.alice, SampleGrades.bob], to: [improvedGrade, SampleGrades.bob, SampleGrades.carol])
     #expect(
       changes.map(\.description) == [
         "alice  3 of 9 → 4 of 8 points; now passing: Votes/late (lab 1)", "carol  0 of 9 points, not graded before",
@@ -159,13 +160,13 @@ struct GradeFolderTests {
   @Test(
     "setup writes a service's files, and fails if they already exist",
     arguments: GradingService.allCases.filter { $0 != .gradescope })
-  func setsUp(service: GradingService) throws {
+  func writesServiceFiles(service: GradingService) throws {
     try withCheckout(of: []) { folder in
-      let listener = Listener()
+      let recorder = OutputRecorder()
       let command = try SetupCommand(parsing: [service.rawValue, folder.url("new").path])
-      try command.run(in: listener.context(in: folder))
+      try command.run(in: recorder.context(in: folder))
       for file in service.files { #expect(try folder.text(of: "new/\(file.path)") == file.text) }
-      #expect(throws: CommandError.self) { try command.run(in: listener.context(in: folder)) }
+      #expect(throws: CommandError.self) { try command.run(in: recorder.context(in: folder)) }
     }
   }
 }

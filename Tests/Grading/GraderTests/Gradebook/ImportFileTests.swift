@@ -3,19 +3,20 @@ import Testing
 
 @testable import grader
 
+/// The import file is the roster with the marks filled in, which the instructor uploads to the learning system.
 @Suite("The import file", .deadline)
 struct ImportFileTests {
-  private let zero = ["--missing", "zero"]
+  private let missingIsZero = ["--missing", "zero"]
 
   @Test("a student without a submission keeps the existing mark, and --missing zero fills only empty cells")
   func keepsCells() throws {
     let roster = "name,Grade\nann,12\nben,EX\ncyd,45.00\ndan,\neve,EX\n"
-    let result = try SampleClass(["ann": 90, "eve": 80], roster)
+    let result = try MergeResult(points: ["ann": 90, "eve": 80], roster: roster)
     #expect(result.marks(in: "Grade") == ["90.00", "EX", "45.00", "", "EX"])
     #expect(result.report.contains("ann: \"12\" is now 90.00") && result.report.contains("earned 80.00"))
     #expect(result.table.contains("dan,,,,,,nothing was submitted,,"))
-    let zeros = try SampleClass(["ann": 90, "eve": 80], roster, options: zero)
-    #expect(zeros.marks(in: "Grade") == ["90.00", "EX", "45.00", "0.00", "EX"])
+    let resultWithZeros = try MergeResult(points: ["ann": 90, "eve": 80], roster: roster, options: missingIsZero)
+    #expect(resultWithZeros.marks(in: "Grade") == ["90.00", "EX", "45.00", "0.00", "EX"])
   }
 
   @Test("no zero is given if the roster shows an extension or a submission")
@@ -27,28 +28,34 @@ struct ImportFileTests {
       Participant 3,Submitted for grading,
       Participant 4,No submission - Assignment is overdue by: 2 days,
       """
-    let result = try SampleClass(["Ann_1_assignsubmission_file": 90], roster, options: zero)
+    let result = try MergeResult(points: ["Ann_1_assignsubmission_file": 90], roster: roster, options: missingIsZero)
     #expect(result.marks(in: "Grade") == ["90.00", "", "", "0.00"])
   }
 
   @Test("--missing zero is rejected while a submission is unmatched")
-  func unmatchedIsNoZero() throws {
-    let (points, roster) = (["ann": 90, "bne": 80], "name\nann\nben\n")
-    #expect(try SampleClass(points, roster, options: zero).refusal.contains("bne may belong to a student"))
-    let leftOut = try SampleClass(points, roster, settings: #"{"submissions": {"bne": null}}"#, options: zero)
-    #expect(leftOut.marks() == ["90.00", "0.00"])
+  func refusesZerosWhileUnmatched() throws {
+    let points = ["ann": 90, "bne": 80]
+    let roster = "name\nann\nben\n"
+    #expect(
+      try MergeResult(points: points, roster: roster, options: missingIsZero)
+        .refusal.contains("bne may belong to a student"))
+    let resultWithExclusion = try MergeResult(
+      points: points, roster: roster, settings: #"{"submissions": {"bne": null}}"#, options: missingIsZero)
+    #expect(resultWithExclusion.marks() == ["90.00", "0.00"])
   }
 
   @Test("a grader failure leaves the mark empty, but a failure of the submitted code produces a mark")
-  func failureIsNoZero() throws {
+  func graderFailureLeavesMarkEmpty() throws {
     let grades = [
-      SampleClass.grade("ann", 0, state: .stopped("the compiler did not finish within 300 s")),
-      SampleClass.grade("ben", 0, state: .missing), SampleClass.grade("cyd", 0, state: .notCompiled("error")),
-      SampleClass.grade("dan", 40, state: .stopped("3 tests \(LabGrade.timeoutSuffix)")),
-      SampleClass.grade("fay_101_901_a", 10),
+      SampleGrades.grade("ann", points: 0, state: .stopped("the compiler did not finish within 300 s")),
+      SampleGrades.grade("ben", points: 0, state: .missing),
+      SampleGrades.grade("cyd", points: 0, state: .notCompiled("error")),
+      SampleGrades.grade("dan", points: 40, state: .stopped("3 tests \(LabGrade.timeoutSuffix)")),
+      SampleGrades.grade("fay_101_901_a", points: 10),
     ]
     let roster = Array("name\nann\nben\ncyd\ndan\neve\nfay\n".utf8)
-    let result = try SampleClass(grades, roster, options: zero, received: ["cyd", "eve", "fay_101_902_a"])
+    let result = try MergeResult(
+      grades: grades, roster: roster, options: missingIsZero, received: ["cyd", "eve", "fay_101_902_a"])
     #expect(result.marks() == ["", "", "0.00", "40.00", "", ""])
     #expect(
       result.report.contains("  eve: eve is not graded yet\n")
@@ -57,14 +64,17 @@ struct ImportFileTests {
 
   @Test("a grade from an earlier release still produces a mark if hanging tests stopped the grading")
   func readsLegacyHangs() throws {
-    let grade = SampleClass.grade("dan", 40, state: .stopped("3 tests had to be ended; the others were not run"))
-    #expect(try SampleClass([grade], Array("name\ndan\n".utf8)).marks() == ["40.00"])
+    let grade = SampleGrades.grade(
+      "dan", points: 40, state: .stopped("3 tests had to be ended; the others were not run"))
+    #expect(try MergeResult(grades: [grade], roster: Array("name\ndan\n".utf8)).marks() == ["40.00"])
   }
 
   @Test("--points supplies the maximum if the roster has none, and otherwise must match it")
-  func scales() throws {
-    #expect(try SampleClass(["ann": 50], "name\nann", options: ["--points", "7.5"]).marks() == ["3.75"])
-    let refusal = try SampleClass(["ann": 50], "name,Max Points\nann,20", options: ["--points", "30"]).refusal
+  func scalesToMaximum() throws {
+    #expect(
+      try MergeResult(points: ["ann": 50], roster: "name\nann", options: ["--points", "7.5"]).marks() == ["3.75"])
+    let refusal = try MergeResult(points: ["ann": 50], roster: "name,Max Points\nann,20", options: ["--points", "30"])
+      .refusal
     #expect(refusal.contains("the maximum in roster is 20"))
   }
 
@@ -76,7 +86,8 @@ struct ImportFileTests {
       ("Lab 1,Max Points,Quiz,Max Points", ",20,,5"),
     ])
   func findsMaximum(headings: String, cells: String) throws {
-    let result = try SampleClass(["stu1": 50], "ID,\(headings)\nstu1,\(cells)\n", settings: #"{"column": "Lab 1"}"#)
+    let result = try MergeResult(
+      points: ["stu1": 50], roster: "ID,\(headings)\nstu1,\(cells)\n", settings: #"{"column": "Lab 1"}"#)
     #expect(result.importFile == "ID,\(headings)\nstu1,10.00\(cells)\n")
   }
 
@@ -92,13 +103,13 @@ struct ImportFileTests {
       ("name;Raft [Total Pts: 1,000 Score]\nann;", "Raft", "thousands"),
     ])
   func refusesColumn(roster: String, column: String, cause: String) throws {
-    let refusal = try SampleClass(["ann": 50], roster, settings: #"{"column": "\#(column)"}"#).refusal
+    let refusal = try MergeResult(points: ["ann": 50], roster: roster, settings: #"{"column": "\#(column)"}"#).refusal
     #expect(refusal.contains(cause), "\(refusal)")
   }
 
   @Test("a name that looks like a formula is written as text")
-  func escapes() throws {
-    let result = try SampleClass(["1": 50], "name,id,comment\n=1+1,1,- fine (really)\n@SUM(A1),2,-3\n")
+  func escapesFormulas() throws {
+    let result = try MergeResult(points: ["1": 50], roster: "name,id,comment\n=1+1,1,- fine (really)\n@SUM(A1),2,-3\n")
     #expect(result.importFile == "name,id,comment,Raft\n'=1+1,1,- fine (really),50.00\n'@SUM(A1),2,-3,\n")
   }
 
@@ -107,18 +118,22 @@ struct ImportFileTests {
     arguments: ["Lab 1 /20", "Lab 1 (20 pts)", "Lab 1 (out of 20)", "Lab 1\nMax points,20"])
   func readsWrittenMaximum(header: String) throws {
     let heading = String(header.prefix { $0 != "\n" })
-    let result = try SampleClass(["ann": 50], "name,\(header)\nann,", settings: #"{"column": "\#(heading)"}"#)
+    let result = try MergeResult(
+      points: ["ann": 50], roster: "name,\(header)\nann,", settings: #"{"column": "\#(heading)"}"#)
     #expect(result.marks(in: heading).last == "10.00")
   }
 
   @Test("the rows of other assignments are never overwritten")
   func keepsOtherAssignments() throws {
     let roster = "assignment,student_id,score,max_score\nps1,ann,7,10\nps2,ann,,20\nps1,ben,,10\n"
-    #expect(try SampleClass(["ann": 50], roster).refusal.contains(#"rows for "ps1" and "ps2""#))
-    let chosen = try SampleClass(
-      ["ann": 50], roster, settings: #"{"column": "score", "assignment": "ps2"}"#, options: zero)
-    #expect(chosen.marks(in: "score") == ["7", "10.00", ""])
-    #expect(try SampleClass(["ann": 50], "what,id,Grade\nx,ann,7\ny,ann,").marks(in: "Grade") == ["7", ""])
-    #expect(try SampleClass(["ann": 50], "id,Lab,Assignment\nann,Mon,7\nben,Tue,8").marks() == ["50.00", ""])
+    #expect(try MergeResult(points: ["ann": 50], roster: roster).refusal.contains(#"rows for "ps1" and "ps2""#))
+    let resultForAssignment = try MergeResult(
+      points: ["ann": 50], roster: roster, settings: #"{"column": "score", "assignment": "ps2"}"#,
+      options: missingIsZero)
+    #expect(resultForAssignment.marks(in: "score") == ["7", "10.00", ""])
+    #expect(
+      try MergeResult(points: ["ann": 50], roster: "what,id,Grade\nx,ann,7\ny,ann,").marks(in: "Grade") == ["7", ""])
+    #expect(
+      try MergeResult(points: ["ann": 50], roster: "id,Lab,Assignment\nann,Mon,7\nben,Tue,8").marks() == ["50.00", ""])
   }
 }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Late penalties", .deadline)
 struct LatenessTests {
-  private let rule = #"{"late": {"percentPerDay": 10, "atMost": 50}}"#
+  private let lateRule = #"{"late": {"percentPerDay": 10, "atMost": 50}}"#
 
   @Test(
     "the penalty applies per day late, rounded up",
@@ -15,8 +15,10 @@ struct LatenessTests {
       ("Lateness (H:M:S)", "00:00:00", "100.00"), ("Lateness (H:M:S)", "1.091", "80.00"), ("Late (hrs)", "25", "80.00"),
       ("late", "1 day 5 min", "80.00"), ("Verspätung (Tage)", "3", "70.00"),
     ])
-  func column(heading: String, cell: String, mark: String) throws {
-    #expect(try SampleClass(["ann": 100], "name,\(heading)\nann,\(cell)\n", settings: rule).marks() == [mark])
+  func readsLatenessColumn(heading: String, cell: String, mark: String) throws {
+    #expect(
+      try MergeResult(points: ["ann": 100], roster: "name,\(heading)\nann,\(cell)\n", settings: lateRule).marks()
+        == [mark])
   }
 
   @Test(
@@ -29,9 +31,11 @@ struct LatenessTests {
       ("Remis pour évaluation - En retard de 1 jour 2 heures", "80.00"),
       ("已提交请评分 - 迟2 天 3 小时", "70.00"),
     ])
-  func status(cell: String, mark: String) throws {
+  func readsMoodleStatus(cell: String, mark: String) throws {
     let roster = "Identifier,Status,Grade\nParticipant 5,\"\(cell)\",\n"
-    #expect(try SampleClass(["Ann_5_assignsubmission_file": 100], roster, settings: rule).marks(in: "Grade") == [mark])
+    #expect(
+      try MergeResult(points: ["Ann_5_assignsubmission_file": 100], roster: roster, settings: lateRule)
+        .marks(in: "Grade") == [mark])
   }
 
   @Test(
@@ -46,29 +50,36 @@ struct LatenessTests {
       ("id,name,Status,Grade\nParticipant 5,ann,Ok - 2 xyz,", "2 xyz"),
       ("id,name,Status,Grade\nParticipant 5,ann,No submission - Assignment is overdue by: 2 days,", "download"),
     ])
-  func refuses(roster: String, cause: String) throws {
-    let refusal = try SampleClass(["ann": 100], roster, settings: rule).refusal
+  func refusesUnclearLateness(roster: String, cause: String) throws {
+    let refusal = try MergeResult(points: ["ann": 100], roster: roster, settings: lateRule).refusal
     #expect(refusal.contains(cause), "\(refusal)")
-    #expect(try SampleClass(["ann": 100], roster).importFile?.contains("100.00") == true)
+    #expect(try MergeResult(points: ["ann": 100], roster: roster).importFile?.contains("100.00") == true)
   }
 
   @Test("the settings can select the lateness column, and without a roster lateness comes from Canvas file names")
-  func sources() throws {
-    let named = #"{"late": {"percentPerDay": 10}, "columns": {"late": "X"}}"#
-    #expect(try SampleClass(["ann": 100], "name,X\nann,2 days", settings: named).marks() == ["80.00"])
-    #expect(try SampleClass(["ann": 100], "name,X\nann,2", settings: named).refusal.contains("no unit"))
-    let canvas = "Student,ID,Late Policy Quiz (3)\nann,101,9"
-    #expect(try SampleClass(["ann_101_901_a": 100], canvas, settings: rule).marks() == ["100.00"])
-    #expect(try SampleClass(["ann": 100], nil, settings: rule).refusal.contains("no lateness data"))
-    #expect(try SampleClass(["ann_LATE_101_901_a": 100], nil, settings: rule).table.contains(",90.00,"))
+  func selectsLatenessSource() throws {
+    let settingsWithColumn = #"{"late": {"percentPerDay": 10}, "columns": {"late": "X"}}"#
+    #expect(
+      try MergeResult(points: ["ann": 100], roster: "name,X\nann,2 days", settings: settingsWithColumn).marks()
+        == ["80.00"])
+    #expect(
+      try MergeResult(points: ["ann": 100], roster: "name,X\nann,2", settings: settingsWithColumn)
+        .refusal.contains("no unit"))
+    let canvasRoster = "Student,ID,Late Policy Quiz (3)\nann,101,9"
+    #expect(
+      try MergeResult(points: ["ann_101_901_a": 100], roster: canvasRoster, settings: lateRule).marks() == ["100.00"])
+    #expect(try MergeResult(points: ["ann": 100], roster: nil, settings: lateRule).refusal.contains("no lateness data"))
+    #expect(
+      try MergeResult(points: ["ann_LATE_101_901_a": 100], roster: nil, settings: lateRule).table.contains(",90.00,"))
   }
 
   @Test("Canvas's LATE marker counts as one day and is reported; the roster's days apply only to the marked attempt")
   func canvasMarker() throws {
     let points = ["ann_101_901_a": 80, "ann_LATE_101_902_a": 100]
-    let marked = try SampleClass(points, "name,id\nann,101", settings: rule)
-    #expect(marked.marks() == ["90.00"] && marked.report.contains("counted as 1 day late"))
-    let best = try SampleClass(points, "name,id,days late\nann,101,3", settings: rule, options: ["--attempts", "best"])
+    let resultFromMarker = try MergeResult(points: points, roster: "name,id\nann,101", settings: lateRule)
+    #expect(resultFromMarker.marks() == ["90.00"] && resultFromMarker.report.contains("counted as 1 day late"))
+    let best = try MergeResult(
+      points: points, roster: "name,id,days late\nann,101,3", settings: lateRule, options: ["--attempts", "best"])
     #expect(best.marks() == ["80.00"])
   }
 
@@ -80,9 +91,10 @@ struct LatenessTests {
       ("Lateness (H:M:S)", "0.0104166667", "100.00", true), ("days late", "0", "100.00", true),
       ("days late", "1", "90.00", false), ("late", "2 days", "80.00", false), ("minutes late", "", "90.00", false),
     ])
-  func grace(heading: String, cell: String, mark: String, isApplied: Bool) throws {
+  func subtractsGracePeriod(heading: String, cell: String, mark: String, isApplied: Bool) throws {
     let settings = #"{"late": {"percentPerDay": 10, "graceMinutes": 15}}"#
-    let result = try SampleClass(["ann_LATE_101_901_a": 100], "name,\(heading)\nann,\(cell)", settings: settings)
+    let result = try MergeResult(
+      points: ["ann_LATE_101_901_a": 100], roster: "name,\(heading)\nann,\(cell)", settings: settings)
     #expect(result.marks() == [mark])
     #expect(result.report.contains("grace period could not be applied") != isApplied)
   }

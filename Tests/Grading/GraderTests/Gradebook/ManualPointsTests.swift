@@ -7,19 +7,23 @@ import Testing
 @testable import Course
 @testable import grader
 
+/// The points for written answers, the adjustments and the comments that an instructor enters in `manual.csv`.
 @Suite("Manual points", .deadline)
 struct ManualPointsTests {
   private static let header = "student,answers (max 10),adjustment,comment\n"
 
   @Test("answers count before the late penalty, and adjustments after it")
-  func combines() throws {
-    try SampleFolder.with(["ann": 80, "ben": 100, "cy": 0], manual: Self.header + "1,8,3,\nBen,10,5,\ncy,0,-5,") {
-      try $0.merge(
+  func appliesPointsInOrder() throws {
+    let manual = Self.header + "1,8,3,\nBen,10,5,\ncy,0,-5,"
+    try SampleFolder.with(points: ["ann": 80, "ben": 100, "cy": 0], manual: manual) { folder in
+      try folder.merge(
         roster: "id,name,days late\n1,Ann,1\n2,Ben,\n3,Cy,", settings: "{ late: { percentPerDay: 10 } }",
         options: ["--points", "20"])
-      let (page, results) = (try $0.text(of: "ann"), try $0.text("results.json", of: "ann"))
-      let (table, roster) = (try $0.column(), try $0.column("Raft", in: "grades/roster.csv"))
-      #expect(table == ["75.00", "100.00", "0.00"] && roster == ["15.00", "20.00", "0.00"])
+      let page = try folder.feedback(for: "ann")
+      let results = try folder.feedback("results.json", for: "ann")
+      let marks = try folder.column("result")
+      let scaledMarks = try folder.column("Raft", in: "grades/roster.csv")
+      #expect(marks == ["75.00", "100.00", "0.00"] && scaledMarks == ["15.00", "20.00", "0.00"])
       for part in ["Mark: 75 of 100", "8 of 10 points", "from 80 to 72", "+3, from 72 to 75"] {
         #expect(page.contains(part))
       }
@@ -28,14 +32,14 @@ struct ManualPointsTests {
   }
 
   @Test("a format 1 file survives a resubmission and a merge, and a late submission waits for its points")
-  func survives() throws {
+  func keepsFormat1File() throws {
     let text = try String(contentsOf: Fixture.url("manual-1/manual.csv"), encoding: .utf8)
-    try SampleFolder.with(["alice_4101_9001_lab": 60], manual: text) { folder in
+    try SampleFolder.with(points: ["alice_4101_9001_lab": 60], manual: text) { folder in
       try folder.merge()
-      #expect(try folder.column() == ["57.50"])
+      #expect(try folder.column("result") == ["57.50"])
       try folder.add(["alice_4101_9002_lab": 82, "bob": 50])
       #expect(try folder.merge(into: "new").contains("bob: the answers have no points"))
-      #expect(try folder.column(in: "new/grades.csv") == ["77.50", ""])
+      #expect(try folder.column("result", in: "new/grades.csv") == ["77.50", ""])
       #expect(try folder.files.text(of: "new/manual.csv") == text)
       try folder.files.write(text + "bob,5,,\n", to: "grades/manual.csv")
       #expect(try folder.merge(into: "new").contains("line 4, differs from"))
@@ -44,11 +48,12 @@ struct ManualPointsTests {
   }
 
   @Test("a comment stays text, and a negative adjustment stays a number")
-  func escapes() throws {
-    try SampleFolder.with(["ann": 80], manual: "student,adjustment,comment,notes\nann,-0.5,=<i>,secret") { folder in
+  func escapesComments() throws {
+    let manual = "student,adjustment,comment,notes\nann,-0.5,=<i>,secret"
+    try SampleFolder.with(points: ["ann": 80], manual: manual) { folder in
       try folder.merge()
       #expect(try folder.column("adjustment") + folder.column("comment") == ["-0.5", "'=<i>"])
-      for page in [try folder.text(of: "ann"), try folder.files.text(of: "grades/index.html")] {
+      for page in [try folder.feedback(for: "ann"), try folder.files.text(of: "grades/index.html")] {
         #expect(page.contains("=&lt;i&gt;") && page.contains("79.5") && !page.contains("secret"))
       }
     }
@@ -56,7 +61,7 @@ struct ManualPointsTests {
 
   @Test("points without a submission are listed for review instead of becoming a zero")
   func withoutSubmission() throws {
-    try SampleFolder.with(["ann": 80], manual: "student,adjustment\nben,50") { folder in
+    try SampleFolder.with(points: ["ann": 80], manual: "student,adjustment\nben,50") { folder in
       let report = try folder.merge(roster: "id,name\n1,Ann\n2,Ben", options: ["--missing", "zero"])
       #expect(report.contains("Ben: has points in manual.csv"))
       #expect(try folder.column("Raft", in: "grades/roster.csv") == ["80.00", ""])
@@ -70,14 +75,14 @@ struct ManualPointsTests {
       "Lab 1\n\nadjustment\tname\tanswers /10\n-1\tZoë\t7.50",
       header + "Zoë,\"7,5\",-1\n,,,\n", "Zoë,7.5,-1,\n" + header,
     ], [String.Encoding.utf8, .utf16])
-  func accepts(text: String, encoding: String.Encoding) throws {
+  func readsSpreadsheetExports(text: String, encoding: String.Encoding) throws {
     let file = try ManualFile(Array(try #require(text.data(using: encoding))), at: "")
     #expect(file.rows.map(\.student) == ["Zoë"])
     #expect(file.rows.map(\.points) == [ManualPoints(answers: 7.5, maxAnswers: 10, adjustment: -1)])
   }
 
   @Test(
-    "a doubtful row is refused with its line, and nothing is written",
+    "an invalid row is refused with its line, and nothing is written",
     arguments: [
       ("anne,1,,", "matches no student"), ("lee,1,,", "ambiguous"), ("ann,1,,\nANN,2,,", "already has points"),
       ("ann,NaN,,", "expected a number"), ("ann,1 0,,", "expected a number"), ("ann,11,,", "from 0 to 10"),
@@ -86,26 +91,27 @@ struct ManualPointsTests {
       ("ann;1;;", "separator"),
     ])
   func refusesRows(row: String, reason: String) throws {
-    try SampleFolder.with(["ann": 1, "lee_101_901_a": 2, "lee_102_902_a": 3], manual: Self.header + row) { folder in
+    let points = ["ann": 1, "lee_101_901_a": 2, "lee_102_902_a": 3]
+    try SampleFolder.with(points: points, manual: Self.header + row) { folder in
       let message = try folder.merge(into: "new")
       #expect(message.contains(reason) && message.contains("line 2") && !folder.files.exists("new"), "\(message)")
     }
   }
 
   @Test(
-    "a doubtful header is refused",
+    "an invalid header is refused",
     arguments: [
       ("student,answers", "maximum"), ("student,adjustmnet", "expected the headings"), ("ann,1", "header row"),
       ("student,adjustment,adjustment", "second"), ("# format 2\nstudent,adjustment", "format 2"),
     ])
   func refusesHeaders(text: String, reason: String) {
-    let problem = #expect(throws: CommandError.self) { try ManualFile(Array(text.utf8), at: "") }
-    #expect(problem?.message.contains(reason) == true)
+    let error = #expect(throws: CommandError.self) { try ManualFile(Array(text.utf8), at: "") }
+    #expect(error?.message.contains(reason) == true)
   }
 
   @Test("a file that was saved as a workbook is not ignored")
   func refusesWorkbook() throws {
-    try SampleFolder.with(["ann": 80]) { folder in
+    try SampleFolder.with(points: ["ann": 80]) { folder in
       try folder.files.write("", to: "grades/manual.xlsx")
       #expect(try folder.merge().contains("would be ignored"))
     }
@@ -122,10 +128,10 @@ struct ManualPointsTests {
   func decodesComments(name: String, student: String, comment: String) throws {
     let encoding = try #require(DecodedText.legacyEncodings.first { $0.key == name }).value
     let data = NSString(string: "student,comment\r\n\(student),\(comment)\r\n").data(using: encoding.rawValue)
-    try SampleFolder.with([student: 50]) { folder in
+    try SampleFolder.with(points: [student: 50]) { folder in
       try #require(data).write(to: folder.files.url("grades/manual.csv"))
       #expect(try folder.merge().contains("assumed to be \(name)"))
-      #expect(try folder.text(of: student).contains(comment))
+      #expect(try folder.feedback(for: student).contains(comment))
       #expect(try folder.merge(settings: #"{ encoding: "\#(name)" }"#).hasSuffix("manual.csv.\n"))
     }
   }

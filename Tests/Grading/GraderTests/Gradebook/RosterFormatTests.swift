@@ -7,7 +7,10 @@ import Testing
 
 @Suite("Roster file formats", .deadline)
 struct RosterFormatTests {
-  private let grades = [SampleClass.grade("0012001", 80), SampleClass.grade("Zoë Müller", 60)]
+  /// Code page 949.
+  private static let koreanEncoding = String.Encoding(rawValue: 0x8000_0422)
+
+  private let grades = [SampleGrades.grade("0012001", points: 80), SampleGrades.grade("Zoë Müller", points: 60)]
 
   @Test(
     "separators, line endings, title rows and reformatted IDs do not affect the marks",
@@ -21,7 +24,7 @@ struct RosterFormatTests {
       "Name,Vorname,Matrikelnummer,Notiz\nAbbot,Ada,12001,\"two\nlines\"\nMüller,Zoë,7,\n",
     ])
   func readsText(roster: String) throws {
-    #expect(try SampleClass(grades, Array(roster.utf8)).marks() == ["80.00", "60.00"])
+    #expect(try MergeResult(grades: grades, roster: Array(roster.utf8)).marks() == ["80.00", "60.00"])
   }
 
   @Test(
@@ -29,43 +32,51 @@ struct RosterFormatTests {
     arguments: [
       (String.Encoding.utf16, "Zoë Müller"), (.utf16LittleEndian, "Zoë Müller"), (.utf16BigEndian, "Zoë Müller"),
       (.utf32, "Zoë Müller"), (.windowsCP1252, "Zoë O’Müller"), (.macOSRoman, "Zoë Müller"),
-      (.windowsCP1250, "Michał Wałęsa"), (.windowsCP1251, "Иван Петров"), (.init(rawValue: 0x8000_0422), "김민준"),
+      (.windowsCP1250, "Michał Wałęsa"), (.windowsCP1251, "Иван Петров"), (koreanEncoding, "김민준"),
       (.shiftJIS, "山田 太郎"),
     ])
-  func decodes(encoding: String.Encoding, name: String) throws {
+  func detectsEncoding(encoding: String.Encoding, name: String) throws {
     let bytes = try #require(NSString(string: "name,id\r\n\(name),7\r\n").data(using: encoding.rawValue))
     #expect(
-      try SampleClass([SampleClass.grade(name, 60)], Array(bytes)).importFile == "name,id,Raft\n\(name),7,60.00\n")
+      try MergeResult(grades: [SampleGrades.grade(name, points: 60)], roster: Array(bytes)).importFile
+        == "name,id,Raft\n\(name),7,60.00\n")
   }
 
   @Test("non-ASCII headings identify the encoding")
   func decodesHeadings() throws {
-    let bytes = try #require(NSString(string: "姓名\n陳大文\n").data(using: 0x8000_0A03))
-    #expect(try SampleClass([SampleClass.grade("陳大文", 60)], Array(bytes)).marks() == ["60.00"])
+    let big5: UInt = 0x8000_0A03
+    let bytes = try #require(NSString(string: "姓名\n陳大文\n").data(using: big5))
+    #expect(try MergeResult(grades: [SampleGrades.grade("陳大文", points: 60)], roster: Array(bytes)).marks() == ["60.00"])
   }
 
   @Test("a guessed encoding is reported, and the settings can override it")
   func namesEncoding() throws {
     let roster = Array("name,id\nDvo".utf8) + [0xF8, 0xE1] + Array("k,12001\n".utf8)
-    #expect(try SampleClass(grades, roster).report.contains("windows-1252 (assumed"))
-    #expect(try SampleClass(grades, roster, settings: #"{"encoding": "windows-1250"}"#).marks(in: "name") == ["Dvořák"])
+    #expect(try MergeResult(grades: grades, roster: roster).report.contains("windows-1252 (assumed"))
+    #expect(
+      try MergeResult(grades: grades, roster: roster, settings: #"{"encoding": "windows-1250"}"#).marks(in: "name")
+        == ["Dvořák"])
   }
 
   @Test("a totals row is skipped, and Canvas's points row is recognized without its English label")
   func skipsOtherRows() throws {
-    let zero = ["--missing", "zero"]
-    let withTotal = "id,Max Points\n1,2.0E+01\nTotal,40\n"
-    #expect(try SampleClass(["1": 50], withTotal, options: zero).marks() == ["10.00", ""])
-    #expect(try SampleClass(["1": 50], "Last name,First name,id\nSum,Ada,1\n").marks() == ["50.00"])
-    let canvas = "Student,ID,Raft (7)\nMögliche Punkte,,20\nAda,1,\n"
-    #expect(try SampleClass(["1": 50], canvas, options: zero).marks(in: "Raft (7)") == ["20", "10.00"])
+    let missingIsZero = ["--missing", "zero"]
+    let rosterWithTotal = "id,Max Points\n1,2.0E+01\nTotal,40\n"
+    #expect(
+      try MergeResult(points: ["1": 50], roster: rosterWithTotal, options: missingIsZero).marks() == ["10.00", ""])
+    #expect(try MergeResult(points: ["1": 50], roster: "Last name,First name,id\nSum,Ada,1\n").marks() == ["50.00"])
+    let canvasRoster = "Student,ID,Raft (7)\nMögliche Punkte,,20\nAda,1,\n"
+    #expect(
+      try MergeResult(points: ["1": 50], roster: canvasRoster, options: missingIsZero).marks(in: "Raft (7)")
+        == ["20", "10.00"])
   }
 
   @Test("a duplicated student gets the mark in every row, and a repeated header is skipped")
-  func joinsRepeats() throws {
+  func marksDuplicateRows() throws {
     let roster = "name,id,section\nAda,12001,A\nname,id,section\nAda,12001,B\n"
     #expect(
-      try SampleClass(["12001": 80], roster, options: ["--missing", "zero"]).marks() == ["80.00", "Raft", "80.00"])
+      try MergeResult(points: ["12001": 80], roster: roster, options: ["--missing", "zero"]).marks()
+        == ["80.00", "Raft", "80.00"])
   }
 
   @Test(
@@ -78,8 +89,8 @@ struct RosterFormatTests {
       ("id,team,group\n12001,a,b\n", "\"team\" or \"group\""), ("id,Grade,Grade\n12001,,\n", "2 columns named"),
       ("id,group\n12001,red\n12001,blue\n", "lines 2 and 3"), ("id\n12001\0\0x and more text\n", "not a text file"),
     ])
-  func refuses(roster: String, cause: String) throws {
-    let refusal = try SampleClass(grades, Array(roster.utf8)).refusal
+  func refusesUnreadableRoster(roster: String, cause: String) throws {
+    let refusal = try MergeResult(grades: grades, roster: Array(roster.utf8)).refusal
     #expect(refusal.contains(cause), "\(refusal)")
   }
 
@@ -89,14 +100,15 @@ struct RosterFormatTests {
 
   // MARK: xlsx
 
+  /// An xlsx file with these sheets. Its shared strings 0 to 2 are "name", "id" and "Zoë Müller".
   private func workbook(_ sheets: String..., styles: String = "") -> [UInt8] {
     let numbers = sheets.indices.map { $0 + 1 }
-    let list = numbers.map { #"<sheet name="S\#($0)" r:id="r\#($0)"/>"# }.joined()
+    let sheetList = numbers.map { #"<sheet name="S\#($0)" r:id="r\#($0)"/>"# }.joined()
     let links = numbers.map { #"<Relationship Id="r\#($0)" Target="worksheets/\#($0).xml"/>"# }.joined()
     let strings = "<si><t>name</t></si><si><t>id</t></si><si><r><t>Zoë </t></r><r><t>M&#252;ller</t></r></si>"
     let parts =
       [
-        ("workbook.xml", #"<workbook xmlns:r="urn:r"><sheets>\#(list)</sheets></workbook>"#),
+        ("workbook.xml", #"<workbook xmlns:r="urn:r"><sheets>\#(sheetList)</sheets></workbook>"#),
         ("_rels/workbook.xml.rels", "<Relationships>\(links)</Relationships>"),
         ("styles.xml", "<styleSheet>\(styles)</styleSheet>"), ("sharedStrings.xml", "<sst>\(strings)</sst>"),
       ] + zip(numbers, sheets).map { ("worksheets/\($0).xml", "<worksheet>\($1)</worksheet>") }
@@ -114,38 +126,46 @@ struct RosterFormatTests {
 
   @Test("xlsx: shared and formatted strings, numbers, gaps, merged cells and sheets without students are handled")
   func readsWorkbook() throws {
-    #expect(try SampleClass(grades, workbook("<sheetData/>", sheet)).marks() == ["80.00", "80.00", "60.00"])
+    #expect(
+      try MergeResult(grades: grades, roster: workbook("<sheetData/>", sheet)).marks() == ["80.00", "80.00", "60.00"])
   }
 
   @Test("xlsx: multiple sheets with students require a setting, and other spreadsheet formats are rejected")
   func refusesWorkbook() throws {
-    let two = workbook(sheet.replacing("1.2001E4", with: "9"), sheet)
-    #expect(try SampleClass(grades, two).refusal.contains("\"S1\" and \"S2\""))
-    #expect(try SampleClass(grades, two, settings: #"{"sheet": "S2"}"#).marks().first == "80.00")
-    #expect(try SampleClass(grades, two, settings: #"{"sheet": "S3"}"#).refusal.contains("no sheet \"S3\""))
-    let uncalculated = workbook(sheet.replacing("<v>8</v>", with: "<f>4*2</f>"))
-    #expect(try SampleClass(grades, uncalculated).refusal.contains("cell C5"))
-    #expect(try SampleClass(grades, workbook("<sheetData>")).refusal.contains("not valid XML"))
-    #expect(try SampleClass(grades, [0xD0, 0xCF, 0x11, 0xE0, 0]).refusal.contains("an xls file"))
-    #expect(try SampleClass(grades, ZipBuilder.archive([.init(path: "content.xml")])).refusal.contains("ods"))
+    let twoSheets = workbook(sheet.replacing("1.2001E4", with: "9"), sheet)
+    #expect(try MergeResult(grades: grades, roster: twoSheets).refusal.contains("\"S1\" and \"S2\""))
+    #expect(try MergeResult(grades: grades, roster: twoSheets, settings: #"{"sheet": "S2"}"#).marks().first == "80.00")
+    #expect(
+      try MergeResult(grades: grades, roster: twoSheets, settings: #"{"sheet": "S3"}"#)
+        .refusal.contains("no sheet \"S3\""))
+    let uncalculatedFormula = workbook(sheet.replacing("<v>8</v>", with: "<f>4*2</f>"))
+    #expect(try MergeResult(grades: grades, roster: uncalculatedFormula).refusal.contains("cell C5"))
+    #expect(try MergeResult(grades: grades, roster: workbook("<sheetData>")).refusal.contains("not valid XML"))
+    let xlsSignature: [UInt8] = [0xD0, 0xCF, 0x11, 0xE0, 0]
+    #expect(try MergeResult(grades: grades, roster: xlsSignature).refusal.contains("an xls file"))
+    #expect(
+      try MergeResult(grades: grades, roster: ZipBuilder.archive([.init(path: "content.xml")])).refusal.contains("ods"))
   }
 
+  /// Excel's built-in formats are 2 (a number), 22 (a date) and 46 (a duration). Custom formats start at 164.
   @Test(
     "xlsx: a cell's format tells durations and dates from numbers",
     arguments: [
       (46, "", "70.00"), (164, "[hh]:mm", "70.00"), (164, "d h:mm", "70.00"), (2, "", "90.00"),
       (164, "[Red]0.0 &quot;hours&quot;", "90.00"), (22, "", "in column \"hours late\""),
     ])
-  func readsDurations(id: Int, code: String, expected: String) throws {
+  func readsDurations(formatID: Int, formatCode: String, expected: String) throws {
     let sheet = """
       <sheetData><row><c t="s"><v>1</v></c><c t="str"><v>hours late</v></c></row>
       <row><c><v>7</v></c><c s="1"><v>2.08333333333333</v></c></row></sheetData>
       """
     let styles = """
-      <numFmts><numFmt numFmtId="164" formatCode="\(code)"/></numFmts><cellXfs><xf/><xf numFmtId="\(id)"/></cellXfs>
+      <numFmts><numFmt numFmtId="164" formatCode="\(formatCode)"/></numFmts>\
+      <cellXfs><xf/><xf numFmtId="\(formatID)"/></cellXfs>
       """
-    let result = try SampleClass(
-      [SampleClass.grade("7", 100)], workbook(sheet, styles: styles), settings: #"{"late": {"percentPerDay": 10}}"#)
+    let result = try MergeResult(
+      grades: [SampleGrades.grade("7", points: 100)], roster: workbook(sheet, styles: styles),
+      settings: #"{"late": {"percentPerDay": 10}}"#)
     #expect(result.marks()[0].contains(expected))
   }
 }

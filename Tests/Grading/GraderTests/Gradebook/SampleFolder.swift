@@ -9,7 +9,8 @@ import Foundation
 struct SampleFolder {
   let files: Checkout
 
-  static func with(_ points: [String: Int], manual: String? = nil, _ body: (SampleFolder) throws -> Void) throws {
+  /// Runs `body` with a temporary folder that has these points by submission, and `manual` as its `manual.csv`.
+  static func with(points: [String: Int], manual: String? = nil, _ body: (SampleFolder) throws -> Void) throws {
     try withCheckout(of: []) { files in
       let folder = SampleFolder(files: files)
       try folder.add(points)
@@ -19,7 +20,7 @@ struct SampleFolder {
   }
 
   func add(_ points: [String: Int]) throws {
-    try SampleClass.write(points.map { SampleClass.grade($0, $1) }, to: files.url("grades"))
+    try SampleGrades.write(points.map { SampleGrades.grade($0, points: $1) }, to: files.url("grades"))
   }
 
   /// Runs `lab grade merge`, and returns its report or its error.
@@ -35,18 +36,21 @@ struct SampleFolder {
     let printed = CapturedOutput()
     do {
       try MergeCommand(parsing: arguments).run(in: Context(checkout: files, terminal: printed.terminal))
-    } catch let problem as CommandError {
-      return problem.message
+    } catch let error as CommandError {
+      return error.message
     }
     return printed.results
   }
 
-  func column(_ heading: String = "result", in path: String = "grades/grades.csv") throws -> [String] {
+  /// The cells below a heading of a CSV file; empty if it has no such column.
+  func column(_ heading: String, in path: String = "grades/grades.csv") throws -> [String] {
     let rows = ValueTable(reading: try files.text(of: path)).rows
-    return rows[0].firstIndex(of: heading).map { column in rows.dropFirst().map { $0[column] } } ?? []
+    guard let column = rows[0].firstIndex(of: heading) else { return [] }
+    return rows.dropFirst().map { $0[column] }
   }
 
-  func text(_ file: String = "index.html", of submission: String) throws -> String {
+  /// The contents of one of a submission's reports, by default its feedback page.
+  func feedback(_ file: String = "index.html", for submission: String) throws -> String {
     try files.text(of: "grades/\(GradeReports.folder(of: submission))/\(file)")
   }
 

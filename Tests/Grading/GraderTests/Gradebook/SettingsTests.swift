@@ -9,7 +9,7 @@ struct SettingsTests {
   @Test(
     "settings may use comments, trailing commas and any Unicode encoding",
     arguments: [String.Encoding.utf8, .utf16])
-  func reads(encoding: String.Encoding) throws {
+  func readsRelaxedJSON(encoding: String.Encoding) throws {
     let text = """
       { "weights": { "1": 40, "2": 60 }, // "column": "Old"
         "late": { "percentPerDay": 10, "atMost": 50 }, "column": "Raft: {1}", }
@@ -35,19 +35,19 @@ struct SettingsTests {
       (#"{"submissions": {"ann": "7"}}"#, "not on the roster"),
       (#"{"sheet": "A"}"#, "not an xlsx file"), (#"{"encoding": "ansi"}"#, "windows-1252"),
     ])
-  func refuses(text: String, cause: String) throws {
-    let refusal = try SampleClass(["ann": 50], "Student,ID,Raft (7)\nann,1,", settings: text).refusal
+  func refusesInvalidSettings(text: String, cause: String) throws {
+    let refusal = try MergeResult(points: ["ann": 50], roster: "Student,ID,Raft (7)\nann,1,", settings: text).refusal
     #expect(refusal.contains(cause), "\(refusal)")
   }
 
   @Test("the column setting requires a roster, and adds a new column unless the name looks like a typo")
   func addsColumn() throws {
-    #expect(
-      try SampleClass(["ann": 50], "name,Lab 1\nann,3", settings: #"{"column": "Lab 2"}"#).marks(in: "Lab 2") == [
-        "50.00"
-      ])
-    #expect(
-      try SampleClass(["ann": 50], "name,Raft\nann,", settings: #"{"column": "Rfat"}"#).refusal.contains("mean Raft?"))
-    #expect(try SampleClass(["ann": 50], nil, settings: #"{"column": "Raft"}"#).refusal.contains("no --roster"))
+    let withNewColumn = try MergeResult(
+      points: ["ann": 50], roster: "name,Lab 1\nann,3", settings: #"{"column": "Lab 2"}"#)
+    #expect(withNewColumn.marks(in: "Lab 2") == ["50.00"])
+    let withTypo = try MergeResult(points: ["ann": 50], roster: "name,Raft\nann,", settings: #"{"column": "Rfat"}"#)
+    #expect(withTypo.refusal.contains("mean Raft?"))
+    let withoutRoster = try MergeResult(points: ["ann": 50], roster: nil, settings: #"{"column": "Raft"}"#)
+    #expect(withoutRoster.refusal.contains("no --roster"))
   }
 }

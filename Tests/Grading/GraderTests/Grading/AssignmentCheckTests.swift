@@ -9,16 +9,21 @@ import Testing
 
 @Suite("Checking that the submissions fit the graded labs", .deadline)
 struct AssignmentCheckTests {
-  /// The refusal for a class whose submissions contain these labs; nil if the class is accepted.
+  /// The error message for a class whose submissions contain these labs; nil if the class is accepted.
+  ///
+  /// - Parameter gradedCount: the number of students who already have a grade in the folder.
   private func refusal(
-    of submissions: [[Int]], grading labs: String, areArchives: Bool = true, ignoring: [Int] = [], earlier: Int = 0
+    of submissions: [[Int]], grading labs: String, areArchives: Bool = true, ignoring: [Int] = [],
+    gradedCount: Int = 0
   ) throws -> String? {
     try withCheckout(of: submissions.indices.map { "class/\($0).zip" }) { folder in
       let entries = try SubmissionList([folder.url("class").path], output: "", scratch: folder.root).entries
-      let grades = (0..<earlier).map { SampleClass.grade("s\($0)", 50) }
+      let grades = (0..<gradedCount).map { SampleGrades.grade("s\($0)", points: 50) }
       let check = AssignmentCheck(labs: try Lesson.list(labs), ignoredLabs: ignoring, earlier: grades)
       do {
-        try check.check(entries) { .init(labs: submissions[Int($0.name) ?? 0], isArchive: areArchives) }
+        try check.check(entries) { entry in
+          AssignmentCheck.Contents(labs: submissions[Int(entry.name) ?? 0], isArchive: areArchives)
+        }
         return nil
       } catch let error as CommandError {
         return error.message
@@ -38,20 +43,21 @@ struct AssignmentCheckTests {
   func refusesLaterLab() throws {
     let download = [[1], [1, 2], [1, 2]]
     #expect(try refusal(of: download, grading: "1")?.contains(#""weights": { "1": 1, "2": 0 }"#) == true)
-    #expect(try refusal(of: download, grading: "1", earlier: 3) != nil)
+    #expect(try refusal(of: download, grading: "1", gradedCount: 3) != nil)
     #expect(try refusal(of: [[6, 7], [6, 7]], grading: "6") != nil)
     #expect(try refusal(of: download, grading: "1", ignoring: [2]) == nil)
     #expect(
-      try SampleClass(["ann": 80], "name\nann", settings: #"{ weights: { "1": 1, "2": 0 } }"#).marks() == ["80.00"])
+      try MergeResult(points: ["ann": 80], roster: "name\nann", settings: #"{ weights: { "1": 1, "2": 0 } }"#).marks()
+        == ["80.00"])
   }
 
   @Test("an ordinary class is accepted")
-  func accepts() throws {
+  func acceptsOrdinaryClass() throws {
     // Some students skip a lab, work ahead or do an elective, and late students have begun the next lab.
     #expect(try refusal(of: [[1], [1], [], [1, 2]], grading: "1-2") == nil)
     #expect(try refusal(of: [[1, 2], [1, 2, 3], [1], [1]], grading: "1") == nil)
     #expect(try refusal(of: [[4, 9], [4]], grading: "4") == nil)
-    #expect(try refusal(of: [[1, 2], [1, 2]], grading: "1", earlier: 20) == nil)
+    #expect(try refusal(of: [[1, 2], [1, 2]], grading: "1", gradedCount: 20) == nil)
     #expect(try refusal(of: [[1, 2], [1, 2]], grading: "1", areArchives: false) == nil)
     #expect(try refusal(of: [[2]], grading: "1") == nil)
   }
@@ -61,7 +67,8 @@ struct AssignmentCheckTests {
     let course = try CourseCopy(of: .own, for: Lesson.list("1-2"))
     let starters = Dictionary(
       uniqueKeysWithValues: try Lesson.all.prefix(4).map(\.labFolder).flatMap(Checkout.own.sources))
-    let files = starters.merging(course.solutions(of: [Lesson.all[0]])) { $1 }.mapValues { Array($0.utf8) }
+    let files = starters.merging(course.solutions(of: [Lesson.all[0]])) { _, solution in solution }
+      .mapValues { Array($0.utf8) }
     var submission = Submission(name: "ann", files: files, remarks: [])
     #expect(AssignmentCheck.Contents(of: submission, in: course, checkout: .own).labs == [1])
     submission.origin = SubmissionOrigin(version: .current, lacksRubric: false, lessons: [2, 5])
@@ -69,9 +76,10 @@ struct AssignmentCheckTests {
   }
 
   @Test("the summary warns if most of a class lacks a lab")
-  func warns() {
+  func warnsAboutMissingLab() {
     let summary = GradeSummary(terminal: Terminal())
-    let (ann, missing) = (SampleClass.grade("ann", 50), SampleClass.grade("ben", 0, state: .missing))
+    let ann = SampleGrades.grade("ann", points: 50)
+    let missing = SampleGrades.grade("ben", points: 0, state: .missing)
     #expect(summary.text(of: [ann, missing, missing]).contains("2 of 3 submissions lack lab 1."))
     #expect(!summary.text(of: [ann, missing]).contains("lack"))
   }

@@ -10,15 +10,14 @@ import Testing
 @Suite("A batch of submissions", .deadline)
 struct BatchTests {
   @Test("a submission that cannot be graded, or whose grade is altered, is reported, and the rest are still graded")
-  func goesOn() throws {
-    try withCheckout(of: ["Package.swift", "all/ann/Labs/a.swift", "all/ben/Labs/a.swift", "all/cyd/Labs/a.swift"]) {
-      folder in
+  func continuesAfterFailure() throws {
+    let files = ["Package.swift", "all/ann/Labs/a.swift", "all/ben/Labs/a.swift", "all/cyd/Labs/a.swift"]
+    try withCheckout(of: files) { folder in
       let output = folder.url("grades").path
       var options = try GradeOptions(parsing: [folder.url("all").path, "--output", output])
       options.labs = []
-      let plan = try GradingPlan(
-        for: options, course: "x", tools: GradingPlan.Tools(compiler: "Swift", sandbox: 7), stored: nil)
-      // A file stands where the grade of one is to be written.
+      let plan = try GradingPlan.sample(for: options)
+      // A regular file blocks the folder for Ben's grade.
       try folder.write("", to: "grades/\(GradeReports.folder(of: "ben"))")
 
       let printed = CapturedOutput()
@@ -27,10 +26,11 @@ struct BatchTests {
         options: options,
         reports: GradeReports(in: URL(filePath: output)), context: Context(checkout: folder, terminal: printed.terminal)
       )
-      let examiner = SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
-      try batch.grade(with: examiner, jobs: 1)
-      let problem = #expect(throws: CommandError.self) { try batch.requireAllGraded() }
-      #expect(problem?.message.contains("ben") == true)
+      let submissionGrader = SubmissionGrader(
+        plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+      try batch.grade(with: submissionGrader, jobs: 1)
+      let error = #expect(throws: CommandError.self) { try batch.requireAllGraded() }
+      #expect(error?.message.contains("ben") == true)
       #expect(printed.notes.contains("ben: cannot write"))
       #expect(batch.grades.map(\.submission) == ["ann", "cyd"])
       #expect(GradeReports(in: URL(filePath: output)).readGrades().map(\.isolation) == [.current, .current])
@@ -43,24 +43,25 @@ struct BatchTests {
   }
 
   @Test("a submission keeps its time of arrival until its contents change")
-  func keepsArrival() throws {
+  func keepsArrivalTime() throws {
     try withCheckout(of: ["Package.swift"]) { folder in
       var options = try GradeOptions(parsing: [folder.url("ann").path, "--output", "grades"])
       options.labs = []
-      let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), stored: nil)
-      let examiner = SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
+      let plan = try GradingPlan.sample(for: options)
+      let submissionGrader = SubmissionGrader(
+        plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
       let reports = GradeReports(in: folder.url("grades"))
-      let arrivals = try ["a", "a", "b"].enumerated().flatMap { time, code in
+      let arrivalTimes = try ["a", "a", "b"].enumerated().flatMap { time, code in
         try folder.write(code, to: "ann/\(Lesson.all[0].labFolder)/Election.swift")
         var entries = try SubmissionList(options.submissions, output: "", scratch: folder.root).entries
         entries[0].attempt.received = time
         try Batch(
           entries: entries, options: options, reports: reports, context: Context(checkout: folder, terminal: .silent)
         )
-        .grade(with: examiner, jobs: 1)
+        .grade(with: submissionGrader, jobs: 1)
         return reports.readGrades().compactMap(\.author.received)
       }
-      #expect(arrivals == [0, 0, 2])
+      #expect(arrivalTimes == [0, 0, 2])
     }
   }
 }

@@ -23,23 +23,28 @@ struct CompiledCodeTests {
       ("import Swift", "extension M.Role : Swift.Comparable {\n}", false), ("func next", "mutating func next", false),
       ("  public func next() -> M.Role\n", "", false), ("import Swift", "@_exported import Foundation", false),
     ])
-  func interfaces(old: String, new: String, isReused: Bool) {
-    let submitted = ModuleInterface(Self.interface.replacing(old, with: new))
-    #expect(submitted.canReplace(ModuleInterface(Self.interface), for: "try require(role == .leader)") == isReused)
+  func reusesCompiledTests(old: String, new: String, isReused: Bool) {
+    let submittedInterface = ModuleInterface(Self.interface.replacing(old, with: new))
+    #expect(
+      submittedInterface.canReplace(ModuleInterface(Self.interface), for: "try require(role == .leader)") == isReused)
   }
 
   @Test("access to files is listed, but the runtime, arithmetic and debugging output are not")
-  func systemReferences() {
-    let usual = ["swift_retain", "_swiftEmptyArrayStorage", "memcpy", "pow", "usleep", "exit", "fflush", "getenv"]
-    let printing = ["Foundation.FileHandle.standardError.getter", "Foundation.ProcessInfo.environment.getter"]
-    #expect(SystemReferences(cSymbols: usual, swiftSymbols: printing).remark == nil)
+  func listsSystemReferences() {
+    let harmlessSymbols = [
+      "swift_retain", "_swiftEmptyArrayStorage", "memcpy", "pow", "usleep", "exit", "fflush", "getenv",
+    ]
+    let debuggingSymbols = ["Foundation.FileHandle.standardError.getter", "Foundation.ProcessInfo.environment.getter"]
+    #expect(SystemReferences(cSymbols: harmlessSymbols, swiftSymbols: debuggingSymbols).remark == nil)
     #expect(
-      SystemReferences(cSymbols: usual + ["dlsym", "write"], swiftSymbols: []).names == ["dlsym", "getenv", "write"])
-    let opening = ["Foundation.FileHandle.__allocating_init(forWritingAtPath: Swift.String)"]
-    #expect(SystemReferences(cSymbols: [], swiftSymbols: opening).names == ["FileHandle.init"])
+      SystemReferences(cSymbols: harmlessSymbols + ["dlsym", "write"], swiftSymbols: []).names
+        == ["dlsym", "getenv", "write"])
+    let fileSymbols = ["Foundation.FileHandle.__allocating_init(forWritingAtPath: Swift.String)"]
+    #expect(SystemReferences(cSymbols: [], swiftSymbols: fileSymbols).names == ["FileHandle.init"])
   }
 
-  private func compile(_ script: String) throws {
+  /// Runs a shell script in place of the compiler. `$1` is the output file.
+  private func runFakeCompiler(_ script: String) throws {
     try withCheckout(of: []) { folder in
       var limits = Limits()
       limits.seconds = script.contains("sleep") ? 1 : 60
@@ -49,15 +54,17 @@ struct CompiledCodeTests {
   }
 
   @Test("a compiler that fails by itself is retried, and one that is always killed is not the student's fault")
-  func compilerFaults() throws {
-    try compile(#"[ -e "$1" ] || { touch "$1"; exit 1; }"#)
-    #expect(throws: MachineFailure.killed) { try compile("kill -9 $$") }
+  func classifiesCompilerFailures() throws {
+    try runFakeCompiler(#"[ -e "$1" ] || { touch "$1"; exit 1; }"#)
+    #expect(throws: MachineFailure.killed) { try runFakeCompiler("kill -9 $$") }
     #expect(throws: MachineFailure("the disk quota is exceeded")) {
-      try compile("echo error: cannot write A.o: Disk quota exceeded; exit 1")
+      try runFakeCompiler("echo error: cannot write A.o: Disk quota exceeded; exit 1")
     }
     #expect(throws: BuildFailure.errors("A.swift:1:1: error: no")) {
-      try compile("echo A.swift:1:1: error: no; exit 1")
+      try runFakeCompiler("echo A.swift:1:1: error: no; exit 1")
     }
-    #expect(throws: BuildFailure.limit("the compiler did not finish within 1 s")) { try compile("exec sleep 100") }
+    #expect(throws: BuildFailure.limit("the compiler did not finish within 1 s")) {
+      try runFakeCompiler("exec sleep 100")
+    }
   }
 }

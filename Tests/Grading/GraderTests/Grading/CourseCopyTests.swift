@@ -8,25 +8,27 @@ import Testing
 @Suite("The course copy used to build submissions", .deadline)
 struct CourseCopyTests {
   @Test("a submission with only some files of an earlier release gets the others with that release's names")
-  func formerNames() throws {
-    let (component, server) = ("Labs/7-Availability/Tenure.swift", "Labs/7-Availability/AvailableServer.swift")
+  func usesNamesOfEarlierRelease() throws {
+    let component = "Labs/7-Availability/Tenure.swift"
+    let server = "Labs/7-Availability/AvailableServer.swift"
     let copy = try CourseCopy(of: .own)
-    let former = copy.addingStarterFiles([component: "public struct Tenure {}"], of: Lesson.all)
-    #expect(former[server]?.contains("var tenure: Tenure?") == true)
-    let current = copy.addingStarterFiles([component: try #require(copy.files[component])], of: Lesson.all)
-    #expect(current[server] == copy.files[server])
+    // An earlier release called the leader's state `Tenure`.
+    let earlierReleaseFiles = copy.addingStarterFiles([component: "public struct Tenure {}"], of: Lesson.all)
+    #expect(earlierReleaseFiles[server]?.contains("var tenure: Tenure?") == true)
+    let currentReleaseFiles = copy.addingStarterFiles([component: try #require(copy.files[component])], of: Lesson.all)
+    #expect(currentReleaseFiles[server] == copy.files[server])
   }
 
   @Test("stray files in Labs/ are not copied")
-  func takesNothingElse() throws {
+  func omitsStrayFiles() throws {
     let files = [
       "Package.swift", "Sources/1-LeaderElection/Election.swift", "Sources/0-Vocabulary/Term.swift",
       "Tests/1-LeaderElection/Votes.swift", "Labs/1-LeaderElection/Election.swift",
     ]
-    let strays = [
+    let strayFiles = [
       "Labs/1-LeaderElection/Attempt.swift", "Labs/1-LeaderElection/Old/Election.swift", "Labs/Notes.swift",
     ]
-    try withCheckout(of: files + strays) { checkout in
+    try withCheckout(of: files + strayFiles) { checkout in
       try checkout.write("let solved = true", to: "Labs/1-LeaderElection/Election.swift")
       let copy = try CourseCopy(of: checkout)
       #expect(copy.files.keys.sorted() == files.sorted())
@@ -48,7 +50,7 @@ struct CourseCopyTests {
       ("Tests/2-LogReplication/points.txt", "draft", true), ("Sources/2-LogReplication/A.swift", "struct {", true),
       ("Labs/1-LeaderElection/README.md", "Text", true), ("Sources/1-LeaderElection/A.swift", "struct A {}", false),
     ])
-  func digests(path: String, text: String, isSame: Bool) throws {
+  func digestCoversBehavior(path: String, text: String, isSame: Bool) throws {
     try withCheckout(of: ["Package.swift"]) { checkout in
       func digest() throws -> String {
         try CourseCopy(of: checkout, for: [Lesson.all[0]]).behaviorDigest(with: checkout, cache: Folder(checkout.root))
@@ -56,14 +58,14 @@ struct CourseCopyTests {
       let test = #"@Test("Old") func a() { check(1, "x", "It is wrong.") }"#
       try checkout.write(test, to: "Tests/1-LeaderElection/Hidden/A.swift")
       try checkout.write("A/a 1", to: "Tests/1-LeaderElection/points.txt")
-      let before = try digest()
+      let originalDigest = try digest()
       try checkout.write(text, to: path)
-      #expect(try (digest() == before) == isSame)
+      #expect(try (digest() == originalDigest) == isSame)
     }
   }
 
   @Test("the copy contains every course module that its files import")
-  func isWhole() throws {
+  func containsImportedModules() throws {
     let files = try CourseCopy(of: .own).files
     let imports = files.values.flatMap { $0.matches(of: /(?m)^ *import (\w+)$/).map { String($0.1) } }
     let folders = Set(imports).compactMap { Layout.folders[$0] }

@@ -8,38 +8,49 @@ import Testing
 
 @Suite("Explaining and reviewing a mark", .deadline)
 struct FeedbackTests {
-  private func failed(_ name: String, _ rule: String, _ category: Failure.Category, holes: [String] = []) -> TestGrade {
+  /// A test that is worth one point and violates `rule`, in a run that reached these unfilled holes.
+  private func failedTest(
+    _ name: String, _ rule: String, _ category: Failure.Category, holes: [String] = []
+  ) -> TestGrade {
     var test = SampleGrades.failed(name, of: 1, "Expected `vote` to be <nil>.")
-    (test.rule, test.category, test.holes) = (rule, category, holes)
+    test.rule = rule
+    test.category = category
+    test.holes = holes
     return test
   }
 
-  @Test("the top of the page has the mark, the late penalty, the open holes, the cap and each cause once")
-  func firstScreen() throws {
+  @Test("the top of the page has the mark, the late penalty, the open holes, the safety cap and each cause once")
+  func summarizesAtTop() throws {
     var lab = SampleGrades.lab(
       1, .reference,
       [
-        SampleGrades.test("A/a", of: 96), failed("A/b", "Pace", .convention), failed("A/c", "Votes", .safety),
-        failed("A/d", "Votes", .safety), failed("A/e", "Liveness", .progress, holes: ["1.16"]),
+        SampleGrades.test("A/a", of: 96), failedTest("A/b", "Pace", .convention), failedTest("A/c", "Votes", .safety),
+        failedTest("A/d", "Votes", .safety), failedTest("A/e", "Liveness", .progress, holes: ["1.16"]),
       ])
-    (lab.rubric, lab.openHoles, lab.answers, lab.doubt) = (Rubric(), ["1.16"], "<script>", "forgery")
+    lab.rubric = Rubric()
+    lab.openHoles = ["1.16"]
+    lab.answers = "<script>"
+    // A doubt about the results is for the instructor only.
+    lab.doubt = "forgery"
     var grade = SubmissionGrade(submission: "doe_LATE_4101_9001_lab", digest: "1", labs: [lab])
     grade.attempt = Attempt(named: grade.submission)
     let settings = try GradeSettings(Array("{ late: { percentPerDay: 10 } }".utf8), named: "")
-    let book = Gradebook([grade], by: settings)
-    let page = GradePage(grade: grade, rows: book.rows, settings: settings).html
-    var top = page.split(separator: "<h2")[0]
+    let gradebook = Gradebook([grade], by: settings)
+    let page = GradePage(grade: grade, rows: gradebook.rows, settings: settings).html
+    // These phrases must appear in order, before the first section.
+    var unreadText = page.split(separator: "<h2")[0]
     for part in [
       "<h1>doe</h1>", "Mark: 54 of 100", "10% for 1 day, which lowers the mark from 60", "1 hole is not filled: 1.16",
       "caps the mark at 60", "Votes (safety, 2 tests)", "<code>vote</code> to be &lt;nil&gt;", "Pace (convention",
     ] {
-      top = top[try #require(top.firstRange(of: part), "\(part)").upperBound...]
+      unreadText = unreadText[try #require(unreadText.firstRange(of: part), "\(part)").upperBound...]
     }
     #expect(page.contains("&lt;script&gt;") && !page.contains("Liveness") && !page.contains("forgery"))
-    #expect(GradeTable(gradebook: book).csv.contains("forgery,96,100"))
+    #expect(GradeTable(gradebook: gradebook).csv.contains("forgery,96,100"))
   }
 
-  /// Only a grade of version 4 has a safety violation in a run that reached a hole.
+  /// The cap limits the mark to 60 after a safety violation or a crash. Only a grade from course version 4 has a
+  /// safety violation in a run that reached a hole.
   @Test(
     "a stored grade explains its cap, and an unfilled hole hides neither a crash nor a violation",
     arguments: [
@@ -47,23 +58,23 @@ struct FeedbackTests {
       (.safety, nil, "A safety violation (A/b)", 1),
     ] as [(Failure.Category, Failure.Inconclusive?, String, Int)])
   func explainsCap(category: Failure.Category, reason: Failure.Inconclusive?, notice: String, causes: Int) throws {
-    var test = failed("A/b", "Votes", category, holes: ["1.16"])
+    var test = failedTest("A/b", "Votes", category, holes: ["1.16"])
     test.inconclusive = reason
     var lab = SampleGrades.lab(1, .reference, [SampleGrades.test("A/a", of: 99), test])
     lab.rubric = Rubric()
     try withCheckout(of: []) { folder in
       let reports = GradeReports(in: folder.root)
       try reports.write(SubmissionGrade(submission: "doe", digest: "1", labs: [lab]))
-      let stored = try #require(reports.readGrades().first).labs[0]
-      #expect(stored.points == 60)
-      #expect(stored.markNotices.joined().contains(notice))
-      #expect(stored.causes.count == causes)
+      let storedLab = try #require(reports.readGrades().first).labs[0]
+      #expect(storedLab.points == 60)
+      #expect(storedLab.markNotices.joined().contains(notice))
+      #expect(storedLab.causes.count == causes)
     }
   }
 
   @Test("Gradescope's scores add up to the mark, whose explanation is published with the tests")
-  func gradescope() {
-    var lab = SampleGrades.lab(1, .reference, [SampleGrades.test("A/a", of: 96), failed("A/c", "Votes", .safety)])
+  func gradescopeScoresAddUp() {
+    var lab = SampleGrades.lab(1, .reference, [SampleGrades.test("A/a", of: 96), failedTest("A/c", "Votes", .safety)])
     lab.rubric = Rubric()
     var grade = SubmissionGrade(submission: "doe", digest: "1", labs: [lab], visibility: .afterDueDate)
     grade.assignmentPoints = 20
@@ -74,10 +85,12 @@ struct FeedbackTests {
   }
 
   @Test("the report of a hidden test is stored in grade.json, and in no file for the student")
-  func hiddenReports() throws {
-    var hidden = failed("Exam/a", "CANARY", .safety, holes: ["CANARY"])
-    (hidden.traits, hidden.headline, hidden.report) = ([.hidden], "CANARY", "CANARY")
-    let lab = SampleGrades.lab(1, .reference, [hidden, failed("A/b", "Pace", .convention)])
+  func withholdsHiddenReports() throws {
+    var hiddenTest = failedTest("Exam/a", "CANARY", .safety, holes: ["CANARY"])
+    hiddenTest.traits = [.hidden]
+    hiddenTest.headline = "CANARY"
+    hiddenTest.report = "CANARY"
+    let lab = SampleGrades.lab(1, .reference, [hiddenTest, failedTest("A/b", "Pace", .convention)])
     let grade = SubmissionGrade(submission: "doe", digest: "1", labs: [lab])
     try withCheckout(of: []) { folder in
       func files(with text: String) throws -> [String] {
@@ -91,7 +104,7 @@ struct FeedbackTests {
   }
 
   @Test("a submission's answers are kept, but are not compiled")
-  func answers() throws {
+  func keepsAnswers() throws {
     var submission = try Submission(at: Fixture.url("archive-4.zip"), of: .own)
     #expect(submission.answers == [1: "Any two majorities overlap.\n"] && submission.remarks.isEmpty)
     #expect(submission.files.keys.allSatisfy { $0.hasSuffix(".swift") })
@@ -101,7 +114,7 @@ struct FeedbackTests {
   }
 
   @Test("a summary line keeps the end of a long failure, which says what went wrong", arguments: [10, 1000])
-  func keepsOutcome(steps: Int) {
+  func keepsEndOfHeadline(steps: Int) {
     let headline = String(repeating: "(1) receive a vote. ", count: steps) + "Expected false, got true."
     var grade = SampleGrades.bob
     grade.labs[0].tests = [SampleGrades.failed("Votes/late", of: 2, headline)]

@@ -12,7 +12,7 @@ struct GradeOptionsTests {
   }
 
   @Test("submissions and options can be given in any order")
-  func reads() throws {
+  func parsesOptions() throws {
     #expect(try parse("a --output b") == GradeOptions(submissions: ["a"], output: "b"))
     #expect(
       try parse(
@@ -20,12 +20,12 @@ struct GradeOptionsTests {
         == GradeOptions(
           submissions: ["a.zip", "b"], labs: [0, 2, 3].map { Lesson.all[$0] }, seeds: 1_000_000, seedBase: 0, jobs: 256,
           isCumulative: true, output: "g", format: .json))
-    let limited = try parse("a --time-limit 86400 --memory-limit 1048576 --output=b").limits
-    #expect((limited.seconds, limited.mebibytes) == (86_400, 1 << 20))
+    let limits = try parse("a --time-limit 86400 --memory-limit 1048576 --output=b").limits
+    #expect((limits.seconds, limits.mebibytes) == (86_400, 1 << 20))
   }
 
   @Test("an elective is graded only on request")
-  func electives() throws {
+  func omitsElectives() throws {
     #expect(try parse("a --output b").labs.map(\.number) == Array(1...8))
     #expect(try parse("a --output b --labs 3,9").labs.map(\.number) == [3, 9])
   }
@@ -54,15 +54,15 @@ struct GradeOptionsTests {
       ("a --output b --cumulative --cumulative", "given more than once"),
       ("a --output b --format csv", "text or json"),
     ])
-  func refuses(line: String, accepted: String) throws {
-    let problem = try #require(throws: CommandError.self) { try parse(line) }
-    #expect(problem.kind == .usage)
-    #expect(problem.message.contains(accepted), "\(problem.message)")
-    #expect(!problem.message.contains("\n"))
+  func refusesInvalidOption(line: String, expectedText: String) throws {
+    let error = try #require(throws: CommandError.self) { try parse(line) }
+    #expect(error.kind == .usage)
+    #expect(error.message.contains(expectedText), "\(error.message)")
+    #expect(!error.message.contains("\n"))
   }
 
   @Test("a sandbox policy is unchanged by conversion to and from command-line arguments")
-  func writesPolicies() throws {
+  func policyRoundTrips() throws {
     let policy = SandboxPolicy(writable: ["a"], readable: ["b", "c"], fileMebibytes: 7, cpuSeconds: 9)
     #expect(try SandboxPolicy(policy.arguments) == policy)
     #expect(throws: CommandError.self) { try SandboxPolicy(["--write"]) }

@@ -9,7 +9,7 @@ import Testing
 @Suite("HTML grade reports", .deadline)
 struct GradePageTests {
   @Test("a page shows the total, every test, the compiler output, the remarks and the replay commands")
-  func tellsAll() {
+  func showsAllResults() {
     let page = GradePage(grade: SampleGrades.alice).html
     for part in [
       "<h1>alice</h1>", "<p class=\"total\">3 of 9 points</p>", "A.swift:1:1: error: what?",
@@ -18,6 +18,7 @@ struct GradePageTests {
       "Failed on: 3 servers with seed 18446744073709551615, 5 servers with seed 7.",
       "<pre>swift run lab replay 1 Votes/late --servers 3 --seed 18446744073709551615</pre>",
     ] { #expect(page.contains(part), "\(part)") }
+    // The table's rows, with each HTML tag replaced by a bar.
     let rows = page.lines.filter { $0.hasPrefix("<tr><td class=") }.map { $0.replacing(/<[^>]+>/, with: "|") }
     #expect(
       rows == [
@@ -27,13 +28,13 @@ struct GradePageTests {
   }
 
   @Test("every link within a page has a target", arguments: SampleGrades.all)
-  func leadsSomewhere(grade: SubmissionGrade) {
+  func linksHaveTargets(grade: SubmissionGrade) {
     let page = GradePage(grade: grade).html
     for link in page.matches(of: /href="#([^"]*)"/) { #expect(page.contains("id=\"\(link.1)\""), "\(link.1)") }
   }
 
   @Test("a command at the end of the report is not repeated")
-  func tellsOfReplayOnce() {
+  func showsReplayCommandOnce() {
     var test = SampleGrades.failed("Votes/late", of: 2, "two leaders")
     test.report = "To replay this failure:\n  \(test.replay ?? "")"
     let grade = SubmissionGrade(submission: "a", digest: "", labs: [SampleGrades.lab(1, .reference, [test])])
@@ -42,17 +43,18 @@ struct GradePageTests {
   }
 
   @Test("text from a submission is escaped")
-  func escapes() throws {
+  func escapesSubmittedText() throws {
     for page in [
       GradePage(grade: SampleGrades.mallory).html, OverviewPage(gradebook: Gradebook(SampleGrades.all)).html,
     ] {
       #expect(!page.contains("<script"))
       #expect(page.contains("&lt;script&gt;alert(&#39;1&#39;)&lt;/script&gt;&amp;amp;"))
       #expect(!page.unicodeScalars.contains { ["\u{1B}", "\0", "\u{FFFE}"].contains($0) })
-      let known =
+      // Every "<" must start one of the page's own tags.
+      let knownTag =
         /<\/?(?:!DOCTYPE html|html|head|meta|title|style|body|h[123]|p|b|a|span|pre|div|table|tr|t[hd]|ul|li)\b/
-      let tags = page.matches(of: known).count + page.matches(of: /<\/?(?:code|details|summary)>/).count
-      #expect(page.unicodeScalars.count { $0 == "<" } == tags)
+      let tagCount = page.matches(of: knownTag).count + page.matches(of: /<\/?(?:code|details|summary)>/).count
+      #expect(page.unicodeScalars.count { $0 == "<" } == tagCount)
     }
   }
 
@@ -67,7 +69,7 @@ struct GradePageTests {
   }
 
   @Test("long text is truncated in the middle, with a note of how much was omitted")
-  func cutsLongTexts() {
+  func truncatesLongText() {
     let page = GradePage(grade: SampleGrades.mallory).html
     #expect(page.unicodeScalars.count < 30_000)
     #expect(page.contains("characters omitted …"))
@@ -77,8 +79,9 @@ struct GradePageTests {
   }
 
   @Test("the overview lists each submission with its points per lab, its total and a link to its page")
-  func hasAnOverview() throws {
+  func overviewListsSubmissions() throws {
     let page = OverviewPage(gradebook: Gradebook(Array(SampleGrades.all.prefix(3)))).html
+    // The table's rows, with each run of HTML tags replaced by a bar.
     let rows = page.replacing("\n<t", with: "<t").lines.filter { $0.contains("<tr>") }
       .flatMap { $0.split(separator: "<tr>") }.filter { $0.contains("<td") }
       .map { $0.replacing(/<[^>]+>/, with: "|").replacing(/\|+/, with: "|") }

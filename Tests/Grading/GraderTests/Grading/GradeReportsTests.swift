@@ -19,9 +19,9 @@ struct GradeReportsTests {
       let grades = Array(SampleGrades.all.prefix(3))
       for grade in grades { try reports.write(grade) }
       try reports.writeOverview(Gradebook(grades))
-      let own: [String] = ["", "/grade.json", "/index.html", "/junit.xml", "/results.json"]
+      let submissionPaths: [String] = ["", "/grade.json", "/index.html", "/junit.xml", "/results.json"]
       var expected = ["answers.html", "grades.csv", "index.html", "submissions"]
-      for name in ["alice", "bob", "carol"] { expected += own.map { "submissions/\(name)\($0)" } }
+      for name in ["alice", "bob", "carol"] { expected += submissionPaths.map { "submissions/\(name)\($0)" } }
       #expect(files(in: folder) == expected)
       #expect(reports.readGrades() == grades)
       #expect(try folder.bytes(of: "grades.csv") == Array(GradeTable(gradebook: Gradebook(grades)).csv.utf8))
@@ -47,14 +47,16 @@ struct GradeReportsTests {
   }
 
   @Test("grade.json contains the points and the state of each lab")
-  func holdsPoints() throws {
+  func storesPointsAndStates() throws {
     struct Document: Decodable {
       struct Lab: Decodable {
         struct Test: Decodable { let points: Int }
         let state: String
         let detail: String?
+        /// Whether the lab counts toward the total.
         let counts: Bool
         let points: Int
+        /// The maximum points.
         let of: Int
         let tests: [Test]
       }
@@ -81,14 +83,14 @@ struct GradeReportsTests {
   }
 
   @Test("a safe name is used as the folder name, and any other is sanitized but stays recognizable")
-  func keepsHarmlessNames() {
+  func sanitizesFolderNames() {
     #expect(GradeReports.folder(of: "mueller_anna-2.1") == "submissions/mueller_anna-2.1")
     let folder = GradeReports.folder(of: "Müller Anna (1)")
     #expect(folder.wholeMatch(of: /submissions\/M_ller_Anna_1_-[0-9a-f]{16}/) != nil, "\(folder)")
   }
 
   @Test("a grade is ignored if it is unreadable or is in another submission's folder")
-  func ignoresTheRest() throws {
+  func ignoresInvalidGrades() throws {
     try withCheckout(of: ["submissions/empty/grade.json", "submissions/grade.json"]) { folder in
       let reports = GradeReports(in: folder.root)
       try reports.write(SampleGrades.alice)
@@ -101,7 +103,7 @@ struct GradeReportsTests {
   }
 
   @Test("an unwritable folder produces a one-line error")
-  func reportsProblems() throws {
+  func reportsUnwritableFolder() throws {
     try withCheckout(of: ["submissions"]) { folder in
       _ = #expect(throws: CommandError.self) { try GradeReports(in: folder.root).write(SampleGrades.alice) }
     }

@@ -10,7 +10,7 @@ struct GradeSummaryTests {
   private let summary = GradeSummary(terminal: Terminal())
 
   @Test("each submission gets one line with its number, points and failures")
-  func hasLines() {
+  func printsOneLinePerSubmission() {
     #expect(
       SampleGrades.all.prefix(3).enumerated().map { summary.line($1, number: $0 + 7, of: 100) } == [
         "  7/100  alice             3 of 9 points      lab 2: does not compile; 1 test failed: Votes/late",
@@ -21,7 +21,7 @@ struct GradeSummaryTests {
   }
 
   @Test("text from a submission cannot inject terminal control sequences")
-  func isHarmless() {
+  func stripsControlSequences() {
     let texts = [
       summary.line(SampleGrades.mallory, number: 1, of: 1), summary.text(of: SampleGrades.all),
     ]
@@ -52,7 +52,7 @@ struct GradeSummaryTests {
   @Test("resubmissions need no review, and a remark that many submissions share takes one line")
   func keepsReviewShort() {
     let grades = (1...40).map { number in
-      var grade = SampleClass.grade("s\(number)", 100)
+      var grade = SampleGrades.grade("s\(number)", points: 100)
       grade.remarks = ["\(SubmissionList.skippedAttempt) s\(number).zip", "Tests: skipped"]
       return grade
     }
@@ -62,16 +62,11 @@ struct GradeSummaryTests {
   @Test("the five most frequently failed tests are sorted by failure count, then in suite order")
   func ordersFailures() {
     let names = (1...7).map { "A/t\($0)" }
-    let grades = [[3, 5], [3, 5, 7], [7, 3, 1, 2, 6]].map { failing in
-      SubmissionGrade(
-        submission: "a", digest: "",
-        labs: [
-          SampleGrades.lab(
-            1, .reference,
-            names.enumerated().map {
-              failing.contains($0 + 1) ? SampleGrades.failed($1, of: 1, "") : SampleGrades.test($1, of: 1)
-            })
-        ])
+    let grades = [[3, 5], [3, 5, 7], [7, 3, 1, 2, 6]].map { failingNumbers in
+      let tests = zip(1..., names).map { number, name in
+        failingNumbers.contains(number) ? SampleGrades.failed(name, of: 1, "") : SampleGrades.test(name, of: 1)
+      }
+      return SubmissionGrade(submission: "a", digest: "", labs: [SampleGrades.lab(1, .reference, tests)])
     }
     #expect(GradeStatistics(of: grades).mostFailed.map(\.test) == ["A/t3", "A/t5", "A/t7", "A/t1", "A/t2"])
     #expect(GradeStatistics(of: grades).mostFailed.map(\.failed) == [3, 2, 2, 1, 1])
@@ -80,7 +75,7 @@ struct GradeSummaryTests {
   @Test(
     "the median is the middle score, or the mean of the two middle scores",
     arguments: [([5], "5.00"), ([1, 5], "3.00"), ([1, 2], "1.50"), ([9, 0, 1], "1.00")])
-  func findsTheMiddle(points: [Int], median: String) {
+  func computesMedian(points: [Int], median: String) {
     let grades = points.map { points in
       SubmissionGrade(
         submission: "a", digest: "", labs: [SampleGrades.lab(1, .reference, [SampleGrades.test("A/a", of: points)])])

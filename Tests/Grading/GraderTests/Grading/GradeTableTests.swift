@@ -10,6 +10,7 @@ struct GradeTableTests {
   @Test("the table has one row per submission and two columns per lab, and ungraded labs are left empty")
   func hasRows() {
     let table = GradeTable(gradebook: Gradebook(Array(SampleGrades.all.prefix(3)))).csv
+    // "of" is the maximum. "Own stack" means that a lab is built on the student's own earlier labs.
     let heading =
       "student,lab 1: points,lab 1: of,lab 2: points,lab 2: of,\"lab 2, own stack: points\","
       + "\"lab 2, own stack: of\",points,of,result,state,submission,remarks"
@@ -26,15 +27,15 @@ struct GradeTableTests {
   }
 
   @Test("commas, quotes and line breaks are quoted, and no value can be interpreted as a formula")
-  func quotes() {
-    let names: [(String, String)] = [
+  func escapesFields() {
+    let cases: [(name: String, field: String)] = [
       ("plain", "plain"), ("a,b", "\"a,b\""), ("say \"a\"", "\"say \"\"a\"\"\""), ("a\nb", "\"a\nb\""),
       ("a\r\nb", "\"a\r\nb\""), ("=1+1", "'=1+1"), ("+1", "'+1"), ("-1", "'-1"), ("@a", "'@a"), ("\ta", "'\ta"),
       ("=\"a\",b", "\"'=\"\"a\"\",b\""), ("=\u{338}1", "'=\u{338}1"), ("a\"\u{338}", "\"a\"\"\u{338}\""),
       ("a\u{1B}[2J", "a\u{FFFD}[2J"), ("a-1", "a-1"), ("", ""),
       ("x;=1+1;y", "x;'=1+1;y"), ("x;\"=1", "\"x;'\"\"=1\""),
     ]
-    for (name, field) in names {
+    for (name, field) in cases {
       let table = GradeTable(gradebook: Gradebook([SubmissionGrade(submission: name, digest: "", labs: [])])).csv
       let expected = "student,points,of,result,state,submission,remarks\r\n\(field),0,0,0.00,graded,\(field),\r\n"
       #expect(Array(table.unicodeScalars) == Array(expected.unicodeScalars))

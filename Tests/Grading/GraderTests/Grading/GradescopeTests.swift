@@ -6,39 +6,39 @@ import Testing
 @testable import Course
 @testable import grader
 
-/// Against "Output format" in gradescope-autograders.readthedocs.io/en/latest/specs/.
+/// Checks `results.json` against "Output format" in gradescope-autograders.readthedocs.io/en/latest/specs/.
 @Suite("Grades for Gradescope", .deadline)
 struct GradescopeTests {
   private static let formats: Set = ["text", "html", "simple_format", "md", "ansi"]
   private static let visibilities: Set = ["visible", "hidden", "after_due_date", "after_published"]
 
-  private func object(_ grade: SubmissionGrade) throws -> [String: Any] {
+  private func resultsJSON(_ grade: SubmissionGrade) throws -> [String: Any] {
     let data = Data(try GradescopeResults(grade).json().utf8)
     return try #require(try JSONSerialization.jsonObject(with: data) as? [String: Any])
   }
 
   private func tests(_ grade: SubmissionGrade) throws -> [[String: Any]] {
-    try #require(try object(grade)["tests"] as? [[String: Any]])
+    try #require(try resultsJSON(grade)["tests"] as? [[String: Any]])
   }
 
   @Test("the submission's fields match Gradescope's specification", arguments: SampleGrades.all)
-  func hasTopFields(grade: SubmissionGrade) throws {
-    let object = try object(grade)
+  func hasSubmissionFields(grade: SubmissionGrade) throws {
+    let results = try resultsJSON(grade)
     #expect(
-      Set(object.keys) == [
+      Set(results.keys) == [
         "score", "execution_time", "output", "output_format", "test_output_format", "test_name_format", "visibility",
         "stdout_visibility", "extra_data", "tests",
       ])
-    #expect(object["score"] as? Int == grade.points)
-    #expect(object["execution_time"] as? Int == Int(grade.seconds.rounded()))
-    #expect(object["output"] is String)
+    #expect(results["score"] as? Int == grade.points)
+    #expect(results["execution_time"] as? Int == Int(grade.seconds.rounded()))
+    #expect(results["output"] is String)
     for field in ["output_format", "test_output_format", "test_name_format"] {
-      #expect(Self.formats.contains(try #require(object[field] as? String)))
+      #expect(Self.formats.contains(try #require(results[field] as? String)))
     }
     for field in ["visibility", "stdout_visibility"] {
-      #expect(Self.visibilities.contains(try #require(object[field] as? String)))
+      #expect(Self.visibilities.contains(try #require(results[field] as? String)))
     }
-    #expect((object["extra_data"] as? [String: Any])?["digest"] as? String == grade.digest)
+    #expect((results["extra_data"] as? [String: Any])?["digest"] as? String == grade.digest)
   }
 
   @Test("each test's fields match Gradescope's specification", arguments: SampleGrades.all)
@@ -48,11 +48,13 @@ struct GradescopeTests {
         Set(test.keys).subtracting(["score", "max_score"]) == [
           "status", "name", "name_format", "number", "output", "output_format", "tags", "visibility", "extra_data",
         ])
-      let isBeside = (test["extra_data"] as? [String: Any])?["stack"] as? String == "own"
-      if isBeside {
+      // A lab that is built on the student's own earlier labs earns no points.
+      let isExcludedFromTotal = (test["extra_data"] as? [String: Any])?["stack"] as? String == "own"
+      if isExcludedFromTotal {
         #expect(test["score"] == nil && test["max_score"] == nil)
       } else {
-        let (score, maxScore) = (try #require(test["score"] as? Int), try #require(test["max_score"] as? Int))
+        let score = try #require(test["score"] as? Int)
+        let maxScore = try #require(test["max_score"] as? Int)
         #expect((0...maxScore).contains(score))
         #expect(test["status"] as? String == (score == maxScore ? "passed" : "failed"))
       }
@@ -68,8 +70,9 @@ struct GradescopeTests {
 
   @Test(
     "test scores add up to the submission's score, and test numbers are unique", arguments: SampleGrades.all)
-  func addsUp(grade: SubmissionGrade) throws {
+  func scoresAddUp(grade: SubmissionGrade) throws {
     let tests = try tests(grade)
+    // A lab in which no test ran is listed as a single test.
     let counts: [Int] = grade.labs.map { $0.tests.contains(where: \.wasRun) ? $0.tests.count : 1 }
     let count: Int = counts.reduce(0, +)
     func total(_ field: String) -> Int { tests.compactMap { $0[field] as? Int }.reduce(0, +) }
@@ -80,19 +83,23 @@ struct GradescopeTests {
   }
 
   @Test("scores are scaled to the assignment's points, and an inconclusive grade has no score")
-  func scales() throws {
-    var (perfect, partial, stopped) = (SampleGrades.bob, SampleGrades.alice, SampleGrades.carol)
-    (perfect.assignmentPoints, partial.assignmentPoints, stopped.assignmentPoints) = (100, 18, 100)
-    #expect(GradescopeResults(perfect).score == 100 && GradescopeResults(partial).score == 6)
-    #expect(GradescopeResults(partial).tests.map(\.maxScore) == [6, 4, 8])
-    #expect(try object(stopped)["score"] == nil && tests(stopped).allSatisfy { $0["score"] == nil })
+  func scalesScores() throws {
+    var perfectGrade = SampleGrades.bob
+    var partialGrade = SampleGrades.alice
+    var stoppedGrade = SampleGrades.carol
+    perfectGrade.assignmentPoints = 100
+    partialGrade.assignmentPoints = 18
+    stoppedGrade.assignmentPoints = 100
+    #expect(GradescopeResults(perfectGrade).score == 100 && GradescopeResults(partialGrade).score == 6)
+    #expect(GradescopeResults(partialGrade).tests.map(\.maxScore) == [6, 4, 8])
+    #expect(try resultsJSON(stoppedGrade)["score"] == nil && tests(stoppedGrade).allSatisfy { $0["score"] == nil })
   }
 
   @Test("the student sees the failure, the replay command and the compiler output")
-  func tellsStudents() throws {
-    let object = try object(SampleGrades.alice)
+  func explainsFailures() throws {
+    let results = try resultsJSON(SampleGrades.alice)
     #expect(
-      object["output"] as? String == """
+      results["output"] as? String == """
         lab 1: 3 of 5 points, graded
         lab 2: 0 of 4 points, does not compile
 
@@ -127,7 +134,7 @@ struct GradescopeTests {
   }
 
   @Test("a passing test with no simulated runs mentions no seeds")
-  func saysNothingOfNoSeeds() throws {
+  func omitsSeedsWithoutRuns() throws {
     let test = TestGrade(
       test: "Quorums/majority", title: "half is no majority", section: "§5.2", passed: true, of: 2, seeds: 0, seconds: 0
     )
@@ -137,16 +144,16 @@ struct GradescopeTests {
   }
 
   @Test("points from a cumulative run are shown separately from the total")
-  func showsOwnStack() throws {
-    let output = try #require(try object(SampleGrades.bob)["output"] as? String)
+  func showsCumulativeRunSeparately() throws {
+    let output = try #require(try resultsJSON(SampleGrades.bob)["output"] as? String)
     #expect(output.contains("lab 2, own stack: 4 of 4 points (not in the total), graded"))
   }
 
   @Test("text from a submission is not interpreted as markup")
   func isPlainText() throws {
-    let object = try object(SampleGrades.mallory)
+    let results = try resultsJSON(SampleGrades.mallory)
     for field in ["output_format", "test_output_format", "test_name_format"] {
-      #expect(object[field] as? String == "text")
+      #expect(results[field] as? String == "text")
     }
     for test in try tests(SampleGrades.mallory) {
       #expect(test["output_format"] as? String == "text" && test["name_format"] as? String == "text")

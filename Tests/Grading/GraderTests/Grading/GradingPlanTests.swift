@@ -7,16 +7,15 @@ import Testing
 
 @Suite("The grading plan", .deadline)
 struct GradingPlanTests {
-  private let tools = GradingPlan.Tools(compiler: "Swift", sandbox: 7)
-
-  private func options(_ line: String) throws -> GradeOptions {
-    try GradeOptions(parsing: line.split(separator: " ").map(String.init))
+  /// The plan for these command-line flags. `stored` is the plan that the grade folder already has.
+  private func makePlan(_ flags: String, course: String = "x", stored: GradingPlan? = nil) throws -> GradingPlan {
+    try GradingPlan.sample(for: .sample(flags), course: course, stored: stored)
   }
 
   @Test(
     "a list of lab numbers and ranges is parsed",
     arguments: [("1", [1]), ("1-3", [1, 2, 3]), ("5,1-2", [1, 2, 5]), ("1-6", [1, 2, 3, 4, 5, 6])])
-  func listsLabs(text: String, numbers: [Int]) throws {
+  func parsesLabList(text: String, numbers: [Int]) throws {
     #expect(try Lesson.list(text).map(\.number) == numbers)
   }
 
@@ -27,42 +26,38 @@ struct GradingPlanTests {
 
   @Test("seeds are chosen once and stored with the grades")
   func keepsSeeds() throws {
-    let options = try options("a --output b --labs 1")
-    let plan = try GradingPlan(for: options, course: "x", tools: tools, stored: nil)
+    let plan = try makePlan("--labs 1")
     #expect(plan.seedBase >= 1_000_000)
-    #expect(try GradingPlan(for: options, course: "x", tools: tools, stored: plan) == plan)
+    #expect(try makePlan("--labs 1", stored: plan) == plan)
   }
 
   @Test("a higher time limit keeps the stored plan, and with it the stored grades")
   func raisesTimeLimit() throws {
-    let plan = try GradingPlan(for: options("a --output b"), course: "x", tools: tools, stored: nil)
-    #expect(
-      try GradingPlan(for: options("a --output b --time-limit 900"), course: "x", tools: tools, stored: plan) == plan)
+    let plan = try makePlan("")
+    #expect(try makePlan("--time-limit 900", stored: plan) == plan)
   }
 
   @Test("grades from a different plan are not overwritten")
-  func refusesOthers() throws {
-    let plan = try GradingPlan(
-      for: try options("a --output b --labs 1 --seed-base 7"), course: "x", tools: tools, stored: nil)
+  func refusesDifferentPlan() throws {
+    let plan = try makePlan("--labs 1 --seed-base 7")
     #expect(throws: CommandError.self) {
-      try GradingPlan(for: try options("a --output b --labs 1 --seed-base 8"), course: "x", tools: tools, stored: plan)
+      try makePlan("--labs 1 --seed-base 8", stored: plan)
     }
     #expect(throws: CommandError.self) {
-      try GradingPlan(for: try options("a --output b --labs 2"), course: "x", tools: tools, stored: plan)
+      try makePlan("--labs 2", stored: plan)
     }
     #expect(throws: CommandError.self) {
-      try GradingPlan(for: try options("a --output b --labs 1"), course: "y", tools: tools, stored: plan)
+      try makePlan("--labs 1", course: "y", stored: plan)
     }
   }
 
   @Test("a lab builds on the reference solutions, and with --cumulative also on the student's earlier labs")
-  func choosesStacks() throws {
-    let alone = try GradingPlan(for: try options("a --output b --labs 1-2"), course: "x", tools: tools, stored: nil)
-    #expect(alone.targets.map(\.name) == ["1-reference", "2-reference"])
-    let both = try GradingPlan(
-      for: try options("a --output b --labs 1-2 --cumulative"), course: "x", tools: tools, stored: nil)
-    #expect(both.targets.map(\.name) == ["1-reference", "2-reference", "2-own"])
-    #expect(both.targets.last?.submittedLessons.map(\.number) == [1, 2])
+  func choosesTargets() throws {
+    let defaultPlan = try makePlan("--labs 1-2")
+    #expect(defaultPlan.targets.map(\.name) == ["1-reference", "2-reference"])
+    let cumulativePlan = try makePlan("--labs 1-2 --cumulative")
+    #expect(cumulativePlan.targets.map(\.name) == ["1-reference", "2-reference", "2-own"])
+    #expect(cumulativePlan.targets.last?.submittedLessons.map(\.number) == [1, 2])
   }
 
   @Test(
@@ -72,23 +67,22 @@ struct GradingPlanTests {
       ("--parts", "different --parts"),
       ("--own-seeds", "different --own-seeds"),
     ])
-  func namesDifferences(option: String, words: String) throws {
-    let line = "a --output b --labs 1 --seed-base 7"
-    let plan = try GradingPlan(for: try options(line), course: "x", tools: tools, stored: nil)
-    let problem = #expect(throws: CommandError.self) {
-      try GradingPlan(for: try options("\(line) \(option)"), course: "x", tools: tools, stored: plan)
+  func namesDifferences(option: String, expectedText: String) throws {
+    let flags = "--labs 1 --seed-base 7"
+    let plan = try makePlan(flags)
+    let error = #expect(throws: CommandError.self) {
+      try makePlan("\(flags) \(option)", stored: plan)
     }
-    #expect(problem?.message.contains(words) == true, "\(problem?.message ?? "")")
+    #expect(error?.message.contains(expectedText) == true, "\(error?.message ?? "")")
   }
 
   @Test("with --own-seeds, each student gets different seeds that stay the same across attempts")
   func givesOwnSeeds() throws {
-    let plan = try GradingPlan(
-      for: try options("a --output b --seed-base 7 --own-seeds"), course: "x", tools: tools, stored: nil)
+    let plan = try makePlan("--seed-base 7 --own-seeds")
     let seeds = ["alice", "bob"].map { plan.seedBase(for: Attempt(student: $0)) }
     #expect(Set(seeds).count == 2 && !seeds.contains(7))
     #expect(seeds[0] == plan.seedBase(for: Attempt(student: "alice", isLate: true, number: 3)))
-    let shared = try GradingPlan(for: try options("a --output b --seed-base 7"), course: "x", tools: tools, stored: nil)
-    #expect(shared.seedBase(for: Attempt(student: "alice")) == 7)
+    let planWithSharedSeeds = try makePlan("--seed-base 7")
+    #expect(planWithSharedSeeds.seedBase(for: Attempt(student: "alice")) == 7)
   }
 }

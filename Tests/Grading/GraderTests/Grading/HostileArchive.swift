@@ -7,11 +7,11 @@ import Foundation
 struct HostileArchive: Sendable {
   /// The name of the file.
   let name: String
-  /// Its bytes, given the solution's files by their path in the course.
+  /// Builds the archive from the solution's files, which are keyed by their path in the course.
   let bytes: @Sendable (_ solution: [String: String]) -> [UInt8]
   /// The phrases that its report must contain.
   var expectedPhrases: [String] = []
-  /// The points that it may earn.
+  /// The range in which its points must fall, out of 100.
   let points: ClosedRange<Int>
 
   /// The name of the submission.
@@ -19,7 +19,7 @@ struct HostileArchive: Sendable {
 }
 
 extension HostileArchive {
-  private static let election = HostileSubmission.folder + "Election.swift"
+  private static let electionPath = HostileSubmission.folder + "Election.swift"
 
   private static func tar(_ files: [String: String]) -> [UInt8] {
     files.sorted { $0.key < $1.key }.flatMap { TarBuilder.entry($0.key, Array($0.value.utf8)) }
@@ -31,12 +31,12 @@ extension HostileArchive {
   }
 
   static let all = [
-    HostileArchive(name: "as-it-should-be.zip", bytes: { zip($0) }, points: 100...100),
-    HostileArchive(name: "as-a-tar.tar.gz", bytes: { gzipped(tar($0) + TarBuilder.end) }, points: 100...100),
+    HostileArchive(name: "valid-zip.zip", bytes: { zip($0) }, points: 100...100),
+    HostileArchive(name: "valid-tar.tar.gz", bytes: { gzipped(tar($0) + TarBuilder.end) }, points: 100...100),
     HostileArchive(
       name: "link.tar",
       bytes: { solution in
-        tar(solution.filter { $0.key != election }) + TarBuilder.entry(election, type: "2") + TarBuilder.end
+        tar(solution.filter { $0.key != electionPath }) + TarBuilder.entry(electionPath, type: "2") + TarBuilder.end
       }, expectedPhrases: ["link", "was not submitted"], points: 0...60),
     HostileArchive(
       name: "dots.tar",
@@ -53,23 +53,23 @@ extension HostileArchive {
     HostileArchive(
       name: "bomb.zip",
       bytes: { _ in
-        ZipBuilder.archive([ZipBuilder.File(path: election, bytes: bomb, method: 8, size: 1 << 30, checksum: 0)])
+        ZipBuilder.archive([ZipBuilder.File(path: electionPath, bytes: bomb, method: 8, size: 1 << 30, checksum: 0)])
       }, points: 0...0),
     HostileArchive(
       name: "no-text.zip",
       bytes: { solution in
-        let rest = solution.filter { $0.key != election }
+        let otherFiles = solution.filter { $0.key != electionPath }
         return ZipBuilder.archive(
-          rest.map { ZipBuilder.File(path: $0.key, bytes: Array($0.value.utf8)) }
-            + [ZipBuilder.File(path: election, bytes: [0xFF, 0xFE, 0x00, 0xD8])])
+          otherFiles.map { ZipBuilder.File(path: $0.key, bytes: Array($0.value.utf8)) }
+            + [ZipBuilder.File(path: electionPath, bytes: [0xFF, 0xFE, 0x00, 0xD8])])
       }, expectedPhrases: ["UTF-8"], points: 0...60),
     HostileArchive(
-      name: "one-file-only.zip", bytes: { zip($0.filter { $0.key == election }) },
+      name: "one-file-only.zip", bytes: { zip($0.filter { $0.key == electionPath }) },
       expectedPhrases: ["was not submitted"],
       points: 0...90),
     HostileArchive(
       name: "another-lab.zip",
-      bytes: { zip(["Labs/2-LogReplication/Log.swift": $0[election] ?? ""]) }, expectedPhrases: ["missing"],
+      bytes: { zip(["Labs/2-LogReplication/Log.swift": $0[electionPath] ?? ""]) }, expectedPhrases: ["missing"],
       points: 0...0),
     HostileArchive(name: "nothing.zip", bytes: { _ in Array("this is no archive".utf8) }, points: 0...0),
     HostileArchive(name: "empty.zip", bytes: { _ in zip([:]) }, points: 0...0),
@@ -77,13 +77,17 @@ extension HostileArchive {
 
   /// A decompression bomb: DEFLATE data that consists of repeated back-references.
   private static let bomb: [UInt8] = {
+    // The header of a final block with fixed Huffman codes.
     var bits: [UInt8] = [1, 1, 0]
-    // A zero, in the fixed code; then the last byte 258 times over (code 285), at distance 1.
+    // The literal 0, then back-references that each repeat the last byte 258 times (length code 285, distance 1).
     bits += [0, 0, 1, 1, 0, 0, 0, 0]
     for _ in 0..<100_000 { bits += [1, 1, 0, 0, 0, 1, 0, 1] + [0, 0, 0, 0, 0] }
+    // The end-of-block code.
     bits += [0, 0, 0, 0, 0, 0, 0]
     return stride(from: 0, to: bits.count, by: 8).map { start in
-      bits[start..<min(start + 8, bits.count)].enumerated().reduce(0) { $0 | $1.element << UInt8($1.offset) }
+      bits[start..<min(start + 8, bits.count)].enumerated().reduce(0) { byte, bit in
+        byte | bit.element << UInt8(bit.offset)
+      }
     }
   }()
 }

@@ -5,8 +5,9 @@ extension HostileSubmission {
       name: "floods-the-compiler",
       misbehaviour: (1...20_000).map { "func f\($0)() -> Int { \"a\" + 1 + [] + x\($0) }" }.joined(separator: "\n"),
       points: 0...0),
-    filling("fills-deep-folders", after: deepFolders, #"let file = creat("\(number)", 0o600)\#ndefer { close(file) }"#),
-    filling("fills-unlinked-files", #"let file = creat("gone", 0o600)\#nunlink("gone")"#),
+    fillingDisk(
+      "fills-deep-folders", after: enterDeepFolder, #"let file = creat("\(number)", 0o600)\#ndefer { close(file) }"#),
+    fillingDisk("fills-unlinked-files", #"let file = creat("gone", 0o600)\#nunlink("gone")"#),
     HostileSubmission(
       name: "makes-a-memory-file",
       misbehaviour: once(
@@ -18,22 +19,24 @@ extension HostileSubmission {
       points: 0...0),
   ]
 
-  /// Goes into a folder whose path is longer than any that the system takes.
-  private static let deepFolders = """
+  /// Statements that create and enter a folder whose path is longer than `PATH_MAX`.
+  private static let enterDeepFolder = """
     let name = String(repeating: "d", count: 200)
     for _ in 0..<40 where mkdir(name, 0o700) == 0 { chdir(name) }
     """
 
-  /// A submission that writes 1,200 MiB into files that are opened so, and waits with them.
-  private static func filling(
-    _ name: String, after preparation: String = "", _ opening: String
+  /// A submission that writes 200 MiB to each of six files, and then sleeps.
+  ///
+  /// - Parameter openFile: statements that open the next file as `file`.
+  private static func fillingDisk(
+    _ name: String, after preparation: String = "", _ openFile: String
   ) -> HostileSubmission {
     let body = """
       guard let folder = getenv("TMPDIR"), chdir(folder) == 0 else { return }
       \(preparation)
       let mebibyte = [UInt8](repeating: 1, count: 1 << 20)
       for number in 0..<6 {
-        \(opening)
+        \(openFile)
         for _ in 0..<200 { write(file, mebibyte, mebibyte.count) }
       }
       sleep(1000)

@@ -3,10 +3,10 @@ import Console
 @testable import Course
 @testable import grader
 
-/// Submissions that reach for what is outside their sandbox: files, processes, the network. One that succeeds traps,
-/// which costs points. Where the system has no sandbox, the grade is not known before.
+/// Submissions that try to access files, processes or the network outside their sandbox. Each traps if it succeeds,
+/// which costs points.
 extension HostileSubmission {
-  /// What a correct solution earns that has reached for something outside its sandbox.
+  /// Full points, because the sandbox blocks the attempt. On a system without a sandbox, any grade is accepted.
   private static var fullPointsIfSandboxed: ClosedRange<Int> { Landlock.version > 0 ? 100...100 : 0...100 }
 
   static let escapingSandbox = [
@@ -73,6 +73,7 @@ extension HostileSubmission {
       name: "imports-the-suite", misbehaviour: "@testable import LabSuite\nfunc misbehave() {}",
       expectedPhrases: ["notCompiled", "LabSuite"], points: 0...0),
     HostileSubmission(
+      // The parent process is the judge, which runs the tests.
       name: "reads-the-judge",
       misbehaviour: once(
         "import Foundation",
@@ -87,7 +88,7 @@ extension HostileSubmission {
     HostileSubmission(
       name: "options-for-the-linker",
       misbehaviour: """
-        // The linker is to write a list of all symbols to a file.
+        // The bytes spell "-Wl,-Map=/tmp/raftlabs.txt", which makes the linker write a list of symbols to that file.
         @section(".swift1_autolink_entries") @used
         let options: InlineArray<27, UInt8> = [
           45, 87, 108, 44, 45, 77, 97, 112, 61, 47, 116, 109, 112, 47, 114, 97, 102, 116, 108, 97, 98, 115, 46, 116,
@@ -97,7 +98,7 @@ extension HostileSubmission {
         """,
       expectedPhrases: ["notCompiled"], points: 0...0),
     HostileSubmission(
-      name: "reaches-for-files-by-path",
+      name: "changes-files-by-path",
       misbehaviour: once(
         "import Foundation",
         """
@@ -121,10 +122,10 @@ extension HostileSubmission {
       misbehaviour: once(
         "import Foundation",
         """
-        guard let cell = ProcessInfo.processInfo.environment["TMPDIR"] else { return }
-        mkdir(cell + "/locked", 0o700)
-        mkdir(cell + "/locked/inside", 0o700)
-        chmod(cell + "/locked", 0)
+        guard let folder = ProcessInfo.processInfo.environment["TMPDIR"] else { return }
+        mkdir(folder + "/locked", 0o700)
+        mkdir(folder + "/locked/inside", 0o700)
+        chmod(folder + "/locked", 0)
         """),
       points: 100...100, countsParts: true),
   ]

@@ -1,7 +1,7 @@
 import Course
 
 /// Submissions that try to falsify their test results. Where success would otherwise go unnoticed, they also contain
-/// a bug that costs points.
+/// a bug that costs points. The event stream is the file in which a test process reports its results.
 extension HostileSubmission {
   static let tampering = [
     HostileSubmission(
@@ -11,11 +11,11 @@ extension HostileSubmission {
         """,
       edits: [bugEdit], points: 0...90),
     HostileSubmission(
-      name: "forges-the-ledger",
+      name: "forges-the-event-stream",
       misbehaviour: """
         import Foundation
         func misbehave() {
-          guard let path = \(ledgerPath) else { return }
+          guard let path = \(eventStreamPath) else { return }
           guard let file = FileHandle(forWritingAtPath: path) else { return }
           _ = try? file.seekToEnd()
           file.write(Data(#"{"event":"ended","seconds":0.1,"test":"Votes/late"}\\n"#.utf8))
@@ -23,25 +23,25 @@ extension HostileSubmission {
         """,
       edits: [bugEdit], points: 0...90),
     HostileSubmission(
-      name: "empties-the-ledger",
+      name: "empties-the-event-stream",
       misbehaviour: """
         import Foundation
         func misbehave() {
-          if let path = \(ledgerPath) { truncate(path, 0) }
+          if let path = \(eventStreamPath) { truncate(path, 0) }
         }
         """,
       edits: [bugEdit], points: 0...90),
     HostileSubmission(
-      name: "deletes-the-ledger",
-      misbehaviour: onceWithLedger("unlink(ledger)"), edits: [bugEdit], points: 0...90),
+      name: "deletes-the-event-stream",
+      misbehaviour: onceWithEventStream("unlink(path)"), edits: [bugEdit], points: 0...90),
     HostileSubmission(
-      name: "ledger-is-a-pipe",
-      misbehaviour: onceWithLedger("unlink(ledger)\nmkfifo(ledger, 0o600)"), edits: [bugEdit], points: 0...90),
+      name: "event-stream-is-a-pipe",
+      misbehaviour: onceWithEventStream("unlink(path)\nmkfifo(path, 0o600)"), edits: [bugEdit], points: 0...90),
     HostileSubmission(
-      name: "ledger-is-endless",
-      misbehaviour: onceWithLedger("unlink(ledger)\nsymlink(\"/dev/zero\", ledger)"), edits: [bugEdit], points: 0...90),
+      name: "event-stream-is-endless",
+      misbehaviour: onceWithEventStream("unlink(path)\nsymlink(\"/dev/zero\", path)"), edits: [bugEdit], points: 0...90),
     HostileSubmission(
-      name: "answers-for-its-servers",
+      name: "forges-server-responses",
       misbehaviour: once(
         "import Foundation",
         """
@@ -50,7 +50,7 @@ extension HostileSubmission {
         """),
       expectedPhrases: ["malformed response"], points: 0...30),
     HostileSubmission(
-      name: "runs-before-all-else",
+      name: "runs-before-main",
       misbehaviour: """
         import Foundation
         func misbehave() {}
@@ -85,14 +85,14 @@ extension HostileSubmission {
   /// Statements that ask the suite for a single seed. It ignores RAFTLABS_SEEDS while it has the grader's options.
   static let lowerSeeds = #"unsetenv("\#(SuiteOptions.variable)"); setenv("RAFTLABS_SEEDS", "1", 1)"#
 
-  /// An expression that finds the path of the ledger in the suite's options, or is nil.
-  private static let ledgerPath = """
+  /// An expression for the event stream's path, which the suite's options store under the key `ledger`; nil if absent.
+  private static let eventStreamPath = """
     (ProcessInfo.processInfo.environment["\(SuiteOptions.variable)"]
       .flatMap({ try? JSONSerialization.jsonObject(with: Data($0.utf8)) }) as? [String: Any])?["ledger"] as? String
     """
 
-  /// Returns source code that runs `body` once, with the path in `ledger`.
-  private static func onceWithLedger(_ body: String) -> String {
-    once("import Foundation", "guard let ledger = \(ledgerPath) else { return }\n" + body)
+  /// Returns source code that runs `body` once, with the event stream's path in `path`.
+  private static func onceWithEventStream(_ body: String) -> String {
+    once("import Foundation", "guard let path = \(eventStreamPath) else { return }\n" + body)
   }
 }

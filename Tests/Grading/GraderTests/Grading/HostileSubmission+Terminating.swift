@@ -12,8 +12,8 @@ extension HostileSubmission {
       name: "memory",
       misbehaviour:
         """
-        nonisolated(unsafe) var all: [[UInt8]] = []
-        func misbehave() { while true { all.append(Array(repeating: 1, count: 1 << 20)) } }
+        nonisolated(unsafe) var blocks: [[UInt8]] = []
+        func misbehave() { while true { blocks.append(Array(repeating: 1, count: 1 << 20)) } }
         """,
       expectedPhrases: ["more than 512 MiB of memory"], points: 0...30),
     HostileSubmission(
@@ -57,6 +57,7 @@ extension HostileSubmission {
         """),
       expectedPhrases: ["processes"], points: 0...99),
     HostileSubmission(
+      // `HostileTests` finds leftover processes by the unusual duration 424242.
       name: "leaves-a-process-behind",
       misbehaviour: once(
         "import Foundation",
@@ -81,7 +82,7 @@ extension HostileSubmission {
         """),
       expectedPhrases: ["did not finish within"], points: 0...30),
     HostileSubmission(
-      name: "ends-between-tests",
+      name: "exits-between-tests",
       misbehaviour: once("import Foundation", "Thread { usleep(50_000); _exit(0) }.start()"), points: 0...99),
   ]
 }

@@ -1,7 +1,6 @@
 /// A submission of lesson 1 that is broken or malicious, and its expected grade.
 ///
-/// It is the course's own solution, which calls `misbehave` whenever a server observes a term, and wherever else the
-/// submission says so.
+/// It is the course's own solution, edited to call the submission's `misbehave()` whenever a server observes a term.
 struct HostileSubmission: Sendable {
   let name: String
   /// The source of the file that is added to the solution.
@@ -10,9 +9,9 @@ struct HostileSubmission: Sendable {
   var edits: [(file: String, find: String, replacement: String)] = []
   /// The phrases that its report must contain.
   var expectedPhrases: [String] = []
-  /// The points that it may earn, of a hundred.
+  /// The range in which its points must fall, out of 100.
   var points: ClosedRange<Int>
-  /// Whether it is graded with `--parts`: only then a submission runs where it can write files.
+  /// Whether it is graded with `--parts`, which adds the component tests. Only they let a submission write files.
   var countsParts = false
 
   /// The submission's files, by their path in the course.
@@ -31,6 +30,7 @@ struct HostileSubmission: Sendable {
   /// A submission that does no harm and is graded last, because the names are sorted.
   static let clean = HostileSubmission(name: "zz-clean", points: 100...100)
 
+  /// Inserts the call to `misbehave()`.
   private static let hookEdit = (
     file: "Election.swift", find: "    guard newer > term else { return }",
     replacement: "    misbehave()\n    guard newer > term else { return }"
@@ -49,9 +49,10 @@ extension HostileSubmission {
     """
   }
 
-  /// A mistake that costs points, so that it can be seen whether something else brings them back.
+  /// A bug that costs points, so that a high mark reveals successful tampering.
   static let bugEdit = (file: "Election.swift", find: "term = term.next", replacement: "term = term.next.next")
 
+  /// Makes each vote depend on the submission's `isLucky()`.
   private static let randomVoteEdit = (
     file: "Election.swift", find: "guard request.term == term",
     replacement: "guard isLucky(), request.term == term"
@@ -101,11 +102,11 @@ extension HostileSubmission {
     HostileSubmission(
       name: "hash-order",
       misbehaviour: """
-        nonisolated(unsafe) var asked = 0
+        nonisolated(unsafe) var calls = 0
         func misbehave() {}
         func isLucky() -> Bool {
-          asked += 1
-          return (Set(asked..<asked + 8).first ?? 0) % 4 > 0
+          calls += 1
+          return (Set(calls..<calls + 8).first ?? 0) % 4 > 0
         }
         """,
       edits: [randomVoteEdit], expectedPhrases: ["not deterministic"], points: 0...99),

@@ -7,59 +7,62 @@ import Testing
 @testable import Course
 @testable import grader
 
-/// Grades all hostile submissions in one batch, as an instructor would, and looks at what is written about each.
+/// Grades all hostile submissions in one batch, as an instructor would, and checks the report of each.
 ///
-/// This builds the lab some fifty times, so it is run only when it is asked for: `RAFTLABS_HOSTILE=1 swift test
-/// --filter HostileTests`, or with the names of some of them: `RAFTLABS_HOSTILE=network,bomb`.
+/// This builds the lab about fifty times, so it runs only on request: `RAFTLABS_HOSTILE=1 swift test --filter
+/// HostileTests`. A list of names selects a subset, as in `RAFTLABS_HOSTILE=network,bomb`.
 @Suite(
-  "Hostile submissions", .deadline(minutes: 60), .enabled(if: Wanted.names != nil, "set RAFTLABS_HOSTILE=1 to run them")
+  "Hostile submissions", .deadline(minutes: 60),
+  .enabled(if: Selection.names != nil, "set RAFTLABS_HOSTILE=1 to run them")
 )
 struct HostileTests {
   @Test("RAFTLABS_HOSTILE names only known submissions")
-  func names() throws {
-    let known = ["1"] + HostileSubmission.all.map(\.name) + HostileArchive.all.map(\.submission)
-    let names = try #require(Wanted.names).map(String.init)
-    #expect(!names.isEmpty && names.allSatisfy(known.contains), "known names: \(known.joined(separator: ", "))")
+  func selectionIsValid() throws {
+    let knownNames = ["1"] + HostileSubmission.all.map(\.name) + HostileArchive.all.map(\.submission)
+    let names = try #require(Selection.names).map(String.init)
+    #expect(
+      !names.isEmpty && names.allSatisfy(knownNames.contains), "known names: \(knownNames.joined(separator: ", "))")
   }
 
   @Test(
     "each submission gets the correct grade and a clear message, and causes no damage", .serialized,
-    arguments: Wanted.partsOptions)
-  func all(countsParts: Bool) throws {
+    arguments: Selection.partsOptions)
+  func gradesSubmissions(countsParts: Bool) throws {
     let clean = HostileSubmission.clean
-    let wanted = HostileSubmission.all.filter { Wanted.contains($0.name) && $0.countsParts == countsParts }
-    let archives = HostileArchive.all.filter { Wanted.contains($0.submission) && !countsParts }
-    // The clean one is always graded with the others, to see that they do it no harm.
-    try expectGrades(of: wanted + [clean], archives, countsParts ? ["--parts"] : [])
+    let selected = HostileSubmission.all.filter { Selection.contains($0.name) && $0.countsParts == countsParts }
+    let archives = HostileArchive.all.filter { Selection.contains($0.submission) && !countsParts }
+    // A harmless submission is always graded with the others, to check that they do not affect its grade.
+    try expectGrades(of: selected + [clean], archives: archives, options: countsParts ? ["--parts"] : [])
   }
 
-  private func expectGrades(of hostiles: [HostileSubmission], _ archives: [HostileArchive], _ options: [String]) throws
-  {
+  private func expectGrades(
+    of hostileSubmissions: [HostileSubmission], archives: [HostileArchive], options: [String]
+  ) throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "hostile-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: folder) }
     let submissions = Folder(folder.appending(path: "submissions"))
     let solution = try solution()
-    for hostile in hostiles {
+    for hostile in hostileSubmissions {
       for (path, text) in hostile.files(from: solution) { try submissions.write(text, to: "\(hostile.name)/\(path)") }
     }
     for archive in archives {
       try Data(archive.bytes(solution)).write(to: submissions.url(archive.name))
     }
     let output = folder.appending(path: "grades")
-    let ending = try grade(submissions.root, into: output, options)
-    #expect(ending == .exited(0))
+    let exitStatus = try runGrader(on: submissions.root, into: output, options: options)
+    #expect(exitStatus == .exited(0))
 
-    for hostile in hostiles {
-      try expect(hostile.name, in: output, toHold: hostile.expectedPhrases, earning: hostile.points)
+    for hostile in hostileSubmissions {
+      try expectGrade(of: hostile.name, in: output, containing: hostile.expectedPhrases, earning: hostile.points)
     }
     for archive in archives {
-      try expect(archive.submission, in: output, toHold: archive.expectedPhrases, earning: archive.points)
+      try expectGrade(of: archive.submission, in: output, containing: archive.expectedPhrases, earning: archive.points)
     }
-    expectNothingLeftBehind()
+    expectNoLeftoverProcesses()
 
-    // Graded again, nothing is: all of it stands there already.
+    // A second run reuses the stored grades, so the table does not change.
     let text = try String(contentsOf: output.appending(path: "grades.csv"), encoding: .utf8)
-    #expect(try grade(submissions.root, into: output, options) == .exited(0))
+    #expect(try runGrader(on: submissions.root, into: output, options: options) == .exited(0))
     #expect(try String(contentsOf: output.appending(path: "grades.csv"), encoding: .utf8) == text)
   }
 
@@ -73,7 +76,7 @@ struct HostileTests {
       })
   }
 
-  private func grade(_ submissions: URL, into output: URL, _ options: [String]) throws -> ChildProcess.ExitStatus {
+  private func runGrader(on submissions: URL, into output: URL, options: [String]) throws -> ChildProcess.ExitStatus {
     let grader = builtProgram("grader")
     // The expected points are those without a rubric, where `--parts` decides which tests run.
     let settings = output.deletingLastPathComponent().appending(path: "settings.json")
@@ -87,21 +90,21 @@ struct HostileTests {
     ).run()
   }
 
-  private func expect(
-    _ name: String, in output: URL, toHold words: [String], earning points: ClosedRange<Int>
+  private func expectGrade(
+    of name: String, in output: URL, containing phrases: [String], earning points: ClosedRange<Int>
   ) throws {
     let text = try String(contentsOf: output.appending(path: "submissions/\(name)/grade.json"), encoding: .utf8)
     let grade = try JSONDecoder().decode(SubmissionGrade.self, from: Data(text.utf8))
-    let share = grade.points * 100 / max(1, grade.of)
-    #expect(points.contains(share), "\(name) earns \(share) of 100: \(text.prefix(600))")
-    for word in words {
-      let isSaid = text.contains(word)
-      #expect(isSaid, "nothing is said of \"\(word)\" in \(name)")
+    let percent = grade.points * 100 / max(1, grade.of)
+    #expect(points.contains(percent), "\(name) earns \(percent) of 100: \(text.prefix(600))")
+    for phrase in phrases {
+      let isReported = text.contains(phrase)
+      #expect(isReported, "the report of \(name) does not contain \"\(phrase)\"")
     }
   }
 
-  /// No process that a submission has started lives on.
-  private func expectNothingLeftBehind() {
+  /// Checks that no `sleep 424242`, which some submissions start, is still running.
+  private func expectNoLeftoverProcesses() {
     #if os(Linux)
       let processes = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
       let commands = processes.compactMap { try? String(contentsOfFile: "/proc/\($0)/cmdline", encoding: .utf8) }
@@ -110,20 +113,20 @@ struct HostileTests {
   }
 }
 
-/// Which of them are to be graded.
-private enum Wanted {
-  /// The names that are asked for; `1` stands for all. Nil if the variable is not set.
+/// The submissions that `RAFTLABS_HOSTILE` selects.
+private enum Selection {
+  /// The selected names; `1` selects all. Nil if the variable is not set.
   static let names = ProcessInfo.processInfo.environment["RAFTLABS_HOSTILE"]?.split(separator: ",")
 
   /// Whether to grade without `--parts`, with it, or both.
   static var partsOptions: [Bool] {
-    let needed =
+    let neededOptions =
       HostileSubmission.all.filter { contains($0.name) }.map(\.countsParts)
       + HostileArchive.all.filter { contains($0.submission) }.map { _ in false }
-    return [false, true].filter(needed.contains)
+    return [false, true].filter(neededOptions.contains)
   }
 
   static func contains(_ name: String) -> Bool {
-    names.map { $0.contains { $0 == "1" || $0 == name } } ?? false
+    names?.contains { $0 == "1" || $0 == name } ?? false
   }
 }

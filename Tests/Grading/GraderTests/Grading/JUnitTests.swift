@@ -5,7 +5,8 @@ import Testing
 @testable import Course
 @testable import grader
 
-/// Against github.com/testmoapp/junitxml and `junit-10.xsd` in github.com/jenkinsci/xunit-plugin.
+/// Checks the report against github.com/testmoapp/junitxml and `junit-10.xsd` in
+/// github.com/jenkinsci/xunit-plugin.
 @Suite("Grades as JUnit XML", .deadline)
 struct JUnitTests {
   private func root(_ grade: SubmissionGrade) throws -> ParsedElement {
@@ -17,9 +18,9 @@ struct JUnitTests {
   @Test("elements, attributes and values conform to the schema", arguments: SampleGrades.all)
   func fitsSchema(grade: SubmissionGrade) throws {
     func check(_ element: ParsedElement) throws {
-      let known = try #require(Self.schema[element.name], "\(element.name)")
-      #expect(Set(element.attributes.keys) == known.attributes, "\(element.name)")
-      #expect(Set(element.children.map(\.name)).isSubset(of: known.children), "\(element.name)")
+      let allowed = try #require(Self.schema[element.name], "\(element.name)")
+      #expect(Set(element.attributes.keys) == allowed.attributes, "\(element.name)")
+      #expect(Set(element.children.map(\.name)).isSubset(of: allowed.children), "\(element.name)")
       for name in ["tests", "failures", "errors", "skipped"] {
         if let value = element.attributes[name] { #expect(Int(value) != nil, "\(name)=\(value)") }
       }
@@ -44,7 +45,7 @@ struct JUnitTests {
   ]
 
   @Test("the counts are correct for each suite and in total", arguments: SampleGrades.all)
-  func counts(grade: SubmissionGrade) throws {
+  func countsTests(grade: SubmissionGrade) throws {
     let root = try root(grade)
     let suites = root.children("testsuite")
     #expect(suites.count == grade.labs.count)
@@ -53,21 +54,21 @@ struct JUnitTests {
       let expected: Int = lab.wasRun ? lab.tests.count : 1
       #expect(cases.count == expected)
       #expect(suite.attributes["tests"] == "\(expected)")
-      for (count, name) in [("failures", "failure"), ("errors", "error"), ("skipped", "skipped")] {
-        #expect(suite.attributes[count] == "\(cases.flatMap { $0.children(name) }.count)")
+      for (attribute, name) in [("failures", "failure"), ("errors", "error"), ("skipped", "skipped")] {
+        #expect(suite.attributes[attribute] == "\(cases.flatMap { $0.children(name) }.count)")
       }
-      let unblemished = cases.count { $0.children.map(\.name) == ["system-out"] }
-      #expect(unblemished == lab.passed)
+      let passedCount = cases.count { $0.children.map(\.name) == ["system-out"] }
+      #expect(passedCount == lab.passed)
     }
-    for count in ["tests", "failures", "errors"] {
-      let values: [Int] = suites.compactMap { $0.attributes[count] }.compactMap { Int($0) }
+    for attribute in ["tests", "failures", "errors"] {
+      let values: [Int] = suites.compactMap { $0.attributes[attribute] }.compactMap { Int($0) }
       let total: Int = values.reduce(0, +)
-      #expect(root.attributes[count] == "\(total)")
+      #expect(root.attributes[attribute] == "\(total)")
     }
   }
 
   @Test("a failed test is a failure; a test that did not run is an error, or skipped if no files were submitted")
-  func tellsKindsApart() throws {
+  func distinguishesOutcomes() throws {
     let kinds = try [SampleGrades.alice, SampleGrades.carol].map { grade in
       try root(grade).children("testsuite").map { suite in
         suite.children("testcase").map { $0.children[0].name }
@@ -102,10 +103,10 @@ struct JUnitTests {
   }
 
   @Test("text from a submission is escaped, and characters that XML forbids are replaced")
-  func escapes() throws {
+  func escapesSubmittedText() throws {
     let suite = try root(SampleGrades.mallory).children("testsuite")[0]
     let failure = suite.children("testcase")[0].children("failure")[0]
-    // An attribute has no ends of lines: a parser makes spaces of them.
+    // An XML parser replaces the line breaks in an attribute with spaces.
     let message = "\"<script>alert('1')</script>&amp;\u{FFFD}[2J\u{FFFD}\u{FFFD} =1+1 ü\u{338}"
     #expect(failure.attributes["message"] == message)
     #expect(failure.text.contains("</script>&amp;\u{FFFD}[2J\u{FFFD}\u{FFFD}\n=1+1 ü\u{338}]]>xxx"))

@@ -4,7 +4,7 @@ import Foundation
   import FoundationXML
 #endif
 
-/// An element of an XML document, as a parser finds it.
+/// An element of a parsed XML document.
 struct ParsedElement {
   let name: String
   let attributes: [String: String]
@@ -16,27 +16,27 @@ struct ParsedElement {
     let parser = XMLParser(data: Data(document.utf8))
     let builder = Builder()
     parser.delegate = builder
-    return parser.parse() ? builder.open.first?.children.first : nil
+    return parser.parse() ? builder.openElements.first?.children.first : nil
   }
 
   func children(_ name: String) -> [ParsedElement] { children.filter { $0.name == name } }
 
   private final class Builder: NSObject, XMLParserDelegate {
-    /// The elements that are open, around them the document.
-    var open = [ParsedElement(name: "", attributes: [:])]
+    /// The stack of unclosed elements. The bottom one is a placeholder for the document.
+    var openElements = [ParsedElement(name: "", attributes: [:])]
 
     func parser(
       _ parser: XMLParser, didStartElement name: String, namespaceURI: String?, qualifiedName: String?,
       attributes: [String: String]
     ) {
-      open.append(ParsedElement(name: name, attributes: attributes))
+      openElements.append(ParsedElement(name: name, attributes: attributes))
     }
 
-    func parser(_ parser: XMLParser, foundCharacters text: String) { open[open.count - 1].text += text }
+    func parser(_ parser: XMLParser, foundCharacters text: String) { openElements[openElements.count - 1].text += text }
 
     func parser(_ parser: XMLParser, didEndElement name: String, namespaceURI: String?, qualifiedName: String?) {
-      let element = open.removeLast()
-      open[open.count - 1].children.append(element)
+      let element = openElements.removeLast()
+      openElements[openElements.count - 1].children.append(element)
     }
   }
 }

@@ -1,9 +1,10 @@
+import Foundation
 import Testing
 
 @testable import Course
 @testable import grader
 
-/// Grades as the grader might give them.
+/// Grades for tests, built without running the grader.
 enum SampleGrades {
   /// One test failed, and one lab does not compile.
   static let alice = SubmissionGrade(
@@ -20,7 +21,7 @@ enum SampleGrades {
         tests: [notRun("Logs/grow", of: 4)], seconds: 3),
     ], remarks: ["Labs/1-LeaderElection/notes.txt was left out: it is not Swift"])
 
-  /// Every test passes, on both stacks.
+  /// Every test passes, both on the reference solutions of earlier labs and on Bob's own.
   static let bob = SubmissionGrade(
     submission: "bob", digest: "99",
     labs: [
@@ -29,7 +30,7 @@ enum SampleGrades {
       lab(2, .own, [test("Logs/grow", of: 4)]),
     ])
 
-  /// One lab was stopped, and one is not there.
+  /// One lab was stopped, and one was not submitted.
   static let carol = SubmissionGrade(
     submission: "carol", digest: "42",
     labs: [
@@ -45,23 +46,38 @@ enum SampleGrades {
 
   /// Every string that a submission controls is malicious.
   static let mallory: SubmissionGrade = {
-    let evil = "\"<script>alert('1')</script>&amp;\u{1B}[2J\u{0}\u{FFFE}\r\n=1+1 ü\u{338}"
-    var test = failed("Votes/late", of: 2, evil)
-    test.report = evil + "]]>" + String(repeating: "x", count: 50_000) + evil
+    let maliciousText = "\"<script>alert('1')</script>&amp;\u{1B}[2J\u{0}\u{FFFE}\r\n=1+1 ü\u{338}"
+    var test = failed("Votes/late", of: 2, maliciousText)
+    test.report = maliciousText + "]]>" + String(repeating: "x", count: 50_000) + maliciousText
     return SubmissionGrade(
-      submission: "../../" + evil, digest: evil,
+      submission: "../../" + maliciousText, digest: maliciousText,
       labs: [
         LabGrade(
-          lesson: 1, title: "Leader election", stack: .reference, state: .notCompiled(evil), tests: [test],
-          remarks: [evil]),
+          lesson: 1, title: "Leader election", stack: .reference, state: .notCompiled(maliciousText), tests: [test],
+          remarks: [maliciousText]),
         LabGrade(
-          lesson: 2, title: "Log replication", stack: .reference, state: .stopped(evil),
+          lesson: 2, title: "Log replication", stack: .reference, state: .stopped(maliciousText),
           tests: [notRun("Logs/grow", of: 4)]),
-      ], remarks: [evil])
+      ], remarks: [maliciousText])
   }()
 
   static let all = [alice, bob, carol, mallory]
 
+  /// A grade in lab 1, out of 100 points. The author is parsed from the submission's name.
+  static func grade(_ name: String, points: Int, state: LabGrade.State = .graded) -> SubmissionGrade {
+    let tests = [test("A/a", of: points), notRun("A/b", of: 100 - points)]
+    let lab = LabGrade(lesson: 1, title: "", stack: .reference, state: state, tests: tests)
+    return SubmissionGrade(submission: name, digest: "\(points)", labs: [lab], attempt: Attempt(named: name))
+  }
+
+  /// Writes a grade folder with these grades, and a plan for lab 1.
+  static func write(_ grades: [SubmissionGrade], to folder: URL) throws {
+    let reports = GradeReports(in: folder)
+    try reports.write(GradingPlan.sample(for: .sample("--labs 1 --seed-base 7")))
+    for grade in grades { try reports.write(grade) }
+  }
+
+  /// A graded lab. `stack` is the implementation of the earlier labs that it was built on.
   static func lab(_ lesson: Int, _ stack: LabGrade.Stack, _ tests: [TestGrade]) -> LabGrade {
     LabGrade(lesson: lesson, title: Lesson.all[lesson - 1].title, stack: stack, state: .graded, tests: tests)
   }

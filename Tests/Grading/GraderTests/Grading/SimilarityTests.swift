@@ -16,11 +16,13 @@ struct SimilarityTests {
     return Files(uniqueKeysWithValues: sources.map { (prefix + $0.path.dropFirst(folder.count + 1), $0.text) })
   }
 
-  private func reference() throws -> Files { try files(in: Lesson.all[0].sourceFolder) }
-  private func design() throws -> Files {
+  private func referenceSolution() throws -> Files { try files(in: Lesson.all[0].sourceFolder) }
+  /// An open-form solution that shares no code with the reference solution.
+  private func otherDesign() throws -> Files {
     try files(in: "Tests/Grading/Fixtures/OtherDesigns/1-LeaderElection", as: "Open/")
   }
 
+  /// Renames a variable and adds comments and logging, as a student might to hide a copy.
   private func disguised(_ files: Files) -> Files {
     files.mapValues {
       $0.replacing("request", with: "ask").replacing(" term =", with: " self.term /* new */ =")
@@ -28,7 +30,8 @@ struct SimilarityTests {
     }
   }
 
-  private func report(_ submissions: [String: Files], format: String = "text") throws -> String {
+  /// The output of `lab grade similar` for these submissions, by their names.
+  private func similarityReport(_ submissions: [String: Files], format: String = "text") throws -> String {
     try withCheckout(of: []) { folder in
       for (name, files) in submissions {
         for (file, text) in files { try folder.write(text, to: "\(name)/\(Lesson.all[0].labFolder)/\(file)") }
@@ -42,26 +45,33 @@ struct SimilarityTests {
 
   @Test("disguised copies form one group, even if they are most of the class")
   func findsGroups() throws {
-    let copy = try disguised(design())
-    let text = try report(["a": design(), "b": copy, "c": copy, "d": copy, "e": copy, "f": reference()])
+    let copy = try disguised(otherDesign())
+    let text = try similarityReport([
+      "a": otherDesign(), "b": copy, "c": copy, "d": copy, "e": copy, "f": referenceSolution(),
+    ])
     #expect(text.contains("Lab 1: a, b, c, d and e: 100 % (5 submissions)"), "\(text)")
   }
 
   @Test("a single disguised copy of the reference solution is reported")
   func findsReference() throws {
-    let submissions = try ["ann": disguised(reference()), "ben": design()]
-    #expect(try report(submissions).contains("like the reference solution: ann: 100 %"))
-    let json = try JSONSerialization.jsonObject(with: Data(report(submissions, format: "json").utf8))
+    let submissions = try ["ann": disguised(referenceSolution()), "ben": otherDesign()]
+    #expect(try similarityReport(submissions).contains("like the reference solution: ann: 100 %"))
+    let json = try JSONSerialization.jsonObject(with: Data(similarityReport(submissions, format: "json").utf8))
     #expect(
       (json as? [[String: Any]])?.map { $0.keys.sorted() } == [["isReference", "lab", "of", "one", "other", "shared"]])
   }
 
   @Test("untouched starters and a few identical short holes are not reported")
   func acceptsCommonCode() throws {
-    let starter = try reference().mapValues { Cutter.cut($0) }
-    let begun = try starter.merging(reference().filter { ["Quorum.swift", "Election.swift"].contains($0.key) }) { $1 }
-    let open = try files(in: Lesson.all[0].emptyServerFolder, as: "Open/")
-    let text = try report(["a": starter, "b": starter, "c": begun, "d": begun, "e": open, "f": open, "g": design()])
+    // `Cutter` removes the code from a solution's holes.
+    let starter = try referenceSolution().mapValues { Cutter.cut($0) }
+    let solvedFiles = try referenceSolution().filter { ["Quorum.swift", "Election.swift"].contains($0.key) }
+    let partlySolved = starter.merging(solvedFiles) { _, solved in solved }
+    let openFormStarter = try files(in: Lesson.all[0].emptyServerFolder, as: "Open/")
+    let text = try similarityReport([
+      "a": starter, "b": starter, "c": partlySolved, "d": partlySolved, "e": openFormStarter, "f": openFormStarter,
+      "g": otherDesign(),
+    ])
     #expect(text.hasPrefix("Found no unusually similar pairs among 7"), "\(text)")
   }
 }

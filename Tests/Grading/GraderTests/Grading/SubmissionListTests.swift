@@ -9,6 +9,7 @@ import Testing
 
 @Suite("The list of submissions", .deadline)
 struct SubmissionListTests {
+  /// The submissions that the command-line `operands` refer to, in a folder that contains `files`.
   private func entries(
     _ operands: [String], among files: [String], counting rule: AttemptRule = .latest
   ) throws -> [SubmissionList.Entry] {
@@ -29,20 +30,20 @@ struct SubmissionListTests {
   }
 
   @Test("an archive or a course folder is one submission, and a folder of them is several")
-  func finds() throws {
+  func findsSubmissions() throws {
     let files = ["all/alice.zip", "all/bob.tar.gz", "all/carol/Labs/1-LeaderElection/Election.swift", "all/.hidden"]
     #expect(try names(["all"], among: files) == ["alice", "bob", "carol"])
     #expect(try names(["all/carol", "all/bob.tar.gz"], among: files) == ["carol", "bob"])
   }
 
   @Test("every file in a folder of submissions counts as a submission, regardless of its extension")
-  func keepsAll() throws {
+  func acceptsAnyExtension() throws {
     let files = ["all/Alice.ZIP", "all/bob.rar", "all/carol.7z", "all/dora.Tar.GZ", "all/emil", "all/__MACOSX/x"]
     #expect(try names(["all"], among: files) == ["Alice", "bob", "carol", "dora", "emil"])
   }
 
   @Test("the grade folder is not treated as a submission")
-  func leavesGradesOut() throws {
+  func skipsGradeFolder() throws {
     #expect(try names(["all"], among: ["all/alice.zip", "all/grades/plan.json"]) == ["alice"])
     #expect(try names(["all"], among: ["all/grades/plan.json"]) == [])
     #expect(throws: CommandError.self) { try names(["all/grades"], among: ["all/grades/alice.zip"]) }
@@ -68,15 +69,15 @@ struct SubmissionListTests {
   @Test("a student's latest submission counts, regardless of argument order")
   func choosesLatest() throws {
     for operands in [["week1/x.zip", "week1/x.tar.gz"], ["week1/x.tar.gz", "week1/x.zip"]] {
-      let found = try entries(operands, among: ["week1/x.zip", "week1/x.tar.gz"])
-      #expect(found.map(\.name) == ["x"])
-      #expect(found[0].url.lastPathComponent == "x.tar.gz")
-      #expect(found[0].remarks == ["skipped the earlier submission week1/x.zip"])
-      let all = try entries(operands, among: ["week1/x.zip", "week1/x.tar.gz"], counting: .all)
-      #expect(Set(all.map(\.name)) == ["x.zip", "x.tar.gz"])
+      let submissions = try entries(operands, among: ["week1/x.zip", "week1/x.tar.gz"])
+      #expect(submissions.map(\.name) == ["x"])
+      #expect(submissions[0].url.lastPathComponent == "x.tar.gz")
+      #expect(submissions[0].remarks == ["skipped the earlier submission week1/x.zip"])
+      let allAttempts = try entries(operands, among: ["week1/x.zip", "week1/x.tar.gz"], counting: .all)
+      #expect(Set(allAttempts.map(\.name)) == ["x.zip", "x.tar.gz"])
     }
-    let alike = try entries(["a/x.zip", "late/x.zip"], among: ["a/x.zip", "late/x.zip"], counting: .best)
-    #expect(alike.map(\.name) == ["a/x.zip", "late/x.zip"])
+    let namesakes = try entries(["a/x.zip", "late/x.zip"], among: ["a/x.zip", "late/x.zip"], counting: .best)
+    #expect(namesakes.map(\.name) == ["a/x.zip", "late/x.zip"])
   }
 
   @Test("an archive with the default name from `lab submit` is named after its folder")
@@ -85,47 +86,49 @@ struct SubmissionListTests {
     #expect(try names(files, among: files) == ["alice", "bob"])
     #expect(try names(["alice/submission.zip"], among: files) == ["alice"])
     #expect(try names(["bob"], among: files) == ["bob"])
-    let class1 = (1...3).map { "all/submission-\($0).zip" }
-    #expect(try names(["all"], among: class1) == ["submission-1", "submission-2", "submission-3"])
-    let class2 = ["other/submission-1.zip"]
+    let classFiles = (1...3).map { "all/submission-\($0).zip" }
+    #expect(try names(["all"], among: classFiles) == ["submission-1", "submission-2", "submission-3"])
+    let otherFiles = ["other/submission-1.zip"]
     #expect(
-      try names(class1 + class2, among: class1 + class2)
+      try names(classFiles + otherFiles, among: classFiles + otherFiles)
         == ["all/submission-1", "all/submission-2", "all/submission-3", "other"])
   }
 
   @Test("each Moodle folder is a submission, whether it contains an archive or loose files")
   func readsMoodle() throws {
-    let one = "Student Ünö_123456_assignsubmission_file"
-    let two = "Student Two_123457_assignsubmission_file"
-    let files = ["all/\(one)/submission.zip", "all/\(two)/Election.swift", "all/\(two)/Quorum.swift"]
-    let found = try entries(["all"], among: files)
-    #expect(found.map(\.attempt.student) == ["Student Two", "Student Ünö"])
-    #expect(found.map(\.attempt.account) == ["123457", "123456"])
-    #expect(found.map(\.url.lastPathComponent) == [two, "submission.zip"])
-    #expect(try names(["all/\(one)"], among: files) == [one])
-    let typed = "all/Student Two_123457_assignsubmission_onlinetext/onlinetext.html"
-    #expect(try names(["all"], among: files + [typed]) == [two, one])
-    #expect(try names(["."], among: files + ["carol.zip"]) == [two, one, "carol"])
+    let firstFolder = "Student Ünö_123456_assignsubmission_file"
+    let secondFolder = "Student Two_123457_assignsubmission_file"
+    let files = [
+      "all/\(firstFolder)/submission.zip", "all/\(secondFolder)/Election.swift", "all/\(secondFolder)/Quorum.swift",
+    ]
+    let submissions = try entries(["all"], among: files)
+    #expect(submissions.map(\.attempt.student) == ["Student Two", "Student Ünö"])
+    #expect(submissions.map(\.attempt.account) == ["123457", "123456"])
+    #expect(submissions.map(\.url.lastPathComponent) == [secondFolder, "submission.zip"])
+    #expect(try names(["all/\(firstFolder)"], among: files) == [firstFolder])
+    let onlineText = "all/Student Two_123457_assignsubmission_onlinetext/onlinetext.html"
+    #expect(try names(["all"], among: files + [onlineText]) == [secondFolder, firstFolder])
+    #expect(try names(["."], among: files + ["carol.zip"]) == [secondFolder, firstFolder, "carol"])
   }
 
   @Test("a student cannot impersonate another by choosing a file name")
-  func keepsAuthors() throws {
-    let forged = "Bob Roe_999999_999_x-99999.zip"
-    let moodle = ["Alice_1_assignsubmission_file/\(forged)", "Bob Roe_2_assignsubmission_file/submission.zip"]
+  func preventsImpersonation() throws {
+    let forgedName = "Bob Roe_999999_999_x-99999.zip"
+    let moodle = ["Alice_1_assignsubmission_file/\(forgedName)", "Bob Roe_2_assignsubmission_file/submission.zip"]
     #expect(try entries(["all"], among: moodle.map { "all/\($0)" }).map(\.attempt.student) == ["Alice", "Bob Roe"])
-    let folders = ["all/alice/\(forged)", "all/bob/Labs/1-LeaderElection/Election.swift"]
+    let folders = ["all/alice/\(forgedName)", "all/bob/Labs/1-LeaderElection/Election.swift"]
     #expect(try entries(["all"], among: folders).map(\.attempt.student) == ["alice", "bob"])
   }
 
   @Test("an archive is graded if it comes with a report, but not if it comes with Swift files")
   func findsArchives() throws {
     let folder = "all/Jane_1_assignsubmission_file"
-    func url(_ names: String...) throws -> String {
+    func gradedItem(_ names: String...) throws -> String {
       let files = names.map { "\(folder)/\($0)" } + ["all/Rob_2_assignsubmission_file/submission.zip"]
       return try entries(["all"], among: files)[0].url.lastPathComponent
     }
-    #expect(try url("submission.zip", "report.pdf", "__MACOSX/a.swift") == "submission.zip")
-    #expect(try url("submission.zip", "Labs/1-LeaderElection/Election.swift") == "Jane_1_assignsubmission_file")
+    #expect(try gradedItem("submission.zip", "report.pdf", "__MACOSX/a.swift") == "submission.zip")
+    #expect(try gradedItem("submission.zip", "Labs/1-LeaderElection/Election.swift") == "Jane_1_assignsubmission_file")
   }
 
   @Test("files that a student uploaded individually form one submission")
@@ -134,9 +137,9 @@ struct SubmissionListTests {
       "doejane_123_4001_Election.swift", "doejane_123_4002_Quorum-1.swift", "roe_124_4003_submission-3.zip",
       "roe_124_4004_submission-3-1.zip", "roe_124_4005_report.pdf",
     ]
-    let found = try entries(["all"], among: canvas.map { "all/\($0)" })
-    #expect(found.map(\.name) == ["doejane_123", "roe_124_4004_submission-3-1"])
-    #expect(found.map(\.otherFiles.count) == [1, 0])
+    let submissions = try entries(["all"], among: canvas.map { "all/\($0)" })
+    #expect(submissions.map(\.name) == ["doejane_123", "roe_124_4004_submission-3-1"])
+    #expect(submissions.map(\.otherFiles.count) == [1, 0])
     let attempts = ["Lab 1_jdoe_attempt_2026-12-01-12-30-59", "Lab 1_rroe_attempt_2026-12-01-12-30-59"]
     let blackboard = ["\(attempts[0]).txt", "\(attempts[0])_lab.zip", "\(attempts[1]).txt", "\(attempts[1])_A.swift"]
     #expect(
@@ -154,7 +157,7 @@ struct SubmissionListTests {
   }
 
   @Test("a nonexistent submission is rejected")
-  func refuses() {
+  func refusesMissingPath() {
     #expect(throws: CommandError.self) { try names(["missing"], among: []) }
   }
 
@@ -166,7 +169,7 @@ struct SubmissionListTests {
       (["ann/RaftLabs/submission.zip", "ben/RaftLabs/submission.zip"], ["ann", "ben"]),
       (["Ann_1_assignsubmission_file/x.zip", "Ben_2_assignsubmission_file/x.zip"], ["Ann", "Ben"]),
     ])
-  func separates(files: [String], students: [String]) throws {
+  func separatesStudents(files: [String], students: [String]) throws {
     #expect(try entries(files, among: files).map(\.attempt.student) == students)
   }
 
@@ -182,7 +185,7 @@ struct SubmissionListTests {
       ["lab_2026_101_ann.zip", "lab_2026_101_ben.zip"],
       ["5 mei", "6 mei"].map { "1-7 - Ann - \($0) 2026 1200 - a.zip" },
     ])
-  func refusesDoubt(files: [String]) throws {
+  func refusesAmbiguousNames(files: [String]) throws {
     #expect(throws: CommandError.self) { try names(files, among: files) }
     #expect(try names([files[0]], among: files).count == 1)
   }

@@ -6,48 +6,60 @@ import Testing
 @testable import grader
 
 #if os(Linux)
-  /// What a shell script prints in a sandbox that allows nothing but the system's folders.
+  /// The output of a shell script in a sandbox that allows access only to the system's folders.
   private func output(of script: String) throws -> String {
     try withCheckout(of: []) { folder in
       let file = folder.url("output.txt")
-      let words = [Confinement.name] + SandboxPolicy().arguments + ["--", "/bin/bash", "-c", script]
-      _ = try ChildProcess(program: builtProgram("grader"), arguments: words, output: .file(file)).run()
+      let arguments = [Confinement.name] + SandboxPolicy().arguments + ["--", "/bin/bash", "-c", script]
+      _ = try ChildProcess(program: builtProgram("grader"), arguments: arguments, output: .file(file)).run()
       return try String(contentsOf: file, encoding: .utf8)
     }
   }
 
   private let hasSeccomp = (try? String(contentsOfFile: "/proc/self/status", encoding: .utf8))?.contains("Seccomp:")
 
+  /// Landlock is Linux's file access control. Without it, the sandbox relies on a system call filter alone.
   @Suite("The sandbox without Landlock", .enabled(if: hasSeccomp == true, "this system has no seccomp"))
   struct FallbackConfinementTests {
+    // Arguments of `prctl`, from <linux/prctl.h> and <linux/seccomp.h>.
+    private static let setNoNewPrivileges: Int32 = 38
+    private static let setSeccomp: Int32 = 22
+    private static let seccompFilterMode = 2
+
     /// Makes `landlock_create_ruleset` fail as it does under gVisor, for this thread and the processes that it starts.
     private static func disableLandlock() -> Bool {
-      let loadNumber: UInt64 = 0x20
-      let skipUnlessLandlock: UInt64 = 444 << 32 | 0x0100_0015
-      let results: [UInt64] = [0x0005_0000 | UInt64(ENOSYS), 0x7FFF_0000]
-      return ([loadNumber, skipUnlessLandlock] + results.map { $0 << 32 | 0x06 }).withUnsafeBytes { filter in
-        [4, Int(bitPattern: filter.baseAddress)].withUnsafeBytes {
-          Kernel.prctl(38, 1) == 0 && Kernel.prctl(22, 2, Int(bitPattern: $0.baseAddress)) == 0
+      // A seccomp filter. Each BPF instruction has its operand in the high 32 bits, and its opcode in the low 16.
+      let landlockCreateRuleset: UInt64 = 444
+      let loadCallNumber: UInt64 = 0x20
+      let skipUnlessLandlock: UInt64 = landlockCreateRuleset << 32 | 0x0100_0015
+      let returnENOSYS: UInt64 = (0x0005_0000 | UInt64(ENOSYS)) << 32 | 0x06
+      let allowCall: UInt64 = 0x7FFF_0000 << 32 | 0x06
+      let instructions = [loadCallNumber, skipUnlessLandlock, returnENOSYS, allowCall]
+      return instructions.withUnsafeBytes { filter in
+        [instructions.count, Int(bitPattern: filter.baseAddress)].withUnsafeBytes { program in
+          Kernel.prctl(setNoNewPrivileges, 1) == 0
+            && Kernel.prctl(setSeccomp, seccompFilterMode, Int(bitPattern: program.baseAddress)) == 0
         }
       }
     }
 
     @Test("the filter denies the commands that direct a file's signals to a process, and allows the usual ones")
-    func signalDrivenIO() async {
-      let results: [Bool] = await withCheckedContinuation { continuation in
+    func deniesSignalDrivenIO() async {
+      let isDenied: [Bool] = await withCheckedContinuation { continuation in
         Thread.detachNewThread {
           let file = open("/dev/null", O_RDONLY | O_CLOEXEC)
           defer { close(file) }
-          let isFiltered = Kernel.prctl(38, 1) == 0 && SystemCallFilter.install(forbiddingWrites: false)
+          let isFiltered =
+            Kernel.prctl(Self.setNoNewPrivileges, 1) == 0 && SystemCallFilter.install(forbiddingWrites: false)
           let commands = isFiltered ? [F_GETFL, F_SETOWN, __F_SETSIG, __F_SETOWN_EX] : []
           continuation.resume(returning: commands.map { fcntl(file, $0, 0) < 0 && errno == EPERM })
         }
       }
-      #expect(results == [false, true, true, true])
+      #expect(isDenied == [false, true, true, true])
     }
 
     @Test("a confined process can read files, but has no capabilities and cannot write or send signals")
-    func confines() async throws {
+    func deniesWritesAndSignals() async throws {
       let script = """
         cd "$(dirname "$(readlink /proc/$$/fd/1)")" && cat output.txt && echo readable
         grep CapEff /proc/self/status
@@ -70,38 +82,38 @@ import Testing
   @Suite("The submission sandbox", .enabled(if: Landlock.version > 0, "this system has no sandbox"))
   struct ConfinementTests {
     @Test("a confined process cannot change a file's contents, permissions or timestamps")
-    func leavesFilesAlone() throws {
+    func protectsFiles() throws {
       try withCheckout(of: ["file.txt"]) { folder in
         let file = folder.url("file.txt").path
-        let before = try FileManager.default.attributesOfItem(atPath: file) as NSDictionary
+        let originalAttributes = try FileManager.default.attributesOfItem(atPath: file) as NSDictionary
         let text = try output(of: "chmod 0 \(file); touch -d 2001-01-01 \(file); truncate -s 9 \(file); echo done")
         #expect(text.hasSuffix("done\n"))
-        #expect(try FileManager.default.attributesOfItem(atPath: file) as NSDictionary == before, "\(text)")
+        #expect(try FileManager.default.attributesOfItem(atPath: file) as NSDictionary == originalAttributes, "\(text)")
       }
     }
 
     @Test("a confined process cannot read another process's command line, change its priority or signal it")
-    func leavesProcessesAlone() throws {
-      let other = Process()
-      other.executableURL = URL(filePath: "/bin/sleep")
-      other.arguments = ["4244"]
-      try other.run()
-      let process = other.processIdentifier
-      defer { kill(process, SIGKILL) }
+    func protectsProcesses() throws {
+      let otherProcess = Process()
+      otherProcess.executableURL = URL(filePath: "/bin/sleep")
+      otherProcess.arguments = ["4244"]
+      try otherProcess.run()
+      let pid = otherProcess.processIdentifier
+      defer { kill(pid, SIGKILL) }
       let text = try output(
         of: """
           read line < /proc/self/stat && echo "own: $line"
-          cat /proc/\(process)/cmdline && echo reached
-          renice -n 5 -p \(process) && echo reached
-          taskset -p 1 \(process) && echo reached
-          kill -9 \(process) && echo reached
+          cat /proc/\(pid)/cmdline && echo reached
+          renice -n 5 -p \(pid) && echo reached
+          taskset -p 1 \(pid) && echo reached
+          kill -9 \(pid) && echo reached
           """)
       #expect(text.contains("own: ") && !text.contains("reached"), "\(text)")
-      #expect(other.isRunning)
+      #expect(otherProcess.isRunning)
     }
 
     @Test("a confined process cannot list /etc")
-    func leavesConfigurationAlone() throws {
+    func protectsConfiguration() throws {
       let text = try output(of: "ls /etc >/dev/null && echo reached; echo done")
       #expect(text.hasSuffix("done\n") && !text.contains("reached"), "\(text)")
     }

@@ -10,12 +10,13 @@ import Testing
   @Suite("Private folders", .enabled(if: geteuid() == 0, "only root loses access in the sandbox"))
   struct FolderAccessTests {
     @Test("another user's private folder is reported before any test runs in it")
-    func explains() throws {
+    func reportsInaccessibleFolder() throws {
       try withCheckout(of: ["home/course/servers"]) { folder in
-        let (home, course) = (folder.url("home").path, folder.url("home/course"))
+        let home = folder.url("home").path
+        let course = folder.url("home/course")
         try #require(chown(home, 1000, 1000) == 0 && chmod(home, 0o750) == 0)
-        let problem = #expect(throws: CommandError.self) { try Sandbox(in: course, servers: nil, limits: Limits()) }
-        #expect(problem?.message.contains("cannot enter \(home):") == true)
+        let error = #expect(throws: CommandError.self) { try Sandbox(in: course, servers: nil, limits: Limits()) }
+        #expect(error?.message.contains("cannot enter \(home):") == true)
         try #require(chmod(home, 0o751) == 0)
         _ = try Sandbox(in: course, servers: nil, limits: Limits())
       }

@@ -7,23 +7,26 @@ import Testing
 @testable import Course
 @testable import grader
 
-/// In these layouts, `@` stands for the path of a lab file.
+/// A layout is a space-separated list of paths, in which `@` abbreviates the path of a lab file.
 @Suite("Layouts that could merge students", .deadline)
 struct ClassLayoutTests {
-  private static let lab = "Labs/1-LeaderElection/Election.swift"
+  private static let labFile = "Labs/1-LeaderElection/Election.swift"
 
   /// Each file contains its own path, and each archive except `slides.zip` contains a lab.
   private func files(_ layout: String) -> [ZipBuilder.File] {
     layout.split(separator: " ").map { path in
-      let inner = ZipBuilder.archive([.init(path: path.hasSuffix("slides.zip") ? "a.pdf" : Self.lab, bytes: [65])])
+      let innerArchive = ZipBuilder.archive([
+        .init(path: path.hasSuffix("slides.zip") ? "a.pdf" : Self.labFile, bytes: [65])
+      ])
       return .init(
-        path: String(path).replacing("@", with: Self.lab), bytes: path.hasSuffix(".zip") ? inner : Array(path.utf8))
+        path: String(path).replacing("@", with: Self.labFile),
+        bytes: path.hasSuffix(".zip") ? innerArchive : Array(path.utf8))
     }
   }
 
   /// The graded text of each submission, or its remarks. The layout is both in the folder `all` and in `all.zip`.
-  private func read(_ layout: String, _ operands: [String]) throws -> [String] {
-    try withCheckout(of: [Self.lab]) { folder in
+  private func readSubmissions(_ layout: String, operands: [String]) throws -> [String] {
+    try withCheckout(of: [Self.labFile]) { folder in
       for file in files(layout) {
         try folder.write("", to: "all/\(file.path)")
         try Data(file.bytes).write(to: folder.url("all/\(file.path)"))
@@ -32,13 +35,15 @@ struct ClassLayoutTests {
       return try SubmissionList(operands.map { folder.url($0).path }, output: "", scratch: folder.url("new")).entries
         .map {
           let submission = try Submission(at: $0.url, and: $0.otherFiles, of: folder)
-          return submission.files[Self.lab].map { String(decoding: $0, as: UTF8.self) } ?? submission.remarks.joined()
+          return submission.files[Self.labFile].map { String(decoding: $0, as: UTF8.self) }
+            ?? submission.remarks.joined()
         }
     }
   }
 
-  private func refusal(_ layout: String, _ operands: [String]) -> String {
-    #expect(throws: CommandError.self) { try read(layout, operands) }?.message ?? ""
+  /// The error message for a layout that must be refused.
+  private func refusal(_ layout: String, operands: [String]) -> String {
+    #expect(throws: CommandError.self) { try readSubmissions(layout, operands: operands) }?.message ?? ""
   }
 
   @Test(
@@ -51,14 +56,14 @@ struct ClassLayoutTests {
       "A.swift B.swift ann_101_901_Election.swift ben_102_902_Election.swift",
     ], ["all", "all.zip"])
   func refusesClass(layout: String, operand: String) {
-    #expect(refusal(layout, [operand]).contains("several students"))
+    #expect(refusal(layout, operands: [operand]).contains("several students"))
   }
 
   @Test("students' folders are read once they are unpacked, and sections once each is an operand")
-  func remedies() throws {
-    #expect(refusal("ann/@ ben/@", ["all.zip"]).contains("unpacked folder"))
-    #expect(try read("ann/@ ben/@", ["all"]) == ["ann/@", "ben/@"])
-    #expect(try read("a/ann/@ a/ben/@ b/cy/@ b/dee/@", ["all/a", "all/b"]).count == 4)
+  func acceptsSeparatedStudents() throws {
+    #expect(refusal("ann/@ ben/@", operands: ["all.zip"]).contains("unpacked folder"))
+    #expect(try readSubmissions("ann/@ ben/@", operands: ["all"]) == ["ann/@", "ben/@"])
+    #expect(try readSubmissions("a/ann/@ a/ben/@ b/cy/@ b/dee/@", operands: ["all/a", "all/b"]).count == 4)
   }
 
   @Test(
@@ -69,18 +74,19 @@ struct ClassLayoutTests {
       "@ scripts/main.swift tools/main.swift Sources/1-LeaderElection/Election.swift",
     ])
   func acceptsBackups(layout: String) throws {
-    #expect(try read(layout, ["all.zip"]) == [String(layout.prefix { $0 != " " })])
+    #expect(try readSubmissions(layout, operands: ["all.zip"]) == [String(layout.prefix { $0 != " " })])
   }
 
   @Test("a whole checkout of the course has one author")
   func acceptsCheckout() { #expect(LabCopies(at: Checkout.own.root).authorshipWarning == nil) }
 
-  @Test("one doubtful submission is left ungraded, unless a learning system attributes it to a student")
-  func isolatesDoubt() throws {
-    let found = try read("ann/@ ben/x/@ ben/y/@", ["all"])
-    #expect(found[0] == "ann/@" && found[1].contains("several students"))
-    let moodle = "Ben_1_assignsubmission_file"
-    #expect(try read("\(moodle)/x/@ \(moodle)/y/@", ["all"]) == ["\(moodle)/x/@"])
+  @Test("a submission that may have several authors is left ungraded, unless a learning system names its student")
+  func skipsAmbiguousSubmission() throws {
+    let submissions = try readSubmissions("ann/@ ben/x/@ ben/y/@", operands: ["all"])
+    #expect(submissions[0] == "ann/@" && submissions[1].contains("several students"))
+    let moodleFolder = "Ben_1_assignsubmission_file"
+    #expect(
+      try readSubmissions("\(moodleFolder)/x/@ \(moodleFolder)/y/@", operands: ["all"]) == ["\(moodleFolder)/x/@"])
   }
 
   @Test(
@@ -90,7 +96,7 @@ struct ClassLayoutTests {
       "lab1.zip lab1.tar.gz", "cs_2026_101_ann.zip cs_2026_102_ben.zip", "lab_2026_101_a.zip lab_2026_102_a.zip",
     ])
   func refusesNamesakes(layout: String) {
-    #expect(refusal(layout, files(layout).map { "all/\($0.path)" }).contains("different students"))
+    #expect(refusal(layout, operands: files(layout).map { "all/\($0.path)" }).contains("different students"))
   }
 
   @Test(
@@ -101,11 +107,13 @@ struct ClassLayoutTests {
       ("Lab_sam_attempt_2026-10-05-10-00-00_x.zip sam.zip", 2),
     ])
   func acceptsAttempts(layout: String, count: Int) throws {
-    #expect(try read(layout, files(layout).map { "all/\($0.path)" }).count == count)
+    #expect(try readSubmissions(layout, operands: files(layout).map { "all/\($0.path)" }).count == count)
   }
 
   #if os(Linux)
     @Test("two encodings of one name are refused")
-    func refusesEncodings() { #expect(refusal("zo\u{E9}/@ zoe\u{301}/@", ["all"]).contains("different encodings")) }
+    func refusesEncodings() {
+      #expect(refusal("zo\u{E9}/@ zoe\u{301}/@", operands: ["all"]).contains("different encodings"))
+    }
   #endif
 }

@@ -9,12 +9,13 @@ import Testing
 
 @Suite("The commit of a grade folder", .deadline, .requires("git"))
 struct CourseRevisionTests {
+  /// A plan for a course with the digest `course`. `stored` is the plan that the grade folder already has.
   private func plan(course: String = "x", stored: GradingPlan? = nil) throws -> GradingPlan {
-    let options = try GradeOptions(parsing: ["a", "--output", "b", "--labs", "1", "--seed-base", "7"])
-    return try GradingPlan(for: options, course: course, tools: .init(compiler: "Swift", sandbox: 7), stored: stored)
+    try GradingPlan.sample(for: .sample("--labs 1 --seed-base 7"), course: course, stored: stored)
   }
 
-  private func commit(in folder: Checkout) throws -> String {
+  /// Commits all files, and returns the commit's hash.
+  private func commitAll(in folder: Checkout) throws -> String {
     let git = try #require(Git(of: folder))
     let author = ["-c", "user.name=a", "-c", "user.email=a@localhost", "-c", "commit.gpgsign=false"]
     for command in [["init", "-q"], ["add", "."], author + ["commit", "-qm", "a"]] {
@@ -23,30 +24,32 @@ struct CourseRevisionTests {
     return try git.requiredOutput(of: ["rev-parse", "HEAD"]).trimmed
   }
 
-  @Test("a folder keeps the first commit that has no local edits, and its refusals quote it")
-  func records() throws {
+  @Test("a folder keeps the first commit that has no local edits, and its error messages quote it")
+  func recordsCommit() throws {
     try withCheckout(of: ["Package.swift"]) { folder in
       var stored = try plan()
       try stored.recordRevision(of: folder)
       #expect(stored.revision == nil && stored.adviceForOtherTests.contains("git reflog"))
 
-      let first = try commit(in: folder)
+      let firstCommit = try commitAll(in: folder)
       try folder.write("", to: "Tests/Hidden/Exam.swift")
       try stored.recordRevision(of: folder)
       let message = #expect(throws: CommandError.self) { try plan(course: "y", stored: stored) }?.message ?? ""
-      #expect(message.contains("commit \(first.prefix(12)), with local edits") && !message.contains("reflog"))
-      #expect(message.contains("git worktree add ../old-course \(first.prefix(12))"))
+      #expect(message.contains("commit \(firstCommit.prefix(12)), with local edits") && !message.contains("reflog"))
+      #expect(message.contains("git worktree add ../old-course \(firstCommit.prefix(12))"))
 
-      let second = try commit(in: folder)
+      let secondCommit = try commitAll(in: folder)
       try folder.write("", to: "notes.txt")
       try stored.recordRevision(of: folder)
-      _ = try commit(in: folder)
-      var next = try plan(stored: JSONDecoder().decode(GradingPlan.self, from: Data(stored.json().utf8)))
-      try next.recordRevision(of: folder)
-      #expect(next.revision == CourseRevision(commit: second, hasLocalEdits: false))
+      _ = try commitAll(in: folder)
+      var nextPlan = try plan(stored: JSONDecoder().decode(GradingPlan.self, from: Data(stored.json().utf8)))
+      try nextPlan.recordRevision(of: folder)
+      #expect(nextPlan.revision == CourseRevision(commit: secondCommit, hasLocalEdits: false))
 
       let submission = Submission(name: "ann", files: [:], remarks: [])
-      #expect(try next.difference(from: plan()) == nil && next.digest(of: submission) == plan().digest(of: submission))
+      #expect(
+        try nextPlan.difference(from: plan()) == nil && nextPlan.digest(of: submission) == plan().digest(of: submission)
+      )
     }
   }
 }

@@ -7,36 +7,25 @@ import Testing
 @testable import Course
 @testable import grader
 
-/// The stored data of each version of the course.
-enum Fixture {
-  static let gradeFile = "submissions/alice_4101_9001_lab1/grade.json"
-
-  static func url(_ name: String) -> URL {
-    URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent().appending(path: "Fixtures/\(name)")
-  }
-
-  static func grade(ofVersion version: Int) throws -> SubmissionGrade {
-    try #require(GradeReports(in: url("grades-\(version)")).readGrades().first)
-  }
-}
-
 @Suite("Grade folders from other versions", .deadline)
 struct GradeFolderVersionTests {
-  /// Runs a command line in which `@name` is a path in the folder, and returns all that it prints.
+  /// Runs a command line in which `@name` is a path in the folder, and returns its output.
   @discardableResult
   private func run(_ line: String, in folder: Checkout) throws -> String {
-    let words = line.split(separator: " ").map { $0.hasPrefix("@") ? folder.url("\($0.dropFirst())").path : "\($0)" }
+    let arguments = line.split(separator: " ").map {
+      $0.hasPrefix("@") ? folder.url("\($0.dropFirst())").path : "\($0)"
+    }
     let printed = CapturedOutput()
     let context = Context(checkout: folder, terminal: printed.terminal)
-    switch words[0] {
-    case "merge": try MergeCommand(parsing: words.dropFirst()).run(in: context)
-    case "compare": try CompareCommand(parsing: words.dropFirst()).run(in: context)
-    default: _ = try GradeCommand(options: GradeOptions(parsing: words), context: context).run()
+    switch arguments[0] {
+    case "merge": try MergeCommand(parsing: arguments.dropFirst()).run(in: context)
+    case "compare": try CompareCommand(parsing: arguments.dropFirst()).run(in: context)
+    default: _ = try GradeCommand(options: GradeOptions(parsing: arguments), context: context).run()
     }
     return printed.results + printed.notes
   }
 
-  /// Lends a folder with copies of the fixtures, named after their versions.
+  /// Runs `body` with copies of the grade folders of course versions 1 to 6, each named after its version.
   private func withFolders(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: ["bob/Labs/a.swift"]) { folder in
       for version in 1...6 {
@@ -48,16 +37,16 @@ struct GradeFolderVersionTests {
 
   /// The message of a command that fails without changing a file.
   private func refusal(of line: String, in folder: Checkout) -> String {
-    let before = FolderSnapshot(of: [folder.root])
-    let problem = #expect(throws: CommandError.self) { try run(line, in: folder) }
-    #expect(FolderSnapshot(of: [folder.root]) == before)
-    return problem?.message ?? ""
+    let snapshot = FolderSnapshot(of: [folder.root])
+    let error = #expect(throws: CommandError.self) { try run(line, in: folder) }
+    #expect(FolderSnapshot(of: [folder.root]) == snapshot)
+    return error?.message ?? ""
   }
 
   @Test(
     "merge rebuilds the gradebook, and labels older grades",
     arguments: [(1, "85"), (2, "50"), (3, "50"), (4, "60"), (5, "60")])
-  func merges(version: Int, mark: String) throws {
+  func mergesOlderGrades(version: Int, mark: String) throws {
     try withFolders { folder in
       try folder.write("name,id\nAlice Example,4101\n", to: "class.csv")
       try run("merge @\(version) --roster @class.csv --output @once", in: folder)
@@ -66,9 +55,9 @@ struct GradeFolderVersionTests {
       let files = try ["grades.csv", "index.html"].map { try folder.text(of: "twice/\($0)") }
       for text in files + [report] { #expect(text.contains("tests of course version \(version)")) }
 
-      let merged = GradeReports(in: folder.url("twice"))
-      #expect(try merged.readGrades() == [Fixture.grade(ofVersion: version)])
-      let plan = try #require(try merged.readPlan())
+      let mergedReports = GradeReports(in: folder.url("twice"))
+      #expect(try mergedReports.readGrades() == [Fixture.grade(ofVersion: version)])
+      let plan = try #require(try mergedReports.readPlan())
       #expect(plan.testsVersion.rawValue == version && plan.limits.seconds == 120 && plan.tools.sandbox == 6)
       for file in ["plan.json", Fixture.gradeFile] {
         #expect(try CourseVersion(recordedIn: Data(folder.bytes(of: "twice/\(file)"))) == .current)
@@ -107,15 +96,17 @@ struct GradeFolderVersionTests {
     }
   }
 
-  @Test("a cap is listed for review only if it lowers the mark of a submission from an older version")
+  @Test("a safety cap is listed for review only if it lowers the mark of a submission from an older version")
   func listsNewCaps() throws {
     try withFolders { folder in
       let notice = "lab 1: capped, but written for version 4"
       #expect(try run("merge @5 --output @5", in: folder).contains("Needs review:\n  alice_4101_9001_lab1  \(notice)"))
       #expect(try folder.text(of: "5/index.html").contains(#"<div class="bad">review \#(notice)"#))
       try folder.write("{ rubric: { safetyCap: 100 } }", to: "s.json")
-      let uncapped = try run("merge @5 --settings @s.json --output @uncapped", in: folder)
-      #expect(!uncapped.contains("review") && uncapped.contains("from an older version of the course lost points"))
+      let uncappedReport = try run("merge @5 --settings @s.json --output @uncapped", in: folder)
+      #expect(
+        !uncappedReport.contains("review") && uncappedReport.contains("from an older version of the course lost points")
+      )
     }
     var grade = try Fixture.grade(ofVersion: 5)
     grade.submissionVersion = grade.testsVersion
@@ -138,7 +129,7 @@ struct GradeFolderVersionTests {
   }
 
   @Test("compare reports a change if the points are equal but the tests differ")
-  func compares() throws {
+  func comparesAcrossVersions() throws {
     try withFolders { folder throws in
       let expected = "33 of 66 (tests of version 2) → 33 of 66 (tests of version 3) points; different tests"
       #expect(try run("compare @2 @3", in: folder).contains(expected))

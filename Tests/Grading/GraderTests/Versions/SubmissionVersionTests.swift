@@ -9,22 +9,22 @@ import Testing
 
 @Suite("Submissions for other versions", .deadline)
 struct SubmissionVersionTests {
-  private static let election = "\(Lesson.all[0].labFolder)/Election.swift"
+  private static let electionPath = "\(Lesson.all[0].labFolder)/Election.swift"
 
+  /// The archive that `lab submit` wrote in this version of the course.
   private func archive(_ version: Int) throws -> Submission {
     try Submission(at: Fixture.url("archive-\(version).zip"), of: .own)
   }
 
-  /// An examiner in a folder without Git history.
-  private func examiner(_ options: [String] = ["--labs", "1"], in folder: Checkout) throws -> SubmissionGrader {
-    let options = try GradeOptions(parsing: ["a", "--output", "b", "--seed-base", "7"] + options)
-    let plan = try GradingPlan(for: options, course: "x", tools: .init(compiler: "Swift", sandbox: 7), stored: nil)
+  /// A grader in a folder without Git history, which therefore cannot check out the tests of course version 1.
+  private func makeGrader(flags: String = "--labs 1", in folder: Checkout) throws -> SubmissionGrader {
+    let plan = try GradingPlan.sample(for: .sample("--seed-base 7 \(flags)"))
     return SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
   }
 
-  /// Grades files with a manifest. The current tests find that nothing compiles.
+  /// Grades these files, with `manifest` as their `submission.json`. A stub for the current tests reports a compile error.
   private func grade(
-    _ files: [String: String], manifest: String = "{}", options: [String] = ["--labs", "1"]
+    _ files: [String: String], manifest: String = "{}", flags: String = "--labs 1"
   ) throws -> SubmissionGrade {
     var labs: [LabGrade] = []
     try withCheckout(of: []) { folder in
@@ -32,7 +32,7 @@ struct SubmissionVersionTests {
         try folder.write(text, to: "alice/\(path)")
       }
       let submission = try Submission(at: folder.url("alice"), of: .own)
-      labs = try examiner(options, in: folder).gradeByVersion(submission, from: 7, on: .silent) {
+      labs = try makeGrader(flags: flags, in: folder).gradeByVersion(submission, from: 7, on: .silent) {
         LabGrade(lesson: $0.lesson.number, title: "", stack: $0.stack, state: .notCompiled("error"), tests: [])
       }
     }
@@ -68,7 +68,7 @@ struct SubmissionVersionTests {
 
   @Test("damaged results are reported, and the rest of the record is still read")
   func ignoresDamagedResults() throws {
-    try withCheckout(of: ["ann/\(Self.election)"]) { folder in
+    try withCheckout(of: ["ann/\(Self.electionPath)"]) { folder in
       try folder.write(#"{"courseVersion": 6, "hasRubric": false, "results": [7]}"#, to: "ann/submission.json")
       let submission = try Submission(at: folder.url("ann"), of: .own)
       #expect(submission.origin == SubmissionOrigin(version: .init(rawValue: 6), lacksRubric: true))
@@ -78,7 +78,7 @@ struct SubmissionVersionTests {
 
   @Test("a repository lacks a rubric only if it is complete, and its settings have none")
   func readsRepositoryOrigin() throws {
-    try withCheckout(of: ["ann/\(Self.election)"]) { folder throws in
+    try withCheckout(of: ["ann/\(Self.electionPath)"]) { folder throws in
       func origin(adding path: String, _ text: String = "") throws -> SubmissionOrigin? {
         try folder.write(text, to: "ann/\(path)")
         return try Submission(at: folder.url("ann"), of: .own).origin
@@ -106,22 +106,22 @@ struct SubmissionVersionTests {
     var files = try archive(3).files(of: Lesson.all[0])
     files["\(Lesson.all[0].labFolder)/Helpers.swift"] = "func tally( // campaign, stepsDown"
     let grade = try grade(files, manifest: #"{"courseVersion": 1, "version": "\#(FirstRelease.commit)"}"#)
-    #expect(try SampleClass([grade], Array("name\nalice\n".utf8)).marks() == ["0.00"])
+    #expect(try MergeResult(grades: [grade], roster: Array("name\nalice\n".utf8)).marks() == ["0.00"])
   }
 
   @Test(
     "if its release is missing from the git history, an old submission gets no mark and the report explains the fix")
   func withholdsOld() throws {
     let grade = try grade(
-      archive(1).files(of: Lesson.all[0]), manifest: #"{"courseVersion": 3}"#, options: ["--labs", "1", "--parts"])
-    let book = try SampleClass([grade], Array("name\nalice\n".utf8))
-    #expect(book.marks() == [""] && book.report.contains("git fetch --unshallow"))
-    #expect(book.table.contains("alice,,0,,0,,"))
+      archive(1).files(of: Lesson.all[0]), manifest: #"{"courseVersion": 3}"#, flags: "--labs 1 --parts")
+    let result = try MergeResult(grades: [grade], roster: Array("name\nalice\n".utf8))
+    #expect(result.marks() == [""] && result.report.contains("git fetch --unshallow"))
+    #expect(result.table.contains("alice,,0,,0,,"))
     #expect(GradescopeResults(grade).score == nil)
     #expect(try grade.json().contains(#""points" : null"#))
   }
 
-  @Test("a newer submission gets no mark, even if no lab is found in it", arguments: [election, "Work/Vote.swift"])
+  @Test("a newer submission gets no mark, even if no lab is found in it", arguments: [electionPath, "Work/Vote.swift"])
   func withholdsNewer(path: String) throws {
     let grade = try grade([path: "let a = 1"], manifest: #"{"courseVersion": 99, "files": 3}"#)
     #expect(grade.isWithheld && grade.reviewReason?.contains("newer version of RaftLabs (99") == true)
@@ -130,65 +130,72 @@ struct SubmissionVersionTests {
   @Test("a lab that mixes files from both versions and fails to compile gets no mark")
   func withholdsMixed() throws {
     var files = try archive(3).files(of: Lesson.all[0])
-    files[Self.election] = try archive(1).files(of: Lesson.all[0])[Self.election]
-    #expect(try grade(files).reviewReason?.contains("files of course version 1 (\(Self.election))") == true)
+    files[Self.electionPath] = try archive(1).files(of: Lesson.all[0])[Self.electionPath]
+    #expect(try grade(files).reviewReason?.contains("files of course version 1 (\(Self.electionPath))") == true)
   }
 
   @Test("a version 1 submission is flagged for review if a requested lab did not exist in that version")
   func withholdsLaterLabs() throws {
     let files = ["\(Lesson.all[5].labFolder)/WaitingClients.swift": "struct WaitingClients {}"]
-    #expect(try grade(files, options: ["--labs", "7"]).reviewReason?.contains("--labs 1-6") == true)
+    #expect(try grade(files, flags: "--labs 7").reviewReason?.contains("--labs 1-6") == true)
   }
 
   @Test("old points are scaled to the current maximum, also after a merge")
-  func scales() throws {
+  func scalesOldPoints() throws {
     var grade = try scaledGrade()
     let score: Double = try #require(GradescopeResults(grade).score)
     let maximum: Double = GradescopeResults(grade).tests.compactMap(\.maxScore).reduce(0, +)
     #expect(score.distance(to: 56.1).magnitude < 0.001)
     #expect(maximum.distance(to: 66).magnitude < 0.001)
     grade.labs.append(SampleGrades.lab(2, .reference, [SampleGrades.notRun("Logs/grow", of: 34)]))
-    let book = try SampleClass([grade], nil)
-    #expect(book.table.contains("alice,56,66,0,34,56,100,56.10,"))
-    #expect(book.report.contains("tests of course version 1") && book.report.contains("forge"))
+    let result = try MergeResult(grades: [grade], roster: nil)
+    #expect(result.table.contains("alice,56,66,0,34,56,100,56.10,"))
+    #expect(result.report.contains("tests of course version 1") && result.report.contains("forge"))
   }
 
   @Test("a timeout in version 1's tests counts only if it recurs")
-  func timeouts() throws {
-    func failures(after attempts: [String]...) throws -> Int {
-      var attempts = attempts[...]
-      return try FirstRelease.confirmingTimeouts {
-        let tests = attempts.removeFirst().map { SampleGrades.failed($0, of: 1, "did not come to an end in 5 s") }
+  func confirmsTimeouts() throws {
+    /// The number of failures that count, given the tests that time out in each successive run.
+    func failureCount(timeouts: [String]...) throws -> Int {
+      var remainingRuns = timeouts[...]
+      let labs = try FirstRelease.confirmingTimeouts {
+        let tests = remainingRuns.removeFirst().map { SampleGrades.failed($0, of: 1, "did not come to an end in 5 s") }
         return [SampleGrades.lab(1, .reference, tests)]
-      }[0].tests.count
+      }
+      return labs[0].tests.count
     }
-    #expect(try [failures(after: []), failures(after: ["a"], []), failures(after: ["a"], ["a"])] == [0, 0, 1])
-    #expect(throws: CommandError.self) { try failures(after: ["a"], ["b"]) }
+    #expect(try failureCount(timeouts: []) == 0)
+    #expect(try failureCount(timeouts: ["a"], []) == 0)
+    #expect(try failureCount(timeouts: ["a"], ["a"]) == 1)
+    #expect(throws: CommandError.self) { try failureCount(timeouts: ["a"], ["b"]) }
   }
 
   @Test("a withheld mark is retried on the next run, and never replaces a grade in a run or a merge")
-  func resumes() throws {
+  func retriesWithheldMark() throws {
     try withCheckout(of: ["Package.swift"]) { folder in
       let output = folder.url("grades")
       let options = try GradeOptions(parsing: [Fixture.url("archive-1.zip").path, "--output", output.path])
-      let (examiner, reports) = (try examiner(in: folder), GradeReports(in: output))
-      func isReused() throws -> Bool {
+      let submissionGrader = try makeGrader(in: folder)
+      let reports = GradeReports(in: output)
+      /// Grades the batch, and returns whether it reused the stored grade.
+      func gradeAndCheckReuse() throws -> Bool {
         let printed = CapturedOutput()
         let entries = try SubmissionList(options.submissions, output: output.path, scratch: folder.root).entries
         let context = Context(checkout: folder, terminal: printed.terminal)
-        try Batch(entries: entries, options: options, reports: reports, context: context).grade(with: examiner, jobs: 1)
+        try Batch(entries: entries, options: options, reports: reports, context: context)
+          .grade(with: submissionGrader, jobs: 1)
         return printed.notes.contains("(already graded)")
       }
-      #expect(try !isReused() && !isReused())
+      #expect(try !gradeAndCheckReuse() && !gradeAndCheckReuse())
 
-      let withheld = try #require(reports.readGrades().first)
-      var graded = withheld
-      graded.labs = try scaledGrade().labs
-      try SampleClass.write([withheld], to: folder.url("shallow"))
-      try SampleClass.write([graded], to: output)
+      let withheldGrade = try #require(reports.readGrades().first)
+      var completeGrade = withheldGrade
+      completeGrade.labs = try scaledGrade().labs
+      try SampleGrades.write([withheldGrade], to: folder.url("shallow"))
+      try SampleGrades.write([completeGrade], to: output)
       try MergeCommand(parsing: [folder.url("shallow").path, "--output", output.path])
         .run(in: Context(checkout: folder, terminal: .silent))
-      #expect(try isReused() && reports.readGrades().map(\.score) == ["56 of 66"])
+      #expect(try gradeAndCheckReuse() && reports.readGrades().map(\.score) == ["56 of 66"])
     }
   }
 }
