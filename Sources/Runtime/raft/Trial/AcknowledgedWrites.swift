@@ -3,14 +3,16 @@ import Console
 
 /// Tracks which acknowledged writes a trial's cluster must still have, across procedures that may lose some.
 ///
+/// A server is identified by its *position*, which is its index in `TrialCluster.members`.
 /// Each write creates a key of its own, so counting keys shows whether one is missing.
 final class AcknowledgedWrites {
   private let cluster: TrialCluster
   private let load: TrialLoad
-  /// The keys that must exist, and those that a procedure was allowed to lose.
+  /// The keys that must exist.
   private(set) var requiredKeys: [String] = []
+  /// The keys that a procedure was allowed to lose.
   private var optionalKeys: [String] = []
-  private var count = 0
+  private var writeCount = 0
 
   /// The maximum number of keys that fit comfortably in one inline command.
   private static let maxKeys = 2000
@@ -22,9 +24,9 @@ final class AcknowledgedWrites {
 
   /// Writes a key. This also checks that the running servers serve requests.
   func write() throws {
-    count += 1
-    try retry(sending: "SET mark.\(count) 1") { $0 == "+OK" }
-    requiredKeys.append("mark.\(count)")
+    writeCount += 1
+    try retry(sending: "SET mark.\(writeCount) 1") { $0 == "+OK" }
+    requiredKeys.append("mark.\(writeCount)")
   }
 
   /// Accepts the loss of every write except `keys`.
@@ -41,7 +43,7 @@ final class AcknowledgedWrites {
     }
   }
 
-  /// Makes each server the leader in turn, so that it answers from its own state, and compares the answers.
+  /// Makes each server the leader in turn, so that it replies from its own state, and compares the replies.
   func checkReplicas() throws {
     var survivingCounts: [Int] = []
     for (position, member) in cluster.members.enumerated() {
@@ -50,9 +52,9 @@ final class AcknowledgedWrites {
         _ = try load.send("RAFT TRANSFER \(member.number)", at: cluster.redisPorts[position])
         return false
       }
-      try require(requiredKeys, at: cluster.redisPorts[position], of: "S\(member.number)")
+      try requireKeys(requiredKeys, at: cluster.redisPorts[position], of: "S\(member.number)")
       survivingCounts.append(try countExisting(optionalKeys, at: cluster.redisPorts[position]))
-      // The clients' history now also depends on this replica.
+      // Run the clients against this leader, so that their history checks its replica too.
       try load.run(for: .milliseconds(30))
     }
     guard Set(survivingCounts).count > 1 else { return }
@@ -61,7 +63,7 @@ final class AcknowledgedWrites {
   }
 
   /// Throws unless the server at a port has all of these keys.
-  func require(_ keys: [String], at port: UInt16, of name: String) throws {
+  func requireKeys(_ keys: [String], at port: UInt16, of name: String) throws {
     let missing = min(keys.count, Self.maxKeys) - (try countExisting(keys, at: port))
     guard missing == 0 else { throw CommandError.failed("\(name) has lost \(counted(missing, "acknowledged write"))") }
   }
@@ -69,7 +71,9 @@ final class AcknowledgedWrites {
   private func countExisting(_ keys: [String], at port: UInt16) throws -> Int {
     guard !keys.isEmpty else { return 0 }
     let command = "EXISTS " + keys.suffix(Self.maxKeys).joined(separator: " ")
-    return Int(try retry(sending: command, at: [port]) { $0.hasPrefix(":") }.dropFirst()) ?? -1
+    // Redis prefixes an integer reply with a colon.
+    let reply = try retry(sending: command, at: [port]) { $0.hasPrefix(":") }
+    return Int(reply.dropFirst()) ?? -1
   }
 
   // MARK: Commands

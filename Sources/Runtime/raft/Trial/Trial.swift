@@ -33,19 +33,26 @@ struct Trial {
     try arguments.rejectOperands(after: 0)
     rounds = try arguments.number("--rounds", atLeast: 1) ?? 100
     servers = try arguments.number("--servers", atLeast: 3, atMost: 9) ?? 3
+
     let faults = TrialCluster.Fault.allCases
-    let all = TrialOperator.Action.allCases
-    let always = try arguments.choice("--always", of: faults.map(\.rawValue) + all.map(\.rawValue) + ["operator"])
-    constantFault = faults.first { $0.rawValue == always }
+    let allActions = TrialOperator.Action.allCases
+    // `--always` names a fault or an action for every round. "operator" stands for any action.
+    let everyRoundChoice = try arguments.choice(
+      "--always", of: faults.map(\.rawValue) + allActions.map(\.rawValue) + ["operator"])
+    constantFault = faults.first { $0.rawValue == everyRoundChoice }
     let lesson = try ServeCommand.lesson(in: arguments)
-    let wanted = all.filter { always == nil || always == "operator" || always == $0.rawValue }
+    let requestedActions = allActions.filter {
+      everyRoundChoice == nil || everyRoundChoice == "operator" || everyRoundChoice == $0.rawValue
+    }
     self.lesson = lesson
-    actions = wanted.filter { $0.refusal(inLesson: lesson) == nil }
-    let refusal =
-      ServerFeature.entries.refusal(of: "a trial", inLesson: lesson) ?? constantFault?.refusal(inLesson: lesson)
-      ?? (always != nil && actions.isEmpty ? wanted.first?.refusal(inLesson: lesson) : nil)
+    actions = requestedActions.filter { $0.refusal(inLesson: lesson) == nil }
+    let lacksRequestedAction = everyRoundChoice != nil && actions.isEmpty
+    let actionRefusal = lacksRequestedAction ? requestedActions.first?.refusal(inLesson: lesson) : nil
+    let faultRefusal = constantFault?.refusal(inLesson: lesson)
+    let refusal = ServerFeature.entries.refusal(of: "a trial", inLesson: lesson) ?? faultRefusal ?? actionRefusal
     if let refusal { throw CommandError.failed(refusal) }
-    roundsPerAction = always == nil ? 5 : 1
+
+    roundsPerAction = everyRoundChoice == nil ? 5 : 1
     seed = try arguments.number("--seed", atLeast: 0) ?? .random(in: 1...999_999)
     folder = FileManager.default.temporaryDirectory.appending(
       path: "raft-trial-\(ProcessInfo.processInfo.processIdentifier)")
@@ -77,6 +84,7 @@ struct Trial {
     return true
   }
 
+  /// The names of the faults and actions that the lesson's servers do not support.
   private var unsupported: [String] {
     TrialCluster.Fault.allCases.filter { $0.refusal(inLesson: lesson) != nil }.map(\.rawValue)
       + TrialOperator.Action.allCases.filter { $0.refusal(inLesson: lesson) != nil }.map(\.rawValue)
@@ -86,21 +94,24 @@ struct Trial {
     let load = TrialLoad(of: Self.clients, at: cluster)
     var random = TrialRandom(seed: seed)
     let admin = TrialOperator(of: cluster, under: load)
-    try load.run(for: Self.timeout, until: { $0.haveAllAdvanced }, "the cluster to serve requests")
+    try load.run(for: Self.timeout, until: { $0.hasEveryClientCompletedCall }, "the cluster to serve requests")
     for round in 1...rounds where !isShuttingDown.load(ordering: .relaxed) {
-      let faults = drawFaults(using: &random)
+      let faults = randomFaults(using: &random)
       let summary = faults.map(\.summary).joined(separator: " and ")
       terminal.progress("round \(round) of \(rounds): \(summary)")
       for fault in faults { try cluster.inject(fault, using: &random) }
       try load.run(for: .milliseconds(Int.random(in: 100...1500, using: &random)))
       try load.run(
         for: Self.timeout, until: { _ in cluster.hasExitedOnFullDisk }, "the server with the full disk to stop")
+
       try cluster.heal()
       load.beginRound()
-      try load.run(for: Self.timeout, until: { $0.haveAllAdvanced }, "every client to get a reply after \(summary)")
+      try load.run(
+        for: Self.timeout, until: { $0.hasEveryClientCompletedCall }, "every client to get a reply after \(summary)")
       try load.run(for: Self.timeout, until: { _ in cluster.isHealed }, "all servers to be members after \(summary)")
-      var action =
-        Int.random(in: 0..<roundsPerAction, using: &random) == 0 ? actions.randomElement(using: &random) : nil
+
+      let isActionDue = Int.random(in: 0..<roundsPerAction, using: &random) == 0
+      var action = isActionDue ? actions.randomElement(using: &random) : nil
       if action != nil, admin.needsNewCluster { action = LessonServers.hasOwnFormat ? nil : .restore }
       if let action {
         // An action that loses writes ends the history, because no linearization can span it.
@@ -118,13 +129,15 @@ struct Trial {
   }
 
   /// Picks one or two faults. A full disk is injected alone, because a server notices it only when it receives entries.
-  private func drawFaults(using random: inout TrialRandom) -> [TrialCluster.Fault] {
+  private func randomFaults(using random: inout TrialRandom) -> [TrialCluster.Fault] {
     guard constantFault != .fullDisk else { return [.fullDisk] }
     let supported = TrialCluster.Fault.allCases.filter { $0.refusal(inLesson: lesson) == nil }
     let others = supported.filter { $0 != .fullDisk && $0 != constantFault }.shuffled(using: &random)
-    return Array(([constantFault].compactMap(\.self) + others).prefix(.random(in: 1...2, using: &random)))
+    let candidates = [constantFault].compactMap(\.self) + others
+    return Array(candidates.prefix(.random(in: 1...2, using: &random)))
   }
 
+  /// Ends the current history, prints the linearizability checker's verdict, and returns whether the history passed.
   private func checkHistory(_ load: TrialLoad, after round: Int, _ terminal: Terminal) throws -> Bool {
     let history = try load.takeHistory(within: Self.timeout)
     try save(history)
@@ -134,8 +147,9 @@ struct Trial {
     case .linearizable:
       try terminal.printLine("Round \(round) of \(rounds): checked \(calls), linearizable")
       return true
-    case .notLinearizable(let found):
-      try terminal.printLine("Round \(round): the history is not linearizable: \(found)\n\n\(found.timeline(last: 16))")
+    case .notLinearizable(let counterexample):
+      try terminal.printLine(
+        "Round \(round): the history is not linearizable: \(counterexample)\n\n\(counterexample.timeline(last: 16))")
     case .unknown(let reason):
       try terminal.printLine("Round \(round): the linearizability check was inconclusive: \(reason)")
     }

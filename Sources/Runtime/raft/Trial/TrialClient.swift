@@ -3,10 +3,11 @@ import Linearizability
 
 /// A client that makes sequential calls to a random server and records them in a history.
 final class TrialClient {
+  /// An operation as the history records it, and the Redis command that performs it.
   typealias Operation = (input: KeyValueModel.Input, command: String)
 
   /// The number of calls that returned a result.
-  private(set) var completed = 0
+  private(set) var completedCalls = 0
   private let ports: [UInt16]
   private var connection: Connection?
   /// The pending call: its position in the history and its input.
@@ -15,6 +16,7 @@ final class TrialClient {
   private var isSent = false
   /// The client's number in the history. It changes after a call without a result, because that call may still execute.
   private var number: Int
+  /// The amount by which `number` changes. It exceeds the number of clients, so that numbers stay unique.
   private static let numberStride = 1000
 
   init(_ number: Int, ports: [UInt16]) {
@@ -53,15 +55,15 @@ final class TrialClient {
     guard let connection else { return withdraw(from: &history) }
     flush()
     connection.receive(limit: 1 << 20)
-    if let reply = Self.takeReply(connection) {
+    if let reply = TrialReply.take(from: connection) {
       if reply.hasPrefix("-UNKNOWN") { return abandonCall() }
       if reply == "-ERR \(StoreFailure.noLeader)" || reply.hasPrefix("-OOM") { return withdraw(from: &history) }
-      guard let output = Self.output(reply, for: pending.input) else {
+      guard let output = TrialReply.output(of: reply, for: pending.input) else {
         throw ClusterFailure("unexpected reply \"\(reply)\" to \(pending.input)")
       }
       history.finish(pending.operation, with: output)
       self.pending = nil
-      completed += 1
+      completedCalls += 1
     } else if !connection.isOpen {
       if isSent { abandonCall() } else { withdraw(from: &history) }
     }
@@ -78,33 +80,5 @@ final class TrialClient {
     number += Self.numberStride
     pending = nil
     connection = nil
-  }
-
-  /// Parses a reply. A bulk string is returned as `=` and its contents, and any other reply as its line.
-  static func takeReply(_ connection: Connection) -> String? {
-    guard let end = connection.input.firstIndex(of: 0x0A) else { return nil }
-    let line = text(connection.input[..<end])
-    guard line.hasPrefix("$"), let length = Int(line.dropFirst()), length >= 0 else {
-      connection.consume(end + 1 - connection.input.startIndex)
-      return line
-    }
-    let rest = connection.input[(end + 1)...]
-    guard rest.count >= length + 2 else { return nil }
-    let value = "=" + String(decoding: rest.prefix(length), as: UTF8.self)
-    connection.consume(end + 1 - connection.input.startIndex + length + 2)
-    return value
-  }
-
-  private static func text(_ bytes: ArraySlice<UInt8>) -> String {
-    String(decoding: bytes, as: UTF8.self).filter { !$0.isNewline }
-  }
-
-  private static func output(_ reply: String, for input: KeyValueModel.Input) -> KeyValueModel.Output? {
-    switch input {
-    case .get: reply == "$-1" ? .value(nil) : reply.hasPrefix("=") ? .value(String(reply.dropFirst())) : nil
-    case .put: reply == "+OK" ? .done : nil
-    case .append, .delete: reply.hasPrefix(":") ? .done : nil
-    case .compareAndSwap: reply == "+OK" ? .swapped(true) : reply == "$-1" ? .swapped(false) : nil
-    }
   }
 }

@@ -51,8 +51,9 @@ final class TrialCluster {
   /// The link from each position to each other position.
   private let links: [[TrialLink?]]
   private var paused: [LocalServer] = []
-  /// The disks that can be filled, and the server whose disk is full.
+  /// The disks that can be filled.
   private let disks: TrialDisks?
+  /// The server whose disk is full.
   private var fullDiskServer: LocalServer?
   private var adminCommands = TrialCommands()
 
@@ -66,12 +67,16 @@ final class TrialCluster {
     self.disks = disks
     members = (1...count).map { Member(number: $0, folder: folder.appending(path: "S\($0)")) }
     processes = members.map { _ in nil }
-    let free = try Address.freePorts(3 * (count + 1), from: Self.firstPort)
-    let ports: [Ports] = stride(from: 0, to: free.count, by: 3).map { (free[$0], free[$0 + 1], free[$0 + 2]) }
+    let freePorts = try Address.freePorts(3 * (count + 1), from: Self.firstPort)
+    let ports: [Ports] = stride(from: 0, to: freePorts.count, by: 3).map {
+      (redis: freePorts[$0], peers: freePorts[$0 + 1], status: freePorts[$0 + 2])
+    }
     self.ports = ports
     redisPorts = ports.prefix(count).map(\.redis)
-    links = try (0..<count).map { one in
-      try (0..<count).map { $0 == one ? nil : try TrialLink(to: Address(host: "127.0.0.1", port: ports[$0].peers)) }
+    links = try (0..<count).map { sender in
+      try (0..<count).map { receiver in
+        receiver == sender ? nil : try TrialLink(to: Address(host: "127.0.0.1", port: ports[receiver].peers))
+      }
     }
     for position in members.indices { try start(position) }
   }
@@ -91,9 +96,10 @@ final class TrialCluster {
     processes[position] = server
   }
 
-  /// Starts a server that is not part of the cluster, on ports of its own. The caller must stop it.
-  func startOutsider(_ member: Member, knowingMembers: Bool) throws -> LocalServer {
-    let others = members.indices.filter { knowingMembers && members[$0].number != member.number }
+  /// Starts a server that is not part of the cluster, on ports of its own. If `listingMembers` is true, it is given the
+  /// members' addresses. The caller must stop it.
+  func startNonMember(_ member: Member, listingMembers: Bool) throws -> LocalServer {
+    let others = members.indices.filter { listingMembers && members[$0].number != member.number }
     let peers = [(member.number, ports[members.count].peers)] + others.map { (members[$0].number, ports[$0].peers) }
     let server = makeServer(member, at: members.count, peers: peers)
     server.log = folder.appending(path: "outsider.txt")
@@ -108,7 +114,7 @@ final class TrialCluster {
       folder: member.folder)
     server.lesson = lesson
     server.isJoining = member.isJoining
-    // Cover leaders both with and without the spare delay.
+    // Cover leaders both with and without `spare_delay`, which delays entries to followers outside the fastest quorum.
     if server.number % 2 == 0 { server.spareDelay = 0 }
     return server
   }
@@ -143,33 +149,36 @@ final class TrialCluster {
   // MARK: Faults
 
   func inject(_ fault: Fault, using random: inout TrialRandom) throws {
-    let victims = members.indices.shuffled(using: &random)
-    let first = victims[0]
+    let shuffledPositions = members.indices.shuffled(using: &random)
+    let victim = shuffledPositions[0]
     switch fault {
-    case .kill: try kill(first)
-    case .killTwo: for victim in victims.prefix(2) { try kill(victim) }
+    case .kill: try kill(victim)
+    case .killTwo: for position in shuffledPositions.prefix(2) { try kill(position) }
     case .pause:
-      processes[first]?.pause()
-      paused += [processes[first]].compactMap(\.self)
+      processes[victim]?.pause()
+      paused += [processes[victim]].compactMap(\.self)
     case .isolate:
-      for other in victims {
-        set(.cut, from: first, to: other)
-        set(.cut, from: other, to: first)
+      for other in shuffledPositions {
+        set(.cut, from: victim, to: other)
+        set(.cut, from: other, to: victim)
       }
-    case .cutOneWay: set(.cut, from: first, to: victims[victims.count - 1])
+    case .cutOneWay: set(.cut, from: victim, to: shuffledPositions[shuffledPositions.count - 1])
     case .delay:
-      for other in victims {
-        set(.delayed(.milliseconds(Int.random(in: 20...400, using: &random))), from: first, to: other)
+      for other in shuffledPositions {
+        set(.delayed(.milliseconds(Int.random(in: 20...400, using: &random))), from: victim, to: other)
       }
     case .flap:
-      for other in victims { for link in [links[first][other], links[other][first]] { link?.isFlapping = true } }
+      for other in shuffledPositions {
+        links[victim][other]?.isFlapping = true
+        links[other][victim]?.isFlapping = true
+      }
     case .slowDisk:
-      adminCommands.add("SET sync_delay \(Int.random(in: 10...200, using: &random))", to: [redisPorts[first]])
+      adminCommands.add("SET sync_delay \(Int.random(in: 10...200, using: &random))", to: [redisPorts[victim]])
     case .fullDisk:
-      try disks?.fill(first)
-      fullDiskServer = processes[first].take()
+      try disks?.fill(victim)
+      fullDiskServer = processes[victim].take()
     case .transfer: adminCommands.add("TRANSFER", to: redisPorts)
-    case .removal: adminCommands.add("REMOVE \(members[first].number)", to: redisPorts)
+    case .removal: adminCommands.add("REMOVE \(members[victim].number)", to: redisPorts)
     }
   }
 

@@ -13,7 +13,7 @@ struct TrialCommands {
     let ports: [UInt16]
   }
 
-  private var waiting: [AdminCommand] = []
+  private var queue: [AdminCommand] = []
   private var connection: Connection?
   private var nextAttempt = MonotonicInstant.now
 
@@ -21,14 +21,14 @@ struct TrialCommands {
   private static let timeout = Duration.seconds(2)
 
   /// Whether all commands have completed.
-  var isEmpty: Bool { waiting.isEmpty }
+  var isEmpty: Bool { queue.isEmpty }
 
   /// Queues a command for any one of the given servers.
-  mutating func add(_ text: String, to ports: [UInt16]) { waiting.append(AdminCommand(text: text, ports: ports)) }
+  mutating func add(_ text: String, to ports: [UInt16]) { queue.append(AdminCommand(text: text, ports: ports)) }
 
   /// Discards the pending commands.
   mutating func removeAll() {
-    waiting = []
+    queue = []
     connection = nil
   }
 
@@ -36,20 +36,21 @@ struct TrialCommands {
     if let connection { sockets.add(connection.socket, toWrite: connection.backlog > 0) }
   }
 
+  /// Reads the reply to the first command, if it has arrived, and starts the next attempt when one is due.
   mutating func advance() {
     if let connection {
       connection.flush()
       connection.receive(limit: 1 << 16)
       if let end = connection.input.firstIndex(of: 0x0A) {
         let reply = String(decoding: connection.input[..<end], as: UTF8.self)
-        // An earlier attempt may have succeeded without a reply.
-        if !reply.hasPrefix("-") || reply.contains("\(ChangeAnswer.Refusal.unchanged)") { waiting.removeFirst() }
+        // An error starts with "-". "Unchanged" means that an earlier attempt succeeded without a reply.
+        if !reply.hasPrefix("-") || reply.contains("\(ChangeAnswer.Refusal.unchanged)") { queue.removeFirst() }
         self.connection = nil
       } else if !connection.isOpen {
         self.connection = nil
       }
     }
-    guard nextAttempt <= .now, let command = waiting.first, let port = command.ports.randomElement() else { return }
+    guard nextAttempt <= .now, let command = queue.first, let port = command.ports.randomElement() else { return }
     nextAttempt = .now + (connection == nil ? .milliseconds(100) : Self.timeout)
     let socketAddress = try? Address(host: "127.0.0.1", port: port).resolved()
     connection = socketAddress.flatMap { Socket.connecting(to: $0) }.map { Connection($0) }

@@ -16,23 +16,24 @@ struct TrialDisks {
 
   /// Fills the disk of the server at this position.
   func fill(_ position: Int) throws {
-    let ballast = Self.ballast(in: folders[position])
-    try Data().write(to: ballast)
-    let file = try FileHandle(forWritingTo: ballast)
+    let url = Self.fillerFile(in: folders[position])
+    try Data().write(to: url)
+    let file = try FileHandle(forWritingTo: url)
     let mebibyte = Data(count: 1 << 20)
     while (try? file.write(contentsOf: mebibyte)) != nil {}
     try file.close()
   }
 
   func freeSpace() {
-    for folder in folders { try? FileManager.default.removeItem(at: Self.ballast(in: folder)) }
+    for folder in folders { try? FileManager.default.removeItem(at: Self.fillerFile(in: folder)) }
   }
 
   func unmount() throws {
     for folder in folders { try Self.run("umount", "--lazy", folder.path) }
   }
 
-  private static func ballast(in folder: URL) -> URL { folder.appending(path: "ballast") }
+  /// The file that takes up a disk's free space.
+  private static func fillerFile(in folder: URL) -> URL { folder.appending(path: "ballast") }
 
   private static func run(_ arguments: String...) throws {
     let process = try Process.run(URL(filePath: "/usr/bin/env"), arguments: arguments)

@@ -12,13 +12,14 @@ final class TrialLink {
   }
 
   let port: UInt16
-  /// The conditions of the direction from the connecting server, and of the direction back to it.
+  /// The condition of the direction from the connecting server.
   var requests = LinkState.open
+  /// The condition of the direction back to the connecting server.
   var replies = LinkState.open
   /// Whether connections are dropped at random.
   var isFlapping = false
   /// The number of request bytes forwarded.
-  private(set) var forwarded = 0
+  private(set) var forwardedBytes = 0
   private let listener: Socket
   private let target: SocketAddress
   private var connections: [(requests: Stream, replies: Stream)] = []
@@ -27,7 +28,7 @@ final class TrialLink {
   private struct Stream {
     let source: Connection
     let sink: Connection
-    var held: [(due: MonotonicInstant, bytes: [UInt8])] = []
+    var inFlight: [(due: MonotonicInstant, bytes: [UInt8])] = []
 
     /// Reads new data and forwards the data that is due. Returns the number of bytes forwarded.
     @discardableResult
@@ -35,12 +36,12 @@ final class TrialLink {
       if sockets.isReadable(source.socket) {
         source.receive(limit: 1 << 20)
         let delay = if case .delayed(let delay) = state { delay } else { Duration.zero }
-        held.append((.now + delay, Array(source.input)))
+        inFlight.append((.now + delay, Array(source.input)))
         source.consume(source.input.count)
       }
       guard state != .cut else { return 0 }
       var bytes: [UInt8] = []
-      while let first = held.first, first.due <= .now { bytes += held.removeFirst().bytes }
+      while let first = inFlight.first, first.due <= .now { bytes += inFlight.removeFirst().bytes }
       sink.send(bytes)
       sink.flush()
       return bytes.count
@@ -72,13 +73,14 @@ final class TrialLink {
 
   func advance(_ sockets: WatchedSockets) {
     while let socket = sockets.isReadable(listener) ? listener.accepted() : nil {
-      guard requests != .cut, let other = Socket.connecting(to: target) else { continue }
-      let (inbound, outbound) = (Connection(socket), Connection(other))
+      guard requests != .cut, let targetSocket = Socket.connecting(to: target) else { continue }
+      let inbound = Connection(socket)
+      let outbound = Connection(targetSocket)
       connections.append((Stream(source: inbound, sink: outbound), Stream(source: outbound, sink: inbound)))
     }
     if isFlapping, Int.random(in: 0..<20) == 0 { connections = [] }
     for index in connections.indices {
-      forwarded += connections[index].requests.forward(in: requests, sockets)
+      forwardedBytes += connections[index].requests.forward(in: requests, sockets)
       connections[index].replies.forward(in: replies, sockets)
     }
     connections.removeAll { !$0.requests.source.isOpen || !$0.replies.source.isOpen }

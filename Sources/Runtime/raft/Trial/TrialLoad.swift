@@ -10,20 +10,20 @@ final class TrialLoad {
   /// Each client's number of completed calls at the start of the round.
   private var completedAtRoundStart: [Int]
   /// Each history uses its own keys, so that it effectively starts with an empty store.
-  private var epoch = 0
+  private var historyNumber = 0
   private var lastValue = 0
   private var isIssuingCalls = true
 
   init(of count: Int, at cluster: TrialCluster) {
     self.cluster = cluster
     clients = (1...count).map { TrialClient($0, ports: cluster.redisPorts) }
-    completedAtRoundStart = clients.map(\.completed)
+    completedAtRoundStart = clients.map(\.completedCalls)
   }
 
   /// Whether every client has completed a call since the start of the round.
-  var haveAllAdvanced: Bool { zip(clients, completedAtRoundStart).allSatisfy { $0.completed > $1 } }
+  var hasEveryClientCompletedCall: Bool { zip(clients, completedAtRoundStart).allSatisfy { $0.completedCalls > $1 } }
 
-  func beginRound() { completedAtRoundStart = clients.map(\.completed) }
+  func beginRound() { completedAtRoundStart = clients.map(\.completedCalls) }
 
   /// Runs the clients and links for `duration` or until `isDone` is true. If `description` describes the condition, a
   /// timeout is an error.
@@ -49,15 +49,15 @@ final class TrialLoad {
     cluster.advance(sockets)
     for client in clients {
       try client.advance(in: &history)
-      if isIssuingCalls, client.isIdle { try client.call(operation(), in: &history) }
+      if isIssuingCalls, client.isIdle { try client.call(randomOperation(), in: &history) }
     }
   }
 
   private static let keys = 1...10
 
-  private func key(_ number: Int) -> String { "k\(epoch).\(number)" }
+  private func key(_ number: Int) -> String { "k\(historyNumber).\(number)" }
 
-  private func operation() -> TrialClient.Operation {
+  private func randomOperation() -> TrialClient.Operation {
     let key = key(.random(in: Self.keys))
     lastValue += 1
     return switch Int.random(in: 0..<10) {
@@ -77,13 +77,13 @@ final class TrialLoad {
     for key in Self.keys.map(key) { try read(key, within: timeout) }
     defer {
       history = History()
-      epoch += 1
+      historyNumber += 1
       isIssuingCalls = true
     }
     return history
   }
 
-  /// Sends a command while the clients keep running. Returns the reply in the form of `TrialClient.takeReply`, or an
+  /// Sends a command while the clients keep running. Returns the reply in the form of `TrialReply.take`, or an
   /// empty string if the connection fails.
   func send(_ command: String, at port: UInt16) throws -> String {
     guard let socket = Socket.connecting(to: try Address(host: "127.0.0.1", port: port).resolved()) else { return "" }
@@ -93,7 +93,7 @@ final class TrialLoad {
     func isFinished(_: TrialLoad) -> Bool {
       connection.flush()
       connection.receive(limit: 1 << 20)
-      reply = TrialClient.takeReply(connection)
+      reply = TrialReply.take(from: connection)
       return reply != nil || !connection.isOpen
     }
     // The server's own timeout for an admin command is one minute.
@@ -105,8 +105,8 @@ final class TrialLoad {
   private func read(_ key: String, within timeout: Duration) throws {
     let reader = clients[0]
     let end = MonotonicInstant.now + timeout
-    let before = reader.completed
-    while reader.completed == before {
+    let completedBefore = reader.completedCalls
+    while reader.completedCalls == completedBefore {
       try reader.call((.get(key), "GET \(key)"), in: &history)
       try run(for: end - .now, until: { _ in reader.isIdle }, "the final read of \(key)")
     }

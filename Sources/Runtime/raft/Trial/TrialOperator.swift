@@ -5,8 +5,9 @@ import Vocabulary
 
 /// Carries out the procedures of `Notes/guides/operations.md` on a trial's cluster, while its clients keep running.
 ///
-/// Each action checks both sides: the replicas agree and have every write that the procedure promises to keep, and
-/// whenever a majority is intact, it serves requests.
+/// Each action checks safety (the replicas agree and have every write that the procedure promises to keep) and liveness
+/// (the cluster serves requests whenever a majority is intact). A server is identified by its *position*, which is its
+/// index in `TrialCluster.members`.
 final class TrialOperator {
   enum Action: String, CaseIterable {
     case backup, restore, replacement, reset, move, metadata
@@ -38,11 +39,11 @@ final class TrialOperator {
   func perform(_ action: Action, seed: UInt64) throws -> String {
     random = TrialRandom(seed: seed)
     positions = cluster.members.indices.shuffled(using: &random)
-    let before = cluster.members.map(\.folder)
+    let oldFolders = cluster.members.map(\.folder)
     try writes.write()
     let description =
       switch action {
-      case .backup: try tryOutBackup()
+      case .backup: try testBackup()
       case .restore: try restore()
       case .replacement: try replace(positions[0])
       case .reset: try reset()
@@ -53,7 +54,7 @@ final class TrialOperator {
     try writes.write()
     try writes.checkReplicas()
     // A server reaches a newly added peer directly, and through a link only after a restart.
-    for position in positions where cluster.members.map(\.folder) != before {
+    for position in positions where cluster.members.map(\.folder) != oldFolders {
       try cluster.kill(position)
       try cluster.start(position)
       try writes.awaitReplication(to: position)
@@ -72,31 +73,32 @@ final class TrialOperator {
     copy.folder = try self.copy(copy.folder)
     try writes.write()
     try cluster.start(position)
-    try raft("verify", copy.folder.path)
+    try runRaft("verify", copy.folder.path)
     return (copy, keys)
   }
 
-  /// Starts a backup next to the live cluster, either as the guide says or by starting and resetting the copy itself.
-  private func tryOutBackup() throws -> String {
+  /// Starts a backup next to the live cluster, either with `raft restore` as in the guide, or by starting and resetting
+  /// the copy itself.
+  private func testBackup() throws -> String {
     let (copy, keys) = try backUp(positions[0])
     let isRestored = Bool.random(using: &random)
-    let knowsMembers = Bool.random(using: &random)
+    let listsMembers = Bool.random(using: &random)
     let member = isRestored ? try restored(copy, as: copy.number) : copy
-    let outsider = try cluster.startOutsider(member, knowingMembers: knowsMembers)
-    defer { outsider.kill() }
+    let backupServer = try cluster.startNonMember(member, listingMembers: listsMembers)
+    defer { backupServer.kill() }
     // A peer can prove that the copy is out of date, and the copy then exits.
     try writes.wait(for: "the copy to start") {
-      try load.send("PING", at: outsider.redisPort) != "" || outsider.hasExited
+      try load.send("PING", at: backupServer.redisPort) != "" || backupServer.hasExited
     }
-    if !isRestored { _ = try load.send("RAFT RESET \(copy.number)", at: outsider.redisPort) }
-    if isRestored, knowsMembers { try writes.wait(for: "the restored server to stop") { outsider.hasExited } }
-    if !knowsMembers { try writes.require(keys, at: outsider.redisPort, of: "the backup") }
+    if !isRestored { _ = try load.send("RAFT RESET \(copy.number)", at: backupServer.redisPort) }
+    if isRestored, listsMembers { try writes.wait(for: "the restored server to stop") { backupServer.hasExited } }
+    if !listsMembers { try writes.requireKeys(keys, at: backupServer.redisPort, of: "the backup") }
     try load.run(for: .milliseconds(500))
     try cluster.kill(positions[1])
     try cluster.start(positions[1])
     try load.run(for: .seconds(1))
     try writes.write()
-    outsider.kill()
+    backupServer.kill()
     try FileManager.default.removeItem(at: member.folder)
     return "\(isRestored ? "restored" : "reset") a backup of S\(copy.number) next to the live cluster"
   }
@@ -114,25 +116,27 @@ final class TrialOperator {
       for position in positions.dropFirst() { cluster.members[position] = newMember() }
     }
     try cluster.start(positions[0])
-    if isReset { try writes.retry(sending: "RAFT RESET \(copy.number)") { $0 == "=OK" } }
+    if isReset { try writes.retry(sending: "RAFT RESET \(copy.number)") { $0 == TrialReply.bulkString("OK") } }
     for position in positions.dropFirst() { try add(isReset ? newMember() : cluster.members[position], at: position) }
     return "restored the cluster from a backup of S\(copy.number) with raft \(isReset ? "reset" : "restore")"
   }
 
+  /// Runs `raft restore` on a backup, deletes the backup, and returns the restored server.
   private func restored(_ copy: TrialCluster.Member, as number: Int) throws -> TrialCluster.Member {
     let member = TrialCluster.Member(number: number, folder: newFolder())
-    try raft("restore", copy.folder.path, "--data", member.folder.path, "--id", "\(number)")
+    try runRaft("restore", copy.folder.path, "--data", member.folder.path, "--id", "\(number)")
     try FileManager.default.removeItem(at: copy.folder)
     return member
   }
 
   // MARK: Lost servers
 
+  /// Destroys a server, removes it from the cluster, and adds a new one at its position.
   private func replace(_ position: Int) throws -> String {
     let old = cluster.members[position].number
     try destroy(position)
     try writes.write()
-    try change("REMOVE \(old)", unless: .notMember(ServerID(old)))
+    try changeMembership("REMOVE \(old)", accepting: .notMember(ServerID(old)))
     try add(newMember(), at: position)
     return "replaced S\(old) with S\(cluster.members[position].number)"
   }
@@ -152,10 +156,11 @@ final class TrialOperator {
     if 2 * cluster.running.count > positions.count { try writes.write() }
     for position in positions where !survivors.contains(position) { try destroy(position) }
     for position in survivors { try cluster.start(position) }
-    let refusals = try forceReset(&survivors)
-    writes.allowLoss(except: survivors.compactMap { replicatedKeys[$0] }.max { $0.count < $1.count } ?? [])
+    let redirections = try forceReset(&survivors)
+    let longestKeyList = survivors.compactMap { replicatedKeys[$0] }.max { $0.count < $1.count }
+    writes.allowLoss(except: longestKeyList ?? [])
     for position in positions where !survivors.contains(position) { try add(newMember(), at: position) }
-    return "reset the cluster to \(counted(survivors.count, "survivor")) after \(counted(refusals, "redirection"))"
+    return "reset the cluster to \(counted(survivors.count, "survivor")) after \(counted(redirections, "redirection"))"
   }
 
   /// Sends a reset to the survivor with the shortest log, and follows the advice in each refusal. Returns the number of
@@ -168,13 +173,14 @@ final class TrialOperator {
       let numbers = survivors.map { "\(cluster.members[$0].number)" }.joined(separator: " ")
       reply = try load.send("RAFT RESET \(numbers)", at: cluster.redisPorts[target])
       guard let advice = reply.firstMatch(of: /(?::|Then) send (the reset|`raft reset [0-9]+`) to S([0-9]+)/),
-        let named = survivors.first(where: { cluster.members[$0].number == Int(advice.2) })
-      else { return reply == "=OK" }
+        let suggested = survivors.first(where: { cluster.members[$0].number == Int(advice.2) })
+      else { return reply == TrialReply.bulkString("OK") }
+      // The advice is to reset the cluster to the suggested server alone.
       if advice.1 != "the reset" {
-        for position in survivors where position != named { try destroy(position) }
-        survivors = [named]
+        for position in survivors where position != suggested { try destroy(position) }
+        survivors = [suggested]
       }
-      target = named
+      target = suggested
       redirections += 1
       return false
     }
@@ -186,18 +192,21 @@ final class TrialOperator {
   /// Moves a folder by renaming or copying it. If the cluster can spare two servers, another is replaced meanwhile.
   private func move() throws -> String {
     let position = positions[0]
-    let old = cluster.members[positions[0]]
+    let old = cluster.members[position]
     let isCopied = Bool.random(using: &random)
     try cluster.kill(position)
     cluster.members[position].folder = isCopied ? try copy(old.folder) : newFolder()
-    let files = FileManager.default
-    try isCopied
-      ? files.removeItem(at: old.folder) : files.moveItem(at: old.folder, to: cluster.members[position].folder)
-    let meanwhile = positions.count >= 5 ? ", and meanwhile \(try replace(positions[1]))" : ""
+    if isCopied {
+      try FileManager.default.removeItem(at: old.folder)
+    } else {
+      try FileManager.default.moveItem(at: old.folder, to: cluster.members[position].folder)
+    }
+    let replacementNote = positions.count >= 5 ? ", and meanwhile \(try replace(positions[1]))" : ""
     try cluster.start(position)
+    // A server with a copied folder is quarantined: it does not vote until it has compared logs with its peers.
     try writes.wait(for: "S\(old.number) to leave quarantine") { try writes.status("quarantined", at: position) == "0" }
     try serveWithBareMajority()
-    return "\(isCopied ? "copied" : "renamed") the folder of S\(old.number)\(meanwhile)"
+    return "\(isCopied ? "copied" : "renamed") the folder of S\(old.number)\(replacementNote)"
   }
 
   /// Changes the owner, permissions and times of a running server's files, as container entry points do.
@@ -225,6 +234,7 @@ final class TrialOperator {
 
   // MARK: Steps
 
+  /// Kills a server and deletes its folder.
   private func destroy(_ position: Int) throws {
     try cluster.kill(position)
     try FileManager.default.removeItem(at: cluster.members[position].folder)
@@ -238,12 +248,14 @@ final class TrialOperator {
   private func add(_ member: TrialCluster.Member, at position: Int) throws {
     cluster.members[position] = member
     try cluster.start(position)
-    try change("ADD \(member.number)", unless: .alreadyMember(ServerID(member.number)))
+    try changeMembership("ADD \(member.number)", accepting: .alreadyMember(ServerID(member.number)))
   }
 
-  /// Changes the membership. `done` is the refusal that shows that an earlier attempt succeeded without a reply.
-  private func change(_ command: String, unless done: ChangeAnswer.Refusal) throws {
-    try writes.retry(sending: "RAFT \(command)") { $0.hasPrefix("=done") || $0 == "-ERR \(done)" }
+  /// Changes the membership. `alreadyDone` is the refusal that shows that an earlier attempt succeeded without a reply.
+  private func changeMembership(_ command: String, accepting alreadyDone: ChangeAnswer.Refusal) throws {
+    try writes.retry(sending: "RAFT \(command)") {
+      $0.hasPrefix(TrialReply.bulkString("done")) || $0 == "-ERR \(alreadyDone)"
+    }
   }
 
   private func newFolder() -> URL {
@@ -258,7 +270,7 @@ final class TrialOperator {
   }
 
   /// Runs this program with other arguments, and throws unless it succeeds.
-  private func raft(_ arguments: String...) throws {
+  private func runRaft(_ arguments: String...) throws {
     let process = Process()
     process.executableURL = Bundle.main.executableURL
     process.arguments = arguments

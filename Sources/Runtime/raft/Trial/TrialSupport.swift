@@ -5,7 +5,13 @@ import Cluster
 extension TrialCluster.Fault {
   /// Why a lesson's servers do not support the fault; nil if they do.
   func refusal(inLesson lesson: Int) -> String? {
-    let feature: ServerFeature = self == .transfer ? .learners : self == .removal ? .membership : .entries
+    let feature: ServerFeature =
+      switch self {
+      // Leadership transfer belongs to the same lesson as learners.
+      case .transfer: .learners
+      case .removal: .membership
+      default: .entries
+      }
     return feature.refusal(of: rawValue, inLesson: lesson)
   }
 }
@@ -15,7 +21,9 @@ extension TrialOperator.Action {
   func refusal(inLesson lesson: Int) -> String? {
     // After an action, the replicas are compared by transferring leadership to each.
     if let reason = ServerFeature.learners.refusal(of: "an operator action", inLesson: lesson) { return reason }
-    return LessonServers.hasOwnFormat && (self == .backup || self == .restore) ? OwnFormat.refusal(of: rawValue) : nil
+    // Backups need the course's storage format, not one that a student has designed.
+    let needsBackup = self == .backup || self == .restore
+    return LessonServers.hasOwnFormat && needsBackup ? OwnFormat.refusal(of: rawValue) : nil
   }
 }
 
