@@ -4,29 +4,29 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// What every disk does, be it in memory or in a folder.
+/// The behavior that `MemoryDisk` and `FileDisk` must share.
 @Suite("Disk conformance", .deadline)
 struct ConformanceTests {
   enum Kind: CaseIterable, Sendable {
     case memory, folder
 
-    /// Has a new disk of this kind do something.
-    func use(_ story: (inout any Disk) throws -> Void) throws {
+    /// Runs a scenario on an empty disk of this kind.
+    func withNewDisk(_ scenario: (inout any Disk) throws -> Void) throws {
       switch self {
       case .memory:
         var disk: any Disk = MemoryDisk()
-        try story(&disk)
+        try scenario(&disk)
       case .folder:
         try withTemporaryFolder { folder in
           var disk: any Disk = try FileDisk(folder: folder)
-          try story(&disk)
+          try scenario(&disk)
         }
       }
     }
   }
 
-  /// Changes, and what the files are then.
-  private static let stories: [(name: String, changes: [DiskWrite], files: [String: [UInt8]])] = [
+  /// Sequences of changes, each with the files that it must produce.
+  private static let cases: [(name: String, changes: [DiskWrite], files: [String: [UInt8]])] = [
     ("no changes", [], [:]),
     ("a write", [.bytes([1, 2, 3], of: "a", at: 0)], ["a": [1, 2, 3]]),
     ("an empty write", [.bytes([], of: "a", at: 0)], ["a": []]),
@@ -64,34 +64,37 @@ struct ConformanceTests {
 
   @Test("changes take effect with or without a sync after each one", arguments: Kind.allCases, [true, false])
   func changes(kind: Kind, syncing: Bool) throws {
-    for (name, changes, files) in Self.stories {
-      try kind.use { disk in
+    for (name, changes, files) in Self.cases {
+      try kind.withNewDisk { disk in
         for change in changes {
           try disk.perform(change)
           if syncing { try disk.sync() }
         }
-        let found = try disk.files()
-        #expect(found == files, "\(name)")
+        let actualFiles = try disk.files()
+        #expect(actualFiles == files, "\(name)")
         try disk.sync()
-        let synced = try disk.files()
-        #expect(synced == files, "\(name), synced")
+        let syncedFiles = try disk.files()
+        #expect(syncedFiles == files, "\(name), synced")
       }
     }
   }
 
-  private static let refused: [DiskWrite] =
-    ["", ".", "..", "a/b", "../a", "/a", "lock", ".a", "-a", "A", "a b", "a\0b", "\u{E4}", "a+b"].map {
-      .bytes([1], of: $0, at: 0)
-    } + [
+  private static let invalidNames = [
+    "", ".", "..", "a/b", "../a", "/a", "lock", ".a", "-a", "A", "a b", "a\0b", "\u{E4}", "a+b",
+  ]
+
+  private static let invalidChanges: [DiskWrite] =
+    invalidNames.map { .bytes([1], of: $0, at: 0) } + [
       .bytes([1], of: String(repeating: "a", count: 256), at: 0), .cut("", to: 0), .remove("../a"),
       .rename("a/b", to: "a"), .rename("a", to: "b/a"), .rename("not-there", to: "lock"), .bytes([1], of: "a", at: -1),
       .cut("a", to: -1),
     ]
 
   @Test(
-    "an invalid file name or offset fails the operation and all later operations", arguments: Kind.allCases, refused)
+    "an invalid file name or offset fails the operation and all later operations", arguments: Kind.allCases,
+    invalidChanges)
   func refusals(kind: Kind, change: DiskWrite) throws {
-    try kind.use { disk in
+    try kind.withNewDisk { disk in
       try disk.perform(.bytes([1, 2], of: "a", at: 0))
       try disk.sync()
       let failure = try #require(throws: DiskFailure.self) { try disk.perform(change) }
@@ -103,37 +106,37 @@ struct ConformanceTests {
   @Test("file names may contain lowercase letters, digits, periods, hyphens and underscores", arguments: Kind.allCases)
   func names(kind: Kind) throws {
     let names = ["a", "0", "journal", "journal.new", "snapshot-12_3.part", String(repeating: "z", count: 255)]
-    try kind.use { disk in
+    try kind.withNewDisk { disk in
       for name in names { try disk.perform(.bytes([1], of: name, at: 0)) }
       try disk.sync()
-      let found = try disk.files()
-      #expect(found == Dictionary(uniqueKeysWithValues: names.map { ($0, [1]) }))
+      let actualFiles = try disk.files()
+      #expect(actualFiles == Dictionary(uniqueKeysWithValues: names.map { ($0, [1]) }))
     }
   }
 
   @Test(
     "FileDisk and MemoryDisk contain the same files after any sequence of changes",
     arguments: 1...30 as ClosedRange<UInt64>)
-  func alike(seed: UInt64) throws {
+  func matchesMemoryDisk(seed: UInt64) throws {
     var random = Random(seed: seed)
     var memory = MemoryDisk()
     try withTemporaryFolder { folder in
       var disk = try FileDisk(folder: folder)
       for _ in 1...60 {
-        let change = drawChange(&random)
+        let change = randomChange(&random)
         try memory.perform(change)
         try disk.perform(change)
         if random.chance(0.2) {
           try memory.sync()
           try disk.sync()
         }
-        let found = try disk.files()
-        #expect(found == memory.files(), "after \(change)")
+        let actualFiles = try disk.files()
+        #expect(actualFiles == memory.files(), "after \(change)")
       }
     }
   }
 
-  private func drawChange(_ random: inout Random) -> DiskWrite {
+  private func randomChange(_ random: inout Random) -> DiskWrite {
     let names = ["a", "b", "c"]
     let name = names[Int(random.below(3))]
     switch random.below(6) {

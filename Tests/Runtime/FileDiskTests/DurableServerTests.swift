@@ -59,24 +59,29 @@ struct DurableServerTests {
   @Test("a torn journal is repaired on disk, and a damaged journal is rejected")
   func damage() throws {
     try withTemporaryFolder { folder in
+      // Each block releases the folder's lock when it ends.
       do {
         var host = try Host(folder: folder)
         try host.propose([1])
       }
-      var whole: [UInt8] = []
+
+      // Tear the last record, and restart.
+      var intactJournal: [UInt8] = []
       do {
         var disk = try FileDisk(folder: folder)
-        whole = try disk.files()[Journal.file] ?? []
-        try disk.perform(.cut(Journal.file, to: whole.count - 5))
+        intactJournal = try disk.files()[Journal.file] ?? []
+        try disk.perform(.cut(Journal.file, to: intactJournal.count - 5))
       }
       do {
         let host = try Host(folder: folder)
         #expect(host.server.status.term == 2 && host.server.persistent.entries.count == 2)
       }
+
+      // Flip a bit in the first record.
       var disk = try FileDisk(folder: folder)
-      try disk.perform(.bytes([whole[20] ^ 1], of: Journal.file, at: 20))
-      let damaged = try disk.files()
-      #expect(throws: CorruptJournal.self) { try Recovery(of: damaged[Journal.file]) }
+      try disk.perform(.bytes([intactJournal[20] ^ 1], of: Journal.file, at: 20))
+      let damagedFiles = try disk.files()
+      #expect(throws: CorruptJournal.self) { try Recovery(of: damagedFiles[Journal.file]) }
     }
   }
 }

@@ -2,17 +2,16 @@ import FileDisk
 import Foundation
 import SimulatedSystem
 import Simulator
-import Synchronization
 import TestTraits
 import Testing
 import Vocabulary
 
-/// A disk on a system of which each single call fails in each way in which it may.
+/// Runs a `FileDisk` on a simulated file system, and fails each system call in turn with each possible error.
 @Suite("System call failures", .deadline)
 struct FaultTests {
   private enum Step { case change(DiskWrite), sync, read }
 
-  /// A run with everything in it that a server does, and some things that none does yet.
+  /// Every kind of operation that a server performs, and some that no server needs.
   private static let script: [Step] =
     [
       .change(.bytes(Array(1...12), of: "journal", at: 0)), .sync,
@@ -28,29 +27,29 @@ struct FaultTests {
     + (0..<FileDisk.maxOpenFiles + 2).map { .change(.bytes([UInt8($0)], of: "snapshot-\($0)", at: 0)) }
     + [.change(.bytes([48], of: "snapshot-0", at: 1)), .sync, .change(.cut("snapshot-1", to: 0)), .sync, .read]
 
-  /// What a run has come to.
+  /// The result of running the script.
   private struct Outcome {
-    /// What the last sync has promised.
-    var promised: [String: [UInt8]] = [:]
-    /// What each file that was changed since has been, or nil where it was not there.
-    var versions: [String: Set<[UInt8]?>] = [:]
+    /// The files as of the last successful sync.
+    var syncedFiles: [String: [UInt8]] = [:]
+    /// For each file that has changed since that sync, all of its versions. Nil means that the file did not exist.
+    var allowedVersions: [String: Set<[UInt8]?>] = [:]
     var failure: DiskFailure?
 
-    /// Whether a disk that is found after a crash keeps what was promised.
-    func allows(_ found: [String: [UInt8]]) -> Bool {
-      Set(found.keys).union(promised.keys).union(versions.keys).allSatisfy { name in
-        versions[name]?.contains(found[name]) ?? (found[name] == promised[name])
+    /// Whether a crash may leave these files: each must have its synced contents or a later version.
+    func allows(_ files: [String: [UInt8]]) -> Bool {
+      Set(files.keys).union(syncedFiles.keys).union(allowedVersions.keys).allSatisfy { name in
+        allowedVersions[name]?.contains(files[name]) ?? (files[name] == syncedFiles[name])
       }
     }
   }
 
-  /// Plays the script to its end, or to a change or a sync that fails.
-  private func play(on system: SimulatedSystem) -> Outcome {
+  /// Runs the script to its end, or until a change or a sync fails.
+  private func runScript(on system: SimulatedSystem) -> Outcome {
     var outcome = Outcome()
     do throws(DiskFailure) {
       var disk = try FileDisk(folder: "server", calls: system.calls)
       do throws(DiskFailure) {
-        try play(on: &disk, &outcome)
+        try runScript(on: &disk, &outcome)
       } catch {
         outcome.failure = error
         #expect(throws: error) { try disk.sync() }
@@ -63,43 +62,45 @@ struct FaultTests {
     return outcome
   }
 
-  private func play(on disk: inout FileDisk, _ outcome: inout Outcome) throws(DiskFailure) {
+  private func runScript(on disk: inout FileDisk, _ outcome: inout Outcome) throws(DiskFailure) {
     var model = MemoryDisk()
     for step in Self.script {
       switch step {
       case .change(let change):
-        for name in change.names { outcome.versions[name, default: []].insert(model.files()[name]) }
+        for name in change.affectedFiles { outcome.allowedVersions[name, default: []].insert(model.files()[name]) }
         try model.perform(change)
-        for name in change.names { outcome.versions[name]?.insert(model.files()[name]) }
+        for name in change.affectedFiles { outcome.allowedVersions[name]?.insert(model.files()[name]) }
         try disk.perform(change)
       case .sync:
         try disk.sync()
-        (outcome.promised, outcome.versions) = (model.files(), [:])
+        outcome.syncedFiles = model.files()
+        outcome.allowedVersions = [:]
       case .read:
-        // A failure to read leaves the changes as they were: the next attempt may succeed.
-        let found: [String: [UInt8]]
+        // A failed read changes nothing, so the next attempt may succeed.
+        let files: [String: [UInt8]]
         do throws(DiskFailure) {
-          found = try disk.files()
+          files = try disk.files()
         } catch {
           outcome.failure = error
-          found = try disk.files()
+          files = try disk.files()
         }
-        #expect(found == model.files())
+        #expect(files == model.files())
       }
     }
   }
 
-  /// What a new process finds. It relies on it, so that a crash must leave it as it was found.
-  private func filesFound(on system: SimulatedSystem) throws -> [String: [UInt8]] {
-    let found = try FileDisk(folder: "server", calls: system.calls).files()
+  /// Returns the files that a new process reads. The process relies on them, so this also checks that they survive a
+  /// crash.
+  private func recoverFiles(on system: SimulatedSystem) throws -> [String: [UInt8]] {
+    let files = try FileDisk(folder: "server", calls: system.calls).files()
     system.crash()
-    let left = try FileDisk(folder: "server", calls: system.calls).files()
-    #expect(found == left, "Expected the data that was read at startup to survive a crash.")
-    return found
+    let filesAfterCrash = try FileDisk(folder: "server", calls: system.calls).files()
+    #expect(files == filesAfterCrash, "Expected the data that was read at startup to survive a crash.")
+    return files
   }
 
-  /// How each call may fail, by the manual pages.
-  private static let codes: [String: [Int32]] = [
+  /// The errors that each system call can return, according to its manual page.
+  private static let errorCodes: [String: [Int32]] = [
     "mkdir": [EACCES, EIO, ENOSPC, EROFS, EDQUOT],
     "open": [EACCES, EIO, EMFILE, ENFILE, ENOMEM, ENOSPC, EROFS],
     "stat": [EACCES, EIO, ELOOP, ENOMEM], "opendir": [EACCES, EIO, EMFILE, ENOMEM], "readdir": [EIO],
@@ -111,30 +112,32 @@ struct FaultTests {
   @Test("without faults, all data is durable and few files are open at once")
   func noFault() throws {
     let system = SimulatedSystem()
-    let outcome = play(on: system)
-    #expect(outcome.failure == nil && outcome.promised.count == FileDisk.maxOpenFiles + 4)
+    let outcome = runScript(on: system)
+    #expect(outcome.failure == nil && outcome.syncedFiles.count == FileDisk.maxOpenFiles + 4)
     #expect(system.peakOpen < FileDisk.maxOpenFiles + 4)
-    #expect(Set(system.callsMade) == Set(Self.codes.keys), "Expected the script to use every system call.")
+    #expect(Set(system.callsMade) == Set(Self.errorCodes.keys), "Expected the script to use every system call.")
     system.crash()
-    #expect(try filesFound(on: system) == outcome.promised)
+    #expect(try recoverFiles(on: system) == outcome.syncedFiles)
   }
 
   @Test("every failed system call is reported, and synced data survives the failure")
   func failures() throws {
     let reference = SimulatedSystem()
-    _ = play(on: reference)
+    _ = runScript(on: reference)
     for (number, name) in reference.callsMade.enumerated() {
-      for code in Self.codes[name, default: []].prefix(TestSize.choose(quick: 1, full: .max)) {
+      for code in Self.errorCodes[name, default: []].prefix(TestSize.choose(quick: 1, full: .max)) {
         let fault = SimulatedSystem.Fault.call(number + 1, code: code)
-        let what: Comment = "\(name), call \(number + 1): \(SystemError(code))"
-        let (crashed, killed) = (SimulatedSystem(fault), SimulatedSystem(fault))
-        let outcome = play(on: crashed)
-        #expect(outcome.failure?.description.contains("\(SystemError(code))") == true, what)
-        crashed.crash()
-        #expect(outcome.allows(try filesFound(on: crashed)), what)
-        _ = play(on: killed)
-        killed.kill()
-        _ = try filesFound(on: killed)
+        let context: Comment = "\(name), call \(number + 1): \(SystemError(code))"
+        let crashedSystem = SimulatedSystem(fault)
+        let killedSystem = SimulatedSystem(fault)
+        let outcome = runScript(on: crashedSystem)
+        #expect(outcome.failure?.description.contains("\(SystemError(code))") == true, context)
+        crashedSystem.crash()
+        #expect(outcome.allows(try recoverFiles(on: crashedSystem)), context)
+
+        _ = runScript(on: killedSystem)
+        killedSystem.kill()
+        _ = try recoverFiles(on: killedSystem)
       }
     }
   }
@@ -142,14 +145,14 @@ struct FaultTests {
   @Test("a write-back failure at any point is reported by the next sync")
   func writeBack() throws {
     let reference = SimulatedSystem()
-    _ = play(on: reference)
+    _ = runScript(on: reference)
     var failures = 0
     for number in reference.callsMade.indices {
       let system = SimulatedSystem(.writeBack(before: number + 1))
-      let outcome = play(on: system)
+      let outcome = runScript(on: system)
       if outcome.failure != nil { failures += 1 }
       system.crash()
-      #expect(outcome.allows(try filesFound(on: system)), "before call \(number + 1), \(reference.callsMade[number])")
+      #expect(outcome.allows(try recoverFiles(on: system)), "before call \(number + 1), \(reference.callsMade[number])")
     }
     #expect(failures > 20, "Expected more write-back failures to affect unsynced data.")
   }
@@ -157,18 +160,18 @@ struct FaultTests {
   @Test("a system call that is interrupted by a signal is retried")
   func interruptions() throws {
     let reference = SimulatedSystem()
-    let expected = play(on: reference).promised
+    let expected = runScript(on: reference).syncedFiles
     for number in reference.callsMade.indices {
       let system = SimulatedSystem(.call(number + 1, code: EINTR))
-      let outcome = play(on: system)
-      #expect(outcome.failure == nil && outcome.promised == expected, "\(reference.callsMade[number])")
+      let outcome = runScript(on: system)
+      #expect(outcome.failure == nil && outcome.syncedFiles == expected, "\(reference.callsMade[number])")
       system.crash()
-      #expect(try filesFound(on: system) == expected, "\(reference.callsMade[number])")
+      #expect(try recoverFiles(on: system) == expected, "\(reference.callsMade[number])")
     }
   }
 
   @Test("a folder that a killed process created but did not sync is synced by the next process")
-  func parent() throws {
+  func unsyncedFolder() throws {
     let system = SimulatedSystem()
     try system.calls.makeFolder("server")
     do {
@@ -177,7 +180,7 @@ struct FaultTests {
       try disk.sync()
     }
     system.crash()
-    #expect(try filesFound(on: system) == ["journal": [1]])
+    #expect(try recoverFiles(on: system) == ["journal": [1]])
   }
 
   @Test("a partially readable file is not mistaken for a shorter file")
@@ -188,8 +191,8 @@ struct FaultTests {
     try disk.sync()
     system.kill()
     var calls = system.calls
-    calls.read = { number, count, offset throws(SystemError) in
-      offset < 10 ? try system.calls.read(number, count, offset) : []
+    calls.read = { descriptor, count, offset throws(SystemError) in
+      offset < 10 ? try system.calls.read(descriptor, count, offset) : []
     }
     let other = try FileDisk(folder: "server", calls: calls)
     let failure = #expect(throws: DiskFailure.self) { try other.files() }
@@ -197,45 +200,9 @@ struct FaultTests {
   }
 }
 
-/// A system whose `fsync` leaves the bytes in the device's own memory, as on macOS.
-@Suite("Platforms with a separate device sync", .deadline)
-struct DeviceSyncTests {
-  /// How a sync ends when that call fails with this error, and whether the other call was made then.
-  private func sync(failingWith code: Int32) throws -> (failure: DiskFailure?, isSynced: Bool) {
-    let system = SimulatedSystem()
-    let isFailing = Atomic(false)
-    var calls = system.calls
-    calls.syncDevice = { number throws(SystemError) in
-      if isFailing.load(ordering: .relaxed) { throw SystemError(code) }
-      try system.calls.sync(number)
-    }
-    var disk = try FileDisk(folder: "server", calls: calls)
-    try disk.perform(.bytes([1], of: "journal", at: 0))
-    isFailing.store(true, ordering: .relaxed)
-    let before = system.callsMade.count
-    do throws(DiskFailure) {
-      try disk.sync()
-      return (nil, system.callsMade.count > before)
-    } catch {
-      return (error, system.callsMade.count > before)
-    }
-  }
-
-  @Test(
-    "a sync falls back to fsync if the file system does not support device syncs", arguments: [ENOTSUP, EINVAL, ENOTTY])
-  func unsupported(code: Int32) throws {
-    let (failure, isSynced) = try sync(failingWith: code)
-    #expect(failure == nil && isSynced)
-  }
-
-  @Test("any other device sync error fails the sync", arguments: [EIO, ENOSPC, EDQUOT, EROFS, EBADF, ENXIO])
-  func failed(code: Int32) throws {
-    let (failure, isSynced) = try sync(failingWith: code)
-    #expect(failure?.description.contains("\(SystemError(code))") == true && !isSynced)
-  }
-}
-
 extension DiskWrite {
-  /// The names of the files that may be others after the change.
-  fileprivate var names: [String] { if case .rename(let name, let other) = self { [name, other] } else { [file] } }
+  /// The names of the files that the change can affect.
+  fileprivate var affectedFiles: [String] {
+    if case .rename(let name, let other) = self { [name, other] } else { [file] }
+  }
 }

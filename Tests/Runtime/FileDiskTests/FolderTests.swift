@@ -6,7 +6,8 @@ import Vocabulary
 
 @Suite("File-backed disks", .deadline)
 struct FolderTests {
-  private func refusal(_ action: () throws -> Void) -> String? {
+  /// The description of the `DiskFailure` that `action` throws, if any.
+  private func failureMessage(_ action: () throws -> Void) -> String? {
     do {
       try action()
       return nil
@@ -23,8 +24,8 @@ struct FolderTests {
         try disk.perform(.bytes([1, 2], of: "a", at: 0))
         try disk.sync()
       }
-      let found = try FileDisk(folder: folder).files()
-      #expect(found == ["a": [1, 2]])
+      let actualFiles = try FileDisk(folder: folder).files()
+      #expect(actualFiles == ["a": [1, 2]])
     }
   }
 
@@ -32,7 +33,7 @@ struct FolderTests {
   func locked() throws {
     try withTemporaryFolder { folder in
       let first = try FileDisk(folder: folder)
-      let message = refusal { _ = try FileDisk(folder: folder) }
+      let message = failureMessage { _ = try FileDisk(folder: folder) }
       #expect(message?.contains("another process is using the folder") == true)
       #expect(first.folder == folder)
     }
@@ -42,18 +43,18 @@ struct FolderTests {
   func noFolder() throws {
     try withTemporaryFolder { path in
       try Data([1]).write(to: URL(filePath: path))
-      let message = refusal { _ = try FileDisk(folder: path) }
+      let message = failureMessage { _ = try FileDisk(folder: path) }
       #expect(message?.contains(path) == true && message?.contains("Not a directory") == true)
     }
-    let missing = refusal { _ = try FileDisk(folder: "no/such/place/at/all") }
-    #expect(missing?.contains("cannot create the folder no/such/place/at/all") == true)
+    let missingParentMessage = failureMessage { _ = try FileDisk(folder: "no/such/place/at/all") }
+    #expect(missingParentMessage?.contains("cannot create the folder no/such/place/at/all") == true)
   }
 
   @Test("paths and reserved names are rejected as file names", arguments: ["", ".", "..", "a/b", "../a", "lock"])
   func names(name: String) throws {
     try withTemporaryFolder { folder in
       var disk = try FileDisk(folder: folder)
-      let message = refusal { try disk.perform(.bytes([1], of: name, at: 0)) }
+      let message = failureMessage { try disk.perform(.bytes([1], of: name, at: 0)) }
       #expect(message?.contains("is not a valid file name") == true)
     }
   }
@@ -64,29 +65,29 @@ struct FolderTests {
       var calls = SystemCalls.posix
       calls.write = { _, _, _ throws(SystemError) in throw SystemError(ENOSPC) }
       var disk = try FileDisk(folder: folder, calls: calls)
-      let message = refusal { try disk.perform(.bytes([1], of: "journal", at: 0)) }
+      let message = failureMessage { try disk.perform(.bytes([1], of: "journal", at: 0)) }
       #expect(message?.contains("No space left") == true && message?.contains("journal") == true)
       #expect(message?.contains("Free some disk space") == true)
-      #expect(refusal { try disk.perform(.bytes([1], of: "other", at: 0)) } == message)
-      #expect(refusal { try disk.sync() } == message)
+      #expect(failureMessage { try disk.perform(.bytes([1], of: "other", at: 0)) } == message)
+      #expect(failureMessage { try disk.sync() } == message)
     }
   }
 
-  /// Creates a directory entry that is not a regular file.
-  private func put(_ kind: FileKind, _ name: String, in folder: String, outside: String) throws {
+  /// Creates a directory entry of the given kind. A broken link points into the folder `outside`.
+  private func createEntry(_ kind: FileKind, _ name: String, in folder: String, outside: String) throws {
     let path = folder + "/" + name
-    let files = FileManager.default
+    let fileManager = FileManager.default
     switch kind {
     case .file: try Data([1]).write(to: URL(filePath: path))
-    case .folder: try files.createDirectory(atPath: path, withIntermediateDirectories: false)
+    case .folder: try fileManager.createDirectory(atPath: path, withIntermediateDirectories: false)
     case .pipe: try #require(mkfifo(path, 0o644) == 0)
     case .socket:
-      // A socket can be made at a path of up to 103 bytes. From there it is moved.
-      let short = path.utf8.count < 104 ? path : "/tmp/raftlabs-\(UUID().uuidString.prefix(8))"
-      try bindSocket(to: short)
-      if short != path { try #require(Foundation.rename(short, path) == 0) }
-    case .device: try files.createSymbolicLink(atPath: path, withDestinationPath: "/dev/zero")
-    case .brokenLink: try files.createSymbolicLink(atPath: path, withDestinationPath: outside + "/not-there")
+      // A socket's path is limited to 103 bytes, so create it at a short path and move it.
+      let shortPath = path.utf8.count < 104 ? path : "/tmp/raftlabs-\(UUID().uuidString.prefix(8))"
+      try bindSocket(to: shortPath)
+      if shortPath != path { try #require(Foundation.rename(shortPath, path) == 0) }
+    case .device: try fileManager.createSymbolicLink(atPath: path, withDestinationPath: "/dev/zero")
+    case .brokenLink: try fileManager.createSymbolicLink(atPath: path, withDestinationPath: outside + "/not-there")
     }
   }
 
@@ -102,8 +103,8 @@ struct FolderTests {
           try disk.sync()
         }
         try FileManager.default.createDirectory(atPath: outside, withIntermediateDirectories: false)
-        try put(kind, "lost+found", in: folder, outside: outside)
-        try put(kind, "other", in: folder, outside: outside)
+        try createEntry(kind, "lost+found", in: folder, outside: outside)
+        try createEntry(kind, "other", in: folder, outside: outside)
         try FileManager.default.createSymbolicLink(atPath: folder + "/link", withDestinationPath: folder + "/other")
         #expect(try FileDisk(folder: folder).files() == ["journal": [1, 2]])
         for change: DiskWrite in [
@@ -111,7 +112,7 @@ struct FolderTests {
           .rename("journal", to: "other"),
         ] {
           var disk = try FileDisk(folder: folder)
-          let message = refusal { try disk.perform(change) }
+          let message = failureMessage { try disk.perform(change) }
           #expect(
             message?.contains("is \(kind.rawValue), but the server needs a regular file there") == true, "\(change)")
         }
@@ -125,9 +126,9 @@ struct FolderTests {
       try withTemporaryFolder { folder in
         _ = try FileDisk(folder: folder)
         try FileManager.default.createDirectory(atPath: outside, withIntermediateDirectories: false)
-        try put(.brokenLink, "journal", in: folder, outside: outside)
-        #expect(refusal { _ = try FileDisk(folder: folder) }?.contains("broken symbolic link") == true)
-        try put(.file, "not-there", in: outside, outside: outside)
+        try createEntry(.brokenLink, "journal", in: folder, outside: outside)
+        #expect(failureMessage { _ = try FileDisk(folder: folder) }?.contains("broken symbolic link") == true)
+        try createEntry(.file, "not-there", in: outside, outside: outside)
         var disk = try FileDisk(folder: folder)
         #expect(try disk.files() == ["journal": [1]])
         try disk.perform(.bytes([2], of: "journal", at: 1))
@@ -145,20 +146,21 @@ struct FolderTests {
         for name in ["a", "b", "c"] { try disk.perform(.bytes([1], of: name, at: 0)) }
         try disk.sync()
       }
-      for number in 0..<6 {
+
+      for readableEntries in 0..<6 {
         var calls = SystemCalls.posix
         calls.list = { folder throws(SystemError) in
           let listing = try SystemCalls.posix.list(folder)
-          var rest = number
+          var remainingEntries = readableEntries
           return SystemCalls.Listing(
             next: { () throws(SystemError) in
-              guard rest > 0 else { throw SystemError(EIO) }
-              rest -= 1
+              guard remainingEntries > 0 else { throw SystemError(EIO) }
+              remainingEntries -= 1
               return try listing.next()
             },
             end: listing.end)
         }
-        let message = refusal { _ = try FileDisk(folder: folder, calls: calls) }
+        let message = failureMessage { _ = try FileDisk(folder: folder, calls: calls) }
         #expect(message?.contains("cannot list \(folder)") == true)
       }
     }
@@ -181,20 +183,20 @@ struct FolderTests {
   }
 }
 
-/// Makes a socket with a path, and closes it. Its path stays.
+/// Binds a Unix domain socket to a path and closes it, which leaves the socket file behind.
 private func bindSocket(to path: String) throws {
   var address = sockaddr_un()
   address.sun_family = sa_family_t(AF_UNIX)
   withUnsafeMutableBytes(of: &address.sun_path) { $0.copyBytes(from: path.utf8) }
   #if canImport(Darwin)
-    let number = socket(AF_UNIX, SOCK_STREAM, 0)
+    let descriptor = socket(AF_UNIX, SOCK_STREAM, 0)
   #else
-    let number = socket(AF_UNIX, Int32(SOCK_STREAM.rawValue), 0)
+    let descriptor = socket(AF_UNIX, Int32(SOCK_STREAM.rawValue), 0)
   #endif
-  defer { close(number) }
+  defer { close(descriptor) }
   let result = withUnsafePointer(to: &address) {
     $0.withMemoryRebound(to: sockaddr.self, capacity: 1) {
-      bind(number, $0, socklen_t(MemoryLayout<sockaddr_un>.size))
+      bind(descriptor, $0, socklen_t(MemoryLayout<sockaddr_un>.size))
     }
   }
   try #require(result == 0)

@@ -76,7 +76,8 @@ enum JournalFixtures {
   private static func bytes(_ hex: String) -> [UInt8] {
     let digits: [UInt8] = hex.compactMap(\.hexDigitValue).map { UInt8($0) }
     return stride(from: 0, to: digits.count, by: 2).map { (index: Int) in
-      let (high, low) = (digits[index], digits[index + 1])
+      let high = digits[index]
+      let low = digits[index + 1]
       return high << 4 | low
     }
   }

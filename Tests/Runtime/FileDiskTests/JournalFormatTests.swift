@@ -67,6 +67,7 @@ struct JournalFormatTests {
 
   @Test("a flipped bit in format 1 is reported as damage at the offset of its frame")
   func flipped() throws {
+    // The first 64 bits are the signature.
     for bit in 64..<(8 * JournalFixtures.format1.count) {
       var bytes = JournalFixtures.format1
       bytes[bit / 8] ^= 1 << UInt8(bit % 8)
@@ -84,19 +85,23 @@ struct JournalFormatTests {
     let write = journal.append([.term(1, vote: nil), gap])
     try disk.perform(try #require(write))
     try disk.perform(.bytes(Array("RaftLab1".utf8), of: Journal.file, at: 0))
-    #expect(#expect(throws: CorruptJournal.self) { try Recovery(of: disk.files()[Journal.file]) }?.offset == 30)
+
+    let error = #expect(throws: CorruptJournal.self) { try Recovery(of: disk.files()[Journal.file]) }
+    #expect(error?.offset == 30, "Expected the offset of the second frame.")
   }
 
   @Test("a crash at any point during the upgrade loses no data")
   func crashes() throws {
     let leftover = JournalFixtures.format2 + JournalFixtures.format2
+    // The old journal has a torn tail, and an earlier upgrade has left its temporary file.
     let files = [Journal.file: JournalFixtures.format1 + [9, 0, 0], Journal.newFile: leftover]
     let effects = try boot(from: files).effects
     var random = Random(seed: 1)
     for count in 0...effects.count {
       for _ in 1...50 {
         var disk = MemoryDisk(DiskImage(files: files))
-        (disk.faults.forgetsAnyWrite, disk.faults.tearsWrites) = (true, true)
+        disk.faults.forgetsAnyWrite = true
+        disk.faults.tearsWrites = true
         try disk.perform(Array(effects.prefix(count)))
         disk.crash(keeping: PersistentState(), &random)
         let restarted = try boot(from: disk.files())

@@ -6,28 +6,28 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// A process that writes is killed at any moment, and everything that it has acknowledged is found.
+/// Kills a writing process at each system call in turn, and checks that every acknowledged record is on disk.
 @Suite("Killing a process while it writes", .deadline)
 struct KillTests {
-  /// The bytes of the record of this number: their length first, and all of them different from other records'.
+  /// The record with this number: a length byte, followed by random bytes that distinguish it from other records.
   static func record(_ number: Int) -> [UInt8] {
     var random = Random(seed: UInt64(number))
     let length = 16 + Int(random.below(185))
     return [UInt8(length)] + (1..<length).map { _ in UInt8(random.below(256)) }
   }
 
-  /// Writes records, syncs each, and acknowledges it. After every third the file is written anew, under another name
-  /// that takes its place.
+  /// Writes and syncs records, and acknowledges each by appending one byte to `log`. After every third record, it
+  /// rewrites the file under a temporary name and renames it.
   static func write(in folder: String, calls: SystemCalls, acknowledging log: FileHandle) throws {
     var disk = try FileDisk(folder: folder, calls: calls)
-    var all: [UInt8] = []
+    var contents: [UInt8] = []
     for number in 1...100 {
       let bytes = record(number)
-      try disk.perform(.bytes(bytes, of: "records", at: all.count))
+      try disk.perform(.bytes(bytes, of: "records", at: contents.count))
       try disk.sync()
-      all += bytes
+      contents += bytes
       if number % 3 == 0 {
-        try disk.perform(.bytes(all, of: "new", at: 0))
+        try disk.perform(.bytes(contents, of: "new", at: 0))
         try disk.sync()
         try disk.perform(.rename("new", to: "records"))
         try disk.sync()
@@ -36,22 +36,24 @@ struct KillTests {
     }
   }
 
-  /// The system's calls, except that the process is killed when it is about to make the one with this number.
-  static func calls(killedAt limit: Int) -> SystemCalls {
-    let made = Atomic(0)
-    let count: @Sendable () -> Void = { if made.add(1, ordering: .relaxed).newValue == limit { raise(SIGKILL) } }
+  /// Real system calls, except that the process kills itself just before the call with this number.
+  static func calls(killedAt fatalCall: Int) -> SystemCalls {
+    let callCount = Atomic(0)
+    let countCall: @Sendable () -> Void = {
+      if callCount.add(1, ordering: .relaxed).newValue == fatalCall { raise(SIGKILL) }
+    }
     var calls = SystemCalls.posix
     calls.write = { file, bytes, offset throws(SystemError) in
-      count()
+      countCall()
       // Half of the bytes at a time, so that a record can be torn.
       return try SystemCalls.posix.write(file, bytes.count > 100 ? bytes.prefix(bytes.count / 2) : bytes, offset)
     }
     calls.sync = { file throws(SystemError) in
-      count()
+      countCall()
       try SystemCalls.posix.sync(file)
     }
     calls.rename = { name, other, folder throws(SystemError) in
-      count()
+      countCall()
       try SystemCalls.posix.rename(name, other, folder)
     }
     return calls
@@ -63,41 +65,42 @@ struct KillTests {
   }
 
   /// Kills one process at a system call, and returns how many records it had acknowledged.
-  private func kill(atCall limit: Int) async throws -> Int {
+  private func kill(atCall fatalCall: Int) async throws -> Int {
     let folder = Self.folder(of: getpid())
     defer { try? FileManager.default.removeItem(atPath: folder) }
     try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
     let log = folder + "/acknowledged"
     try Data().write(to: URL(filePath: log))
-    try Data("\(limit)".utf8).write(to: URL(filePath: folder + "/limit"))
+    try Data("\(fatalCall)".utf8).write(to: URL(filePath: folder + "/limit"))
 
     await #expect(processExitsWith: .signal(SIGKILL)) {
       let folder = KillTests.folder(of: getppid())
-      let limit = try #require(Int(try String(contentsOfFile: folder + "/limit", encoding: .utf8)))
+      let fatalCall = try #require(Int(try String(contentsOfFile: folder + "/limit", encoding: .utf8)))
       let log = try #require(FileHandle(forWritingAtPath: folder + "/acknowledged"))
-      try KillTests.write(in: folder + "/disk", calls: KillTests.calls(killedAt: limit), acknowledging: log)
+      try KillTests.write(in: folder + "/disk", calls: KillTests.calls(killedAt: fatalCall), acknowledging: log)
     }
 
     let count = try Data(contentsOf: URL(filePath: log)).count
     guard FileManager.default.fileExists(atPath: folder + "/disk") else { return count }
-    let found = try FileDisk(folder: folder + "/disk").files()["records"] ?? []
+    let storedBytes = try FileDisk(folder: folder + "/disk").files()["records"] ?? []
     let expected = (0..<count).flatMap { Self.record($0 + 1) }
     #expect(
-      found.starts(with: expected),
-      "Expected \(count) acknowledged records, but the \(found.count) bytes on disk do not contain them.")
-    let next = expected + Self.record(count + 1) + Self.record(count + 2)
-    #expect(next.starts(with: found), "Expected only in-progress writes after the acknowledged records.")
+      storedBytes.starts(with: expected),
+      "Expected \(count) acknowledged records, but the \(storedBytes.count) bytes on disk do not contain them.")
+    let withPendingRecords = expected + Self.record(count + 1) + Self.record(count + 2)
+    #expect(
+      withPendingRecords.starts(with: storedBytes), "Expected only in-progress writes after the acknowledged records.")
     return count
   }
 
   @Test("all acknowledged records survive, no matter when the process is killed", .exitTest)
   func killed() async throws {
-    // Each call in turn, until the record after the first rewrite is acknowledged.
-    var limit = 1
-    while try await kill(atCall: limit) < 4 {
-      limit += 1
-      try #require(limit < 100, "Expected four acknowledged records within 100 system calls.")
+    // Kill at each call in turn, until the record after the first rewrite is acknowledged.
+    var fatalCall = 1
+    while try await kill(atCall: fatalCall) < 4 {
+      fatalCall += 1
+      try #require(fatalCall < 100, "Expected four acknowledged records within 100 system calls.")
     }
-    #expect(limit > 12, "Expected four records and a rewrite to take more than 12 system calls.")
+    #expect(fatalCall > 12, "Expected four records and a rewrite to take more than 12 system calls.")
   }
 }

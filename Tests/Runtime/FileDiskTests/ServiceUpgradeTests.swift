@@ -7,6 +7,7 @@ import TestTraits
 import Testing
 import Vocabulary
 
+/// `JournalFixtures.format1Service` lists the sessions and commands that the journal contains.
 @Suite("Upgrading a key-value service from journal format 1", .deadline)
 struct ServiceUpgradeTests {
   /// The only server of a cluster, and its disk.

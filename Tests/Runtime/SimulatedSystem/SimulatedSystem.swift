@@ -2,17 +2,17 @@ import FileDisk
 import Foundation
 import Synchronization
 
-/// A file system in memory with one folder, "server", that loses at a crash all that was not synced.
+/// An in-memory file system with one folder, "server". A crash loses everything that was not synced.
 ///
-/// Everything that a disk asks of the system is counted, and any of these calls can be made to fail. Reads and writes
-/// take a few bytes at a time.
+/// Every system call is recorded, and any one of them can be made to fail. Reads and writes transfer only a few bytes
+/// per call.
 package final class SimulatedSystem: Sendable {
-  /// What is to go wrong, once.
+  /// A fault that occurs once. Calls are numbered from 1.
   package enum Fault: Hashable, Sendable {
-    /// The call of this number fails.
+    /// The call with this number fails with an `errno` code.
     case call(Int, code: Int32)
-    /// Before the call of this number the system fails to write back what is not synced, and evicts it. It reports the
-    /// failure to the descriptors that are open then, and to no others.
+    /// Before the call with this number, the system fails to write back unsynced data, and evicts it from the cache. It
+    /// reports the failure only to the descriptors that are open at that time.
     case writeBack(before: Int)
   }
 
@@ -20,19 +20,19 @@ package final class SimulatedSystem: Sendable {
   package enum Loss: CaseIterable, Sendable {
     /// Everything that was not synced.
     case everything
-    /// The bytes that were not synced. New names are there already: a file system may write them first.
+    /// Only unsynced file contents. Directory changes survive, because a file system may write them first.
     case bytes
   }
 
   private let state = Mutex(State())
   private let maxChunkBytes: Int
 
-  /// The calls that were made, by name.
-  package var callsMade: [String] { state.withLock { $0.made } }
-  /// How many descriptors were open at the same time.
+  /// The names of the system calls so far, in order.
+  package var callsMade: [String] { state.withLock { $0.callsMade } }
+  /// The maximum number of descriptors that were open at the same time.
   package var peakOpen: Int { state.withLock { $0.peakOpen } }
 
-  /// A system that reads and writes at most so many bytes in a call.
+  /// Creates a system that reads or writes at most `maxChunkBytes` per call.
   package init(_ fault: Fault? = nil, maxChunkBytes: Int = 5) {
     self.maxChunkBytes = maxChunkBytes
     state.withLock { $0.fault = fault }
@@ -42,7 +42,7 @@ package final class SimulatedSystem: Sendable {
   package func kill() {
     state.withLock {
       $0.files = [:]
-      $0.locked = [:]
+      $0.lockHolders = [:]
       $0.fault = nil
     }
   }
@@ -59,7 +59,7 @@ package final class SimulatedSystem: Sendable {
     }
   }
 
-  /// The calls of this system.
+  /// The system calls with which a `FileDisk` uses this file system.
   package var calls: SystemCalls {
     var calls = SystemCalls.posix
     calls.makeFolder = { path throws(SystemError) in
@@ -70,12 +70,13 @@ package final class SimulatedSystem: Sendable {
     }
     calls.release = { descriptor in self.state.withLock { $0.files[descriptor] = nil } }
     calls.fileKind = { name, folder throws(SystemError) in
-      try self.perform("stat") { system throws(SystemError) in system.nodes[try system.find(name, folder)].kind }
+      try self.perform("stat") { system throws(SystemError) in system.nodes[try system.lookUp(name, folder)].kind }
     }
     calls.list = { folder throws(SystemError) in try self.list(folder) }
     calls.read = { descriptor, count, offset throws(SystemError) in
       try self.perform("read") { system throws(SystemError) in
-        Array(system.nodes[try system.node(descriptor)].bytes.dropFirst(offset).prefix(min(count, self.maxChunkBytes)))
+        let bytes = system.nodes[try system.node(descriptor)].bytes
+        return Array(bytes.dropFirst(offset).prefix(min(count, self.maxChunkBytes)))
       }
     }
     calls.write = { descriptor, bytes, offset throws(SystemError) in
@@ -88,7 +89,7 @@ package final class SimulatedSystem: Sendable {
     }
     calls.resize = { descriptor, size throws(SystemError) in
       try self.perform("truncate") { system throws(SystemError) in
-        try system.change(descriptor) { $0.bytes = Array($0.bytes.prefix(size)) }
+        try system.modify(descriptor) { $0.bytes = Array($0.bytes.prefix(size)) }
       }
     }
     calls.sync = { descriptor throws(SystemError) in try self.sync(descriptor) }
@@ -98,45 +99,48 @@ package final class SimulatedSystem: Sendable {
         if let node = system.files[descriptor]?.node { system.nodes[node].evict() }
       }
     }
-    calls.rename = { name, other, folder throws(SystemError) in
+    calls.rename = { name, newName, folder throws(SystemError) in
       try self.perform("rename") { system throws(SystemError) in
-        let node = try system.find(name, folder)
-        try system.change(folder) { ($0.names[name], $0.names[other]) = (nil, node) }
+        let node = try system.lookUp(name, folder)
+        try system.modify(folder) { directory in
+          directory.names[name] = nil
+          directory.names[newName] = node
+        }
       }
     }
     calls.remove = { name, folder throws(SystemError) in
       try self.perform("unlink") { system throws(SystemError) in
-        _ = try system.find(name, folder)
-        try system.change(folder) { $0.names[name] = nil }
+        _ = try system.lookUp(name, folder)
+        try system.modify(folder) { $0.names[name] = nil }
       }
     }
     calls.lock = { descriptor throws(SystemError) in
       try self.perform("flock") { system throws(SystemError) in try system.lock(descriptor) }
     }
     calls.unlock = { descriptor in
-      self.state.withLock { system in system.locked = system.locked.filter { $0.value != descriptor } }
+      self.state.withLock { system in system.lockHolders = system.lockHolders.filter { $0.value != descriptor } }
     }
     return calls
   }
 
-  /// Makes a call, unless it is the one that fails.
+  /// Records a call and performs it, unless the fault makes it fail.
   private func perform<Result>(
     _ name: String, _ call: (inout State) throws(SystemError) -> Result
   ) throws(SystemError) -> Result {
     try state.withLock { state throws(SystemError) in
-      state.begin(name)
-      if let code = state.code { throw SystemError(code) }
+      state.recordCall(name)
+      if let code = state.injectedErrorCode { throw SystemError(code) }
       return try call(&state)
     }
   }
 
-  /// A sync that fails leaves the bytes that it failed to write in the cache, where they count as written. Names stay
-  /// to be written: file systems have a journal for them.
+  /// A failed sync leaves a file's unwritten bytes in the cache and marks them clean, as Linux does. A folder stays
+  /// dirty, because file systems journal directory changes.
   private func sync(_ descriptor: Int32) throws(SystemError) {
     try state.withLock { state throws(SystemError) in
-      state.begin("sync")
+      state.recordCall("sync")
       let node = try state.node(descriptor)
-      if let error = state.files[descriptor]?.error ?? state.code.map(SystemError.init) {
+      if let error = state.files[descriptor]?.error ?? state.injectedErrorCode.map(SystemError.init) {
         state.files[descriptor]?.error = nil
         if error.code != EINTR, state.nodes[node].kind == .file { state.nodes[node].isDirty = false }
         throw error
@@ -146,19 +150,25 @@ package final class SimulatedSystem: Sendable {
   }
 
   private func list(_ folder: Int32) throws(SystemError) -> SystemCalls.Listing {
-    var rest = try perform("opendir") { s throws(SystemError) in s.nodes[try s.node(folder)].names.keys.sorted() }
-    rest += [".", ".."]
+    var remainingNames = try perform("opendir") { system throws(SystemError) in
+      system.nodes[try system.node(folder)].names.keys.sorted()
+    }
+    remainingNames += [".", ".."]
     return SystemCalls.Listing(
       next: { () throws(SystemError) in
-        try self.perform("readdir") { _ throws(SystemError) in rest.isEmpty ? nil : rest.removeFirst() }
+        try self.perform("readdir") { _ throws(SystemError) in
+          remainingNames.isEmpty ? nil : remainingNames.removeFirst()
+        }
       },
       end: {})
   }
 }
 
+/// A file's bytes or a folder's entries, both as cached and as stored on the device.
 private struct Inode {
   var kind = FileKind.file
   var bytes: [UInt8] = []
+  /// A folder's entries, each with its node number.
   var names: [String: Int] = [:]
   var durableBytes: [UInt8] = []
   var durableNames: [String: Int] = [:]
@@ -166,40 +176,47 @@ private struct Inode {
 
   mutating func writeBack() {
     guard isDirty else { return }
-    (durableBytes, durableNames, isDirty) = (bytes, names, false)
+    durableBytes = bytes
+    durableNames = names
+    isDirty = false
   }
 
+  /// Drops the cached contents, unless they are dirty.
   mutating func evict() {
     guard !isDirty else { return }
-    (bytes, names) = (durableBytes, durableNames)
+    bytes = durableBytes
+    names = durableNames
   }
 }
 
 private struct OpenFile {
   let node: Int
+  /// A write-back failure that the next sync reports.
   var error: SystemError?
 }
 
 private struct State {
-  /// The nodes by number. Node 0 is the folder around the server's folder.
+  /// The nodes by number. Node 0 is the parent of the server's folder.
   var nodes = [Inode(kind: .folder)]
   var files: [Int32: OpenFile] = [:]
   var lastDescriptor: Int32 = 2
-  var locked: [Int: Int32] = [:]
-  var made: [String] = []
+  /// The descriptor that holds each locked node's lock.
+  var lockHolders: [Int: Int32] = [:]
+  var callsMade: [String] = []
   var peakOpen = 0
   var fault: SimulatedSystem.Fault?
 }
 
 extension State {
-  /// The error that the call being made ends with, if it is the one that fails.
-  fileprivate var code: Int32? {
-    if case .call(made.count, let code) = fault { code } else { nil }
+  /// The error code of the current call, if the fault makes it fail.
+  fileprivate var injectedErrorCode: Int32? {
+    if case .call(callsMade.count, let code) = fault { code } else { nil }
   }
 
-  fileprivate mutating func begin(_ name: String) {
-    made.append(name)
-    guard fault == .writeBack(before: made.count) else { return }
+  /// Records a call, and injects the write-back failure if it is due.
+  fileprivate mutating func recordCall(_ name: String) {
+    callsMade.append(name)
+    guard fault == .writeBack(before: callsMade.count) else { return }
     for number in nodes.indices where nodes[number].isDirty && nodes[number].kind == .file {
       nodes[number].isDirty = false
       nodes[number].evict()
@@ -213,13 +230,13 @@ extension State {
     return file.node
   }
 
-  fileprivate func find(_ name: String, _ folder: Int32) throws(SystemError) -> Int {
+  fileprivate func lookUp(_ name: String, _ folder: Int32) throws(SystemError) -> Int {
     if name == ".." { return 0 }
     guard let node = nodes[try node(folder)].names[name] else { throw SystemError(ENOENT) }
     return node
   }
 
-  fileprivate mutating func change(
+  fileprivate mutating func modify(
     _ descriptor: Int32, _ change: (inout Inode) -> Void
   ) throws(SystemError) {
     let node = try node(descriptor)
@@ -230,7 +247,7 @@ extension State {
   fileprivate mutating func add(_ kind: FileKind, _ name: String, _ folder: Int32) throws(SystemError) -> Int {
     nodes.append(Inode(kind: kind))
     let node = nodes.count - 1
-    try change(folder) { $0.names[name] = node }
+    try modify(folder) { $0.names[name] = node }
     return node
   }
 
@@ -242,7 +259,7 @@ extension State {
   fileprivate mutating func open(_ name: String, _ folder: Int32, _ flags: Int32) throws(SystemError) -> Int32 {
     var node: Int
     do throws(SystemError) {
-      node = try find(name, folder)
+      node = try lookUp(name, folder)
     } catch {
       guard flags & O_CREAT != 0 else { throw error }
       node = try add(.file, name, folder)
@@ -256,7 +273,7 @@ extension State {
   fileprivate mutating func write(
     _ bytes: ArraySlice<UInt8>, _ descriptor: Int32, _ offset: Int
   ) throws(SystemError) -> Int {
-    try change(descriptor) { node in
+    try modify(descriptor) { node in
       let end = max(node.bytes.count, offset + bytes.count)
       node.bytes += Array(repeating: 0, count: end - node.bytes.count)
       node.bytes.replaceSubrange(offset..<offset + bytes.count, with: bytes)
@@ -266,7 +283,7 @@ extension State {
 
   fileprivate mutating func lock(_ descriptor: Int32) throws(SystemError) {
     let node = try node(descriptor)
-    guard locked[node] == nil else { throw SystemError(EWOULDBLOCK) }
-    locked[node] = descriptor
+    guard lockHolders[node] == nil else { throw SystemError(EWOULDBLOCK) }
+    lockHolders[node] = descriptor
   }
 }
