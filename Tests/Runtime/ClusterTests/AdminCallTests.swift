@@ -4,6 +4,8 @@ import Vocabulary
 
 @testable import Cluster
 
+/// An `AdminCall` fetches a server's status and then sends its command, and repeats both until the outcome is certain.
+/// An attempt is *unknown* if it may or may not have been executed, and `tooEarly` is a temporary refusal.
 @Suite("Retrying admin commands", .deadline)
 struct AdminCallTests {
   /// The status of a server whose configuration is at index 5.
@@ -19,7 +21,7 @@ struct AdminCallTests {
   }
 
   @Test("temporary failures leave a command certainly not executed", arguments: ["ADD", "TRANSFER"])
-  func certain(name: String) throws {
+  func temporaryFailures(name: String) throws {
     var call = AdminCall(try #require(AdminCommand([name, "1"])))
     #expect(call.receive(status: .unknown("no reply")) != .send)
     #expect(call.attempt(status(), .tooEarly("busy")) == nil)
@@ -59,8 +61,8 @@ struct AdminCallTests {
   func transfer(target: ServerID?) {
     var call = AdminCall(.transfer(to: target))
     #expect(call.attempt(status(), .done()) == nil)
-    for stale in [status(), status(leader: "none", term: 2)] {
-      #expect(call.receive(status: stale) == .retry(after: AdminCall.retryInterval))
+    for staleStatus in [status(), status(leader: "none", term: 2)] {
+      #expect(call.receive(status: staleStatus) == .retry(after: AdminCall.retryInterval))
     }
     #expect(call.attempt(status(leader: target == nil ? "S1" : "S3", term: 2), .unknown("lost")) == nil)
     #expect(call.receive(status: status(leader: "S2", term: 3)) == .end(.done("the leader has stepped down for S2")))
@@ -71,15 +73,19 @@ struct AdminCallTests {
     var call = AdminCall(.transfer(to: 2))
     #expect(call.attempt(status(), .failed("aborted")) == nil)
     #expect(call.attempt(status("{S1, S3}"), .failed("not a voter")) == .unknown)
-    var unsupported = AdminCall(.transfer(to: 2))
-    #expect(unsupported.attempt(status(timers: "election"), .failed("requires lesson 7")) == .failed)
-    var sticky = AdminCall(.transfer(to: 2))
-    #expect(sticky.attempt(status(timers: "stickiness\nlesson:5"), .failed("requires lesson 7")) == .failed)
+
+    // Servers without leadership transfer cannot have started one: they lack the stickiness timer, or report a lesson
+    // before 7.
+    var unsupportedCall = AdminCall(.transfer(to: 2))
+    #expect(unsupportedCall.attempt(status(timers: "election"), .failed("requires lesson 7")) == .failed)
+    var lesson5Call = AdminCall(.transfer(to: 2))
+    #expect(lesson5Call.attempt(status(timers: "stickiness\nlesson:5"), .failed("requires lesson 7")) == .failed)
   }
 }
 
 extension AdminCall {
-  /// Returns how the call ends with these replies, or nil if it retries.
+  /// Delivers a status and, if the call then sends its command, the result. Returns how the call ends, or nil if it
+  /// retries.
   fileprivate mutating func attempt(_ status: AdminResult, _ result: AdminResult) -> AdminResult.Kind? {
     var step = receive(status: status)
     if step == .send { step = receive(result: result) }

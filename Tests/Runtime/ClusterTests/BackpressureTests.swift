@@ -19,8 +19,8 @@ struct BackpressureTests {
   }
 
   @Test("a follower declines entries once 32 MiB are waiting, and accepts them again when it has applied those")
-  func bound() throws {
-    let cluster = try TestCluster(of: 3, clock: TestClock(), starts: false)
+  func backlogLimit() throws {
+    let cluster = try TestCluster(of: 3, clock: TestClock(), startingServers: false)
     try cluster.start(2)
     let node = try #require(cluster.nodes[2])
     for _ in 1...40 { try deliverEntry(to: node) }
@@ -35,16 +35,16 @@ struct BackpressureTests {
   @Test("the quorum commits without a follower that declines, and the follower catches up without an election")
   func quorum() throws {
     let cluster = try TestCluster.ledByS1(of: 3)
-    let before = try #require(cluster.nodes[3]).server.status
+    let initialStatus = try #require(cluster.nodes[3]).server.status
     let client = try cluster.connect(to: 1)
     for number in 1...10 {
       client.send("INCR n")
-      try run(cluster, withFullBacklogAt: 3) { client.receive() > 0 }
+      try run(cluster, withFullBacklogAt: 3) { client.pollReplyCount() > 0 }
       #expect(client.takeReply() == ":\(number)")
     }
-    #expect(cluster.nodes[3]?.server.status.last == before.last)
+    #expect(cluster.nodes[3]?.server.status.last == initialStatus.last)
     try cluster.awaitReplication()
-    #expect(cluster.nodes[3]?.server.status.term == before.term)
+    #expect(cluster.nodes[3]?.server.status.term == initialStatus.term)
   }
 
   @Test("a leader whose only follower declines keeps its leadership, and commits once there is room")
@@ -57,12 +57,13 @@ struct BackpressureTests {
     let now = try #require(cluster.nodes[1]).configuration.now
     let end = now() + .seconds(3)
     try run(cluster, withFullBacklogAt: 3) { now() > end }
-    #expect(client.receive() == 0 && cluster.leader == 1)
+    #expect(client.pollReplyCount() == 0 && cluster.leader == 1)
 
-    try cluster.run(until: { client.receive() > 0 }, "the command to commit")
+    try cluster.run(until: { client.pollReplyCount() > 0 }, "the command to commit")
     #expect(client.takeReply() == ":1" && cluster.nodes[1]?.server.status.term == term)
   }
 
+  /// Runs the cluster while one server's backlog of unapplied entries is held at 64 MiB, which is above its limit.
   private func run(_ cluster: TestCluster, withFullBacklogAt id: ServerID, until condition: () -> Bool) throws {
     let hosted = try #require(cluster.nodes[id]).servers[0]
     try cluster.run(

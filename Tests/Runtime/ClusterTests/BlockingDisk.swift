@@ -8,15 +8,16 @@ final class BlockingDisk: Sendable {
   private let blocked = Atomic(false)
   private let gate = DispatchSemaphore(value: 0)
 
-  /// Whether a server waits.
+  /// Whether a snapshot write has started, and so has blocked.
   var isBlocked: Bool { blocked.load(ordering: .relaxed) }
 
-  /// Lets this write go on, and all later ones.
+  /// Unblocks this write and all later ones.
   func release() { gate.signal() }
 
   var calls: SystemCalls {
     var calls = SystemCalls.posix
     calls.open = { [self] name, folder, flags throws(SystemError) in
+      // A server writes a snapshot to this file, which then replaces its journal.
       if name == "journal.prepared", flags != O_RDONLY {
         blocked.store(true, ordering: .relaxed)
         gate.wait()

@@ -4,19 +4,24 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("A client's cluster", .deadline, .serialized, .blocking)
+/// A client adopts the identity of one cluster and refuses servers of any other. The *founders* are a cluster's initial
+/// servers, and their random folder numbers identify it. An *unrelated* server belongs to another cluster with the same
+/// name.
+@Suite("How a client identifies its cluster", .deadline, .serialized, .blocking)
 struct ClientIdentityTests {
   private let cluster: TestCluster
 
-  init() throws { cluster = try TestCluster.onTestClock(of: 3, starts: false) }
+  init() throws { cluster = try TestCluster.onTestClock(of: 3, startingServers: false) }
 
-  private func known(_ ids: ServerSet = [1, 2, 3], as kind: ServiceKind = .keyValue, home: ServerID? = nil)
-    -> KnownCluster
-  {
+  private func makeKnownCluster(
+    _ ids: ServerSet = [1, 2, 3], as kind: ServiceKind = .keyValue, localServer: ServerID? = nil
+  ) -> KnownCluster {
     KnownCluster(
-      "test", running: kind, at: cluster.addresses.filter { ids.contains($0.key) }, password: nil, localServer: home)
+      "test", running: kind, at: cluster.addresses.filter { ids.contains($0.key) }, password: nil,
+      localServer: localServer)
   }
 
+  /// Runs the servers and the client's connections until a condition holds.
   private func run(_ client: ServerConnections, until condition: () -> Bool) throws {
     try cluster.run(
       until: {
@@ -31,7 +36,7 @@ struct ClientIdentityTests {
   @Test("a client refuses another kind of service", arguments: [ServiceKind.typed, .byteLevel])
   func service(kind: ServiceKind) throws {
     try cluster.start(1)
-    let client = ServerConnections(to: known([1], as: kind))
+    let client = ServerConnections(to: makeKnownCluster([1], as: kind))
     try run(client) { client.isRefusedByAll || client.isConnected(to: 1) }
     #expect(client.refusal?.hasSuffix("for \(kind.name), but S1 runs the built-in key-value store") == true)
   }
@@ -39,58 +44,64 @@ struct ClientIdentityTests {
   @Test("a byte-level client may use the store only if it encodes batches", arguments: [true, false])
   func ownEncoding(isBatch: Bool) throws {
     try cluster.start(1)
-    let client = ServerConnections(to: known([1], as: .byteLevel))
+    let client = ServerConnections(to: makeKnownCluster([1], as: .byteLevel))
     client.cluster.prepare(for: isBatch ? Batch([[1]]).bytes : Array("increment".utf8))
     try run(client) { client.isRefusedByAll || client.isConnected(to: 1) }
     #expect(client.isConnected(to: 1) == isBatch)
   }
 
-  @Test("a client from before the first election accepts a late founder and a reset, but not a stray")
+  @Test("a client from before the first election accepts a late founder and a reset, but not an unrelated server")
   func lifetime() throws {
-    let known = known()
-    let client = ServerConnections(to: known)
+    let knownCluster = makeKnownCluster()
+    let client = ServerConnections(to: knownCluster)
     try cluster.start(1)
     try run(client) { client.isConnected(to: 1) }
     try cluster.start(2)
-    try run(client) { known.identity != nil }
+    try run(client) { knownCluster.identity != nil }
     try cluster.start(3)
     try cluster.awaitReplication()
+
     for id in [1, 2] as ServerSet { try cluster.destroy(id) }
     try cluster.awaitNoLeader()
     #expect(try cluster.adminCommand(3, "RESET 3") == "OK")
-    try cluster.start(1, naming: [1])
+
+    // S1 founds a new cluster by itself.
+    try cluster.start(1, withAddressesOf: [1])
     client.reset()
     try run(client) { client.isConnected(to: 3) && (client.refusal != nil || client.isConnected(to: 1)) }
     #expect(client.refusal?.contains("S1 belongs to another cluster") == true && !client.isConnected(to: 1))
   }
 
-  @Test("a stray that answers first is outvoted, except for its own client", arguments: [nil, ServerID(3)])
-  func choice(home: ServerID?) {
-    let known = known(home: home)
-    var answers: [ServerID: ServerIntroduction] = [:]
-    var choices: [UInt64?] = []
+  @Test(
+    "an unrelated server that replies first is outvoted, unless it is the client's local server",
+    arguments: [nil, ServerID(3)])
+  func choice(localServer: ServerID?) {
+    let knownCluster = makeKnownCluster(localServer: localServer)
+    var introductions: [ServerID: ServerIntroduction] = [:]
+    var chosenFolders: [UInt64?] = []
+    // S3 is unrelated, and replies first.
     for (id, folder) in [(3, 9), (1, 7), (2, 7)] as [(ServerID, UInt64)] {
       let identity = ClusterIdentity(founders: [1], folders: [1: folder], isEstablished: true)
-      answers[id] = ServerIntroduction(server: id, service: .keyValue, takesBatches: true, identity: identity)
-      known.chooseIdentity(among: answers, awaiting: 3 - answers.count)
-      choices.append(known.identity?.folders[1])
+      introductions[id] = ServerIntroduction(server: id, service: .keyValue, takesBatches: true, identity: identity)
+      knownCluster.chooseIdentity(among: introductions, awaiting: 3 - introductions.count)
+      chosenFolders.append(knownCluster.identity?.folders[1])
     }
-    #expect(choices == (home == nil ? [nil, nil, 7] : [9, 9, 9]))
+    #expect(chosenFolders == (localServer == nil ? [nil, nil, 7] : [9, 9, 9]))
   }
 
   @Test("a client never uses two clusters")
   func twoClusters() throws {
-    for id in [1, 2] as ServerSet { try cluster.start(id, naming: [id]) }
-    let client = ServerConnections(to: known([1, 2]))
+    for id in [1, 2] as ServerSet { try cluster.start(id, withAddressesOf: [id]) }
+    let client = ServerConnections(to: makeKnownCluster([1, 2]))
     try run(client) { client.refusal != nil || client.ids.allSatisfy(client.isConnected) }
     #expect(!client.ids.allSatisfy(client.isConnected))
   }
 
   @Test("a silent server does not keep a client from choosing its cluster")
-  func silence() throws {
-    try cluster.start(1, naming: [1])
+  func silentServer() throws {
+    try cluster.start(1, withAddressesOf: [1])
     let listener = try Socket.listening(at: try #require(cluster.addresses[2]))
-    let client = ServerConnections(to: known([1, 2]))
+    let client = ServerConnections(to: makeKnownCluster([1, 2]))
     try withExtendedLifetime(listener) { try run(client) { client.isConnected(to: 1) } }
   }
 
@@ -98,23 +109,27 @@ struct ClientIdentityTests {
     "a client follows a server that has moved, although one list is stale", arguments: [[1], [1, 3]] as [ServerSet])
   func moved(given: ServerSet) throws {
     for id in cluster.servers { try cluster.start(id) }
-    let client = ServerConnections(to: known(given))
+    let client = ServerConnections(to: makeKnownCluster(given))
     try run(client) { client.isConnected(to: 3) }
     for id in [2, 3] as ServerSet { cluster.kill(id) }
     try run(client) { !client.isConnected(to: 3) }
-    var list = cluster.addresses
-    list[3] = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
+
+    var newAddresses = cluster.addresses
+    newAddresses[3] = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     for id in [2, 3] as ServerSet {
-      try cluster.start(id) { $0 = try NodeConfiguration(id, of: "test", at: list, redis: nil, folder: $0.folder) }
+      try cluster.start(id) {
+        $0 = try NodeConfiguration(id, of: "test", at: newAddresses, redis: nil, folder: $0.folder)
+      }
     }
     try run(client) { client.isConnected(to: 3) }
   }
 
   @Test("a client returns to its given address if the advertised one is unreachable")
-  func translated() throws {
-    let known = known([1])
-    let (given, advertised) = (try #require(cluster.addresses[1]), try #require(cluster.addresses[2]))
-    known.learn([ServerAddress(1, at: "\(advertised)")], from: 1)
-    #expect(known.addresses(of: 1).first == given && known.address(of: 1, after: advertised) == given)
+  func unreachableAdvertisedAddress() throws {
+    let knownCluster = makeKnownCluster([1])
+    let given = try #require(cluster.addresses[1])
+    let advertised = try #require(cluster.addresses[2])
+    knownCluster.learn([ServerAddress(1, at: "\(advertised)")], from: 1)
+    #expect(knownCluster.addresses(of: 1).first == given && knownCluster.address(of: 1, after: advertised) == given)
   }
 }

@@ -6,7 +6,7 @@ import Testing
 
 @testable import raft
 
-/// What `lab cluster` prints, and how it judges what it measures.
+/// The output of `lab cluster`, its options, and its endurance check.
 @Suite("Cluster commands", .deadline)
 struct CommandTests {
   private static let status = "# Raft\r\nrole:leader\r\nterm:5\r\ncommit_index:1234\r\n"
@@ -21,26 +21,26 @@ struct CommandTests {
 
   @Test("status lines are redrawn on a terminal and omitted from other output", arguments: [true, false])
   func terminals(isTerminal: Bool) {
-    let written = Mutex("")
-    let terminal = Terminal(showsProgress: isTerminal) { text, _ in written.withLock { $0 += text } }
+    let output = Mutex("")
+    let terminal = Terminal(showsProgress: isTerminal) { text, _ in output.withLock { $0 += text } }
     var status = LiveStatus(of: [], on: terminal)
     status.show(["one", "two"])
     status.show(["three", "four"])
-    let start = "\r\u{1B}[K"
-    let expected = "\(start)one\n\(start)two\n\u{1B}[2A\(start)three\n\(start)four\n"
-    #expect(written.withLock { $0 } == (isTerminal ? expected : ""))
+    let clearLine = "\r\u{1B}[K"
+    let expected = "\(clearLine)one\n\(clearLine)two\n\u{1B}[2A\(clearLine)three\n\(clearLine)four\n"
+    #expect(output.withLock { $0 } == (isTerminal ? expected : ""))
   }
 
   @Test("a local cluster restarts with every server that has data in its folder")
-  func keptServers() throws {
+  func existingServers() throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "kept-\(UUID())")
     #expect(try LocalFolders(in: folder).count(nil) == 3)
     try FileManager.default.createDirectory(at: folder.appending(path: "S5"), withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
     let folders = LocalFolders(in: folder)
     #expect(try folders.count(nil) == 5 && folders.count(7) == 7)
-    let problem = #expect(throws: CommandError.self) { try folders.count(4) }
-    #expect(problem?.message.contains("contains the data of 5 servers") == true)
+    let error = #expect(throws: CommandError.self) { try folders.count(4) }
+    #expect(error?.message.contains("contains the data of 5 servers") == true)
   }
 
   @Test("a number of seconds accepts the suffix s")
@@ -57,14 +57,14 @@ struct CommandTests {
 
   @Test("the endurance check detects growth in memory use and open files")
   func growth() {
-    func use(_ memory: Int, _ descriptors: Int) -> Endurance.Usage {
+    func usage(_ memory: Int, _ descriptors: Int) -> Endurance.Usage {
       Endurance.Usage(memory: memory << 20, descriptors: descriptors)
     }
-    #expect(Endurance.growth(in: [[use(10, 9)], [use(100, 20)], [use(105, 20)], [use(160, 19)]]) == nil)
+    #expect(Endurance.growth(in: [[usage(10, 9)], [usage(100, 20)], [usage(105, 20)], [usage(160, 19)]]) == nil)
     #expect(
-      Endurance.growth(in: [[use(9, 9), use(100, 9)], [use(9, 9), use(200, 9)]])
+      Endurance.growth(in: [[usage(9, 9), usage(100, 9)], [usage(9, 9), usage(200, 9)]])
         == "S2's memory use grew from 100 MB to 200 MB")
     #expect(
-      Endurance.growth(in: [[use(9, 9)], [use(9, 12)]]) == "S1's open files grew from 9 to 12")
+      Endurance.growth(in: [[usage(9, 9)], [usage(9, 12)]]) == "S1's open files grew from 9 to 12")
   }
 }

@@ -23,7 +23,7 @@ private struct Echo: ReadableMachine {
   mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {
     let executed = Array(commands.prefix { $0 != [13] })
     for command in executed { serialized += command }
-    if executed.count < commands.count { fatalErrorMessage = "bad luck" }
+    if executed.count < commands.count { fatalErrorMessage = "fatal command" }
     return executed
   }
 }
@@ -55,18 +55,19 @@ final class CustomMachineTests {
   private func execute<Machine>(
     _ command: [UInt8], on node: Node<Server<Machine>>, attempts: Int? = nil
   ) throws -> Result<[UInt8], StoreFailure>? {
-    let outcome = Outcome()
+    let outcome = ThreadResult()
     Thread.detachNewThread { [addresses = configuration.addresses] in
       let settings = ServiceSettings(attempts: attempts)
       guard let client = try? ClusterClient(of: addresses, in: "echo", settings: settings) else { return }
       let result = Result { () throws(StoreFailure) in try client.execute(command) }
       outcome.value.withLock { $0 = result }
     }
-    let end = ContinuousClock.now + .seconds(120)
-    while outcome.value.withLock({ $0 == nil }), .now < end { try node.turn(waitingAtMost: .milliseconds(1)) }
+    let deadline = ContinuousClock.now + .seconds(120)
+    while outcome.value.withLock({ $0 == nil }), .now < deadline { try node.turn(waitingAtMost: .milliseconds(1)) }
     return outcome.value.withLock { $0 }
   }
 
+  /// The log command for a client's request.
   private func entry(_ call: Request.Call, number: UInt64) -> [UInt8] {
     LogCommand(Request(number: number, call), at: .zero, limits: SessionLimits()).bytes
   }
@@ -75,60 +76,62 @@ final class CustomMachineTests {
   func client() throws {
     let node = try Node<Server<Echo>>(configuration) { _ in }
     #expect(try execute([1, 2, 3], on: node) == .success([1, 2, 3]))
-    let longest = [UInt8](repeating: 1, count: ClusterClient.maxCommandSize)
-    guard case .failure(.refused(let reason))? = try execute(longest + [1], on: node) else {
+    let largestCommand = [UInt8](repeating: 1, count: ClusterClient.maxCommandSize)
+    guard case .failure(.refused(let reason))? = try execute(largestCommand + [1], on: node) else {
       Issue.record("an oversized command was not refused")
       return
     }
-    #expect(reason.contains("at most \(longest.count) bytes"))
+    #expect(reason.contains("at most \(largestCommand.count) bytes"))
     #expect(node.server().server.service.machine.serialized == [1, 2, 3])
-    _ = try execute(longest, on: node)
-    #expect(node.server().server.service.machine.serialized.count == 3 + longest.count)
+    _ = try execute(largestCommand, on: node)
+    #expect(node.server().server.service.machine.serialized.count == 3 + largestCommand.count)
   }
 
   @Test("a client whose session was evicted executes its next command, once")
   func eviction() throws {
     var configuration = configuration
     configuration.settings.service.sessions = SessionLimits(count: 1)
-    let (node, outcome) = (try Node<Server<Echo>>(configuration) { _ in }, Outcome())
+    let node = try Node<Server<Echo>>(configuration) { _ in }
+    let outcome = ThreadResult()
     Thread.detachNewThread { [addresses = configuration.addresses] in
       let settings = ServiceSettings(attempts: nil)
       let clients = (1...2).compactMap { _ in try? ClusterClient(of: addresses, in: "echo", settings: settings) }
+      // The server keeps one session, so each call evicts the other client's.
       let results = [0, 1, 0].map { index in Result { () throws(StoreFailure) in try clients[index].execute([7]) } }
       outcome.value.withLock { $0 = results.last }
     }
-    let end = ContinuousClock.now + .seconds(120)
-    while outcome.value.withLock({ $0 == nil }), .now < end { try node.turn(waitingAtMost: .milliseconds(1)) }
+    let deadline = ContinuousClock.now + .seconds(120)
+    while outcome.value.withLock({ $0 == nil }), .now < deadline { try node.turn(waitingAtMost: .milliseconds(1)) }
     #expect(outcome.value.withLock { $0 } == .success([7]))
     #expect(node.server().server.service.machine.serialized == [7, 7, 7])
   }
 
   @Test("only a RaftNode accepts admin commands on the server port")
   func administration() throws {
-    var lines: [String] = []
-    let node = try Node<Server<Echo>>(configuration) { lines.append($0) }
+    var logLines: [String] = []
+    let node = try Node<Server<Echo>>(configuration) { logLines.append($0) }
     let address = try #require(configuration.addresses[1]).resolved()
     let connection = Connection(try #require(Socket.connecting(to: address)))
     for frame in [PeerFrame.clientGreeting(ClientGreeting(cluster: "echo")), .adminCommand(["TRANSFER"], from: 1)] {
       connection.send(frame.bytes)
     }
-    let end = ContinuousClock.now + .seconds(120)
-    while connection.isOpen, .now < end {
+    let deadline = ContinuousClock.now + .seconds(120)
+    while connection.isOpen, .now < deadline {
       connection.flush()
       try node.turn(waitingAtMost: .milliseconds(1))
       connection.receive(limit: 1 << 16)
     }
-    #expect(lines.contains { $0.contains("closed a connection from a client") })
+    #expect(logLines.contains { $0.contains("closed a connection from a client") })
   }
 
   @Test("a batching state machine still accepts only one command at a time from a client")
   func batches() throws {
-    var lines: [String] = []
-    let node = try Node<Server<Batched<Echo>>>(configuration) { lines.append($0) }
+    var logLines: [String] = []
+    let node = try Node<Server<Batched<Echo>>>(configuration) { logLines.append($0) }
     #expect(try execute(Batch([[1]]).bytes, on: node) == .success(Batch([[1]]).bytes))
     _ = try execute(Batch([[2], [3]]).bytes, on: node, attempts: 6)
     #expect(node.server().server.service.machine.serialized == [1])
-    #expect(lines.contains { $0.hasSuffix("a client may send only single-command requests") })
+    #expect(logLines.contains { $0.hasSuffix("a client may send only single-command requests") })
   }
 
   @Test("Redis data commands are refused, and admin commands are not", arguments: [false, true])
@@ -137,16 +140,16 @@ final class CustomMachineTests {
     let configuration = try NodeConfiguration(
       1, of: "echo", at: configuration.addresses, redis: port, folder: configuration.folder)
     func check(_ node: Node<some ProcessServer>) throws {
-      let client = RedisProbe(Connection(try #require(Socket.connecting(to: try port.resolved()))))
-      let last = node.server().status.last
+      let client = RedisTestClient(Connection(try #require(Socket.connecting(to: try port.resolved()))))
+      let lastPosition = node.server().status.last
       let commands = ["GET x", "SET x 1", "DBSIZE", "WATCH x", "MULTI", "EXEC", "PING", "RAFT SET sync_delay 0"]
       for command in commands { client.send(command) }
-      let end = ContinuousClock.now + .seconds(120)
-      while client.receive() < commands.count, .now < end { try node.turn(waitingAtMost: .milliseconds(1)) }
+      let deadline = ContinuousClock.now + .seconds(120)
+      while client.pollReplyCount() < commands.count, .now < deadline { try node.turn(waitingAtMost: .milliseconds(1)) }
       let replies = client.takeReplies()
       #expect(replies.prefix(5).allSatisfy { $0.hasPrefix("-ERR this server runs a custom state machine") })
       #expect(replies.dropFirst(5) == ["-ERR EXEC without MULTI", "+PONG", "OK"])
-      #expect(node.server().status.last == last)
+      #expect(node.server().status.last == lastPosition)
     }
     if isBatched {
       try check(Node<Server<Batched<Echo>>>(configuration) { _ in })
@@ -160,8 +163,8 @@ final class CustomMachineTests {
     let node = try Node<Server<Echo>>(configuration) { _ in }
     let status = node.server().status
     #expect(node.propose([1], expecting: status.term.next) == .refused(leader: nil))
-    let next = LogPosition(term: status.term, index: status.last.index.next)
-    #expect(node.propose([1], expecting: status.term) == .accepted(at: next))
+    let nextPosition = LogPosition(term: status.term, index: status.last.index.next)
+    #expect(node.propose([1], expecting: status.term) == .accepted(at: nextPosition))
   }
 
   @Test("a fatal error stops the node, and a restart fails at the same entry")
@@ -174,6 +177,7 @@ final class CustomMachineTests {
     try expectStop(of: Batched<Echo>.self, at: Batch([[1], [13], [2]]).bytes)
   }
 
+  /// Checks that a command stops the node, and that replaying it stops the restarted node too.
   private func expectStop<Machine: ReadableMachine>(of type: Machine.Type, at command: [UInt8]) throws {
     let reason: String
     do {
@@ -182,7 +186,7 @@ final class CustomMachineTests {
       let session = status.last.index.next
       _ = node.propose(entry(.open, number: 1), expecting: status.term)
       _ = node.propose(entry(.command(command, in: session), number: 2), expecting: status.term)
-      reason = "the state machine failed at index \(session.next): bad luck"
+      reason = "the state machine failed at index \(session.next): fatal command"
       #expect(throws: ClusterFailure("S1 must stop: \(reason)")) { try node.turn() }
     }
     let failure = #expect(throws: ClusterFailure.self) { try Node<Server<Machine>>(self.configuration) { _ in } }
@@ -190,6 +194,7 @@ final class CustomMachineTests {
   }
 }
 
-private final class Outcome: Sendable {
+/// Passes a result from a client's thread to the test.
+private final class ThreadResult: Sendable {
   let value = Mutex<Result<[UInt8], StoreFailure>?>(nil)
 }

@@ -6,28 +6,32 @@ import Vocabulary
 
 @testable import Cluster
 
-/// What a server checks by itself before it starts.
+/// The checks that a server makes before it starts. In a data folder, `owner` identifies the server and its options,
+/// each Raft group has a journal (`journal`, `1-journal` and so on), and `shared` holds the groups' recent writes, so
+/// that they can share one sync.
 @Suite("Data folders and startup options", .deadline, .serialized, .blocking)
 struct DataFolderTests {
-  /// One stopped server with three groups, which has stored a key and recorded that it has.
-  private func usedCluster(storing value: String = "precious") throws -> TestCluster {
+  /// One stopped server with three groups, which has stored a key and recorded its progress in `owner`.
+  private func makeStoppedCluster(storing value: String = "precious") throws -> TestCluster {
     let clock = TestClock()
     let cluster = try TestCluster(of: 1, groups: 3, clock: clock)
-    #expect(try cluster.ask(1, "SET a \(value)") == "+OK")
+    #expect(try cluster.reply(from: 1, to: "SET a \(value)") == "+OK")
     clock.advance(by: .seconds(3600))
     try cluster.nodes[1]?.turn(waitingAtMost: .zero)
     cluster.kill(1)
     return cluster
   }
 
-  /// The reason for which S1 does not start. Its folder must stay as it is.
-  private func refusal(
-    _ cluster: TestCluster, naming named: ServerSet? = nil, _ change: (inout NodeConfiguration) -> Void = { _ in }
+  /// Returns the error with which S1 refuses to start, and checks that its folder is unchanged.
+  private func startupError(
+    _ cluster: TestCluster, withAddressesOf peers: ServerSet? = nil,
+    _ change: (inout NodeConfiguration) -> Void = { _ in }
   ) throws -> String {
-    let before = try TestCluster.contents(of: cluster.folder(of: 1))
-    let failure = try #require(throws: ClusterFailure.self) { try cluster.start(1, naming: named, change) }
+    let contentsBefore = try TestCluster.contents(of: cluster.folder(of: 1))
+    let failure = try #require(throws: ClusterFailure.self) { try cluster.start(1, withAddressesOf: peers, change) }
     #expect(
-      try TestCluster.contents(of: cluster.folder(of: 1)) == before, "Expected the rejected folder to be unchanged.")
+      try TestCluster.contents(of: cluster.folder(of: 1)) == contentsBefore,
+      "Expected the rejected folder to be unchanged.")
     return failure.description
   }
 
@@ -35,115 +39,117 @@ struct DataFolderTests {
     "a folder with a missing file is rejected, and the error names the file",
     arguments: ["owner", "journal", "2-journal", "shared"])
   func missing(file: String) throws {
-    let cluster = try usedCluster()
+    let cluster = try makeStoppedCluster()
     try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: file))
-    let reason = try refusal(cluster)
+    let reason = try startupError(cluster)
     #expect(reason.contains("\"\(file)\" is missing") && reason.contains("--join"), "\(reason)")
   }
 
   @Test("an empty or truncated file is rejected", arguments: ["owner", "journal", "shared"], [0, 60])
   func shortened(file: String, length: Int) throws {
-    let cluster = try usedCluster()
+    let cluster = try makeStoppedCluster()
     if file == "journal" {
-      // A start moves the shared writes into the journals.
+      // Starting moves the shared writes into the journals.
       try cluster.start(1)
       cluster.kill(1)
     }
     let url = cluster.folder(of: 1).appending(path: file)
     try Data(contentsOf: url).prefix(length).write(to: url)
-    #expect(try refusal(cluster).contains("S1"))
+    #expect(try startupError(cluster).contains("S1"))
   }
 
   @Test("a journal from another cluster is rejected even if it has the same length")
   func foreignJournal() throws {
-    let (cluster, other) = (try usedCluster(), try usedCluster(storing: "foreign!"))
+    let cluster = try makeStoppedCluster()
+    let otherCluster = try makeStoppedCluster(storing: "foreign!")
     for file in ["journal", "shared"] {
-      try Data(contentsOf: other.folder(of: 1).appending(path: file)).write(
+      try Data(contentsOf: otherCluster.folder(of: 1).appending(path: file)).write(
         to: cluster.folder(of: 1).appending(path: file))
     }
-    #expect(try refusal(cluster).contains("does not match the committed entry at index"))
+    #expect(try startupError(cluster).contains("does not match the committed entry at index"))
   }
 
   @Test("options that conflict with the folder are rejected, and the folder remains usable")
   func options() throws {
-    let cluster = try usedCluster()
-    #expect(try refusal(cluster) { $0.groups = 2 }.contains("start the server with --groups 3"))
-    #expect(try refusal(cluster) { $0.lesson = 4 }.contains("--lesson 7 or later"))
-    #expect(try refusal(cluster) { $0.isJoining = true }.contains("already contains a single-server cluster"))
+    let cluster = try makeStoppedCluster()
+    #expect(try startupError(cluster) { $0.groups = 2 }.contains("start the server with --groups 3"))
+    #expect(try startupError(cluster) { $0.lesson = 4 }.contains("--lesson 7 or later"))
+    #expect(try startupError(cluster) { $0.isJoining = true }.contains("already contains a single-server cluster"))
     cluster.name = "other"
-    #expect(try refusal(cluster).contains("belongs to S1 of cluster test, not to S1 of cluster other"))
+    #expect(try startupError(cluster).contains("belongs to S1 of cluster test, not to S1 of cluster other"))
     cluster.name = "test"
-    try cluster.start(1, naming: [1, 2, 3]) { $0.groups = 4 }
-    #expect(try cluster.ask(1, "GET a") == "precious")
+    try cluster.start(1, withAddressesOf: [1, 2, 3]) { $0.groups = 4 }
+    #expect(try cluster.reply(from: 1, to: "GET a") == "precious")
     #expect(
       cluster.nodes[1]?.servers.map(\.members) == [[1], [1], [1], [1]],
-      "Expected the new group to start with the founders recorded in the folder.")
+      "Expected the new group to start with the initial members recorded in the folder.")
   }
 
   @Test("--servers cannot change in lessons without membership changes")
   func fixedMembers() throws {
     let cluster = try TestCluster(of: 1) { $0.lesson = 3 }
     cluster.kill(1)
-    #expect(try refusal(cluster, naming: [1, 2]).contains("membership changes require lesson 5"))
+    #expect(try startupError(cluster, withAddressesOf: [1, 2]).contains("membership changes require lesson 5"))
   }
 
   @Test("a folder without data accepts new options")
   func unused() throws {
-    let cluster = try TestCluster(of: 3, starts: false)
+    let cluster = try TestCluster(of: 3, startingServers: false)
     try cluster.start(1)
     cluster.kill(1)
-    try cluster.start(1, naming: [1])
-    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+    try cluster.start(1, withAddressesOf: [1])
+    #expect(try cluster.reply(from: 1, to: "SET a 1") == "+OK")
   }
 
   @Test("a folder in a newer format is rejected with advice to use a newer release")
   func laterFormat() throws {
-    let cluster = try usedCluster()
+    let cluster = try makeStoppedCluster()
     try Data("RaftLabs data folder, format 4\n".utf8).write(to: cluster.folder(of: 1).appending(path: "owner"))
-    #expect(try refusal(cluster) { $0.trustsFolder = true }.contains("use a newer release"))
+    #expect(try startupError(cluster) { $0.trustsFolder = true }.contains("use a newer release"))
   }
 
   @Test("a trusted folder opens with its data even if the owner file is missing")
   func trusted() throws {
-    let cluster = try usedCluster()
+    let cluster = try makeStoppedCluster()
     try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "owner"))
+    // `--trust-folder` overrides the check.
     try cluster.start(1) { $0.trustsFolder = true }
-    #expect(try cluster.ask(1, "GET a") == "precious")
+    #expect(try cluster.reply(from: 1, to: "GET a") == "precious")
   }
 
   // MARK: Stored formats
 
   @Test("a journal in a newer format is reported as newer, not as damaged", arguments: ["journal", "shared"])
   func newerJournal(file: String) throws {
-    let cluster = try usedCluster()
-    // A start moves the shared writes into the journals.
+    let cluster = try makeStoppedCluster()
+    // Starting moves the shared writes into the journals.
     try cluster.start(1)
     cluster.kill(1)
     if file == "journal" { try Data().write(to: cluster.folder(of: 1).appending(path: "shared")) }
     try Data("RaftLab3 and records".utf8).write(to: cluster.folder(of: 1).appending(path: file))
-    let reason = try refusal(cluster)
+    let reason = try startupError(cluster)
     #expect(reason.contains("\"\(file)\" was written by a newer version") && !reason.contains("damaged"), "\(reason)")
   }
 
   @Test("a trusted folder that contains only a format 1 journal is upgraded")
   func format1Journal() throws {
-    let cluster = try TestCluster(of: 1, starts: false)
+    let cluster = try TestCluster(of: 1, startingServers: false)
     let journal = cluster.folder(of: 1).appending(path: "journal")
     try FileManager.default.createDirectory(at: cluster.folder(of: 1), withIntermediateDirectories: true)
     // The first frame of the example in Notes/reference/journal-format.md: term 3, with a vote for S2.
     let frame: [UInt8] = [10, 0, 0, 0, 0x59, 0x4b, 0xd6, 0xdb, 1, 3, 0, 0, 0, 0, 0, 0, 0, 2, 0x07, 0xdb, 0xaf, 0xc1]
     try Data("RaftLab1".utf8 + frame).write(to: journal)
     try cluster.start(1) { $0.trustsFolder = true }
-    #expect(try cluster.ask(1, "SET a upgraded") == "+OK")
+    #expect(try cluster.reply(from: 1, to: "SET a upgraded") == "+OK")
     cluster.kill(1)
     #expect(try Data(contentsOf: journal).starts(with: "RaftLab2".utf8 + frame))
     try cluster.start(1)
-    #expect(try cluster.ask(1, "GET a") == "upgraded")
+    #expect(try cluster.reply(from: 1, to: "GET a") == "upgraded")
   }
 
   /// Three stopped servers with two groups, in the folders of a fixture.
-  private func cluster(of format: Int) throws -> TestCluster {
-    let cluster = try TestCluster(of: 3, groups: 2, starts: false) {
+  private func makeCluster(fromFormat format: Int) throws -> TestCluster {
+    let cluster = try TestCluster(of: 3, groups: 2, startingServers: false) {
       $0.settings.election = NodeConfiguration.settings.election
     }
     for id in cluster.servers {
@@ -158,7 +164,7 @@ struct DataFolderTests {
   /// the same cluster after an upgrade, a `WATCH`, a binary key and a further snapshot.
   @Test("folders in every format keep all their data across two starts", arguments: [1, 2])
   func fixtures(format: Int) throws {
-    let cluster = try cluster(of: format)
+    let cluster = try makeCluster(fromFormat: format)
     for _ in 1...2 {
       for id in cluster.servers { try cluster.start(id) }
       let client = try cluster.connect(to: 2)
@@ -175,20 +181,20 @@ struct DataFolderTests {
 
   @Test("a format 1 folder is validated before it is migrated")
   func oldFolders() throws {
-    let cluster = try cluster(of: 1)
-    #expect(try refusal(cluster) { $0.groups = 1 }.contains("start the server with --groups 2"))
-    #expect(try refusal(cluster) { $0.lesson = 3 }.contains("--lesson 5 or later"))
+    let cluster = try makeCluster(fromFormat: 1)
+    #expect(try startupError(cluster) { $0.groups = 1 }.contains("start the server with --groups 2"))
+    #expect(try startupError(cluster) { $0.lesson = 3 }.contains("--lesson 5 or later"))
     try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "journal"))
-    #expect(try refusal(cluster).contains("S1"))
+    #expect(try startupError(cluster).contains("S1"))
     for file in ["1-journal", "shared"] {
       try? FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: file))
     }
-    #expect(try refusal(cluster).contains("\"journal\" is missing or empty"))
+    #expect(try startupError(cluster).contains("\"journal\" is missing or empty"))
   }
 
   @Test("format 1 is readable even if the cluster name contains a line break")
   func oldNames() throws {
-    let found = try FolderRecord.format1(owner: Array("S2 of a\nb\n77".utf8), others: Array("1 5\n".utf8))
-    #expect(found.server == 2 && found.cluster == "a\nb" && found.folders == [1: 5, 2: 77])
+    let record = try FolderRecord.format1(owner: Array("S2 of a\nb\n77".utf8), others: Array("1 5\n".utf8))
+    #expect(record.server == 2 && record.cluster == "a\nb" && record.folders == [1: 5, 2: 77])
   }
 }

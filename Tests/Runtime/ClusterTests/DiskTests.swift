@@ -10,44 +10,48 @@ import Vocabulary
 struct DiskTests {
   @Test("a command is acknowledged only after a majority has synced it", arguments: [1, 3])
   func durability(count: Int) throws {
-    let disks = (1...count).map { _ in WatchedDisk() }
+    let disks = (1...count).map { _ in SyncTrackingDisk() }
     let cluster = try TestCluster(of: count, on: disks.map { $0.calls })
     let client = try cluster.connect(to: 1)
     for number in 1...50 {
-      let before = disks.map { $0.syncs }
+      let syncsBefore = disks.map { $0.syncs }
       #expect(try cluster.reply(to: "SET a \(number)", of: client) == "+OK")
-      let synced = zip(disks, before).count { $0.syncs > $1 && !$0.isDirty }
+      let syncedCount = zip(disks, syncsBefore).count { $0.syncs > $1 && !$0.isDirty }
       try #require(
-        synced > count / 2, "Expected a majority to sync command \(number), but only \(synced) of \(count) servers did."
+        syncedCount > count / 2,
+        "Expected a majority to sync command \(number), but only \(syncedCount) of \(count) servers did."
       )
     }
   }
 
   @Test("a leader sends entries before its own sync, but not a commit index that covers them")
-  func entriesAhead() throws {
-    // A leader without other voters commits an entry at once. A learner must not apply it before it is on a disk.
+  func earlySends() throws {
+    // A leader without other voters commits an entry at once. A learner must not apply it before it is durable.
     let configuration = Configuration(groups: [[1]], learners: [2])
     let (server, effects) = try TestCluster.Server.boot(
       1, in: configuration, settings: NodeConfiguration.settings, from: DiskImage())
     let hosted = HostedServer(of: 0, server, effects)
+    // The host performs the `early` effects before its sync, and the `rest` after it.
     #expect(hosted.takeEffects().early.isEmpty, "Expected no early sends before the term is durable.")
     hosted.markSynced()
+
     hosted.requests = [(Request(number: 1, .open), from: 7), (Request(number: 1, .open), from: 8)]
     hosted.handleRequests()
     let schedule = hosted.takeEffects()
     #expect(schedule.early.count == 1)
-    let others = schedule.rest.filter { if case .send(.appendEntries, _) = $0 { true } else { false } }
+    let delayedRequests = schedule.rest.filter { if case .send(.appendEntries, _) = $0 { true } else { false } }
     #expect(
-      others.count == 1,
+      delayedRequests.count == 1,
       "Expected the second request to wait for the sync, because it reports the first entry as committed.")
   }
 
   @Test("a server stops with an error when its disk is full, and can restart once space is freed")
   func fullDisk() throws {
-    let disks = (1...3).map { _ in WatchedDisk() }
+    let disks = (1...3).map { _ in SyncTrackingDisk() }
     let cluster = try TestCluster(of: 3, on: disks.map { $0.calls })
     let client = try cluster.connect(to: 1)
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
+
     disks[2].fill()
     let failure = try #require(throws: ClusterFailure.self) {
       // The other two may commit the command before S3 receives it.
@@ -56,9 +60,10 @@ struct DiskTests {
     }
     #expect(failure.description.contains("stopping after a disk error: cannot write to"))
     #expect(failure.description.contains("Free some disk space"))
+
     cluster.kill(3)
     #expect(try cluster.reply(to: "SET a 3", of: cluster.connect(to: 2)) == "+OK")
-    disks[2].makeRoom()
+    disks[2].freeSpace()
     try cluster.start(3)
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "3")
   }
@@ -68,25 +73,29 @@ struct DiskTests {
     let cluster = try TestCluster(of: 3)
     let client = try cluster.connect(to: 1)
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
+
     try cluster.destroy(2)
-    // The others remember, even if they have restarted meanwhile.
+    // The other servers remember S2's original folder, even after a restart.
     for id in [1, 3] as [ServerID] {
       cluster.kill(id)
       try cluster.start(id)
     }
     try cluster.start(2)
-    #expect(try cluster.reasonToStop(of: 2).contains("recorded a different data folder for S2"))
+    #expect(try cluster.awaitStopReason(of: 2).contains("recorded a different data folder for S2"))
     #expect(cluster.logLines.contains { $0.contains("S2 has a different data folder than before") })
-    let other = try cluster.connect(to: 3)
-    #expect(try cluster.reply(to: "SET a 2", of: other) == "+OK")
-    #expect(try cluster.reply(to: "RAFT REMOVE 2", of: other).hasPrefix("done"))
-    // Also now: a member that was down meanwhile would not know that it was removed.
+
+    let otherClient = try cluster.connect(to: 3)
+    #expect(try cluster.reply(to: "SET a 2", of: otherClient) == "+OK")
+    #expect(try cluster.reply(to: "RAFT REMOVE 2", of: otherClient).hasPrefix("done"))
+
+    // The ID stays unusable after the removal, because a member that was down might not know about the removal.
     try cluster.destroy(2)
-    try cluster.join(2)
-    #expect(try cluster.reasonToStop(of: 2).contains("an unused --id"))
-    try cluster.join(4)
+    try cluster.startJoining(2)
+    #expect(try cluster.awaitStopReason(of: 2).contains("an unused --id"))
+
+    try cluster.startJoining(4)
     try cluster.run(until: { cluster.nodes[cluster.leader ?? 1]?.network.knows(4) == true }, "S4 to connect")
-    #expect(try cluster.reply(to: "RAFT ADD 4", of: other) == "done, the voters are {S1, S3, S4}")
+    #expect(try cluster.reply(to: "RAFT ADD 4", of: otherClient) == "done, the voters are {S1, S3, S4}")
   }
 
   @Test("a connection with the wrong cluster name or receiver ID is rejected")
@@ -109,6 +118,8 @@ struct DiskTests {
         }, "the connection to close")
       #expect(cluster.logLines.last?.contains(reason) == true)
     }
+
+    // A malformed Redis request is the third refused connection.
     _ = try cluster.reply(to: "*x", of: cluster.connect(to: 1))
     try cluster.run(until: { cluster.nodes[1]?.clients.count == 0 }, "the Redis client's connection to close")
     #expect(cluster.nodes[1]?.status.text.contains("refused_connections:3\r\n") == true)

@@ -12,6 +12,7 @@ struct FailedSnapshotTests {
   private let clock = TestClock()
   private let value = String(repeating: "x", count: 100_000)
 
+  /// The file to which a server writes a snapshot, and which then replaces its journal.
   private func preparedJournal(of id: ServerID, in cluster: TestCluster) -> URL {
     cluster.folder(of: id).appending(path: "journal.prepared")
   }
@@ -21,96 +22,98 @@ struct FailedSnapshotTests {
   @Test("a server removes the partial file, keeps serving, and retries later", arguments: SmallDisk.Fault.allCases)
   func retry(fault: SmallDisk.Fault) throws {
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
-    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+    #expect(try cluster.reply(from: 1, to: "SET a 1") == "+OK")
     disk.fault = fault
-    #expect(try cluster.ask(1, "RAFT SNAPSHOT").hasPrefix("-ERR S1 keeps its log"))
+    #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT").hasPrefix("-ERR S1 keeps its log"))
     #expect(cluster.logLines.last?.hasPrefix("warning: S1 keeps its log") == true)
     #expect(cluster.logLines.last?.contains("restart") == false)
-    #expect(try cluster.ask(1, "INFO").contains("snapshot_failed:1"))
+    #expect(try cluster.reply(from: 1, to: "INFO").contains("snapshot_failed:1"))
     #expect(!exists(preparedJournal(of: 1, in: cluster)))
-    for number in 2...20 { #expect(try cluster.ask(1, "INCR a") == ":\(number)") }
+    for number in 2...20 { #expect(try cluster.reply(from: 1, to: "INCR a") == ":\(number)") }
     #expect(disk.failedAttempts == 1, "Expected a pause before the next attempt.")
 
     disk.fault = nil
     clock.advance(by: .seconds(5))
     try cluster.run(until: { cluster.nodes[1]?.server.base != .origin }, "the next attempt")
-    #expect(try cluster.ask(1, "INFO").contains("snapshot_failed:0"))
+    #expect(try cluster.reply(from: 1, to: "INFO").contains("snapshot_failed:0"))
     cluster.kill(1)
     try cluster.start(1)
-    #expect(try cluster.ask(1, "GET a") == "20")
+    #expect(try cluster.reply(from: 1, to: "GET a") == "20")
   }
 
   @Test("a snapshot that would fill the disk is refused, and deleting keys makes it fit")
   func deletion() throws {
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
-    for number in 1...10 { #expect(try cluster.ask(1, .array("SET", "k\(number)", value)) == "+OK") }
+    for number in 1...10 { #expect(try cluster.reply(from: 1, to: .respArray("SET", "k\(number)", value)) == "+OK") }
     disk.free = 1_500_000
-    #expect(try cluster.ask(1, "RAFT SNAPSHOT").contains("but there are only 1500000"))
-    for number in 2...10 { #expect(try cluster.ask(1, "DEL k\(number)") == ":1") }
-    #expect(try cluster.ask(1, "RAFT SNAPSHOT") == "OK")
-    #expect(try cluster.ask(1, "STRLEN k1") == ":\(value.count)")
+    #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT").contains("but there are only 1500000"))
+    for number in 2...10 { #expect(try cluster.reply(from: 1, to: "DEL k\(number)") == ":1") }
+    #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
+    #expect(try cluster.reply(from: 1, to: "STRLEN k1") == ":\(value.count)")
   }
 
   @Test("a nearly full disk refuses new data, but not reads and deletions")
-  func reserve() throws {
+  func lowDiskSpace() throws {
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock, tick: .milliseconds(10))
+    // A server keeps a reserve of 64 MiB free.
     disk.free = 1 << 26
-    try cluster.run(turns: 20)
-    #expect(try cluster.ask(1, "MSET a 1 b 2") == "+OK")
+    try cluster.run(eventLoopTurns: 20)
+    #expect(try cluster.reply(from: 1, to: "MSET a 1 b 2") == "+OK")
 
     disk.free -= 1
     try cluster.awaitLogLine("warning: S1 is low on disk space")
-    let last = cluster.nodes[1]?.server.status.last
-    #expect(try cluster.ask(1, "SET a 3").hasPrefix("-OOM the disk is nearly full"))
-    #expect(cluster.nodes[1]?.server.status.last == last, "Expected the refusal to take no space in the log.")
-    #expect(try cluster.ask(1, "GET a") == "1")
-    #expect(try cluster.ask(1, "DEL b") == ":1")
+    let lastPosition = cluster.nodes[1]?.server.status.last
+    #expect(try cluster.reply(from: 1, to: "SET a 3").hasPrefix("-OOM the disk is nearly full"))
+    #expect(cluster.nodes[1]?.server.status.last == lastPosition, "Expected the refusal to take no space in the log.")
+    #expect(try cluster.reply(from: 1, to: "GET a") == "1")
+    #expect(try cluster.reply(from: 1, to: "DEL b") == ":1")
 
     disk.free = SmallDisk.capacity
     try cluster.awaitLogLine("S1 is no longer low on disk space")
-    #expect(try cluster.ask(1, "SET a 3") == "+OK")
+    #expect(try cluster.reply(from: 1, to: "SET a 3") == "+OK")
   }
 
   @Test("writes that are already queued when the disk fills up are refused too")
   func queuedWrites() throws {
-    let cluster = try TestCluster(of: 3, on: [disk.calls], clock: clock, tick: .milliseconds(10), starts: false)
+    let cluster = try TestCluster(
+      of: 3, on: [disk.calls], clock: clock, tick: .milliseconds(10), startingServers: false)
     try cluster.start(1)
     let clients = try (1...10).map { _ in try cluster.connect(to: 1) }
     for client in clients {
       client.sendWithoutReading("INCR n", times: 1)
-      try cluster.run(turns: 3)
+      try cluster.run(eventLoopTurns: 3)
     }
     disk.free = 1 << 20
     try cluster.awaitLogLine("S1 is low on disk space")
     try cluster.start(2)
-    try cluster.run(until: { clients.count { $0.receive() > 0 } == 10 }, "all replies")
+    try cluster.run(until: { clients.count { $0.pollReplyCount() > 0 } == 10 }, "all replies")
     // Two calls were already in flight.
     #expect(clients.count { $0.takeReply().hasPrefix("-OOM") } == 8)
   }
 
-  @Test("a log does not grow while a snapshot is using the reserve", arguments: [1, 2] as [ServerID])
+  @Test("a log does not grow while a snapshot is using the reserved disk space", arguments: [1, 2] as [ServerID])
   func sharedReserve(id: ServerID) throws {
-    let blocking = BlockingDisk()
-    var calls = blocking.calls
+    let blockingDisk = BlockingDisk()
+    var calls = blockingDisk.calls
     calls.space = disk.calls.space
     let cluster = try TestCluster(
       of: 3, on: id == 1 ? [calls] : [.posix, calls], clock: clock, tick: .milliseconds(10))
-    defer { withExtendedLifetime(cluster) { blocking.release() } }
-    #expect(try cluster.ask(leader: 1, "SET n 0") == "+OK")
+    defer { withExtendedLifetime(cluster) { blockingDisk.release() } }
+    #expect(try cluster.makeLeader(1, thenSend: "SET n 0") == "+OK")
     cluster.nodes[id]?.execute(.snapshot, in: 0, from: 1)
-    try cluster.run(until: { blocking.isBlocked }, "the snapshot to begin")
-    #expect(try cluster.ask(3, "INCR n") == ":1")
+    try cluster.run(until: { blockingDisk.isBlocked }, "the snapshot to begin")
+    #expect(try cluster.reply(from: 3, to: "INCR n") == ":1")
     try cluster.awaitReplication()
 
     disk.free = 1 << 25
-    let last = cluster.nodes[id]?.server.status.last
+    let lastPosition = cluster.nodes[id]?.server.status.last
     let client = try cluster.connect(to: 3)
     client.send("INCR n")
-    _ = client.receive()
-    try cluster.run(turns: 50)
-    #expect(cluster.nodes[id]?.server.status.last == last)
-    blocking.release()
-    try cluster.run(until: { client.receive() > 0 }, "the write")
+    _ = client.pollReplyCount()
+    try cluster.run(eventLoopTurns: 50)
+    #expect(cluster.nodes[id]?.server.status.last == lastPosition)
+    blockingDisk.release()
+    try cluster.run(until: { client.pollReplyCount() > 0 }, "the write")
     #expect(client.takeReply() == ":2")
     try cluster.awaitReplication()
   }
@@ -119,7 +122,7 @@ struct FailedSnapshotTests {
   func slowDeletion() throws {
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
     let node = try #require(cluster.nodes[1])
-    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+    #expect(try cluster.reply(from: 1, to: "SET a 1") == "+OK")
     node.execute(.snapshot, in: 0, from: 1)
     node.beginSnapshotWork()
     // The old journal is deleted on the same queue, after this block.
@@ -131,10 +134,10 @@ struct FailedSnapshotTests {
     disk.free = 1 << 25
     let client = try cluster.connect(to: 1)
     client.sendWithoutReading("DEL a", times: 1)
-    try cluster.run(turns: 50)
-    #expect(client.receive() == 0)
+    try cluster.run(eventLoopTurns: 50)
+    #expect(client.pollReplyCount() == 0)
     gate.signal()
-    try cluster.run(until: { client.receive() > 0 }, "the deletion")
+    try cluster.run(until: { client.pollReplyCount() > 0 }, "the deletion")
     #expect(client.takeReply() == ":1")
   }
 
@@ -142,54 +145,54 @@ struct FailedSnapshotTests {
   func installation() throws {
     let cluster = try TestCluster(of: 3, on: [.posix, .posix, disk.calls], clock: clock, tick: .milliseconds(10))
     cluster.kill(3)
-    #expect(try cluster.ask(leader: 1, "SET a 1") == "+OK")
-    #expect(try cluster.ask(1, "RAFT SNAPSHOT") == "OK")
+    #expect(try cluster.makeLeader(1, thenSend: "SET a 1") == "+OK")
+    #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
     let term = cluster.nodes[1]?.server.status.term
     disk.fault = .write
     try cluster.start(3)
     try cluster.awaitLogLine("warning: S3 keeps its log")
-    try cluster.run(turns: 300)
+    try cluster.run(eventLoopTurns: 300)
     #expect(disk.failedAttempts == 1 && !exists(preparedJournal(of: 3, in: cluster)))
-    #expect(try cluster.ask(3, "INCR a") == ":2")
+    #expect(try cluster.reply(from: 3, to: "INCR a") == ":2")
 
     disk.fault = nil
     try cluster.awaitReplication()
     #expect(cluster.nodes[3]?.server.status.term == term)
-    #expect(try cluster.ask(3, "INFO").contains("snapshot_failed:0"))
-    #expect(try cluster.ask(leader: 3, "GET a") == "2")
+    #expect(try cluster.reply(from: 3, to: "INFO").contains("snapshot_failed:0"))
+    #expect(try cluster.makeLeader(3, thenSend: "GET a") == "2")
   }
 
   @Test("a follower that could not store a snapshot still accepts a new leader's entries")
   func newLeader() throws {
     let cluster = try TestCluster(of: 3, on: [.posix, .posix, disk.calls], clock: clock, tick: .milliseconds(10))
     cluster.kill(3)
-    #expect(try cluster.ask(leader: 1, "SET a 1") == "+OK")
-    #expect(try cluster.ask(1, "RAFT SNAPSHOT") == "OK")
+    #expect(try cluster.makeLeader(1, thenSend: "SET a 1") == "+OK")
+    #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
     disk.fault = .write
     try cluster.start(3)
     try cluster.awaitLogLine("warning: S3 keeps its log")
     cluster.nodes[3]?.servers[0].snapshots.installationRetry = clock.now() + .seconds(1_000_000)
     cluster.kill(1)
-    #expect(try cluster.ask(2, "INCR a") == ":2")
+    #expect(try cluster.reply(from: 2, to: "INCR a") == ":2")
   }
 
   @Test("a server removes an unfinished snapshot when it starts")
   func leftoverAtStartup() throws {
     let cluster = try TestCluster(of: 1)
-    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+    #expect(try cluster.reply(from: 1, to: "SET a 1") == "+OK")
     cluster.kill(1)
     try Data(value.utf8).write(to: preparedJournal(of: 1, in: cluster))
     try cluster.start(1)
     #expect(!exists(preparedJournal(of: 1, in: cluster)))
-    #expect(try cluster.ask(1, "GET a") == "1")
+    #expect(try cluster.reply(from: 1, to: "GET a") == "1")
   }
 
   @Test("a file that could not be removed leaves nothing in the next journal")
   func leftoverAtNextSnapshot() throws {
     let cluster = try TestCluster(of: 1)
-    #expect(try cluster.ask(1, "SET a 1") == "+OK")
+    #expect(try cluster.reply(from: 1, to: "SET a 1") == "+OK")
     try Data(value.utf8).write(to: preparedJournal(of: 1, in: cluster))
-    #expect(try cluster.ask(1, "RAFT SNAPSHOT") == "OK")
+    #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
     #expect(try Data(contentsOf: cluster.folder(of: 1).appending(path: "journal")).count < value.count)
   }
 }

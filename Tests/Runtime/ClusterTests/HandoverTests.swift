@@ -4,18 +4,19 @@ import Vocabulary
 
 @testable import Cluster
 
-/// `processes.py` tests the signals that start a handover.
+/// A server that is asked to stop first transfers the leadership of each group that it leads. `processes.py` tests the
+/// signals that start this handover. `continueHandover` returns whether the server must keep waiting.
 @Suite("Handing over leadership before a stop", .deadline, .serialized, .blocking)
 struct HandoverTests {
   /// Runs the steps of `handOverLeadership`, whose own loop would keep the other servers from running, and then stops
   /// the server.
   private func stop(_ id: ServerID, in cluster: TestCluster) throws {
     let node = try #require(cluster.nodes[id])
-    var pending = node.servers.filter { $0.server.status.isLeader }
+    var ledGroups = node.servers.filter { $0.server.status.isLeader }
     try cluster.run(
       until: {
-        pending = pending.filter(node.continueHandover)
-        return pending.isEmpty
+        ledGroups = ledGroups.filter(node.continueHandover)
+        return ledGroups.isEmpty
       }, "the handover")
     cluster.kill(id)
   }
@@ -29,13 +30,13 @@ struct HandoverTests {
   }
 
   @Test("the successor is a server that is running")
-  func deadFollower() throws {
+  func stoppedFollower() throws {
     let cluster = try TestCluster.ledByS1(of: 5)
     cluster.kill(2)
     try cluster.awaitLogLine("S1 lost its connection to S2")
     try stop(1, in: cluster)
     #expect(cluster.leader != nil && !cluster.logLines.contains("S1 is transferring leadership to S2"))
-    #expect(try cluster.ask(3, "INCR n") == ":1")
+    #expect(try cluster.reply(from: 3, to: "INCR n") == ":1")
   }
 
   @Test("if the successor does not take over, the leader tries the other voter", arguments: [2, 3] as [ServerID])
@@ -51,7 +52,7 @@ struct HandoverTests {
   func noSuccessor(count: Int) throws {
     let cluster = try TestCluster.ledByS1(of: count)
     for id in cluster.servers where id != 1 { cluster.kill(id) }
-    try cluster.run(turns: 3)
+    try cluster.run(eventLoopTurns: 3)
     let node = try #require(cluster.nodes[1])
     #expect(node.server.status.isLeader && !node.continueHandover(of: node.servers[0]))
   }
@@ -61,10 +62,12 @@ struct HandoverTests {
     let cluster = try TestCluster.ledByS1(of: 2)
     let node = try #require(cluster.nodes[1])
     #expect(node.continueHandover(of: node.servers[0]))
+
     try node.turn(waitingAtMost: .zero)
     while cluster.nodes[2]?.server.status.term == node.server.status.term { try cluster.nodes[2]?.turn() }
     while node.server.status.isLeader { try node.turn() }
     #expect(node.continueHandover(of: node.servers[0]))
+
     cluster.kill(2)
     try cluster.awaitLogLine("S1 lost its connection to S2")
     #expect(!node.continueHandover(of: node.servers[0]))

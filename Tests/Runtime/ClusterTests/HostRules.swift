@@ -16,10 +16,10 @@ struct HostRules {
   /// What each server would recover if the power failed now.
   private var durable: [ServerID: PersistentState] = [:]
   private var leaders: [Term: ServerID] = [:]
-  private var sent: [LogPosition: Entry] = [:]
+  private var sentEntries: [LogPosition: Entry] = [:]
   /// The applied entries, each with the term of the first server that applied it.
   private var applied: [Index: (entry: Entry, by: Term)] = [:]
-  /// The latest committed configuration, and those that have been in force since.
+  /// The latest committed configuration, and those that servers have used since.
   private var configurations: Set<Configuration> = []
 
   /// Reads a server's disk, on which nothing may be unsynced.
@@ -29,8 +29,8 @@ struct HostRules {
 
   mutating func check(_ step: Step, in world: World) throws {
     let id = step.server
-    for case let configuration? in [step.before?.configuration, step.after?.configuration] where configuration != .none
-    {
+    let stepConfigurations = [step.before?.configuration, step.after?.configuration]
+    for case let configuration? in stepConfigurations where configuration != .none {
       configurations.insert(configuration)
     }
     for effect in step.effects {
@@ -43,10 +43,11 @@ struct HostRules {
     if step.effects.last == .sync { try readDisk(of: id, in: world) }
   }
 
-  private func require(_ holds: Bool, _ rule: String, _ details: @autoclosure () -> String) throws {
-    if !holds { throw RuleViolation(rule: rule, description: "\(rule): \(details())") }
+  private func require(_ condition: Bool, _ rule: String, _ details: @autoclosure () -> String) throws {
+    if !condition { throw RuleViolation(rule: rule, description: "\(rule): \(details())") }
   }
 
+  /// Checks that everything that a message promises is already durable at its sender.
   private mutating func check(_ message: Message, of id: ServerID) throws {
     let disk = durable[id] ?? PersistentState()
     var isDurable = disk.term >= message.term
@@ -67,22 +68,25 @@ struct HostRules {
       "\(id) sent \(message) in term \(message.term) before syncing; its durable log ends at \(disk.lastIndex)")
   }
 
+  /// Checks Election Safety, Leader Completeness and Log Matching.
   private mutating func check(_ request: AppendEntries, of id: ServerID, _ disk: PersistentState) throws {
-    let other = leaders.updateValue(id, forKey: request.term)
-    try require(other ?? id == id, "Election Safety", "term \(request.term) has two leaders")
-    if other == nil, disk.term == request.term {
-      let lost = applied.first { $0.value.by < request.term && !disk.holds($0.value.entry, at: $0.key) }
+    let knownLeader = leaders.updateValue(id, forKey: request.term)
+    try require(knownLeader ?? id == id, "Election Safety", "term \(request.term) has two leaders")
+    if knownLeader == nil, disk.term == request.term {
+      let missingEntry = applied.first { $0.value.by < request.term && !disk.contains($0.value.entry, at: $0.key) }
       try require(
-        lost == nil, "Leader Completeness", "\(id) is the leader in term \(request.term) but lacks a committed entry")
+        missingEntry == nil, "Leader Completeness",
+        "\(id) is the leader in term \(request.term) but lacks a committed entry")
     }
     for (offset, entry) in request.entries.enumerated() {
       let position = LogPosition(term: entry.term, index: request.previous.index.advanced(by: offset + 1))
       try require(
-        sent.updateValue(entry, forKey: position) ?? entry == entry, "Log Matching",
+        sentEntries.updateValue(entry, forKey: position) ?? entry == entry, "Log Matching",
         "two different entries were sent for position \(position)")
     }
   }
 
+  /// Checks State Machine Safety, and that an applied entry is durable on a quorum.
   private mutating func check(_ entry: Entry, appliedAt index: Index, by id: ServerID, _ step: Step) throws {
     if let first = applied[index] {
       return try require(
@@ -90,7 +94,7 @@ struct HostRules {
         "\(id) applied an entry at index \(index) that differs from the one applied earlier")
     }
     applied[index] = (entry, by: step.after?.term ?? step.before?.term ?? entry.term)
-    let holders = ServerSet(durable.filter { $0.value.holds(entry, at: index) }.keys)
+    let holders = ServerSet(durable.filter { $0.value.contains(entry, at: index) }.keys)
     try require(
       configurations.contains { $0.hasQuorum(holders) }, "Commitment",
       "\(id) applied the entry at index \(index), which is durable only on \(holders)")
@@ -103,7 +107,9 @@ struct HostRules {
 extension PersistentState {
   fileprivate var lastIndex: Index { base.index.advanced(by: entries.count) }
 
-  fileprivate func holds(_ entry: Entry, at index: Index) -> Bool {
-    index <= base.index || (index <= lastIndex && entries[base.index.distance(to: index) - 1].term == entry.term)
+  /// Whether the log has the entry, or has compacted its index.
+  fileprivate func contains(_ entry: Entry, at index: Index) -> Bool {
+    if index <= base.index { return true }
+    return index <= lastIndex && entries[base.index.distance(to: index) - 1].term == entry.term
   }
 }

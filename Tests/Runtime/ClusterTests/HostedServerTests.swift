@@ -9,27 +9,27 @@ import Vocabulary
 
 @testable import Cluster
 
-/// A server in its process, and what another thread does for it meanwhile.
+/// A `HostedServer` is one group's Raft server with its pending events, effects and background snapshot work.
 @Suite("Hosted servers", .deadline, .blocking)
 struct HostedServerTests {
   private typealias Hosted = HostedServer<TestCluster.Server>
   private let queue = DispatchQueue(label: "test")
 
-  /// Starts a server. What it wants written counts as written.
+  /// Starts a server, and treats its initial writes as synced.
   private func start(_ id: ServerID, in configuration: Configuration) throws -> Hosted {
     let (server, effects) = try TestCluster.Server.boot(
       id, in: configuration, settings: NodeConfiguration.settings, from: DiskImage())
     var hosted = Hosted(of: 0, server, effects)
-    settle(&hosted)
+    discardEffectsAndSync(&hosted)
     return hosted
   }
 
-  private func settle(_ hosted: inout Hosted) {
+  private func discardEffectsAndSync(_ hosted: inout Hosted) {
     _ = hosted.takeEffects()
     hosted.markSynced()
   }
 
-  /// Has another thread handle what takes long, and waits until it has. The server has not seen the outcome yet.
+  /// Runs the snapshot's background work to completion. The server has not yet received the result.
   private func runSnapshotJob(of hosted: inout Hosted) throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: "hosted-\(UUID())")
     let disk = try FileDisk(folder: folder.path)
@@ -45,15 +45,17 @@ struct HostedServerTests {
       term: leader.server.status.term, outcome: .received(last: leader.server.status.last, bytes: 1))
     leader.messages = [(.installSnapshotReply(reply), from: 2)]
     leader.handleMessages()
-    settle(&leader)
+    discardEffectsAndSync(&leader)
+
     leader.snapshots.request()
     try runSnapshotJob(of: &leader)
-    // The follower sends nothing more. So by now the server itself would agree to a compaction.
+    // The follower sends nothing more, so after these heartbeats the Raft server itself would allow a compaction.
     for _ in 1...20 {
       leader.timers = [.heartbeat: .now]
       leader.fireTimers(at: .now)
     }
-    settle(&leader)
+    discardEffectsAndSync(&leader)
+
     #expect(leader.advanceSnapshot(at: .now) == .postponed)
     #expect(leader.effects.isEmpty)
     #expect(leader.updateSnapshotWork(at: .now + .seconds(1)), "Expected another attempt.")
@@ -68,13 +70,14 @@ struct HostedServerTests {
     let chunk = InstallSnapshot(term: 1, snapshot: snapshot, offset: 0, data: data, isLast: true)
     follower.messages = [(.installSnapshot(chunk), from: 1)]
     follower.handleMessages()
-    settle(&follower)
+    discardEffectsAndSync(&follower)
     try runSnapshotJob(of: &follower)
+
     follower.messages = [(.appendEntries(AppendEntries(term: 9, previous: .origin, commitIndex: .zero)), from: 3)]
     follower.handleMessages()
     while follower.snapshots.job != nil {
       _ = follower.advanceSnapshot(at: .now)
-      settle(&follower)
+      discardEffectsAndSync(&follower)
     }
     #expect(follower.server.status.term == 9)
   }
@@ -92,7 +95,8 @@ struct HostedServerTests {
     let (server, effects) = try TestCluster.Server.boot(
       1, in: configuration, settings: settings, from: DiskImage(files: files))
     var hosted = Hosted(of: 0, server, effects, settings: settings)
-    settle(&hosted)
+    discardEffectsAndSync(&hosted)
+
     #expect(!hosted.updateSnapshotWork(at: .now))
     hosted.snapshots.lastStart = .zero
     #expect(hosted.updateSnapshotWork(at: .now) == isEnabled)
@@ -102,11 +106,14 @@ struct HostedServerTests {
   func resetAtTimeout() throws {
     let survivor = try start(1, in: Configuration(voters: [1, 2, 3]))
     survivor.timers = [.election: .now]
-    survivor.effects.add(survivor.server.resetPeers(to: [1]).1)
+    let (_, resetEffects) = survivor.server.resetPeers(to: [1])
+    survivor.effects.add(resetEffects)
     let term = survivor.server.status.term
+
     survivor.fireTimers(at: .now)
     _ = survivor.server.propose([])
     survivor.work(until: .now + .seconds(60))
+
     let status = survivor.server.status
     #expect(status.isLeader && status.term == term)
     #expect(status.commitIndex == status.last.index)
@@ -135,6 +142,8 @@ struct HostedServerTests {
       .write(.bytes([1], of: "journal", at: 0)), .sync, .send(request, to: 2),
       .arm(.firstLease, .seconds(1) ... .seconds(1)), .send(request, to: 3),
     ])
+
+    // The host performs the `early` effects before its sync, and the `rest` after it.
     let schedule = leader.takeEffects()
     #expect(schedule.early == [.send(request, to: 2)])
     #expect(schedule.rest.last == .send(request, to: 3))

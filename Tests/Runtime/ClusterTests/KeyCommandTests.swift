@@ -9,18 +9,20 @@ import Testing
 struct KeyCommandTests {
   private var store = RedisStore()
 
+  /// Parses a command line such as "GET a".
   private func command(_ line: String) throws -> KeyCommand {
     let words = line.split(separator: " ").map { Array($0.utf8) }
     guard case .store(let command) = RedisCommand(RedisRequest(arguments: words)) else { throw ClusterFailure(line) }
     return command
   }
 
-  /// Executes one call with a pipeline for each client.
+  /// Executes one batched request, which has a pipeline of commands for each client.
   private mutating func call(_ pipelines: [[KeyCommand]]) throws -> [BatchedRequest.Result] {
     let bytes = BatchedRequest(pipelines: pipelines.map { BatchedRequest.Pipeline(commands: $0) }).bytes
     return try BatchedRequest.results(in: store.read(bytes) ?? store.apply([bytes])[0])
   }
 
+  /// Executes one client's commands, and returns the Redis replies with spaces in place of line breaks.
   private mutating func run(_ commands: KeyCommand...) throws -> String {
     String(decoding: try call([commands])[0].replies, as: UTF8.self).replacing("\r\n", with: " ")
   }
@@ -42,15 +44,18 @@ struct KeyCommandTests {
   @Test("a watch survives a snapshot, and any write to its key aborts the transaction")
   mutating func watches() throws {
     _ = try run("SET a 1")
+    // 0x61 and 0x62 are the keys "a" and "b".
     #expect(try run(KeyCommand(.watch, [[0x61], [0x62]])) == ":1 ")
     store = try RedisStore(serialized: store.serialized)
     func transaction(watching key: UInt8) throws -> KeyCommand {
       KeyCommand(transaction: [KeyCommand(.checkWatch, [[key]], number: 1), try command("INCR n")])
     }
-    let (first, second) = (try transaction(watching: 0x61), try transaction(watching: 0x62))
+    let first = try transaction(watching: 0x61)
+    let second = try transaction(watching: 0x62)
     #expect(try run(first) == "*1 :1 ")
+
     _ = store.apply([StoreCommand.put("a", [0x31]).bytes])
-    // Another client's watch does not revive it.
+    // Another client's watch on the key does not make the first watch valid again.
     _ = try run(KeyCommand(.watch, [[0x61]]))
     #expect(try run(first, second) == "*-1 *1 :2 ")
   }
@@ -58,8 +63,8 @@ struct KeyCommandTests {
   @Test("large reads are deferred without delaying other clients' small commands")
   mutating func fairness() throws {
     try storeLargeValue()
-    let heavy = Array(repeating: try command("GET big"), count: 40)
-    let results = try call([heavy, heavy, [try command("INCR n"), try command("GET n")]])
+    let largeReads = Array(repeating: try command("GET big"), count: 40)
+    let results = try call([largeReads, largeReads, [try command("INCR n"), try command("GET n")]])
     #expect(results.map(\.executed) == [1, 0, 2])
     #expect(results[2].replies.elementsEqual(":1\r\n$1\r\n1\r\n".utf8))
   }
@@ -88,26 +93,28 @@ struct KeyCommandTests {
   mutating func scan() throws {
     let keys = (1...300).map { "k\($0)" }
     _ = try run("MSET other 1 " + keys.map { "\($0) 1" }.joined(separator: " "))
-    var (cursor, found) = ("0", [String]())
+
+    var cursor = "0"
+    var scannedKeys: [String] = []
     var limit = LoopLimit(10_000)
     repeat {
       try limit.check()
       let words = try run("SCAN \(cursor) MATCH k[0-9]*").split(separator: " ").map(String.init)
       cursor = words[2]
-      found += words.filter { $0.hasPrefix("k") }
+      scannedKeys += words.filter { $0.hasPrefix("k") }
     } while cursor != "0"
-    #expect(found.sorted() == keys.sorted())
+    #expect(scannedKeys.sorted() == keys.sorted())
     #expect(try run(command("DBSIZE"), command("FLUSHDB"), command("KEYS *")) == ":301 +OK *0 ")
   }
 
   @Test("lesson 6's commands return the same results as in lesson 6's store")
   mutating func storeCommands() {
     var reference = Store()
-    let long = [UInt8](repeating: 1, count: StoreCommand.maxValueLength)
+    let longValue = [UInt8](repeating: 1, count: StoreCommand.maxValueLength)
     let commands: [StoreCommand] = [
-      .get("a"), .compareAndSwap("a", [], [1]), .compareAndSwap("a", nil, [1]), .append("a", [2]), .append("a", long),
-      .get("a"), .put("a", long + [1]), .compareAndSwap("a", [1, 2], long + [1]), .delete("a"), .append("a", []),
-      .get("a"),
+      .get("a"), .compareAndSwap("a", [], [1]), .compareAndSwap("a", nil, [1]), .append("a", [2]),
+      .append("a", longValue), .get("a"), .put("a", longValue + [1]), .compareAndSwap("a", [1, 2], longValue + [1]),
+      .delete("a"), .append("a", []), .get("a"),
     ]
     let bytes = commands.map(\.bytes) + [[], [9]]
     #expect(store.apply(bytes) == reference.apply(bytes))

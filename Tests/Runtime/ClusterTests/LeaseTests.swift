@@ -8,8 +8,9 @@ import Vocabulary
 struct LeaseTests {
   private let cluster: TestCluster
 
-  init() throws { cluster = try TestCluster.onTestClock(of: 3, starts: false) }
+  init() throws { cluster = try TestCluster.onTestClock(of: 3, startingServers: false) }
 
+  /// Restarts a server with this minimum election timeout. Only S1 uses leases.
   private func restart(_ id: ServerID, timeout: Duration) throws {
     cluster.kill(id)
     try cluster.start(id) {
@@ -27,22 +28,22 @@ struct LeaseTests {
     }
   }
 
-  @Test("a leader has leases unless the follower on which they rely has a shorter timeout")
+  @Test("a leader uses leases unless a follower in its quorum has a shorter election timeout")
   func rollingChange() throws {
     for id in cluster.servers { try restart(id, timeout: .seconds(1)) }
-    #expect(try cluster.ask(leader: 1, "SET a 1") == "+OK")
+    #expect(try cluster.makeLeader(1, thenSend: "SET a 1") == "+OK")
     cluster.kill(3)
-    try cluster.run(turns: 50)
+    try cluster.run(eventLoopTurns: 50)
     try cluster.run(until: { hasLease }, "a lease with equal timeouts")
     #expect(!cluster.logLines.contains { $0.contains("ReadIndex") })
 
     try restart(2, timeout: .milliseconds(500))
-    #expect(try cluster.ask(leader: 1, "SET a 2") == "+OK")
+    #expect(try cluster.makeLeader(1, thenSend: "SET a 2") == "+OK")
     for _ in 1...100 {
-      try cluster.run(turns: 1)
+      try cluster.run(eventLoopTurns: 1)
       try #require(!hasLease)
     }
-    #expect(try cluster.ask(1, "GET a") == "2")
+    #expect(try cluster.reply(from: 1, to: "GET a") == "2")
     let line = "S1 falls back from leases to ReadIndex, because its election timeout is 1000 ms and S2's is only 500 ms"
     #expect(cluster.logLines.filter { $0.contains("ReadIndex") } == [line])
 
@@ -53,7 +54,7 @@ struct LeaseTests {
   @Test("a reply from a follower whose timeout is unknown ends the lease")
   func unknownTimeout() throws {
     for id in cluster.servers { try restart(id, timeout: .seconds(1)) }
-    _ = try cluster.ask(leader: 1, "SET a 1")
+    _ = try cluster.makeLeader(1, thenSend: "SET a 1")
     cluster.kill(3)
     let node = try #require(cluster.nodes[1])
     try cluster.run(until: { hasLease && !node.network.connected.contains(3) }, "a lease without S3")

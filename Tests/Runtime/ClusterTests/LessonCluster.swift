@@ -5,11 +5,11 @@ import Vocabulary
 
 @testable import Cluster
 
-/// Three processes with servers of one kind, and a client of the first.
+/// Three nodes that run one lesson's server type, and a Redis client of the first.
 final class LessonCluster<Server: ProcessServer> {
   private(set) var configurations: [NodeConfiguration] = []
   private var nodes: [Node<Server>] = []
-  private var client: RedisProbe?
+  private var client: RedisTestClient?
   private let folder = FileManager.default.temporaryDirectory.appending(path: "lesson-\(UUID())")
 
   init(lesson: Int, format: OwnFormat? = nil, fixture: String? = nil) throws {
@@ -20,7 +20,8 @@ final class LessonCluster<Server: ProcessServer> {
       var configuration = try NodeConfiguration(
         id, of: "test", at: [1: addresses[0], 2: addresses[1], 3: addresses[2]], redis: id == 1 ? addresses[3] : nil,
         folder: folder.appending(path: "\(id)").path)
-      (configuration.lesson, configuration.ownFormat) = (lesson, format)
+      configuration.lesson = lesson
+      configuration.ownFormat = format
       if let fixture {
         let source = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/\(fixture)/\(id)")
         try FileManager.default.copyContents(at: source, to: URL(filePath: configuration.folder))
@@ -39,10 +40,10 @@ final class LessonCluster<Server: ProcessServer> {
     stop()
     nodes = try configurations.map { try Node($0) { _ in } }
     let address = try #require(configurations[0].redis).resolved()
-    client = RedisProbe(Connection(try #require(Socket.connecting(to: address))))
+    client = RedisTestClient(Connection(try #require(Socket.connecting(to: address))))
   }
 
-  var leaders: Int { nodes.count { $0.servers[0].server.status.isLeader } }
+  var leaderCount: Int { nodes.count { $0.servers[0].server.status.isLeader } }
 
   func run(until condition: () -> Bool) throws {
     let end = MonotonicInstant.now + .seconds(120)
@@ -55,7 +56,7 @@ final class LessonCluster<Server: ProcessServer> {
   func reply(to command: String) throws -> String {
     let client = try #require(client)
     client.send(command)
-    try run { client.receive() > 0 }
+    try run { client.pollReplyCount() > 0 }
     return client.takeReply()
   }
 }

@@ -14,25 +14,26 @@ import Vocabulary
 /// The servers of earlier lessons, as `lab cluster --lesson` runs them.
 @Suite("Real clusters with servers from earlier lessons", .deadline, .serialized, .blocking)
 struct LessonTests {
+  /// Adds persistence and the Redis store. The `Without…` adapters stand in for features that a lesson lacks.
   typealias WithStore<Server: LeadershipTransferring> = Durable<ServiceServer<Batched<RedisStore>, Server>>
 
   @Test("lesson 1's servers elect a leader")
   func elections() throws {
     let cluster = try LessonCluster<WithStore<WithoutTransfers<WithoutChanges<WithoutLog<ElectingServer>>>>>(lesson: 1)
-    try cluster.run { cluster.leaders == 1 }
+    try cluster.run { cluster.leaderCount == 1 }
     let reply = try cluster.reply(to: "RAFT TRANSFER 2")
     #expect(reply == "-ERR this command requires lesson 7, but the server runs lesson 1")
   }
 
   @Test("servers from lesson 2 onward replicate a store that survives a full restart")
   func stores() throws {
-    try check(WithStore<WithoutTransfers<WithoutChanges<ReplicatingServer>>>.self, lesson: 2)
-    try check(WithStore<WithoutTransfers<WithoutChanges<CompactingServer>>>.self, lesson: 4)
-    try check(WithStore<WithoutTransfers<ReconfigurableServer>>.self, lesson: 5)
-    try check(WithStore<AvailableServer>.self, lesson: 7)
+    try checkReplicationAndRestart(WithStore<WithoutTransfers<WithoutChanges<ReplicatingServer>>>.self, lesson: 2)
+    try checkReplicationAndRestart(WithStore<WithoutTransfers<WithoutChanges<CompactingServer>>>.self, lesson: 4)
+    try checkReplicationAndRestart(WithStore<WithoutTransfers<ReconfigurableServer>>.self, lesson: 5)
+    try checkReplicationAndRestart(WithStore<AvailableServer>.self, lesson: 7)
   }
 
-  private func check<Server: ProcessServer>(_ type: Server.Type, lesson: Int) throws {
+  private func checkReplicationAndRestart<Server: ProcessServer>(_ type: Server.Type, lesson: Int) throws {
     let cluster = try LessonCluster<Server>(lesson: lesson)
     #expect(try cluster.reply(to: "SET a 1") == "+OK")
     if lesson >= 4 { #expect(try cluster.reply(to: "RAFT SNAPSHOT") == "OK") }

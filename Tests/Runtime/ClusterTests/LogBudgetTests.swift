@@ -4,6 +4,7 @@ import Vocabulary
 
 @testable import Cluster
 
+/// All groups of a process share one snapshot interval, which limits the total size of their logs in bytes.
 @Suite("The budget for the logs of a process", .deadline, .serialized, .blocking)
 struct LogBudgetTests {
   private static let interval = 1 << 20
@@ -20,7 +21,7 @@ struct LogBudgetTests {
     let client = try cluster.connect(to: 1)
     #expect(try cluster.reply(to: "SELECT \(group)", of: client) == "+OK")
     for key in keys {
-      #expect(try cluster.reply(to: .array("SET", key, value), of: client) == "+OK")
+      #expect(try cluster.reply(to: .respArray("SET", key, value), of: client) == "+OK")
       try awaitSnapshots(of: cluster)
     }
   }
@@ -48,8 +49,8 @@ struct LogBudgetTests {
     #expect(try logSizes(of: cluster).reduce(0, +) < Self.interval)
   }
 
-  @Test("a busy group does not make a quiet one take snapshots")
-  func quietGroup() throws {
+  @Test("an active group does not make an idle one take snapshots")
+  func idleGroup() throws {
     let cluster = try makeCluster(groups: 2)
     try write(["a"], in: 0, of: cluster)
     try write(Array(repeating: "a", count: 30), in: 1, of: cluster)
@@ -60,7 +61,7 @@ struct LogBudgetTests {
   func largeState() throws {
     let cluster = try makeCluster(groups: 2)
     try write((1...32).map { "k\($0)" }, in: 0, of: cluster)
-    #expect(try cluster.ask(1, "RAFT SNAPSHOT") == "OK")
+    #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
     try write(Array(repeating: "k1", count: 24), in: 0, of: cluster)
     #expect(try logSizes(of: cluster)[0] > 24 * value.count)
   }
@@ -69,9 +70,9 @@ struct LogBudgetTests {
   func deletedData(groups: Int) throws {
     let cluster = try makeCluster(groups: groups)
     try write((1...40).map { "k\($0)" }, in: 0, of: cluster)
-    #expect(try cluster.ask(1, "RAFT SNAPSHOT") == "OK")
-    #expect(try cluster.ask(1, "FLUSHDB") == "+OK")
-    try cluster.run(turns: 100)
+    #expect(try cluster.reply(from: 1, to: "RAFT SNAPSHOT") == "OK")
+    #expect(try cluster.reply(from: 1, to: "FLUSHDB") == "+OK")
+    try cluster.run(eventLoopTurns: 100)
     try awaitSnapshots(of: cluster)
     #expect(try #require(cluster.nodes[1]?.server.persistent.snapshot).data.count < 10_000)
   }

@@ -5,56 +5,58 @@ import Vocabulary
 
 @testable import Cluster
 
-@Suite("A server's log", .deadline, .serialized, .blocking)
+@Suite("A server's diagnostic log", .deadline, .serialized, .blocking)
 struct LoggingTests {
-  @Test("each event of an incident leaves a line, and a healthy cluster logs none")
+  @Test("each event of an incident is logged, and a healthy cluster logs nothing")
   func incident() throws {
     let cluster = try TestCluster.onTestClock(of: 3)
-    _ = try cluster.ask(leader: 1, "INCR n")
+    _ = try cluster.makeLeader(1, thenSend: "INCR n")
     try cluster.awaitReplication()
-    let start = cluster.logLines.count
-    try cluster.run(turns: 200)
-    #expect(cluster.logLines[start...].filter { !$0.hasSuffix("its disk") } == [])
+    let firstNewLine = cluster.logLines.count
+    try cluster.run(eventLoopTurns: 200)
+    #expect(cluster.logLines[firstNewLine...].filter { !$0.hasSuffix("its disk") } == [])
 
     cluster.kill(3)
     for command in ["RAFT SET sync_delay 250", "INCR n", "RAFT SET sync_delay 0", "RAFT SNAPSHOT"] {
-      _ = try cluster.ask(1, command)
+      _ = try cluster.reply(from: 1, to: command)
     }
     try cluster.start(3)
     try cluster.awaitReplication()
-    _ = try cluster.ask(leader: 2, "INCR n")
+    _ = try cluster.makeLeader(2, thenSend: "INCR n")
     try cluster.awaitReplication()
     for id in [1, 2] as [ServerID] { cluster.kill(id) }
     try cluster.run(until: { cluster.nodes[3]?.server.status.role.followed == nil }, "S3 to time out")
     #expect(cluster.logLines.contains { $0.hasPrefix("S1 took") && $0.hasSuffix("ms to write and sync its disk") })
-    var rest = cluster.logLines[start...]
+
+    var remainingLines = cluster.logLines[firstNewLine...]
     for event in [
       "S1 lost its connection to S3", "S1 took a snapshot", "S1 connected to S3",
       "S1 is sending S3 its snapshot", "S3 installed a snapshot", "S1 is transferring leadership to S2",
       "S3 follows S2", "S3 lost its leader S2",
     ] {
-      rest = rest.drop { !$0.contains(event) }
-      try #require(!rest.isEmpty, "Expected \(event) in \(cluster.logLines)")
+      remainingLines = remainingLines.drop { !$0.contains(event) }
+      try #require(!remainingLines.isEmpty, "Expected \(event) in \(cluster.logLines)")
     }
   }
 
   @Test("a snapshot that hangs is reported at growing intervals")
   func hungSnapshot() throws {
-    let (disk, clock) = (BlockingDisk(), TestClock())
+    let disk = BlockingDisk()
+    let clock = TestClock()
     let cluster = try TestCluster(of: 1, on: [disk.calls], clock: clock)
     defer { withExtendedLifetime(cluster) { disk.release() } }
     cluster.nodes[1]?.execute(.snapshot, in: 0, from: 1)
     try cluster.run(until: { disk.isBlocked }, "the snapshot to begin")
     for _ in 1...50 {
       clock.advance(by: .seconds(1))
-      try cluster.run(turns: 1)
+      try cluster.run(eventLoopTurns: 1)
     }
     let expected = [10, 20, 40].map { "warning: S1 has been saving a snapshot for \($0) s" }
     #expect(cluster.logLines.filter { $0.hasPrefix("warning") } == expected)
   }
 
   @Test("a repeated event is summarized, and hides no other")
-  func flood() {
+  func repeatedEvents() {
     let clock = TestClock()
     var lines: [String] = []
     let log = EventLog(now: clock.now) { lines.append($0) }

@@ -4,11 +4,12 @@ import Vocabulary
 
 @testable import Cluster
 
+/// Each connection starts with a *greeting*, a frame that identifies the sender, its cluster and its data folder.
 @Suite("Connections between servers", .deadline)
 struct NetworkTests {
   private let clock = TestClock()
 
-  /// Lets processes go on until a condition holds, however slow the machine is.
+  /// Runs the processes until a condition holds, however slow the machine is.
   private func run(_ processes: TestProcess..., until condition: () -> Bool) throws {
     let end = MonotonicInstant.now + .seconds(60)
     while !condition() {
@@ -29,29 +30,29 @@ struct NetworkTests {
   }
 
   @Test("a server that reuses another server's address replaces it as a peer")
-  func successors() throws {
+  func reusedAddress() throws {
     let addresses = try TestPorts.take(3).map { Address(host: "127.0.0.1", port: $0) }
     let first = try TestProcess(1, at: [1: addresses[0], 2: addresses[1], 3: addresses[2]], clock)
     let third = try TestProcess(3, at: [1: addresses[0], 2: addresses[1], 3: addresses[2]], clock)
-    let next = try TestProcess(4, at: [1: addresses[0], 4: addresses[1]], clock)
-    try run(first, third, next) { first.connected == [3, 4] && third.connected == [1, 4] }
-    let later = clock.now() + .seconds(3)
-    try run(first, third, next) { clock.now() > later }
-    #expect(!first.knows(2) && !third.knows(2) && !next.knows(2))
+    let replacement = try TestProcess(4, at: [1: addresses[0], 4: addresses[1]], clock)
+    try run(first, third, replacement) { first.connected == [3, 4] && third.connected == [1, 4] }
+    let deadline = clock.now() + .seconds(3)
+    try run(first, third, replacement) { clock.now() > deadline }
+    #expect(!first.knows(2) && !third.knows(2) && !replacement.knows(2))
   }
 
   @Test("a server starts even if a peer's host cannot be resolved, and logs the error once")
   func unknownHosts() throws {
     let addresses = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
-    // No name has a part as long as this one, so no name server is asked for it.
-    let gone = Address(host: String(repeating: "x", count: 70) + ".invalid", port: 1)
-    let first = try TestProcess(1, at: [1: addresses[0], 2: addresses[1], 3: gone], clock)
+    // A DNS label has at most 63 characters, so resolution fails without contacting a name server.
+    let unresolvable = Address(host: String(repeating: "x", count: 70) + ".invalid", port: 1)
+    let first = try TestProcess(1, at: [1: addresses[0], 2: addresses[1], 3: unresolvable], clock)
     let second = try TestProcess(2, at: [1: addresses[0], 2: addresses[1]], clock)
-    func isMissed() -> Bool { first.notes.contains { $0.contains("cannot resolve the address of S3") } }
-    try run(first, second) { first.connected == [2] && isMissed() }
-    let later = clock.now() + .seconds(3)
-    try run(first) { clock.now() > later }
-    #expect(first.notes.count == 1)
+    func hasLoggedError() -> Bool { first.logLines.contains { $0.contains("cannot resolve the address of S3") } }
+    try run(first, second) { first.connected == [2] && hasLoggedError() }
+    let deadline = clock.now() + .seconds(3)
+    try run(first) { clock.now() > deadline }
+    #expect(first.logLines.count == 1)
   }
 
   @Test("a server closes connections that send no greeting or are superseded by a reconnect")
@@ -70,14 +71,17 @@ struct NetworkTests {
       connection.receive(limit: 1 << 10)
       return connection.isOpen
     }
-    let (silent, old) = (try connect(greeting: false), try connect(greeting: true))
-    try run(process) { isOpen(old) && process.notes.count == 1 }
-    let new = try connect(greeting: true)
-    try run(process) { isOpen(new) && !isOpen(old) }
-    #expect(isOpen(silent))
+
+    let silentConnection = try connect(greeting: false)
+    let oldConnection = try connect(greeting: true)
+    try run(process) { isOpen(oldConnection) && process.logLines.count == 1 }
+    let newConnection = try connect(greeting: true)
+    try run(process) { isOpen(newConnection) && !isOpen(oldConnection) }
+    #expect(isOpen(silentConnection))
+
     clock.advance(by: .seconds(10))
-    try run(process) { !isOpen(silent) }
-    #expect(isOpen(new))
+    try run(process) { !isOpen(silentConnection) }
+    #expect(isOpen(newConnection))
   }
 
   @Test("a silent connection is replaced, but not an idle one, nor after a pause of the process itself")
@@ -91,6 +95,7 @@ struct NetworkTests {
       for process in [first, second, first, second] { process.turn() }
       try #require(first.connected == [2])
     }
+
     // The kernel still acknowledges what S2 no longer reads, as a stuck proxy would.
     let start = clock.now()
     try run(first) { first.connected == [] || clock.now() > start + .seconds(7) }
@@ -105,6 +110,7 @@ struct NetworkTests {
     let process = try TestProcess(1, at: [1: address], clock)
     let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
     let greeting = isClient ? .clientGreeting(ClientGreeting(cluster: "test")) : Self.greeting()
+    // The last two items are the first bytes of a frame that never completes.
     for bytes in [greeting.bytes, Notice.alive(tolerance: 0).frame().bytes, [1], [0]] {
       clock.advance(by: .seconds(1))
       connection.send(bytes)
@@ -144,25 +150,26 @@ struct NetworkTests {
       (greeting(folder: 9), "S2 has a different data folder"), (greeting(in: "other"), "got other"),
       (greeting(of: 3), "a greeting from S2"), (reply, "a greeting from S2"),
     ])
-  func otherEnds(first: PeerFrame, reason: String) throws {
+  func otherEnds(firstFrame: PeerFrame, reason: String) throws {
     let addresses = try TestPorts.take(2).map { Address(host: "127.0.0.1", port: $0) }
     let listener = try Socket.listening(at: addresses[1])
     let process = try TestProcess(1, at: [1: addresses[0], 2: addresses[1]], clock)
-    func answer(after first: PeerFrame, until condition: () -> Bool) throws {
+    /// Acts as S2: accepts each connection, and sends a frame followed by a vote.
+    func acceptAndReply(after firstFrame: PeerFrame, until condition: () -> Bool) throws {
       var connection: Connection?
       try run(process) {
         if let socket = listener.accepted() {
           connection = Connection(socket)
-          connection?.send(first.bytes + Self.reply.bytes)
+          connection?.send(firstFrame.bytes + Self.reply.bytes)
         }
         connection?.flush()
         return condition()
       }
     }
-    try answer(after: Self.greeting()) { process.received.count == 1 }
-    try answer(after: first) { process.received.count > 1 || process.network.refusals > 0 }
+    try acceptAndReply(after: Self.greeting()) { process.received.count == 1 }
+    try acceptAndReply(after: firstFrame) { process.received.count > 1 || process.network.refusals > 0 }
     #expect(process.received == [Self.reply])
-    #expect(process.notes.last?.contains(reason) == true)
+    #expect(process.logLines.last?.contains(reason) == true)
   }
 
   @Test("an invalid frame closes the connection")
@@ -171,7 +178,7 @@ struct NetworkTests {
     let process = try TestProcess(1, at: [1: address], clock)
     let connection = Connection(try #require(Socket.connecting(to: try address.resolved())))
     connection.send(PeerFrame.framed([99]))
-    // The process's clock stands still: in the end it closes any connection without a greeting.
+    // The process's clock does not advance, so the timeout for a missing greeting cannot be what closes the connection.
     let end = MonotonicInstant.now + .seconds(30)
     while connection.isOpen, .now < end {
       connection.flush()
@@ -179,40 +186,42 @@ struct NetworkTests {
       connection.receive(limit: 1 << 10)
     }
     #expect(!connection.isOpen)
-    #expect(process.notes.count == 1)
+    #expect(process.logLines.count == 1)
   }
 }
 
-/// The connections of a process, without its servers.
+/// A node's network layer, without its Raft servers.
 private final class TestProcess {
   private final class Log { var lines: [String] = [] }
 
   private let log = Log()
-  var notes: [String] { log.lines }
+  var logLines: [String] { log.lines }
   private(set) var received: [PeerFrame] = []
   let network: NodeNetwork
-  private var names: ClientIDAllocator
+  private var clientIDs: ClientIDAllocator
   private let clock: TestClock
 
   init(_ id: ServerID, at addresses: [ServerID: Address], _ clock: TestClock) throws {
     var configuration = try NodeConfiguration(id, of: "test", at: addresses, redis: nil, folder: "")
-    (configuration.now, configuration.isJoining) = (clock.now, true)
+    configuration.now = clock.now
+    configuration.isJoining = true
     self.clock = clock
     let registry = PeerRegistry(
       FolderRecord(for: configuration, number: UInt64(id.number)), for: configuration, logs: [])
     network = try NodeNetwork(configuration, registry) { [log] in log.lines.append($0) }
-    names = ClientIDAllocator(at: id, startedAt: 0)
+    clientIDs = ClientIDAllocator(at: id, startedAt: 0)
   }
 
   var connected: ServerSet { network.connected }
   func knows(_ id: ServerID) -> Bool { network.knows(id) }
 
+  /// Runs one iteration of the event loop.
   func turn() {
     network.connect(at: clock.now())
     network.flush()
     var sockets = WatchedSockets()
     network.watch(&sockets)
     sockets.wait(until: .now + .milliseconds(1))
-    network.receive(sockets, using: &names, deliver: { frame, _ in received.append(frame) })
+    network.receive(sockets, using: &clientIDs, deliver: { frame, _ in received.append(frame) })
   }
 }

@@ -17,10 +17,10 @@ struct NoLeaderTests {
 
     let others = cluster.servers.subtracting([survivor])
     for id in others { cluster.kill(id) }
-    try cluster.run(turns: 5)
+    try cluster.run(eventLoopTurns: 5)
     #expect(try statusCode("/health", of: survivor, in: cluster) == 503)
     for path in ["/", "/status.json", "/metrics"] { #expect(try statusCode(path, of: survivor, in: cluster) == 200) }
-    #expect(try cluster.ask(survivor, "PING") == "+PONG")
+    #expect(try cluster.reply(from: survivor, to: "PING") == "+PONG")
 
     for id in others { try cluster.start(id) }
     try cluster.run(until: { try statusCode("/health", of: survivor, in: cluster) == 200 }, "the check to pass again")
@@ -44,15 +44,16 @@ struct NoLeaderTests {
     for id in [2, 3] as [ServerID] { cluster.kill(id) }
     let client = try cluster.connect(to: 1)
     client.sendWithoutReading("INCR n", times: 1000)
-    try cluster.run(until: { client.receive() > 0 }, "the first timeout")
-    // No further call can time out while this runs.
+    try cluster.run(until: { client.pollReplyCount() > 0 }, "the first timeout")
+
+    // Only the client layer runs here, so no further call can time out.
     let clients = try #require(cluster.nodes[1]).clients
-    var ids = ClientIDAllocator(at: 1, startedAt: 0)
+    var clientIDs = ClientIDAllocator(at: 1, startedAt: 0)
     while clients.hasWork {
       clients.serve()
-      try #require(clients.takeRequests(using: &ids).isEmpty, "Expected the rest of the pipeline to fail unsent.")
+      try #require(clients.takeRequests(using: &clientIDs).isEmpty, "Expected the rest of the pipeline to fail unsent.")
     }
-    try cluster.run(until: { client.receive() == 1000 }, "the other replies")
+    try cluster.run(until: { client.pollReplyCount() == 1000 }, "the other replies")
     #expect(Set(client.takeReplies()) == ["-ERR \(StoreFailure.noLeader)"])
 
     for id in [2, 3] as [ServerID] { try cluster.start(id) }

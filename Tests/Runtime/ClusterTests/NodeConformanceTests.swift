@@ -9,17 +9,17 @@ import Vocabulary
 
 @testable import Cluster
 
-/// Processes on real disks and sockets as hosts. Their clock is the test's, so that no busy machine can fail a rule.
-private final class Processes<Server: ProcessServer, Tested: RaftServer>: RunningHost {
+/// Runs nodes with real disks and sockets. They use a test clock, so that a busy machine cannot cause a rule violation.
+private final class NodeHost<Server: ProcessServer, Tested: RaftServer>: RunningHost {
   private var nodes: [ServerID: Node<Server>] = [:]
   private let configurations: [ServerID: NodeConfiguration]
   private let clock = TestClock()
   private let folder = FileManager.default.temporaryDirectory.appending(path: "host-\(UUID())")
-  /// The server that is tested, in what a process adds to it.
-  private let tested: (Server) -> Tested
+  /// Extracts the server under test from the adapters that a node needs around it.
+  private let unwrap: (Server) -> Tested
 
-  init(servers count: Int, _ tested: @escaping (Server) -> Tested) throws {
-    self.tested = tested
+  init(servers count: Int, _ unwrap: @escaping (Server) -> Tested) throws {
+    self.unwrap = unwrap
     let ports = try TestPorts.take(count)
     let pairs = ports.enumerated().map { (ServerID($0 + 1), Address(host: "127.0.0.1", port: $1)) }
     let addresses = Dictionary(uniqueKeysWithValues: pairs)
@@ -35,7 +35,7 @@ private final class Processes<Server: ProcessServer, Tested: RaftServer>: Runnin
 
   deinit { try? FileManager.default.removeItem(at: folder) }
 
-  func server(_ id: ServerID) -> Tested? { nodes[id].map { tested($0.servers[0].server) } }
+  func server(_ id: ServerID) -> Tested? { nodes[id].map { unwrap($0.servers[0].server) } }
 
   func start(_ id: ServerID) throws { nodes[id] = try Node(#require(configurations[id])) { _ in } }
 
@@ -45,29 +45,29 @@ private final class Processes<Server: ProcessServer, Tested: RaftServer>: Runnin
     let end = clock.now() + duration
     while clock.now() < end {
       for id in nodes.keys.sorted() { try nodes[id]?.turn(waitingAtMost: .milliseconds(1)) }
-      // What another thread does takes none of the test's time.
+      // The clock is paused during background snapshot work.
       if !nodes.values.contains(where: { $0.servers[0].snapshots.job != nil }) { clock.advance(by: .milliseconds(5)) }
     }
   }
 }
 
-private struct RealProcesses: HostUnderTest {
-  /// A server as a process runs it: if it does not write to its disk, lesson 3 does that for it, and if it holds no
-  /// state machine, lesson 6 does.
+private struct RealHost: HostUnderTest {
+  /// Wraps the server as `raft serve` does: in `Durable` unless it writes to its disk itself, and in a `ServiceServer`
+  /// unless it has its own state machine.
   func make<Server: RaftServer>(servers count: Int, of type: Server.Type) throws -> any RunningHost<Server> {
     typealias Bare = WithoutTransfers<WithoutChanges<WithoutLog<Server>>>
     typealias Serving = ServiceServer<Batched<RedisStore>, Bare>
     return switch (Server.writesToDisk, Server.holdsStateMachine) {
-    case (true, true): try Processes<Bare, Server>(servers: count) { $0.inner.inner.inner }
-    case (true, false): try Processes<Serving, Server>(servers: count) { $0.server.inner.inner.inner }
-    case (false, true): try Processes<Durable<Bare>, Server>(servers: count) { $0.server.inner.inner.inner }
-    case (false, false): try Processes<Durable<Serving>, Server>(servers: count) { $0.server.server.inner.inner.inner }
+    case (true, true): try NodeHost<Bare, Server>(servers: count) { $0.inner.inner.inner }
+    case (true, false): try NodeHost<Serving, Server>(servers: count) { $0.server.inner.inner.inner }
+    case (false, true): try NodeHost<Durable<Bare>, Server>(servers: count) { $0.server.inner.inner.inner }
+    case (false, false): try NodeHost<Durable<Serving>, Server>(servers: count) { $0.server.server.inner.inner.inner }
     }
   }
 }
 
-/// It starts a timer, and then does nothing.
-private enum Waits: ProbeScript {
+/// A stub server that arms its election timer at startup, and then only records its events.
+private enum ArmsTimerOnly: ProbeScript {
   static var writesToDisk: Bool { true }
 
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] {
@@ -88,14 +88,14 @@ struct NodeConformanceTests {
     var configuration = try NodeConfiguration(
       1, of: "test", at: [1: address, 2: Address(host: "127.0.0.1", port: ports[1])], redis: nil, folder: folder.path)
     configuration.now = clock.now
-    let node = try Node<WithoutTransfers<WithoutChanges<WithoutLog<Probe<Waits>>>>>(configuration) { _ in }
-    let other = Connection(try #require(Socket.connecting(to: try address.resolved())))
+    let node = try Node<WithoutTransfers<WithoutChanges<WithoutLog<Probe<ArmsTimerOnly>>>>>(configuration) { _ in }
+    let peerConnection = Connection(try #require(Socket.connecting(to: try address.resolved())))
     let message = Message.timeoutNow(TimeoutNow(term: 1))
     let greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "127.0.0.1:1", incarnation: 1)
     for frame in [.greeting(greeting), .message(message)] as [PeerFrame] {
-      other.send(frame.bytes)
-      other.flush()
-      // Only the message finds the timer still running as the round begins, and run out as it ends.
+      peerConnection.send(frame.bytes)
+      peerConnection.flush()
+      // The timer expires during the iteration of the event loop in which the message arrives.
       if case .message = frame { clock.advanceAfterNextReading(by: .seconds(20)) }
       for _ in 1...5 { try node.turn(waitingAtMost: .milliseconds(10)) }
     }
@@ -103,7 +103,7 @@ struct NodeConformanceTests {
     #expect(Array(events) == [.timer(.election), .message(message, from: 2)])
   }
 
-  @Test("a real server satisfies the host contract", arguments: HostConformance.rules(for: RealProcesses()))
+  @Test("a real server satisfies the host contract", arguments: HostConformance.rules(for: RealHost()))
   func conforms(to rule: HostConformance) throws {
     try rule.check()
   }

@@ -4,7 +4,7 @@ import Vocabulary
 
 @testable import Cluster
 
-/// The connection to another server, when that server is not there, or does not read.
+/// A `Peer` is the connection to another server. In these tests, that server is down or does not read.
 @Suite("Unresponsive peers", .deadline)
 struct PeerTests {
   private let greeting = PeerFrame.greeting(
@@ -14,10 +14,10 @@ struct PeerTests {
     Peer(2, at: Address(host: "127.0.0.1", port: port), password: nil, from: now) { [greeting] in greeting }
   }
 
-  /// Connects a peer, and answers its greeting. Returns the other end, from which nothing is read.
-  private func answer(_ peer: Peer, at listener: Socket, _ now: MonotonicInstant, with notice: Notice? = nil) throws
-    -> Connection
-  {
+  /// Connects a peer and replies to its greeting. Returns the remote end of the connection, from which nothing is read.
+  private func completeHandshake(
+    _ peer: Peer, at listener: Socket, _ now: MonotonicInstant, with notice: Notice? = nil
+  ) throws -> Connection {
     peer.connect(at: now)
     var sockets = WatchedSockets()
     sockets.add(listener)
@@ -37,12 +37,12 @@ struct PeerTests {
   }
 
   @Test("the reconnect backoff doubles up to one second")
-  func pauses() throws {
+  func backoff() throws {
     let port = try #require(try TestPorts.take(1).first)
     var now = MonotonicInstant.now
     let peer = makePeer(at: port, from: now)
-    var pauses: [Duration] = []
-    while pauses.count < 8 {
+    var delays: [Duration] = []
+    while delays.count < 8 {
       peer.connect(at: now)
       var limit = LoopLimit(10)
       while let (connection, _) = peer.watched {
@@ -52,10 +52,10 @@ struct PeerTests {
         sockets.wait(until: .now + .seconds(10))
         try peer.receive(sockets, at: now, deliver: { _ in })
       }
-      pauses.append(peer.nextAttempt - now)
+      delays.append(peer.nextAttempt - now)
       now = peer.nextAttempt
     }
-    #expect(pauses == [20, 40, 80, 160, 320, 640, 1000, 1000].map { .milliseconds($0) })
+    #expect(delays == [20, 40, 80, 160, 320, 640, 1000, 1000].map { .milliseconds($0) })
   }
 
   @Test("a connection attempt times out after one second")
@@ -76,8 +76,8 @@ struct PeerTests {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = MonotonicInstant.now
     let peer = makePeer(at: listener.port, from: now)
-    let other = try answer(peer, at: listener, now)
-    defer { other.close() }
+    let remoteEnd = try completeHandshake(peer, at: listener, now)
+    defer { remoteEnd.close() }
     for second in 1...20 { try peer.receive(WatchedSockets(), at: now + .seconds(second), deliver: { _ in }) }
     #expect(peer.hasAnswered && !peer.hasBacklog)
   }
@@ -87,8 +87,9 @@ struct PeerTests {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = MonotonicInstant.now
     let peer = makePeer(at: listener.port, from: now)
-    let other = try answer(peer, at: listener, now, with: .alive(tolerance: announced))
-    defer { other.close() }
+    let remoteEnd = try completeHandshake(peer, at: listener, now, with: .alive(tolerance: announced))
+    defer { remoteEnd.close() }
+    // The peer is probed once per second. It announces how many probes it may miss, and the minimum is 5.
     for second in 1...30 {
       try peer.receive(WatchedSockets(), at: now + .seconds(second), deliver: { _ in })
       #expect(peer.hasAnswered == (second <= probes))
@@ -100,8 +101,8 @@ struct PeerTests {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let now = MonotonicInstant.now
     let peer = makePeer(at: listener.port, from: now)
-    let other = try answer(peer, at: listener, now)
-    defer { other.close() }
+    let remoteEnd = try completeHandshake(peer, at: listener, now)
+    defer { remoteEnd.close() }
     for milliseconds in [5, 9] { peer.send(greeting, by: now + .milliseconds(milliseconds)) }
     peer.flush(at: now + .milliseconds(4))
     #expect(peer.hasBacklog && peer.deadline == now + .milliseconds(5))
@@ -121,7 +122,7 @@ struct PeerTests {
       let address = try Address(host: "127.0.0.1", port: listener.port).resolved()
       let connection = Connection(try #require(Socket.connecting(to: address)))
       connection.socket.setUserTimeout(to: .milliseconds(300))
-      // Nothing is read at the other end, so there is no more room for it after a while.
+      // Nothing is read at the other end, so the socket buffers eventually fill up.
       let end = MonotonicInstant.now + .seconds(60)
       while connection.isOpen, MonotonicInstant.now < end {
         connection.send([UInt8](repeating: 1, count: connection.backlog > 0 ? 0 : 1 << 20))
@@ -139,21 +140,21 @@ struct PeerTests {
     let metadata = SnapshotMetadata(last: .origin, configuration: Configuration(voters: [1, 2]))
     let chunk = InstallSnapshot(
       term: 1, snapshot: metadata, offset: 0, data: [UInt8](repeating: 1, count: 1000), isLast: false)
-    var pace = SnapshotThrottle(heartbeatInterval: .milliseconds(100))
+    var throttle = SnapshotThrottle(heartbeatInterval: .milliseconds(100))
     let now = MonotonicInstant.now
-    pace.add(chunk, of: 0, to: 2, at: now)
-    #expect(pace.takeDue(at: now, bytesPerSecond: 1).count == 1)
-    pace.add(chunk, of: 0, to: 2, at: now)
-    #expect(pace.takeDue(at: now + .seconds(999), bytesPerSecond: 1).isEmpty)
-    #expect(pace.takeDue(at: now + .seconds(1), bytesPerSecond: 1000).count == 1)
+    throttle.add(chunk, of: 0, to: 2, at: now)
+    #expect(throttle.takeDue(at: now, bytesPerSecond: 1).count == 1)
+    throttle.add(chunk, of: 0, to: 2, at: now)
+    #expect(throttle.takeDue(at: now + .seconds(999), bytesPerSecond: 1).isEmpty)
+    #expect(throttle.takeDue(at: now + .seconds(1), bytesPerSecond: 1000).count == 1)
   }
 
   @Test("messages are dropped when the send backlog is full")
   func backlog() throws {
     let listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
     let peer = makePeer(at: listener.port, from: .now)
-    let other = try answer(peer, at: listener, .now)
-    defer { other.close() }
+    let remoteEnd = try completeHandshake(peer, at: listener, .now)
+    defer { remoteEnd.close() }
     let message = Message.appendEntries(
       AppendEntries(
         term: 1, previous: .origin, entries: [Entry(term: 1, .command([UInt8](repeating: 1, count: 1 << 20)))],

@@ -9,29 +9,35 @@ import Vocabulary
 
 @testable import Cluster
 
-/// The power fails at every single call that a server makes to the system. What the server has told others must be on
-/// the disk by then.
+/// Cuts the power at each system call that a server makes. Everything that the server has acknowledged must be durable
+/// by then.
 @Suite("Power loss", .deadline, .serialized, .blocking)
 struct PowerLossTests {
   @Test("acknowledged writes survive a power loss", arguments: SimulatedSystem.Loss.allCases)
   func clients(losing loss: SimulatedSystem.Loss) throws {
     var configuration = try SingleServer.configuration(of: [1])
     configuration.groups = 2
-    var (call, hasFailed) = (0, true)
+    var call = 0
+    var hasFailed = true
     while hasFailed {
       call += TestSize.choose(quick: 19, full: 1)
       let system = SimulatedSystem(.call(call, code: EIO), maxChunkBytes: 64)
-      let counts = try count(on: system, configuration)
+      let counts = try incrementUntilFailure(on: system, configuration)
       hasFailed = system.callsMade.count >= call
+
       system.crash(losing: loss)
-      let found = try countAgain(on: system, configuration)
-      let name = hasFailed ? system.callsMade[call - 1] : "no failure"
+      let recoveredCounts = try recoverAndIncrement(on: system, configuration)
+      let callName = hasFailed ? system.callsMade[call - 1] : "no failure"
       try #require(
-        zip(counts, found).allSatisfy { ($0...$0 + 1).contains($1) },
-        "\(name), call \(call): expected the acknowledged counts \(counts), but the server recovered \(found)")
+        zip(counts, recoveredCounts).allSatisfy { ($0...$0 + 1).contains($1) },
+        "\(callName), call \(call): expected the acknowledged counts \(counts), but the server recovered \(recoveredCounts)"
+      )
+
       system.crash(losing: loss)
-      let next = try SingleServer(on: system, configuration).replies(to: "GET n")
-      try #require(next == found.map { "\($0 + 2)" }, "call \(call): expected the counts to survive a second crash")
+      let finalCounts = try SingleServer(on: system, configuration).replies(to: "GET n")
+      try #require(
+        finalCounts == recoveredCounts.map { "\($0 + 2)" },
+        "call \(call): expected the counts to survive a second crash")
     }
     #expect(call > 60, "Expected the scenario to make more system calls.")
   }
@@ -44,85 +50,88 @@ struct PowerLossTests {
     do {
       let server = try SingleServer(on: system, configuration)
       _ = try server.replies(to: "INCR n")
-      let before = system.callsMade.count
+      let callsBefore = system.callsMade.count
       _ = try server.replies(to: "INCR n")
-      #expect((1...10).contains(system.callsMade.dropFirst(before).count { $0 == "sync" }))
+      #expect((1...10).contains(system.callsMade.dropFirst(callsBefore).count { $0 == "sync" }))
     }
     system.crash()
     #expect(try Set(SingleServer(on: system, configuration).replies(to: "GET n")) == ["2"])
   }
 
-  private static let long = String(repeating: "x", count: 500)
+  private static let longValue = String(repeating: "x", count: 500)
 
-  /// Counts in both groups, until the system fails, and returns how far the clients have got.
-  private func count(on system: SimulatedSystem, _ configuration: NodeConfiguration) throws -> [Int] {
+  /// Increments a counter in both groups until a system call fails, and returns the last acknowledged values.
+  private func incrementUntilFailure(on system: SimulatedSystem, _ configuration: NodeConfiguration) throws -> [Int] {
     var counts = [0, 0]
     guard let server = try? SingleServer(on: system, configuration) else { return counts }
     do {
-      for command in ["SET a \(Self.long)", "DEL a"] {
+      for command in ["SET a \(Self.longValue)", "DEL a"] {
         _ = try server.replies(to: command)
-        // The server goes on while the snapshot is taken.
-        server.adminCommand("RAFT SNAPSHOT")
+        // The server keeps serving while it takes the snapshot.
+        server.sendAdminCommand("RAFT SNAPSHOT")
         for _ in 1...2 { counts = try server.replies(to: "INCR n").map { Int($0.dropFirst()) ?? -1 } }
-        _ = try server.outcomes()
+        _ = try server.adminReplies()
       }
-      // This time nothing changes meanwhile.
-      server.adminCommand("RAFT SNAPSHOT")
-      _ = try server.outcomes()
+      // No writes arrive during this snapshot.
+      server.sendAdminCommand("RAFT SNAPSHOT")
+      _ = try server.adminReplies()
     } catch is ClusterFailure {
-      // This is what the test is about.
+      // The injected fault has stopped the server.
     }
     return counts
   }
 
-  /// What the next process finds. It goes on from there, with a smaller snapshot between two commands.
-  private func countAgain(on system: SimulatedSystem, _ configuration: NodeConfiguration) throws -> [Int] {
+  /// Restarts the server and returns the recovered counters. It then increments them twice, around a smaller snapshot.
+  private func recoverAndIncrement(on system: SimulatedSystem, _ configuration: NodeConfiguration) throws -> [Int] {
     let server = try SingleServer(on: system, configuration)
-    let found = try server.replies(to: "GET n").map { Int($0) ?? 0 }
+    let recoveredCounts = try server.replies(to: "GET n").map { Int($0) ?? 0 }
     _ = try server.replies(to: "DEL a")
-    server.adminCommand("RAFT SNAPSHOT")
-    #expect(try server.replies(to: "INCR n") == found.map { ":\($0 + 1)" })
-    #expect(try server.outcomes() == ["OK", "OK"])
-    #expect(try server.replies(to: "INCR n") == found.map { ":\($0 + 2)" })
-    return found
+    server.sendAdminCommand("RAFT SNAPSHOT")
+    #expect(try server.replies(to: "INCR n") == recoveredCounts.map { ":\($0 + 1)" })
+    #expect(try server.adminReplies() == ["OK", "OK"])
+    #expect(try server.replies(to: "INCR n") == recoveredCounts.map { ":\($0 + 2)" })
+    return recoveredCounts
   }
 
   @Test("granted votes and acknowledged entries survive a power loss", arguments: SimulatedSystem.Loss.allCases)
   func promises(losing loss: SimulatedSystem.Loss) throws {
-    let other = try OtherServer()
-    let configuration = try SingleServer.configuration(of: [1, 2, 3], other: other.port)
-    var (call, hasFailed, promises) = (0, true, 0)
+    let peer = try ScriptedPeer()
+    let configuration = try SingleServer.configuration(of: [1, 2, 3], peerPort: peer.port)
+    var call = 0
+    var hasFailed = true
+    var replyCount = 0
     while hasFailed {
       call += 1
       let system = SimulatedSystem(.call(call, code: EIO), maxChunkBytes: 64)
-      try other.speak(to: configuration, on: system)
+      try peer.sendMessages(to: configuration, on: system)
       hasFailed = system.callsMade.count >= call
+
       system.crash(losing: loss)
       let files = try FileDisk(folder: configuration.folder, calls: system.calls).files()
       let state = try Recovery(of: files[Journal.file]).state
-      for message in try other.takeReceived() {
-        promises += 1
-        let name = hasFailed ? system.callsMade[call - 1] : "no failure"
-        try #require(state.keeps(message), "\(name), call \(call): S1 sent \(message), but recovered \(state)")
+      for message in try peer.takeReceived() {
+        replyCount += 1
+        let callName = hasFailed ? system.callsMade[call - 1] : "no failure"
+        try #require(state.honors(message), "\(callName), call \(call): S1 sent \(message), but recovered \(state)")
       }
     }
-    #expect(call > 50 && promises > 100)
+    #expect(call > 50 && replyCount > 100)
   }
 }
 
-/// A process on a simulated disk, and two clients of each of its groups. The second client gives orders.
+/// A node on a simulated disk. Each of its groups has one client for data commands and one for admin commands.
 private struct SingleServer {
   let node: Node<TestCluster.Server>
-  private var clients: [RedisProbe] = []
-  private var administrators: [RedisProbe] = []
+  private var clients: [RedisTestClient] = []
+  private var administrators: [RedisTestClient] = []
 
-  static func configuration(of servers: ServerSet, other: UInt16 = 1) throws -> NodeConfiguration {
+  static func configuration(of servers: ServerSet, peerPort: UInt16 = 1) throws -> NodeConfiguration {
     let ports = try TestPorts.take(2)
     var addresses: [ServerID: Address] = [:]
-    for id in servers { addresses[id] = Address(host: "127.0.0.1", port: id == 1 ? ports[0] : other) }
+    for id in servers { addresses[id] = Address(host: "127.0.0.1", port: id == 1 ? ports[0] : peerPort) }
     var configuration = try NodeConfiguration(
       1, of: "test", at: addresses, redis: Address(host: "127.0.0.1", port: ports[1]), folder: "server")
-    // However slow the machine is, the server itself stands for no election.
+    // However slow the machine is, the server starts no election itself.
     configuration.settings.election.timeout = .seconds(600) ... .seconds(600)
     return configuration
   }
@@ -132,8 +141,8 @@ private struct SingleServer {
     configuration.calls = system.calls
     node = try Node(configuration) { _ in }
     let address = try #require(configuration.redis)
-    func connect() throws -> RedisProbe {
-      RedisProbe(Connection(try #require(Socket.connecting(to: try address.resolved()))))
+    func connect() throws -> RedisTestClient {
+      RedisTestClient(Connection(try #require(Socket.connecting(to: try address.resolved()))))
     }
     for group in 0..<configuration.groups {
       clients.append(try connect())
@@ -143,26 +152,26 @@ private struct SingleServer {
     _ = try takeReplies(of: clients + administrators)
   }
 
-  /// The replies of all groups to a command, which arrives in the same round everywhere.
+  /// Sends a command to all groups in the same iteration of the event loop, and returns their replies.
   func replies(to command: String) throws -> [String] {
     for client in clients { client.send(command) }
     return try takeReplies(of: clients)
   }
 
   /// Sends an admin command, which arrives before the next command.
-  func adminCommand(_ adminCommand: String) {
+  func sendAdminCommand(_ command: String) {
     for administrator in administrators {
-      administrator.send(adminCommand)
-      _ = administrator.receive()
+      administrator.send(command)
+      _ = administrator.pollReplyCount()
     }
   }
 
-  /// The outcomes of the admin command.
-  func outcomes() throws -> [String] { try takeReplies(of: administrators) }
+  /// Waits for each group's reply to the admin command.
+  func adminReplies() throws -> [String] { try takeReplies(of: administrators) }
 
-  private func takeReplies(of clients: [RedisProbe]) throws -> [String] {
+  private func takeReplies(of clients: [RedisTestClient]) throws -> [String] {
     // All of them send before any of them waits, so that their commands share a sync.
-    try run { clients.map { $0.receive() }.allSatisfy { $0 > 0 } }
+    try run { clients.map { $0.pollReplyCount() }.allSatisfy { $0 > 0 } }
     return clients.map { $0.takeReply() }
   }
 
@@ -175,11 +184,11 @@ private struct SingleServer {
   }
 }
 
-/// A server that has not failed, and does not reply.
+/// The server neither failed nor replied in time.
 private struct NoReply: Error {}
 
-/// S2, as the test plays it: it stands for election, and leads.
-private final class OtherServer {
+/// A stub for S2, which sends a fixed sequence of requests as a candidate and as a leader, and records S1's replies.
+private final class ScriptedPeer {
   private let listener: Socket
   private var connections: [Connection] = []
   private var received: [Message] = []
@@ -191,14 +200,15 @@ private final class OtherServer {
   /// The snapshot of a server that has applied nothing.
   private static let emptyState: [UInt8] = {
     let configuration = Configuration(voters: [1, 2, 3])
-    let server = try? TestCluster.Server.boot(1, in: configuration, settings: Settings(), from: DiskImage()).0
-    return server?.stateMachineSnapshot?.data ?? []
+    guard let (server, _) = try? TestCluster.Server.boot(1, in: configuration, settings: Settings(), from: DiskImage())
+    else { return [] }
+    return server.stateMachineSnapshot?.data ?? []
   }()
   private static let entries = (1...5).map { Entry(term: $0 < 3 ? 2 : 4, .command([UInt8($0)])) }
   private static let messages: [Message] = [
     .requestVote(RequestVote(term: 2, last: .origin)),
     .appendEntries(AppendEntries(term: 2, previous: .origin, entries: Array(entries[..<2]), commitIndex: 1)),
-    // S3 has led in between, and this entry of its is replaced.
+    // An entry from the leader of term 3, which the leader of term 4 then replaces.
     .appendEntries(
       AppendEntries(
         term: 3, previous: LogPosition(term: 2, index: 2), entries: [Entry(term: 3, .command([9]))], commitIndex: 1)),
@@ -214,7 +224,7 @@ private final class OtherServer {
   ]
 
   /// Sends the messages to S1, each when the reply to the one before has arrived, until S1 fails.
-  func speak(to configuration: NodeConfiguration, on system: SimulatedSystem) throws {
+  func sendMessages(to configuration: NodeConfiguration, on system: SimulatedSystem) throws {
     do {
       let server = try SingleServer(on: system, configuration)
       let address = try #require(configuration.addresses[1])
@@ -232,7 +242,7 @@ private final class OtherServer {
         }
       }
     } catch is ClusterFailure {
-      // This is what the test is about.
+      // The injected fault has stopped the server.
     }
   }
 
@@ -249,14 +259,17 @@ private final class OtherServer {
   /// Everything that S1 has sent before it failed.
   func takeReceived() throws -> [Message] {
     try receive()
-    defer { (received, connections) = ([], []) }
+    defer {
+      received = []
+      connections = []
+    }
     return received
   }
 }
 
 extension PersistentState {
-  /// Whether the state holds what a message has promised.
-  fileprivate func keeps(_ message: Message) -> Bool {
+  /// Whether the state contains the vote, entries or snapshot that a reply has acknowledged.
+  fileprivate func honors(_ message: Message) -> Bool {
     guard message.term <= term else { return false }
     let last = LogPosition(term: entries.last?.term ?? base.term, index: base.index.advanced(by: entries.count))
     return switch message {

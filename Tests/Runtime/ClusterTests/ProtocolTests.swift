@@ -23,15 +23,15 @@ struct ProtocolTests {
   @Test("a frame decodes to its original value once it has fully arrived")
   func frames() throws {
     let bytes = Self.frames.flatMap(\.bytes)
-    var rest = bytes[...]
+    var remainingBytes = bytes[...]
     for frame in Self.frames {
       let length = frame.bytes.count
-      for count in 0..<length { #expect(try PeerFrame.first(in: rest.prefix(count)) == nil) }
-      let found = try #require(try PeerFrame.first(in: rest))
-      #expect(found.frame == frame && found.count == length)
-      rest = rest.dropFirst(length)
+      for count in 0..<length { #expect(try PeerFrame.first(in: remainingBytes.prefix(count)) == nil) }
+      let parsed = try #require(try PeerFrame.first(in: remainingBytes))
+      #expect(parsed.frame == frame && parsed.count == length)
+      remainingBytes = remainingBytes.dropFirst(length)
     }
-    #expect(rest.isEmpty)
+    #expect(remainingBytes.isEmpty)
   }
 
   @Test("a corrupted byte is detected, and random input never causes a trap")
@@ -45,22 +45,26 @@ struct ProtocolTests {
         #expect(throws: Undecodable.self) { try PeerFrame.first(in: bytes[...]) }
       }
     }
-    var decoded = 0
+
+    var decodedCount = 0
     for _ in 0..<20_000 {
       let bytes = (0..<random.below(40)).map { _ in UInt8(truncatingIfNeeded: random.next()) }
       // Without valid checksums and a known kind, the payload would never reach its decoder.
-      let frame = PeerFrame.framed([UInt8(random.below(11))] + bytes.map { random.chance(0.7) ? $0 % 3 : $0 })
-      if (try? PeerFrame.first(in: frame[...])) != nil { decoded += 1 }
+      let kind = UInt8(random.below(11))
+      let payload = bytes.map { random.chance(0.7) ? $0 % 3 : $0 }
+      let frame = PeerFrame.framed([kind] + payload)
+      if (try? PeerFrame.first(in: frame[...])) != nil { decodedCount += 1 }
       _ = try? RedisRequest.first(in: bytes[...])
       _ = try? RedisRequest.first(in: (Array("*2\r\n$".utf8) + bytes)[...])
     }
-    #expect(decoded > 0, "no random payload was valid, so the decoder may never have run")
+    #expect(decodedCount > 0, "no random payload was valid, so the decoder may never have run")
   }
 
   @Test(
     "a peer with another protocol version is rejected regardless of the rest of its frame",
     arguments: [0, 6] as [UInt8])
   func otherVersions(kind: UInt8) {
+    // Kind 0 is a server's greeting and kind 6 is a client's. The protocol version, here 99, comes first in both.
     let contents = [kind, 99, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3]
     let failure = #expect(throws: Undecodable.self) { try PeerFrame.first(in: PeerFrame.framed(contents)[...]) }
     #expect(failure.map { "\($0)" }?.contains("version mismatch: expected \(kind == 0 ? 9 : 8), got 99") == true)
@@ -89,34 +93,35 @@ struct ProtocolTests {
   func requests(text: String, words: [String]) throws {
     let bytes = Array(text.utf8)
     for count in bytes.indices { #expect(try RedisRequest.first(in: bytes.prefix(count)) == nil) }
-    let found = try #require(try RedisRequest.first(in: (bytes + Array("PING".utf8))[...]))
-    #expect(found.request.arguments == words.map { Array($0.utf8) } && found.count == bytes.count)
+    let parsed = try #require(try RedisRequest.first(in: (bytes + Array("PING".utf8))[...]))
+    #expect(parsed.request.arguments == words.map { Array($0.utf8) } && parsed.count == bytes.count)
   }
 
   @Test(
     "a malformed Redis request is rejected",
     arguments: ["*x\r\n", "*1\r\nx\r\n", "*1\r\n$-1\r\n", "*99999999\r\n", "*1\r\n$99999999\r\n"])
-  func refuses(text: String) {
+  func malformedRequests(text: String) {
     #expect(throws: RedisRequest.ProtocolError.self) { try RedisRequest.first(in: Array(text.utf8)[...]) }
   }
 
   @Test("a client ID identifies its server and is not reused after a restart")
-  func names() throws {
-    let (second, day) = (1_000_000_000, 86_400_000_000_000)
+  func clientIDs() throws {
+    // In nanoseconds.
+    let second = 1_000_000_000
+    let day = 86_400_000_000_000
     for id in [1, 33, 64] as [ServerID] {
-      var (before, after) = (
-        ClientIDAllocator(at: id, startedAt: 400 * day), ClientIDAllocator(at: id, startedAt: 400 * day + second)
-      )
-      let names = [before.allocate(), before.allocate(), after.allocate()]
-      #expect(Set(names).count == 3)
-      #expect(names.allSatisfy { ClientIDAllocator.server(of: $0) == id })
-      let frames = names.map { PeerFrame.response(Response(to: 1, .busy, members: [], asOf: .zero), to: $0) }
+      var original = ClientIDAllocator(at: id, startedAt: 400 * day)
+      var restarted = ClientIDAllocator(at: id, startedAt: 400 * day + second)
+      let clientIDs = [original.allocate(), original.allocate(), restarted.allocate()]
+      #expect(Set(clientIDs).count == 3)
+      #expect(clientIDs.allSatisfy { ClientIDAllocator.server(of: $0) == id })
+      let frames = clientIDs.map { PeerFrame.response(Response(to: 1, .busy, members: [], asOf: .zero), to: $0) }
       #expect(try frames.map { try PeerFrame.first(in: $0.bytes[...])?.frame } == frames)
     }
   }
 
   @Test("admin commands round-trip through text, and invalid commands are rejected")
-  func orders() {
+  func adminCommands() {
     let commands: [AdminCommand] = [
       .settings, .set("snapshot_rate", to: 7),
       .status, .snapshot, .change(.add(4)), .change(.remove(1)), .change(.replace(with: [1, 2, 64])),

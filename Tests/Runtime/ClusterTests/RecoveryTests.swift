@@ -11,10 +11,14 @@ import Vocabulary
 struct RecoveryTests {
   private static let value = String(repeating: "x", count: 1 << 19)
 
-  private func write(_ count: Int, to cluster: TestCluster) throws {
-    for key in 0..<count { try #require(try cluster.ask(1, .array("SET", "\(key)", Self.value)) == "+OK") }
+  /// Stores 512 KiB under each of `count` keys.
+  private func writeLargeValues(_ count: Int, to cluster: TestCluster) throws {
+    for key in 0..<count {
+      try #require(try cluster.reply(from: 1, to: .respArray("SET", "\(key)", Self.value)) == "+OK")
+    }
   }
 
+  /// Connects to the port on which S1 accepts peers and library clients, as opposed to Redis clients.
   private func connectToServerPort(of cluster: TestCluster) throws -> Connection {
     let address = try #require(cluster.addresses[1]).resolved()
     return Connection(try #require(Socket.connecting(to: address)))
@@ -26,52 +30,56 @@ struct RecoveryTests {
       $0.settings.snapshots.maxLogSize = 0
     }
     cluster.kill(3)
-    try write(36, to: cluster)
+    try writeLargeValues(36, to: cluster)
     let id = try #require(cluster.leader)
     for command in ["SNAPSHOT", "SET snapshot_rate 4000000"] { #expect(try cluster.adminCommand(id, command) == "OK") }
     let leader = try #require(cluster.nodes[id]).servers[0]
-    let (term, base) = (leader.server.status.term, leader.server.base)
+    let term = leader.server.status.term
+    let base = leader.server.base
+
     try cluster.start(3)
     try cluster.awaitLogLine("is retaining entries for S3")
-    #expect(try cluster.ask(id, "RAFT SNAPSHOT").hasPrefix("-TRYAGAIN"))
+    #expect(try cluster.reply(from: id, to: "RAFT SNAPSHOT").hasPrefix("-TRYAGAIN"))
 
-    // At this rate, the transfer all but stops. Writes must not wait for it.
+    // At this rate, the transfer almost stops. Writes must not wait for it.
     #expect(try cluster.adminCommand(id, "SET snapshot_rate 65536") == "OK")
-    try write(37, to: cluster)
+    try writeLargeValues(37, to: cluster)
     #expect(leader.retention.awaited == [3] && cluster.nodes[3]?.server.base == .origin)
+
     #expect(try cluster.adminCommand(id, "SET snapshot_rate 1000000000") == "OK")
     try cluster.run(until: { cluster.nodes[3]?.servers[0].snapshots.job != nil }, "the installation")
-    // The test's clock stands still meanwhile.
+    // Wait for the background installation without advancing the test's clock.
     cluster.nodes[3]?.snapshotQueue.sync {}
     try cluster.awaitLogLine("stopped retaining entries for S3: it has caught up")
     #expect(cluster.nodes[3]?.server.base == base && leader.server.status.term == term)
     try cluster.run(until: { leader.server.base > base }, "the postponed compaction")
-    #expect(try cluster.ask(leader: 3, "DBSIZE") == ":37")
+    #expect(try cluster.makeLeader(3, thenSend: "DBSIZE") == ":37")
   }
 
   @Test("the entries that arrive during a snapshot are copied in bounded writes, and survive a restart")
   func longSnapshot() throws {
     let disk = BlockingDisk()
-    let largest = Atomic(0)
+    let largestWrite = Atomic(0)
     var calls = disk.calls
     calls.write = { file, bytes, offset throws(SystemError) in
-      largest.max(bytes.count, ordering: .relaxed)
+      largestWrite.max(bytes.count, ordering: .relaxed)
       return try SystemCalls.posix.write(file, bytes, offset)
     }
     let cluster = try TestCluster(of: 1, on: [calls])
     let administrator = try cluster.connect(to: 1)
     administrator.send("RAFT SNAPSHOT")
-    try cluster.run(until: { administrator.receive() > 0 || disk.isBlocked }, "the snapshot to begin")
+    try cluster.run(until: { administrator.pollReplyCount() > 0 || disk.isBlocked }, "the snapshot to begin")
     do {
       defer { disk.release() }
-      try write(16, to: cluster)
+      try writeLargeValues(16, to: cluster)
     }
-    try cluster.run(until: { administrator.receive() > 0 }, "the snapshot to end")
-    let size = largest.load(ordering: .relaxed)
+
+    try cluster.run(until: { administrator.pollReplyCount() > 0 }, "the snapshot to end")
+    let size = largestWrite.load(ordering: .relaxed)
     #expect(administrator.takeReply() == "OK" && size < 2 << 20)
     cluster.kill(1)
     try cluster.start(1)
-    #expect(try cluster.ask(1, "DBSIZE") == ":16")
+    #expect(try cluster.reply(from: 1, to: "DBSIZE") == ":16")
   }
 
   @Test("waiting calls reach a new leader without a retry timeout", arguments: [true, false])
@@ -79,21 +87,23 @@ struct RecoveryTests {
     let cluster = try TestCluster(of: 3, clock: TestClock(), tick: .milliseconds(10)) {
       $0.settings.service.retry = .seconds(100_000) ... .seconds(100_000)
     }
-    #expect(try cluster.ask(leader: 1, "INCR n") == ":1")
-    #expect(try cluster.ask(2, "INCR n") == ":2")
+    #expect(try cluster.makeLeader(1, thenSend: "INCR n") == ":1")
+    #expect(try cluster.reply(from: 2, to: "INCR n") == ":2")
     if afterCrash {
       cluster.kill(1)
     } else {
       cluster.nodes[1]?.execute(.transfer(to: 3), in: 0, from: 1)
     }
-    let (writer, reader) = (try cluster.connect(to: afterCrash ? 2 : 1), try cluster.connect(to: 3))
+
+    let writer = try cluster.connect(to: afterCrash ? 2 : 1)
+    let reader = try cluster.connect(to: 3)
     writer.send("INCR n")
     reader.send("EXISTS n")
-    try cluster.run(until: { writer.receive() + reader.receive() == 2 }, "both replies")
+    try cluster.run(until: { writer.pollReplyCount() + reader.pollReplyCount() == 2 }, "both replies")
     #expect([writer.takeReply(), reader.takeReply()] == [":3", ":1"])
   }
 
-  @Test("a client of the server port is told of a new leader")
+  @Test("a client of the server port is notified of a new leader")
   func notice() throws {
     let cluster = try TestCluster.onTestClock(of: 3)
     let connection = try connectToServerPort(of: cluster)
@@ -109,11 +119,13 @@ struct RecoveryTests {
     #expect(notice == .leader(try #require(cluster.leader), try #require(cluster.nodes[1]).server.status.term))
   }
 
-  @Test("a caller resends once per new term, and waits while an earlier release holds its request")
+  @Test("a client resends once per new term, and waits while an earlier release's leader delays its request")
   func caller() throws {
     let caller = StoreCaller(1, of: 0, at: [1, 2, 3], ServiceSettings())
     caller.call([1])
-    let (first, start) = (try #require(caller.takeRequest()), MonotonicInstant.now)
+    let first = try #require(caller.takeRequest())
+    let start = MonotonicInstant.now
+    // `.leader` announces a leader and its term. With `.held`, a leader reports that it is delaying the write.
     for notice in [Notice.leader(3, 5), .leader(3, 5), .leader(2, 4), .held] { caller.receive(notice) }
     let second = try #require(caller.takeRequest())
     #expect(second.request == first.request && second.to == 3 && !caller.hasRequest)
@@ -138,12 +150,14 @@ struct RecoveryTests {
 
   @Test("a follower waits for a slow frame from its leader, but not forever")
   func slowFrame() throws {
-    let cluster = try TestCluster.onTestClock(of: 3, starts: false)
+    let cluster = try TestCluster.onTestClock(of: 3, startingServers: false)
     try cluster.start(1)
     let connection = try connectToServerPort(of: cluster)
     let greeting = Greeting(cluster: "test", sender: 2, receiver: 1, address: "x:1", incarnation: 2)
     connection.send(PeerFrame.greeting(greeting).bytes)
     connection.send(PeerFrame.message(.appendEntries(AppendEntries(term: 1, previous: .origin, commitIndex: 0))).bytes)
+
+    // Acting as the leader S2, send a frame byte by byte. S1 first follows S2, and eventually times out.
     var frame = PeerFrame.framed(Array(repeating: 0, count: 1000))[...]
     for leader in [2, nil] as [ServerID?] {
       try cluster.run(

@@ -55,6 +55,7 @@ struct ReleasedProtocolTests {
     .transfer(to: nil), .transfer(to: 2),
   ]
 
+  /// A notice is an optional hint. It is sent as an admin command, so that older releases ignore it.
   private static let notices: [String: Notice] = [
     "LEADER": .leader(2, 3), "DIGEST": .digest(StateDigest(of: [1], at: 5)), "BUSY": .busy, "HELD": .held,
     "ALIVE": .alive(tolerance: 7), "TIMEOUT": .electionTimeout(.milliseconds(500)),
@@ -84,7 +85,9 @@ struct ReleasedProtocolTests {
     for result in [AdminResult.done("a"), .failed("b"), .tooEarly("c"), .unknown("d")] {
       frames["result.\(result.kind.rawValue)"] = .adminResult(result, to: 99)
     }
-    for words in commands.map(\.arguments) { frames["admin.\(words.joined())"] = .adminCommand(words, in: 1, from: 99) }
+    for arguments in commands.map(\.arguments) {
+      frames["admin.\(arguments.joined())"] = .adminCommand(arguments, in: 1, from: 99)
+    }
     for (name, message) in messages { frames[name] = .message(message, in: 1) }
     for (name, notice) in notices { frames["notice.\(name)"] = notice.frame() }
     return frames
@@ -97,13 +100,13 @@ struct ReleasedProtocolTests {
 
   @Test("every frame is encoded and decoded as in earlier releases")
   func bytes() throws {
-    let pinned = try fixture("frames.txt").split(whereSeparator: \.isNewline).map(String.init)
+    let fixtureLines = try fixture("frames.txt").split(whereSeparator: \.isNewline).map(String.init)
     for (name, frame) in Self.frames {
       let line = "\(name) \(frame.bytes.map { String(format: "%02x", $0) }.joined())"
-      #expect(line == pinned.first { $0.hasPrefix("\(name) ") })
+      #expect(line == fixtureLines.first { $0.hasPrefix("\(name) ") })
       #expect(try PeerFrame.first(in: frame.bytes[...])?.frame == frame)
     }
-    #expect(pinned.count == Self.frames.count)
+    #expect(fixtureLines.count == Self.frames.count)
   }
 
   @Test("every notice is read, and none is an admin command")
@@ -116,37 +119,39 @@ struct ReleasedProtocolTests {
   @Test("a server ignores unknown and malformed notices", .blocking)
   func unknownNotices() throws {
     let cluster = try TestCluster.onTestClock(of: 2)
-    #expect(try cluster.ask(leader: 1, "INCR n") == ":1")
-    for words in [
+    #expect(try cluster.makeLeader(1, thenSend: "INCR n") == ":1")
+    for arguments in [
       [], ["FUTURE", "1"], ["ALIVE", "x"], ["DIGEST", "x", "-1"], ["LEADER", "0", "1"], ["SERVER"], ["BUSY", ""],
     ] {
-      #expect(Notice(.adminCommand(words, from: 1)) == nil)
-      cluster.nodes[1]?.network.send(.adminCommand(words, from: 1), to: 2)
+      #expect(Notice(.adminCommand(arguments, from: 1)) == nil)
+      cluster.nodes[1]?.network.send(.adminCommand(arguments, from: 1), to: 2)
     }
     cluster.nodes[1]?.network.send(Notice.busy.frame(in: 99), to: 2)
-    #expect(try cluster.ask(1, "INCR n") == ":2" && cluster.nodes[2]?.network.refusals == 0)
+    #expect(try cluster.reply(from: 1, to: "INCR n") == ":2" && cluster.nodes[2]?.network.refusals == 0)
   }
 
-  @Test("a released server's status is read, and this release words its own in the same way", .blocking)
+  @Test("a released server's status is read, and this release formats its own in the same way", .blocking)
   func status() throws {
-    let released = try fixture("status.txt")
-    let (view, end) = (try #require(ClusterView(status: released)), LogPosition(term: 2, index: 9))
+    let releasedStatus = try fixture("status.txt")
+    let view = try #require(ClusterView(status: releasedStatus))
+    let logEnd = LogPosition(term: 2, index: 9)
     let expected = PeerReport(
-      term: 2, last: end, committed: end, configuration: Configuration(voters: [1, 2, 3]), configurationIndex: 5,
+      term: 2, last: logEnd, committed: logEnd, configuration: Configuration(voters: [1, 2, 3]), configurationIndex: 5,
       activeLeader: 3)
     #expect(view.report == expected && view.leader == 3 && view.learners == [4])
 
     let cluster = try TestCluster.onTestClock(of: 3)
-    try cluster.join(4)
+    try cluster.startJoining(4)
     _ = try cluster.adminCommand(1, "LEARNERS 4")
-    _ = try cluster.ask(leader: 3, "INCR n")
+    _ = try cluster.makeLeader(3, thenSend: "INCR n")
     // If S2 has led, its timers from that term must expire.
-    try cluster.run(turns: 150)
+    try cluster.run(eventLoopTurns: 150)
+    /// The lines of a status, with each numeric value replaced by 0.
     func lines(of text: String) -> Set<Substring> {
       Set(text.replacing(/(?m):\d+$/, with: ":0").split(whereSeparator: \.isNewline))
     }
-    let missing = lines(of: released).subtracting(lines(of: try #require(cluster.nodes[2]).status.text))
-    #expect(missing.map { $0.prefix { $0 != ":" } }.sorted() == ["cluster", "identity"])
+    let missingLines = lines(of: releasedStatus).subtracting(lines(of: try #require(cluster.nodes[2]).status.text))
+    #expect(missingLines.map { $0.prefix { $0 != ":" } }.sorted() == ["cluster", "identity"])
     #expect("\(Self.joint)" == "{S1, S2, S3} and {S3, S64}, learners {S7}")
   }
 }

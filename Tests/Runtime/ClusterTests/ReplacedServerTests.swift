@@ -8,7 +8,7 @@ import Vocabulary
 
 @Suite("Clients of a cluster whose servers were replaced", .deadline, .blocking)
 struct ReplacedServerTests {
-  @Test("after one timeout, a caller turns to a connected server", arguments: [false, true])
+  @Test("after one timeout, a client switches to a connected server", arguments: [false, true])
   func connectedFirst(knowsOldMembers: Bool) {
     let caller = StoreCaller(1, of: 0, at: ServerSet(first: 12), ServiceSettings())
     caller.call([1])
@@ -20,12 +20,13 @@ struct ReplacedServerTests {
     #expect(caller.members == [10, 11])
   }
 
-  @Test("a new client succeeds although it knows more retired servers than it has attempts")
+  @Test("a new client succeeds although it knows more removed servers than it has attempts")
   func retiredAddresses() throws {
-    let cluster = try TestCluster(of: 21, starts: false)
-    try cluster.start(21, naming: [21])
-    #expect(try cluster.ask(21, "SET a 1") == "+OK")
-    let (addresses, outcome) = (cluster.addresses, Outcome())
+    let cluster = try TestCluster(of: 21, startingServers: false)
+    try cluster.start(21, withAddressesOf: [21])
+    #expect(try cluster.reply(from: 21, to: "SET a 1") == "+OK")
+    let addresses = cluster.addresses
+    let outcome = ThreadResult()
     Thread.detachNewThread {
       let settings = ServiceSettings(maxRetryTimeout: .seconds(2), attempts: 20)
       let result = Result { try StoreClient(of: addresses, in: "test", settings: settings).put("a", [2]) }
@@ -33,10 +34,11 @@ struct ReplacedServerTests {
     }
     try cluster.run(until: { outcome.result.withLock { $0 != nil } }, "the call to finish")
     try outcome.result.withLock { $0 }?.get()
-    #expect(try cluster.ask(21, "GET a") == "\u{2}")
+    #expect(try cluster.reply(from: 21, to: "GET a") == "\u{2}")
   }
 }
 
-private final class Outcome: Sendable {
+/// Passes a result from a client's thread to the test.
+private final class ThreadResult: Sendable {
   let result = Mutex<Result<Void, any Error>?>(nil)
 }

@@ -6,18 +6,23 @@ import Vocabulary
 @testable import Cluster
 @testable import raft
 
+/// `RAFT RESET` forces a configuration that consists of the listed *survivors*, with the log of the server that
+/// receives the command. It must be refused if that could discard a committed entry that a survivor has.
 @Suite("Resetting a cluster that has lost its majority", .deadline, .serialized, .blocking)
 struct ResetTests {
   /// Five servers, of which S1 and S2 survive. Only S2 has the last write.
-  private func unequalSurvivors(snapshot: Bool = false, restart: Bool = false, groups: Int = 1) throws -> TestCluster {
+  private func makeUnequalSurvivors(snapshot: Bool = false, restart: Bool = false, groups: Int = 1) throws
+    -> TestCluster
+  {
     let cluster = try TestCluster.onTestClock(of: 5, groups: groups)
-    #expect(try cluster.ask(leader: 5, "SET k old") == "+OK")
+    #expect(try cluster.makeLeader(5, thenSend: "SET k old") == "+OK")
     try cluster.awaitReplication()
     cluster.kill(1)
-    for _ in 1...3 { #expect(try cluster.ask(5, "SET k new") == "+OK") }
+    for _ in 1...3 { #expect(try cluster.reply(from: 5, to: "SET k new") == "+OK") }
     try cluster.awaitReplication()
     if snapshot { #expect(try cluster.adminCommand(2, "SNAPSHOT") == "OK") }
     try cluster.run(until: { cluster.nodes[2]?.registry.deadline == nil }, "the folder record to be saved")
+
     for id in [3, 4, 5] as ServerSet { cluster.kill(id) }
     if restart { cluster.kill(2) }
     for id in (restart ? [1, 2] : [1]) as ServerSet { try cluster.start(id) }
@@ -28,62 +33,68 @@ struct ResetTests {
   @Test(
     "a reset at the survivor that lacks a write names the other survivor", arguments: [false, true], [false, true])
   func shorterLog(snapshot: Bool, restart: Bool) throws {
-    let cluster = try unequalSurvivors(snapshot: snapshot, restart: restart)
-    let before = cluster.nodes[1]?.server.persistent
+    let cluster = try makeUnequalSurvivors(snapshot: snapshot, restart: restart)
+    let stateBefore = cluster.nodes[1]?.server.persistent
     let refusal = try cluster.adminCommand(1, "RESET 1 2")
     #expect(refusal.hasPrefix("-ERR") && refusal.hasSuffix("send the reset to S2"), "\(refusal)")
-    #expect(cluster.nodes[1]?.server.persistent == before)
+    #expect(cluster.nodes[1]?.server.persistent == stateBefore)
+
     #expect(try cluster.adminCommand(2, "RESET 1 2") == "OK")
     for id in [1, 2] as ServerSet {
-      #expect(try cluster.ask(leader: id, "GET k") == "new")
-      #expect(try cluster.ask(id, "INCR n") == ":\(id.number)")
+      #expect(try cluster.makeLeader(id, thenSend: "GET k") == "new")
+      #expect(try cluster.reply(from: id, to: "INCR n") == ":\(id.number)")
     }
   }
 
   @Test("a deposed leader's uncommitted entries do not prevent a reset, even if all servers have just crashed")
   func deposedLeader() throws {
     let cluster = try TestCluster.onTestClock(of: 5)
-    #expect(try cluster.ask(leader: 1, "SET k old") == "+OK")
+    #expect(try cluster.makeLeader(1, thenSend: "SET k old") == "+OK")
     try cluster.awaitReplication()
+
+    // S1 appends entries that no other server receives.
     for id in [2, 3, 4, 5] as ServerSet { cluster.kill(id) }
-    let deposed = try #require(cluster.nodes[1]?.server.status.term)
-    for _ in 1...9 { _ = cluster.nodes[1]?.propose([], expecting: deposed) }
-    try cluster.run(turns: 1)
+    let deposedTerm = try #require(cluster.nodes[1]?.server.status.term)
+    for _ in 1...9 { _ = cluster.nodes[1]?.propose([], expecting: deposedTerm) }
+    try cluster.run(eventLoopTurns: 1)
     cluster.kill(1)
+
+    // The others commit a write in a later term, and S2 receives it.
     for id in [3, 4, 5] as ServerSet { try cluster.start(id) }
-    #expect(try cluster.ask(3, "SET k new") == "+OK")
+    #expect(try cluster.reply(from: 3, to: "SET k new") == "+OK")
     try cluster.start(2)
     try cluster.awaitReplication()
+
     for id in cluster.servers { cluster.kill(id) }
     for id in [1, 2] as ServerSet { try cluster.start(id) }
     #expect(try cluster.adminCommand(1, "RESET 1 2").hasSuffix("send the reset to S2"))
     #expect(try cluster.adminCommand(2, "RESET 1 2") == "OK")
-    #expect(try cluster.ask(leader: 1, "GET k") == "new")
+    #expect(try cluster.makeLeader(1, thenSend: "GET k") == "new")
   }
 
   @Test("a reset of one group does not stop an unlisted server that another group needs")
   func neededElsewhere() throws {
-    let cluster = try unequalSurvivors(groups: 2)
+    let cluster = try makeUnequalSurvivors(groups: 2)
     #expect(try cluster.adminCommand(1, "RESET 1").hasPrefix("-ERR {S2} may have committed entries that S1 lacks"))
     #expect(try cluster.adminCommand(2, "RESET 2") == "OK")
-    #expect(try cluster.ask(2, "GET k") == "new")
+    #expect(try cluster.reply(from: 2, to: "GET k") == "new")
   }
 
   @Test("a reset is refused while a listed survivor is down, and accepted without that survivor")
   func silentSurvivor() throws {
-    let cluster = try unequalSurvivors()
+    let cluster = try makeUnequalSurvivors()
     cluster.kill(2)
     #expect(try cluster.adminCommand(1, "RESET 1 2").hasPrefix("-ERR cannot compare logs with {S2}"))
     #expect(try cluster.adminCommand(1, "RESET 1") == "OK")
-    #expect(try cluster.ask(1, "GET k") == "old")
+    #expect(try cluster.reply(from: 1, to: "GET k") == "old")
     try cluster.start(2)
     try cluster.awaitLogLine("S2 was excluded when the cluster was reset")
   }
 
-  @Test("a new server cannot stand in for a survivor, but can be added after the reset")
-  func newcomer() throws {
-    let cluster = try unequalSurvivors()
-    try cluster.join(6)
+  @Test("a new server cannot count as a survivor, but can be added after the reset")
+  func newServer() throws {
+    let cluster = try makeUnequalSurvivors()
+    try cluster.startJoining(6)
     #expect(try cluster.adminCommand(2, "RESET 2 6").hasPrefix("-ERR {S6} cannot vote without a log"))
     #expect(try cluster.adminCommand(2, "RESET 2") == "OK")
     #expect(try cluster.adminCommand(2, "ADD 6").hasPrefix("done"))
@@ -91,8 +102,8 @@ struct ResetTests {
 
   @Test("a reset is refused if a peer still has a leader")
   func livePeer() throws {
-    let cluster = try TestCluster(of: 3, linking: 3, clock: TestClock(), tick: .milliseconds(10))
-    #expect(try cluster.ask(leader: 1, "SET k v") == "+OK")
+    let cluster = try TestCluster(of: 3, proxying: 3, clock: TestClock(), tick: .milliseconds(10))
+    #expect(try cluster.makeLeader(1, thenSend: "SET k v") == "+OK")
     // Requests to S3 are lost, so it has no leader, but its own requests are answered.
     cluster.link?.requests = .cut
     try cluster.run(until: { cluster.nodes[3]?.server.membership?.isSticky == false }, "S3 to lose its leader")
@@ -122,19 +133,21 @@ struct ResetTests {
     "a server stops if a leader contradicts an entry that it knows to be committed", arguments: [false, true],
     [false, true])
   func overwrite(snapshot: Bool, restart: Bool) throws {
-    let cluster = try unequalSurvivors(snapshot: snapshot, restart: restart)
-    let before = cluster.nodes[2]?.server.persistent.entries
+    let cluster = try makeUnequalSurvivors(snapshot: snapshot, restart: restart)
+    let stateBefore = cluster.nodes[2]?.server.persistent.entries
     // Release 1179732d resets without comparing the logs.
-    let careless = try #require(cluster.nodes[1]?.servers[0])
-    careless.effects.add(careless.server.resetPeers(to: [1, 2]).1)
-    #expect(try cluster.reasonToStop(of: 2).contains("but the leader S1 has a conflicting entry"))
+    let uncheckedServer = try #require(cluster.nodes[1]?.servers[0])
+    let (_, resetEffects) = uncheckedServer.server.resetPeers(to: [1, 2])
+    uncheckedServer.effects.add(resetEffects)
+
+    #expect(try cluster.awaitStopReason(of: 2).contains("but the leader S1 has a conflicting entry"))
     #expect(throws: ClusterFailure.self) { try cluster.start(2) }
     cluster.kill(1)
     try cluster.start(2) { $0.trustsFolder = true }
-    #expect(cluster.nodes[2]?.server.persistent.entries == before)
+    #expect(cluster.nodes[2]?.server.persistent.entries == stateBefore)
   }
 
-  @Test("a report is read from the status, whatever the configuration")
+  @Test("a peer's log and configuration are parsed from its status, whatever the configuration")
   func report() throws {
     let joint = Configuration(groups: [[1, 2], [2, 13]], learners: [7])
     for configuration in [.none, Configuration(voters: [1, 64], learners: [2]), joint] {

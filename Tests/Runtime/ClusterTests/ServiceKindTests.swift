@@ -5,15 +5,18 @@ import Vocabulary
 
 @testable import Cluster
 
+/// A server runs one of three kinds of service: the built-in key-value store, a typed `RaftNode` state machine, or a
+/// byte-level one. The file `service` in a data folder records the kind, so that no other kind misreads the data.
 @Suite("Kinds of service", .deadline, .serialized, .blocking)
 struct ServiceKindTests {
   private let cluster: TestCluster
 
-  init() throws { cluster = try TestCluster.onTestClock(of: 1, starts: false) }
+  init() throws { cluster = try TestCluster.onTestClock(of: 1, startingServers: false) }
 
   private func open(_ files: [String: [UInt8]], as kind: ServiceKind) throws -> DataFolder {
     var configuration = try cluster.configuration(1)
-    (configuration.service, configuration.trustsFolder) = (kind, true)
+    configuration.service = kind
+    configuration.trustsFolder = true
     return try DataFolder(files, for: configuration)
   }
 
@@ -22,43 +25,52 @@ struct ServiceKindTests {
   @Test("another kind of service leaves a folder unchanged, with or without a record", arguments: [true, false])
   func folder(hasRecord: Bool) throws {
     try cluster.start(1)
-    if !hasRecord { #expect(try cluster.ask(1, "SET k v") == "+OK") }
+    if !hasRecord { #expect(try cluster.reply(from: 1, to: "SET k v") == "+OK") }
     cluster.kill(1)
     if !hasRecord { try FileManager.default.removeItem(at: cluster.folder(of: 1).appending(path: "service")) }
-    let before = try cluster.files(of: 1)
+    let filesBefore = try cluster.files(of: 1)
+
     let failure = #expect(throws: ClusterFailure.self) {
-      try cluster.start(1) { ($0.service, $0.trustsFolder) = (.typed, true) }
+      try cluster.start(1) {
+        $0.service = .typed
+        $0.trustsFolder = true
+      }
     }
     #expect(failure?.description.contains("RaftNode service, but the folder belongs to the built-in") == true)
-    #expect(throws: DiskFailure.self) { try open(before, as: .byteLevel) }
-    #expect(try cluster.files(of: 1) == before)
+    #expect(throws: DiskFailure.self) { try open(filesBefore, as: .byteLevel) }
+    #expect(try cluster.files(of: 1) == filesBefore)
     try cluster.start(1)
     #expect(try cluster.files(of: 1)["service"] == ServiceRecord(kind: .keyValue).bytes)
   }
 
-  @Test("an older folder is judged by its data", arguments: ServiceKind.allCases, ServiceKind.allCases)
+  @Test("the kind of an older folder is inferred from its data", arguments: ServiceKind.allCases, ServiceKind.allCases)
   func inference(writer: ServiceKind, reader: ServiceKind) throws {
-    for files in [try cluster.oldFiles([writer.sampleEntry]), try cluster.oldFiles([], after: writer.sampleSnapshot)] {
-      let expected = writer.inferred.contains(reader) ? ServiceRecord(kind: writer.inferred.only) : nil
+    for files in [
+      try cluster.legacyFiles([writer.sampleEntry]), try cluster.legacyFiles([], after: writer.sampleSnapshot),
+    ] {
+      let expected = writer.compatibleKinds.contains(reader) ? ServiceRecord(kind: writer.compatibleKinds.only) : nil
       #expect((try? open(files, as: reader))?.service == expected)
     }
   }
 
   @Test("no kind is recorded without conclusive data")
   func inconclusive() throws {
-    for entries in [[], [.logging([0xC1])], [ServiceKind.typed.sampleEntry, ServiceKind.byteLevel.sampleEntry]] {
+    // No entries, only the tag of a typed batch (0xC1), and entries of two kinds.
+    for entries in [[], [.clientCommand([0xC1])], [ServiceKind.typed.sampleEntry, ServiceKind.byteLevel.sampleEntry]] {
       for kind in [ServiceKind.typed, .byteLevel] {
-        #expect(try open(cluster.oldFiles(entries), as: kind).service.kind == nil)
+        #expect(try open(cluster.legacyFiles(entries), as: kind).service.kind == nil)
       }
     }
-    let control = Entry(term: 1, .command(Array("RaftCtl1".utf8)))
-    #expect(try open(cluster.oldFiles([control]), as: .typed).service.kind == .typed)
+    // Only a typed service writes entries with this signature.
+    let controlEntry = Entry(term: 1, .command(Array("RaftCtl1".utf8)))
+    #expect(try open(cluster.legacyFiles([controlEntry]), as: .typed).service.kind == .typed)
   }
 
   @Test("format 1 of the record is read, and a damaged or newer record is refused")
   func format() throws {
     let url = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/service-1")
-    var (files, text) = (try cluster.oldFiles([]), try String(contentsOf: url, encoding: .utf8))
+    var files = try cluster.legacyFiles([])
+    var text = try String(contentsOf: url, encoding: .utf8)
     files["service"] = Array(text.utf8)
     #expect(try open(files, as: .typed).service == ServiceRecord(kind: .typed, isRestored: true))
     for (old, new, reason) in [("typed", "type", "is damaged"), ("1", "2", "newer release")] {
@@ -73,7 +85,7 @@ struct ServiceKindTests {
   func advice() throws {
     var configuration = try NodeConfiguration(1, of: "test", at: cluster.addresses, redis: nil, folder: "a --join b")
     configuration.service = .typed
-    let files = try cluster.oldFiles([]).filter { $0.key != "owner" }
+    let files = try cluster.legacyFiles([]).filter { $0.key != "owner" }
     let text = try #require(throws: DiskFailure.self) { try DataFolder(files, for: configuration) }.description
     for word in [configuration.folder, "isJoining", "trustsFolder", "changeMembership"] { #expect(text.contains(word)) }
     #expect(!text.replacing(configuration.folder, with: "").contains("--"))
@@ -84,24 +96,30 @@ struct ServiceKindTests {
   @Test("a server of another kind cannot be added until it is restarted with the right program")
   func joining() throws {
     try cluster.start(1)
-    try cluster.start(2) { ($0.service, $0.isJoining) = (.typed, true) }
+    try cluster.start(2) {
+      $0.service = .typed
+      $0.isJoining = true
+    }
     try #require(try cluster.adminCommand(1, "ADD 2").contains("key-value store, but S2 runs a RaftNode service"))
     cluster.kill(2)
-    try cluster.join(2)
+    try cluster.startJoining(2)
     try cluster.run(until: { cluster.nodes[1]?.network.connected == [2] }, "S2 to connect")
     #expect(try cluster.adminCommand(1, "ADD 2").hasPrefix("done"))
   }
 
   @Test("an older leader's data is stored only if it fits the service", arguments: ServiceKind.allCases, [false, true])
   func olderLeader(kind: ServiceKind, sendsSnapshot: Bool) throws {
-    try cluster.join(2)
-    let (node, snapshot) = (try #require(cluster.nodes[2]), kind.sampleSnapshot)
+    try cluster.startJoining(2)
+    let node = try #require(cluster.nodes[2])
+    let snapshot = kind.sampleSnapshot
     let chunks = [0..<8, 8..<snapshot.data.count].map { range in
       InstallSnapshot(
         term: 1, snapshot: snapshot.metadata, offset: range.lowerBound, data: Array(snapshot.data[range]),
         isLast: range.lowerBound > 0)
     }
     let append = AppendEntries(term: 1, previous: .origin, entries: [kind.sampleEntry], commitIndex: .zero)
+
+    // Act as a leader of an older release, whose greeting does not name its kind of service.
     let address = try #require(cluster.addresses[2]).resolved()
     let connection = Connection(try #require(Socket.connecting(to: address)))
     var greeting = Greeting(cluster: "test", sender: 1, receiver: 2, address: "", incarnation: 1)
@@ -115,6 +133,7 @@ struct ServiceKindTests {
         connection.flush()
         return node.network.refusals > 0 || node.server.status.last != .origin
       }, "the data to arrive")
+
     #expect((node.server.status.last != .origin) == (kind == .keyValue))
     #expect(((try? node.registry.admit(greeting, dialed: false)) != nil) == (kind == .keyValue))
   }

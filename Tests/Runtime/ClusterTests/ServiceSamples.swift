@@ -8,33 +8,40 @@ import Vocabulary
 extension ServiceKind {
   var sampleEntry: Entry {
     switch self {
-    case .keyValue: .logging(Batch([StoreCommand.put("k", [1]).bytes]).bytes)
-    case .typed: .logging([0xC1] + Batch([Array(#"{"clear":{}}"#.utf8)]).bytes)
-    case .byteLevel: .logging([1, 2, 3])
+    case .keyValue: .clientCommand(Batch([StoreCommand.put("k", [1]).bytes]).bytes)
+    // 0xC1 tags a typed service's batch of commands.
+    case .typed: .clientCommand([0xC1] + Batch([Array(#"{"clear":{}}"#.utf8)]).bytes)
+    case .byteLevel: .clientCommand([1, 2, 3])
     }
   }
 
   var sampleSnapshot: Snapshot {
     let sessions = Array(Replica<RedisStore>().serialized.dropLast(RedisStore().serialized.count))
-    let state = self == .keyValue ? RedisStore().serialized : Array((self == .typed ? "RaftApp1…" : "other").utf8)
+    let state: [UInt8] =
+      switch self {
+      case .keyValue: RedisStore().serialized
+      case .typed: Array("RaftApp1…".utf8)
+      case .byteLevel: Array("other".utf8)
+      }
     let metadata = SnapshotMetadata(last: LogPosition(term: 1, index: 5), configuration: Configuration(voters: [1]))
     return Snapshot(metadata, data: sessions + state)
   }
 
   /// The kinds that may have written the samples.
-  var inferred: Set<ServiceKind> { self == .keyValue ? [.keyValue, .byteLevel] : [self] }
+  var compatibleKinds: Set<ServiceKind> { self == .keyValue ? [.keyValue, .byteLevel] : [self] }
 }
 
 extension Entry {
-  static func logging(_ command: [UInt8]) -> Entry {
+  /// The entry that a leader of term 1 appends for a client's command.
+  static func clientCommand(_ command: [UInt8]) -> Entry {
     let request = Request(number: 1, .command(command, in: 1))
     return Entry(term: 1, .command(LogCommand(request, at: .zero, limits: SessionLimits()).bytes))
   }
 }
 
 extension TestCluster {
-  /// The files of S1 as a release without the file `service` wrote them.
-  func oldFiles(_ entries: [Entry], after snapshot: Snapshot? = nil) throws -> [String: [UInt8]] {
+  /// The files of S1 as an older release wrote them, without the file `service` that records the kind of service.
+  func legacyFiles(_ entries: [Entry], after snapshot: Snapshot? = nil) throws -> [String: [UInt8]] {
     var record = FolderRecord(for: try configuration(1))
     record.identity.isEstablished = true
     var files = [FolderRecord.file: record.bytes]

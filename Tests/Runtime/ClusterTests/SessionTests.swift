@@ -37,7 +37,7 @@ struct SessionTests {
       ("CLIENT SETNAME a", "+OK"), ("client setinfo LIB-NAME redis-py", "+OK"),
       ("CLIENT TRACKING ON", "-ERR unknown subcommand 'TRACKING'; COMMAND LIST shows the supported commands"),
       ("CONFIG SET save 1", "-ERR unknown subcommand 'SET'; COMMAND LIST shows the supported commands"),
-      (.array("A\r\n+OK"), "-ERR unknown command 'A  +OK'; COMMAND LIST shows the supported commands"),
+      (.respArray("A\r\n+OK"), "-ERR unknown command 'A  +OK'; COMMAND LIST shows the supported commands"),
       (#"ECHO "a \x41\n""#, "$4\r\na A\n"), (#"ECHO 'it\'s\n'"#, "$6\r\nit's\\n"),
       (#"ECHO "a"b"#, "-ERR Protocol error: unbalanced quotes in request"),
       ("*1\r\n:1", "-ERR Protocol error: expected '$', got ':'"),
@@ -72,13 +72,13 @@ struct SessionTests {
   func catalog() throws {
     let mget = "*7 $4 mget :-2 *0 :1 :-1 :1 *0 ".replacing(" ", with: "\r\n")
     #expect(try SessionPair().reply(to: "COMMAND INFO mget expire\r\n") == "*2\r\n\(mget)$-1\r\n")
-    let all = try SessionPair().reply(to: "COMMAND\r\n")
-    #expect(all.contains(mget))
-    #expect(all.hasPrefix("*" + (try SessionPair().reply(to: "COMMAND COUNT\r\n")).dropFirst()))
+    let catalog = try SessionPair().reply(to: "COMMAND\r\n")
+    #expect(catalog.contains(mget))
+    #expect(catalog.hasPrefix("*" + (try SessionPair().reply(to: "COMMAND COUNT\r\n")).dropFirst()))
   }
 
   @Test("an HTTP request to the Redis port cannot execute commands", arguments: ["POST", "PUT"])
-  func pages(method: String) throws {
+  func httpRequests(method: String) throws {
     let pair = try SessionPair()
     let reply = try pair.reply(to: "\(method) / HTTP/1.1\r\nHost: 127.0.0.1:6401\r\n\r\nDEL a\r\nRAFT REMOVE 1\r\n")
     #expect(reply.hasSuffix("-ERR Protocol error: this port is for Redis clients, not for HTTP\r\n"))
@@ -89,41 +89,43 @@ struct SessionTests {
   func lateOutcomes() throws {
     let address = Address(host: "127.0.0.1", port: try TestPorts.take(1)[0])
     let clients = try RedisClients(NodeConfiguration(1, of: "test", at: [1: address], redis: address, folder: ""))
-    var names = ClientIDAllocator(at: 1, startedAt: 0)
-    let client = RedisProbe(Connection(try #require(Socket.connecting(to: try address.resolved()))))
+    var clientIDs = ClientIDAllocator(at: 1, startedAt: 0)
+    let client = RedisTestClient(Connection(try #require(Socket.connecting(to: try address.resolved()))))
     /// Sends an admin command, and returns its client ID.
     func sendAdminCommand(_ arguments: String) throws -> ClientID {
       client.send("RAFT \(arguments)")
       for _ in 1...1000 {
-        _ = client.receive()
+        _ = client.pollReplyCount()
         var sockets = WatchedSockets()
         clients.watch(&sockets, atMost: 1)
         sockets.wait(until: .now + .seconds(10))
-        clients.receive(sockets, using: &names, atMost: 1)
+        clients.receive(sockets, using: &clientIDs, atMost: 1)
         clients.serve()
-        if let command = clients.takeAdminCommands(using: &names).first { return command.clientID }
+        if let command = clients.takeAdminCommands(using: &clientIDs).first { return command.clientID }
       }
       throw ClusterFailure("the admin command did not arrive")
     }
     func reply() -> String {
       clients.serve()
       let end = MonotonicInstant.now + .seconds(60)
-      while client.receive() == 0, MonotonicInstant.now < end {}
+      while client.pollReplyCount() == 0, MonotonicInstant.now < end {}
       return client.takeReply()
     }
-    let first = try sendAdminCommand("ADD 4")
+
+    let firstClientID = try sendAdminCommand("ADD 4")
     clients.fireTimers(at: .now + .seconds(61), connected: [])
     #expect(reply().hasPrefix("-UNKNOWN the command timed out"))
-    let second = try sendAdminCommand("TRANSFER")
-    clients.complete(.done("the voters are others"), for: first)
-    clients.complete(.done("another server leads"), for: second)
+
+    let secondClientID = try sendAdminCommand("TRANSFER")
+    clients.complete(.done("the voters are others"), for: firstClientID)
+    clients.complete(.done("another server leads"), for: secondClientID)
     #expect(reply() == "another server leads")
   }
 }
 
 /// A client's connection, and the session at its other end, without a cluster.
 private final class SessionPair {
-  /// What the session has asked of its process.
+  /// The work that the session has passed to its node.
   private(set) var work: [RedisSession.Work] = []
   let session: RedisSession
   private let client: Connection
@@ -138,12 +140,12 @@ private final class SessionPair {
     session = RedisSession(1, Connection(try #require(listener.accepted())), groups: 2, password: nil)
   }
 
-  /// The commands that the session has given to the store.
+  /// The commands that the session has passed to the store.
   var commands: [KeyCommand] {
     work.flatMap { work -> [KeyCommand] in if case .store(let pipeline) = work { pipeline.commands } else { [] } }
   }
 
-  /// What the server sends when it has received these bytes.
+  /// Sends bytes to the session, and returns its response.
   func reply(to bytes: [UInt8]) throws -> [UInt8] {
     client.send(bytes)
     client.flush()

@@ -7,6 +7,8 @@ import Vocabulary
 
 @testable import Cluster
 
+/// The Raft groups of a process append to one shared file, so that they need only one sync. A *checkpoint* moves those
+/// writes into each group's own journal.
 @Suite("The shared journal", .deadline)
 struct SharedJournalTests {
   private var disk: FileDisk
@@ -14,6 +16,7 @@ struct SharedJournalTests {
 
   init() throws { disk = try FileDisk(folder: "server", calls: SimulatedSystem(maxChunkBytes: 1 << 24).calls) }
 
+  /// Appends `count` bytes to the journal of each group, and syncs.
   private mutating func append(_ count: Int, at offset: Int, by groups: GroupID...) throws {
     let write = DiskWrite.bytes(Array(repeating: 7, count: count), of: Journal.file, at: offset)
     try shared.write(groups.map { (write, of: $0) }, on: &disk)

@@ -7,24 +7,25 @@ import Vocabulary
 
 @testable import Cluster
 
-/// The rules of `Reset` and `CommittedLog`, applied to the logs that simulated faults leave behind.
+/// Applies the rules of `Reset` and `CommittedLog` to logs that simulated faults produce. A *reset* forces a
+/// configuration of the *survivors* on a cluster that has lost its quorum, using one survivor's log.
 @Suite("Resets in the simulator", .deadline)
 struct SimulatedResetTests {
   private typealias Run = CheckedCluster<AvailableServer>
 
-  /// Seven servers that have been through partitions, restarts and snapshots, and from which the survivors were then
-  /// cut off one by one. On the way, it checks that no legitimate message would stop a server.
-  private func disturbed(seed: UInt64, survivors: ServerSet) throws -> Run {
+  /// Runs seven servers through partitions, restarts and snapshots for 12 steps, and then isolates one survivor every
+  /// three steps. It also checks that no legitimate message would make a server stop.
+  private func runWithFaults(seed: UInt64, survivors: ServerSet) throws -> Run {
     var settings = Settings()
     settings.replication.batch.entries = 2
     var run = Run(of: 7, settings: settings, seed: seed)
     try run.startAll()
-    for number in 0..<(12 + 3 * UInt8(survivors.count)) as Range<UInt8> {
+    for step in 0..<(12 + 3 * UInt8(survivors.count)) as Range<UInt8> {
       let side = ServerSet(run.servers.filter { _ in run.simulation.world.random.below(3) == 0 })
       switch run.simulation.world.random.below(12) {
-      case _ where number == 12: try run.heal()
-      case _ where number > 12 && number % 3 == 2: run.isolate(Array(survivors)[Int(number - 12) / 3])
-      case 0...3 where number > 12: break
+      case _ where step == 12: try run.heal()
+      case _ where step > 12 && step % 3 == 2: run.isolate(Array(survivors)[Int(step - 12) / 3])
+      case 0...3 where step > 12: break
       case 0, 1: try run.heal()
       case 2: run.partition(side, from: run.servers.subtracting(side))
       case 3: if let leader = run.leader { run.isolate(leader) }
@@ -32,7 +33,8 @@ struct SimulatedResetTests {
       case 5: for id in side { _ = try run.compact(id) }
       default: break
       }
-      for id in run.servers where run.status(id)?.isLeader == true { _ = try run.propose([number], to: id) }
+
+      for id in run.servers where run.status(id)?.isLeader == true { _ = try run.propose([step], to: id) }
       let end = run.now + .milliseconds(Int(run.simulation.world.random.below(300)))
       while run.now < end {
         try run.run(for: .milliseconds(3))
@@ -57,51 +59,62 @@ struct SimulatedResetTests {
   }
 
   /// How many of the cluster's committed entries a server has, in its log or its snapshot.
-  private func count(of committed: [Entry], at server: AvailableServer) -> Int {
+  private func committedCount(of committed: [Entry], at server: AvailableServer) -> Int {
     let compacted = server.base.index.intValue
     return compacted + zip(server.persistent.entries, committed.dropFirst(compacted)).prefix { $0 == $1 }.count
   }
 
   @Test("an accepted reset keeps every committed entry that a survivor has, and the survivors converge")
   func survivors() throws {
-    var (accepted, unequal, dangerous, stuck) = (0, 0, 0, 0)
+    var accepted = 0
+    var acceptedWithUnequalLogs = 0
+    var refusedLossyResets = 0
+    var runsWithoutReset = 0
     let seeds = TestSize.choose(quick: 50, full: 5000)
     for seed in 1...UInt64(seeds) {
+      // Two or three survivors, which vary with the seed.
       let voters = ServerSet((0..<2 + seed % 2).map { ServerID(Int((seed + 2 * $0) % 7) + 1) })
-      var run = try disturbed(seed: seed, survivors: voters)
+      var run = try runWithFaults(seed: seed, survivors: voters)
       let committed = run.committed
       for id in run.servers.subtracting(voters) { try run.crash(id) }
       run.dropAll()
       run.world { $0.heal() }
       try run.run(for: .seconds(2))
+
+      // Try the reset at each survivor, on a copy of the simulation.
       let servers = Dictionary(uniqueKeysWithValues: try voters.map { ($0, try #require(run.simulation.server($0))) })
-      let needed = servers.values.map { count(of: committed, at: $0) }.max() ?? 0
-      let before = accepted
+      let requiredCount = servers.values.map { committedCount(of: committed, at: $0) }.max() ?? 0
+      let acceptedBefore = accepted
       for (id, server) in servers {
         let reports = servers.filter { $0.key != id }.mapValues(report)
         guard Reset(server: id, voters: voters).refusal(log(of: server), reports) == nil else {
-          if count(of: committed, at: server) < needed { dangerous += 1 }
+          if committedCount(of: committed, at: server) < requiredCount { refusedLossyResets += 1 }
           continue
         }
         accepted += 1
-        if reports.values.contains(where: { $0.last != server.status.last }) { unequal += 1 }
-        let after = try recover(run.simulation, at: id, with: reports)
-        #expect(after.allSatisfy { count(of: committed, at: $0) >= needed }, "seed \(seed), reset at \(id)")
-        #expect(Set(after.map(\.status.last)).count == 1, "seed \(seed), reset at \(id)")
-        #expect(after.allSatisfy { $0.status.commitIndex == $0.status.last.index }, "seed \(seed), reset at \(id)")
+        if reports.values.contains(where: { $0.last != server.status.last }) { acceptedWithUnequalLogs += 1 }
+        let recoveredServers = try resetAndRun(run.simulation, at: id, with: reports)
+        #expect(
+          recoveredServers.allSatisfy { committedCount(of: committed, at: $0) >= requiredCount },
+          "seed \(seed), reset at \(id)")
+        #expect(Set(recoveredServers.map(\.status.last)).count == 1, "seed \(seed), reset at \(id)")
+        #expect(
+          recoveredServers.allSatisfy { $0.status.commitIndex == $0.status.last.index }, "seed \(seed), reset at \(id)")
       }
-      if accepted == before { stuck += 1 }
+      if accepted == acceptedBefore { runsWithoutReset += 1 }
     }
-    // Without these the runs would prove nothing, or the rule would refuse too much to be useful.
-    #expect(unequal > seeds / 4 && dangerous > seeds / 4, "\(unequal) unequal, \(dangerous) dangerous")
-    #expect(stuck <= seeds / 10, "no survivor accepted the reset in \(stuck) runs")
+
+    // Check that the runs have covered the interesting cases, and that the rule does not refuse too often.
+    #expect(acceptedWithUnequalLogs > seeds / 4)
+    #expect(refusedLossyResets > seeds / 4)
+    #expect(runsWithoutReset <= seeds / 10, "no survivor accepted the reset in \(runsWithoutReset) runs")
   }
 
   /// Resets a server as `resetPeers(to:after:)` does, and returns the survivors a few seconds later.
-  private func recover(
-    _ start: Simulation<AvailableServer>, at id: ServerID, with reports: [ServerID: PeerReport]
+  private func resetAndRun(
+    _ initialSimulation: Simulation<AvailableServer>, at id: ServerID, with reports: [ServerID: PeerReport]
   ) throws -> [AvailableServer] {
-    var simulation = start
+    var simulation = initialSimulation
     let voters = ServerSet(reports.keys).union([id])
     for (peer, report) in reports {
       _ = simulation.inject(.requestVoteReply(RequestVote.Reply(term: report.term, granted: false)), from: peer, to: id)
@@ -112,6 +125,7 @@ struct SimulatedResetTests {
     return try voters.map { try #require(simulation.server($0)) }
   }
 
+  /// A log with one entry for each of these terms.
   private func log(_ terms: [Term], committed: Index) -> CommittedLog {
     CommittedLog(PersistentState(entries: terms.map { Entry(term: $0, .noop) }), committedThrough: committed)
   }

@@ -29,7 +29,7 @@ final class SmallDisk: Sendable {
     set { state.withLock { $0.fault = newValue } }
   }
 
-  /// How often a fault has occurred.
+  /// The number of system calls that `fault` has made fail.
   var failedAttempts: Int { state.withLock { $0.attempts } }
 
   var calls: SystemCalls {
@@ -39,7 +39,10 @@ final class SmallDisk: Sendable {
       let isSnapshot = name.hasSuffix(".prepared") && flags != O_RDONLY
       if isSnapshot { try fail(if: .open) }
       let file = try SystemCalls.posix.open(name, folder, flags)
-      state.withLock { if isSnapshot { $0.snapshotFiles.insert(file) } else { $0.snapshotFiles.remove(file) } }
+      // Descriptors are reused.
+      state.withLock { state in
+        if isSnapshot { state.snapshotFiles.insert(file) } else { state.snapshotFiles.remove(file) }
+      }
       return file
     }
     calls.write = { [self] file, bytes, offset throws(SystemError) in

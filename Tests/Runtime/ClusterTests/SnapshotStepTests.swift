@@ -5,6 +5,8 @@ import Vocabulary
 
 @testable import Cluster
 
+/// A server transfers, installs and saves a snapshot in small steps, so that its event loop stays responsive. It saves
+/// one by writing a *prepared journal*, which replaces the current journal once it has caught up with the log.
 @Suite("The steps of a snapshot", .deadline)
 struct SnapshotStepTests {
   private static let configuration = Configuration(voters: [1, 2, 3])
@@ -18,18 +20,22 @@ struct SnapshotStepTests {
     try TestCluster.Server.boot(1, in: Self.configuration, settings: Settings(), from: DiskImage())
   }
 
-  @Test("chunks fill a link without delaying a heartbeat by an interval", arguments: [5e5, 1e7, 1e9], [0.0, 0.2])
+  @Test(
+    "chunks use a link's bandwidth without delaying a heartbeat by an interval", arguments: [5e5, 1e7, 1e9], [0.0, 0.2])
   func chunkSizes(bytesPerSecond: Double, latency: Double) throws {
-    var pace = SnapshotThrottle(heartbeatInterval: .milliseconds(100))
-    var (now, offset, size) = (MonotonicInstant.now, 0, 0)
+    var throttle = SnapshotThrottle(heartbeatInterval: .milliseconds(100))
+    var now = MonotonicInstant.now
+    var offset = 0
+    var size = 0
     let data = [UInt8](repeating: 0, count: 1 << 21)
     for _ in 1...20 {
-      pace.add(chunk(at: offset, data, isLast: true), of: 0, to: 2, at: now)
-      let sent = try #require(pace.takeDue(at: now, bytesPerSecond: 1 << 40).first).chunk
+      throttle.add(chunk(at: offset, data, isLast: true), of: 0, to: 2, at: now)
+      let sent = try #require(throttle.takeDue(at: now, bytesPerSecond: 1 << 40).first).chunk
       size = sent.data.count
       let time = Double(size) / bytesPerSecond
       #expect(time < 0.1 && sent.isLast == (size == data.count))
-      (now, offset) = (now + .seconds(latency + time), offset + size)
+      now = now + .seconds(latency + time)
+      offset += size
     }
     #expect(size >= min(data.count, Int(bytesPerSecond / 25)))
   }
@@ -43,12 +49,17 @@ struct SnapshotStepTests {
       chunk(at: 3, [4], term: 2), chunk(at: 0, [7], term: 2), chunk(at: 1, [0]),
       chunk(at: 1, [8], term: 2, isLast: true),
     ]
+
     for chunk in chunks { hosted.collect(chunk, from: 2) }
-    var counts: [Int?] = []
+    var acknowledgedBytes: [Int?] = []
     for case .send(.installSnapshotReply(let reply), _) in hosted.effects.effects {
-      if case .received(_, let bytes) = reply.outcome { counts.append(bytes) } else { counts.append(nil) }
+      if case .received(_, let bytes) = reply.outcome {
+        acknowledgedBytes.append(bytes)
+      } else {
+        acknowledgedBytes.append(nil)
+      }
     }
-    #expect(counts == [2, 2, 2, 3, 0, 1, nil])
+    #expect(acknowledgedBytes == [2, 2, 2, 3, 0, 1, nil])
     #expect(hosted.snapshots.incoming?.joined == chunk(at: 0, [7, 8], term: 2, isLast: true))
   }
 
@@ -56,18 +67,25 @@ struct SnapshotStepTests {
   func installation() {
     let start = 1 << 20
     var progress = InstallationProgress(lastChunk: chunk(at: start, Array(1...9), isLast: true))
-    let counts = [0, 1, 1, 2, 2].map { progress.acknowledgment(of: chunk(at: start + $0, [])).map { $0 - start } }
-    #expect(counts == [1, nil, 2, nil, nil])
+
+    // The follower acknowledges one more byte of the last chunk for each retransmission.
+    let acknowledgedBytes = [0, 1, 1, 2, 2].map { offset in
+      progress.acknowledgment(of: chunk(at: start + offset, [])).map { $0 - start }
+    }
+    #expect(acknowledgedBytes == [1, nil, 2, nil, nil])
   }
 
-  @Test("a prepared journal overtakes a growing log in bounded steps", arguments: [0, 1, 100])
+  @Test("a prepared journal catches up with a growing log in bounded steps", arguments: [0, 1, 100])
   func tail(growth: Int) throws {
     let entry = Entry(term: 1, .command([UInt8](repeating: 0, count: JournalTail.gain / 4)))
     var log = PersistentState(term: 1, entries: Array(repeating: entry, count: 400))
-    var (tail, copied, steps) = (JournalTail(after: .zero), Index.zero, 0)
+    var tail = JournalTail(after: .zero)
+    var copied = Index.zero
+    var steps = 0
     while let next = tail.nextStep(in: log) {
       try #require(copied.distance(to: next) <= growth + 4 && steps < 100)
-      (copied, steps) = (next, steps + 1)
+      copied = next
+      steps += 1
       log.entries += Array(repeating: entry, count: growth)
     }
     #expect(copied.distance(to: log.last.index) <= growth + 4)
@@ -75,7 +93,8 @@ struct SnapshotStepTests {
 
   @Test("a prepared journal follows a new leader that replaces entries between two steps")
   func truncation() throws {
-    var (server, files) = (try boot().0, [String: [UInt8]]())
+    var (server, _) = try boot()
+    var files: [String: [UInt8]] = [:]
     func append(_ count: Int, in term: Term, after previous: LogPosition) {
       let entries = Array(repeating: Entry(term: term, .command([1])), count: count)
       _ = server.receive(
@@ -83,25 +102,31 @@ struct SnapshotStepTests {
     }
     append(9, in: 1, after: .origin)
     var copy = server
-    for write in copy.prepareCompaction(through: 2, Array(repeating: 7, count: 20_000)).1 { write.apply(to: &files) }
+    let (_, preparedWrites) = copy.prepareCompaction(through: 2, Array(repeating: 7, count: 20_000))
+    for write in preparedWrites { write.apply(to: &files) }
     copy.extendJournal(through: 7, of: server.persistent)?.apply(to: &files)
+
+    // The leader of term 2 replaces the entries after index 4, some of which the prepared journal already has.
     append(2, in: 2, after: LogPosition(term: 1, index: 4))
     copy.extendJournal(through: 5, of: server.persistent)?.apply(to: &files)
-    for case .write(let write) in server.compact(like: copy).1 { write.apply(to: &files) }
+    let (_, effects) = server.compact(like: copy)
+    for case .write(let write) in effects { write.apply(to: &files) }
+
     #expect(try Recovery(of: files[Journal.file]).state == server.persistent)
     #expect(server.base.index == 2 && server.status.last == LogPosition(term: 2, index: 6))
   }
 
-  @Test("a partition keeps its keys in small buckets, and a copy keeps its values")
+  @Test("a key partition uses small buckets, and changing it does not affect a copy")
   func partition() {
     let keys = (0..<3000).map { Array("key\($0)".utf8) }
-    var (partition, small) = (KeyPartition(), KeyPartition())
+    var partition = KeyPartition()
+    var singleKeyPartition = KeyPartition()
     for key in keys { _ = partition.updateValue(key, forKey: key) }
     #expect(partition.buckets.allSatisfy { $0.count < 3 * KeyPartition.keysPerBucket })
     let copy = partition
     for key in keys.dropFirst() { _ = partition.removeValue(forKey: key) }
-    _ = small.updateValue(keys[0], forKey: keys[0])
-    #expect(partition == small && partition != copy)
+    _ = singleKeyPartition.updateValue(keys[0], forKey: keys[0])
+    #expect(partition == singleKeyPartition && partition != copy)
     #expect(keys.allSatisfy { copy[$0] == $0 })
   }
 }

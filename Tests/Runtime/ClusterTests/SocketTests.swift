@@ -18,17 +18,17 @@ struct SocketTests {
   }
 
   @Test("a connection's byte queue preserves order for any chunk size", arguments: 1...9)
-  func queue(taken: Int) {
+  func queue(chunkSize: Int) {
     var queue = ByteQueue()
-    var left: [UInt8] = []
+    var removedBytes: [UInt8] = []
     for first in stride(from: 0 as UInt8, to: 252, by: 7) {
       queue.append { $0 += first..<first + 7 }
-      while queue.count >= taken {
-        left += queue.bytes.prefix(taken)
-        queue.removeFirst(taken)
+      while queue.count >= chunkSize {
+        removedBytes += queue.bytes.prefix(chunkSize)
+        queue.removeFirst(chunkSize)
       }
     }
-    #expect(left + queue.bytes == Array(0..<252))
+    #expect(removedBytes + queue.bytes == Array(0..<252))
   }
 
   @Test("a byte queue counts its whole allocation until it is empty")

@@ -3,12 +3,14 @@ import Synchronization
 
 /// A clock that the test advances manually.
 final class TestClock: Sendable {
-  private let time = Mutex((now: MonotonicInstant.now, jump: Duration.zero))
+  private let time = Mutex((now: MonotonicInstant.now, pendingAdvance: Duration.zero))
 
   @Sendable func now() -> MonotonicInstant {
     time.withLock { time in
-      defer { (time.now, time.jump) = (time.now + time.jump, .zero) }
-      return time.now
+      let reading = time.now
+      time.now = reading + time.pendingAdvance
+      time.pendingAdvance = .zero
+      return reading
     }
   }
 
@@ -16,5 +18,5 @@ final class TestClock: Sendable {
   func advance(by duration: Duration) { time.withLock { $0.now = $0.now + duration } }
 
   /// Advances the clock after its next reading.
-  func advanceAfterNextReading(by duration: Duration) { time.withLock { $0.jump += duration } }
+  func advanceAfterNextReading(by duration: Duration) { time.withLock { $0.pendingAdvance += duration } }
 }

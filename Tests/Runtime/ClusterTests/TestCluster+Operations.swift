@@ -6,24 +6,28 @@ import Vocabulary
 
 /// The steps that the tests of operating procedures share.
 extension TestCluster {
-  /// Time passes with the servers' turns, so elections take no real time and a busy machine causes none.
-  static func onTestClock(of count: Int, groups: Int = 1, starts: Bool = true) throws -> TestCluster {
-    try TestCluster(of: count, groups: groups, clock: TestClock(), tick: .milliseconds(10), starts: starts)
+  /// A cluster whose clock advances only as its servers run, so elections take no real time and a busy machine causes
+  /// none.
+  static func onTestClock(of count: Int, groups: Int = 1, startingServers: Bool = true) throws -> TestCluster {
+    try TestCluster(
+      of: count, groups: groups, clock: TestClock(), tick: .milliseconds(10), startingServers: startingServers)
   }
 
   /// A cluster on a test clock that S1 leads, with the same log on every server.
   static func ledByS1(of count: Int) throws -> TestCluster {
     let cluster = try onTestClock(of: count)
-    _ = try cluster.ask(leader: 1, "SET n 0")
+    _ = try cluster.makeLeader(1, thenSend: "SET n 0")
     try cluster.awaitReplication()
     return cluster
   }
 
+  /// The folder that holds a server's backup.
   func backup(of id: ServerID) -> URL { folder(of: id).appendingPathExtension("backup") }
 
   func backUp(_ id: ServerID) throws { try Self.copy(folder(of: id), to: backup(of: id)) }
 
-  /// Restores a backup, as a copy or in the way of a volume snapshot, which leaves no trace in the folder.
+  /// Restores a backup. By default it recreates the folder, which the server detects as a copy. `inPlace` overwrites
+  /// the files, as rolling back a volume snapshot does, which leaves no trace.
   func restore(_ id: ServerID, inPlace: Bool = false) throws {
     if !inPlace { try destroy(id) }
     try Self.copy(backup(of: id), to: folder(of: id))
@@ -40,7 +44,7 @@ extension TestCluster {
     return Dictionary(uniqueKeysWithValues: try names.map { ($0, try Data(contentsOf: folder.appending(path: $0))) })
   }
 
-  /// Changes the `owner` file of a stopped server.
+  /// Changes the `owner` file of a stopped server, in which it records its options and what it knows about its peers.
   func editRecord(of id: ServerID, _ change: (inout FolderRecord) -> Void) throws {
     let file = folder(of: id).appending(path: FolderRecord.file)
     var record = try FolderRecord(decoding: Array(Data(contentsOf: file)))
@@ -58,7 +62,8 @@ extension TestCluster {
       }, "equal logs")
   }
 
-  func run(turns: Int) throws {
+  /// Runs each server's event loop this many times.
+  func run(eventLoopTurns turns: Int) throws {
     var turn = 0
     try run(
       until: {
@@ -74,13 +79,13 @@ extension TestCluster {
       "the cluster to have no leader")
   }
 
-  /// The reply to a command while a particular server leads, and therefore answers from its own state.
-  func ask(leader id: ServerID, _ command: String) throws -> String {
+  /// Transfers leadership to a server, so that it replies from its own state, and returns its reply to a command.
+  func makeLeader(_ id: ServerID, thenSend command: String) throws -> String {
     try run(
       until: {
-        if leader != id { _ = try ask(id, "RAFT TRANSFER \(id.number)") }
+        if leader != id { _ = try reply(from: id, to: "RAFT TRANSFER \(id.number)") }
         return leader == id
       }, "\(id) to lead")
-    return try ask(id, command)
+    return try reply(from: id, to: command)
   }
 }

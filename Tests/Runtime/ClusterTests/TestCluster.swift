@@ -10,8 +10,8 @@ import Vocabulary
 @testable import Cluster
 @testable import raft
 
-/// The servers of a cluster, with real disks and sockets, all in one thread: each goes one round after the other. So no
-/// test waits for a moment in time; it waits for a state.
+/// A cluster of servers with real disks and sockets, all on the test's thread. They run one iteration (a *turn*) of
+/// their event loops after another, so a test waits for a state and never for a duration.
 final class TestCluster {
   typealias Server = Durable<ReadingServer<Batched<RedisStore>, PacedServer<PassthroughExecutor, AvailableServer>>>
   /// The same server for the simulator, whose rules require that committed entries are applied at once.
@@ -26,31 +26,31 @@ final class TestCluster {
   /// The lines that the servers have logged.
   private(set) var logLines: [String] = []
 
-  /// A state that is awaited has to come within this time, however slow the machine is.
+  /// The timeout for an awaited state. It is generous, because the machine may be slow.
   private static let maxWait = Duration.seconds(120)
-  /// The most that one round counts toward `maxWait`. A longer round has been waiting for a CPU.
+  /// The maximum that one round of turns counts toward `maxWait`. A longer round has been waiting for a CPU.
   private static let maxRound = Duration.milliseconds(20)
 
   /// An optional proxy through which the other servers reach one of them, and which a test can cut.
   private(set) var link: TrialLink?
-  private var linked: ServerID?
+  private var proxiedServer: ServerID?
 
   private let groups: Int
   /// Changes the options with which a server starts.
   var options: (inout NodeConfiguration) -> Void
-  /// The name with which a server starts.
+  /// The cluster name with which a server starts.
   var name = "test"
 
-  /// The system calls of the servers' disks, if they are not the system's own.
+  /// The system calls for each server's disk. Servers beyond the end of the array use the real ones.
   private let disks: [SystemCalls]
-  /// Their clock, if it is not the system's.
+  /// The servers' clock, or nil for the system clock.
   private let clock: TestClock?
   /// How far that clock advances each time all servers have had a turn.
   private let tick: Duration
 
   init(
-    of count: Int, linking linked: ServerID? = nil, groups: Int = 1, on disks: [SystemCalls] = [],
-    clock: TestClock? = nil, tick: Duration = .zero, starts: Bool = true,
+    of count: Int, proxying proxiedServer: ServerID? = nil, groups: Int = 1, on disks: [SystemCalls] = [],
+    clock: TestClock? = nil, tick: Duration = .zero, startingServers: Bool = true,
     options: @escaping (inout NodeConfiguration) -> Void = { _ in }
   ) throws {
     self.options = options
@@ -61,41 +61,44 @@ final class TestCluster {
     servers = ServerSet((1...count).map { ServerID($0) })
     folder = FileManager.default.temporaryDirectory.appending(path: "cluster-\(UUID())")
     for id in servers { try allocatePorts(for: id) }
-    if let linked, let address = addresses[linked] {
-      self.linked = linked
+    if let proxiedServer, let address = addresses[proxiedServer] {
+      self.proxiedServer = proxiedServer
       link = try TrialLink(to: address)
     }
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    for id in servers where starts { try start(id) }
+    for id in servers where startingServers { try start(id) }
   }
 
   private func allocatePorts(for id: ServerID) throws {
     let ports = try TestPorts.take(3)
     addresses[id] = Address(host: "127.0.0.1", port: ports[0])
-    (redisPorts[id], statusPorts[id]) = (ports[1], ports[2])
+    redisPorts[id] = ports[1]
+    statusPorts[id] = ports[2]
   }
 
   /// Starts a server that belongs to no cluster yet.
-  func join(_ id: ServerID) throws { try start(id) { $0.isJoining = true } }
+  func startJoining(_ id: ServerID) throws { try start(id) { $0.isJoining = true } }
 
   /// The data folder of a server.
   func folder(of id: ServerID) -> URL { folder.appending(path: "\(id)") }
 
   deinit { try? FileManager.default.removeItem(at: folder) }
 
-  /// The configuration of a server that knows the addresses of all servers, or of some.
-  func configuration(_ id: ServerID, naming named: ServerSet? = nil) throws -> NodeConfiguration {
-    var addresses = addresses.filter { named?.contains($0.key) ?? true }
-    if let link, let linked, linked != id { addresses[linked] = Address(host: "127.0.0.1", port: link.port) }
+  /// The configuration of a server that has the addresses of `peers`, or of all servers by default.
+  func configuration(_ id: ServerID, withAddressesOf peers: ServerSet? = nil) throws -> NodeConfiguration {
+    var addresses = addresses.filter { peers?.contains($0.key) ?? true }
+    if let link, let proxiedServer, proxiedServer != id {
+      addresses[proxiedServer] = Address(host: "127.0.0.1", port: link.port)
+    }
     var configuration = try NodeConfiguration(
       id, of: name, at: addresses, redis: redisPorts[id].map { Address(host: "127.0.0.1", port: $0) },
       folder: folder.appending(path: "\(id)").path)
     configuration.groups = groups
     if disks.count >= id.number { configuration.calls = disks[id.number - 1] }
     if let clock { configuration.now = clock.now }
-    // However slow the machine is, a call has an outcome. `run` says how long that may take.
+    // Retry calls without limit, so that a slow machine cannot make them fail. `run` has its own timeout.
     configuration.settings.service.attempts = nil
-    // Timers that run out all the time would leave a busy machine no time for anything else.
+    // With many groups, frequent timers would overload a busy machine.
     if groups > 1 {
       configuration.settings.election = ElectionSettings(
         timeout: .seconds(2) ... .seconds(4), heartbeatInterval: .milliseconds(400))
@@ -109,30 +112,34 @@ final class TestCluster {
     try Node(configuration) { [weak self] in self?.logLines.append($0) }
   }
 
+  /// Starts a server. `change` adjusts its configuration for this start only.
   func start(
-    _ id: ServerID, naming named: ServerSet? = nil, _ change: (inout NodeConfiguration) throws -> Void = { _ in }
+    _ id: ServerID, withAddressesOf peers: ServerSet? = nil,
+    _ change: (inout NodeConfiguration) throws -> Void = { _ in }
   ) throws {
-    for server in (named ?? []).union([id]) where addresses[server] == nil { try allocatePorts(for: server) }
-    var configuration = try configuration(id, naming: named)
+    for server in (peers ?? []).union([id]) where addresses[server] == nil { try allocatePorts(for: server) }
+    var configuration = try configuration(id, withAddressesOf: peers)
     try change(&configuration)
     servers.insert(id)
     nodes[id] = try makeNode(configuration)
   }
 
   /// Starts a second process with a server's ID on the ports of `alias`, by which the test refers to it from then on.
-  func startDuplicate(_ id: ServerID, at alias: ServerID, naming named: ServerSet, from folder: URL) throws {
+  func startDuplicate(_ id: ServerID, alias: ServerID, withAddressesOf peers: ServerSet, from folder: URL) throws {
     try start(alias) { configuration in
-      var known = addresses.filter { named.contains($0.key) }
-      known[id] = addresses[alias]
+      var knownAddresses = addresses.filter { peers.contains($0.key) }
+      knownAddresses[id] = addresses[alias]
       var duplicate = try NodeConfiguration(
-        id, of: name, at: known, redis: configuration.redis, folder: folder.path, settings: configuration.settings)
-      (duplicate.now, duplicate.groups) = (configuration.now, configuration.groups)
+        id, of: name, at: knownAddresses, redis: configuration.redis, folder: folder.path,
+        settings: configuration.settings)
+      duplicate.now = configuration.now
+      duplicate.groups = configuration.groups
       configuration = duplicate
     }
   }
 
   /// Runs until a server stops by itself, and returns its reason.
-  func reasonToStop(of id: ServerID) throws -> String {
+  func awaitStopReason(of id: ServerID) throws -> String {
     let failure = try #require(throws: ClusterFailure.self) { try run(until: { false }, "\(id) to stop") }
     try #require(failure.description.hasPrefix("\(id) must stop"), "\(failure)")
     kill(id)
@@ -144,18 +151,18 @@ final class TestCluster {
     try run(until: { logLines.contains { $0.contains(text) } }, "the log line \"\(text)\"")
   }
 
-  /// The reply to a command on a new connection.
-  func ask(_ id: ServerID, _ command: String) throws -> String { try reply(to: command, of: connect(to: id)) }
+  /// Sends a Redis command to a server on a new connection, and returns the reply.
+  func reply(from id: ServerID, to command: String) throws -> String { try reply(to: command, of: connect(to: id)) }
 
-  /// Repeats an administrator's command while it cannot be carried out yet, and returns the first other reply.
+  /// Sends `RAFT` with a subcommand, retries while the refusal is temporary, and returns the first other reply.
   func adminCommand(_ id: ServerID, _ command: String) throws -> String {
-    var answer = ""
+    var lastReply = ""
     try run(
       until: {
-        answer = try ask(id, "RAFT \(command)")
-        return !answer.hasPrefix("-TRYAGAIN") && !answer.contains("has not connected")
+        lastReply = try reply(from: id, to: "RAFT \(command)")
+        return !lastReply.hasPrefix("-TRYAGAIN") && !lastReply.contains("has not connected")
       }, "a reply to \(command)")
-    return answer
+    return lastReply
   }
 
   /// Stops a server abruptly, like a killed process. Only its disk survives.
@@ -169,7 +176,7 @@ final class TestCluster {
 
   var leader: ServerID? { servers.first { nodes[$0]?.server.status.isLeader == true } }
 
-  /// Lets all servers go on until a condition holds.
+  /// Runs all servers until a condition holds. `goal` describes the condition in the timeout's error.
   func run(until condition: () throws -> Bool, _ goal: String) throws {
     var waited = Duration.zero
     while try !condition() {
@@ -191,10 +198,10 @@ final class TestCluster {
   // MARK: Clients
 
   /// A client that is connected to a server.
-  func connect(to id: ServerID) throws -> RedisProbe {
+  func connect(to id: ServerID) throws -> RedisTestClient {
     let address = Address(host: "127.0.0.1", port: redisPorts[id] ?? 0)
     let socket = try #require(Socket.connecting(to: try address.resolved()))
-    return RedisProbe(Connection(socket))
+    return RedisTestClient(Connection(socket))
   }
 
   /// The body of a server's response to an HTTP GET.
@@ -216,73 +223,11 @@ final class TestCluster {
     return String(decoding: connection.input, as: UTF8.self)
   }
 
-  /// The reply to a command, as text.
-  func reply(to command: String, of client: RedisProbe) throws -> String {
+  /// Sends a command on a client's connection, and runs the servers until its reply arrives.
+  func reply(to command: String, of client: RedisTestClient) throws -> String {
     client.send(command)
-    try run(until: { client.receive() > 0 }, "a reply to \(command)")
+    try run(until: { client.pollReplyCount() > 0 }, "a reply to \(command)")
     return client.takeReply()
-  }
-}
-
-/// A Redis client: it sends commands, and splits what comes back into replies of one line, or of two for byte strings.
-final class RedisProbe {
-  private let connection: Connection
-  private var replies: [String] = []
-
-  init(_ connection: Connection) { self.connection = connection }
-
-  /// Whether the server has closed the connection.
-  var isClosed: Bool { !connection.isOpen }
-
-  func send(_ command: String) {
-    connection.send(Array("\(command)\r\n".utf8))
-  }
-
-  /// Says that no more commands will come.
-  func endInput() {
-    connection.flush()
-    shutdown(connection.socket.descriptor, Int32(SHUT_WR))
-  }
-
-  func sendWithoutReading(_ command: String, times: Int) {
-    connection.send(Array(String(repeating: command + "\r\n", count: times).utf8))
-    connection.flush()
-  }
-
-  /// Reads what has arrived, and returns how many replies wait.
-  func receive() -> Int {
-    let bufferedBytes = connection.input.count
-    connection.flush()
-    connection.receive(limit: 2 * StoreCommand.maxValueLength)
-    // Scanning an incomplete reply again takes so long that a wait for it would barely approach its timeout.
-    guard connection.input.count > bufferedBytes else { return replies.count }
-    while let end = connection.input.firstIndex(of: 0x0A) {
-      let line = String(decoding: connection.input[..<end], as: UTF8.self).replacing("\r", with: "")
-      if line.hasPrefix("$"), line != "$-1" {
-        let rest = connection.input[(end + 1)...]
-        guard let second = rest.dropFirst(Int(line.dropFirst()) ?? 0).firstIndex(of: 0x0A) else { break }
-        replies.append(String(decoding: rest[..<second].dropLast(), as: UTF8.self))
-        connection.consume(second + 1 - connection.input.startIndex)
-      } else {
-        replies.append(line)
-        connection.consume(end + 1 - connection.input.startIndex)
-      }
-    }
-    return replies.count
-  }
-
-  func takeReply() -> String { replies.removeFirst() }
-
-  func takeReplies() -> [String] {
-    defer { replies = [] }
-    return replies
-  }
-}
-
-extension String {
-  /// A Redis command as programs send it. Its arguments can be empty or long.
-  static func array(_ arguments: String...) -> String {
-    "*\(arguments.count)\r\n" + arguments.map { "$\($0.utf8.count)\r\n\($0)" }.joined(separator: "\r\n")
   }
 }
 

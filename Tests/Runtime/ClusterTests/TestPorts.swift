@@ -2,7 +2,8 @@ import Synchronization
 
 @testable import Cluster
 
-/// Ports for the servers of tests. Each is given to one test only: it must stay free while a server is restarted.
+/// Allocates ports for test servers. Each port is given to only one test, because it must stay free while its server
+/// restarts.
 enum TestPorts {
   /// Ephemeral ports start at 32,768.
   private static let next = Mutex(UInt16.random(in: 20_000...28_000))

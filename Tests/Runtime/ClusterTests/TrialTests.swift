@@ -7,15 +7,16 @@ import Testing
 @testable import Cluster
 @testable import raft
 
+/// A *trial* (`lab cluster trial`) injects faults into real server processes, and checks their clients' history.
 @Suite("Trial clients and links", .deadline)
 struct TrialTests {
   @Test(
     "a trial refuses only what the lesson's servers do not support",
     arguments: [("kill", 2), ("removal", 5), ("transfer", 7), ("operator", 7)])
-  func lessons(always: String, lesson: Int) throws {
-    _ = try Trial(["--always", always, "--lesson", "\(lesson)"])
-    let problem = #expect(throws: CommandError.self) { try Trial(["--always", always, "--lesson", "\(lesson - 1)"]) }
-    #expect(problem?.message.contains("requires lesson \(lesson)") == true)
+  func lessons(fault: String, lesson: Int) throws {
+    _ = try Trial(["--always", fault, "--lesson", "\(lesson)"])
+    let error = #expect(throws: CommandError.self) { try Trial(["--always", fault, "--lesson", "\(lesson - 1)"]) }
+    #expect(error?.message.contains("requires lesson \(lesson)") == true)
   }
 
   @Test(
@@ -31,15 +32,17 @@ struct TrialTests {
     while !client.isIdle, .now < end {
       server = server ?? listener?.accepted().map { Connection($0) }
       server?.receive(limit: 100)
+      // Close the connection once the command has arrived.
       if server?.input.isEmpty == false { server = nil }
       try client.advance(in: &history)
     }
-    // Only the deletion can explain that a value is gone.
+
+    // This history is linearizable only if it includes the unanswered deletion.
     history.finish(history.call(.put("k", "v"), by: 2), with: .done)
     history.finish(history.call(.get("k"), by: 2), with: .value(nil))
-    let isExplained =
+    let isLinearizable =
       if case .linearizable = LinearizabilityChecker(KeyValueModel()).check(history) { true } else { false }
-    #expect(client.isIdle && isExplained == isReceived)
+    #expect(client.isIdle && isLinearizable == isReceived)
   }
 
   @Test("a link that is cut in one direction still forwards bytes in the other", arguments: [false, true])
@@ -57,20 +60,21 @@ struct TrialTests {
       }
       throw ClusterFailure("timed out after a minute")
     }
+
     let address = try Address(host: "127.0.0.1", port: link.port).resolved()
-    let near = Connection(try #require(Socket.connecting(to: address)))
-    let far = Connection(try run { listener.accepted() })
+    let clientEnd = Connection(try #require(Socket.connecting(to: address)))
+    let serverEnd = Connection(try run { listener.accepted() })
     if areRepliesCut { link.replies = .cut } else { link.requests = .cut }
-    let (reached, cutOff) = areRepliesCut ? (far, near) : (near, far)
+    let (receivingEnd, blockedEnd) = areRepliesCut ? (serverEnd, clientEnd) : (clientEnd, serverEnd)
     _ = try run {
-      for end in [near, far] {
+      for end in [clientEnd, serverEnd] {
         end.send([1])
         end.flush()
         end.receive(limit: 100)
       }
-      return reached.input.dropFirst(10).first
+      return receivingEnd.input.dropFirst(10).first
     }
-    #expect(cutOff.input.isEmpty)
+    #expect(blockedEnd.input.isEmpty)
   }
 
   @Test("an admin command whose reply arrives when a retry is due does not replace the next command")

@@ -3,15 +3,15 @@ import Foundation
 import Synchronization
 
 /// A real disk that tracks unsynced writes, and can simulate being full.
-final class WatchedDisk: Sendable {
+final class SyncTrackingDisk: Sendable {
   private let dirty = Atomic(false)
   private let full = Atomic(false)
-  private let count = Atomic(0)
+  private let syncCount = Atomic(0)
 
   var isDirty: Bool { dirty.load(ordering: .relaxed) }
-  var syncs: Int { count.load(ordering: .relaxed) }
+  var syncs: Int { syncCount.load(ordering: .relaxed) }
   func fill() { full.store(true, ordering: .relaxed) }
-  func makeRoom() { full.store(false, ordering: .relaxed) }
+  func freeSpace() { full.store(false, ordering: .relaxed) }
 
   var calls: SystemCalls {
     var calls = SystemCalls.posix
@@ -23,9 +23,9 @@ final class WatchedDisk: Sendable {
     calls.sync = { [self] file throws(SystemError) in
       try SystemCalls.posix.sync(file)
       dirty.store(false, ordering: .relaxed)
-      count.add(1, ordering: .relaxed)
+      syncCount.add(1, ordering: .relaxed)
     }
-    // Elsewhere `sync` is all there is.
+    // Disable macOS's separate device sync, so that every sync goes through `calls.sync`.
     calls.syncDevice = nil
     return calls
   }

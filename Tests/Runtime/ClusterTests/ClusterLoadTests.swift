@@ -8,36 +8,45 @@ import Vocabulary
 @testable import raft
 
 @Suite("A cluster under load", .deadline, .serialized, .blocking)
-struct StrainTests {
+struct ClusterLoadTests {
   @Test("a snapshot transfer respects its rate limit, resumes after a disconnect and causes no election")
   func snapshots() throws {
-    // Time advances with the servers' turns, so a busy machine cannot cause an election.
+    // The clock advances only as the servers run, so a busy machine cannot cause an election.
     let clock = TestClock()
-    let cluster = try TestCluster(of: 3, linking: 3, clock: clock, tick: .milliseconds(2))
+    let cluster = try TestCluster(of: 3, proxying: 3, clock: clock, tick: .milliseconds(2))
     let link = try #require(cluster.link)
     cluster.kill(3)
     let client = try cluster.connect(to: 1)
-    let (count, size) = (40, 50_000)
-    for number in 1...count {
-      let value = String(repeating: "x", count: size)
+    let keyCount = 40
+    let valueSize = 50_000
+    for number in 1...keyCount {
+      let value = String(repeating: "x", count: valueSize)
       #expect(try cluster.reply(to: "SET k\(number) \(value)", of: client) == "+OK")
     }
     for id in [1, 2] as [ServerID] {
       let administrator = try cluster.connect(to: id)
       #expect(try cluster.reply(to: "RAFT SNAPSHOT", of: administrator) == "OK")
-      #expect(try cluster.reply(to: "RAFT SET snapshot_rate \(count * size)", of: administrator) == "OK")
+      #expect(try cluster.reply(to: "RAFT SET snapshot_rate \(keyCount * valueSize)", of: administrator) == "OK")
     }
+
     let term = cluster.nodes[1]?.server.status.term
-    let (start, before) = (clock.now(), link.forwarded)
+    let start = clock.now()
+    let bytesBefore = link.forwardedBytes
     try cluster.start(3)
-    try cluster.run(until: { link.forwarded > before + count * size * 2 / 3 }, "two thirds of the snapshot")
+    try cluster.run(
+      until: { link.forwardedBytes > bytesBefore + keyCount * valueSize * 2 / 3 }, "two thirds of the snapshot")
+
+    // Healing a cut link drops its connections.
     link.requests = .cut
     link.heal()
     #expect(try cluster.reply(to: "SET a 1", of: client) == "+OK")
     try cluster.run(until: { cluster.nodes[3]?.server.base.index.number ?? 0 > 0 }, "S3 to install the snapshot")
-    // At the rate that was set all of it takes a second.
+
+    // At the configured rate, the whole snapshot takes one second.
     #expect(clock.now() - start > .milliseconds(800))
-    #expect(link.forwarded - before < count * size * 4 / 3, "Expected the transfer to resume, but it restarted.")
+    #expect(
+      link.forwardedBytes - bytesBefore < keyCount * valueSize * 4 / 3,
+      "Expected the transfer to resume, but it restarted.")
     #expect(cluster.nodes[1]?.server.status.term == term)
   }
 
@@ -51,11 +60,13 @@ struct StrainTests {
     for id in [1, 2] as [ServerID] {
       #expect(try cluster.reply(to: "RAFT SNAPSHOT", of: cluster.connect(to: id)) == "OK")
     }
+
     try cluster.start(3)
-    // What is left of an earlier attempt, if it could not be removed.
+    // The leftover file of an earlier attempt, which could not be removed.
     try Data(repeating: 1, count: 100_000).write(to: cluster.folder(of: 3).appending(path: "journal.prepared"))
     try cluster.run(until: { disk.isBlocked }, "S3 to start writing the snapshot")
     #expect(cluster.nodes[3]?.status.text.contains("snapshot_status:loading") == true)
+
     for _ in 1...3 {
       let deadline = try #require(cluster.nodes[3]?.servers[0].timers[.election])
       try cluster.run(
@@ -68,6 +79,7 @@ struct StrainTests {
     }
     #expect(try cluster.reply(to: "SET a 2", of: client) == "+OK")
     #expect(cluster.nodes[3]?.server.base.index == .zero)
+
     let term = try #require(cluster.nodes[3]?.server.status.term)
     disk.release()
     try cluster.run(
@@ -78,6 +90,7 @@ struct StrainTests {
       }, "S3 to install the snapshot")
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "2")
     try cluster.run(until: { cluster.nodes[3]?.status.text.contains("snapshot_status:idle") == true }, "S3 to be idle")
+
     cluster.kill(3)
     try cluster.start(3)
     #expect(try cluster.reply(to: "GET a", of: cluster.connect(to: 3)) == "2")
@@ -86,24 +99,31 @@ struct StrainTests {
   @Test("100 groups on three servers share each server's ports and thread")
   func groups() throws {
     let cluster = try TestCluster(of: 3, groups: 100, clock: TestClock(), tick: .milliseconds(10))
-    func leaders(by id: ServerID) -> [ServerID?] {
+    func leaders(knownTo id: ServerID) -> [ServerID?] {
       cluster.nodes[id]?.servers.map { $0.server.status.isLeader ? id : $0.server.status.role.followed } ?? []
     }
-    try cluster.run(until: { !leaders(by: 1).contains(nil) }, "a leader in every group")
-    #expect(Set(leaders(by: 1)).count > 1, "Expected different leaders, but all groups have the same one.")
+    try cluster.run(until: { !leaders(knownTo: 1).contains(nil) }, "a leader in every group")
+    #expect(Set(leaders(knownTo: 1)).count > 1, "Expected different leaders, but all groups have the same one.")
+
     let client = try cluster.connect(to: 1)
-    for group in 0..<100 { for command in ["SELECT \(group)", "SET a \(group)"] { client.send(command) } }
-    try cluster.run(until: { client.receive() == 200 }, "every group to store a value")
+    for group in 0..<100 {
+      client.send("SELECT \(group)")
+      client.send("SET a \(group)")
+    }
+    try cluster.run(until: { client.pollReplyCount() == 200 }, "every group to store a value")
     #expect(client.takeReplies().filter { $0 != "+OK" } == [])
+
     cluster.kill(2)
     try cluster.start(2)
-    try cluster.run(until: { !leaders(by: 2).contains(nil) }, "a leader in every group after the restart")
-    let other = try cluster.connect(to: 2)
+    try cluster.run(until: { !leaders(knownTo: 2).contains(nil) }, "a leader in every group after the restart")
+    let otherClient = try cluster.connect(to: 2)
     for group in [0, 1, 50, 99] {
-      #expect(try cluster.reply(to: "SELECT \(group)", of: other) == "+OK")
-      #expect(try cluster.reply(to: "GET a", of: other) == "\(group)")
+      #expect(try cluster.reply(to: "SELECT \(group)", of: otherClient) == "+OK")
+      #expect(try cluster.reply(to: "GET a", of: otherClient) == "\(group)")
     }
-    #expect(try cluster.reply(to: "SELECT 100", of: other) == "-ERR DB index is out of range: the last group is 99")
+    #expect(
+      try cluster.reply(to: "SELECT 100", of: otherClient) == "-ERR DB index is out of range: the last group is 99")
+
     #expect(try cluster.httpBody("/?group=42", of: 2).contains("<th>group</th><td>42</td>"))
     #expect(try cluster.httpBody("/", of: 2).contains("<a href=\"/?group=99\">99</a>"))
     let metrics = try cluster.httpBody("/metrics", of: 2)
@@ -114,20 +134,20 @@ struct StrainTests {
   }
 
   @Test("a server with 1,000 idle clients serves both new and idle clients")
-  func idleClients() throws {
+  func manyIdleClients() throws {
     let cluster = try TestCluster(of: 1)
-    var idle: [RedisProbe] = []
-    while idle.count < 1000 {
-      for _ in 1...100 { idle.append(try cluster.connect(to: 1)) }
-      try cluster.run(until: { cluster.nodes[1]?.clients.count == idle.count }, "all clients to connect")
+    var idleClients: [RedisTestClient] = []
+    while idleClients.count < 1000 {
+      for _ in 1...100 { idleClients.append(try cluster.connect(to: 1)) }
+      try cluster.run(until: { cluster.nodes[1]?.clients.count == idleClients.count }, "all clients to connect")
     }
     let client = try cluster.connect(to: 1)
     for number in 1...100 { #expect(try cluster.reply(to: "INCR n", of: client) == ":\(number)") }
-    #expect(try cluster.reply(to: "GET n", of: idle[999]) == "100")
+    #expect(try cluster.reply(to: "GET n", of: idleClients[999]) == "100")
   }
 
   @Test("the event loop does not poll idle clients, but notices their commands and their departure")
-  func parkedClients() throws {
+  func idleClientsAreNotPolled() throws {
     let cluster = try TestCluster(of: 1)
     let clients = try #require(cluster.nodes[1]).clients
     func polledSockets() -> Int {
@@ -135,26 +155,27 @@ struct StrainTests {
       clients.watch(&sockets, atMost: .max)
       return sockets.list.count
     }
-    let withoutClients = polledSockets()
-    var idle = try (1...20).map { _ in try cluster.connect(to: 1) }
+    let baseline = polledSockets()
+    var idleClients = try (1...20).map { _ in try cluster.connect(to: 1) }
     for round in 1...3 {
-      for client in idle { client.send("ECHO \(round)") }
-      try cluster.run(until: { idle.count { $0.receive() == 1 } == idle.count }, "all replies")
-      #expect(idle.allSatisfy { $0.takeReply() == "\(round)" })
-      try cluster.run(until: { polledSockets() == withoutClients }, "the clients to become idle")
+      for client in idleClients { client.send("ECHO \(round)") }
+      try cluster.run(until: { idleClients.count { $0.pollReplyCount() == 1 } == idleClients.count }, "all replies")
+      #expect(idleClients.allSatisfy { $0.takeReply() == "\(round)" })
+      try cluster.run(until: { polledSockets() == baseline }, "the clients to become idle")
     }
-    idle = []
+    idleClients = []
     try cluster.run(until: { clients.count == 0 }, "the connections to close")
   }
 
   @Test("a client that requests large values without reading them does not block other clients")
   func largeReads() throws {
     let cluster = try TestCluster(of: 1)
-    let (heavy, light) = (try cluster.connect(to: 1), try cluster.connect(to: 1))
+    let heavyClient = try cluster.connect(to: 1)
+    let lightClient = try cluster.connect(to: 1)
     let value = String(repeating: "x", count: 1 << 20)
-    #expect(try cluster.reply(to: .array("MSET", "big", value, "small", "y"), of: light) == "+OK")
-    heavy.sendWithoutReading("GET big", times: 100)
-    for _ in 1...50 { #expect(try cluster.reply(to: "GET small", of: light) == "y") }
+    #expect(try cluster.reply(to: .respArray("MSET", "big", value, "small", "y"), of: lightClient) == "+OK")
+    heavyClient.sendWithoutReading("GET big", times: 100)
+    for _ in 1...50 { #expect(try cluster.reply(to: "GET small", of: lightClient) == "y") }
     let backlog = try #require(cluster.nodes[1]).clients.backlog
     #expect(
       (4 << 20...6 << 20).contains(backlog), "Expected the server to stop executing commands at the backlog limit.")
@@ -164,10 +185,11 @@ struct StrainTests {
   func eviction() throws {
     let clock = TestClock()
     let cluster = try TestCluster(of: 1, clock: clock)
-    let light = try cluster.connect(to: 1)
-    #expect(try cluster.reply(to: .array("SET", "big", String(repeating: "x", count: 1 << 20)), of: light) == "+OK")
-    let stalled = try (1...8).map { _ in try cluster.connect(to: 1) }
-    for client in stalled { client.sendWithoutReading("MGET" + String(repeating: " big", count: 16), times: 2) }
+    let lightClient = try cluster.connect(to: 1)
+    #expect(
+      try cluster.reply(to: .respArray("SET", "big", String(repeating: "x", count: 1 << 20)), of: lightClient) == "+OK")
+    let stalledClients = try (1...8).map { _ in try cluster.connect(to: 1) }
+    for client in stalledClients { client.sendWithoutReading("MGET" + String(repeating: " big", count: 16), times: 2) }
     let clients = try #require(cluster.nodes[1]).clients
     try cluster.run(until: { clients.backlog > 80 << 20 }, "the replies to accumulate")
     try cluster.run(
@@ -175,18 +197,20 @@ struct StrainTests {
         clock.advance(by: .milliseconds(200))
         return clients.evictions > 0 && clients.backlog <= 64 << 20
       }, "clients to be evicted")
-    #expect(try cluster.reply(to: "PING", of: light) == "+PONG" && clients.count > 1)
-    withExtendedLifetime(stalled) {}
+    #expect(try cluster.reply(to: "PING", of: lightClient) == "+PONG" && clients.count > 1)
+    withExtendedLifetime(stalledClients) {}
   }
 
   @Test("a client that fills the buffers without reading is disconnected instead of deadlocking")
   func blockedClient() throws {
     let clock = TestClock()
     let cluster = try TestCluster(of: 1, clock: clock)
-    let (client, clients) = (try cluster.connect(to: 1), try #require(cluster.nodes[1]).clients)
-    client.sendWithoutReading(.array("ECHO", String(repeating: "x", count: 1 << 20)), times: 40)
+    let client = try cluster.connect(to: 1)
+    let clients = try #require(cluster.nodes[1]).clients
+    client.sendWithoutReading(.respArray("ECHO", String(repeating: "x", count: 1 << 20)), times: 40)
     try cluster.run(
       until: {
+        // This only flushes the remaining commands.
         client.sendWithoutReading("", times: 0)
         clock.advance(by: .seconds(1))
         return clients.evictions == 1
@@ -196,14 +220,14 @@ struct StrainTests {
   @Test("clients beyond the connection limit wait for a free slot")
   func maxClients() throws {
     let cluster = try TestCluster(of: 1)
-    let first = try cluster.connect(to: 1)
-    #expect(try cluster.reply(to: "RAFT SET most_clients 1", of: first) == "OK")
-    let others = [try cluster.connect(to: 1), try cluster.connect(to: 1)]
-    for other in others { other.send("PING") }
-    for _ in 1...50 { #expect(try cluster.reply(to: "PING", of: first) == "+PONG") }
-    #expect(others.map { $0.receive() } == [0, 0])
-    #expect(try cluster.reply(to: "QUIT", of: first) == "+OK")
-    try cluster.run(until: { others.contains { $0.receive() == 1 } }, "the next client to be served")
+    let firstClient = try cluster.connect(to: 1)
+    #expect(try cluster.reply(to: "RAFT SET most_clients 1", of: firstClient) == "OK")
+    let waitingClients = [try cluster.connect(to: 1), try cluster.connect(to: 1)]
+    for otherClient in waitingClients { otherClient.send("PING") }
+    for _ in 1...50 { #expect(try cluster.reply(to: "PING", of: firstClient) == "+PONG") }
+    #expect(waitingClients.map { $0.pollReplyCount() } == [0, 0])
+    #expect(try cluster.reply(to: "QUIT", of: firstClient) == "+OK")
+    try cluster.run(until: { waitingClients.contains { $0.pollReplyCount() == 1 } }, "the next client to be served")
     #expect(cluster.nodes[1]?.clients.count == 1)
   }
 
