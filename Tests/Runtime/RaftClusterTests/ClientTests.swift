@@ -11,14 +11,15 @@ struct ClientTests {
 
   @Test("concurrent commands are executed exactly once, through the loss of the leader")
   func concurrentCalls() async throws {
-    try await TestService.with(3) { service in
-      let (nodes, client) = (try await service.startAll(), try service.client())
+    try await TestService.withServers(3) { service in
+      let nodes = try await service.startAll()
+      let client = try service.client()
       let positions = try await withThrowingTaskGroup(of: [Int: String].self) { group in
         for caller in 0..<64 {
           group.addTask {
             var positions: [Int: String] = [:]
             for text in (0..<8).map({ "\(caller).\($0)" }) {
-              if text == "0.3" { try await service.stop(leader(of: nodes).status.id) }
+              if text == "0.3" { try await service.stop(awaitLeader(among: nodes).status.id) }
               positions[try await client.append(text)] = text
               if caller % 16 == 0 { #expect(try await client.texts.contains(text)) }
             }
@@ -33,17 +34,19 @@ struct ClientTests {
 
   @Test("a command that reports that it was not executed never is, however it races with cancellation")
   func cancellationRaces() async throws {
-    try await TestService.with(1) { service in
+    try await TestService.withServers(1) { service in
       try await service.start(1)
       let client = try service.client()
       try await client.append("first")
       var outcomes: [String: Result<Int, any Error>] = [:]
       for round in 0..<40 {
-        let tasks = (0..<16).map { "\(round).\($0)" }.map { text in (text, Task { try await client.append(text) }) }
+        let roundTexts = (0..<16).map { "\(round).\($0)" }
+        let tasks = roundTexts.map { text in (text, Task { try await client.append(text) }) }
         for _ in 0..<round { await Task.yield() }
         for (_, task) in tasks.shuffled().prefix(12) { task.cancel() }
         for (text, task) in tasks { outcomes[text] = await task.result }
       }
+
       try await client.append("last")
       let texts = try await client.texts
       #expect(Set(texts).count == texts.count)
@@ -59,7 +62,7 @@ struct ClientTests {
 
   @Test("without a server, calls time out, overflow or are cancelled, and none is executed later")
   func unreachable() async throws {
-    try await TestService.with(1) { service in
+    try await TestService.withServers(1) { service in
       let client = try service.client(maxCalls: 2)
       let error = await #expect(throws: RaftError.self) { try await client.submit(.append("a"), timeout: .seconds(1)) }
       #expect(
@@ -67,6 +70,7 @@ struct ClientTests {
           == "the call was not executed: it timed out (no leader replied; cannot connect to {S1})")
       let errors = await withTaskGroup(of: RaftError?.self) { group in
         for _ in 1...3 { group.addTask { await #expect(throws: RaftError.self) { try await client.append("b") } } }
+        // Only the call that overflows the queue ends by itself.
         var errors = [await group.next() ?? nil]
         group.cancelAll()
         for await error in group { errors.append(error) }
@@ -81,10 +85,10 @@ struct ClientTests {
   @Test("a wrong cluster name or password is reported at once, and the right ones work")
   func access() async throws {
     let password = try Password("secret")
-    try await TestService.with(1, options: { $0.password = password }) { service in
+    try await TestService.withServers(1, options: { $0.password = password }) { service in
       #expect(try await service.start(1).submit(.append("a"), timeout: timeout) == "1")
       for (name, password, cause) in [("other", password, "cluster"), ("test", nil, "password")] {
-        let client = try RaftClient<Journal>(of: service.addresses, in: name, password: password)
+        let client = try RaftClient<TextList>(of: service.addresses, in: name, password: password)
         let error = await #expect(throws: RaftError.self) { try await client.append("b") }
         guard case .notExecuted(.refused(let reason))? = error else { throw error ?? CancellationError() }
         #expect(reason.contains(cause))
@@ -94,12 +98,12 @@ struct ClientTests {
 
   @Test("a command that the leader cannot decode does not fail the others in its batch")
   func mixedBatch() async throws {
-    try await TestService.with(1) { service in
-      let client = try service.client(of: NewerJournal.self)
-      let tasks = [.append("a"), .clear, .append("b")].map { (command: NewerJournal.Command) in
+    try await TestService.withServers(1) { service in
+      let client = try service.client(of: NewerTextList.self)
+      let tasks = [.append("a"), .clear, .append("b")].map { (command: NewerTextList.Command) in
         Task { try await client.submit(command, timeout: timeout) }
       }
-      try await until { client.loop.pendingCalls == 3 }
+      try await waitUntil { client.loop.pendingCalls == 3 }
       try await service.start(1)
       #expect(Set([try await tasks[0].value, try await tasks[2].value]) == ["1", "2"])
       let error = await #expect(throws: RaftError.self) { try await tasks[1].value }
@@ -109,8 +113,9 @@ struct ClientTests {
 
   @Test("large calls and results work up to their limits")
   func sizes() async throws {
-    try await TestService.with(1) { service in
-      let (node, client) = (try await service.start(1), try service.client())
+    try await TestService.withServers(1) { service in
+      let node = try await service.start(1)
+      let client = try service.client()
       let text = String(repeating: "x", count: CallBatch.maxCallSize - 30)
       try await withThrowingTaskGroup(of: Int.self) { group in
         for _ in 1...5 {
@@ -118,6 +123,7 @@ struct ClientTests {
           group.addTask { try await client.query(.filler(bytes: 700_000), timeout: timeout)[0].utf8.count }
         }
         let sum = try await group.reduce(0, +)
+        // The appends return the positions 1 to 5, and the queries return their lengths.
         #expect(sum == 15 + 5 * 700_000)
       }
       let tooLong = await #expect(throws: RaftError.self) { try await node.submit(.append(text + text)) }
@@ -130,21 +136,25 @@ struct ClientTests {
 
   @Test("a client whose session was evicted opens another, and readers open none")
   func eviction() async throws {
-    try await TestService.with(1, options: { $0.settings.service.sessions = .init(count: 1) }) { service in
-      let (node, one, other) = (try await service.start(1), try service.client(), try service.client())
-      for (index, client) in [one, other, one, other].enumerated() {
+    try await TestService.withServers(1, options: { $0.settings.service.sessions = .init(count: 1) }) { service in
+      let node = try await service.start(1)
+      let firstClient = try service.client()
+      let secondClient = try service.client()
+      for (index, client) in [firstClient, secondClient, firstClient, secondClient].enumerated() {
         #expect(try await client.append("a") == index + 1)
       }
-      try await until { node.status.commitIndex >= 11 }
-      let entries = node.status.lastIndex
+
+      // Twenty readers would add twenty entries if they opened sessions.
+      try await waitUntil { node.status.commitIndex >= 11 }
+      let indexBeforeReads = node.status.lastIndex
       for _ in 1...20 { #expect(try await service.client().texts.count == 4) }
-      #expect(node.status.lastIndex < entries + 20)
+      #expect(node.status.lastIndex < indexBeforeReads + 20)
     }
   }
 
   @Test("a deallocated client ends its thread")
   func deallocation() async throws {
-    try await TestService.with(1) { service in
+    try await TestService.withServers(1) { service in
       try await service.start(1)
       weak var loop: ClientLoop?
       do {
@@ -152,7 +162,7 @@ struct ClientTests {
         loop = client.loop
         try await client.append("a")
       }
-      try await until { loop == nil }
+      try await waitUntil { loop == nil }
     }
   }
 }

@@ -19,22 +19,39 @@ extension Bounded {
   }
 }
 
-private struct Three: Bounded { var capacity = 3, items: [Int] = [] }
-private struct One: Bounded { var capacity = 1, items: [Int] = [] }
-private struct WithOptional: Bounded { var capacity = 3, items: [Int] = [], note: String? }
-private struct WithRequired: Bounded { var capacity = 3, items: [Int] = [], note = "" }
+private struct CapacityThree: Bounded {
+  var capacity = 3
+  var items: [Int] = []
+}
 
-private struct Constant: Bounded {
+private struct CapacityOne: Bounded {
+  var capacity = 1
+  var items: [Int] = []
+}
+
+private struct WithOptional: Bounded {
+  var capacity = 3
+  var items: [Int] = []
+  var note: String?
+}
+
+private struct WithRequired: Bounded {
+  var capacity = 3
+  var items: [Int] = []
+  var note = ""
+}
+
+private struct ConstantCapacity: Bounded {
   enum CodingKeys: CodingKey { case capacity, items }
   let capacity = 1
   var items: [Int] = []
 }
 
-/// Differs from `Journal` only in what `apply` stores.
-private struct UppercaseJournal: ReplicatedStateMachine, Codable {
+/// Differs from `TextList` only in what `apply` stores.
+private struct UppercaseTextList: ReplicatedStateMachine, Codable {
   var texts: [String] = []
 
-  mutating func apply(_ command: Journal.Command, at position: Int) -> String {
+  mutating func apply(_ command: TextList.Command, at position: Int) -> String {
     if case .append(let text) = command { texts.append(text.uppercased()) }
     return "\(position)"
   }
@@ -50,13 +67,15 @@ struct DivergenceTests {
 
   @Test("a changed initial value affects neither a restarted server nor a new one")
   func initialValue() async throws {
-    try await TestService.with(1, spares: 1) { service in
-      let first = try await service.start(1, as: Three.self)
+    try await TestService.withServers(1, spares: 1) { service in
+      let first = try await service.start(1, as: CapacityThree.self)
       for item in 1...4 { try await first.submit(item, timeout: timeout) }
       try await service.stop(1)
-      let nodes = [try await service.start(1, as: One.self), try await service.start(2, as: One.self)]
+      let nodes = [try await service.start(1, as: CapacityOne.self), try await service.start(2, as: CapacityOne.self)]
       try await nodes[0].changeMembership(.setLearners([2]), timeout: timeout)
-      try await until { nodes[1].status.learners == [2] && nodes[1].status.commitIndex == nodes[0].status.lastIndex }
+      try await waitUntil {
+        nodes[1].status.learners == [2] && nodes[1].status.commitIndex == nodes[0].status.lastIndex
+      }
       for node in nodes { #expect(await node.states.first { _ in true }?.items == [1, 2, 3]) }
       #expect(service.log.withLock { $0.filter { $0.hasPrefix("warning:") } } == [])
     }
@@ -64,10 +83,10 @@ struct DivergenceTests {
 
   @Test("a changed constant, which decoding cannot restore, is reported by name")
   func changedConstant() async throws {
-    try await TestService.with(1) { service in
-      try await service.start(1, as: Three.self).submit(1, timeout: timeout)
+    try await TestService.withServers(1) { service in
+      try await service.start(1, as: CapacityThree.self).submit(1, timeout: timeout)
       try await service.stop(1)
-      try await service.start(1, as: Constant.self).submit(2, timeout: timeout)
+      try await service.start(1, as: ConstantCapacity.self).submit(2, timeout: timeout)
       let warning = "warning: the property \"capacity\" is 3 in the cluster's initial state, but S1 restores it as 1."
       #expect(service.log.withLock { $0.count { $0.hasPrefix(warning) } } == 1)
     }
@@ -75,9 +94,9 @@ struct DivergenceTests {
 
   @Test("nested values count as changed, but added, removed and reordered ones do not")
   func propertyChanges() {
-    let before = #"{"gone":1,"limits":{"max":9007199254740993,"on":true,"rate":1.50},"name":"a","set":[1,2]}"#
-    let after = #"{"limits":{"max":9007199254740992,"on":false,"rate":1.5},"name":"b","new":1,"set":[2,1]}"#
-    let changes = PropertyChange.all(from: Array(before.utf8), to: Array(after.utf8))
+    let oldJSON = #"{"gone":1,"limits":{"max":9007199254740993,"on":true,"rate":1.50},"name":"a","set":[1,2]}"#
+    let newJSON = #"{"limits":{"max":9007199254740992,"on":false,"rate":1.5},"name":"b","new":1,"set":[2,1]}"#
+    let changes = PropertyChange.all(from: Array(oldJSON.utf8), to: Array(newJSON.utf8))
     #expect(changes.map(\.path) == ["limits.max", "limits.on", "name"])
     #expect(PropertyChange.all(from: [1], to: [2]) == [])
   }
@@ -85,15 +104,19 @@ struct DivergenceTests {
   @Test("a log without an initial state gets one, which then also governs the commands before it")
   func lateInitialState() throws {
     let log = sessionLog([try batch(.commands, [1, 2]), try batch(.commands, [3, 4])])
-    var leader = try SteppedServer<Three>(log: log)
-    leader.lead()
+    var leader = try SteppedServer<CapacityThree>(log: log)
+    leader.becomeLeader()
     leader.finishWork()
     #expect(try leader.server.persistent.entries.last?.content == .command(fixture("initial-state-1")))
-    let ignored = ControlEntry.initialState(try One().snapshot()).bytes
-    var changed = try SteppedServer<One>(log: log + [log[1], fixture("initial-state-1"), log[2], ignored])
-    changed.commit(through: 7)
-    changed.finishWork()
-    #expect((changed.state.items, changed.server.executor.machine.position) == ([1, 2, 3], 4))
+
+    // Only the first initial state in a log counts, so the capacity is 3.
+    let ignoredInitialState = ControlEntry.initialState(try CapacityOne().snapshot()).bytes
+    var changedServer = try SteppedServer<CapacityOne>(
+      log: log + [log[1], fixture("initial-state-1"), log[2], ignoredInitialState])
+    changedServer.commit(through: 7)
+    changedServer.finishWork()
+    #expect(changedServer.state.items == [1, 2, 3])
+    #expect(changedServer.server.executor.machine.position == 4)
   }
 
   @Test("a version that cannot read the initial state does not start, and one with a new optional property does")
@@ -106,10 +129,10 @@ struct DivergenceTests {
 
   @Test("a leader that cannot apply the log adds neither its initial state nor a command")
   func wrongService() throws {
-    var node = try SteppedServer<Journal>(log: sessionLog([batch(.commands, [1])]))
-    node.lead()
+    var node = try SteppedServer<TextList>(log: sessionLog([batch(.commands, [1])]))
+    node.becomeLeader()
     let last = node.server.status.last
-    node.send(try batch(.commands, [Journal.Command.append("a")]), number: 3)
+    node.send(try batch(.commands, [TextList.Command.append("a")]), number: 3)
     node.finishWork()
     #expect(node.server.stateMachineFailure?.contains("at index 2") == true)
     #expect(node.server.status.last == last)
@@ -117,41 +140,47 @@ struct DivergenceTests {
 
   @Test("a restore's minimum position only raises the position", arguments: [(1000, 1000), (2, 3)])
   func minPosition(minimum: Int, next: Int) throws {
-    let raise = TypedFormat.command(minPosition: minimum)
-    var node = try SteppedServer<Three>(log: sessionLog([batch(.commands, [1, 2]), raise]))
-    node.lead()
-    node.send(raise, number: 4)
+    let raisePosition = TypedFormat.command(minPosition: minimum)
+    var node = try SteppedServer<CapacityThree>(log: sessionLog([batch(.commands, [1, 2]), raisePosition]))
+    node.becomeLeader()
+    node.send(raisePosition, number: 4)
     node.send(try batch(.commands, [3]), number: 5)
     node.finishWork()
-    guard case .refused? = node.answers.first?.0 else { throw ClusterFailure("a client raised the position") }
-    #expect(try node.answers.last?.0.results() == [next])
+    guard case .refused? = node.answers.first?.answer else { throw ClusterFailure("a client raised the position") }
+    #expect(try node.answers.last?.answer.results() == [next])
   }
 
-  @Test("a follower takes its snapshot where the leader says, or by itself after two intervals")
+  @Test("a follower takes its snapshot at the leader's snapshot points, or by itself after two intervals")
   func snapshotPoints() throws {
-    func requests(_ log: [[UInt8]], interval: Int?) throws -> [Index] {
-      var node = try SteppedServer<Three>(log: log, snapshotInterval: interval)
+    func snapshotRequests(_ log: [[UInt8]], interval: Int?) throws -> [Index] {
+      var node = try SteppedServer<CapacityThree>(log: log, snapshotInterval: interval)
       for index in 1...log.count {
         node.commit(through: Index(UInt64(index)))
         node.finishWork()
       }
       return node.snapshotRequests
     }
-    let (filler, point) = ([UInt8](repeating: 0xFF, count: 1000), try fixture("snapshot-point-1"))
-    #expect(try requests([filler, point, filler, point], interval: 1000) == [2, 4])
-    #expect(try requests([filler, filler, filler], interval: 1000) == [2, 3])
-    #expect(try requests([filler, point], interval: nil) == [])
+    let filler = [UInt8](repeating: 0xFF, count: 1000)
+    let snapshotPoint = try fixture("snapshot-point-1")
+    #expect(try snapshotRequests([filler, snapshotPoint, filler, snapshotPoint], interval: 1000) == [2, 4])
+    #expect(try snapshotRequests([filler, filler, filler], interval: 1000) == [2, 3])
+    #expect(try snapshotRequests([filler, snapshotPoint], interval: nil) == [])
   }
 
   @Test("every server reports the peers whose states differ, and no others")
   func digests() async throws {
-    try await TestService.with(3, options: { $0.settings.snapshots.interval = 500 }) { service in
+    try await TestService.withServers(3, options: { $0.settings.snapshots.interval = 500 }) { service in
       let nodes = [try await service.start(1), try await service.start(2)]
-      let (odd, client) = (try await service.start(3, as: UppercaseJournal.self), try service.client())
-      func reports() -> [ServerSet] { nodes.map(\.status.divergentPeers) + [odd.status.divergentPeers] }
-      try await until { try await client.append("A") > 30 && odd.status.snapshotIndex > 0 }
-      #expect(reports() == [[], [], []])
-      try await until { try await client.append("a") > 0 && reports() == [[3], [3], [1, 2]] }
+      let divergentNode = try await service.start(3, as: UppercaseTextList.self)
+      let client = try service.client()
+      func divergentPeers() -> [ServerSet] {
+        nodes.map(\.status.divergentPeers) + [divergentNode.status.divergentPeers]
+      }
+
+      // Uppercase text is stored alike on all three servers, and lowercase text is not.
+      try await waitUntil { try await client.append("A") > 30 && divergentNode.status.snapshotIndex > 0 }
+      #expect(divergentPeers() == [[], [], []])
+      try await waitUntil { try await client.append("a") > 0 && divergentPeers() == [[3], [3], [1, 2]] }
       #expect(try await client.status(of: 3, timeout: timeout).divergentPeers == [1, 2])
     }
   }

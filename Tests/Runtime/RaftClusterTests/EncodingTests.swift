@@ -13,6 +13,7 @@ struct EncodingTests {
     let address: Address
   }
 
+  /// Has every kind of collection whose order depends on hashing, and values that JSON encoders often mishandle.
   private struct Everything: Codable, Equatable {
     var set: Set<String>
     var optional: Set<Int>?
@@ -21,10 +22,14 @@ struct EncodingTests {
     var byColor: [Color: Shape]
     var byID: [UUID: Member]
     var numbers: [Double] = [.infinity, -.infinity, 0.1, .leastNonzeroMagnitude]
-    var (wide, large) = (Int128.max, UInt64.max)
-    var (data, date) = (Data([0, 255]), Date(timeIntervalSinceReferenceDate: 1.1))
-    var (decimal, url) = (Decimal(string: "0.1"), URL(string: "https://example.com/a?b"))
-    var (text, duration) = ("\u{FEFF}\"\0\n/é👩‍💻", Duration.milliseconds(1))
+    var wide = Int128.max
+    var large = UInt64.max
+    var data = Data([0, 255])
+    var date = Date(timeIntervalSinceReferenceDate: 1.1)
+    var decimal = Decimal(string: "0.1")
+    var url = URL(string: "https://example.com/a?b")
+    var text = "\u{FEFF}\"\0\n/é👩‍💻"
+    var duration = Duration.milliseconds(1)
 
     /// Creates the same value from different insertion orders and capacities.
     init(shuffling numbers: [Int]) {
@@ -55,7 +60,7 @@ struct EncodingTests {
 
   @Test("a hand-written encoding is sorted in every kind of container")
   func containers() throws {
-    struct Manual: Encodable {
+    struct CustomEncoded: Encodable {
       enum Key: CodingKey { case list }
 
       func encode(to encoder: any Encoder) throws {
@@ -69,7 +74,7 @@ struct EncodingTests {
       }
     }
     #expect(
-      String(decoding: try CanonicalJSON.encode(Manual()), as: UTF8.self)
+      String(decoding: try CanonicalJSON.encode(CustomEncoded()), as: UTF8.self)
         == #"{"list":[{"list":[1,2,3,4,5,6,7,8,9]}],"super":[1,2,3,4,5,6,7,8,9]}"#)
   }
 
@@ -91,21 +96,22 @@ struct EncodingTests {
       try Array(
         Data(contentsOf: URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/\(name)")))
     }
-    var typed = try TypedMachine<NewerJournal>(serialized: fixture("snapshot-1"))
-    let results = try CallResult.all(in: typed.apply([fixture("commands-1")])[0])
-    #expect(typed.machine.texts == ["a", "b", "c", "d"])
+    var typedMachine = try TypedMachine<NewerTextList>(serialized: fixture("snapshot-1"))
+    let results = try CallResult.all(in: typedMachine.apply([fixture("commands-1")])[0])
+    #expect(typedMachine.machine.texts == ["a", "b", "c", "d"])
     guard case .json(let json)? = results.last else { throw CancellationError() }
     #expect(try CanonicalJSON.decode(json) == "4")
   }
 
   @Test("data in another format is rejected, never skipped")
   func foreignData() throws {
-    #expect(throws: (any Error).self) { try TypedMachine<Journal>(serialized: Array("RaftApp2........{}".utf8)) }
+    #expect(throws: (any Error).self) { try TypedMachine<TextList>(serialized: Array("RaftApp2........{}".utf8)) }
+    // 0xC1 tags a batch of commands, and 0xC2 a minimum position. Both are truncated here.
     for entry in [[], Array("increment".utf8), [0xC1, 9, 0, 0, 0], [0xC2]] {
-      var typed = TypedMachine<Journal>()
-      #expect(typed.validationError(for: entry) != nil)
-      #expect(typed.apply([entry]) == [])
-      #expect(typed.fatalErrorMessage != nil)
+      var typedMachine = TypedMachine<TextList>()
+      #expect(typedMachine.validationError(for: entry) != nil)
+      #expect(typedMachine.apply([entry]) == [])
+      #expect(typedMachine.fatalErrorMessage != nil)
     }
   }
 

@@ -9,7 +9,7 @@ import Testing
 struct IdentityTests {
   @Test("a client that has only written does not read from a restored cluster, but a new client does")
   func restored() async throws {
-    try await TestService.with(1) { service in
+    try await TestService.withServers(1) { service in
       try await service.start(1)
       let client = try service.client()
       try await client.append("a")
@@ -21,7 +21,7 @@ struct IdentityTests {
       #expect(backup.services == [.typed])
       try FileManager.default.removeItem(atPath: folder)
       try backup.restore(to: folder, as: 1, of: "test")
-      try await service.start(1, as: NewerJournal.self)
+      try await service.start(1, as: NewerTextList.self)
       let error = await #expect(throws: RaftError.self) { try await client.texts }
       #expect(error?.description.contains("S1 belongs to another cluster") == true)
       #expect(try await service.client().texts == ["a"])

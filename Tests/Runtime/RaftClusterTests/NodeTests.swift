@@ -10,7 +10,7 @@ struct NodeTests {
 
   @Test("every node accepts commands and queries")
   func anyNode() async throws {
-    try await TestService.with(3) { service in
+    try await TestService.withServers(3) { service in
       let nodes = try await service.startAll()
       for (index, node) in nodes.enumerated() {
         #expect(try await node.submit(.append("\(index)"), timeout: timeout) == "\(index + 1)")
@@ -21,12 +21,13 @@ struct NodeTests {
 
   @Test("cancellation releases the port and the folder, and positions continue after a snapshot and a restart")
   func restart() async throws {
-    try await TestService.with(1, options: { $0.settings.snapshots.interval = 200 }) { service in
+    try await TestService.withServers(1, options: { $0.settings.snapshots.interval = 200 }) { service in
       let first = try await service.start(1)
       for _ in 1...20 { try await first.submit(.append("a"), timeout: timeout) }
-      try await until { first.status.snapshotIndex > 0 }
+      try await waitUntil { first.status.snapshotIndex > 0 }
       try await service.stop(1)
       await #expect(throws: RaftError.notExecuted(.stopped)) { try await first.submit(.append("late")) }
+      // A stopped node's leadership sequence ends after one element.
       #expect(await first.leadership.reduce(0) { count, _ in count + 1 } == 1)
       #expect(try await service.start(1).submit(.append("b"), timeout: timeout) == "21")
     }
@@ -34,25 +35,26 @@ struct NodeTests {
 
   @Test("a leader hands over its leadership before it stops")
   func handover() async throws {
-    try await TestService.with(3) { service in
-      let old = try await leader(of: service.startAll())
-      try await old.submit(.append("a"), timeout: timeout)
-      try await service.stop(old.status.id)
-      #expect(service.log.withLock { $0 }.contains { $0.hasPrefix("\(old.status.id) is transferring leadership") })
+    try await TestService.withServers(3) { service in
+      let oldLeader = try await awaitLeader(among: service.startAll())
+      try await oldLeader.submit(.append("a"), timeout: timeout)
+      try await service.stop(oldLeader.status.id)
+      #expect(
+        service.log.withLock { $0 }.contains { $0.hasPrefix("\(oldLeader.status.id) is transferring leadership") })
     }
   }
 
   @Test("the body runs on the caller's actor, and run returns its result or error")
   @MainActor
   func scope() async throws {
-    struct Oops: Error {}
-    try await TestService.with(1) { service in
+    struct BodyError: Error {}
+    try await TestService.withServers(1) { service in
       let configuration = try service.configuration(1)
-      await #expect(throws: Oops.self) {
-        try await RaftNode<Journal>.run(configuration, log: { _ in }) { _ in throw Oops() }
+      await #expect(throws: BodyError.self) {
+        try await RaftNode<TextList>.run(configuration, log: { _ in }) { _ in throw BodyError() }
       }
       var calls = 0
-      let result = try await RaftNode<Journal>.run(configuration, log: { _ in }) { node in
+      let result = try await RaftNode<TextList>.run(configuration, log: { _ in }) { node in
         MainActor.assertIsolated()
         calls += 1
         return try await node.submit(.append("a"), timeout: timeout)
@@ -61,32 +63,32 @@ struct NodeTests {
     }
   }
 
-  @Test("a node that cannot start says why")
+  @Test("a node that cannot start reports the reason")
   func startFailures() async throws {
-    final class Shared: ReplicatedStateMachine, Codable {
+    final class ClassMachine: ReplicatedStateMachine, Codable {
       func apply(_ command: Int, at position: Int) -> Int { 0 }
       init() {}
     }
-    func reason<Machine>(_ node: RaftNode<Machine>.Type, _ configuration: NodeConfiguration) async -> String {
+    func startFailure<Machine>(_ node: RaftNode<Machine>.Type, _ configuration: NodeConfiguration) async -> String {
       do { try await node.run(configuration, log: { _ in }) { _ in } } catch { return error.localizedDescription }
       return ""
     }
-    try await TestService.with(1) { service in
+    try await TestService.withServers(1) { service in
       var configuration = try service.configuration(1)
-      #expect(await reason(RaftNode<Shared>.self, configuration).contains("not a class"))
+      #expect(await startFailure(RaftNode<ClassMachine>.self, configuration).contains("not a class"))
       try await service.start(1)
-      #expect(await reason(RaftNode<Journal>.self, configuration).contains(configuration.folder))
+      #expect(await startFailure(RaftNode<TextList>.self, configuration).contains(configuration.folder))
       configuration.groups = 2
-      #expect(await reason(RaftNode<Journal>.self, configuration).contains("one group"))
+      #expect(await startFailure(RaftNode<TextList>.self, configuration).contains("one group"))
     }
   }
 
   @Test("a newer version reads old data, and an older one stops at a command that it does not know")
   func versions() async throws {
-    try await TestService.with(1) { service in
+    try await TestService.withServers(1) { service in
       try await service.start(1).submit(.append("old"), timeout: timeout)
       try await service.stop(1)
-      let newer = try await service.start(1, as: NewerJournal.self)
+      let newer = try await service.start(1, as: NewerTextList.self)
       #expect(try await newer.query(.all, timeout: timeout) == ["old"])
       #expect(try await newer.submit(.clear, timeout: timeout) == "2")
       try await service.stop(1)
@@ -97,14 +99,14 @@ struct NodeTests {
 
   @Test("a failure while running cancels the body, and run throws it")
   func failure() async throws {
-    try await TestService.with(3) { service in
+    try await TestService.withServers(3) { service in
       let newer = [
-        try await service.start(1, as: NewerJournal.self), try await service.start(2, as: NewerJournal.self),
+        try await service.start(1, as: NewerTextList.self), try await service.start(2, as: NewerTextList.self),
       ]
       try await newer[0].submit(.clear, timeout: timeout)
       let configuration = try service.configuration(3)
       let failure = await #expect(throws: ClusterFailure.self) {
-        try await RaftNode<Journal>.run(configuration, log: { _ in }) { _ in
+        try await RaftNode<TextList>.run(configuration, log: { _ in }) { _ in
           try? await Task.sleep(for: timeout)
           #expect(Task.isCancelled)
         }
@@ -115,19 +117,19 @@ struct NodeTests {
 
   @Test("a transfer appears in every node's leadership sequence")
   func transfer() async throws {
-    try await TestService.with(3) { service in
+    try await TestService.withServers(3) { service in
       let nodes = try await service.startAll()
-      let before = try await leader(of: nodes).status.leadership
-      let target = try #require(nodes.first { $0.status.id != before.leader })
+      let oldLeadership = try await awaitLeader(among: nodes).status.leadership
+      let target = try #require(nodes.first { $0.status.id != oldLeadership.leader })
       let sequences = nodes.map(\.leadership)
       // A busy machine can make a transfer time out, or elect another server.
-      try await until {
+      try await waitUntil {
         try? await target.transferLeadership(to: target.status.id, timeout: timeout)
-        return try await leader(of: nodes).status.id == target.status.id
+        return try await awaitLeader(among: nodes).status.id == target.status.id
       }
       for (node, sequence) in zip(nodes, sequences) {
         let change = try #require(await sequence.first { $0.leader == target.status.id })
-        #expect(change.term > before.term)
+        #expect(change.term > oldLeadership.term)
         #expect(change.isLeader == (node.status.id == target.status.id))
       }
     }
@@ -135,24 +137,30 @@ struct NodeTests {
 
   @Test("a client follows the cluster to a server that was added after it connected")
   func membership() async throws {
-    try await TestService.with(1, spares: 1) { service in
-      let (first, client, reader) = (try await service.start(1), try service.client(), try service.client())
+    try await TestService.withServers(1, spares: 1) { service in
+      let first = try await service.start(1)
+      let client = try service.client()
+      let reader = try service.client()
       try await client.append("a")
       #expect(try await reader.texts == ["a"])
+
       // The change waits for the server to start.
       async let addition: Void = client.changeMembership(.setLearners([2]), timeout: timeout)
       let second = try await service.start(2)
       try await addition
       let status = try await client.status(of: 1, timeout: timeout)
       #expect((status.voters, status.learners, status.leadership.leader) == ([1], [2], 1))
-      try await until { try await client.status(of: 2, timeout: timeout) == second.status }
-      try await until { try await client.status(of: 1, timeout: timeout) == first.status }
+      try await waitUntil { try await client.status(of: 2, timeout: timeout) == second.status }
+      try await waitUntil { try await client.status(of: 1, timeout: timeout) == first.status }
+
+      // S2 replaces S1.
       try await second.changeMembership(.add(2), timeout: timeout)
-      try await until {
+      try await waitUntil {
         (try? await client.changeMembership(.remove(1), timeout: timeout)) != nil || second.status.voters == [2]
       }
-      try await until { second.status.leadership.isLeader }
+      try await waitUntil { second.status.leadership.isLeader }
       try await service.stop(1)
+
       #expect(try await client.append("b") == 2)
       #expect(try await reader.append("c") == 3)
       #expect(try await reader.texts == ["a", "b", "c"])
@@ -162,13 +170,13 @@ struct NodeTests {
 
   @Test("an impossible change is not executed")
   func refusedChanges() async throws {
-    try await TestService.with(1) { service in
+    try await TestService.withServers(1) { service in
       let node = try await service.start(1)
       for change in [MembershipChange.add(1), .remove(5), .replace(with: [])] {
         let error = await #expect(throws: RaftError.self) { try await node.changeMembership(change, timeout: timeout) }
         guard case .notExecuted(.refused)? = error else { throw error ?? CancellationError() }
       }
-      try await until {
+      try await waitUntil {
         let error = await #expect(throws: RaftError.self) {
           try await node.changeMembership(.add(7), timeout: .milliseconds(250))
         }

@@ -5,100 +5,8 @@ import Vocabulary
 
 @testable import RaftCluster
 
-/// A server whose responses the test chooses. It opens sessions by itself.
-private final class ScriptedServer {
-  private let listener: Socket
-  private var connection: Connection?
-  private var sessions: UInt64 = 0
-  let client: RaftClient<Journal>
-
-  init() throws {
-    listener = try Socket.listening(at: Address(host: "127.0.0.1", port: 0))
-    client = try RaftClient(of: [1: Address(host: "127.0.0.1", port: listener.port)], in: "test")
-  }
-
-  func append(_ text: String, timeout: Duration = TestService.timeout) -> Task<String, any Error> {
-    Task { [client] in try await client.submit(.append(text), timeout: timeout) }
-  }
-
-  func add(_ id: ServerID) -> Task<Void, any Error> {
-    Task { [client] in try await client.changeMembership(.add(id), timeout: TestService.timeout) }
-  }
-
-  func send(_ frame: PeerFrame) {
-    connection?.send(frame.bytes)
-    connection?.flush()
-  }
-
-  func respond(_ answer: Response.Answer, to number: UInt64) {
-    send(.response(Response(to: number, answer, members: [1], asOf: .zero), to: 1))
-  }
-
-  func disconnect() { connection = nil }
-
-  /// Waits for a frame that `select` accepts, and discards those before it.
-  func next<Value>(_ select: (PeerFrame) throws -> Value?) async throws -> Value {
-    var value: Value?
-    try await until {
-      value = try poll(select)
-      return value != nil
-    }
-    return try #require(value)
-  }
-
-  private func poll<Value>(_ select: (PeerFrame) throws -> Value?) throws -> Value? {
-    var value: Value?
-    if let socket = listener.accepted() { connection = Connection(socket) }
-    connection?.receive(limit: 1 << 22)
-    while value == nil, let (frame, count) = try PeerFrame.first(in: connection?.input ?? []) {
-      connection?.consume(count)
-      if case .clientGreeting = frame { send(.addresses([])) }
-      if case .request(let request, _, _) = frame, request.call == .open {
-        sessions += 1
-        respond(.opened(Index(sessions)), to: request.number)
-      }
-      value = try select(frame)
-    }
-    return value
-  }
-
-  /// Waits for an admin command. If `voters` is given, it answers and skips status requests.
-  func nextCommand(voters: ServerSet?) async throws -> [String] {
-    try await next { frame in
-      guard case .adminCommand(let words, _, _) = frame else { return nil }
-      guard words == ["STATUS"], let voters else { return words }
-      sendStatus(voters: voters)
-      return nil
-    }
-  }
-
-  func sendStatus(voters: ServerSet) {
-    let numbers = "term last_term last_index commit_index snapshot_term snapshot_index configuration_index"
-    let fields = numbers.split(separator: " ").map { "\($0):1\n" }.joined()
-    send(.adminResult(.done(fields + "leader:S1\nconfiguration:\(voters)"), to: 1))
-  }
-
-  /// Refuses every admin command until the client has no call left.
-  func refuseCommands(voters: ServerSet) async throws {
-    try await until {
-      _ = try poll { frame -> Never? in
-        guard case .adminCommand(let words, _, _) = frame else { return nil }
-        if words == ["STATUS"] { sendStatus(voters: voters) } else { send(.adminResult(.failed("no"), to: 1)) }
-        return nil
-      }
-      return client.loop.pendingCalls == 0
-    }
-  }
-
-  /// Waits for a batch of commands with a number above `earlier`.
-  func nextBatch(after earlier: UInt64 = 0) async throws -> (number: UInt64, calls: [[UInt8]]) {
-    try await next { frame in
-      guard case .request(let request, _, _) = frame, case .command(let bytes, _) = request.call else { return nil }
-      return request.number > earlier ? (request.number, try CallBatch(decoding: bytes).calls) : nil
-    }
-  }
-}
-
+/// A client must report each failed call either as certainly not executed, or as having an unknown outcome. In a
+/// retried batch, an empty call stands for one that the client has withdrawn.
 @Suite("Whether a failed call was executed", .deadline)
 struct OutcomeTests {
   @Test("a cancelled command is unknown once it is sent, and retries omit it")
@@ -107,23 +15,25 @@ struct OutcomeTests {
     let sent = server.append("sent")
     #expect(try await server.nextBatch().calls.map(\.isEmpty) == [false])
     let queued = server.append("queued")
-    try await until { server.client.loop.pendingCalls == 2 }
+    try await waitUntil { server.client.loop.pendingCalls == 2 }
     for task in [queued, sent] { task.cancel() }
     await #expect(throws: RaftError.outcomeUnknown(.cancelled)) { try await sent.value }
     await #expect(throws: RaftError.notExecuted(.cancelled)) { try await queued.value }
-    try await until { try await server.nextBatch().calls == [[]] }
+    try await waitUntil { try await server.nextBatch().calls == [[]] }
   }
 
   @Test("a command that times out after it was sent is unknown, and one behind it is not executed")
   func deadline() async throws {
     let expected = RaftError.Cause.timedOut("no leader replied")
-    var (server, timeout) = (try ScriptedServer(), Duration.seconds(1))
+    var server = try ScriptedServer()
+    var timeout = Duration.seconds(1)
     var sent = server.append("sent", timeout: timeout)
     // On a busy machine, the command can time out before it is sent.
     var limit = LoopLimit(6)
     while try await server.nextBatch().calls.isEmpty {
       try limit.check()
-      (server, timeout) = (try ScriptedServer(), timeout * 4)
+      server = try ScriptedServer()
+      timeout = timeout * 4
       sent = server.append("sent", timeout: timeout)
     }
     let queued = server.append("queued", timeout: .seconds(1))
@@ -143,23 +53,24 @@ struct OutcomeTests {
     }
     let calls = (0..<1000).map { server.append("\($0)") }
     defer { for call in calls { call.cancel() } }
-    try await until { server.client.loop.pendingCalls == calls.count }
+    try await waitUntil { server.client.loop.pendingCalls == calls.count }
 
-    var (number, limit) = (UInt64(0), LoopLimit(6))
+    var number = UInt64(0)
+    var limit = LoopLimit(6)
     repeat {
       try limit.check()
       let batch = try await server.nextBatch(after: number)
       number = batch.number
       server.respond(.done(Batch(batch.calls.map { _ in Array(#""ok""#.utf8) }).bytes), to: number)
     } while await !timesOut("the leader is busy with earlier calls")
-    try await until { await timesOut("no leader replied") }
+    try await waitUntil { await timesOut("no leader replied") }
   }
 
-  /// What comes between a command's first copy and the rejection of another.
+  /// What happens between a command's first transmission and the rejection of its retransmission.
   enum Interruption: CaseIterable { case redirect, busy, reconnection }
 
   @Test(
-    "a rejection proves nothing if an earlier copy may have been accepted",
+    "a rejection is inconclusive if an earlier transmission may have been accepted",
     arguments: [
       (Response.Answer.expired, RaftError.Cause.other("the session expired")),
       (.refused("no"), .refused("the leader refused it: no")),
@@ -193,14 +104,15 @@ struct OutcomeTests {
   func changedRetry() async throws {
     let server = try ScriptedServer()
     let first = server.append("first")
-    let earlier = try await server.nextBatch().number
-    let (kept, cancelled) = (server.append("kept"), server.append("cancelled"))
-    try await until { server.client.loop.pendingCalls == 3 }
-    server.respond(.done(Batch([Array(#""ok""#.utf8)]).bytes), to: earlier)
+    let previousNumber = try await server.nextBatch().number
+    let kept = server.append("kept")
+    let cancelled = server.append("cancelled")
+    try await waitUntil { server.client.loop.pendingCalls == 3 }
+    server.respond(.done(Batch([Array(#""ok""#.utf8)]).bytes), to: previousNumber)
     _ = try await first.value
-    let number = try await server.nextBatch(after: earlier).number
+    let number = try await server.nextBatch(after: previousNumber).number
     cancelled.cancel()
-    try await until { try await server.nextBatch().calls.contains([]) }
+    try await waitUntil { try await server.nextBatch().calls.contains([]) }
     server.respond(.refused("no"), to: number)
     await #expect(throws: RaftError.outcomeUnknown(.refused("the leader refused it: no"))) { try await kept.value }
   }
@@ -218,8 +130,8 @@ struct OutcomeTests {
   @Test("an idle client tests its session first, so it recovers even if that takes retries")
   func idle() async throws {
     let server = try ScriptedServer()
-    func complete(_ call: Task<String, any Error>, after earlier: UInt64) async throws -> UInt64 {
-      let (number, calls) = try await server.nextBatch(after: earlier)
+    func complete(_ call: Task<String, any Error>, after previousNumber: UInt64) async throws -> UInt64 {
+      let (number, calls) = try await server.nextBatch(after: previousNumber)
       try #require(calls.count == 1)
       server.respond(.done(Batch([Array(#""ok""#.utf8)]).bytes), to: number)
       #expect(try await call.value == "ok")

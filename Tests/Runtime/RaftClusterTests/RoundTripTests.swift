@@ -8,22 +8,39 @@ private typealias Value = Codable & Hashable
 private struct Property<Wrapped: Value>: Value { var value: Wrapped }
 private struct OptionalProperty<Wrapped: Value>: Value { var value: Wrapped? }
 
-private struct Positions<Wrapped: Value>: Value {
+/// Stores a value in every kind of container in which it can be encoded.
+private struct InEveryContainer<Wrapped: Value>: Value {
   enum Case: Value { case payload(Wrapped) }
-  let property: Wrapped, optional: Wrapped?, array: [Wrapped?], set: Set<Wrapped>, payload: Case
-  let byKey: [Wrapped: Int], byName: [String: Wrapped], byNumber: [Int: Wrapped]
+
+  let property: Wrapped
+  let optional: Wrapped?
+  let array: [Wrapped?]
+  let set: Set<Wrapped>
+  let payload: Case
+  let byKey: [Wrapped: Int]
+  let byName: [String: Wrapped]
+  let byNumber: [Int: Wrapped]
   var decimal = Decimal(1)
 
   init(_ value: Wrapped) {
-    (property, optional, array, set, payload) = (value, value, [value, nil], [value], .payload(value))
-    (byKey, byName, byNumber) = ([value: 1], ["a": value], [.min: value])
+    property = value
+    optional = value
+    array = [value, nil]
+    set = [value]
+    payload = .payload(value)
+    byKey = [value: 1]
+    byName = ["a": value]
+    byNumber = [.min: value]
   }
 }
 
-/// A value that makes up its next level on demand, because releasing a deep enum would itself overflow the stack.
+/// A deeply nested value that creates each level on demand, because releasing a deep enum would itself overflow the
+/// stack.
 private struct Nested: Encodable, Hashable {
   enum Kind: CaseIterable { case object, array, set, wrapper }
-  let kind: Kind, levels: Int
+
+  let kind: Kind
+  let levels: Int
 
   func encode(to encoder: any Encoder) throws {
     guard levels > 0 else { return try levels.encode(to: encoder) }
@@ -39,36 +56,37 @@ private struct Nested: Encodable, Hashable {
 
 @Suite("A value round-trips or is reported", .deadline)
 struct RoundTripTests {
-  private func copy<Wrapped: Codable>(_ value: Wrapped) throws -> Wrapped {
+  private func roundTrip<Wrapped: Codable>(_ value: Wrapped) throws -> Wrapped {
     try CanonicalJSON.decode(CanonicalJSON.encode(value))
   }
 
   /// The JSON of a value, or the reason why it has none.
-  private func outcome(_ value: some Encodable) -> String {
+  private func jsonOrError(_ value: some Encodable) -> String {
     do { return String(decoding: try CanonicalJSON.encode(value), as: UTF8.self) } catch { return "\(error)" }
   }
 
-  /// Checks every position, also next to a `Decimal` NaN, which takes another path through the decoder.
+  /// Checks each value in every container, also next to a `Decimal` NaN, which takes another path through the decoder.
   private func expectRoundTrip<Wrapped: Value>(_ values: Wrapped...) throws {
-    let plain = JSONEncoder()
-    plain.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-    plain.nonConformingFloatEncodingStrategy = .convertToString(
+    let foundationEncoder = JSONEncoder()
+    foundationEncoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+    foundationEncoder.nonConformingFloatEncodingStrategy = .convertToString(
       positiveInfinity: "inf", negativeInfinity: "-inf", nan: "nan")
     for value in values {
-      #expect(try copy(value) == value || value != value)
+      // A NaN is not equal to itself.
+      #expect(try roundTrip(value) == value || value != value)
       for decimal in [1, Decimal.nan] {
-        var positions = Positions(value)
-        positions.decimal = decimal
-        let restored = try copy(positions)
-        #expect(restored == positions || value != value)
-        #expect(try CanonicalJSON.encode(restored) == Array(plain.encode(positions)))
+        var containers = InEveryContainer(value)
+        containers.decimal = decimal
+        let restored = try roundTrip(containers)
+        #expect(restored == containers || value != value)
+        #expect(try CanonicalJSON.encode(restored) == Array(foundationEncoder.encode(containers)))
       }
     }
   }
 
-  @Test("special values round-trip in every position, with the bytes that JSONEncoder writes")
+  @Test("special values round-trip in every container, with the bytes that JSONEncoder writes")
   func special() throws {
-    struct Nothing: Value { func encode(to encoder: any Encoder) {} }
+    struct EncodesNothing: Value { func encode(to encoder: any Encoder) {} }
     try expectRoundTrip(Decimal.nan, .greatestFiniteMagnitude, .leastFiniteMagnitude, .leastNonzeroMagnitude, .pi)
     try expectRoundTrip(Double.nan, .infinity, -.infinity, -0.0, .leastNonzeroMagnitude, .greatestFiniteMagnitude)
     try expectRoundTrip(Float.nan, .infinity, -0.0, .leastNonzeroMagnitude, .greatestFiniteMagnitude)
@@ -83,13 +101,14 @@ struct RoundTripTests {
     try expectRoundTrip(Int128.min, .max)
     try expectRoundTrip(UInt128.max)
     try expectRoundTrip("", "\u{FEFF}a", "\0", "e\u{301}", "NaN", "\"NaN", "\\", "nan", "01")
-    try expectRoundTrip(Nothing())
+    try expectRoundTrip(EncodesNothing())
   }
 
   @Test("an earlier release's snapshot with a bare NaN is restored")
   func fixture() throws {
     struct Prices: ReplicatedStateMachine, Codable {
-      var (note, prices) = ("", [String: Decimal]())
+      var note = ""
+      var prices: [String: Decimal] = [:]
       func apply(_ command: Int, at position: Int) -> Int { 0 }
     }
     let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Fixtures/snapshot-1-nan")
@@ -106,27 +125,30 @@ struct RoundTripTests {
   @Test("both sides refuse a command with a Decimal NaN")
   func command() throws {
     let command = Property(value: Decimal.nan)
-    let sent = #expect(throws: (any Error).self) { try CanonicalJSON.encodeCommand(command) }
-    #expect(sent.map { "\($0)" } == "a command cannot contain a Decimal NaN (at value)")
+    let encodingError = #expect(throws: (any Error).self) { try CanonicalJSON.encodeCommand(command) }
+    #expect(encodingError.map { "\($0)" } == "a command cannot contain a Decimal NaN (at value)")
     let json = try CanonicalJSON.encode(command)
-    let received = #expect(throws: (any Error).self) { try CanonicalJSON.decodeCommand(json) as Property<Decimal> }
-    #expect(received.map { "\($0)" }?.hasSuffix("cannot contain a Decimal NaN") == true)
+    let decodingError = #expect(throws: (any Error).self) { try CanonicalJSON.decodeCommand(json) as Property<Decimal> }
+    #expect(decodingError.map { "\($0)" }?.hasSuffix("cannot contain a Decimal NaN") == true)
     #expect(try CanonicalJSON.decodeCommand(CanonicalJSON.encodeCommand(["NaN": Decimal(1)])) == ["NaN": Decimal(1)])
   }
 
-  private func expectReport<Wrapped: Value>(_ value: Wrapped, _ cause: String) {
-    #expect(outcome(value).contains(cause))
-    let holders: [any Encodable] = [
+  /// Checks that encoding fails with `cause`, and that the error gives the value's path when it is in a container.
+  private func expectEncodingError<Wrapped: Value>(_ value: Wrapped, _ cause: String) {
+    #expect(jsonOrError(value).contains(cause))
+    let wrappedValues: [any Encodable] = [
       Property(value: value), OptionalProperty(value: value), ["value": [value]], ["value": Set([[value], []])],
       ["value": [value: 1]],
     ]
-    for text in holders.map({ outcome($0) }) { #expect(text.contains(cause) && text.contains("(at value"), "\(text)") }
+    for text in wrappedValues.map({ jsonOrError($0) }) {
+      #expect(text.contains(cause) && text.contains("(at value"), "\(text)")
+    }
   }
 
   @Test("a URL that JSON would change is reported")
   func urls() throws {
-    expectReport(try #require(URL(string: "a", relativeTo: URL(string: "http://example.com/"))), "lose its base")
-    expectReport(try #require(URLComponents().url), "empty URL")
+    expectEncodingError(try #require(URL(string: "a", relativeTo: URL(string: "http://example.com/"))), "lose its base")
+    expectEncodingError(try #require(URLComponents().url), "empty URL")
     try expectRoundTrip(URL(filePath: "relative").absoluteURL)
   }
 
@@ -137,8 +159,8 @@ struct RoundTripTests {
       init() {}
       init(from decoder: any Decoder) throws { limit = try [String: Int?](from: decoder)["limit"] }
     }
-    expectReport(Int??.some(nil), "wraps nil")
-    expectReport(OptionalProperty<Int?>(value: .some(nil)), "wraps nil")
+    expectEncodingError(Int??.some(nil), "wraps nil")
+    expectEncodingError(OptionalProperty<Int?>(value: .some(nil)), "wraps nil")
     try expectRoundTrip(Patch())
     try expectRoundTrip([Int??.none, 1])
   }
@@ -153,30 +175,32 @@ struct RoundTripTests {
     }
     struct Item: Value {
       enum CodingKeys: CodingKey { case id }
-      var id = 0, tag = 0
+      var id = 0
+      var tag = 0
     }
     enum Level: Int, Value, CodingKeyRepresentable { case low }
-    expectReport([Name("a"): 1, Name("A"): 2], "not restored from its `codingKey`")
-    expectReport(Set([Item(tag: 1), Item(tag: 2)]), "same encoding")
+    expectEncodingError([Name("a"): 1, Name("A"): 2], "not restored from its `codingKey`")
+    expectEncodingError(Set([Item(tag: 1), Item(tag: 2)]), "same encoding")
     try expectRoundTrip(Name("a"))
     try expectRoundTrip(Level.low)
-    #expect(try copy(Set([Double.nan, .nan])).count == 2)
+    #expect(try roundTrip(Set([Double.nan, .nan])).count == 2)
   }
 
   @Test("nesting is either decodable or reported, on a stack of 8 MiB")
   func depth() async {
     indirect enum Chain: Value { case end, link(Chain) }
-    let (accepted, reports): (Bool, [String]) = await withCheckedContinuation { continuation in
+    let (isAccepted, errors): (Bool, [String]) = await withCheckedContinuation { continuation in
       let thread = Thread {
         let chain = (1..<255).reduce(Chain.end) { chain, _ in .link(chain) }
         let deepest = [Decimal.nan: chain]
-        let reports = Nested.Kind.allCases.map { outcome(Nested(kind: $0, levels: 100_000)) } + [outcome([deepest])]
-        continuation.resume(returning: ((try? copy(deepest)) == deepest, reports))
+        let errors =
+          Nested.Kind.allCases.map { jsonOrError(Nested(kind: $0, levels: 100_000)) } + [jsonOrError([deepest])]
+        continuation.resume(returning: ((try? roundTrip(deepest)) == deepest, errors))
       }
       thread.stackSize = 8 << 20
       thread.start()
     }
-    #expect(accepted)
-    for report in reports { #expect(report.contains("more than 511 levels") && report.count < 200) }
+    #expect(isAccepted)
+    for error in errors { #expect(error.contains("more than 511 levels") && error.count < 200) }
   }
 }

@@ -3,12 +3,13 @@ import Reads
 import TestTraits
 import Testing
 
-/// Replies with as many bytes as a call's number asks for.
+/// A command or query is a decimal number, and its result is a string of that length.
 private struct Filler: ReplicatedStateMachine, Codable {
   func apply(_ command: String, at position: Int) -> String { answer(command) }
   func answer(_ query: String) -> String { String(repeating: "x", count: Int(query) ?? 0) }
 }
 
+/// A byte-level state machine that ignores its commands.
 private struct Sink: ReadableMachine {
   init() {}
   init(serialized: [UInt8]) {}
@@ -20,11 +21,12 @@ private struct Sink: ReadableMachine {
 @Suite("Simulation enforces the limits of a real service", .deadline)
 struct SimulateLimitsTests {
   /// With its quotes, this is the largest call.
-  private let largest = String(repeating: "x", count: 1 << 20 - 2)
+  private let largestCall = String(repeating: "x", count: 1 << 20 - 2)
 
   @Test("an oversized call or result is rejected", arguments: [true, false], [1 << 20, 1 << 24])
   func typed(isQuery: Bool, limit: Int) {
-    let call = limit == 1 << 20 ? largest + "x" : "\(limit - 1)"
+    // Calls are limited to 1 MiB, and results to 16 MiB. Exceed one of the limits by one byte.
+    let call = limit == 1 << 20 ? largestCall + "x" : "\(limit - 1)"
     let failure = #expect(throws: SimulationFailure.self) {
       try Filler.simulate(commands: { _, _ in isQuery ? "" : call }, queries: { _, _ in isQuery ? call : "" })
     }
@@ -32,7 +34,7 @@ struct SimulateLimitsTests {
   }
 
   @Test("a command at the limit is accepted")
-  func atLimit() throws { #expect(try Filler.simulate(seeds: 1...1, calls: 1) { _, _ in largest }.calls == 1) }
+  func atLimit() throws { #expect(try Filler.simulate(seeds: 1...1, calls: 1) { _, _ in largestCall }.calls == 1) }
 
   @Test("an oversized byte-level command is rejected")
   func bytes() {

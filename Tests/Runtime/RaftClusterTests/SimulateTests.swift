@@ -4,23 +4,14 @@ import Synchronization
 import TestTraits
 import Testing
 
-/// The mistake that a test plants in a lock service.
-enum Bug: Sendable {
-  case randomToken, clock, globalCounter, hashOrder, randomInitialState, randomAnswer
-  case forgottenOnRestore, omittedFromSnapshot, unsortedSnapshot, unreadableSnapshot, unwritableSnapshot, sharedState
-  case constantAnswer, wrongHolder
-  // Only the byte-level API can have these.
-  case batchSize, localEvents, writingRead, fatalError
-
-  @TaskLocal static var planted: Bug?
-}
-
 private let globalCounter = Atomic(0)
 
-private final class Box: Sendable {
+/// A reference type, which copies of a state share.
+private final class SharedCounter: Sendable {
   let count = Atomic(0)
 }
 
+/// A lock service that is correct unless `Bug.injected` selects a mistake.
 private struct Locks: ReplicatedStateMachine {
   enum Command: Codable { case acquire(String, by: String), release(String) }
 
@@ -32,10 +23,10 @@ private struct Locks: ReplicatedStateMachine {
 
   var holders: [String: String] = [:]
   var waiters: Set<String> = []
-  var grants = Bug.planted == .randomInitialState ? Int.random(in: 1...1_000_000) : 0
+  var grants = Bug.injected == .randomInitialState ? Int.random(in: 1...1_000_000) : 0
   /// A cache that snapshots rightly omit.
   private var cachedCount: Int?
-  private let box = Box()
+  private let sharedCounter = SharedCounter()
 
   init() {}
 
@@ -46,19 +37,21 @@ private struct Locks: ReplicatedStateMachine {
         waiters.insert(owner)
         return cachedCount ?? holders.count
       }
-      (holders[lock], grants) = (Bug.planted == .wrongHolder ? "nobody" : owner, grants + 1)
+      holders[lock] = Bug.injected == .wrongValue ? "nobody" : owner
+      grants += 1
       cachedCount = holders.count
-      if Bug.planted == .sharedState { box.count.add(1, ordering: .relaxed) }
+      if Bug.injected == .sharedState { sharedCounter.count.add(1, ordering: .relaxed) }
       return token
     case .release(let lock):
-      holders[lock] = (Bug.planted == .hashOrder ? waiters.first : waiters.min()).flatMap { waiters.remove($0) }
+      let nextHolder = Bug.injected == .hashOrder ? waiters.first : waiters.min()
+      holders[lock] = nextHolder.flatMap { waiters.remove($0) }
       cachedCount = nil
       return nil
     }
   }
 
   private var token: Int {
-    switch Bug.planted {
+    switch Bug.injected {
     case .randomToken: .random(in: 0...999)
     case .clock: Int(Date().timeIntervalSinceReferenceDate * 1e9)
     case .globalCounter: globalCounter.add(1, ordering: .relaxed).newValue
@@ -67,7 +60,7 @@ private struct Locks: ReplicatedStateMachine {
   }
 
   func answer(_ lock: String) -> String? {
-    switch Bug.planted {
+    switch Bug.injected {
     case .constantAnswer: nil
     case .randomAnswer: UUID().uuidString
     default: holders[lock]
@@ -75,19 +68,21 @@ private struct Locks: ReplicatedStateMachine {
   }
 
   func snapshot() throws -> [UInt8] {
-    if Bug.planted == .unwritableSnapshot, grants > 2 { throw CancellationError() }
-    let grants = Bug.planted == .omittedFromSnapshot ? 0 : grants + box.count.load(ordering: .relaxed)
+    if Bug.injected == .unwritableSnapshot, grants > 2 { throw CancellationError() }
+    let grants = Bug.injected == .omittedFromSnapshot ? 0 : grants + sharedCounter.count.load(ordering: .relaxed)
     let saved = Saved(holders: holders, waiters: waiters, grants: grants)
-    return try Bug.planted == .unsortedSnapshot ? Array(JSONEncoder().encode(saved)) : CanonicalJSON.encode(saved)
+    return try Bug.injected == .unsortedSnapshot ? Array(JSONEncoder().encode(saved)) : CanonicalJSON.encode(saved)
   }
 
   init(snapshot: [UInt8]) throws {
-    let saved: Saved = try CanonicalJSON.decode(Bug.planted == .unreadableSnapshot ? Array("{}".utf8) : snapshot)
-    (holders, waiters, grants) = (Bug.planted == .forgottenOnRestore ? [:] : saved.holders, saved.waiters, saved.grants)
+    let saved: Saved = try CanonicalJSON.decode(Bug.injected == .unreadableSnapshot ? Array("{}".utf8) : snapshot)
+    holders = Bug.injected == .forgottenOnRestore ? [:] : saved.holders
+    waiters = saved.waiters
+    grants = saved.grants
   }
 
   @discardableResult
-  static func test(seeds: ClosedRange<UInt64> = 1...3) throws(SimulationFailure) -> SimulationReport {
+  static func runSimulation(seeds: ClosedRange<UInt64> = 1...3) throws(SimulationFailure) -> SimulationReport {
     try simulate(seeds: seeds) { _, random in
       let lock = "lock\(random.next() % 3)"
       return random.next() % 3 == 0 ? .release(lock) : .acquire(lock, by: "C\(random.next() % 5)")
@@ -103,10 +98,10 @@ private struct Locks: ReplicatedStateMachine {
 struct SimulateTests {
   @Test("a correct state machine passes under faults, and the seed determines the run")
   func correct() throws {
-    let report = try Locks.test()
+    let report = try Locks.runSimulation()
     #expect(report.calls == 600)
     #expect(report.crashes > 3 && report.leaders > 6 && report.installedSnapshots > 3)
-    #expect(try Locks.test(seeds: 2...2) == Locks.test(seeds: 2...2))
+    #expect(try Locks.runSimulation(seeds: 2...2) == Locks.runSimulation(seeds: 2...2))
   }
 
   @Test(
@@ -125,10 +120,13 @@ struct SimulateTests {
       (.unwritableSnapshot, .snapshot, "cannot be encoded"),
       (.sharedState, .snapshot, "An earlier copy of the state changed"),
       (.constantAnswer, .query, "No command affected any query"),
-      (.wrongHolder, .postcondition, "\"nobody\""),
+      (.wrongValue, .postcondition, "\"nobody\""),
     ])
-  func planted(bug: Bug, kind: SimulationFailure.Kind, phrase: String) throws {
-    let failure = try #require(throws: SimulationFailure.self) { try Bug.$planted.withValue(bug) { try Locks.test() } }
+  func injected(bug: Bug, kind: SimulationFailure.Kind, phrase: String) throws {
+    let failure = try #require(throws: SimulationFailure.self) {
+      try Bug.$injected.withValue(bug) { try Locks.runSimulation() }
+    }
+    // With this variable set, the test prints the message so that its wording can be reviewed.
     if ProcessInfo.processInfo.environment["RAFTLABS_TELL"] != nil { print("\(bug): \(failure)\n") }
     #expect(failure.kind == kind)
     #expect(failure.description.contains(phrase))
@@ -147,16 +145,19 @@ struct SimulateTests {
       }
     }
     try Samples.simulate(seeds: 1...1) { _, random in Bool.random(using: &random) ? .nan : Double(random.next()) }
-    try Bug.$planted.withValue(.constantAnswer) {
+    try Bug.$injected.withValue(.constantAnswer) {
       _ = try Locks.simulate(
         seeds: 1...1, commands: { _, _ in .release("a") }, queries: { _, _ in "a" }, queriesAreConstant: true)
     }
   }
 
   @Test("a long state is shown by the path to its difference, and Foundation's values are readable")
-  func evidence() {
+  func readableDifference() {
     struct Ledger: ReplicatedStateMachine, Codable {
-      struct Entry: Codable { var (amount, tag) = (Decimal(string: "12.34"), Data([1, 2])) }
+      struct Entry: Codable {
+        var amount = Decimal(string: "12.34")
+        var tag = Data([1, 2])
+      }
       var entries = Dictionary(uniqueKeysWithValues: (1...20).map { ("account \($0)", Entry()) })
 
       mutating func apply(_ name: String, at position: Int) -> Bool {
@@ -169,10 +170,12 @@ struct SimulateTests {
     #expect(failure?.description.contains(expected) == true)
   }
 
+  /// Its `Job` omits `priority` from its encoding, so a receiver decodes a different value than was sent.
   private struct Queue: ReplicatedStateMachine, Codable {
     struct Job: Codable {
       enum CodingKeys: CodingKey { case id }
-      var id = 0, priority = 0
+      var id = 0
+      var priority = 0
     }
     var total = 0
 
@@ -186,18 +189,20 @@ struct SimulateTests {
 
   @Test("commands, results and queries are used as their receivers decode them")
   func lossy() throws {
-    func run(asking: Bool = false, _ check: (Queue.Job) -> Bool) throws(SimulationFailure) {
+    func run(withQueries: Bool = false, _ check: (Queue.Job) -> Bool) throws(SimulationFailure) {
       let job = { (_: Queue, _: inout SeededRandom) in Queue.Job(id: 1, priority: 5) }
       try Queue.simulate(
-        seeds: 1...1, calls: 20, commands: job, queries: asking ? job : nil,
+        seeds: 1...1, calls: 20, commands: job, queries: withQueries ? job : nil,
         postcondition: { _, result, _ in check(result) })
     }
     let failure = #expect(throws: SimulationFailure.self) { try run { $0.id == 5 } }
     #expect(failure?.description.contains("command, generated: Job(id: 1, priority: 5)") == true)
-    let postcondition = #expect(throws: SimulationFailure.self) { try run { $0.priority == 9 } }
-    #expect(postcondition?.kind == .postcondition)
-    let query = #expect(throws: SimulationFailure.self) { try run(asking: true) { _ in true } }
-    #expect(query?.kind == .query)
+
+    let postconditionFailure = #expect(throws: SimulationFailure.self) { try run { $0.priority == 9 } }
+    #expect(postconditionFailure?.kind == .postcondition)
+
+    let queryFailure = #expect(throws: SimulationFailure.self) { try run(withQueries: true) { _ in true } }
+    #expect(queryFailure?.kind == .query)
     try run { $0.id == 0 && $0.priority == 0 }
   }
 

@@ -4,10 +4,11 @@ import TestTraits
 import Testing
 import Vocabulary
 
-private struct SlowJournal: ReplicatedStateMachine, Codable {
+/// Takes 200 ms to apply each command.
+private struct SlowTextList: ReplicatedStateMachine, Codable {
   var texts: [String] = []
 
-  func apply(_ command: Journal.Command, at position: Int) -> String {
+  func apply(_ command: TextList.Command, at position: Int) -> String {
     usleep(200_000)
     return ""
   }
@@ -18,14 +19,16 @@ struct SlowServerTests {
   @Test("a new leader with a long backlog hands over to a server that has none")
   func handover() async throws {
     // In practice, only S1 starts elections.
-    let patient = ElectionSettings(
+    let longTimeout = ElectionSettings(
       timeout: .milliseconds(500) ... .seconds(10_000_000), heartbeatInterval: .milliseconds(100))
-    try await TestService.with(2, options: { if $0.id == 2 { $0.settings.election = patient } }) { service in
-      let (ready, client) = (try await service.startAll()[1], try service.client())
+    try await TestService.withServers(2, options: { if $0.id == 2 { $0.settings.election = longTimeout } }) { service in
+      let fastNode = try await service.startAll()[1]
+      let client = try service.client()
       for _ in 1...100 { try await client.append("a") }
+
       try await service.stop(1)
-      try await service.start(1, as: SlowJournal.self)
-      try await until { ready.status.leadership.isLeader }
+      try await service.start(1, as: SlowTextList.self)
+      try await waitUntil { fastNode.status.leadership.isLeader }
       #expect(try await client.append("b") == 101)
     }
   }

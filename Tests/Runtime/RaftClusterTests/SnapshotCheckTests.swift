@@ -13,7 +13,10 @@ private struct Inventory: ReplicatedStateMachine, Codable {
   @TaskLocal static var format = Format.standard
   @TaskLocal static var flaw: Flaw?
 
-  var (count, queue, tags, price) = (7, ["secret", "b"], Set([1, 2]), Decimal(1))
+  var count = 7
+  var queue = ["secret", "b"]
+  var tags = Set([1, 2])
+  var price = Decimal(1)
   var cache: Int?
 
   init() { cache = 5 }
@@ -39,7 +42,8 @@ private struct Inventory: ReplicatedStateMachine, Codable {
 
   func snapshot() throws -> [UInt8] {
     let json = try Self.format == .plainJSON ? Array(JSONEncoder().encode(self)) : CanonicalJSON.encode(self)
-    return json + (Self.format == .checksummed ? withUnsafeBytes(of: Int64(json.hashValue), Array.init) : [])
+    guard Self.format == .checksummed else { return json }
+    return json + withUnsafeBytes(of: Int64(json.hashValue), Array.init)
   }
 
   init(snapshot: [UInt8]) throws {
@@ -49,6 +53,8 @@ private struct Inventory: ReplicatedStateMachine, Codable {
   func apply(_ command: Int, at position: Int) -> Int { 0 }
 }
 
+/// `checkedSnapshot` verifies that a snapshot restores the state. It also reports whether the snapshot is *canonical*:
+/// equal states then have equal bytes on every server.
 @Suite("Checking a snapshot", .deadline)
 struct SnapshotCheckTests {
   @Test("a custom format is never canonical, because its order may differ in another process")
@@ -70,7 +76,8 @@ struct SnapshotCheckTests {
     try Inventory.$format.withValue(format) {
       for size in Array(repeating: 2, count: 10) + [50, 5000] {
         var state = Inventory()
-        (state.tags, state.price) = (Set(1...size), .nan)
+        state.tags = Set(1...size)
+        state.price = .nan
         let (bytes, isCanonical) = try state.checkedSnapshot()
         let restored = try Inventory(snapshot: bytes)
         #expect(isCanonical == (format == .standard))
@@ -100,7 +107,9 @@ struct SnapshotCheckTests {
       enum Slot: Codable { case some(Set<Int>?), none }
       var slots: [Set<String>: [Int: Slot]] = [["a", "b"]: [1: .some([1, 2]), 2: .none], []: [:]]
       var ids = [UUID(): Date(timeIntervalSince1970: 1), UUID(): nil]
-      var (data, link, range) = (Data(count: 20_000), URL(string: "a:b"), Duration.zero ... .seconds(1))
+      var data = Data(count: 20_000)
+      var link = URL(string: "a:b")
+      var range = Duration.zero ... .seconds(1)
       func apply(_ command: Int, at position: Int) -> Int { 0 }
     }
     #expect(try Nested().checkedSnapshot().isCanonical)

@@ -5,12 +5,15 @@ import Vocabulary
 
 @testable import RaftCluster
 
-/// A `TypedServer` whose events the test delivers one by one. S2 acknowledges whatever S1 asks.
+/// A `TypedServer` whose events the test delivers one by one. A simulated S2 grants or acknowledges each of S1's
+/// requests.
 struct SteppedServer<Machine: ReplicatedStateMachine> {
   var server: TypedServer<Machine>
+  /// Whether the server has armed its work timer, with which it divides slow work into steps.
   private(set) var hasWork = false
-  private(set) var answers: [(Response.Answer, to: ClientID)] = []
+  private(set) var answers: [(answer: Response.Answer, to: ClientID)] = []
   private(set) var snapshotRequests: [Index] = []
+  /// S2's replies that S1 has yet to receive.
   private var replies: [Message] = []
 
   /// Starts S1 as a follower, with these commands in its log.
@@ -18,15 +21,14 @@ struct SteppedServer<Machine: ReplicatedStateMachine> {
     var settings = NodeConfiguration.settings
     settings.snapshots.interval = snapshotInterval
     let state = PersistentState(term: 1, snapshot: snapshot, entries: log.map { Entry(term: 1, .command($0)) })
-    server = try TypedServer.boot(
-      1, in: Configuration(voters: [1, 2, 3]), settings: settings, from: DiskImage(savedState: state)
-    ).0
+    (server, _) = try TypedServer<Machine>.boot(
+      1, in: Configuration(voters: [1, 2, 3]), settings: settings, from: DiskImage(savedState: state))
   }
 
   var state: Machine { server.executor.machine.machine }
 
   /// Wins an election, which commits the log.
-  mutating func lead() { perform(server.timerFired(.election)) }
+  mutating func becomeLeader() { perform(server.timerFired(.election)) }
 
   /// Learns from a leader that the log is committed through an index.
   mutating func commit(through index: Index) {
@@ -34,10 +36,12 @@ struct SteppedServer<Machine: ReplicatedStateMachine> {
     perform(server.receive(.appendEntries(heartbeat), from: 2))
   }
 
+  /// Delivers a client's request in session 1.
   mutating func send(_ batch: [UInt8], number: UInt64 = 1, from client: ClientID = 1) {
     perform(server.receive(Request(number: number, .command(batch, in: 1)), from: client))
   }
 
+  /// Runs one step of the pending work.
   mutating func step() {
     hasWork = false
     perform(server.timerFired(.work))
@@ -65,6 +69,7 @@ struct SteppedServer<Machine: ReplicatedStateMachine> {
   }
 }
 
+/// Encodes commands or queries as one batch.
 func batch(_ kind: CallBatch.Kind, _ calls: some Sequence<some Encodable>) throws -> [UInt8] {
   CallBatch(kind, try calls.map { try CanonicalJSON.encode($0) }).bytes
 }

@@ -4,44 +4,6 @@ import Testing
 
 @testable import RaftCluster
 
-/// Records each appended text with its position.
-struct Journal: ReplicatedStateMachine, Codable {
-  enum Command: Codable { case append(String), reply(bytes: Int) }
-  enum Query: Codable { case all, filler(bytes: Int) }
-
-  var texts: [String] = []
-
-  mutating func apply(_ command: Command, at position: Int) -> String {
-    switch command {
-    case .append(let text): texts.append(text)
-    case .reply(let bytes): return String(repeating: "x", count: bytes)
-    }
-    return "\(position)"
-  }
-
-  func answer(_ query: Query) -> [String] {
-    if case .filler(let bytes) = query { [String(repeating: "x", count: bytes)] } else { texts }
-  }
-}
-
-/// A later version of `Journal`, with a new command and a new property.
-struct NewerJournal: ReplicatedStateMachine, Codable {
-  enum Command: Codable { case append(String), clear }
-
-  var texts: [String] = []
-  var clearances: Int?
-
-  mutating func apply(_ command: Command, at position: Int) -> String {
-    switch command {
-    case .append(let text): texts.append(text)
-    case .clear: (texts, clearances) = ([], (clearances ?? 0) + 1)
-    }
-    return "\(position)"
-  }
-
-  func answer(_ query: Journal.Query) -> [String] { texts }
-}
-
 /// The addresses and folders of a test's nodes, which run in tasks of their own.
 final class TestService: Sendable {
   /// In a full run, other suites can keep a suspended test from resuming for many minutes.
@@ -66,12 +28,14 @@ final class TestService: Sendable {
     }
     addresses = Dictionary(
       uniqueKeysWithValues: ports.enumerated().map { (ServerID($0 + 1), Address(host: "127.0.0.1", port: $1)) })
-    (self.initialMembers, self.options) = (initialMembers, options)
+    self.initialMembers = initialMembers
+    self.options = options
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
   }
 
-  /// Runs a test, and then stops its nodes and removes their folders.
-  static func with(
+  /// Runs a test, and then stops its nodes and removes their folders. `spares` is the number of additional servers that
+  /// can join the cluster.
+  static func withServers(
     _ initialMembers: Int, spares: Int = 0, options: @escaping @Sendable (inout NodeConfiguration) -> Void = { _ in },
     isolation: isolated (any Actor)? = #isolation, _ test: (TestService) async throws -> Void
   ) async throws {
@@ -82,15 +46,17 @@ final class TestService: Sendable {
   }
 
   func configuration(_ id: ServerID) throws -> NodeConfiguration {
-    let known = addresses.filter { $0.key.number <= initialMembers || $0.key == id }
-    var configuration = try NodeConfiguration(id, of: "test", at: known, folder: folder.appending(path: "\(id)").path)
+    let knownAddresses = addresses.filter { $0.key.number <= initialMembers || $0.key == id }
+    var configuration = try NodeConfiguration(
+      id, of: "test", at: knownAddresses, folder: folder.appending(path: "\(id)").path)
     configuration.isJoining = id.number > initialMembers
     options(&configuration)
     return configuration
   }
 
+  /// Runs a node in a new task, and returns it once it has started.
   @discardableResult
-  func start<Machine>(_ id: ServerID, as machine: Machine.Type = Journal.self) async throws -> RaftNode<Machine> {
+  func start<Machine>(_ id: ServerID, as machine: Machine.Type = TextList.self) async throws -> RaftNode<Machine> {
     let configuration = try configuration(id)
     let (nodes, started) = AsyncStream.makeStream(of: RaftNode<Machine>.self)
     let task = Task {
@@ -109,8 +75,8 @@ final class TestService: Sendable {
     throw CancellationError()
   }
 
-  func startAll() async throws -> [RaftNode<Journal>] {
-    var nodes: [RaftNode<Journal>] = []
+  func startAll() async throws -> [RaftNode<TextList>] {
+    var nodes: [RaftNode<TextList>] = []
     for number in 1...initialMembers { nodes.append(try await start(ServerID(number))) }
     return nodes
   }
@@ -121,38 +87,10 @@ final class TestService: Sendable {
     try await awaitEnd(of: id)
   }
 
+  /// Waits for a node's task to end, and rethrows its error.
   func awaitEnd(of id: ServerID) async throws { try await tasks.withLock { $0.removeValue(forKey: id) }?.value }
 
-  func client<Machine>(of machine: Machine.Type = Journal.self, maxCalls: Int = 4096) throws -> RaftClient<Machine> {
+  func client<Machine>(of machine: Machine.Type = TextList.self, maxCalls: Int = 4096) throws -> RaftClient<Machine> {
     try RaftClient(of: addresses.filter { $0.key.number <= initialMembers }, in: "test", maxPendingCalls: maxCalls)
   }
-}
-
-extension RaftClient<Journal> {
-  @discardableResult
-  func append(_ text: String) async throws(RaftError) -> Int {
-    Int(try await submit(.append(text), timeout: TestService.timeout)) ?? 0
-  }
-
-  var texts: [String] { get async throws { try await query(.all, timeout: TestService.timeout) } }
-}
-
-/// Waits for a state. It counts attempts instead of time, because other suites can delay each of them.
-func until(_ condition: () async throws -> Bool, sourceLocation: SourceLocation = #_sourceLocation) async throws {
-  var attempts = 0
-  while try await !condition() {
-    attempts += 1
-    try #require(attempts < 6000, "the awaited state did not occur", sourceLocation: sourceLocation)
-    try await Task.sleep(for: .milliseconds(10))
-  }
-}
-
-/// Waits until all of these nodes follow one of them, and returns that one.
-func leader<Machine>(of nodes: [RaftNode<Machine>]) async throws -> RaftNode<Machine> {
-  var found: RaftNode<Machine>?
-  try await until {
-    found = nodes.first { node in nodes.allSatisfy { $0.status.leadership.leader == node.status.id } }
-    return found != nil
-  }
-  return try #require(found)
 }

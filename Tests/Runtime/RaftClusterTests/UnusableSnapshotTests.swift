@@ -31,28 +31,31 @@ struct UnusableSnapshotTests {
   @Test(
     "a server reports it, keeps serving, restarts, and recovers once a command repairs the state",
     arguments: [(-1, "cannot be encoded"), (-2, "cannot be restored")])
-  func own(value: Int, reason: String) async throws {
-    try await TestService.with(1, options: { $0.settings.snapshots.interval = 1000 }) { service in
-      let first = try await service.start(1, as: Fragile.self)
-      try await until { try await first.submit(value, timeout: timeout) > 0 && first.status.snapshotFailure != nil }
+  func ownSnapshot(value: Int, reason: String) async throws {
+    try await TestService.withServers(1, options: { $0.settings.snapshots.interval = 1000 }) { service in
+      let node = try await service.start(1, as: Fragile.self)
+      try await waitUntil { try await node.submit(value, timeout: timeout) > 0 && node.status.snapshotFailure != nil }
       let status = try await service.client(of: Fragile.self).status(of: 1, timeout: timeout)
       #expect(status.snapshotFailure?.contains(reason) == true)
       #expect(status.snapshotIndex == 0)
-      let position = try await first.submit(value, timeout: timeout)
+      let position = try await node.submit(value, timeout: timeout)
       try await service.stop(1)
 
-      let second = try await service.start(1, as: Fragile.self)
-      #expect(try await second.submit(7, timeout: timeout) == position + 1)
-      try await until { try await second.submit(7, timeout: timeout) > 0 && second.status.snapshotIndex > 0 }
-      #expect(second.status.snapshotFailure == nil)
+      let restartedNode = try await service.start(1, as: Fragile.self)
+      #expect(try await restartedNode.submit(7, timeout: timeout) == position + 1)
+      try await waitUntil {
+        try await restartedNode.submit(7, timeout: timeout) > 0 && restartedNode.status.snapshotIndex > 0
+      }
+      #expect(restartedNode.status.snapshotFailure == nil)
     }
   }
 
   @Test("a follower that cannot restore its leader's snapshot stops without saving it")
-  func received() async throws {
-    try await TestService.with(1, spares: 1, options: { $0.settings.snapshots.interval = 200 }) { service in
-      let (leader, client) = (try await service.start(1), try service.client())
-      try await until { try await client.append("a") > 0 && leader.status.snapshotIndex > 0 }
+  func receivedSnapshot() async throws {
+    try await TestService.withServers(1, spares: 1, options: { $0.settings.snapshots.interval = 200 }) { service in
+      let leader = try await service.start(1)
+      let client = try service.client()
+      try await waitUntil { try await client.append("a") > 0 && leader.status.snapshotIndex > 0 }
       try await service.start(2, as: Fragile.self)
       try await client.changeMembership(.setLearners([2]), timeout: timeout)
       let failure = await #expect(throws: ClusterFailure.self) { try await service.awaitEnd(of: 2) }
