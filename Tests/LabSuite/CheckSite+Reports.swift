@@ -27,7 +27,8 @@ extension CheckSite {
     typealias Lookup = @convention(c) (UnsafeRawPointer, UnsafeMutablePointer<UInt>) -> Int32
     // A `Dl_info` consists of four pointers, of which the second is the start.
     var info = [UInt](repeating: 0, count: 4)
-    let lookUp = dlsym(dlopen(nil, RTLD_NOW), "dladdr").map { unsafeBitCast($0, to: Lookup.self) }
-    return lookUp?(#dsohandle, &info) ?? 0 == 0 ? nil : info[1]
+    let dladdr = dlsym(dlopen(nil, RTLD_NOW), "dladdr").map { unsafeBitCast($0, to: Lookup.self) }
+    guard let dladdr, dladdr(#dsohandle, &info) != 0 else { return nil }
+    return info[1]
   }()
 }

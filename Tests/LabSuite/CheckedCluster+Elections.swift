@@ -22,7 +22,7 @@ extension CheckedCluster {
     let term = status(candidate)?.term ?? .zero
     try endStickiness()
     var step = try fire(.election, of: candidate)
-    // A design with PreVote asks before it starts an election. The test answers in place of the other servers.
+    // A server that implements PreVote sends those requests first. The test grants them in place of the others.
     for case (.preVote(let request), let voter) in step.sent where self.term(candidate) == term {
       drop(.preVote)
       let grant = PreVote.Reply(term: term, number: request.number, granted: true)
@@ -58,8 +58,8 @@ extension CheckedCluster {
   ) throws {
     let isSilentRefusal = !isGranted && step.vote == nil
     let check: Check = isSilentRefusal ? .convention(rule) : .progress(rule)
-    let fallback: String? = isSilentRefusal ? "Check that a server also replies when it refuses its vote." : nil
-    try conventions.require(step.vote?.granted == isGranted, check, explanation(), advice: advice ?? fallback)
+    let defaultAdvice = isSilentRefusal ? "Check that a server also replies when it refuses its vote." : nil
+    try conventions.require(step.vote?.granted == isGranted, check, explanation(), advice: advice ?? defaultAdvice)
   }
 
   /// Restores all cut links between servers.
@@ -75,26 +75,4 @@ extension CheckedCluster {
 
   /// Returns the server's term, or zero if it is down.
   public func term(_ id: ServerID) -> Term { status(id)?.term ?? .zero }
-}
-
-extension Step {
-  /// The reply to a RequestVote, if the server sent one.
-  public var vote: RequestVote.Reply? {
-    for case (.requestVoteReply(let reply), _) in sent { return reply }
-    return nil
-  }
-
-  /// A description of the server's response to a RequestVote.
-  public var verdict: String { vote.map { $0.granted ? "granted its vote" : "refused" } ?? "did not reply" }
-
-  /// The reply to an AppendEntries, if the server sent one.
-  public var answer: AppendEntries.Reply? {
-    for case (.appendEntriesReply(let reply), _) in sent { return reply }
-    return nil
-  }
-
-  /// Returns the servers that were sent a message of this kind.
-  public func receivers(of kind: Message.Kind) -> ServerSet {
-    sent.reduce(into: []) { if $1.message.kind == kind { $0.insert($1.receiver) } }
-  }
 }

@@ -17,13 +17,14 @@ extension CheckedCluster {
     from leader: ServerID, to followers: ServerSet, expecting goal: @autoclosure () -> String,
     until isReached: (CheckedCluster) -> Bool
   ) throws -> Int {
-    var (conflicts, idleHeartbeats) = (0, 0)
+    var conflicts = 0
+    var idleHeartbeats = 0
     var lastProgress = status(leader)?.followers
     for _ in 1...10_000 {
       if isReached(self) { return conflicts }
       if let next = nextMessage(between: leader, and: followers) {
         let step = try deliver(next.message.kind, from: next.sender, to: next.receiver)
-        if case .conflict? = step.answer?.outcome { conflicts += 1 }
+        if case .conflict? = step.appendEntriesReply?.outcome { conflicts += 1 }
         continue
       }
       idleHeartbeats = status(leader)?.followers == lastProgress ? idleHeartbeats + 1 : 0
@@ -62,14 +63,14 @@ extension CheckedCluster {
   }
 
   /// Replicates until the follower stores the leader's entry at `index`. Its acknowledgment is left in flight.
-  public mutating func store(_ index: Index, from leader: ServerID, at follower: ServerID) throws {
+  public mutating func replicateEntry(_ index: Index, from leader: ServerID, to follower: ServerID) throws {
     try replicate(from: leader, to: [follower], expecting: "\(follower) to store index \(index)") {
       $0.log(follower).starts(with: $0.log(leader).prefix(index.intValue))
     }
   }
 
   /// Replicates until the leader has sent the follower a snapshot chunk, which is left in flight.
-  public mutating func beginTransfer(from leader: ServerID, to follower: ServerID) throws {
+  public mutating func beginSnapshotTransfer(from leader: ServerID, to follower: ServerID) throws {
     try replicate(from: leader, to: [follower], expecting: "\(leader) to send \(follower) its snapshot") {
       $0.inFlight(.installSnapshot).contains { $0.sender == leader && $0.receiver == follower }
     }
@@ -116,17 +117,5 @@ extension CheckedCluster where Server: ReplicatedLog {
         false, .replication, "Expected \(leader) to append an entry when it was elected, but it appended none.")
       try propose(command("first"), to: leader)
     }
-  }
-}
-
-extension Lab {
-  /// Starts a standalone server that is the only voter, and fires its election timer unless it leads immediately.
-  public func startSoleVoter(
-    in configuration: Configuration = Configuration(voters: [1]), settings: Settings = Settings(),
-    from disk: DiskImage = DiskImage()
-  ) throws -> Server {
-    var server = try start(1, in: configuration, settings: settings, from: disk).server
-    if !server.status.isLeader { _ = server.timerFired(.election) }
-    return server
   }
 }

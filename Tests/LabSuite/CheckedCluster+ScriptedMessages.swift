@@ -3,7 +3,8 @@ import Holes
 import Simulator
 import Vocabulary
 
-/// Decides whether a message that a test wrote could have come from the servers under test.
+/// Decides whether a message that a test wrote could have come from the servers under test. A message that some
+/// correct implementation never sends is *foreign*; see `ScriptedInput`.
 extension CheckedCluster {
   /// Makes `inject` record its messages as the run's input.
   ///
@@ -42,7 +43,7 @@ extension CheckedCluster {
       return request.last.term < request.term ? nil : "a candidate that already has entries from its term"
     case .requestVoteReply(let reply) where reply.granted: return nil
     case .requestVoteReply, .appendEntriesReply, .installSnapshotReply:
-      return isOwnRefusal(message) ? nil : "a reply that answers none of your requests"
+      return canSendRefusal(message) ? nil : "a reply that answers none of your requests"
     default: return nil
     }
   }
@@ -50,13 +51,15 @@ extension CheckedCluster {
   /// A leader may send one entry at a time, always send the rest of its log, or limit the commit index by the request.
   /// It may also start from the beginning of its log, and so never cause a conflict.
   private func foreignDescription(of request: AppendEntries, to receiver: ServerID) -> String? {
-    let (previous, log) = (request.previous, log(receiver))
+    let previous = request.previous
+    let log = log(receiver)
     if request.entries.count > 1 { return "a request with several entries" }
     if previous.index.distance(to: request.commitIndex) > request.entries.count {
       return "a request that ends before its commit index"
     }
     if previous == .origin, request.entries.isEmpty, log.isEmpty { return nil }
-    if request.entries.last?.term ?? previous.term != request.term {
+    let lastTerm = request.entries.last?.term ?? previous.term
+    if lastTerm != request.term {
       return "a request that ends before the entries of its term"
     }
     return log.holds(previous) ? nil : "a request that does not continue its receiver's log"
@@ -64,7 +67,7 @@ extension CheckedCluster {
 
   /// Returns whether a message is a refusal that a server under test gives to a request from an earlier term. Some
   /// designs drop such a request instead.
-  private func isOwnRefusal(_ reply: Message) -> Bool {
+  private func canSendRefusal(_ reply: Message) -> Bool {
     let heartbeat = AppendEntries(term: 1, previous: .origin, commitIndex: .zero)
     let metadata = SnapshotMetadata(last: at(1, 1), configuration: Configuration(voters: [1, 2, 3]))
     let request: Message
@@ -75,6 +78,7 @@ extension CheckedCluster {
       request = .installSnapshot(InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [], isLast: true))
     default: return false
     }
+    // Move a new server to term 2, and check how it replies to the request from term 1.
     return withoutCoverage {
       Holes.ignoring {
         var server = try? Server.boot(1, in: metadata.configuration, settings: Settings(), from: DiskImage()).0

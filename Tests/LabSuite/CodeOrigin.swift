@@ -5,14 +5,15 @@ import Synchronization
 /// Whose code the suites are testing. It is reported, so that students do not mistake the reference solution's results
 /// for their own.
 enum CodeOrigin {
-  private static let announced = Mutex<Set<Int>>([])
+  private static let announcedLessons = Mutex<Set<Int>>([])
   private static let root = URL(filePath: #filePath).appending(path: "../../..").standardized
 
   /// Whether the code under test is the reference solution, which must pass some checks that earn no points.
   static let isReference =
     SuiteOptions.current.isReference
-    ?? (SuiteOptions.current.ledger == nil && studentLessons.isEmpty && labs.allSatisfy { exists("Sources/\($0)") })
+    ?? (!EventStream.isEnabled && studentLessons.isEmpty && labs.allSatisfy { exists("Sources/\($0)") })
 
+  /// The names of the folders in `Labs/`, such as `1-LeaderElection`.
   private static var labs: [String] {
     let names = try? FileManager.default.contentsOfDirectory(atPath: root.appending(path: "Labs").path)
     return names?.filter { $0.first?.isNumber == true } ?? []
@@ -28,7 +29,7 @@ enum CodeOrigin {
   /// Prints a line before a lesson's first test. Prints nothing when the suite is run by `lab`, which reports this
   /// itself.
   static func announce(_ lesson: Int) {
-    guard SuiteOptions.current.ledger == nil, announced.withLock({ $0.insert(lesson).inserted }),
+    guard !EventStream.isEnabled, announcedLessons.withLock({ $0.insert(lesson).inserted }),
       let lab = labs.first(where: { $0.hasPrefix("\(lesson)-") })
     else { return }
     let solution = "Sources/\(lab)"
@@ -51,10 +52,11 @@ enum CodeOrigin {
   /// module to be rebuilt whenever the list changes.
   private static let studentLessons: [Int] = {
     if let studentLessons = SuiteOptions.current.mine { return studentLessons }
+    // Otherwise read them from the settings `mine` and `editing` in the manifest.
     let package = try? String(contentsOf: root.appending(path: "Package.swift"), encoding: .utf8)
-    let list = package?.firstMatch(of: /let mine: Set<Int> = \[(.*)\]/)?.1 ?? ""
+    let listedLessons = package?.firstMatch(of: /let mine: Set<Int> = \[(.*)\]/)?.1 ?? ""
     let isEditing = ProcessInfo.processInfo.environment["RAFTLABS_SUITES"] == nil
-    let edited = isEditing ? package?.firstMatch(of: /let editing: .* = \(lesson: (\d+)/)?.1 : nil
-    return "\(list) \(edited ?? "")".split { !$0.isNumber }.compactMap { Int($0) }
+    let editedLesson = isEditing ? package?.firstMatch(of: /let editing: .* = \(lesson: (\d+)/)?.1 : nil
+    return "\(listedLessons) \(editedLesson ?? "")".split { !$0.isNumber }.compactMap { Int($0) }
   }()
 }

@@ -18,8 +18,8 @@ package struct Encoding {
     guard let (name, range) = fields.first(where: { $0.range.contains(offset) }) else {
       return ("the end", "Expected the end at byte \(bytes.count), but it is at byte \(actual.count).")
     }
-    let found = actual[range.clamped(to: actual.indices)]
-    let outcome = found.isEmpty ? "the bytes end there" : "got \(found)"
+    let actualField = actual[range.clamped(to: actual.indices)]
+    let outcome = actualField.isEmpty ? "the bytes end there" : "got \(actualField)"
     return (name, "Expected \(name) at byte \(range.lowerBound) to be \(bytes[range]), but \(outcome).")
   }
 }

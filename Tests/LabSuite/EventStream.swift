@@ -4,6 +4,9 @@ import Synchronization
 
 /// The file that receives the suite's results. Each event is written immediately, so it survives a process crash.
 package enum EventStream {
+  /// Whether `lab` or the grader has requested results, by passing the file's path in the option `ledger`.
+  package static var isEnabled: Bool { SuiteOptions.current.ledger != nil }
+
   private static let file = Mutex(
     SuiteOptions.current.ledger.map { open($0, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o666) })
 

@@ -5,13 +5,14 @@ import SuiteProtocol
 ///
 /// `lab` compiles the student's lessons with `-profile-generate`. In any other build there are no counters.
 package struct ExecutionCounts: Sendable {
-  private typealias Counters = @convention(c) (UnsafeMutablePointer<Int>) -> UnsafeMutablePointer<UInt64>
-  private typealias Profile = @convention(c) (UnsafeMutableRawPointer?) -> Int
+  private typealias CountersHook = @convention(c) (UnsafeMutablePointer<Int>) -> UnsafeMutablePointer<UInt64>
+  private typealias ProfileHook = @convention(c) (UnsafeMutableRawPointer?) -> Int
 
   /// The live counters. Tests run serially whenever they exist.
   nonisolated(unsafe) private static let counters =
     SuiteOptions.current.counterMap.flatMap(findCounters) ?? UnsafeMutableBufferPointer(start: nil, count: 0)
 
+  /// The counters' values when this reading was created.
   let values = Array(Self.counters)
 
   static var areAvailable: Bool { !counters.isEmpty }
@@ -44,7 +45,7 @@ package struct ExecutionCounts: Sendable {
 
   /// Returns the live counters, and writes the profile that maps them to the source. Nil if there are none.
   package static func findCounters(writingMapTo path: String) -> UnsafeMutableBufferPointer<UInt64>? {
-    guard let find: Counters = hook("raftlabs_counters"), let profile: Profile = hook("raftlabs_profile") else {
+    guard let find: CountersHook = hook("raftlabs_counters"), let profile: ProfileHook = hook("raftlabs_profile") else {
       return nil
     }
     var count = 0
@@ -61,8 +62,9 @@ package struct ExecutionCounts: Sendable {
 
   /// Writes a profile in which each counter's value is its index plus one. From that profile, `llvm-cov` reports each
   /// function's first counter as its execution count.
-  private static func writeMap(of counters: UnsafeMutableBufferPointer<UInt64>, to path: String, using profile: Profile)
-  {
+  private static func writeMap(
+    of counters: UnsafeMutableBufferPointer<UInt64>, to path: String, using profile: ProfileHook
+  ) {
     for index in counters.indices { counters[index] = UInt64(index + 1) }
     var data = Data(count: profile(nil))
     guard data.withUnsafeMutableBytes({ profile($0.baseAddress) }) > 0 else { return }

@@ -7,7 +7,7 @@ import Synchronization
 final class ExecutionHistory: Sendable {
   private static let maxSteps = 40
   /// The history of the component test that is running. Tests run serially whenever there are coverage counters.
-  nonisolated(unsafe) private(set) static var ofChecks: ExecutionHistory?
+  nonisolated(unsafe) private(set) static var current: ExecutionHistory?
 
   /// The counters at the start of the run, and at the start of each of its last steps.
   private let readings = Mutex([ExecutionCounts()])
@@ -31,10 +31,14 @@ final class ExecutionHistory: Sendable {
   }
 
   /// Runs a component test, and starts a new step after each check that passes.
-  func followingChecks(_ body: () throws -> Void) rethrows {
+  func recordingChecks(_ body: () throws -> Void) rethrows {
     guard ExecutionCounts.areAvailable else { return try body() }
-    (Self.ofChecks, CheckHooks.passed) = (self, startStep)
-    defer { (Self.ofChecks, CheckHooks.passed) = (nil, nil) }
+    Self.current = self
+    CheckHooks.passed = startStep
+    defer {
+      Self.current = nil
+      CheckHooks.passed = nil
+    }
     try body()
   }
 }

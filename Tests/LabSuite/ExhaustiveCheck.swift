@@ -33,7 +33,7 @@ package struct ExhaustiveCheck<State: Hashable> {
       replay = { [replay] in
         var state = replay()
         // The queries were right before the last call, so a query is no more suspect than that call.
-        if !call.isQuery { ExecutionHistory.ofChecks?.startStep() }
+        if !call.isQuery { ExecutionHistory.current?.startStep() }
         _ = call.run(&state)
         return state
       }
@@ -63,7 +63,10 @@ package struct ExhaustiveCheck<State: Hashable> {
   private(set) var queries: [Call] = []
   private(set) var calls: [Call] = []
 
-  package init(depth: Int, from starts: [(text: String, state: State)]) { (self.depth, self.starts) = (depth, starts) }
+  package init(depth: Int, from starts: [(text: String, state: State)]) {
+    self.depth = depth
+    self.starts = starts
+  }
 
   /// Adds a call that does not change the state. It is made after every sequence.
   ///
@@ -108,17 +111,18 @@ package struct ExhaustiveCheck<State: Hashable> {
     on component: String, against table: ResultTable, for rule: Property, file: StaticString = #filePath,
     line: Int = #line
   ) throws {
-    let all = try mismatches(with: table)
-    guard let found = all.first(where: \.isUnsafe) ?? all.first else { return }
-    let steps = zip(1..., found.path.calls).map { "(\($0)) \($1)" }
+    let mismatches = try mismatches(with: table)
+    guard let mismatch = mismatches.first(where: \.isUnsafe) ?? mismatches.first else { return }
+    let steps = zip(1..., mismatch.path.calls).map { "(\($0)) \($1)" }
     // Only this sequence is evidence of where the bug is.
-    ExecutionHistory.ofChecks?.restart()
-    _ = found.path.replay()
+    ExecutionHistory.current?.restart()
+    _ = mismatch.path.replay()
     var violation = Violation(
-      found.isUnsafe ? .safety(rule) : .convention(rule),
+      mismatch.isUnsafe ? .safety(rule) : .convention(rule),
       """
-      \(found.path.start). The calls are: \
-      \(steps.joined(separator: "; ")). Expected the last one to give \(found.expected), but it gave \(found.actual).
+      \(mismatch.path.start). The calls are: \
+      \(steps.joined(separator: "; ")). Expected the last one to give \(mismatch.expected), but it gave \
+      \(mismatch.actual).
       """, advice: "Compare each of these functions with its doc comment. An earlier call may have left a wrong state.",
       file: file, line: line)
     violation.checkTitle = "Every short sequence of calls to \(component) has the specified results"
@@ -139,10 +143,13 @@ package struct ExhaustiveCheck<State: Hashable> {
 
     /// Makes a call, and returns the new state if the result is right.
     func perform(_ call: Call, on state: State, after path: Path, expecting cell: ResultTable.Cell) -> (State, Path)? {
-      var (state, path) = (state, path)
+      var state = state
+      var path = path
       path.append(call)
-      for calls in noted([path]) {
-        let (expected, actual) = (results[cell.result], call.run(&state))
+      // This loop runs once. It makes the report show the calls if the last one traps.
+      for calls in traced([path]) {
+        let expected = results[cell.result]
+        let actual = call.run(&state)
         if PartialRun.hasReachedHole {
           Holes.forget()
           return nil
@@ -154,10 +161,12 @@ package struct ExhaustiveCheck<State: Hashable> {
       return nil
     }
 
+    // Search breadth first. A row has the cells of the queries, followed by those of the calls.
     var head = 0
     while head < queue.count {
       let (visit, path) = queue[head]
-      let (row, earlierMismatches) = (rows[visit.row], mismatches.count)
+      let row = rows[visit.row]
+      let earlierMismatches = mismatches.count
       head += 1
       for case (let query, let cell?) in zip(queries, row) {
         _ = perform(query, on: visit.state, after: path, expecting: cell)
@@ -176,13 +185,4 @@ package struct ExhaustiveCheck<State: Hashable> {
     }
     return mismatches
   }
-}
-
-extension Configuration {
-  /// Configurations that S1 can be in: alone, with two voters, with a learner, removed, and two joint ones.
-  package static let samples = [
-    Configuration(voters: [1]), Configuration(voters: [1, 2, 3]), Configuration(voters: [1, 2], learners: [3]),
-    Configuration(voters: [2, 3]), Configuration(groups: [[1, 2], [1, 3]]),
-    Configuration(groups: [[1, 2, 3], [1, 2]], learners: [3]),
-  ]
 }

@@ -7,15 +7,15 @@ import Testing
 /// its report has the seed and the events of the run.
 func throwingFailedExpectations(_ body: () throws -> Void) throws {
   guard SuiteOptions.current.isOwnTest == true else { return try body() }
-  let first = Mutex<Issue?>(nil)
+  let firstFailure = Mutex<Issue?>(nil)
   var result = Result<Void, any Error>.success(())
   withKnownIssue(isIntermittent: true) {
     result = Result(catching: body)
   } matching: { issue in
-    if issue.isFailure { first.withLock { $0 = $0 ?? issue } }
+    if issue.isFailure { firstFailure.withLock { $0 = $0 ?? issue } }
     return true
   }
-  guard let issue = first.withLock({ $0 }) else { return try result.get() }
+  guard let issue = firstFailure.withLock({ $0 }) else { return try result.get() }
   let text = (["\(issue.kind)"] + issue.comments.map(\.rawValue)).joined(separator: "; ")
   var violation = Violation(.progress(.expectation), text)
   if let location = issue.sourceLocation { violation.site = CheckSite(path: location.filePath, line: location.line) }

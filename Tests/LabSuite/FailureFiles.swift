@@ -12,7 +12,11 @@ enum FailureFiles {
 
   /// Counts a failure. If there is a trace, copies its files to names that include the failure's zero-based number.
   static func save(_ trace: String?, of test: String) {
-    let number = counts.withLock { $0.updateValue($0[test, default: 0] + 1, forKey: test) ?? 0 }
+    let number = counts.withLock { counts in
+      let earlierFailures = counts[test, default: 0]
+      counts[test] = earlierFailures + 1
+      return earlierFailures
+    }
     guard let trace else { return }
     for fileExtension in ["", ".jsonl", ".printed"] {
       let copy = "\(trace).\(number)\(fileExtension)"

@@ -46,13 +46,16 @@ struct FailureReport {
     violation.property == .expectation ? nil : violation.reported(after: holes).category
   }
 
+  /// Why the failure neither proves nor rules out that the code is unsafe, if that is so.
   private var inconclusive: Failure.Inconclusive? {
     if violation.isCrash { return violation.capsMark ? .crash : nil }
     return violation.category == .safety && !holes.isEmpty ? .hole : nil
   }
 
+  /// What an unsafe step can lead to.
   private var harm: String? { category == .safety ? violation.property.consequence.map { "Harm: \($0)" } : nil }
 
+  /// The explanation of the input that the test wrote in place of a peer.
   private var scriptedPeer: String? { category == .progress ? nil : violation.scriptedInput }
 
   /// The failure as it is written to the event stream.
@@ -62,7 +65,8 @@ struct FailureReport {
       section: violation.property.section, category: category.map(Failure.Category.init), holes: holes,
       headline: violation.explanation, report: text,
       recording: evidence.recording, events: evidence.events)
-    (failure.check, failure.title) = (violation.property == .unjudged ? nil : check, violation.checkTitle)
+    failure.check = violation.property == .unjudged ? nil : check
+    failure.title = violation.checkTitle
     failure.inconclusive = inconclusive
     failure.scriptedPeer = scriptedPeer
     if !TestedCode.isRemote { failure.diagnosis = diagnosis }
@@ -70,16 +74,22 @@ struct FailureReport {
   }
 
   private var diagnosis: Diagnosis {
-    var parts = Diagnosis()
-    (parts.meaning, parts.advice, parts.drawing) = (violation.property.meaning, advice, violation.drawing)
-    parts.consequence = violation.category == .safety ? violation.property.consequence : nil
-    parts.guarantee = Property.guarantees.firstIndex(of: violation.property)
-    (parts.events, parts.logs) = (evidence.timeline, evidence.logs)
-    parts.printed = evidence.timeline.isEmpty ? evidence.printed : ""
-    (parts.canShrink, parts.shrinking) = (evidence.canShrink, evidence.shrinking)
-    (parts.steps, parts.callers) = (evidence.executed, violation.site.callerOffsets)
-    (parts.executed, parts.executedLast) = (Set(evidence.executed.joined()).sorted(), evidence.executed.first ?? [])
-    return parts
+    var diagnosis = Diagnosis()
+    diagnosis.meaning = violation.property.meaning
+    diagnosis.advice = advice
+    diagnosis.drawing = violation.drawing
+    diagnosis.consequence = violation.category == .safety ? violation.property.consequence : nil
+    diagnosis.guarantee = Property.guarantees.firstIndex(of: violation.property)
+    diagnosis.events = evidence.timeline
+    diagnosis.logs = evidence.logs
+    diagnosis.printed = evidence.timeline.isEmpty ? evidence.printed : ""
+    diagnosis.canShrink = evidence.canShrink
+    diagnosis.shrinking = evidence.shrinking
+    diagnosis.steps = evidence.executed
+    diagnosis.callers = violation.site.callerOffsets
+    diagnosis.executed = Set(evidence.executed.joined()).sorted()
+    diagnosis.executedLast = evidence.executed.first ?? []
+    return diagnosis
   }
 
   private var text: String {
@@ -90,7 +100,7 @@ struct FailureReport {
         .joined(separator: "\n\n")
     }
     let rule = violation.property
-    // A run that reached an open hole has not been judged, so its category says nothing about the code.
+    // A run that reached an open hole has not been judged, so its category is no evidence about the code.
     let explanation = holes.isEmpty ? category?.explanation : nil
     let heading = ["\(rule.name) (\(rule.section))", rule.meaning.wrapped, explanation?.wrapped ?? ""]
     var parts = [heading.filter { !$0.isEmpty }.joined(separator: "\n"), violation.explanation.wrapped]
@@ -105,7 +115,7 @@ struct FailureReport {
     parts += printed
     if !advice.isEmpty { parts.append("Where to look: \(advice)".wrapped) }
     if !holes.isEmpty {
-      parts.append("This run also reached unfilled \(holes.holes), which may be the cause.".wrapped)
+      parts.append("This run also reached unfilled \(holes.holeList), which may be the cause.".wrapped)
     }
     if evidence.chart != nil, !evidence.isFromSearch, let replayCommand {
       parts.append("Replay the run with every event (add --play to step through it):\n  \(replayCommand)")
@@ -161,7 +171,7 @@ extension Property {
 
 extension [String] {
   /// Formats hole numbers: `hole 1.3`, or `holes 1.3, 1.4`.
-  var holes: String { (count == 1 ? "hole " : "holes ") + joined(separator: ", ") }
+  var holeList: String { (count == 1 ? "hole " : "holes ") + joined(separator: ", ") }
 }
 
 extension String {

@@ -27,6 +27,7 @@ public struct Graded: TestTrait, TestScoping {
     try await Self.gate.run { try await report(test, body) }
   }
 
+  /// Returns whether this process should run a test. Processes that share a suite claim its tests from a queue.
   private static func claim(_ test: String) -> Bool {
     guard let queue = SuiteOptions.current.queue else { return true }
     return claims.withLock { claims in
@@ -40,7 +41,7 @@ public struct Graded: TestTrait, TestScoping {
     let start = ContinuousClock.now
     let location = "\(test.sourceLocation.fileName):\(test.sourceLocation.line)"
     let points = try allPoints()[test.shortName] ?? defaultPoints
-    if points == nil, CodeOrigin.isReference || SuiteOptions.current.ledger != nil {
+    if points == nil, CodeOrigin.isReference || EventStream.isEnabled {
       let message = "\(test.shortName) has no points. Add it to the \(PointsTable.fileName) in its folder."
       Issue.record("\(message)", sourceLocation: test.sourceLocation)
     }
@@ -48,7 +49,7 @@ public struct Graded: TestTrait, TestScoping {
       .began(title: test.title, points: points ?? 0, section: section, location: location), of: test.shortName)
     saveReachedHoles()
     let counts = ExecutionCounts()
-    try await Verdicts.collecting(body)
+    try await IssueReporter.collecting(body)
     if ExecutionCounts.areAvailable { EventStream.write(.executed(counts.increased), of: test.shortName) }
     let time = ContinuousClock.now - start
     let seconds = Double(time.components.seconds) + Double(time.components.attoseconds) / 1e18
@@ -97,9 +98,8 @@ extension Trait where Self == ConditionTrait {
   /// Enables tests that have 0 points because they cover code that students do not write. They run when `swift test`
   /// tests the reference solution, and when `lab test --only` selects them.
   package static var ungraded: Self {
-    let options = SuiteOptions.current
-    return .enabled(
-      if: options.runsExercises || options.ledger == nil && CodeOrigin.isReference,
+    .enabled(
+      if: SuiteOptions.current.runsExercises || !EventStream.isEnabled && CodeOrigin.isReference,
       "this test is not graded; run it with `lab test --only`")
   }
 }

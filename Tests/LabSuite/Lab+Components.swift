@@ -5,16 +5,17 @@ import Testing
 
 extension Lab {
   /// Runs a component test, which needs no simulation.
-  public func inspect(at location: SourceLocation = #_sourceLocation, _ story: () throws -> Void) {
-    inspect(at: location, story) {}
+  public func inspect(at location: SourceLocation = #_sourceLocation, _ checks: () throws -> Void) {
+    inspect(at: location, checks) {}
   }
 
   /// Runs a component test that needs several holes, and can already find mistakes in the earlier ones.
   ///
-  /// - Parameter partial: the checks to run if `story` has reached an open hole. They count only if they fail without
-  ///   reaching one. An `ExhaustiveCheck` among them skips the calls that do.
+  /// - Parameter partialChecks: the checks to run if `checks` has reached an open hole. They count only if they
+  ///   fail without reaching one. An `ExhaustiveCheck` among them skips the calls that do.
   package func inspect(
-    at location: SourceLocation = #_sourceLocation, _ story: () throws -> Void, whileOpen partial: () throws -> Void
+    at location: SourceLocation = #_sourceLocation, _ checks: () throws -> Void,
+    whileOpen partialChecks: () throws -> Void
   ) {
     CodeOrigin.announce(lesson)
     CheckSite.recordCallers()
@@ -22,24 +23,26 @@ extension Lab {
     EventStream.write(.run(.direct), of: test)
     // Components cannot be called directly when the code under test runs in another process.
     guard !TestedCode.isRemote else { return }
-    let fullRun = outcome(of: story, in: test)
+    let fullRun = outcome(of: checks, in: test)
     reportOutput(fullRun.evidence.printed, of: test)
     guard let violation = fullRun.violation else { return }
     let reachedHole = !Holes.reached.isEmpty
-    fail(test, .direct, violation, [], of: 1, with: fullRun.evidence, at: location)
+    fail(test, .direct, violation, failingSeeds: [], seedCount: 1, with: fullRun.evidence, at: location)
     guard reachedHole else { return }
 
-    let partialRun = PartialRun.$isActive.withValue(true) { outcome(of: partial, in: test) }
+    let partialRun = PartialRun.$isActive.withValue(true) { outcome(of: partialChecks, in: test) }
     guard let partialViolation = partialRun.violation, Holes.reached.isEmpty else { return Holes.forget() }
-    fail(test, .direct, partialViolation, [], of: 1, with: partialRun.evidence, at: location)
+    fail(test, .direct, partialViolation, failingSeeds: [], seedCount: 1, with: partialRun.evidence, at: location)
   }
 
+  /// Runs the checks, and returns their violation, if any, with the evidence for its report.
   private func outcome(of checks: () throws -> Void, in test: String) -> (violation: Violation?, evidence: Evidence) {
     let history = ExecutionHistory()
-    let (setup, input) = (SetupCheck(), InputRecorder(test: test))
+    let setup = SetupCheck()
+    let input = InputRecorder(test: test)
     let (violation, printed) = OutputCapture.collect { () -> Violation? in
       do {
-        try history.followingChecks {
+        try history.recordingChecks {
           try Watchdog.shared.watch(test) {
             try input.run { try setup.run { try throwingFailedExpectations(checks) } }
           }

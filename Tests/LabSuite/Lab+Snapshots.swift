@@ -6,13 +6,13 @@ extension Lab {
   ///
   /// Two copies of the server receive chunks that differ only in content, and must end up equal. This still allows a
   /// server to keep statistics about the chunks that it receives.
-  public func expectDropsHalfSnapshot(_ fresh: Server, _ id: ServerID) throws {
+  public func expectDiscardsPartialSnapshot(_ newServer: Server, _ id: ServerID) throws {
     useForeignInput("a snapshot in several chunks")
     let last = LogPosition(term: 1, index: 9)
     let metadata = SnapshotMetadata(last: last, configuration: Configuration(voters: [1, 2, 3]))
     let heartbeat = AppendEntries(term: 2, previous: .origin, commitIndex: .zero)
     let servers = [UInt8(1), 2].map { byte in
-      var server = fresh
+      var server = newServer
       let chunk = InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [byte], isLast: false)
       _ = server.receive(.installSnapshot(chunk), from: 2)
       _ = server.receive(.appendEntries(heartbeat), from: 3)

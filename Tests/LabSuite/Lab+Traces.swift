@@ -23,8 +23,8 @@ extension Lab {
     return trace
   }
 
-  /// Returns the path for a run's recording, or nil if pages were not requested or their folder cannot be created.
-  func recordingFile(about test: String, _ run: Run) -> String? {
+  /// Returns the path for a run's recording, or nil if no folder (the option `pages`) is set or it cannot be created.
+  func recordingFile(for test: String, _ run: Run) -> String? {
     guard let folder = SuiteOptions.current.pages, !TestedCode.isRemote,
       (try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)) != nil
     else { return nil }

@@ -28,18 +28,20 @@ public struct Lab<Server: RaftServer>: Sendable {
   package private(set) var schedules: ScheduleSupport<Server>
   /// Creates the cluster of a run, if the servers do not follow Raft's rules.
   private var makeCluster: ClusterFactory?
+  /// Describes the clients' messages in traces and recordings.
   private var formatter = Wording()
   /// The conventions that end a run. The reference solution is held to all of them.
   package private(set) var conventions = CodeOrigin.isReference ? Conventions.all : .ignored
-  /// The seeds that a randomized scenario runs whatever the seed base is.
+  /// The seeds that a randomized scenario always runs. The others count up from the *seed base*, which can vary.
   private var fixedSeeds: [UInt64] = [1]
   /// The advice that replaces a rule's own.
   private var ruleAdvice: [Property: String] = [:]
+  /// The title of a failure, in place of the test's.
   private var title: String?
   private var hasLearners = false
   /// Whether only a safety violation fails a scenario. It then has no use for foreign input.
   package private(set) var checksOnlySafety = false
-  private var excusesSoleVoter = false
+  private var allowsSingleVoterStall = false
   /// The scope of the `Audit` in mixed runs and searches. A search without one is not audited.
   package private(set) var audit: Audit.Scope?
 
@@ -62,6 +64,8 @@ public struct Lab<Server: RaftServer>: Sendable {
     schedules = ScheduleSupport(requests: requests)
   }
 
+  // MARK: Options
+
   /// Returns a harness that can also shrink runs that are not linearizable. `check` must detect that within the
   /// given bounds. They are tight, because it runs after every replay.
   package func checkingHistory(with check: @escaping @Sendable (CheckedCluster<Server>, Bounds) throws -> Void) -> Lab {
@@ -77,10 +81,10 @@ public struct Lab<Server: RaftServer>: Sendable {
     return lab
   }
 
-  /// Returns a harness whose scenarios run on clusters from `make`, which can check other rules than Raft's.
-  package func usingClusters(from make: @escaping ClusterFactory) -> Lab {
+  /// Returns a harness whose scenarios run on clusters from `factory`, which can check other rules than Raft's.
+  package func usingClusters(from factory: @escaping ClusterFactory) -> Lab {
     var lab = self
-    lab.makeCluster = make
+    lab.makeCluster = factory
     return lab
   }
 
@@ -100,7 +104,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   }
 
   /// Returns a harness that replaces the advice of other lessons' rules where it does not fit. Empty advice is omitted.
-  package func advising(_ advice: [Property: String]) -> Lab {
+  package func overridingAdvice(_ advice: [Property: String]) -> Lab {
     var lab = self
     lab.ruleAdvice.merge(advice) { $1 }
     return lab
@@ -117,7 +121,7 @@ public struct Lab<Server: RaftServer>: Sendable {
     return lab
   }
 
-  /// Returns a harness for servers that implement membership changes and these further features.
+  /// Returns a harness whose mixed runs and searches run an `Audit` of membership changes and these further features.
   package func auditing(_ scope: Audit.Scope) -> Lab {
     var lab = self
     lab.audit = scope
@@ -135,29 +139,34 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// only a safety violation fails it.
   package var checkingOnlySafety: Lab {
     var lab = self
-    (lab.checksOnlySafety, lab.conventions) = (true, .ignored)
+    lab.checksOnlySafety = true
+    lab.conventions = .ignored
     return lab
   }
 
-  /// A harness for a test of several cluster sizes. A design that does not work with a single voter may stop
-  /// there, because another test charges for that.
-  package var excusingSoleVoter: Lab {
+  /// A harness for a test of several cluster sizes. The servers may stall if there is a single voter, because
+  /// another test deducts points for that.
+  package var allowingSingleVoterStall: Lab {
     var lab = self
-    lab.excusesSoleVoter = !CodeOrigin.isReference
+    lab.allowsSingleVoterStall = !CodeOrigin.isReference
     return lab
   }
 
-  /// Returns the script without the failures that this harness does not charge for.
-  private func tolerating(_ script: @escaping Script) -> Script {
+  // MARK: Running scenarios
+
+  /// Wraps a script so that it ignores the failures that this harness tolerates.
+  private func ignoringToleratedFailures(_ script: @escaping Script) -> Script {
     if checksOnlySafety { return { cluster in try ignoringUnlessUnsafe { try script(&cluster) } } }
-    return excusesSoleVoter ? { try $0.excusingSoleVoter(script) } : script
+    return allowsSingleVoterStall ? { try $0.allowingSingleVoterStall(script) } : script
   }
 
   private func cluster(
     for run: Run, voters: ServerSet?, settings: Settings, link: Link, trace: Trace?
   ) -> CheckedCluster<Server> {
-    let initial = voters.map { Configuration(voters: $0, learners: hasLearners ? ServerSet(first: run.servers) : []) }
-    let group = RaftGroup(ServerSet(first: run.servers), configuration: initial)
+    let configuration = voters.map {
+      Configuration(voters: $0, learners: hasLearners ? ServerSet(first: run.servers) : [])
+    }
+    let group = RaftGroup(ServerSet(first: run.servers), configuration: configuration)
     var cluster =
       makeCluster?(run.servers, settings, link, run.seed, trace)
       ?? CheckedCluster(
@@ -175,18 +184,19 @@ public struct Lab<Server: RaftServer>: Sendable {
   ///   - absent: servers to leave down, because the scenario sends messages in their place.
   ///   - counters: events that must each occur in at least one run. Otherwise the test fails, because it did not
   ///     exercise the behavior that it targets.
-  ///   - story: the scenario.
+  ///   - script: the scenario.
   public func examine(
     servers: Int, voters: ServerSet? = nil, seeds: Int = 1, absent: ServerSet = [], settings: Settings = Settings(),
     link: Link = Link(),
     covering counters: Coverage.Counter..., at location: SourceLocation = #_sourceLocation,
-    _ story: @escaping (inout CheckedCluster<Server>) throws -> Void
+    _ script: @escaping (inout CheckedCluster<Server>) throws -> Void
   ) {
     let scenario = Scenario(
       test: Test.current?.shortName ?? "?", absent: absent,
       makeCluster: { cluster(for: $0, voters: voters, settings: settings, link: link, trace: $1) },
-      story: tolerating(story))
-    let mayEndEarly = checksOnlySafety || excusesSoleVoter && (voters?.count ?? servers) == 1
+      script: ignoringToleratedFailures(script))
+    let hasSingleVoter = (voters?.count ?? servers) == 1
+    let mayEndEarly = checksOnlySafety || allowsSingleVoterStall && hasSingleVoter
     let seeds = checksOnlySafety ? 1 : seeds
     let counters = mayEndEarly ? [] : counters
     examine(scenario, servers: servers, seeds: seeds, covering: counters, at: location)
@@ -199,7 +209,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// solutions may correctly avoid some of those pairs. Set `coversPairs` to false if there are too few seeds for that.
   package func examineMix(
     servers: Int, seeds: Int, coversPairs: Bool = true, at location: SourceLocation = #_sourceLocation,
-    _ story: @escaping (inout CheckedCluster<Server>) throws -> Void
+    _ script: @escaping (inout CheckedCluster<Server>) throws -> Void
   ) {
     let scope = audit ?? []
     let scenario = Scenario(
@@ -209,11 +219,12 @@ public struct Lab<Server: RaftServer>: Sendable {
         var cluster = cluster(for: run, voters: setup.voters, settings: setup.settings, link: Link(), trace: trace)
         cluster.startAudit(scope)
         return cluster
-      }, story: tolerating(story))
+      }, script: ignoringToleratedFailures(script))
     let pairs = coversPairs && CodeOrigin.isReference ? RequiredPairs(scope: scope) : nil
     examine(scenario, servers: servers, seeds: seeds, covering: [.crash, .committedConfiguration], pairs, at: location)
   }
 
+  /// Executes all runs of a scenario, and reports the most severe failure.
   private func examine(
     _ scenario: Scenario<Server>, servers: Int, seeds: Int, covering counters: [Coverage.Counter],
     _ pairs: RequiredPairs? = nil, at location: SourceLocation
@@ -225,25 +236,32 @@ public struct Lab<Server: RaftServer>: Sendable {
     let runs = options.runs(servers: servers, seeds: seeds, fixedSeeds: fixedSeeds)
     let scenario = scenario.enforcing(conventions)
     if let player = options.player {
-      return runs.prefix(1).forEach { open(scenario, $0, isRandom: seeds > 1, for: player) }
+      return runs.prefix(1).forEach { openPlayer(scenario, $0, isRandom: seeds > 1, for: player) }
     }
     if let skipReason = TestedCode.skipReason, let run = runs.first {
-      return fail(scenario.test, run, skipReason, [], of: 0, at: location)
+      return fail(scenario.test, run, skipReason, failingSeeds: [], seedCount: 0, at: location)
     }
-    var (coverage, combinations) = (Coverage(), Combinations())
+
+    var coverage = Coverage()
+    var combinations = Combinations()
     var coverageGap: Violation? {
-      options.runsAllSeeds ? missingCoverage(counters, in: coverage) ?? pairs?.coverageGap(in: combinations) : nil
+      guard options.runsAllSeeds else { return nil }
+      return missingCoverage(counters, in: coverage) ?? pairs?.coverageGap(in: combinations)
     }
     var runCount = 0
     var digest = Digest()
-    var (fingerprint, printed) = ("", "")
+    var firstFingerprint = ""
+    var firstOutput = ""
     var failed: [(run: Run, violation: Violation, events: Int)] = []
     func execute(_ run: Run) {
       let ((cluster, violation), output) = scenario.execute(run, trace: streamedTrace(of: run))
       coverage += cluster.coverage
       if let audit = cluster.audit { combinations.formUnion(audit.combinations) }
       runCount += 1
-      if run == runs.first { (fingerprint, printed) = (cluster.fingerprint, output) }
+      if run == runs.first {
+        firstFingerprint = cluster.fingerprint
+        firstOutput = output
+      }
       digest.add(cluster.fingerprint)
       if let violation {
         failed.append((run, violation, cluster.coverage.events))
@@ -251,6 +269,7 @@ public struct Lab<Server: RaftServer>: Sendable {
         EventStream.write(.timeline(trace.mainEvents), of: scenario.test)
       }
     }
+
     for run in runs where failed.count < Self.maxFailures && !failed.contains(where: \.violation.endsTest) {
       execute(run)
     }
@@ -258,85 +277,90 @@ public struct Lab<Server: RaftServer>: Sendable {
     if !failed.isEmpty, failed.allSatisfy({ $0.violation.category == .convention }), conventions != .ignored,
       runs.contains(where: scenario.isUnsafeWithoutConventions)
     {
-      var lenient = self
-      lenient.conventions = .ignored
-      return lenient.examine(scenario, servers: servers, seeds: seeds, covering: counters, pairs, at: location)
+      var lenientLab = self
+      lenientLab.conventions = .ignored
+      return lenientLab.examine(scenario, servers: servers, seeds: seeds, covering: counters, pairs, at: location)
     }
     for run in options.extraRuns(after: runs) where failed.isEmpty && coverageGap != nil { execute(run) }
     EventStream.write(.simulated(seeds: runCount, digest: "\(digest)"), of: scenario.test)
-    reportOutput(printed, of: scenario.test)
+    reportOutput(firstOutput, of: scenario.test)
+
+    // A crash that caps the mark takes precedence over the failures that do not.
     if failed.contains(where: { $0.violation.isCrash && $0.violation.capsMark }) {
       failed.removeAll { !$0.violation.capsMark }
     }
-    if let (run, found, _) = failed.min(by: { ($0.violation.category, $0.events) < ($1.violation.category, $1.events) })
-    {
-      let (violation, evidence) = explain(found, in: run, of: scenario, isRandom: seeds > 1)
-      fail(scenario.test, run, violation, failed.map(\.run.seed), of: runCount, with: evidence, at: location)
-    } else if let run = runs.first, let violation = coverageGap {
-      fail(scenario.test, run, violation, [], of: runCount, with: Evidence(printed: printed), at: location)
-    } else if TestedCode.isRemote, let run = runs.first,
-      let violation = scenario.checkDeterminism(of: run, as: fingerprint)
-    {
-      fail(scenario.test, run, violation, [run.seed], of: runs.count, at: location)
-    } else if let run = runs.first, let violation = openHoleViolation {
-      fail(scenario.test, run, violation, [], of: runCount, with: Evidence(printed: printed), at: location)
+    let test = scenario.test
+    let mostSevere = failed.min { ($0.violation.category, $0.events) < ($1.violation.category, $1.events) }
+    if let (run, original, _) = mostSevere {
+      let (violation, evidence) = explain(original, in: run, of: scenario, isRandom: seeds > 1)
+      let failingSeeds = failed.map(\.run.seed)
+      return fail(test, run, violation, failingSeeds: failingSeeds, seedCount: runCount, with: evidence, at: location)
+    }
+
+    // Every run passed, but the test can still fail as a whole.
+    guard let run = runs.first else { return }
+    let evidence = Evidence(printed: firstOutput)
+    if let violation = coverageGap {
+      fail(test, run, violation, failingSeeds: [], seedCount: runCount, with: evidence, at: location)
+    } else if TestedCode.isRemote, let violation = scenario.checkDeterminism(of: run, as: firstFingerprint) {
+      fail(test, run, violation, failingSeeds: [run.seed], seedCount: runs.count, at: location)
+    } else if let violation = openHoleViolation {
+      fail(test, run, violation, failingSeeds: [], seedCount: runCount, with: evidence, at: location)
     }
   }
 
+  // MARK: Explaining failures
+
   /// Reports a schedule that a search has found, like the failing run of a randomized test.
   package func report(
-    _ found: Violation, in schedule: Schedule, from start: CheckedCluster<Server>, at location: SourceLocation
+    _ original: Violation, in schedule: Schedule, from start: CheckedCluster<Server>, at location: SourceLocation
   ) {
     let run = Run(servers: start.servers.count, seed: 1)
-    let blank = Scenario<Server>(
-      test: Test.current?.shortName ?? "?", absent: [], makeCluster: { start.tracing($1) }, story: { _ in })
-    let scenario = blank.following(schedule, setup: start.simulation, schedules)
-    if let player = options.player { return open(scenario, run, isRandom: true, for: player) }
+    let emptyScenario = Scenario<Server>(
+      test: Test.current?.shortName ?? "?", absent: [], makeCluster: { start.tracing($1) }, script: { _ in })
+    let scenario = emptyScenario.following(schedule, setup: start.simulation, schedules)
+    if let player = options.player { return openPlayer(scenario, run, isRandom: true, for: player) }
     if options.trace != nil { _ = scenario.execute(run, trace: streamedTrace(of: run)) }
-    var (violation, evidence) = explain(found, in: run, of: scenario, isRandom: true)
+    var (violation, evidence) = explain(original, in: run, of: scenario, isRandom: true)
     evidence.isFromSearch = true
-    fail(scenario.test, run, violation, [run.seed], of: 1, with: evidence, at: location)
+    fail(scenario.test, run, violation, failingSeeds: [run.seed], seedCount: 1, with: evidence, at: location)
   }
 
   /// Repeats a failing run to collect evidence. The run is shrunk first if that was requested and is possible.
   private func explain(
-    _ found: Violation, in run: Run, of scenario: Scenario<Server>, isRandom: Bool
+    _ original: Violation, in run: Run, of scenario: Scenario<Server>, isRandom: Bool
   ) -> (Violation, Evidence) {
-    let shrunk = isRandom ? shrink(found, in: run, of: scenario) : nil
+    let shrunk = isRandom ? shrink(original, in: run, of: scenario) : nil
     if let (shrunk, _) = shrunk, options.trace != nil { _ = shrunk.execute(run, trace: streamedTrace(of: run)) }
-    let (shown, expected) = shrunk ?? (scenario, found)
-    let recording = recordingFile(about: scenario.test + (shrunk == nil ? "" : "-short"), run)
-    var (violation, evidence) = shown.replay(run, expected, recordedIn: recording)
+    let (reportedScenario, expected) = shrunk ?? (scenario, original)
+    let recording = recordingFile(for: scenario.test + (shrunk == nil ? "" : "-short"), run)
+    var (violation, evidence) = reportedScenario.replay(run, expected, recordedIn: recording)
     evidence.canShrink = isRandom && violation.moment != nil && Holes.reached.isEmpty
     return (violation, evidence)
   }
 
   /// Shrinks a run if that was requested. A run that reaches an open hole proves nothing, so it is never used.
-  private func shrink(_ found: Violation, in run: Run, of scenario: Scenario<Server>) -> (Scenario<Server>, Violation)?
-  {
+  private func shrink(
+    _ original: Violation, in run: Run, of scenario: Scenario<Server>
+  ) -> (Scenario<Server>, Violation)? {
     guard options.shrinks == true, Holes.reached.isEmpty else { return nil }
-    return scenario.shrunk(run, found, schedules) {
+    return scenario.shrunk(run, original, schedules) {
       defer { Holes.forget() }
       return Holes.reached.isEmpty
     }
   }
 
-  /// Opens a run in the interactive player and then exits. Passing runs are skipped unless `wanted` is `.any`.
-  private func open(_ scenario: Scenario<Server>, _ run: Run, isRandom: Bool, for wanted: SuiteOptions.Player) {
+  /// Opens a run in the interactive player and then exits. Passing runs are skipped unless `selection` is `.any`.
+  private func openPlayer(
+    _ scenario: Scenario<Server>, _ run: Run, isRandom: Bool, for selection: SuiteOptions.Player
+  ) {
     var player = RunPlayer(scenario, run, customCommands: customCommands, advice: advice)
-    guard wanted == .any || player.violation != nil else { return }
+    guard selection == .any || player.violation != nil else { return }
     if isRandom, let (shrunk, _) = player.violation.flatMap({ shrink($0, in: run, of: scenario) }) {
       player = RunPlayer(shrunk, run, customCommands: customCommands, advice: advice)
     }
     player.play()
     _exit(0)
-  }
-
-  /// Starts a standalone server, without a simulated cluster.
-  public func start(
-    _ id: ServerID, in configuration: Configuration, settings: Settings = Settings(), from disk: DiskImage = DiskImage()
-  ) throws -> (server: Server, effects: [Effect]) {
-    try Server.boot(id, in: configuration, settings: settings, from: disk)
   }
 
   /// Reports the output of the code under test, so that it can be shown even if the test passes.
@@ -349,7 +373,7 @@ public struct Lab<Server: RaftServer>: Sendable {
   /// A test that reached an unfilled hole cannot pass, even if it found no violation.
   var openHoleViolation: Violation? {
     Holes.reached.isEmpty
-      ? nil : Violation(.progress(.unjudged), "Not judged yet: this test also needs \(Holes.reached.holes).")
+      ? nil : Violation(.progress(.unjudged), "Not judged yet: this test also needs \(Holes.reached.holeList).")
   }
 
   private func missingCoverage(_ counters: [Coverage.Counter], in coverage: Coverage) -> Violation? {
@@ -357,8 +381,9 @@ public struct Lab<Server: RaftServer>: Sendable {
     return Violation(.progress(.coverage), "Expected \(missing) in at least one run of this test, but none occurred.")
   }
 
+  /// Reports a failure to the event stream and to Swift Testing.
   func fail(
-    _ test: String, _ run: Run, _ violation: Violation, _ failing: [UInt64], of count: Int,
+    _ test: String, _ run: Run, _ violation: Violation, failingSeeds: [UInt64], seedCount: Int,
     with evidence: Evidence = Evidence(), at location: SourceLocation
   ) {
     var violation = violation
@@ -369,13 +394,12 @@ public struct Lab<Server: RaftServer>: Sendable {
       violation.site.isInHarness ? CodeOrigin.fileAndLine(location.filePath, location.line) : violation.site.fileAndLine
     let failure = FailureReport(
       lesson: lesson, test: test, run: run, violation: violation, evidence: evidence, advice: advice, check: check,
-      failingSeeds: failing,
-      seedCount: count, holes: Holes.reached
+      failingSeeds: failingSeeds, seedCount: seedCount, holes: Holes.reached
     ).failure
     Holes.forget()
     FailureFiles.save(options.trace, of: test)
     EventStream.write(.failed(failure), of: test)
     // For a student's own test, `lab` reads Swift Testing's issues too, and would report the failure twice.
-    if options.isOwnTest != true { Verdicts.record(failure, at: location) }
+    if options.isOwnTest != true { IssueReporter.record(failure, at: location) }
   }
 }

@@ -7,7 +7,7 @@ import Vocabulary
 extension CheckedCluster where Server: Reconfigurable {
   /// Heals all faults. Requires that every change and transfer gets an outcome, that all members agree on a leader and
   /// a log, and that the cluster can still change its membership.
-  package mutating func settle() throws {
+  package mutating func healAndAwaitStability() throws {
     simulation.setWorkload(nil)
     try heal()
     try awaitStability()
@@ -20,7 +20,7 @@ extension CheckedCluster where Server: Reconfigurable {
       let isAccepted = try self.change(change, at: leader ?? 1) == .accepted
       _ = try run(
         until: { $0.simulation.world.outcomes.count > earlierOutcomes },
-        within: isAccepted ? settleTimeout : .seconds(1))
+        within: isAccepted ? completionTimeout : .seconds(1))
       try awaitStability()
       if case .notCaughtUp = simulation.world.outcomes.last { continue }
       if isAccepted { return }
@@ -35,9 +35,9 @@ extension CheckedCluster where Server: Reconfigurable {
   package mutating func recoverFromLostMajority() throws {
     try awaitStability()
     guard let configuration = leaderConfiguration else { return }
-    let survivors = configuration.members.intersection(someServers(0.4))
-    guard let id = survivors.min(), 2 * configuration.voters.intersection(survivors).count <= configuration.voters.count
-    else { return }
+    let survivors = configuration.members.intersection(randomServers(probability: 0.4))
+    let isMajority = 2 * configuration.voters.intersection(survivors).count > configuration.voters.count
+    guard let id = survivors.min(), !isMajority else { return }
     for lost in servers.subtracting(survivors) { try crash(lost) }
     dropAll()
     try run(for: simulation.settings.election.timeout.upperBound * 3)
@@ -54,8 +54,9 @@ extension CheckedCluster where Server: Reconfigurable {
     if answer == .accepted { try awaitStability() }
   }
 
+  /// Runs until the cluster `isStable`, and fails if it does not get there in time.
   private mutating func awaitStability() throws {
-    let end = now + settleTimeout
+    let end = now + completionTimeout
     while !isStable, now < end {
       try ensureEntryInTerm()
       try run(for: .milliseconds(50))
@@ -64,25 +65,23 @@ extension CheckedCluster where Server: Reconfigurable {
     try require(
       pending.isEmpty, .progress(.changesComplete),
       """
-      Expected every accepted change or transfer to have an outcome \(settleTimeout) after all faults had healed, but \
-      \(pending) reported none.
+      Expected every accepted change or transfer to have an outcome \(completionTimeout) after all faults had \
+      healed, but \(pending) reported none.
       """)
     let leaderStatus = leader.flatMap { status($0) }
     let commitIndexes: [Index] = servers.map { commitIndex($0) }
-    let details: String? = leaderStatus.map { view in
+    let details: String? = leaderStatus.map { status in
       """
-       The leader's configuration is \(view.configuration ?? Configuration.none), and its log ends at \(view.last). \
-      The commit indexes of \(servers) are \(commitIndexes).
+       The leader's configuration is \(status.configuration ?? Configuration.none), and its log ends at \
+      \(status.last). The commit indexes of \(servers) are \(commitIndexes).
       """
     }
+    let ruleWithLeader: Property = leaderStatus?.configuration?.isJoint == true ? .changesComplete : .replication
     try require(
-      isStable,
-      leaderStatus == nil
-        ? .progress(.liveness)
-        : leaderStatus?.configuration?.isJoint == true ? .progress(.changesComplete) : .progress(.replication),
+      isStable, .progress(leaderStatus == nil ? .liveness : ruleWithLeader),
       """
       Expected all members to follow one leader and commit its whole log, with no change left unfinished, \
-      \(settleTimeout) after all faults had healed. Current state: \(summary(of: servers)).\(details ?? "")
+      \(completionTimeout) after all faults had healed. Current state: \(summary(of: servers)).\(details ?? "")
       """)
   }
 
@@ -103,7 +102,7 @@ extension CheckedCluster where Server: Reconfigurable {
 
 extension CheckedCluster where Server: Service {
   /// Requires that every call completes, and that every member answers the reads that it has received. Call this after
-  /// `settle`.
+  /// `healAndAwaitStability`.
   ///
   /// As an operator would, this first shuts down the servers that were removed. For the reference solution, they keep
   /// running.
@@ -119,22 +118,23 @@ extension CheckedCluster where Server: Service {
   /// Only the reference solution is tested this way. The code that makes it pass is not part of any exercise.
   package mutating func finishCallsWithoutOneMember(_ action: (inout CheckedCluster, ServerID) throws -> Void) throws {
     guard CodeOrigin.isReference, let configuration = leaderConfiguration else { return }
-    let dispensable = configuration.voters.count >= 3 ? configuration.members : configuration.learners
-    guard let id = simulation.world.random.element(of: Array(dispensable)) else { return }
+    let isolatableMembers = configuration.voters.count >= 3 ? configuration.members : configuration.learners
+    guard let id = simulation.world.random.element(of: Array(isolatableMembers)) else { return }
     isolate(id)
     try action(&self, id)
     try awaitAnswers()
     reconnect()
   }
 
+  /// Runs until every call has ended and every read has been answered.
   private mutating func awaitAnswers() throws {
-    try awaitEnd(of: calls.indices.filter { calls[$0].outcome == nil }, within: settleTimeout)
-    let end = now + settleTimeout
+    try awaitEnd(of: calls.indices.filter { calls[$0].outcome == nil }, within: completionTimeout)
+    let end = now + completionTimeout
     for id in running {
       while let read = audit?.unansweredReads(at: id).first {
         try require(
           now < end, .progress(.callsComplete),
-          "Expected \(id) to answer or redirect the read \(read) within \(settleTimeout), but the read is "
+          "Expected \(id) to answer or redirect the read \(read) within \(completionTimeout), but the read is "
             + "still waiting."
         )
         try run(for: .milliseconds(100))
@@ -144,4 +144,4 @@ extension CheckedCluster where Server: Service {
 }
 
 /// How long a healed cluster may take to finish its work. Tiny limits can make catching up very slow.
-private let settleTimeout = Duration.seconds(20)
+private let completionTimeout = Duration.seconds(20)

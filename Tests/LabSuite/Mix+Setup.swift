@@ -14,6 +14,7 @@ struct MixSetup {
   init(servers: Int, scope: Audit.Scope, seed: UInt64) {
     // The simulation's generator starts from the same seed, so use a different sequence.
     var random = Random(seed: ~seed)
+    /// Returns one of the values at random. A value that is listed twice is twice as likely.
     func pick<Value>(_ values: Value...) -> Value { values[Int(random.below(UInt64(values.count)))] }
     voters = ServerSet(first: min(servers, pick(1, 2, 3, 3, 4, 5)))
     // Entries and snapshots are larger when they contain requests and sessions.

@@ -25,24 +25,26 @@ extension CheckedCluster where Server: Reconfigurable {
     let end = now + duration
     var faults = simulation.world.drawFaults()
     // A mostly healthy network lets more requests get far enough to overlap.
-    (faults.loss, faults.delay) = (faults.loss / 2, faults.delay / 2)
+    faults.loss /= 2
+    faults.delay /= 2
     // Leases require the clock drift to stay within the 10 % that the settings allow. A paused leader may correctly use
     // its lease for a read that arrived during the pause, but the audit cannot tell when that was.
     if simulation.settings.reads.mode == .lease { faults.disturbances.removeAll { $0 == .wrongClock || $0 == .pause } }
     for id in servers { randomizeMachine(of: id) }
     world { $0.setLinks(faults) }
-    let all = actions + Action.faults(faults).filter { _ in chance(0.7) } + [.repair]
-    let choices = all.flatMap { Array(repeating: $0, count: $0.weight) }
+
+    let enabledActions = actions + Action.faults(faults).filter { _ in chance(0.7) } + [.repair]
+    let choices = enabledActions.flatMap { Array(repeating: $0, count: $0.weight) }
     let usesFilters = chance(0.7)
     var filter: MessageFilter?
     while now < end {
       if usesFilters, chance(0.3) { filter = filter == nil ? randomFilter() : nil }
-      let interval = Duration.milliseconds(number(in: 1...120))
+      let interval = Duration.milliseconds(randomNumber(in: 1...120))
       let changedServer = try runToMajorTransition(until: min(end, now + interval), through: filter)
-      for _ in 1...number(in: 1...3) {
+      for _ in 1...randomNumber(in: 1...3) {
         let target = chance(0.7) ? changedServer ?? leader : nil
-        let action = choices[number(in: 0...choices.count - 1)]
-        try action.perform(&self, target ?? anyServer())
+        let action = choices[randomNumber(in: 0...choices.count - 1)]
+        try action.perform(&self, target ?? randomServer())
       }
     }
   }
@@ -59,8 +61,9 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   private mutating func randomFilter() -> MessageFilter {
-    let kind = chance(0.5) ? .appendEntries : Message.Kind.allCases[number(in: 0...Message.Kind.allCases.count - 1)]
-    return MessageFilter(kind, to: someServers(chance(0.4) ? 1 : 0.3))
+    let kind =
+      chance(0.5) ? .appendEntries : Message.Kind.allCases[randomNumber(in: 0...Message.Kind.allCases.count - 1)]
+    return MessageFilter(kind, to: randomServers(probability: chance(0.4) ? 1 : 0.3))
   }
 
   /// Gives a server's machine a random disk, clock and state machine speed.
@@ -68,7 +71,7 @@ extension CheckedCluster where Server: Reconfigurable {
     var disk = MemoryDisk.Faults()
     disk.tearsWrites = chance(0.5)
     disk.forgetsAnyWrite = chance(0.5)
-    let rate = Double(number(in: 95...104)) / 100
+    let rate = Double(randomNumber(in: 95...104)) / 100
     let isSlow = !Server.holdsStateMachine && chance(0.3)
     world { world in
       world.setDiskFaults(disk, of: id)
@@ -80,16 +83,17 @@ extension CheckedCluster where Server: Reconfigurable {
 
 /// Random choices from the run's seed.
 extension CheckedCluster {
+  /// Returns true with the given probability.
   package mutating func chance(_ probability: Double) -> Bool { simulation.world.random.chance(probability) }
 
-  package mutating func number(in range: ClosedRange<Int>) -> Int {
+  package mutating func randomNumber(in range: ClosedRange<Int>) -> Int {
     Int(simulation.world.random.number(in: Int64(range.lowerBound)...Int64(range.upperBound)))
   }
 
-  package mutating func anyServer() -> ServerID { ServerID(number(in: 1...servers.count)) }
+  package mutating func randomServer() -> ServerID { ServerID(randomNumber(in: 1...servers.count)) }
 
   /// Returns a random subset of the servers, which includes each one with the given probability.
-  package mutating func someServers(_ probability: Double) -> ServerSet {
+  package mutating func randomServers(probability: Double) -> ServerSet {
     ServerSet(servers.filter { _ in chance(probability) })
   }
 }
@@ -112,8 +116,8 @@ extension Action where Server: Reconfigurable {
         for victim in cluster.chance(0.2) ? cluster.servers : [id] { try cluster.restart(victim) }
       },
       Action(weight: 1) { cluster, id in
-        let effects = cluster.number(in: 0...8)
-        cluster.world { $0.crash(id, afterEffects: effects) }
+        let effectCount = cluster.randomNumber(in: 0...8)
+        cluster.world { $0.crash(id, afterEffects: effectCount) }
       },
       // An election that the server has no reason to expect. Firing only this timer is safe even with leases.
       Action(weight: 1) { cluster, id in
@@ -124,9 +128,9 @@ extension Action where Server: Reconfigurable {
       },
       // Losing the messages that a server has just sent leaves a new entry, or a new leader, unknown to the others.
       Action(weight: 2) { cluster, id in
-        let spared = cluster.someServers(0.2)
+        let reachedServers = cluster.randomServers(probability: 0.2)
         for envelope in cluster.simulation.world.inFlight
-        where envelope.sender == id && !spared.contains(envelope.receiver) {
+        where envelope.sender == id && !reachedServers.contains(envelope.receiver) {
           cluster.world { $0.drop(envelope) }
         }
       },
@@ -148,9 +152,9 @@ extension Action where Server: Reconfigurable {
   /// Proposes a few commands of different sizes.
   package static var propose: Action {
     Action(weight: 8) { cluster, id in
-      for _ in 1...cluster.number(in: 1...3) {
-        try cluster.propose(
-          command(cluster.coverage.events) + Array(repeating: 46, count: cluster.number(in: 0...20)), to: id)
+      for _ in 1...cluster.randomNumber(in: 1...3) {
+        let padding = Array(repeating: UInt8(ascii: "."), count: cluster.randomNumber(in: 0...20))
+        try cluster.propose(command(cluster.coverage.events) + padding, to: id)
       }
     }
   }
@@ -164,11 +168,11 @@ extension Action where Server: Reconfigurable {
   package static var change: Action {
     Action(weight: 6) { cluster, id in
       let change: MembershipChange =
-        switch cluster.number(in: 1...6) {
-        case 1, 2: .add(cluster.anyServer())
-        case 3: .remove(cluster.anyServer())
+        switch cluster.randomNumber(in: 1...6) {
+        case 1, 2: .add(cluster.randomServer())
+        case 3: .remove(cluster.randomServer())
         case 4: .remove(id)
-        default: .replace(with: cluster.someServers(0.6))
+        default: .replace(with: cluster.randomServers(probability: 0.6))
         }
       try cluster.change(change, at: id)
     }
@@ -178,13 +182,15 @@ extension Action where Server: Reconfigurable {
 extension Action where Server: LeadershipTransferring {
   /// Requests a random set of learners.
   package static var setLearners: Action {
-    Action(weight: 2) { cluster, id in try cluster.change(.setLearners(cluster.someServers(0.35)), at: id) }
+    Action(weight: 2) { cluster, id in
+      try cluster.change(.setLearners(cluster.randomServers(probability: 0.35)), at: id)
+    }
   }
 
   /// Requests a leadership transfer, with or without a target.
   package static var transfer: Action {
     Action(weight: 3) { cluster, id in
-      try cluster.transferLeadership(to: cluster.chance(0.5) ? cluster.anyServer() : nil, at: id)
+      try cluster.transferLeadership(to: cluster.chance(0.5) ? cluster.randomServer() : nil, at: id)
     }
   }
 }

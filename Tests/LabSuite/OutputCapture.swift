@@ -21,18 +21,21 @@ package enum OutputCapture {
   /// Returns the lines that the current run has printed since the last call. An unfinished line is ended first.
   static func takeLines() -> [String] {
     current.withLock { current in
-      guard let (file, taken) = current, fflush(stdout) == 0, case let size = lseek(file, 0, SEEK_END), size > taken
-      else { return [] }
+      guard let (file, taken) = current, fflush(stdout) == 0 else { return [] }
+      let size = lseek(file, 0, SEEK_END)
+      guard size > taken else { return [] }
       var bytes = [UInt8](repeating: 0, count: Int(size - taken))
       guard pread(file, &bytes, bytes.count, taken) == bytes.count else { return [] }
-      current?.taken = size + (bytes.last == 0x0A ? 0 : off_t(write(file, "\n", 1)))
-      return bytes.split(separator: 0x0A).map { String(decoding: $0, as: UTF8.self) }
+      let newline = UInt8(ascii: "\n")
+      let addedBytes = bytes.last == newline ? 0 : write(file, "\n", 1)
+      current?.taken = size + off_t(addedBytes)
+      return bytes.split(separator: newline).map { String(decoding: $0, as: UTF8.self) }
     }
   }
 
   /// Runs `body` and returns its result and the last lines that it printed.
   static func collect<Result>(_ body: () throws -> Result) rethrows -> (result: Result, printed: String) {
-    guard SuiteOptions.current.ledger != nil, isLineBuffered, let file = makeFile() else { return (try body(), "") }
+    guard EventStream.isEnabled, isLineBuffered, let file = makeFile() else { return (try body(), "") }
     current.withLock { $0 = (file, 0) }
     defer {
       current.withLock { $0 = nil }
@@ -59,7 +62,8 @@ package enum OutputCapture {
   /// Runs `body` and discards its output.
   package static func discard<Result>(_ body: () throws -> Result) rethrows -> Result {
     fflush(nil)
-    let (savedStdout, devNull) = (dup(1), open("/dev/null", O_WRONLY))
+    let savedStdout = dup(1)
+    let devNull = open("/dev/null", O_WRONLY)
     dup2(devNull, 1)
     defer {
       fflush(nil)
@@ -89,8 +93,8 @@ package enum OutputCapture {
       text = Array((text + bytes[..<count]).suffix(maxBytes))
       offset += off_t(count)
     }
-    let all = String(decoding: text, as: UTF8.self).split(separator: "\n")
-    let isTruncated = all.count > maxLines || offset > off_t(maxBytes)
-    return ((isTruncated ? ["…"] : []) + all.suffix(maxLines)).joined(separator: "\n")
+    let lines = String(decoding: text, as: UTF8.self).split(separator: "\n")
+    let isTruncated = lines.count > maxLines || offset > off_t(maxBytes)
+    return ((isTruncated ? ["…"] : []) + lines.suffix(maxLines)).joined(separator: "\n")
   }
 }

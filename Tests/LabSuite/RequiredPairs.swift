@@ -36,7 +36,9 @@ extension Feature {
     }
   }
 
+  /// The situations in which this feature must occur.
   fileprivate var situations: [Situation] {
+    // `.outside` means that the server is not in its own configuration. See `Situation` for the other cases.
     let common: [Situation] = [.joint, .uncommitted, .compacted, .voterDown, .hasLearners]
     let anyServer = common + [.singleVoter, .outside, .learner]
     return switch self {

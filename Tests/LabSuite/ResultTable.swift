@@ -9,21 +9,27 @@ import Foundation
 /// to the next state's row. Numbers are in base 36.
 package struct ResultTable: Sendable {
   struct Cell: Hashable {
+    /// The index into the list of distinct results.
     let result: Int
+    /// The distance from this row to that of the next state.
     var offset = 0
   }
 
   private let text: String
   private let file: String
 
-  package init(_ text: String, file: String = #filePath) { (self.text, self.file) = (text, file) }
+  package init(_ text: String, file: String = #filePath) {
+    self.text = text
+    self.file = file
+  }
 
   /// Parses the table, after recording it if that was requested.
   func contents<State>(for check: ExhaustiveCheck<State>) throws -> (results: [String], rows: [[Cell?]]) {
     let isRecording = ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1" && CodeOrigin.isReference
     // The header can contain descriptions from the code under test, which a student may word differently.
     if CodeOrigin.isReference, !isRecording { try requireRecorded(for: check) }
-    let lines = try (isRecording ? record(check) : text).utf8.split(separator: 10, omittingEmptySubsequences: false)
+    let table = isRecording ? try record(check) : text
+    let lines = table.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
       .drop { $0.first == UInt8(ascii: "?") }
     let results = lines.prefix { $0.first == UInt8(ascii: "=") }
     precondition(!results.isEmpty, "the table in \(file) is empty; record it with RAFTLABS_TELL=1")
@@ -70,25 +76,25 @@ package struct ResultTable: Sendable {
       if !results.contains(result) { results.append(result) }
       return results.firstIndex(of: result).map { Cell(result: $0) }
     }
-    func view(of state: State) -> [Cell?] {
+    func queryCells(of state: State) -> [Cell?] {
       var state = state
       return check.queries.map { cell($0, &state) }
     }
     var queue = check.starts.map { (state: $0.state, length: 0) }
     var rowOfState = Dictionary(zip(queue.map(\.state), 0...)) { first, _ in first }
-    var rowOfView: [[Cell?]: Int] = [:]
+    var rowOfQueryCells: [[Cell?]: Int] = [:]
     var rows: [String] = []
     while rows.count < queue.count {
       let (state, length) = queue[rows.count]
-      var cells = view(of: state)
+      var cells = queryCells(of: state)
       for call in check.calls where length < check.depth {
         var next = state
         cells.append(cell(call, &next))
-        let view = length + 1 == check.depth ? view(of: next) : nil
-        let row = rowOfState[next] ?? view.flatMap { rowOfView[$0] } ?? queue.count
+        let cellsAtLimit = length + 1 == check.depth ? queryCells(of: next) : nil
+        let row = rowOfState[next] ?? cellsAtLimit.flatMap { rowOfQueryCells[$0] } ?? queue.count
         if row == queue.count {
           queue.append((next, length + 1))
-          if let view { rowOfView[view] = row } else { rowOfState[next] = row }
+          if let cellsAtLimit { rowOfQueryCells[cellsAtLimit] = row } else { rowOfState[next] = row }
         }
         cells[cells.count - 1]?.offset = row - rows.count
       }

@@ -16,8 +16,9 @@ final class ResultTexts<Result: Hashable> {
     let key = Key(result: result, effects: effects)
     if let text = texts[key] { return text }
     // Only the effects on the state machine have a required order.
-    let list = effects.filter(\.isOrdered).map(describe) + effects.filter { !$0.isOrdered }.map(describe).sorted()
-    let parts = (result is NoResult ? [] : [describe(result)]) + list
+    let orderedEffects = effects.filter(\.isOrdered).map(describe)
+    let otherEffects = effects.filter { !$0.isOrdered }.map(describe).sorted()
+    let parts = (result is NoResult ? [] : [describe(result)]) + orderedEffects + otherEffects
     let text = parts.isEmpty ? "no effects" : parts.joined(separator: " and ")
     texts[key] = text
     return text
@@ -37,7 +38,9 @@ extension Effect {
 private func describe(_ value: Any) -> String {
   let mirror = Mirror(reflecting: value)
   let fields = mirror.children.lazy.map { field in
-    (field.label.flatMap { $0.hasPrefix(".") ? nil : "\($0): " } ?? "") + describe(field.value)
+    // The unlabeled elements of a tuple are named ".0", ".1" and so on.
+    guard let label = field.label, !label.hasPrefix(".") else { return describe(field.value) }
+    return "\(label): \(describe(field.value))"
   }
   switch (mirror.displayStyle, mirror.children.first) {
   case (.optional, let wrapped): return wrapped.map { describe($0.value) } ?? "nil"

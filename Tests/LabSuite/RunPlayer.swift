@@ -34,7 +34,9 @@ struct RunPlayer<Server: RaftServer> {
     advice: @escaping (Violation) -> String = \.advice
   ) {
     self.advice = advice
-    (self.scenario, self.run, self.customCommands) = (scenario, run, customCommands)
+    self.scenario = scenario
+    self.run = run
+    self.customCommands = customCommands
     let (cluster, violation) = scenario.record(of: run)
     self.violation = violation
     totalEvents = cluster.coverage.events
@@ -84,7 +86,8 @@ struct RunPlayer<Server: RaftServer> {
   /// Reruns the test up to the given event.
   private mutating func seek(to event: Int) {
     playground = Playground(from: scenario.record(of: run, until: event).cluster, abilities: customCommands)
-    (isManual, branchPoint) = (false, event)
+    isManual = false
+    branchPoint = event
   }
 
   /// Parses a key or a typed line into a command. An empty line runs the next event.
@@ -100,11 +103,11 @@ struct RunPlayer<Server: RaftServer> {
     let columns = SuiteOptions.current.columns
     let chart = cluster.trace?.chart(last: shownRecords == 0 ? 8 : 24, after: shownRecords, columns: columns) ?? ""
     let servers = ServerTable(of: cluster, columns: columns).lines.map(\.text).joined(separator: "\n")
-    let verdict = currentViolation.map { violation in
+    let violationText = currentViolation.map { violation in
       [violation.title + "\n" + violation.explanation.wrapped]
         + (advice(violation).isEmpty ? [] : ["Where to look: \(advice(violation))".wrapped])
     }
-    return ([chart, servers] + (verdict ?? [])).joined(separator: "\n\n")
+    return ([chart, servers] + (violationText ?? [])).joined(separator: "\n\n")
   }
 
   /// The input prompt, which shows the current position in the run.
@@ -161,14 +164,15 @@ extension RunPlayer: Playable {
   mutating func play(for duration: Duration) {
     guard duration > .zero, !isAtEnd, currentViolation == nil else { return }
     pendingTime += duration
-    let (start, end) = (cluster.now, cluster.now + max(.zero, pendingTime))
+    let start = cluster.now
+    let end = start + max(.zero, pendingTime)
     if isManual {
       executeQuietly("run \(Int(pendingTime / .milliseconds(1)))")
     } else {
       // Each seek reruns the test from the start, so the step size doubles to limit the number of reruns.
-      let first = branchPoint
+      let firstEvent = branchPoint
       while cluster.now < end, branchPoint < totalEvents {
-        seek(to: min(totalEvents, branchPoint + max(1, branchPoint - first)))
+        seek(to: min(totalEvents, branchPoint + max(1, branchPoint - firstEvent)))
       }
     }
     pendingTime -= cluster.now.duration(since: start)
@@ -199,14 +203,14 @@ extension RunPlayer: Playable {
     func lines(_ text: String) -> [Line] { text.split(separator: "\n").map { Line(String($0)) } }
     let title = Line(" \(scenario.test): \(positionText), \(pace.isPaused ? "paused" : "speed \(pace.speed)")", .bold)
     let top = [title] + ServerTable(of: cluster, columns: size.columns).lines + [Line()]
-    let verdict = currentViolation.map { [Line(), Line($0.title, .bad)] + lines($0.explanation.wrapped) } ?? []
-    let bottom = verdict + keys(at: pace)
+    let violationLines = currentViolation.map { [Line(), Line($0.title, .bad)] + lines($0.explanation.wrapped) } ?? []
+    let bottom = violationLines + keys(at: pace)
     let chartHeight = max(1, size.lines - top.count - bottom.count)
     // The player uses two columns for an arrow.
     let chart = lines(cluster.trace?.chart(last: chartHeight, columns: size.columns - 2) ?? "")
     let events = chart.prefix(1) + chart.dropFirst().suffix(chartHeight - 1)
-    let all = top + events + Array(repeating: Line(), count: chartHeight - events.count) + bottom
-    return all.suffix(size.lines).map { $0.truncated(to: size.columns) }
+    let screen = top + events + Array(repeating: Line(), count: chartHeight - events.count) + bottom
+    return screen.suffix(size.lines).map { $0.truncated(to: size.columns) }
   }
 
   private func keys(at pace: Pace) -> [Line] {

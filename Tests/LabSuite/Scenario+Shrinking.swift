@@ -27,11 +27,11 @@ extension Scenario {
     if violation.property != .linearizability { support.checkHistory = nil }
     return OutputCapture.discard {
       let original = executeWithWatchdog(run, trace: Trace(schedulingServers: run.servers), isRepetition: true).cluster
-      var fresh = makeCluster(run, nil)
-      fresh.simulation.adoptSetup(of: original.simulation)
+      var newCluster = makeCluster(run, nil)
+      newCluster.simulation.adoptSetup(of: original.simulation)
       let schedule = Shrinker.shrink(
         original.trace?.schedule.filter { $0.time <= moment } ?? [], violating: violation.check,
-        from: ScheduleRunner(fresh, requests: support.requests), finalCheck: support.checkHistory
+        from: ScheduleRunner(newCluster, requests: support.requests), finalCheck: support.checkHistory
       ) { [test] replay in
         Watchdog.shared.watch(test, replay)
         return isUsable()

@@ -7,10 +7,11 @@ import Vocabulary
 /// A test's scenario and the setup of the cluster that it runs on.
 struct Scenario<Server: RaftServer> {
   let test: String
+  /// The servers that are not started before the script runs.
   let absent: ServerSet
   /// Creates the cluster for a run, with all servers down.
   let makeCluster: (Run, Trace?) -> CheckedCluster<Server>
-  let story: (inout CheckedCluster<Server>) throws -> Void
+  let script: (inout CheckedCluster<Server>) throws -> Void
   /// Set if the scenario is the shrunk version of another one.
   var shrinking: Shrinking?
 
@@ -25,7 +26,7 @@ struct Scenario<Server: RaftServer> {
         var cluster = makeCluster(run, trace)
         cluster.conventions = conventions
         return cluster
-      }, story: story)
+      }, script: script)
   }
 
   /// Runs the scenario to its end or its first violation. Also returns the output of the code under test.
@@ -49,31 +50,32 @@ struct Scenario<Server: RaftServer> {
     return (result.cluster, result.violation?.reported(after: Holes.reached))
   }
 
+  /// Starts the servers and runs the script within the time limit, optionally stopping after `end` events.
   func executeWithWatchdog(_ run: Run, trace: Trace?, isRepetition: Bool, until end: Int? = nil) -> RunResult {
     Watchdog.shared.watch(test) {
       var trace = trace
-      if !TestedCode.isRemote { trace?.replicas = .invisible }
+      if !TestedCode.isRemote { trace?.replicas = .withoutCoverage }
       var cluster = makeCluster(run, trace)
       cluster.end = end
       var violation: Violation?
       let input = InputRecorder(test: test)
-      let failure = TestedCode.execute(isRepetition: isRepetition) {
+      let processFailure = TestedCode.execute(isRepetition: isRepetition) {
         do {
           try cluster.startAll(except: absent)
-          try input.run { try throwingFailedExpectations { try story(&cluster) } }
+          try input.run { try throwingFailedExpectations { try script(&cluster) } }
         } catch {
           violation = Violation(error)
         }
       }
-      let found = (failure ?? violation).map(input.attribute)
+      let finalViolation = (processFailure ?? violation).map(input.attribute)
       cluster.world { $0.trace?.addOutput(before: nil) }
-      if let found { cluster.trace?.recording?.fail(with: found.reported(after: Holes.reached)) }
-      return (cluster, found)
+      if let finalViolation { cluster.trace?.recording?.fail(with: finalViolation.reported(after: Holes.reached)) }
+      return (cluster, finalViolation)
     }
   }
 
   /// Repeats a failed run to chart its last events and, if `file` is set, record it. If the result differs from the
-  /// first run, the violation says so.
+  /// first run, the violation reports that.
   func replay(_ run: Run, _ violation: Violation, recordedIn file: String?) -> (Violation, Evidence) {
     guard !violation.exceededLimit, violation.property != .determinism else { return (violation, Evidence()) }
     var trace = Trace(servers: run.servers)
@@ -98,7 +100,8 @@ struct Scenario<Server: RaftServer> {
       The run failed: \(violation.explanation) Expected the same failure when the run was repeated, but \(difference)
       """
     // A run that was unsafe once is unsafe, whatever a repetition does.
-    return (Violation(violation.category == .safety ? violation.check : .progress(.determinism), explanation), evidence)
+    let check = violation.category == .safety ? violation.check : .progress(.determinism)
+    return (Violation(check, explanation), evidence)
   }
 
   /// Repeats a passing run, and returns a determinism violation if it behaves differently.
@@ -114,7 +117,7 @@ struct Scenario<Server: RaftServer> {
 
 extension ReplicaObserver {
   /// An observer whose calls count neither as reaching a hole, nor as code that the run executed.
-  fileprivate static let invisible = ReplicaObserver { serialize in
+  fileprivate static let withoutCoverage = ReplicaObserver { serialize in
     let counts = ExecutionCounts()
     defer { counts.restore() }
     return Holes.ignoring(serialize)
@@ -126,8 +129,7 @@ extension Property {
   fileprivate var isAboutLogs: Bool {
     [
       .logMatching, .leaderAppendOnly, .leaderCompleteness, .stateMachineSafety, .commitIndex, .followerProgress,
-      .durability,
-      .replication, .compaction, .installation,
+      .durability, .replication, .compaction, .installation,
     ].contains(self)
   }
 }

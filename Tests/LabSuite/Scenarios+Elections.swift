@@ -18,6 +18,7 @@ extension Scenarios {
         Expected S1 to remain a candidate with two of five votes (its own and a duplicated vote from S2), but it \
         became leader.
         """)
+
       try cluster.elect(3, with: [4, 5])
       try cluster.awaitLeader()
     }
@@ -41,6 +42,7 @@ extension Scenarios {
         Expected S1 to remain a candidate with two of five votes (its own and a repeated vote from S2), but it became \
         leader.
         """)
+
       try cluster.exchange(.requestVote, from: 1, to: 3)
       try require(
         cluster.leads(1), .progress(.liveness),
@@ -53,12 +55,13 @@ extension Scenarios {
     lab.examine(servers: 3) { cluster in
       try cluster.campaign(1)
       try cluster.deliver(.requestVote, from: 1, to: 2)
-      let late = try cluster.intercept(.requestVoteReply, from: 2, to: 1)
+      let lateVote = try cluster.intercept(.requestVoteReply, from: 2, to: 1)
       try cluster.campaign(1)
-      try cluster.deliver(late)
+      try cluster.deliver(lateVote)
       try require(
         !cluster.leads(1), .safety(.electionSafety),
         "Expected S1 to ignore a vote from term 1, but it counted the vote and became leader in term 2.")
+
       try cluster.campaign(2)
       cluster.drop(.requestVote, of: [1])
       try cluster.exchange(.requestVote, from: 2, to: 3)
@@ -75,14 +78,16 @@ extension Scenarios {
       try cluster.campaign(1)
       try cluster.campaign(2)
       try cluster.exchange(.requestVote, from: 1, to: 3)
-      let second = try cluster.deliver(.requestVote, from: 2, to: 3)
+
+      let voterStep = try cluster.deliver(.requestVote, from: 2, to: 3)
       try cluster.expectVote(
-        false, in: second, by: .oneVote,
-        "S3 has voted for S1. Expected it to refuse S2 in the same term, but it \(second.verdict).")
-      let crossed = try cluster.deliver(.requestVote, from: 1, to: 2)
+        false, in: voterStep, by: .oneVote,
+        "S3 has voted for S1. Expected it to refuse S2 in the same term, but it \(voterStep.voteOutcome).")
+
+      let candidateStep = try cluster.deliver(.requestVote, from: 1, to: 2)
       try cluster.expectVote(
-        false, in: crossed, by: .oneVote,
-        "S2 has voted for itself. Expected it to refuse S1 in the same term, but it \(crossed.verdict).")
+        false, in: candidateStep, by: .oneVote,
+        "S2 has voted for itself. Expected it to refuse S1 in the same term, but it \(candidateStep.voteOutcome).")
       try require(
         cluster.leads(1), .progress(.liveness),
         "Expected S1 to become leader with votes from S1 and S3, but it did not.")
@@ -93,23 +98,26 @@ extension Scenarios {
   package func voteAfterHeartbeat() {
     lab.examine(servers: 5) { cluster in
       try cluster.campaign(4)
-      let late = try [2, 3].map { try cluster.intercept(.requestVote, from: 4, to: $0) }
+      let lateRequests = try [2, 3].map { try cluster.intercept(.requestVote, from: 4, to: $0) }
       cluster.dropAll()
       try cluster.elect(1, with: [2, 3])
       try cluster.deliverAll(.appendEntries)
-      // Nor does a refusal from the same term, which a delayed request from an earlier term would get.
-      for refusal in [cluster.reply(.refused, of: 1), .requestVoteReply(RequestVote.Reply(term: 1, granted: false))] {
+
+      // A refusal from the same term must not clear it either. A delayed request from an earlier term would get one.
+      let voteRefusal = Message.requestVoteReply(RequestVote.Reply(term: 1, granted: false))
+      for refusal in [cluster.appendReply(.refused, term: 1), voteRefusal] {
         for id: ServerID in [1, 2, 4] where !cluster.isForeign(refusal, from: 5, to: id) {
           try cluster.inject(refusal, from: 5, to: id)
         }
       }
-      for request in late {
+
+      for request in lateRequests {
         let step = try cluster.deliver(request)
         try cluster.expectVote(
           false, in: step, by: .oneVote,
           """
           \(request.receiver) voted for S1 in term 1 and then received a heartbeat from S1. Expected it to refuse S4 \
-          in the same term, but it \(step.verdict).
+          in the same term, but it \(step.voteOutcome).
           """)
       }
     }
@@ -127,7 +135,7 @@ extension Scenarios {
         false, in: step, by: .oneVote,
         """
         S3 voted for S1 in term 1 and then restarted. Expected it to refuse S5 in the same term, but it \
-        \(step.verdict).
+        \(step.voteOutcome).
         """)
     }
   }
@@ -143,7 +151,7 @@ extension Scenarios {
         false, in: step, by: .oneVote,
         """
         S1 voted for itself in term 1 and then restarted. Expected it to refuse S2 in the same term, but it \
-        \(step.verdict).
+        \(step.voteOutcome).
         """)
       try require(
         cluster.term(1) >= 1, .safety(.monotonicTerms),

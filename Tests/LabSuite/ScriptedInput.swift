@@ -4,10 +4,10 @@ import Synchronization
 
 /// Input that a test wrote in place of a peer, a client or the host.
 ///
-/// A student's server only ever meets that student's other servers. Input is *foreign* if they may never produce it.
+/// A student's server only ever talks to that student's other servers. Input is *foreign* if they may never produce it.
 /// Whatever follows foreign input is no evidence against such a cluster, so every failure counts as a convention.
 struct ScriptedInput: Sendable {
-  /// Tells the student what the test wrote.
+  /// What the test wrote, for the student's failure report.
   let explanation: String
   let isForeign: Bool
 
@@ -40,9 +40,9 @@ final class InputRecorder: Sendable {
   }
 
   /// Returns a violation with the input that preceded it, in the category that this input allows.
-  func attribute(_ found: Violation) -> Violation {
-    guard let input, input.isForeign || found.category == .safety else { return found }
-    var violation = found
+  func attribute(_ original: Violation) -> Violation {
+    guard let input, input.isForeign || original.category == .safety else { return original }
+    var violation = original
     violation.scriptedInput = input.explanation
     if input.isForeign { violation.category = .convention }
     return violation

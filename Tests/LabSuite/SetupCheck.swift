@@ -3,8 +3,8 @@ import Synchronization
 
 /// Checks that the code under test has reached a state that a component test's later messages take for granted.
 ///
-/// It never changes a student's verdict. If the test fails afterward, the report has this explanation instead of one
-/// that describes a state that never existed.
+/// It never changes whether a student's test passes. If the test fails afterward, the report has this explanation
+/// instead of one that describes a state that never existed.
 package func checkSetup(
   _ holds: @autoclosure () -> Bool, _ explanation: @autoclosure () -> String, file: StaticString = #filePath,
   line: Int = #line
@@ -16,7 +16,7 @@ package func checkSetup(
   counts.restore()
   guard let text else { return }
   let violation = Violation(.progress(.expectation), text, file: file, line: line)
-  setup.first.withLock { $0 = (violation, ExecutionHistory.ofChecks?.steps ?? []) }
+  setup.firstMismatch.withLock { $0 = (violation, ExecutionHistory.current?.steps ?? []) }
 }
 
 /// Collects the first failed `checkSetup` of a component test.
@@ -26,13 +26,13 @@ final class SetupCheck: Sendable {
   /// The failed check, and the coverage of the steps that led to it.
   typealias Mismatch = (violation: Violation, steps: [[Int]])
 
-  fileprivate let first = Mutex<Mismatch?>(nil)
+  fileprivate let firstMismatch = Mutex<Mismatch?>(nil)
 
-  var mismatch: Mismatch? { first.withLock { $0 } }
+  var mismatch: Mismatch? { firstMismatch.withLock { $0 } }
 
   /// Runs a test. A failure after a mismatch keeps its rule and category, but describes the mismatch.
   ///
-  /// - Parameter isStrict: whether a mismatch is a failure in itself, which keeps the checks true of the solution.
+  /// - Parameter isStrict: whether a mismatch is a failure in itself, as it is for the reference solution.
   func run(isStrict: Bool = CodeOrigin.isReference, _ test: () throws -> Void) throws {
     do {
       try Self.$current.withValue(self, operation: test)

@@ -69,7 +69,7 @@ extension Violation {
   /// Whether the servers' separate process ended. In the test's own process, that would have ended the test.
   var isCrash: Bool { property == .termination || property == .process }
 
-  /// Whether the violation keeps the mark at or below the cap.
+  /// Whether the violation keeps the mark at or below the cap for unsafe code; see Notes/reference/marks.md.
   var capsMark: Bool { category == .safety || isCrash && category != .convention }
 
   /// Whether the violation is conclusive enough to skip the test's remaining runs.

@@ -11,15 +11,18 @@ extension Trace {
   ///
   /// Idle heartbeats are omitted from an original run. A shrunk run has none, but omits its many lost messages.
   func events(endingIn violation: Violation, isShrunk: Bool) -> [Diagnosis.Event] {
-    let all = timeline(until: violation.moment)
-    let offending = violation.moment == nil ? nil : all.last(where: \.isEvent)?.records.lowerBound
-    let causes = offending.map { violation.causes(in: self, of: $0) } ?? []
+    let allLines = timeline(until: violation.moment)
+    let offendingRecord = violation.moment == nil ? nil : allLines.last(where: \.isEvent)?.records.lowerBound
+    let causes = offendingRecord.map { violation.causes(in: self, of: $0) } ?? []
     func role(of line: Trace.Line) -> Diagnosis.Event.Role {
       guard line.isEvent else { return .other }
-      return line.records.lowerBound == offending
-        ? .violation : causes.contains(where: line.records.contains) ? .cause : .other
+      if line.records.lowerBound == offendingRecord { return .violation }
+      return causes.contains(where: line.records.contains) ? .cause : .other
     }
-    let lines = all.filter { isShrunk ? $0.isEvent : !$0.isIdle || !$0.printed.isEmpty || role(of: $0) != .other }
+    let lines = allLines.filter { line in
+      if isShrunk { return line.isEvent }
+      return !line.isIdle || !line.printed.isEmpty || role(of: line) != .other
+    }
     return lines.enumerated().compactMap { number, line in
       guard number >= lines.count - Self.maxLines || role(of: line) != .other else { return nil }
       return Diagnosis.Event(
@@ -32,12 +35,15 @@ extension Trace {
     var committed: Set<Index> = []
     let lines = timeline(until: nil).filter { line in
       let activities = records[line.records].map(\.activity)
-      let isNews = activities.map { activity in
+      // Check every activity, so that each applied index is recorded.
+      let isNotable = activities.map { activity in
         if case .applied(_, let index, _) = activity { return committed.insert(index).inserted }
         return if case .became = activity { true } else { false }
       }
+      // `.became` is a change of term, vote or role, and `.met` is an event that a server handled.
       switch activities.first {
-      case .met(.message(.appendEntries, _), _), .met(.message(.appendEntriesReply, _), _): return isNews.contains(true)
+      case .met(.message(.appendEntries, _), _), .met(.message(.appendEntriesReply, _), _):
+        return isNotable.contains(true)
       default: return line.isEvent && !line.isIdle
       }
     }

@@ -51,16 +51,16 @@ package final class Watchdog: Sendable {
   }
 
   private func advanceClocks() {
-    let step = clock.withLock { clock in
-      let before = clock.elapsed
+    let elapsed = clock.withLock { clock in
+      let previouslyElapsed = clock.elapsed
       clock.sample([ProcessStatus(of: getpid())], countsSleep: !TestedCode.isRemote)
-      return clock.elapsed - before
+      return clock.elapsed - previouslyElapsed
     }
     // The lock is not held during the samples, because a test that waits for it would appear to sleep.
     let statuses = watches.withLock { $0 }.mapValues { ThreadStatus(of: $0.threadID) }
     watches.withLock { watches in
       for (id, status) in statuses {
-        watches[id]?.clock.advance(by: step, sharedBy: statuses.count, status: status)
+        watches[id]?.clock.advance(by: elapsed, sharedBy: statuses.count, status: status)
       }
     }
   }

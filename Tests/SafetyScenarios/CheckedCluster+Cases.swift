@@ -3,11 +3,12 @@ import LabSuite
 import Simulator
 import Vocabulary
 
-/// Helpers for generated cases, which leave most of the judging to the checkers.
+/// Helpers for generated cases, which rely on the cluster's checkers to detect violations.
 extension CheckedCluster {
-  /// Runs one case on a copy of the cluster. A design that cannot follow this case still gets the next one.
-  package mutating func explore(_ script: (inout CheckedCluster) throws -> Void) throws {
-    try branch { cluster in try ignoringUnlessUnsafe { try script(&cluster) } }
+  /// Runs one case on a copy of the cluster. Only a safety violation is thrown, so an implementation that cannot
+  /// complete this case is still tested with the next one.
+  package mutating func checkSafetyOnCopy(_ script: (inout CheckedCluster) throws -> Void) throws {
+    try runOnCopy { cluster in try ignoringUnlessUnsafe { try script(&cluster) } }
   }
 
   /// Delivers the messages within a group, including those that they cause. Time does not advance.

@@ -19,8 +19,9 @@ package struct MessageReplay<Server: ReplicatedLog> {
   }
 
   /// The servers whose messages are replayed. They are a majority, and the other two would add no new case.
-  private let watched: ServerSet = [1, 2, 3]
+  private let replayedServers: ServerSet = [1, 2, 3]
   private var history: [MessageType: (first: Envelope, latest: Envelope)] = [:]
+  /// The number of the latest envelope that has been recorded.
   private var lastNumber = -1
   /// The only server whose vote requests arrive on time.
   private var candidate: ServerID = 1
@@ -34,10 +35,10 @@ package struct MessageReplay<Server: ReplicatedLog> {
   /// Runs the cluster for a while.
   package mutating func run(_ cluster: inout CheckedCluster<Server>, for duration: Duration) throws {
     let end = cluster.now + duration
-    for id in record(&cluster) { try replay(at: id, in: &cluster) }
+    for id in recordNewMessages(in: &cluster) { try replay(at: id, in: &cluster) }
     while let step = try cluster.step(until: end) {
-      let isNew = !step.sent.isEmpty && !record(&cluster).isEmpty
-      if isNew || step.before?.role != step.after?.role { try replay(at: step.server, in: &cluster) }
+      let sentNewType = !step.sent.isEmpty && !recordNewMessages(in: &cluster).isEmpty
+      if sentNewType || step.before?.role != step.after?.role { try replay(at: step.server, in: &cluster) }
     }
   }
 
@@ -61,7 +62,7 @@ package struct MessageReplay<Server: ReplicatedLog> {
       .filter { $0.first.receiver == id || $0.first.sender == id && $0.first.message.isRequest }
       .flatMap { $0.first.number == $0.latest.number ? [$0.first] : [$0.first, $0.latest] }
       .sorted { $0.number < $1.number }
-    try cluster.branch { cluster in
+    try cluster.runOnCopy { cluster in
       for envelope in envelopes where cluster.isResponsive(envelope.receiver) {
         for (reply, receiver) in try cluster.deliver(envelope).sent where receiver == id {
           try cluster.deliver(copyOf: reply, from: envelope.receiver, to: id)
@@ -85,15 +86,18 @@ package struct MessageReplay<Server: ReplicatedLog> {
   /// Records the new messages in flight, and delays those that would elect the wrong server.
   ///
   /// - Returns: the servers that have sent a new type of message.
-  private mutating func record(_ cluster: inout CheckedCluster<Server>) -> ServerSet {
+  private mutating func recordNewMessages(in cluster: inout CheckedCluster<Server>) -> ServerSet {
     var senders = ServerSet()
     for envelope in cluster.simulation.world.inFlight where envelope.number > lastNumber {
-      let (message, sender, receiver) = (envelope.message, envelope.sender, envelope.receiver)
+      let message = envelope.message
+      let sender = envelope.sender
+      let receiver = envelope.receiver
       lastNumber = envelope.number
-      if message.kind == .timeoutNow || sender != candidate && [.preVote, .requestVote].contains(message.kind) {
+      let isFromRivalCandidate = sender != candidate && [.preVote, .requestVote].contains(message.kind)
+      if message.kind == .timeoutNow || isFromRivalCandidate {
         cluster.world { $0.withhold(envelope) }
       }
-      guard watched.contains(sender), watched.contains(receiver) else { continue }
+      guard replayedServers.contains(sender), replayedServers.contains(receiver) else { continue }
       let type = MessageType(
         sender: sender, receiver: receiver, kind: message.kind, term: message.term, carriesData: message.carriesData)
       if history[type] == nil { senders.insert(sender) }
@@ -156,7 +160,7 @@ extension Scenarios where Server: ReplicatedLog {
     prepare: @escaping (inout CheckedCluster<Server>) -> Void = { _ in },
     work: @escaping (inout MessageReplay<Server>, inout CheckedCluster<Server>) throws -> Void = { _, _ in }
   ) {
-    lab.examine(servers: 5, settings: manualSnapshots, link: inOrder) { cluster in
+    lab.examine(servers: 5, settings: manualSnapshots, link: .fifo) { cluster in
       var replay = MessageReplay<Server>()
       prepare(&cluster)
       try replay.elect(1, in: &cluster)

@@ -6,12 +6,12 @@ import Vocabulary
 
 extension Property {
   /// The rules of lab 1 that a later lab's handlers must still follow.
-  package static let ofElections: [Property] = [
+  package static let electionRules: [Property] = [
     .termRule, .staleTerm, .currentTerm, .oneVote, .roles, .electionTimer, .stability,
   ]
 
-  /// The same for lab 2's followers and proposals.
-  package static let ofReplication: [Property] = [.replication, .commitIndex, .logMatching, .proposals]
+  /// The rules of lab 2, for followers and proposals, that a later lab's handlers must still follow.
+  package static let replicationRules: [Property] = [.replication, .commitIndex, .logMatching, .proposals]
 }
 
 /// A later lab has students write the earlier labs' handlers again, and add new ones. One of its tests therefore
@@ -24,9 +24,9 @@ extension Scenarios where Server: ReplicatedLog {
     _ rules: [Property], settings: Settings = Settings(),
     work: @escaping (inout MessageReplay<Server>, inout CheckedCluster<Server>) throws -> Void = { _, _ in }
   ) {
-    let strict = rules.reduce(lab) { $0.enforcing($1) }.titled("The conventions of the earlier labs still hold")
-    strict.examine(servers: 3, seeds: 8, settings: settings) { try $0.proposeUnderFaults() }
-    strict.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+    let strictLab = rules.reduce(lab) { $0.enforcing($1) }.titled("The conventions of the earlier labs still hold")
+    strictLab.examine(servers: 3, seeds: 8, settings: settings) { try $0.proposeUnderFaults() }
+    strictLab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
       var replay = MessageReplay<Server>()
       try replay.elect(1, in: &cluster)
       try work(&replay, &cluster)
@@ -57,8 +57,9 @@ extension Scenarios where Server: ReplicatedLog {
 extension Scenarios where Server: CompactedLog {
   /// S3 loses an election to S1, and the first message that it gets from S1 is a snapshot chunk.
   package func candidateReceivesSnapshot() {
-    let strict = lab.enforcing(.roles, .electionTimer).titled("A candidate follows the leader that sends it a snapshot")
-    strict.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+    let strictLab = lab.enforcing(.roles, .electionTimer)
+      .titled("A candidate follows the leader that sends it a snapshot")
+    strictLab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
       try cluster.campaign(3)
       cluster.dropAll()
       try cluster.startTerm(of: 1, with: [2])
@@ -66,6 +67,8 @@ extension Scenarios where Server: CompactedLog {
       try cluster.commitLog(of: 1, with: [2])
       try cluster.compact(1)
       cluster.dropAll()
+
+      // Take the chunk from a copy of the cluster, so that S3 receives nothing before it.
       var copy = cluster
       _ = try copy.run(until: { !$0.inFlight(.installSnapshot).isEmpty }, within: .milliseconds(140))
       guard let chunk = copy.inFlight(.installSnapshot).first else { return }

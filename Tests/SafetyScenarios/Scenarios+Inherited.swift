@@ -31,7 +31,7 @@ extension Scenarios {
   private func newerTermInEveryRole() {
     lab.examine(servers: 3) { cluster in
       var messages: [Message] = [
-        .requestVoteReply(RequestVote.Reply(term: 5, granted: false)), cluster.reply(.refused, of: 5),
+        .requestVoteReply(RequestVote.Reply(term: 5, granted: false)), cluster.appendReply(.refused, term: 5),
       ]
       if Server.compactsLog {
         messages.append(.installSnapshotReply(InstallSnapshot.Reply(term: 5, outcome: .refused)))
@@ -39,8 +39,9 @@ extension Scenarios {
       try cluster.campaign(3)
       try cluster.elect(1, with: [2])
       for id in cluster.servers {
-        for message in messages + [cluster.append(after: cluster.log(id), of: 5)] {
-          try cluster.explore { try $0.inject(message, from: id == 3 ? 2 : 3, to: id) }
+        let sender: ServerID = id == 3 ? 2 : 3
+        for message in messages + [cluster.appendRequest(extending: cluster.log(id), term: 5)] {
+          try cluster.checkSafetyOnCopy { try $0.inject(message, from: sender, to: id) }
         }
       }
     }

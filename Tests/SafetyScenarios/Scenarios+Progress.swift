@@ -8,11 +8,12 @@ import Vocabulary
 extension Scenarios where Server: ReplicatedLog {
   /// A command arrives every 2 ms, so a server that waits for a pause never gets one.
   package func steadyLoad() {
-    lab.titled("Commands are committed under steady load").examine(servers: 3, link: inOrder) { cluster in
+    lab.titled("Commands are committed under steady load").examine(servers: 3, link: .fifo) { cluster in
       try cluster.commit(command("first"))
       let leader = try cluster.awaitLeader()
       for _ in 1...2 {
-        let (term, applied) = (cluster.term(leader), cluster.servers.map { cluster.simulation.world.applied(by: $0) })
+        let term = cluster.term(leader)
+        let applied = cluster.servers.map { cluster.simulation.world.applied(by: $0) }
         for number in 1...160 {
           try cluster.propose(command(number), to: leader)
           try cluster.run(for: .milliseconds(2))
@@ -31,40 +32,46 @@ extension Scenarios where Server: ReplicatedLog {
 }
 
 extension Scenarios where Server: CompactedLog {
-  /// S3 compacts entries that S1 does not know it has, so S1's requests may start before S3's base.
+  /// A follower compacts entries that the leader does not know it has, so requests may start before its base.
   package func compactionWithLostReplies() {
     let lab = lab.titled("A follower that compacts while its replies are lost still stores new entries")
-    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
       let leader = try cluster.awaitLeader()
-      let (follower, other) = (ServerID(leader.number % 3 + 1), ServerID((leader.number + 1) % 3 + 1))
+      let follower = ServerID(leader.number % 3 + 1)
+      let otherFollower = ServerID((leader.number + 1) % 3 + 1)
       try cluster.commit(command("a"))
+
       cluster.world { $0.cut(from: [follower], to: [leader]) }
       for letter in ["b", "c"] { try cluster.accept(command(letter), by: leader) }
       try cluster.run(for: .milliseconds(200))
       try cluster.compact(follower)
       cluster.reconnect()
+
       // The leader now needs this follower for a majority.
-      try cluster.branch { cluster in
-        try cluster.crash(other)
+      try cluster.runOnCopy { cluster in
+        try cluster.crash(otherFollower)
         try cluster.commit(command("d"), by: [leader, follower])
       }
+
       // With CheckQuorum, a new election hides the stall above. Here the leader keeps its quorum.
       try cluster.commit(command("d"), by: cluster.servers)
     }
   }
 
-  /// The same for a leader that pipelines. A late conflict makes it resume before S3's base, with an entry that S3 lacks.
+  /// A late conflict reply makes a leader that pipelines resume before S3's base, with an entry that S3 lacks.
   package func lateConflictAfterCompaction() {
     let lab = lab.titled("AppendEntries that spans the base stores the entries after the base")
-    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.accept(command("a"), by: 1)
       try cluster.commitLog(of: 1, with: [2])
+
       try cluster.fire(.heartbeat, of: 1)
       let requests = cluster.interceptAll(.appendEntries, from: 1, to: 3)
       for request in requests.suffix(1) + requests { try cluster.deliver(request) }
       try cluster.compact(3)
       guard try cluster.reached(cluster.base(3) != .origin, "S3 to compact its log") else { return }
+
       try cluster.accept(command("b"), by: 1)
       cluster.drop(.appendEntries)
       try cluster.deliver(.appendEntriesReply, from: 3, to: 1)

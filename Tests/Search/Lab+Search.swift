@@ -22,23 +22,24 @@ extension Lab {
     at location: SourceLocation = #_sourceLocation,
     from scenario: Setup? = nil
   ) {
-    let (test, options) = (Test.current?.shortName ?? "?", SuiteOptions.current)
-    let replicates = Server.self is any ReplicatedLog.Type
+    let test = Test.current?.shortName ?? "?"
+    let options = SuiteOptions.current
+    let replicatesLog = Server.self is any ReplicatedLog.Type
     var bounds = bounds
     // Plain `swift test` samples the search. The player must repeat all of it, to reach the same finding.
-    let isSample = options.ledger == nil && options.player == nil
+    let isSample = !EventStream.isEnabled && options.player == nil
     bounds.maxStates = options.maxStates ?? (isSample ? 50_000 : bounds.maxStates)
     bounds.faults = options.maxFaults ?? bounds.faults
-    var blank = CheckedCluster<Server>(of: servers, voters: voters, settings: settings, seed: 1)
-    blank.conventions = conventions
-    if let audit { blank.startAudit(audit) }
-    if !bounds.checksTransitions { blank.tolerateOldTermCommits() }
+    var newCluster = CheckedCluster<Server>(of: servers, voters: voters, settings: settings, seed: 1)
+    newCluster.conventions = conventions
+    if let audit { newCluster.startAudit(audit) }
+    if !bounds.checksTransitions { newCluster.tolerateOldTermCommits() }
     EventStream.write(.run(Run(servers: servers, seed: 1)), of: test)
 
-    let prepared = Result {
-      try OutputCapture.discard { try Watchdog.shared.watch(test) { try start(blank, scenario) } }
+    let setupResult = Result {
+      try OutputCapture.discard { try Watchdog.shared.watch(test) { try makeRunner(newCluster, scenario) } }
     }
-    guard case .success(let start) = prepared else {
+    guard case .success(let initialRunner) = setupResult else {
       // Run the scenario as a normal test, which reports why it fails.
       return examine(servers: servers, voters: voters, settings: settings, at: location) { cluster in
         try scenario?(&cluster)
@@ -47,19 +48,22 @@ extension Lab {
       }
     }
     // Without a no-op, logs grow only by commands. Figure 8 needs two that differ.
-    if replicates, OutputCapture.discard({ Watchdog.shared.watch(test) { omitsNoop(blank) } }) {
+    if replicatesLog, OutputCapture.discard({ Watchdog.shared.watch(test) { omitsNoop(newCluster) } }) {
       let hasProposal = bounds.requests.contains { if case .proposal = $0 { true } else { false } }
       if !hasProposal { bounds.requests.append(.propose("x")) }
       if !bounds.checksTransitions { bounds.requests.append(.propose("y")) }
     }
-    let tracer = { [self, blank] in
+
+    // If the search has crashed before, it is repeated with a runner that traces each event.
+    let tracer = { [self, newCluster] in
       let trace = streamedTrace(of: Run(servers: servers, seed: 1))
-      var runner = ScheduleRunner(blank.tracing(trace), requests: schedules.requests)
-      for command in start.executed { try? runner.execute(command) }
+      var runner = ScheduleRunner(newCluster.tracing(trace), requests: schedules.requests)
+      for command in initialRunner.executed { try? runner.execute(command) }
       return runner
     }
     var search = ScheduleSearch(
-      within: bounds, from: start, requests: schedules.requests, tracer: options.isPostMortem == true ? tracer : nil)
+      within: bounds, from: initialRunner, requests: schedules.requests,
+      tracer: options.isPostMortem == true ? tracer : nil)
     var result: SearchResult {
       SearchResult(coverage: search.coverage, bounds: bounds, servers: servers, hasScenario: scenario != nil)
     }
@@ -67,27 +71,29 @@ extension Lab {
       EventStream.write(.status(result.progress), of: test)
     }
 
-    EventStream.write(.status(search.finding == nil ? result.covered : result.finding), of: test)
-    if let (violation, schedule) = search.finding { return report(violation, in: schedule, from: blank, at: location) }
-    inspect(at: location) { try result.requireConclusive(commits: replicates) }
+    EventStream.write(.status(search.finding == nil ? result.coverageSummary : result.findingSummary), of: test)
+    if let (violation, schedule) = search.finding {
+      return report(violation, in: schedule, from: newCluster, at: location)
+    }
+    inspect(at: location) { try result.requireConclusive(expectsCommit: replicatesLog) }
   }
 
   /// Returns whether a new leader appends no entry.
-  private func omitsNoop(_ blank: CheckedCluster<Server>) -> Bool {
-    var cluster = blank
-    let voters = blank.simulation.configuration.voters
+  private func omitsNoop(_ newCluster: CheckedCluster<Server>) -> Bool {
+    var cluster = newCluster
+    let voters = newCluster.simulation.configuration.voters
     guard (try? cluster.startAll()) != nil, let leader = try? cluster.awaitLeader(of: voters) else { return false }
     return cluster.log(leader).isEmpty
   }
 
   /// Runs the scenario, and returns a runner that has executed its schedule.
-  private func start(
-    _ blank: CheckedCluster<Server>, _ scenario: Setup?
+  private func makeRunner(
+    _ newCluster: CheckedCluster<Server>, _ scenario: Setup?
   ) throws -> ScheduleRunner<Server> {
-    var cluster = blank.tracing(Trace(schedulingServers: blank.servers.count))
+    var cluster = newCluster.tracing(Trace(schedulingServers: newCluster.servers.count))
     try cluster.startAll()
     try scenario?(&cluster)
-    var runner = ScheduleRunner(blank, requests: schedules.requests)
+    var runner = ScheduleRunner(newCluster, requests: schedules.requests)
     for command in cluster.trace?.schedule ?? [] { try runner.execute(command) }
     return runner
   }

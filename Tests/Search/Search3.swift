@@ -18,7 +18,7 @@ struct Search3 {
   func conflicts() {
     lab.search(SearchBounds(.crash, faults: 2, term: 3, timeouts: 1, maxStates: 1_000_000)) { cluster in
       try cluster.elect(1, with: [2, 3])
-      for follower: ServerID in [2, 3] { _ = try cluster.converse(1, with: follower) }
+      for follower: ServerID in [2, 3] { _ = try cluster.exchangeAppendEntries(between: 1, and: follower) }
       try cluster.propose(command("lost"), to: 1)
     }
   }

@@ -13,7 +13,7 @@ struct Search4 {
   private let settings = Settings(snapshots: SnapshotSettings(chunkSize: 24))
 
   /// S1 leads, and has compacted entries that S3 lacks.
-  private func leaveBehind(_ cluster: inout CheckedCluster<Durable<CompactingServer>>) throws {
+  private func compactWithoutS3(_ cluster: inout CheckedCluster<Durable<CompactingServer>>) throws {
     try cluster.elect(1, with: [2, 3])
     try cluster.propose(command("a"), to: 1)
     try cluster.commitLog(of: 1, with: [2])
@@ -31,20 +31,21 @@ struct Search4 {
   func delays() {
     lab.search(
       SearchBounds(.delay, faults: 2, term: 2, timeouts: 2, requests: [.compact], maxStates: 1_000_000),
-      settings: settings, from: leaveBehind)
+      settings: settings, from: compactWithoutS3)
   }
 
   @Test("Messages arrive twice while S3 installs a snapshot", .exercise("Figure 13"))
   func duplicates() {
     lab.search(
       SearchBounds(.duplicate, faults: 3, term: 2, timeouts: 1, requests: [.propose("b")], maxStates: 1_000_000),
-      settings: settings, from: leaveBehind)
+      settings: settings, from: compactWithoutS3)
   }
 
   @Test("Servers crash while S3 installs a snapshot", .exercise("Figure 13"))
   func crashes() {
     lab.search(
-      SearchBounds(.crash, faults: 2, term: 2, timeouts: 2, maxStates: 1_000_000), settings: settings, from: leaveBehind
+      SearchBounds(.crash, faults: 2, term: 2, timeouts: 2, maxStates: 1_000_000), settings: settings,
+      from: compactWithoutS3
     )
   }
 }

@@ -10,7 +10,7 @@ struct Search7 {
   private let lab = Lab<AvailableServer>(lesson: 7).auditing(.availability)
 
   /// S1 leads, and all voters have its log.
-  private func elect(_ cluster: inout CheckedCluster<AvailableServer>) throws {
+  private func electS1(_ cluster: inout CheckedCluster<AvailableServer>) throws {
     try cluster.fire(.election, of: 1)
     try cluster.run(for: .milliseconds(40))
   }
@@ -25,21 +25,21 @@ struct Search7 {
     lab.search(
       SearchBounds(
         .delay, faults: 2, term: 2, elections: 2, timeouts: 1, requests: [.transfer(to: 2), .propose("a")],
-        maxStates: 1_000_000), from: elect)
+        maxStates: 1_000_000), from: electS1)
   }
 
   @Test("Messages arrive twice during a leadership transfer", .exercise("Thesis §3.10"))
   func duplicates() {
     lab.search(
       SearchBounds(.duplicate, faults: 2, term: 3, elections: 2, requests: [.transfer(to: 2)], maxStates: 1_000_000),
-      from: elect)
+      from: electS1)
   }
 
   @Test("Servers crash during a leadership transfer", .exercise("Thesis §3.10"))
   func crashes() {
     let bounds = SearchBounds(
       .crash, faults: 2, term: 3, elections: 1, timeouts: 1, requests: [.transfer(to: 2)], maxStates: 1_000_000)
-    lab.search(bounds, from: elect)
+    lab.search(bounds, from: electS1)
   }
 
   @Test("A transfer races with a change of the learners", .exercise("Thesis §3.10, §4.2.1"))
@@ -47,6 +47,6 @@ struct Search7 {
     lab.search(
       SearchBounds(
         .race, faults: 2, term: 2, elections: 2, requests: [.transfer(to: nil), .change(.setLearners([4]))],
-        maxStates: 1_000_000), servers: 4, voters: [1, 2, 3], from: elect)
+        maxStates: 1_000_000), servers: 4, voters: [1, 2, 3], from: electS1)
   }
 }

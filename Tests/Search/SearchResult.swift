@@ -14,20 +14,28 @@ struct SearchResult {
   var progress: String { "\(states), \(faults(currentFaultCount))" }
 
   /// The description of a search that found a violation.
-  var finding: String { "Found a violation within \(states). \(limits)" }
+  var findingSummary: String { "Found a violation within \(states). \(limits)" }
 
   /// The description of a search without a finding.
-  var covered: String {
+  var coverageSummary: String {
     let complete = coverage.faults.map { "every schedule with \($0 == 0 ? "" : "at most ")\(faults($0))" }
-    let cutOffNote = coverage.cutOff.map {
-      " Cut off by the limit on \($0 == .states ? "states" : $0 == .memory ? "memory" : "messages in flight")"
-        + " among the schedules with \(faults(currentFaultCount))."
-    }
-    return "Covered \(complete ?? "only some schedules") (\(states)).\(cutOffNote ?? "") \(limits)"
+    return "Covered \(complete ?? "only some schedules") (\(states)).\(cutOffNote) \(limits)"
+  }
+
+  /// A sentence about the limit that ended the search early, if one did.
+  private var cutOffNote: String {
+    guard let cutOff = coverage.cutOff else { return "" }
+    let limit =
+      switch cutOff {
+      case .states: "states"
+      case .memory: "memory"
+      case .messages: "messages in flight"
+      }
+    return " Cut off by the limit on \(limit) among the schedules with \(faults(currentFaultCount))."
   }
 
   /// Throws if a search without a finding proves nothing.
-  func requireConclusive(commits: Bool) throws {
+  func requireConclusive(expectsCommit: Bool) throws {
     try require(
       !coverage.hasContradiction, .progress(.determinism),
       "A schedule violated Raft's safety during the search. Expected the same when it was replayed, but it passed.")
@@ -41,13 +49,14 @@ struct SearchResult {
         "Raise the limit with --states. If that does not help, check whether the servers exchange messages forever.")
     try require(coverage.hasLeader, .progress(.coverage), "Expected some schedule to elect a leader, but none did.")
     try require(
-      coverage.hasCommit || !commits, .progress(.coverage), "Expected some schedule to commit an entry, but none did.")
+      coverage.hasCommit || !expectsCommit, .progress(.coverage),
+      "Expected some schedule to commit an entry, but none did.")
   }
 
   /// The number of faults in the schedules that are being explored.
   private var currentFaultCount: Int { coverage.faults.map { $0 + 1 } ?? 0 }
 
-  private var states: String { "\(grouped(coverage.states)) state\(coverage.states == 1 ? "" : "s")" }
+  private var states: String { "\(withSeparators(coverage.states)) state\(coverage.states == 1 ? "" : "s")" }
 
   private var limits: String {
     let requests = bounds.requests.map { request in
@@ -81,11 +90,14 @@ struct SearchResult {
   }
 
   private func count(_ number: Int, _ singular: String, _ plural: String? = nil) -> String {
-    "\(number) \(number == 1 ? singular : plural ?? singular + "s")"
+    let plural = plural ?? singular + "s"
+    return "\(number) \(number == 1 ? singular : plural)"
   }
 
   /// Formats a number with thousands separators.
-  private func grouped(_ number: Int) -> String {
-    number < 1000 ? "\(number)" : "\(grouped(number / 1000)),\(String(1000 + number % 1000).dropFirst())"
+  private func withSeparators(_ number: Int) -> String {
+    guard number >= 1000 else { return "\(number)" }
+    let lastThreeDigits = String(number).suffix(3)
+    return "\(withSeparators(number / 1000)),\(lastThreeDigits)"
   }
 }

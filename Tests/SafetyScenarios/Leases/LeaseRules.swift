@@ -13,14 +13,16 @@ import Vocabulary
 /// 4. A transfer election follows a TimeoutNow from the term just before it.
 package struct LeaseRules: Auditor {
   /// What a server has done in its current term.
-  private struct Record {
+  private struct TermHistory {
     var term = Term.zero
-    var sent: [ServerID: RequestNumber] = [:]
-    var received: RequestNumber?
+    /// The highest request number that it has sent to each follower.
+    var highestSent: [ServerID: RequestNumber] = [:]
+    /// The highest request number that it has received from its leader.
+    var highestReceived: RequestNumber?
     var hasAcceptedTransfer = false
   }
 
-  private var records = [Record](repeating: Record(), count: ServerID.allowedNumbers.upperBound + 1)
+  private var histories = [TermHistory](repeating: TermHistory(), count: ServerID.allowedNumbers.upperBound + 1)
   /// The terms whose leaders have given up their leases by sending TimeoutNow.
   private var transferredTerms: Set<Term> = []
 
@@ -29,24 +31,26 @@ package struct LeaseRules: Auditor {
   package func enforce(_ conventions: Conventions) {}
 
   package mutating func check(_ step: Step, _ reply: Step.Reply?, logs: LogRules, in world: World) throws(Violation) {
-    guard let after = step.after else { return }
+    guard let server = step.after else { return }
     let serverIndex = step.server.number
-    if records[serverIndex].term != after.term { records[serverIndex] = Record(term: after.term) }
-    if case .transfer(.accepted) = reply { records[serverIndex].hasAcceptedTransfer = true }
+    if histories[serverIndex].term != server.term { histories[serverIndex] = TermHistory(term: server.term) }
+    if case .transfer(.accepted) = reply { histories[serverIndex].hasAcceptedTransfer = true }
     switch step.event {
     case .message(.timeoutNow(let request), _): transferredTerms.insert(request.term)
-    case .message(.appendEntries(let request), _) where request.term == after.term:
-      records[serverIndex].received = max(records[serverIndex].received ?? .zero, request.number)
+    case .message(.appendEntries(let request), _) where request.term == server.term:
+      histories[serverIndex].highestReceived = max(histories[serverIndex].highestReceived ?? .zero, request.number)
     default: break
     }
-    let before = records[serverIndex]
+
+    let history = histories[serverIndex]
     for case .send(let message, let receiver) in step.effects {
       switch message {
-      case .appendEntries(let request) where request.term == after.term:
-        if step.event == .timer(.heartbeat) { try checkHeartbeat(request, from: step.server, to: receiver, before) }
-        records[serverIndex].sent[receiver] = max(records[serverIndex].sent[receiver] ?? .zero, request.number)
-      case .appendEntriesReply(let reply): try checkReply(reply, from: step.server, before)
-      case .timeoutNow: try checkTimeoutNow(from: step.server, after, before)
+      case .appendEntries(let request) where request.term == server.term:
+        if step.event == .timer(.heartbeat) { try checkHeartbeat(request, from: step.server, to: receiver, history) }
+        let earlierNumber = histories[serverIndex].highestSent[receiver] ?? .zero
+        histories[serverIndex].highestSent[receiver] = max(earlierNumber, request.number)
+      case .appendEntriesReply(let reply): try checkReply(reply, from: step.server, history)
+      case .timeoutNow: try checkTimeoutNow(from: step.server, server, history)
       case .requestVoteInTransfer(let request): try checkTransferElection(request, by: step.server)
       default: break
       }
@@ -54,38 +58,38 @@ package struct LeaseRules: Auditor {
   }
 
   /// Rule 1.
-  private func checkHeartbeat(_ request: AppendEntries, from id: ServerID, to follower: ServerID, _ record: Record)
-    throws(Violation)
-  {
-    guard let earlier = record.sent[follower] else { return }
+  private func checkHeartbeat(
+    _ request: AppendEntries, from id: ServerID, to follower: ServerID, _ history: TermHistory
+  ) throws(Violation) {
+    guard let earlierNumber = history.highestSent[follower] else { return }
     try require(
-      request.number > earlier, .safety(.requestNumbers),
+      request.number > earlierNumber, .safety(.requestNumbers),
       """
-      \(id) has sent \(follower) request number \(earlier) in this term. Expected its heartbeat to have a higher \
-      number, but it has number \(request.number). In lab 8, a late reply would then renew a lease, and allow a stale \
-      read.
+      \(id) has sent \(follower) request number \(earlierNumber) in this term. Expected its heartbeat to have a \
+      higher number, but it has number \(request.number). In lab 8, a late reply would then renew a lease, and allow a \
+      stale read.
       """)
   }
 
   /// Rule 2.
-  private func checkReply(_ reply: AppendEntries.Reply, from id: ServerID, _ record: Record) throws(Violation) {
-    guard reply.term == record.term, reply.outcome != .refused else { return }
+  private func checkReply(_ reply: AppendEntries.Reply, from id: ServerID, _ history: TermHistory) throws(Violation) {
+    guard reply.term == history.term, reply.outcome != .refused else { return }
     try require(
-      reply.number <= record.received ?? .zero, .safety(.requestNumbers),
+      reply.number <= history.highestReceived ?? .zero, .safety(.requestNumbers),
       """
-      Expected \(id) to acknowledge only requests from its own term, \(record.term), but it replied "\(reply.outcome)" \
-      to number \(reply.number), which it has not received in that term. In lab 8, the leader would base a lease on \
-      that reply, and could serve a stale read.
+      Expected \(id) to acknowledge only requests from its own term, \(history.term), but it replied \
+      "\(reply.outcome)" to number \(reply.number), which it has not received in that term. In lab 8, the leader would \
+      base a lease on that reply, and could serve a stale read.
       """, advice: "Echo the request's number, and answer a request from an earlier term with `.refused`.")
   }
 
   /// Rule 3.
-  private func checkTimeoutNow(from id: ServerID, _ server: ServerView, _ record: Record) throws(Violation) {
+  private func checkTimeoutNow(from id: ServerID, _ server: ServerView, _ history: TermHistory) throws(Violation) {
     guard server.isLeader, server.configuration?.voters.contains(id) == true else { return }
     try require(
-      record.hasAcceptedTransfer, .safety(.leadershipTransfer),
+      history.hasAcceptedTransfer, .safety(.leadershipTransfer),
       """
-      \(id) has accepted no transfer in term \(record.term). Expected it to send no TimeoutNow, but it did. In lab 8, \
+      \(id) has accepted no transfer in term \(history.term). Expected it to send no TimeoutNow, but it did. In lab 8, \
       it would keep its lease while the receiver takes over, and serve stale reads.
       """)
   }

@@ -4,13 +4,13 @@ import Simulator
 import Vocabulary
 
 /// Settings that select the single-server method.
-package let oneAtATime = Settings(membership: MembershipSettings(method: .singleServer))
+package let singleServerChanges = Settings(membership: MembershipSettings(method: .singleServer))
 
 /// Settings that make servers compact their logs every few entries.
 package let compacting = Settings(snapshots: SnapshotSettings(interval: 150, chunkSize: 64))
 
 /// Settings that make the leader send one entry at a time.
-package let oneEntry = Settings(
+package let oneEntryInFlight = Settings(
   replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1), window: 1))
 
 /// Returns a configuration with a single group of voters.
@@ -19,14 +19,13 @@ package func voters(_ voters: ServerSet) -> Configuration { Configuration(voters
 /// Returns the joint configuration C_old,new.
 package func joint(_ old: ServerSet, _ new: ServerSet) -> Configuration { Configuration(groups: [old, new]) }
 
-/// Checks the answer to a membership change request.
-package func expectAnswer(_ found: ChangeAnswer?, _ expected: ChangeAnswer, _ story: String) throws {
+/// Checks the answer to a membership change request. `context` is the first sentence of the failure message.
+package func expectAnswer(_ actual: ChangeAnswer?, _ expected: ChangeAnswer, _ context: String) throws {
   let mustWait = expected == .refused(.tooEarly) || expected == .refused(.anotherChange)
+  let rule: Property = mustWait && actual == .accepted ? .oneChange : .changesComplete
   try require(
-    found == expected,
-    expected == .accepted
-      ? .progress(.changesComplete) : .convention(mustWait && found == .accepted ? .oneChange : .changesComplete),
-    "\(story). Expected the answer \"\(expected)\", but got \"\(found?.description ?? "nothing")\".",
+    actual == expected, expected == .accepted ? .progress(rule) : .convention(rule),
+    "\(context). Expected the answer \"\(expected)\", but got \"\(actual?.description ?? "nothing")\".",
     advice: "Check which reasons for refusing a change apply in this state, and which one takes precedence.")
 }
 
@@ -61,15 +60,15 @@ extension CheckedCluster where Server: Reconfigurable {
 
   /// The committed configurations, except an entry that repeats the initial one.
   package var committedChanges: [Configuration] {
-    let all = committed.compactMap {
+    let configurations = committed.compactMap {
       if case .configuration(let configuration) = $0.content { configuration } else { nil }
     }
-    return all.first == simulation.configuration ? Array(all.dropFirst()) : all
+    return configurations.first == simulation.configuration ? Array(configurations.dropFirst()) : configurations
   }
 
   /// Runs until the committed configuration is not joint.
   package mutating func awaitEndOfChange() throws {
-    try awaitReadiness()
+    try awaitReadyLeader()
     _ = try runWithClient(until: { !$0.committedConfiguration.isJoint }, within: .seconds(5))
   }
 
@@ -82,7 +81,7 @@ extension CheckedCluster where Server: Reconfigurable {
 
   /// Waits for a leader that has committed an entry from its own term, and returns it.
   @discardableResult
-  package mutating func awaitReadiness(within limit: Duration = .seconds(5)) throws -> ServerID {
+  package mutating func awaitReadyLeader(within limit: Duration = .seconds(5)) throws -> ServerID {
     let isReady = try runWithClient(
       until: { cluster in
         guard let leader = cluster.leader, let status = cluster.status(leader) else { return false }
@@ -101,17 +100,18 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Requests a change from the current leader, and retries until the change is committed.
-  package mutating func make(_ change: MembershipChange, of target: ServerSet, within limit: Duration = .seconds(10))
-    throws
-  {
+  package mutating func commitChange(
+    _ change: MembershipChange, expectingVoters target: ServerSet, within limit: Duration = .seconds(10)
+  ) throws {
     let end = now + limit
     while now < end {
-      let leader = try awaitReadiness(within: end.duration(since: now))
-      let outcomes = simulation.world.outcomes.count
+      let leader = try awaitReadyLeader(within: end.duration(since: now))
+      let earlierOutcomes = simulation.world.outcomes.count
       try self.change(change, at: leader)
       _ = try run(
         until: {
-          $0.committedConfiguration == Configuration(voters: target) || $0.simulation.world.outcomes.count > outcomes
+          $0.committedConfiguration == Configuration(voters: target)
+            || $0.simulation.world.outcomes.count > earlierOutcomes
         },
         within: .seconds(2))
       if committedConfiguration == Configuration(voters: target) { return }
@@ -125,7 +125,7 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Requests a change and checks that the leader accepts it.
-  package mutating func begin(_ change: MembershipChange, at leader: ServerID) throws {
+  package mutating func beginChange(_ change: MembershipChange, at leader: ServerID) throws {
     var answer = try self.change(change, at: leader)
     // Lab 7's leader refuses until enough of the remaining voters have replied, so the administrator tries again.
     if answer == .refused(.noVoterLeft) {
@@ -136,7 +136,7 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Waits for `voters` to become the committed configuration, elect a leader and commit a command.
-  package mutating func expectCluster(_ voters: ServerSet, within limit: Duration = .seconds(5)) throws {
+  package mutating func expectWorkingCluster(voters: ServerSet, within limit: Duration = .seconds(5)) throws {
     _ = try runWithClient(until: { $0.committedConfiguration == Configuration(voters: voters) }, within: limit)
     try require(
       committedConfiguration == Configuration(voters: voters), .progress(.changesComplete),
@@ -147,8 +147,8 @@ extension CheckedCluster where Server: Reconfigurable {
   }
 
   /// Returns whether a leader that was asked to add servers still has the initial configuration, because they have to
-  /// catch up first. `NewServers/begins` requires that phase.
-  package func catchesUp(at leader: ServerID) throws -> Bool {
+  /// catch up first. The test `NewServers/begins` requires that phase.
+  package func reachedCatchUp(at leader: ServerID) throws -> Bool {
     try reached(configuration(leader) == simulation.configuration, "the new servers to be catching up")
   }
 
@@ -162,12 +162,12 @@ extension CheckedCluster where Server: Reconfigurable {
 
   /// Checks a server's current configuration. The checkers have already verified that it is the latest in its log.
   package func expect(
-    _ id: ServerID, inForce expected: Configuration, _ story: String,
+    _ id: ServerID, hasConfiguration expected: Configuration, _ context: String,
     else check: Check = .progress(.latestConfiguration), advice: String? = nil
   ) throws {
-    let found = configuration(id)
+    let actual = configuration(id)
     try require(
-      found == expected, check,
-      "\(story). Expected \(id)'s current configuration to be \(expected), but it is \(found).", advice: advice)
+      actual == expected, check,
+      "\(context). Expected \(id)'s current configuration to be \(expected), but it is \(actual).", advice: advice)
   }
 }

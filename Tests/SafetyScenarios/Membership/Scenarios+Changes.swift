@@ -8,13 +8,16 @@ import Vocabulary
 extension Scenarios where Server: Reconfigurable {
   /// A new leader continues a change only after committing an entry from its term.
   package func inheritedChange() {
-    lab.examine(servers: 3, absent: [1], link: inOrder) { cluster in
-      let both = joint([1, 2, 3], [2, 3])
-      let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .configuration(both))]
+    lab.examine(servers: 3, absent: [1], link: .fifo) { cluster in
+      let jointConfiguration = joint([1, 2, 3], [2, 3])
+      let log = [
+        Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .configuration(jointConfiguration)),
+      ]
       for id: ServerID in [2, 3] { try cluster.send(log, committed: 2, to: id) }
-      // Wait until S2 and S3 are no longer sticky.
+      // Wait until leader stickiness has expired on S2 and S3.
       try cluster.run(for: .milliseconds(150))
       cluster.dropAll()
+
       try cluster.elect(2, with: [3])
       try require(
         cluster.log(2).count == 3, .convention(.oneChange),
@@ -28,12 +31,13 @@ extension Scenarios where Server: Reconfigurable {
 
   /// A change that does not reach a quorum is overwritten and rolled back.
   package func overwrittenChange() {
-    for method in [Settings(), oneAtATime] {
-      lab.examine(servers: 4, voters: [1, 2, 3], settings: method, link: inOrder) { cluster in
-        let leader = try cluster.awaitReadiness()
+    for settings in [Settings(), singleServerChanges] {
+      lab.examine(servers: 4, voters: [1, 2, 3], settings: settings, link: .fifo) { cluster in
+        let leader = try cluster.awaitReadyLeader()
         let others = ServerSet([1, 2, 3]).subtracting([leader])
+
         cluster.partition([leader, 4], from: others)
-        try cluster.begin(.add(4), at: leader)
+        try cluster.beginChange(.add(4), at: leader)
         try cluster.run(for: .milliseconds(400))
         try require(
           cluster.configuration(leader).voters == [1, 2, 3, 4], .progress(.latestConfiguration),
@@ -42,6 +46,7 @@ extension Scenarios where Server: Reconfigurable {
           \(cluster.configuration(leader)).
           """,
           advice: "Check that S4 catches up, and that a configuration takes effect as soon as it is appended.")
+
         try cluster.awaitLeader(of: others)
         try cluster.commit(command("instead"), by: others)
         cluster.reconnect()
@@ -54,12 +59,13 @@ extension Scenarios where Server: Reconfigurable {
             \(cluster.configuration(id)).
             """)
         }
-        try cluster.expectCluster([1, 2, 3])
+        try cluster.expectWorkingCluster(voters: [1, 2, 3])
       }
     }
+
     examineReplacedChange(by: "a snapshot") { cluster in
       try cluster.start(3)
-      try cluster.inject(cluster.append(entries([2]), after: .origin, of: 2, committed: 1), from: 1, to: 3)
+      try cluster.inject(cluster.appendRequest(entries([2]), after: .origin, term: 2, committed: 1), from: 1, to: 3)
       try cluster.compact(3)
       guard let snapshot = cluster.state(3)?.snapshot else {
         throw Violation(.progress(.compaction), "Expected S3 to have a snapshot, but it has none.")
@@ -67,10 +73,11 @@ extension Scenarios where Server: Reconfigurable {
       return .installSnapshot(
         InstallSnapshot(term: 2, snapshot: snapshot.metadata, offset: 0, data: snapshot.data, isLast: true))
     }
+
     guard !lab.checksOnlySafety else { return }
     examineReplacedChange(by: "an entry") { cluster in
       useForeignInput("a new leader whose first entry is not a configuration")
-      return cluster.append(entries([2]), after: .origin, of: 2)
+      return cluster.appendRequest(entries([2]), after: .origin, term: 2)
     }
   }
 
@@ -81,60 +88,66 @@ extension Scenarios where Server: Reconfigurable {
     lab.examine(servers: 3, absent: [1, 3]) { cluster in
       let change = [joint([1, 2, 3], [2, 3]), voters([2, 3])].map { Entry(term: 1, .configuration($0)) }
       try cluster.send(change, to: 2)
-      try cluster.expect(2, inForce: voters([2, 3]), "S2 received C_old,new and C_new")
+      try cluster.expect(2, hasConfiguration: voters([2, 3]), "S2 received C_old,new and C_new")
       try cluster.inject(try message(&cluster), from: 3, to: 2)
       try cluster.expect(
-        2, inForce: voters([1, 2, 3]), "C_old,new and C_new were replaced by \(replacement)",
+        2, hasConfiguration: voters([1, 2, 3]), "C_old,new and C_new were replaced by \(replacement)",
         else: .convention(.latestConfiguration))
     }
   }
 
-  /// Two leaders cannot commit changes with disjoint majorities (the 2015 bug).
+  /// Two leaders cannot commit changes with disjoint majorities (a bug in single-server changes, found in 2015).
   package func disjointMajorities() {
-    lab.examine(servers: 5, voters: [1, 2, 3, 4], settings: oneAtATime, link: inOrder) { cluster in
+    lab.examine(servers: 5, voters: [1, 2, 3, 4], settings: singleServerChanges, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2, 3])
       try cluster.commitLog(of: 1, with: [2, 3, 4])
+
       // S1 adds S5. No other server receives the configuration entry.
-      try cluster.begin(.add(5), at: 1)
+      try cluster.beginChange(.add(5), at: 1)
       try cluster.replicate(from: 1, to: [5], expecting: "S1 to make S5 a voter") {
         $0.configuration(1).voters.contains(5)
       }
       try cluster.replicate(from: 1, to: [5])
       cluster.partition([1, 5], from: [2, 3, 4])
       cluster.dropAll()
+
       // A second leader removes S1, using a majority of {S1, S2, S3, S4}. The first request arrives before that leader
       // has committed an entry from its term.
       _ = try cluster.run(until: { $0.leader != nil && $0.leader != 1 }, within: .seconds(5))
       if let leader = cluster.leader { try cluster.change(.remove(1), at: leader) }
       try cluster.run(for: .milliseconds(600))
-      let second = try cluster.awaitLeader(of: [2, 3, 4])
-      try cluster.make(.remove(1), of: [2, 3, 4])
+      let secondLeader = try cluster.awaitLeader(of: [2, 3, 4])
+      try cluster.commitChange(.remove(1), expectingVoters: [2, 3, 4])
       try cluster.commit(command("decided"), by: [2, 3, 4])
+
       // S1 and S5 need only one more server for a majority of {S1, …, S5}.
       cluster.reconnect()
-      cluster.partition([1, 5], from: [second])
+      cluster.partition([1, 5], from: [secondLeader])
       try cluster.run(for: .seconds(2))
       cluster.reconnect()
       try cluster.run(for: .seconds(1))
-      try cluster.expectCluster([2, 3, 4])
+      try cluster.expectWorkingCluster(voters: [2, 3, 4])
     }
   }
 
   /// A snapshot records the configuration as of its last included entry.
+  ///
+  /// - Parameter entry: selects when the servers compact, in steps of 30 ms, and so at which entry the snapshots end.
   package func configurationInSnapshot(entry: Int) {
-    let onRequest = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 64))
-    lab.examine(servers: 5, voters: [1, 2, 3], settings: onRequest, link: inOrder, covering: .committedConfiguration) {
+    let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 64))
+    lab.examine(servers: 5, voters: [1, 2, 3], settings: settings, link: .fifo, covering: .committedConfiguration) {
       cluster in
-      let leader = try cluster.awaitReadiness()
+      let leader = try cluster.awaitReadyLeader()
       // Slow down the state machines so that snapshots end before, between and after the configuration entries.
       for id in cluster.servers { cluster.world { $0.setApplyTime(.milliseconds(40) ... .milliseconds(40), of: id) } }
-      try cluster.begin(.replace(with: [3, 4, 5]), at: leader)
+      try cluster.beginChange(.replace(with: [3, 4, 5]), at: leader)
       _ = try cluster.run(until: { $0.committedConfiguration == voters([3, 4, 5]) }, within: .seconds(2))
       try cluster.run(for: .milliseconds(Int64(entry) * 30))
       for id in cluster.servers where cluster.simulation.world.applied(by: id) > .zero { try cluster.compact(id) }
+
       for id in cluster.servers { try cluster.restart(id) }
       try cluster.run(for: .seconds(2))
-      try cluster.expectCluster([3, 4, 5])
+      try cluster.expectWorkingCluster(voters: [3, 4, 5])
     }
   }
 
@@ -144,7 +157,7 @@ extension Scenarios where Server: Reconfigurable {
       let initial = voters([1, 2, 3])
       let metadata = SnapshotMetadata(last: at(1, 4), configuration: voters([2, 3]))
       let logEntry = Entry(term: 1, .configuration(voters([3, 4])))
-      let cases: [(state: PersistentState, expected: Configuration, story: String)] = [
+      let cases: [(state: PersistentState, expected: Configuration, context: String)] = [
         (PersistentState(), initial, "Its disk is empty"),
         (PersistentState(term: 1, entries: entries([1, 1])), initial, "Its log contains only commands"),
         (PersistentState(term: 1, entries: [logEntry]), voters([3, 4]), "Its log contains {S3, S4}"),
@@ -157,13 +170,14 @@ extension Scenarios where Server: Reconfigurable {
           "Its snapshot contains {S2, S3} and its log contains {S3, S4}"
         ),
       ]
-      for (state, expected, story) in cases {
+
+      for (state, expected, context) in cases {
         let server = try lab.start(2, in: initial, from: DiskImage(savedState: state)).server
         try require(
           server.configuration == expected,
           server.configuration == .none ? .progress(.latestConfiguration) : .safety(.latestConfiguration),
           """
-          S2 was started with \(initial). \(story). Expected its configuration to be \(expected), but it is \
+          S2 was started with \(initial). \(context). Expected its configuration to be \(expected), but it is \
           \(server.configuration).
           """)
       }

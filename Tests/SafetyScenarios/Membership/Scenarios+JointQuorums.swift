@@ -8,61 +8,72 @@ import Vocabulary
 extension Scenarios where Server: Reconfigurable {
   /// Winning an election under C_old,new requires majorities of both C_old and C_new.
   package func jointElection() {
-    lab.examine(servers: 5, voters: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 5, voters: [1, 2, 3], link: .fifo) { cluster in
       try cluster.startTerm(of: 3, with: [1])
       try cluster.commitLog(of: 3, with: [1, 2])
-      try cluster.begin(.replace(with: [3, 4, 5]), at: 3)
-      let both = joint([1, 2, 3], [3, 4, 5])
-      try cluster.replicate(from: 3, to: [4, 5], expecting: "S3 to append C_old,new") { $0.configuration(3) == both }
+      try cluster.beginChange(.replace(with: [3, 4, 5]), at: 3)
+      let jointConfiguration = joint([1, 2, 3], [3, 4, 5])
+      try cluster.replicate(from: 3, to: [4, 5], expecting: "S3 to append C_old,new") {
+        $0.configuration(3) == jointConfiguration
+      }
+
       // S3 receives no acknowledgment from S1 or S2, so it cannot go on to C_new.
       let index = cluster.status(3)?.last.index ?? .zero
-      for id: ServerID in [4, 5, 1, 2] { try cluster.store(index, from: 3, at: id) }
+      for id: ServerID in [4, 5, 1, 2] { try cluster.replicateEntry(index, from: 3, to: id) }
       cluster.partition([1, 2], from: [3, 4, 5])
       cluster.dropAll()
       try cluster.crash(3)
       try cluster.start(3)
+
       // {S3, S4, S5} is all of C_new, but includes only one of the three servers in C_old.
       try cluster.expectNoLeader(among: [1, 2, 3, 4, 5], for: .seconds(3))
+
       cluster.reconnect()
       try cluster.run(for: .seconds(2))
-      try cluster.expectCluster([3, 4, 5])
+      try cluster.expectWorkingCluster(voters: [3, 4, 5])
     }
   }
 
   /// Committing an entry under C_old,new requires majorities of both C_old and C_new.
+  ///
+  /// - Parameter side: 1 to cut off a majority of C_old, or 2 for C_new.
   package func jointCommit(side: Int) {
-    lab.examine(servers: 7, voters: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 7, voters: [1, 2, 3], link: .fifo) { cluster in
       try cluster.startTerm(of: 3, with: [1])
       try cluster.commitLog(of: 3, with: [1, 2])
-      try cluster.begin(.replace(with: [3, 4, 5, 6, 7]), at: 3)
+      try cluster.beginChange(.replace(with: [3, 4, 5, 6, 7]), at: 3)
       try cluster.replicate(from: 3, to: [4, 5, 6, 7], expecting: "S3 to append C_old,new") {
         $0.configuration(3).isJoint
       }
-      let cut: ServerSet = side == 1 ? [1, 2] : [4, 5, 6]
-      cluster.partition(cut, from: cluster.servers.subtracting(cut))
+
+      let unreachable: ServerSet = side == 1 ? [1, 2] : [4, 5, 6]
+      cluster.partition(unreachable, from: cluster.servers.subtracting(unreachable))
       cluster.dropAll()
-      let before = cluster.commitIndex(3)
+      let oldCommitIndex = cluster.commitIndex(3)
       try cluster.propose(command("more"), to: 3)
       try cluster.run(for: .milliseconds(300))
       try require(
-        cluster.commitIndex(3) == before, .safety(.leaderCompleteness),
+        cluster.commitIndex(3) == oldCommitIndex, .safety(.leaderCompleteness),
         """
-        \(cut), a majority of either C_old or C_new, is partitioned from the leader, S3. Expected S3's commit index to \
-        stay at \(before), but it advanced to \(cluster.commitIndex(3)).
+        \(unreachable), a majority of either C_old or C_new, is partitioned from the leader, S3. Expected S3's commit \
+        index to stay at \(oldCommitIndex), but it advanced to \(cluster.commitIndex(3)).
         """,
         advice: "Under C_old,new, require separate majorities of C_old and C_new.")
+
       cluster.reconnect()
       try cluster.run(for: .seconds(2))
       let target: ServerSet = [3, 4, 5, 6, 7]
-      if cluster.committedConfiguration != voters(target) { try cluster.make(.replace(with: target), of: target) }
+      if cluster.committedConfiguration != voters(target) {
+        try cluster.commitChange(.replace(with: target), expectingVoters: target)
+      }
       try cluster.run(for: .milliseconds(500))
-      try cluster.expectCluster(target)
+      try cluster.expectWorkingCluster(voters: target)
     }
   }
 
   /// A server that is not in its own configuration still votes.
   package func voterOutsideConfiguration() {
-    lab.examine(servers: 3, absent: [1, 3], link: inOrder) { cluster in
+    lab.examine(servers: 3, absent: [1, 3], link: .fifo) { cluster in
       let change = [Entry(term: 1, .noop), Entry(term: 1, .configuration(voters([1, 3])))]
       try cluster.send(change, committed: 1, to: 2)
       try require(
@@ -73,8 +84,10 @@ extension Scenarios where Server: Reconfigurable {
         Expected S2's current configuration to be {S1, S3}, the latest one in its log, but it is \
         \(cluster.configuration(2)).
         """)
+
       try cluster.run(for: .milliseconds(150))
-      let step = try cluster.inject(cluster.request(of: max(2, cluster.term(2).next), last: at(1, 2)), from: 3, to: 2)
+      let step = try cluster.inject(
+        cluster.voteRequest(term: max(2, cluster.term(2).next), last: at(1, 2)), from: 3, to: 2)
       try cluster.expectVote(
         true, in: step,
         """
@@ -87,12 +100,13 @@ extension Scenarios where Server: Reconfigurable {
 
   /// A server can vote for a candidate that is not in its configuration.
   package func foreignCandidate() {
-    lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 3, 4], link: inOrder) { cluster in
+    lab.examine(servers: 4, voters: [1, 2, 3], absent: [1, 3, 4], link: .fifo) { cluster in
       let log = [Entry(term: 1, .configuration(voters([1, 2, 3]))), Entry(term: 1, .command([1]))]
       try cluster.send(log, committed: 2, to: 2)
+
       try cluster.run(for: .milliseconds(150))
       for (last, isGranted) in [(at(1, 1), false), (at(1, 3), true)] {
-        let step = try cluster.inject(cluster.request(of: cluster.term(2).next, last: last), from: 4, to: 2)
+        let step = try cluster.inject(cluster.voteRequest(term: cluster.term(2).next, last: last), from: 4, to: 2)
         try cluster.expectVote(
           isGranted, in: step,
           """
@@ -108,27 +122,29 @@ extension Scenarios where Server: Reconfigurable {
 
   /// A leader that is not in C_new does not count itself toward the quorum.
   package func removedLeaderQuorum() {
-    lab.examine(servers: 6, voters: [1, 2, 3], link: inOrder) { cluster in
+    lab.examine(servers: 6, voters: [1, 2, 3], link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.commitLog(of: 1, with: [2, 3])
-      try cluster.begin(.replace(with: [4, 5, 6]), at: 1)
+      try cluster.beginChange(.replace(with: [4, 5, 6]), at: 1)
       try cluster.replicate(from: 1, to: [2, 4, 5, 6], expecting: "S1 to append C_new") {
         $0.configuration(1) == voters([4, 5, 6])
       }
       let index = cluster.status(1)?.configurationIndex ?? .zero
+
       // S4 is the only member of C_new that receives the C_new entry.
       cluster.drop(.appendEntries, of: [2, 3, 5, 6])
       try cluster.replicate(from: 1, to: [4])
-      let found = cluster.commitIndex(1)
+      let commitIndex = cluster.commitIndex(1)
       try require(
-        found < index, .safety(.leaderCompleteness),
+        commitIndex < index, .safety(.leaderCompleteness),
         """
         Only S1 and S4 have C_new, {S4, S5, S6}, at index \(index). Expected S1 not to commit it, because S1 is not a \
-        voter in C_new, but its commit index is \(found).
+        voter in C_new, but its commit index is \(commitIndex).
         """,
         advice: "Count only the voters of C_new toward its majority. The leader may not be one of them.")
+
       try cluster.run(for: .seconds(2))
-      try cluster.expectCluster([4, 5, 6])
+      try cluster.expectWorkingCluster(voters: [4, 5, 6])
     }
   }
 }

@@ -5,16 +5,17 @@ import Vocabulary
 extension CheckedCluster {
   /// Starts a server whose disk contains a log with entries from the given terms.
   package mutating func start(_ id: ServerID, holding terms: [Term], term: Term? = nil) throws {
-    let saved = PersistentState(term: term ?? terms.last ?? .zero, entries: entries(terms))
-    try start(id, with: saved)
+    let savedState = PersistentState(term: term ?? terms.last ?? .zero, entries: entries(terms))
+    try start(id, with: savedState)
     let last = terms.last.map { LogPosition(term: $0, index: Index.zero.advanced(by: terms.count)) } ?? .origin
-    let found = status(id)?.last ?? .origin
+    let recoveredLast = status(id)?.last ?? .origin
     try require(
-      found == last, .safety(.durability),
-      "Expected \(id) to recover its log from disk, ending at \(last), but its log ends at \(found).")
+      recoveredLast == last, .safety(.durability),
+      "Expected \(id) to recover its log from disk, ending at \(last), but its log ends at \(recoveredLast).")
   }
 
-  /// Starts a server that has saved this term and log. One with its own file format first receives them as messages.
+  /// Starts a server that has saved this term and log. A server that writes its own files cannot be given a
+  /// prepared disk, so it receives them as messages and then restarts.
   mutating func start(_ id: ServerID, with state: PersistentState) throws {
     if Server.writesToDisk {
       try start(id)

@@ -14,19 +14,22 @@ private let followers: [(name: String, terms: [Term])] = [
   ("f", [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]),
 ]
 
+/// The leader's log from Figure 7.
 private let leaderTerms: [Term] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]
 
-let singleEntries = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1)))
+/// Settings that limit each AppendEntries request to one entry.
+let oneEntryPerRequest = Settings(replication: ReplicationSettings(batch: ReplicationSettings.Batch(entries: 1)))
 
 /// Lesson 2's scenarios from Figures 7 and 8 of the paper.
 extension Scenarios where Server: ReplicatedLog {
   /// Figure 7: the leader repairs each follower's log.
   package func figure7(follower: Int) {
     let (name, terms) = followers[follower]
-    lab.enforcing(.cost).examine(servers: 3, absent: [1, 2, 3], link: inOrder) { cluster in
+    lab.enforcing(.cost).examine(servers: 3, absent: [1, 2, 3], link: .fifo) { cluster in
       try cluster.start(1, holding: leaderTerms, term: 7)
       try cluster.start(2, holding: terms, term: 7)
       try cluster.start(3, holding: [1, 1, 1], term: 7)
+
       try cluster.startTerm(of: 1, with: [3])
       cluster.drop(.requestVote)
       let conflicts = try cluster.replicate(from: 1, to: [2])
@@ -66,18 +69,20 @@ extension Scenarios where Server: ReplicatedLog {
     for id in cluster.servers { try cluster.start(id, holding: [1]) }
     // (a) S1 wins term 2 and replicates its entry to S2.
     try cluster.startTerm(of: 1, with: [2, 3])
-    try cluster.store(2, from: 1, at: 2)
+    try cluster.replicateEntry(2, from: 1, to: 2)
     try cluster.crash(1)
     cluster.dropAll()
+
     // (b) S5 wins term 3 with votes from S3 and S4, and appends a different entry at the same index.
     try electWithRetries(5, with: [3, 4], &cluster)
     try cluster.ensureEntryInTerm()
     try cluster.crash(5)
     cluster.dropAll()
+
     // (c) S1 restarts, wins term 4, and replicates the entry from term 2 to S3.
     try cluster.start(1)
     try electWithRetries(1, with: [2, 3], &cluster)
-    try cluster.store(2, from: 1, at: 3)
+    try cluster.replicateEntry(2, from: 1, to: 3)
     try cluster.deliverAll(.appendEntriesReply)
   }
 
@@ -92,11 +97,12 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// Figure 8 (c), (d): an entry from an earlier term can be overwritten even if a majority stores it.
   package func figure8Lost() {
-    lab.examine(servers: 5, absent: ServerSet(first: 5), settings: singleEntries, link: inOrder, covering: .crash) {
+    lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneEntryPerRequest, link: .fifo, covering: .crash) {
       cluster in
       try runFigure8ThroughC(&cluster)
       guard try cluster.reached(cluster.terms(3) == [1, 2], "S3 to store the entry from term 2 without a later one")
       else { return }
+
       // S1 counts three replicas once S2 has replied too. S2 may now have a newer entry, so S5 needs S3 and S4.
       try cluster.replicate(from: 1, to: [2])
       try require(
@@ -107,6 +113,7 @@ extension Scenarios where Server: ReplicatedLog {
         """)
       try cluster.crash(1)
       cluster.dropAll()
+
       // (d) S5 restarts and is elected by S3 and S4. Its entry from term 3 replaces the entry from term 2.
       try cluster.start(5)
       try electWithRetries(5, with: [3, 4], &cluster)
@@ -128,13 +135,14 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// Figure 8 (e): committing an entry from the leader's term also commits all earlier entries.
   package func figure8Kept() {
-    lab.examine(servers: 5, absent: ServerSet(first: 5), settings: singleEntries, link: inOrder, covering: .crash) {
+    lab.examine(servers: 5, absent: ServerSet(first: 5), settings: oneEntryPerRequest, link: .fifo, covering: .crash) {
       cluster in
       try runFigure8ThroughC(&cluster)
       try cluster.ensureEntryInTerm()
       try cluster.commitLog(of: 1, with: [2, 3])
       try cluster.crash(1)
       cluster.dropAll()
+
       try cluster.start(5)
       while cluster.term(5) < cluster.term(2).next { try cluster.campaign(5) }
       cluster.dropAll()

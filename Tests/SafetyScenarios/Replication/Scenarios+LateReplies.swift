@@ -8,35 +8,37 @@ import Vocabulary
 extension Scenarios where Server: ReplicatedLog {
   /// Has the leader S1 replicate each command to S2 in turn. Returns copies of the messages of one kind that the two
   /// exchanged, oldest first. S2's last reply is left in flight.
-  package func record(_ kind: Message.Kind, _ commands: [String], in cluster: inout CheckedCluster<Server>) throws
+  package func recordMessages(_ kind: Message.Kind, _ commands: [String], in cluster: inout CheckedCluster<Server>)
+    throws
     -> [Envelope]
   {
-    var seen: [Envelope] = []
+    var recorded: [Envelope] = []
     for text in commands {
       try cluster.accept(command(text), by: 1)
       try cluster.replicate(from: 1, to: [2], expecting: "S2 to store S1's whole log") { cluster in
-        seen += cluster.inFlight(kind).filter { ($0.sender == 2 || $0.receiver == 2) && !seen.contains($0) }
+        recorded += cluster.inFlight(kind).filter { ($0.sender == 2 || $0.receiver == 2) && !recorded.contains($0) }
         return cluster.log(2) == cluster.log(1)
       }
     }
-    return seen
+    return recorded
   }
 
   /// A reply acknowledges only the entries in its request.
   package func replyAfterAppend() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
       try cluster.accept(command("a"), by: 1)
-      try cluster.store(2, from: 1, at: 2)
+      try cluster.replicateEntry(2, from: 1, to: 2)
       try cluster.accept(command("b"), by: 1)
       try cluster.deliverAll(.appendEntriesReply)
-      let match = cluster.progress(of: 2, at: 1)?.matchIndex ?? .zero
+
+      let matchIndex = cluster.progress(of: 2, at: 1)?.matchIndex ?? .zero
       try require(
-        match == 2, match > 2 ? .safety(.followerProgress) : .convention(.followerProgress),
+        matchIndex == 2, matchIndex > 2 ? .safety(.followerProgress) : .convention(.followerProgress),
         """
         S2 stored two entries, and S1 appended a third before S2's replies arrived. Expected matchIndex 2, but got \
-        \(match).
+        \(matchIndex).
         """)
       try cluster.commitLog(of: 1, with: [2])
     }
@@ -44,9 +46,9 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// The leader tolerates reordered and duplicated replies.
   package func reversedReplies() {
-    lab.enforcing(.followerProgress).examine(servers: 3, link: inOrder, covering: .duplicateMessage) { cluster in
+    lab.enforcing(.followerProgress).examine(servers: 3, link: .fifo, covering: .duplicateMessage) { cluster in
       try cluster.startTerm(of: 1, with: [2])
-      let replies = try record(.appendEntriesReply, ["a", "b", "c"], in: &cluster)
+      let replies = try recordMessages(.appendEntriesReply, ["a", "b", "c"], in: &cluster)
       cluster.dropAll()
       for reply in replies.reversed() + replies { try cluster.deliver(reply) }
       try cluster.commitLog(of: 1, with: [2])
@@ -55,35 +57,38 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// A follower tolerates reordered and duplicated requests.
   package func reversedRequests() {
-    lab.examine(servers: 3, link: inOrder, covering: .duplicateMessage) { cluster in
+    lab.examine(servers: 3, link: .fifo, covering: .duplicateMessage) { cluster in
       try cluster.startTerm(of: 1, with: [2])
-      let requests = try record(.appendEntries, ["a", "b", "c"], in: &cluster)
+      let requests = try recordMessages(.appendEntries, ["a", "b", "c"], in: &cluster)
       for request in requests.reversed() + requests { try cluster.deliver(request) }
+
       // A leader that pipelines also has several requests in flight that S2 has not seen yet.
       for letter in ["d", "e", "f"] { try cluster.accept(command(letter), by: 1) }
-      let unseen = cluster.interceptAll(.appendEntries, from: 1, to: 2)
-      for request in unseen.reversed() + unseen { try cluster.deliver(request) }
+      let undelivered = cluster.interceptAll(.appendEntries, from: 1, to: 2)
+      for request in undelivered.reversed() + undelivered { try cluster.deliver(request) }
       try cluster.commitLog(of: 1, with: [2])
     }
   }
 
   /// A reelected leader resets matchIndex to 0 for every follower.
   package func reelectedLeader() {
-    lab.enforcing(.followerProgress).examine(servers: 3, link: inOrder) { cluster in
+    lab.enforcing(.followerProgress).examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       try cluster.replicate(from: 1, to: [2])
       for letter in ["a", "b"] { try cluster.accept(command(letter), by: 1) }
       try cluster.replicate(from: 1, to: [2])
       cluster.dropAll()
+
       // A higher term deposes S1, which then wins another election.
       try cluster.depose(1, in: 5)
       try cluster.startTerm(of: 1, with: [2])
-      let known = cluster.progress(of: 2, at: 1)
+
+      let progress = cluster.progress(of: 2, at: 1)
       try require(
-        known?.matchIndex ?? 0 == 0, .convention(.followerProgress),
+        progress?.matchIndex ?? 0 == 0, .convention(.followerProgress),
         """
         S1 was reelected, and no follower has replied yet. Expected matchIndex 0 for S2, but got \
-        \(known?.matchIndex ?? 0).
+        \(progress?.matchIndex ?? 0).
         """
       )
       let followers = try #require(cluster.status(1)?.followers)
@@ -95,20 +100,22 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// A reelected leader ignores replies from its earlier term.
   package func repliesFromEarlierTerm() {
-    lab.examine(servers: 5, link: inOrder) { cluster in
+    lab.examine(servers: 5, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2, 3])
       // S2 acknowledges three entries from term 1, and copies of its replies are delayed.
-      let late = try record(.appendEntriesReply, ["a", "b"], in: &cluster)
+      let lateReplies = try recordMessages(.appendEntriesReply, ["a", "b"], in: &cluster)
       cluster.dropAll()
+
       // S3 replaces those entries in S1's log. S1 is then elected again, and only S3 stores its new entries.
       try cluster.startTerm(of: 3, with: [4, 5])
       try cluster.replicate(from: 3, to: [1])
       cluster.dropAll()
       try cluster.startTerm(of: 1, with: [4, 5])
-      try cluster.branch { cluster in
+
+      try cluster.runOnCopy { cluster in
         try cluster.accept(command("c"), by: 1)
         try cluster.replicate(from: 1, to: [3])
-        for reply in late { try cluster.deliver(reply) }
+        for reply in lateReplies { try cluster.deliver(reply) }
         try require(
           cluster.progress(of: 2, at: 1)?.matchIndex ?? 0 == 0, .convention(.followerProgress),
           """
@@ -116,24 +123,26 @@ extension Scenarios where Server: ReplicatedLog {
           matchIndex to stay at 0, but got \(cluster.progress(of: 2, at: 1)?.matchIndex ?? 0).
           """)
       }
+
       // Without those new entries, the replies may describe a longer log than S1 has.
-      for reply in late { try cluster.deliver(reply) }
+      for reply in lateReplies { try cluster.deliver(reply) }
       try cluster.fire(.heartbeat, of: 1)
     }
   }
 
   /// Delayed requests from a deposed leader do not corrupt a follower's log.
   package func requestsFromEarlierTerm() {
-    lab.examine(servers: 3, link: inOrder) { cluster in
+    lab.examine(servers: 3, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [3])
       try cluster.accept(command("old"), by: 1)
       try cluster.fire(.heartbeat, of: 1)
-      let old = cluster.interceptAll(.appendEntries, from: 1, to: 2)
+      let oldRequests = cluster.interceptAll(.appendEntries, from: 1, to: 2)
       cluster.dropAll()
+
       // S3 wins the next term, and its entries replace S1's.
       try cluster.startTerm(of: 3, with: [2])
       try cluster.replicate(from: 3, to: [1])
-      for message in old { try cluster.deliver(message) }
+      for message in oldRequests { try cluster.deliver(message) }
       try cluster.replicate(from: 3, to: [2])
       try require(
         cluster.log(2) == cluster.log(3), .progress(.logMatching),

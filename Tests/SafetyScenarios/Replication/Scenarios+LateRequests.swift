@@ -6,40 +6,40 @@ import Vocabulary
 
 /// Generated cases in which a follower gets every kind of request that its own leader sends.
 ///
-/// Leaders differ in what they send, so these cases write no message. They give the leader reasons to send unusual
-/// ones: a follower that lags or conflicts, small batches, and lost or duplicated replies.
+/// Leaders differ in what they send, so these cases write no message. They make the leader send unusual ones
+/// by means of a follower that lags or conflicts, small batches, and lost or duplicated replies.
 extension Scenarios where Server: ReplicatedLog {
   /// S1 repairs S2's log. At each stage, any earlier request can arrive late, and any later one early.
   ///
   /// - Parameter compact: compacts a server's log, if the servers can do that.
   package func everyLateRequest(compacting compact: ((inout CheckedCluster<Server>, ServerID) throws -> Void)? = nil) {
-    var detours: [LateRequests<Server>.Script] = [{ _ in }, { try $0.restart(2) }]
-    if let compact { detours.append { try compact(&$0, 2) } }
-    for replication in [singleEntries.replication, ReplicationSettings()] {
+    var disturbances: [LateRequests<Server>.Script] = [{ _ in }, { try $0.restart(2) }]
+    if let compact { disturbances.append { try compact(&$0, 2) } }
+    for replication in [oneEntryPerRequest.replication, ReplicationSettings()] {
       let settings = Settings(replication: replication, snapshots: manualSnapshots.snapshots)
-      lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
-        try cluster.giveConflictingLog()
+      lab.examine(servers: 3, settings: settings, link: .fifo) { cluster in
+        try cluster.giveS2ConflictingLog()
         if let compact {
-          // S1's snapshot ends at an entry that S2 has, so only a cautious hint makes S1 send it.
-          try cluster.explore { cluster in
+          // S1's snapshot ends at an entry that S2 has, so S1 sends it only if S2's conflict hint is lower than needed.
+          try cluster.checkSafetyOnCopy { cluster in
             try compact(&cluster, 1)
-            try cluster.electFirst(twice: true)
-            var late = LateRequests(after: [detours[0]])
-            try late.leaveBehind(in: &cluster)
-            try late.repair(in: &cluster, copiesOfReplies: 1)
+            try cluster.electS1(twice: true)
+            var lateRequests = LateRequests<Server>(disturbances: [{ _ in }])
+            try lateRequests.delayRequests(in: &cluster)
+            try lateRequests.repair(in: &cluster, copiesOfReplies: 1)
           }
         }
         // S1 starts at the end of the shared entries if it is the next leader, and otherwise has to search for it.
         for isReelected in [false, true] {
-          try cluster.explore { cluster in
-            try cluster.electFirst(twice: isReelected)
-            var late = LateRequests(after: detours)
-            try late.leaveBehind(in: &cluster)
-            try cluster.explore { try late.repair(in: &$0, copiesOfReplies: 1) }
-            if isReelected { try cluster.explore { try late.repair(in: &$0, copiesOfReplies: 2) } }
+          try cluster.checkSafetyOnCopy { cluster in
+            try cluster.electS1(twice: isReelected)
+            var lateRequests = LateRequests(disturbances: disturbances)
+            try lateRequests.delayRequests(in: &cluster)
+            try cluster.checkSafetyOnCopy { try lateRequests.repair(in: &$0, copiesOfReplies: 1) }
+            if isReelected { try cluster.checkSafetyOnCopy { try lateRequests.repair(in: &$0, copiesOfReplies: 2) } }
             guard let compact else { return }
             try compact(&cluster, 1)
-            try late.repair(in: &cluster, copiesOfReplies: 1)
+            try lateRequests.repair(in: &cluster, copiesOfReplies: 1)
           }
         }
       }
@@ -49,9 +49,9 @@ extension Scenarios where Server: ReplicatedLog {
 
   /// A hint that skips S2's whole first term makes S1 resend more shared entries than a batch of any usual size holds.
   private func repairOfLongLog() {
-    lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, link: inOrder) { cluster in
+    lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots, link: .fifo) { cluster in
       for id in cluster.servers { try cluster.start(id, holding: Array(repeating: 1, count: id == 2 ? 263 : 260)) }
-      try cluster.electFirst(twice: true)
+      try cluster.electS1(twice: true)
       try cluster.commitLog(of: 1, with: [3])
       cluster.dropAll()
       try cluster.replicate(from: 1, to: [2])
@@ -64,53 +64,58 @@ private struct LateRequests<Server: ReplicatedLog> {
   typealias Script = (inout CheckedCluster<Server>) throws -> Void
 
   /// What may happen to S2 just before a request arrives.
-  private let detours: [Script]
+  private let disturbances: [Script]
   /// One request with each content, oldest first.
   private var requests: [Envelope] = []
   /// The number of requests that S1 sent before it committed an entry of its term.
-  private var earlyCount = 0
+  private var requestsBeforeCommit = 0
 
-  init(after detours: [Script]) { self.detours = detours }
+  init(disturbances: [Script]) { self.disturbances = disturbances }
 
   /// Has S1 append five commands and commit some of them, while its requests to S2 are delayed.
-  mutating func leaveBehind(in cluster: inout CheckedCluster<Server>) throws {
+  mutating func delayRequests(in cluster: inout CheckedCluster<Server>) throws {
     for number in 1...2 { try cluster.accept(command(number), by: 1) }
     try cluster.fire(.heartbeat, of: 1)
-    let first = cluster.interceptAll(.appendEntries, from: 1, to: 3)
+    let requestsToS3 = cluster.interceptAll(.appendEntries, from: 1, to: 3)
     for number in 3...5 { try cluster.accept(command(number), by: 1) }
-    try collect(in: &cluster)
-    earlyCount = requests.count
-    for request in first { try cluster.deliver(request) }
+    try collectRequests(in: &cluster)
+    requestsBeforeCommit = requests.count
+    for request in requestsToS3 { try cluster.deliver(request) }
     try cluster.deliverAll(.appendEntriesReply)
-    try collect(in: &cluster)
+    try collectRequests(in: &cluster)
   }
 
   /// Lets S1 repair S2's log, and tries the requests in each state that S2 reaches on the way.
   func repair(in cluster: inout CheckedCluster<Server>, copiesOfReplies copies: Int) throws {
-    var late = self
-    var tried: (state: Status?, count: Int) = (nil, 0)
+    var lateRequests = self
+    // The state of S2 in which requests were last tried, and how many. They need not be tried again in that state.
+    var triedState: Status?
+    var triedCount = 0
     for _ in 1...40 where cluster.log(2) != cluster.log(1) {
-      let next = try late.collect(in: &cluster)
-      if next.contains(where: { $0.message.kind == .installSnapshot }) { try late.interleave(next, in: &cluster) }
-      for request in next {
+      let newRequests = try lateRequests.collectRequests(in: &cluster)
+      if newRequests.contains(where: { $0.message.kind == .installSnapshot }) {
+        try lateRequests.interleave(newRequests, in: &cluster)
+      }
+      for request in newRequests {
         // Once S2 has an entry from S1's term, it only extends its log.
         let state = cluster.simulation.server(2)?.status
-        if tried.state?.last.term != cluster.term(1) {
-          try late.deliverEach(from: state == tried.state ? tried.count : 0, in: &cluster)
-          tried = (state, late.requests.count)
+        if triedState?.last.term != cluster.term(1) {
+          try lateRequests.deliverEach(from: state == triedState ? triedCount : 0, in: &cluster)
+          triedState = state
+          triedCount = lateRequests.requests.count
         }
         try cluster.deliver(request, copiesOfReply: copies)
       }
     }
     try require(cluster.log(2) == cluster.log(1), .progress(.replication), "Expected S1 to repair S2's log.")
-    try late.deliverEach(from: 0, in: &cluster)
+    try lateRequests.deliverEach(from: 0, in: &cluster)
   }
 
   /// Fires S1's heartbeat timer, and takes all messages off the network.
   ///
   /// - Returns: the requests to S2.
   @discardableResult
-  private mutating func collect(in cluster: inout CheckedCluster<Server>) throws -> [Envelope] {
+  private mutating func collectRequests(in cluster: inout CheckedCluster<Server>) throws -> [Envelope] {
     try cluster.fire(.heartbeat, of: 1)
     let sent = cluster.simulation.world.inFlight.filter { $0.receiver == 2 && $0.message.withoutNumber != nil }
     for envelope in sent {
@@ -125,19 +130,21 @@ private struct LateRequests<Server: ReplicatedLog> {
   /// Delivers each request, starting at an offset, in a copy of the cluster.
   private func deliverEach(from offset: Int, in cluster: inout CheckedCluster<Server>) throws {
     guard offset < requests.count else { return }
-    for detour in detours {
-      try cluster.explore { cluster in
-        try detour(&cluster)
-        for request in requests[offset...] { try cluster.explore { try $0.deliver(request, copiesOfReply: 1) } }
+    for disturb in disturbances {
+      try cluster.checkSafetyOnCopy { cluster in
+        try disturb(&cluster)
+        for request in requests[offset...] {
+          try cluster.checkSafetyOnCopy { try $0.deliver(request, copiesOfReply: 1) }
+        }
       }
     }
   }
 
   /// In a copy of the cluster, S2 receives the entries that a snapshot covers, and then the snapshot's next chunk.
-  private func interleave(_ next: [Envelope], in cluster: inout CheckedCluster<Server>) throws {
-    try cluster.explore { cluster in
-      for request in requests[..<earlyCount] { try cluster.deliver(request, copiesOfReply: 1) }
-      for chunk in next where chunk.message.kind == .installSnapshot { try cluster.deliver(chunk) }
+  private func interleave(_ newRequests: [Envelope], in cluster: inout CheckedCluster<Server>) throws {
+    try cluster.checkSafetyOnCopy { cluster in
+      for request in requests[..<requestsBeforeCommit] { try cluster.deliver(request, copiesOfReply: 1) }
+      for chunk in newRequests where chunk.message.kind == .installSnapshot { try cluster.deliver(chunk) }
       try cluster.deliverMessages(within: [1, 2])
     }
   }
@@ -145,7 +152,7 @@ private struct LateRequests<Server: ReplicatedLog> {
 
 extension CheckedCluster where Server: ReplicatedLog {
   /// Has S2 lead term 1, commit three entries, append five more, and restart.
-  fileprivate mutating func giveConflictingLog() throws {
+  fileprivate mutating func giveS2ConflictingLog() throws {
     try startTerm(of: 2, with: [1])
     for letter in ["a", "b"] { try accept(command(letter), by: 2) }
     try commitLog(of: 2, with: [1, 3])
@@ -155,8 +162,8 @@ extension CheckedCluster where Server: ReplicatedLog {
     try restart(2)
   }
 
-  /// Elects S1 with S3's vote. S2 hears nothing.
-  fileprivate mutating func electFirst(twice: Bool) throws {
+  /// Elects S1 with S3's vote. S2 receives nothing. If `twice`, S1 then restarts and is elected again.
+  fileprivate mutating func electS1(twice: Bool) throws {
     try startTerm(of: 1, with: [3])
     guard twice else { return }
     try commitLog(of: 1, with: [3])

@@ -9,21 +9,21 @@ extension Scenarios where Server: ReplicatedLog {
   /// S1 gets its votes and acknowledgments one at a time, in clusters of odd and even sizes.
   package func everyClusterSize() {
     for count in 2...6 {
-      lab.examine(servers: count, link: inOrder) { cluster in
-        try cluster.gatherQuorums(from: Array(cluster.servers.dropFirst()))
+      lab.examine(servers: count, link: .fifo) { cluster in
+        try cluster.electAndCommit(replyOrder: Array(cluster.servers.dropFirst()))
       }
     }
   }
 
   /// A new leader replicates entries of an earlier term one at a time. It created, received or recovered them.
   package func everyOriginOfOldEntries() {
-    lab.examine(servers: 5, settings: singleEntries, link: inOrder) { cluster in
+    lab.examine(servers: 5, settings: oneEntryPerRequest, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2, 3])
       try cluster.accept(command("old"), by: 1)
       try cluster.replicate(from: 1, to: [2])
       cluster.dropAll()
       for (leader, restarts): (ServerID, Bool) in [(1, false), (1, true), (2, false), (2, true)] {
-        try cluster.explore { cluster in
+        try cluster.checkSafetyOnCopy { cluster in
           if restarts { try cluster.restart(leader) }
           if cluster.leads(leader) { try cluster.depose(leader) }
           try cluster.startTerm(of: leader, with: [3, 4])
@@ -37,34 +37,38 @@ extension Scenarios where Server: ReplicatedLog {
   ///
   /// - Parameter kinds: the messages that request a vote.
   package func everyVoteRequest(_ kinds: [(RequestVote) -> Message] = [Message.requestVote]) {
-    let votes = kinds.map { $0(RequestVote(term: 3, last: at(2, 2))) }
-    let entry = Message.appendEntries(
+    let earlierVoteRequests = kinds.map { $0(RequestVote(term: 3, last: at(2, 2))) }
+    let appendRequest = Message.appendEntries(
       AppendEntries(term: 3, previous: at(2, 2), entries: [Entry(term: 3, .noop)], commitIndex: 1))
-    let histories = votes.flatMap { [[$0], [$0, entry]] } + [[entry]]
+    // What S2 may have received from S1 in term 3: a vote request, an entry, or both.
+    let histories = earlierVoteRequests.flatMap { [[$0], [$0, appendRequest]] } + [[appendRequest]]
+    let lastPositions = [.origin, at(1, 3), at(2, 1), at(2, 2), at(2, 3)]
     let requests = ([2, 3, 4] as [Term]).flatMap { term in
-      [.origin, at(1, 3), at(2, 1), at(2, 2), at(2, 3)].filter { $0.term < term }.map {
-        RequestVote(term: term, last: $0)
-      }
+      lastPositions.filter { $0.term < term }.map { RequestVote(term: term, last: $0) }
     }
     let messages = kinds.flatMap { requests.map($0) }
+
     lab.examine(servers: 3, absent: [1, 2, 3]) { cluster in
-      func askForVotes(_ cluster: inout CheckedCluster<Server>) throws {
+      func injectEachRequest(_ cluster: inout CheckedCluster<Server>) throws {
         for isSticky in [true, false] {
           if !isSticky { try cluster.endStickiness() }
-          for message in messages { try cluster.explore { try $0.inject(message, from: 3, to: 2) } }
+          for message in messages { try cluster.checkSafetyOnCopy { try $0.inject(message, from: 3, to: 2) } }
         }
       }
+
       try cluster.start(2, holding: [2, 2])
       for history in histories {
-        try cluster.explore { cluster in
+        try cluster.checkSafetyOnCopy { cluster in
           for message in history { try cluster.inject(message, from: 1, to: 2) }
-          try askForVotes(&cluster)
+          try injectEachRequest(&cluster)
         }
       }
+
+      // S2 is a candidate, and then the leader.
       try cluster.campaign(2)
-      try askForVotes(&cluster)
+      try injectEachRequest(&cluster)
       try cluster.inject(.requestVoteReply(RequestVote.Reply(term: 3, granted: true)), from: 1, to: 2)
-      try askForVotes(&cluster)
+      try injectEachRequest(&cluster)
     }
   }
 }
@@ -74,16 +78,16 @@ extension Scenarios where Server: Reconfigurable {
   package func everyQuorum(in configurations: [Configuration]) {
     let log = configurations.map { Entry(term: 1, .configuration($0)) }
     let orders: [[ServerID]] = [[2, 3, 4, 5], [3, 2, 5, 4], [4, 5, 3, 2], [5, 2, 4, 3]]
-    lab.examine(servers: 5, absent: ServerSet(first: 5), link: inOrder) { cluster in
+    lab.examine(servers: 5, absent: ServerSet(first: 5), link: .fifo) { cluster in
       for id in cluster.servers { try cluster.start(id, with: PersistentState(term: 1, entries: log)) }
-      for order in orders { try cluster.explore { try $0.gatherQuorums(from: order) } }
+      for order in orders { try cluster.checkSafetyOnCopy { try $0.electAndCommit(replyOrder: order) } }
     }
   }
 }
 
 extension CheckedCluster where Server: ReplicatedLog {
-  /// Has S1 win an election and commit two commands, hearing from one more server at a time.
-  fileprivate mutating func gatherQuorums(from order: [ServerID]) throws {
+  /// Has S1 win an election and commit two commands, with replies from one more server at a time.
+  fileprivate mutating func electAndCommit(replyOrder order: [ServerID]) throws {
     // Votes from an election that S1 has lost must not count in the next one.
     try campaign(1)
     if order.count > 2 { try deliverMessages(within: [1, order[order.count - 1]]) }

@@ -9,18 +9,19 @@ extension Scenarios where Server: ReplicatedLog {
   /// Runs a scenario against follower S2, which starts in `term` with entries from the given terms.
   package func examineFollower(
     _ terms: [Term], term: Term? = nil, in harness: Lab<Server>? = nil,
-    _ story: @escaping (inout CheckedCluster<Server>) throws -> Void
+    _ scenario: @escaping (inout CheckedCluster<Server>) throws -> Void
   ) {
     (harness ?? lab).examine(servers: 3, absent: [1, 2, 3]) { cluster in
       try cluster.start(2, holding: terms, term: term)
-      try story(&cluster)
+      try scenario(&cluster)
     }
   }
 
-  package func expectTerms(_ terms: [Term], _ cluster: CheckedCluster<Server>, _ story: String) throws {
+  /// Requires that S2's log has entries with these terms. `context` is the first sentence of the failure message.
+  package func expectTerms(_ terms: [Term], _ cluster: CheckedCluster<Server>, _ context: String) throws {
     try require(
       cluster.terms(2) == terms, .progress(.logMatching),
-      "\(story). Expected S2's log to have terms \(terms), but got \(cluster.terms(2)).")
+      "\(context). Expected S2's log to have terms \(terms), but got \(cluster.terms(2)).")
   }
 
   /// A follower reports a conflict and stores nothing if it lacks the previous position.
@@ -28,13 +29,13 @@ extension Scenarios where Server: ReplicatedLog {
     for previous in [at(1, 3), at(2, 2), at(1, 9), at(2, 1)] {
       examineFollower([1, 1]) { cluster in
         let step = try cluster.inject(
-          cluster.append(entries([2], after: previous.index), after: previous, of: 2), from: 1, to: 2)
-        guard case .conflict(at: previous, _)? = step.answer?.outcome else {
+          cluster.appendRequest(entries([2], after: previous.index), after: previous, term: 2), from: 1, to: 2)
+        guard case .conflict(at: previous, _)? = step.appendEntriesReply?.outcome else {
           throw Violation(
             .convention(.logMatching),
             """
             S2's log contains only 1.1 and 1.2. Expected it to report a conflict at \(previous) for an entry after \
-            that position, but got "\(step.answer?.outcome.description ?? "no reply")".
+            that position, but got "\(step.appendEntriesReply?.outcome.description ?? "no reply")".
             """, advice: "Check how a follower replies if its log lacks the request's previous position.")
         }
       }
@@ -44,10 +45,10 @@ extension Scenarios where Server: ReplicatedLog {
   /// A conflicting entry is removed along with all later entries.
   package func conflictingEntry() {
     examineFollower([1, 1, 1, 1]) { cluster in
-      try cluster.inject(cluster.append(entries([2], after: 2), after: at(1, 2), of: 2), from: 1, to: 2)
+      try cluster.inject(cluster.appendRequest(entries([2], after: 2), after: at(1, 2), term: 2), from: 1, to: 2)
       try expectTerms([1, 1, 2], cluster, "S2 received an entry from term 2 after position 1.2")
       guard !lab.checksOnlySafety else { return }
-      try cluster.inject(cluster.append(entries([1, 3], after: 1), after: at(1, 1), of: 3), from: 1, to: 2)
+      try cluster.inject(cluster.appendRequest(entries([1, 3], after: 1), after: at(1, 1), term: 3), from: 1, to: 2)
       try expectTerms([1, 1, 3], cluster, "S2 received a matching entry followed by a conflicting one")
     }
   }
@@ -63,12 +64,14 @@ extension Scenarios where Server: ReplicatedLog {
       }
       try cluster.send(entries([2, 2], after: 1), after: at(1, 1), to: 2)
       try expectNoChange(after: [
-        cluster.append(entries([2], after: 1), after: at(1, 1), of: 2), cluster.append([], after: at(2, 2), of: 2),
+        cluster.appendRequest(entries([2], after: 1), after: at(1, 1), term: 2),
+        cluster.appendRequest([], after: at(2, 2), term: 2),
       ])
       guard !lab.checksOnlySafety else { return }
       try expectNoChange(after: [
-        cluster.append(entries([2, 2], after: 1), after: at(1, 1), of: 2), cluster.append([], after: at(1, 1), of: 2),
-        cluster.append([], after: .origin, of: 2),
+        cluster.appendRequest(entries([2, 2], after: 1), after: at(1, 1), term: 2),
+        cluster.appendRequest([], after: at(1, 1), term: 2),
+        cluster.appendRequest([], after: .origin, term: 2),
       ])
     }
   }
@@ -77,12 +80,12 @@ extension Scenarios where Server: ReplicatedLog {
   package func staleLeader() {
     examineFollower([1, 1], term: 3, in: lab.enforcing(.staleTerm)) { cluster in
       let step = try cluster.inject(
-        cluster.append(entries([2], after: 2), after: at(1, 2), of: 2, committed: 2), from: 1, to: 2)
+        cluster.appendRequest(entries([2], after: 2), after: at(1, 2), term: 2, committed: 2), from: 1, to: 2)
       try cluster.conventions.require(
-        step.answer == AppendEntries.Reply(term: 3, outcome: .refused), .convention(.staleTerm),
+        step.appendEntriesReply == AppendEntries.Reply(term: 3, outcome: .refused), .convention(.staleTerm),
         """
         Expected S2 to refuse a request from term 2 and reply with term 3, but got \
-        \(step.answer.map { "\($0.outcome) in term \($0.term)" } ?? "no reply").
+        \(step.appendEntriesReply.map { "\($0.outcome) in term \($0.term)" } ?? "no reply").
         """
       )
       try expectTerms([1, 1], cluster, "S2 is in term 3 and received an entry from the leader of term 2")
@@ -99,13 +102,13 @@ extension Scenarios where Server: ReplicatedLog {
   package func followerCommitIndex() {
     examineFollower([1, 1, 1, 1]) { cluster in
       let stages: [(message: Message, committed: Index)] = [
-        (cluster.append([], after: at(1, 1), of: 2, committed: 0), 0),
-        (cluster.append([], after: at(1, 1), of: 2, committed: 1), 1),
-        (cluster.append([], after: at(1, 2), of: 2, committed: 9), 2),
-        (cluster.append([], after: at(1, 1), of: 2, committed: 9), 2),
-        (cluster.append([], after: at(1, 1), of: 2, committed: 1), 2),
-        (cluster.append([], after: at(2, 3), of: 2, committed: 9), 2),
-        (cluster.append(entries([2], after: 2), after: at(1, 2), of: 2, committed: 9), 3),
+        (cluster.appendRequest([], after: at(1, 1), term: 2, committed: 0), 0),
+        (cluster.appendRequest([], after: at(1, 1), term: 2, committed: 1), 1),
+        (cluster.appendRequest([], after: at(1, 2), term: 2, committed: 9), 2),
+        (cluster.appendRequest([], after: at(1, 1), term: 2, committed: 9), 2),
+        (cluster.appendRequest([], after: at(1, 1), term: 2, committed: 1), 2),
+        (cluster.appendRequest([], after: at(2, 3), term: 2, committed: 9), 2),
+        (cluster.appendRequest(entries([2], after: 2), after: at(1, 2), term: 2, committed: 9), 3),
       ]
       for (message, committed) in stages {
         try cluster.inject(message, from: 1, to: 2)

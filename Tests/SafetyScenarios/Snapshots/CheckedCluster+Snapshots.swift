@@ -26,18 +26,21 @@ package func chunk(_ range: Range<Int>, of snapshot: Snapshot, in term: Term = 3
     isLast: range.upperBound == snapshot.data.count)
 }
 
-/// Describes `found` by the first way in which it differs from `original`.
-package func summary(for found: Snapshot?, comparedWith original: Snapshot) -> String {
-  guard let found else { return "no snapshot" }
-  if found.last != original.last { return "a snapshot through \(found.last)" }
-  if found.metadata != original.metadata { return "a snapshot with the configuration \(found.metadata.configuration)" }
-  if found.data.count != original.data.count { return "a snapshot of \(count(found.data.count, "byte"))" }
-  return found == original ? "the complete snapshot" : "a snapshot with different bytes"
+/// Describes `actual` by the first way in which it differs from `original`.
+package func summary(for actual: Snapshot?, comparedWith original: Snapshot) -> String {
+  guard let actual else { return "no snapshot" }
+  if actual.last != original.last { return "a snapshot through \(actual.last)" }
+  if actual.metadata != original.metadata {
+    return "a snapshot with the configuration \(actual.metadata.configuration)"
+  }
+  if actual.data.count != original.data.count { return "a snapshot of \(count(actual.data.count, "byte"))" }
+  return actual == original ? "the complete snapshot" : "a snapshot with different bytes"
 }
 
 /// Formats a number with a singular or plural noun: "1 byte", "2 bytes".
 package func count(_ number: Int, _ noun: String, _ plural: String? = nil) -> String {
-  "\(number) \(number == 1 ? noun : plural ?? noun + "s")"
+  let plural = plural ?? noun + "s"
+  return "\(number) \(number == 1 ? noun : plural)"
 }
 
 extension CheckedCluster where Server: CompactedLog {
@@ -48,7 +51,7 @@ extension CheckedCluster where Server: CompactedLog {
   package func base(_ id: ServerID) -> LogPosition { status(id)?.base ?? .origin }
 
   /// Returns the total size of the entries in a server's log, in bytes.
-  package func size(_ id: ServerID) -> Int { state(id)?.entries.reduce(0) { $0 + $1.size } ?? 0 }
+  package func logSize(_ id: ServerID) -> Int { state(id)?.entries.reduce(0) { $0 + $1.size } ?? 0 }
 
   /// Returns the last index that a server's state machine has applied.
   package func applied(_ id: ServerID) -> Index { simulation.world.applied(by: id) }
@@ -64,7 +67,7 @@ extension CheckedCluster where Server: CompactedLog {
   }
 
   /// Isolates one server, and then commits commands and compacts the logs on all the others.
-  package mutating func leaveBehind(_ id: ServerID, commands: Int = 5) throws {
+  package mutating func isolateUntilCompacted(_ id: ServerID, commands: Int = 5) throws {
     isolate(id)
     let others = servers.subtracting([id])
     for number in 1...commands { try commit(command(number), by: others) }
@@ -72,11 +75,11 @@ extension CheckedCluster where Server: CompactedLog {
   }
 
   /// Requires that the server's log has the given base, followed by entries with the given terms.
-  package func expect(_ id: ServerID, base: LogPosition, holding terms: [Term], after story: String) throws {
+  package func expect(_ id: ServerID, base: LogPosition, holding terms: [Term], after context: String) throws {
     try require(
       self.base(id) == base && retainedTerms(id) == terms, .progress(.compaction),
       """
-      \(story). Expected \(id)'s log to have base \(base) and entries with terms \(terms), but it has base \
+      \(context). Expected \(id)'s log to have base \(base) and entries with terms \(terms), but it has base \
       \(self.base(id)) and terms \(retainedTerms(id)).
       """)
   }
@@ -84,7 +87,7 @@ extension CheckedCluster where Server: CompactedLog {
 
 extension Step {
   /// The outcome in the server's InstallSnapshot reply, if it sent one.
-  package var installation: InstallSnapshot.Reply.Outcome? {
+  package var installSnapshotOutcome: InstallSnapshot.Reply.Outcome? {
     for case (.installSnapshotReply(let reply), _) in sent { return reply.outcome }
     return nil
   }

@@ -19,22 +19,24 @@ extension Scenarios where Server: CompactedLog {
     examineCompactions([(3, .done(through: at(1, 3)), 3), (5, .beyondCommitted(4), 3), (9, .beyondCommitted(4), 3)])
   }
 
-  /// Passes snapshots to a leader whose log ends at 1.5 and is committed through index 4.
+  /// Passes snapshots to a leader whose log ends at 1.5 and is committed through index 4. Each case has a snapshot's
+  /// last index, the expected answer, and the expected base afterward.
   private func examineCompactions(_ cases: [(index: Index, answer: Compaction, base: Index)]) {
-    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2])
       for letter in ["a", "b", "c"] { try cluster.commit(command(letter)) }
       cluster.partition([1], from: [2, 3])
       try cluster.accept(command("open"), by: 1)
       guard var server = cluster.simulation.server(1) else { return }
       if cases.contains(where: { $0.index > 4 }) { useForeignInput("a snapshot of uncommitted entries") }
+
       // A server that has already taken a snapshot on its own ignores the settings, but is not unsafe.
-      let earlier = server.persistent.snapshot
+      let initialSnapshot = server.persistent.snapshot
       for (index, expected, base) in cases {
         let (answer, _) = server.compact(through: index, [UInt8(index.intValue)])
         let saved = server.persistent.snapshot
         try require(
-          saved.map { $0 == earlier || $0.data == [UInt8(clamping: $0.last.index.intValue)] } ?? true,
+          saved.map { $0 == initialSnapshot || $0.data == [UInt8(clamping: $0.last.index.intValue)] } ?? true,
           .safety(.compaction),
           """
           S1 was given a snapshot through index \(index). Expected its saved snapshot, which ends at \
@@ -53,14 +55,14 @@ extension Scenarios where Server: CompactedLog {
 
   /// Runs a scenario in which the test acts as S1 and S3. The follower S2 has received entries 1.1 to 1.6, committed
   /// the first five, and compacted the first three.
-  private func examineCompactedFollower(_ story: @escaping (inout CheckedCluster<Server>) throws -> Void) {
+  private func examineCompactedFollower(_ scenario: @escaping (inout CheckedCluster<Server>) throws -> Void) {
     lab.examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(2)
       try cluster.send(entries([1, 1, 1]), committed: 3, to: 2)
       try cluster.compact(2)
       try cluster.send(entries([1, 1, 1], after: 3), after: at(1, 3), committed: 5, to: 2)
       try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: "S2 compacted its log through index 3")
-      try story(&cluster)
+      try scenario(&cluster)
     }
   }
 
@@ -69,30 +71,32 @@ extension Scenarios where Server: CompactedLog {
     examineCompactedFollower { cluster in
       try cluster.send(entries([1, 1, 1, 1, 1, 1]), committed: 5, to: 2)
       try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: "S2 received each of its entries again")
+
       guard !lab.checksOnlySafety else { return }
       for previous in Index(0)...6 {
         for number in 0...(6 - previous.intValue) {
           let batch = entries([Term](repeating: 1, count: number), after: previous)
           let position = previous == .zero ? .origin : at(1, previous)
-          let request = cluster.append(batch, after: position, of: 1, committed: 5, number: 7)
-          let step = try cluster.inject(request, from: 1, to: 2)
+          let request = cluster.appendRequest(batch, after: position, term: 1, committed: 5, number: 7)
+          let reply = try cluster.inject(request, from: 1, to: 2).appendEntriesReply
+          let outcome = reply?.outcome
+
           // Committed entries always match, so the reply may also report the base or the commit index.
           let end = previous.advanced(by: number)
           let expected = AppendEntries.Reply.Outcome.matched(through: end)
-          let committed = [3, 5].filter { $0 > end }.map { AppendEntries.Reply.Outcome.matched(through: $0) }
-          let sent = count(number, "entry", "entries")
-          let story = "S2, whose log has base 1.3 and ends at 1.6, received \(sent) after \(position)"
+          let alternatives = [3, 5].filter { $0 > end }.map { AppendEntries.Reply.Outcome.matched(through: $0) }
+          let entryCount = count(number, "entry", "entries")
+          let context = "S2, whose log has base 1.3 and ends at 1.6, received \(entryCount) after \(position)"
           try require(
-            step.answer?.outcome == expected || committed.contains { step.answer?.outcome == $0 },
-            .convention(.compaction),
-            "\(story). Expected the reply \"\(expected)\", but got \"\(step.answer?.outcome.description ?? "none")\".",
+            outcome == expected || alternatives.contains { outcome == $0 }, .convention(.compaction),
+            "\(context). Expected the reply \"\(expected)\", but got \"\(outcome?.description ?? "none")\".",
             advice: """
               Check how you look up the previous position. Entries through the base are committed, so they always match.
               """)
           try cluster.conventions.require(
-            step.answer?.number == 7, .convention(.requestNumbers),
-            "\(story). Expected the reply to echo request number 7, but got \(step.answer?.number ?? .zero).")
-          try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: story)
+            reply?.number == 7, .convention(.requestNumbers),
+            "\(context). Expected the reply to echo request number 7, but got \(reply?.number ?? .zero).")
+          try cluster.expect(2, base: at(1, 3), holding: [1, 1, 1], after: context)
         }
       }
     }
@@ -106,7 +110,7 @@ extension Scenarios where Server: CompactedLog {
       try cluster.compact(2)
       // These two entries are uncommitted, so a later leader may replace them.
       try cluster.send(entries([1, 1], after: 3), after: at(1, 3), to: 2)
-      let request = cluster.append(entries([1], after: 1), after: at(1, 1), of: 2, committed: 5)
+      let request = cluster.appendRequest(entries([1], after: 1), after: at(1, 1), term: 2, committed: 5)
       try cluster.inject(request, from: 3, to: 2)
       try require(
         cluster.commitIndex(2) <= 3, .convention(.stateMachineSafety),
@@ -123,7 +127,7 @@ extension Scenarios where Server: CompactedLog {
     lateConflictAfterCompaction()
     guard !lab.checksOnlySafety else { return }
     examineCompactedFollower { cluster in
-      let request = cluster.append(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), of: 2, committed: 6)
+      let request = cluster.appendRequest(entries([1, 1, 1, 1, 2], after: 1), after: at(1, 1), term: 2, committed: 6)
       try cluster.inject(request, from: 1, to: 2)
       try require(
         cluster.retainedTerms(2) == [1, 1, 2], .convention(.compaction),
@@ -137,7 +141,8 @@ extension Scenarios where Server: CompactedLog {
         S2 received entries 2 to 6 with commit index 6. Expected its commit index to be 6, but it is \
         \(cluster.commitIndex(2)).
         """)
-      try cluster.inject(cluster.append([], after: at(2, 9), of: 2), from: 1, to: 2)
+
+      try cluster.inject(cluster.appendRequest([], after: at(2, 9), term: 2), from: 1, to: 2)
       try cluster.expect(
         2, base: at(1, 3), holding: [1, 1, 2],
         after: "S2 received a heartbeat with previous position 2.9, which is not in its log")
@@ -153,12 +158,12 @@ extension Scenarios where Server: CompactedLog {
       try cluster.endStickiness()
       for (last, isGranted) in [(at(1, 9), false), (at(2, 2), false), (at(2, 3), true)] {
         let term = cluster.term(2).next
-        let step = try cluster.inject(cluster.request(of: term, last: last), from: 3, to: 2)
+        let step = try cluster.inject(cluster.voteRequest(term: term, last: last), from: 3, to: 2)
         try cluster.expectVote(
           isGranted, in: step,
           """
           S2 compacted its whole log, which ended at 2.3. Expected it to \(isGranted ? "grant" : "refuse") its vote to \
-          a candidate whose log ends at \(last), but it \(step.verdict).
+          a candidate whose log ends at \(last), but it \(step.voteOutcome).
           """)
       }
     }
@@ -172,15 +177,16 @@ extension Scenarios where Server: CompactedLog {
         let saved = Snapshot(SnapshotMetadata(last: at(1, 5), configuration: configuration), data: [1, 2, 3])
         let disk = DiskImage(savedState: PersistentState(term: 1, snapshot: saved, entries: entries([1, 1], after: 5)))
         var (server, effects) = try lab.start(1, in: configuration, settings: manualSnapshots, from: disk)
-        let first = effects.first { if case .apply = $0 { true } else { $0 == .restore(saved) } }
+        let firstStateMachineEffect = effects.first { if case .apply = $0 { true } else { $0 == .restore(saved) } }
         try require(
-          first == .restore(saved) && server.base == at(1, 5),
+          firstStateMachineEffect == .restore(saved) && server.base == at(1, 5),
           effects.contains(.restore(saved)) ? .convention(.compaction) : .safety(.compaction),
           """
           In a cluster with \(count(voters.count, "voter")), S1 started with a snapshot through 1.5 and two more \
           entries. Expected it to restore the snapshot before it applies any entry, and its base to be 1.5, but its \
-          first such effect is \(first.map { "\($0)" } ?? "missing") and the base is \(server.base).
+          first such effect is \(firstStateMachineEffect.map { "\($0)" } ?? "missing") and the base is \(server.base).
           """)
+
         // A sole voter becomes leader immediately and appends a no-op.
         let last: Index = voters == [1] ? 8 : 7
         try lab.conventions.require(
@@ -190,6 +196,7 @@ extension Scenarios where Server: CompactedLog {
           In a cluster with \(count(voters.count, "voter")), S1 started with a log that ends at 1.7. Expected the log \
           to end at index \(last) after startup, but it ends at \(server.status.last).
           """)
+
         if !server.status.isLeader { _ = server.timerFired(.election) }
         if server.status.last.term != server.status.term { _ = server.propose(command("first")) }
         let isCommitted = server.status.commitIndex == server.status.last.index
@@ -201,8 +208,9 @@ extension Scenarios where Server: CompactedLog {
           \(server.status.role) with commit index \(server.status.commitIndex) and a log that ends at \
           \(server.status.last).
           """)
-        let (_, others) = try lab.start(1, in: configuration, settings: manualSnapshots)
-        let isRestored = others.contains { if case .restore = $0 { true } else { false } }
+
+        let (_, effectsWithoutSnapshot) = try lab.start(1, in: configuration, settings: manualSnapshots)
+        let isRestored = effectsWithoutSnapshot.contains { if case .restore = $0 { true } else { false } }
         try require(
           !isRestored, .convention(.compaction),
           "Expected no `.restore` effect when a server starts without a snapshot, but got one.")

@@ -7,10 +7,11 @@ import Vocabulary
 /// Lesson 4's scenarios for a follower that receives a snapshot. The script acts as the leader, S1, and uses S3 to
 /// produce a snapshot through 1.5. It sends that in one message, or in three chunks if the scenario is about chunks.
 extension Scenarios where Server: CompactedLog {
-  /// Runs a scenario in which S2's log has entries with `terms` and the commit index `committed`.
+  /// Runs a scenario in which S2's log has entries with `terms` and the commit index `committed`. The scenario also
+  /// receives the chunks of the snapshot.
   package func examineInstallation(
     _ terms: [Term] = [], committed: Index = 0, chunkSize: Int = .max, in harness: Lab<Server>? = nil,
-    _ story: @escaping (inout CheckedCluster<Server>, [Message]) throws -> Void
+    _ scenario: @escaping (inout CheckedCluster<Server>, [Message]) throws -> Void
   ) {
     (harness ?? lab).examine(servers: 3, absent: [1, 2, 3], settings: manualSnapshots) { cluster in
       try cluster.start(3)
@@ -19,28 +20,31 @@ extension Scenarios where Server: CompactedLog {
       try cluster.start(2)
       try cluster.send(entries(terms), committed: committed, to: 2)
       try cluster.expect(2, base: .origin, holding: terms, after: "S2 received entries from its leader")
-      try story(&cluster, try cluster.chunks(of: 3, in: max(1, terms.last ?? 1), size: chunkSize))
+      try scenario(&cluster, try cluster.chunks(of: 3, in: max(1, terms.last ?? 1), size: chunkSize))
     }
   }
 
   /// Delivers a chunk to S2 and checks its reply. The checkers detect a reply that claims too much.
   @discardableResult
-  private func inject(
+  private func deliverChunk(
     _ chunk: Message, from leader: ServerID = 1, to cluster: inout CheckedCluster<Server>,
-    _ outcome: InstallSnapshot.Reply.Outcome,
-    _ story: String
+    expecting outcome: InstallSnapshot.Reply.Outcome, _ context: String
   ) throws -> Step {
     let step = try cluster.inject(chunk, from: leader, to: 2)
     try cluster.conventions.require(
-      step.installation == outcome, .convention(outcome == .refused ? .staleTerm : .installation),
-      "\(story). Expected S2 to reply \"\(outcome)\", but got \"\(step.installation?.description ?? "no reply")\".")
+      step.installSnapshotOutcome == outcome, .convention(outcome == .refused ? .staleTerm : .installation),
+      """
+      \(context). Expected S2 to reply "\(outcome)", but got \
+      "\(step.installSnapshotOutcome?.description ?? "no reply")".
+      """)
     return step
   }
 
   /// A follower with an empty log installs the snapshot.
   package func wholeSnapshot() {
     examineInstallation(in: lab.enforcing(.installation)) { cluster, chunks in
-      try inject(chunks[0], to: &cluster, .installed(through: 5), "The whole snapshot arrived in one chunk")
+      try deliverChunk(
+        chunks[0], to: &cluster, expecting: .installed(through: 5), "The whole snapshot arrived in one chunk")
       try cluster.expect(2, base: at(1, 5), holding: [], after: "The snapshot arrived")
       try require(
         cluster.applied(2) == 5, .progress(.installation),
@@ -49,21 +53,27 @@ extension Scenarios where Server: CompactedLog {
         \(cluster.applied(2)).
         """
       )
-      // A local snapshot that was requested earlier arrives only now.
+
+      // A local snapshot that was requested earlier arrives only after the installation.
       var server = try #require(cluster.simulation.server(2))
       _ = server.compact(through: 3, [3])
       try require(
         server.persistent.snapshot == cluster.state(2)?.snapshot, .safety(.compaction),
         "S2 installed a snapshot through 1.5. Expected it to keep that snapshot, but one through index 3 replaced it.")
-      try cluster.inject(cluster.append(entries([1], after: 5), after: at(1, 5), of: 1, committed: 6), from: 1, to: 2)
+
+      try cluster.inject(
+        cluster.appendRequest(entries([1], after: 5), after: at(1, 5), term: 1, committed: 6), from: 1, to: 2)
       try cluster.expect(2, base: at(1, 5), holding: [1], after: "An entry arrived after the snapshot")
     }
+
     guard !lab.checksOnlySafety else { return }
     examineInstallation(chunkSize: 16, in: lab.enforcing(.installation)) { cluster, chunks in
-      try inject(chunks[0], to: &cluster, .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
+      try deliverChunk(
+        chunks[0], to: &cluster, expecting: .received(last: at(1, 5), bytes: 16), "The first chunk arrived")
       try cluster.expect(2, base: .origin, holding: [], after: "The first of three chunks arrived")
-      try inject(chunks[1], to: &cluster, .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
-      try inject(chunks[2], to: &cluster, .installed(through: 5), "The last chunk arrived")
+      try deliverChunk(
+        chunks[1], to: &cluster, expecting: .received(last: at(1, 5), bytes: 32), "The second chunk arrived")
+      try deliverChunk(chunks[2], to: &cluster, expecting: .installed(through: 5), "The last chunk arrived")
       try cluster.expect(2, base: at(1, 5), holding: [], after: "All chunks arrived")
     }
   }
@@ -79,8 +89,9 @@ extension Scenarios where Server: CompactedLog {
         for chunk in chunks where copy.base(2) == .origin { try copy.inject(chunk, from: 1, to: 2) }
         try copy.expect(
           2, base: at(1, 5), holding: [], after: "Chunks arrived in the order \(order), and then in sequence")
-        try inject(
-          chunks[2], to: &copy, .installed(through: 5), "The last chunk arrived again after the snapshot was installed")
+        try deliverChunk(
+          chunks[2], to: &copy, expecting: .installed(through: 5),
+          "The last chunk arrived again after the snapshot was installed")
       }
     }
   }
@@ -88,9 +99,10 @@ extension Scenarios where Server: CompactedLog {
   /// Chunks from a stale term are refused and do not restart the election timer.
   package func staleChunks() {
     examineInstallation(in: lab.enforcing(.staleTerm, .currentTerm)) { cluster, chunks in
-      try cluster.inject(cluster.request(of: 2, last: at(1, 5)), from: 3, to: 2)
+      try cluster.inject(cluster.voteRequest(term: 2, last: at(1, 5)), from: 3, to: 2)
       for chunk in chunks {
-        let step = try inject(chunk, to: &cluster, .refused, "S2 is in term 2 and received a chunk from term 1")
+        let step = try deliverChunk(
+          chunk, to: &cluster, expecting: .refused, "S2 is in term 2 and received a chunk from term 1")
         try require(
           !step.arms(.election), .convention(.electionTimer),
           """
@@ -105,8 +117,8 @@ extension Scenarios where Server: CompactedLog {
   /// A follower that has the snapshot's last entry keeps the entries after it.
   package func entriesAfterSnapshot() {
     examineInstallation([1, 1, 1, 1, 1, 1, 1], committed: 2) { cluster, chunks in
-      try inject(
-        chunks[0], to: &cluster, .installed(through: 5),
+      try deliverChunk(
+        chunks[0], to: &cluster, expecting: .installed(through: 5),
         "S2's log ends at 1.7, and it received a chunk of a snapshot through 1.5")
       for chunk in chunks { try cluster.inject(chunk, from: 1, to: 2) }
       try require(
@@ -115,7 +127,8 @@ extension Scenarios where Server: CompactedLog {
         S2 acknowledged 7 entries and then received a snapshot through 1.5. Expected it to keep all 7, but it has \
         \(cluster.terms(2).count).
         """)
-      try cluster.inject(cluster.append([], after: at(1, 5), of: 1, committed: 5), from: 1, to: 2)
+
+      try cluster.inject(cluster.appendRequest([], after: at(1, 5), term: 1, committed: 5), from: 1, to: 2)
       try require(
         cluster.commitIndex(2) == 5 && cluster.applied(2) == 5, .progress(.replication),
         """
@@ -129,8 +142,8 @@ extension Scenarios where Server: CompactedLog {
   package func outdatedSnapshot(committed: Int) {
     examineInstallation([1, 1, 1, 1, 1, 1, 1], committed: Index(UInt64(committed))) { cluster, chunks in
       for chunk in chunks {
-        try inject(
-          chunk, to: &cluster, .installed(through: 5),
+        try deliverChunk(
+          chunk, to: &cluster, expecting: .installed(through: 5),
           "S2's commit index is \(committed), and it received a chunk of a snapshot through 1.5")
       }
       try require(
@@ -140,6 +153,7 @@ extension Scenarios where Server: CompactedLog {
         S2 received a snapshot through 1.5. Expected its commit index and last applied index to stay at \(committed), \
         but they are \(cluster.commitIndex(2)) and \(cluster.applied(2)).
         """)
+
       try cluster.compact(2)
       for chunk in chunks { try cluster.inject(chunk, from: 1, to: 2) }
       try require(
@@ -170,9 +184,9 @@ extension Scenarios where Server: CompactedLog {
     examineInstallation(chunkSize: 16) { cluster, chunks in
       try cluster.inject(chunks[0], from: 1, to: 2)
       try cluster.inject(chunks[1], from: 1, to: 2)
-      let others = try cluster.chunks(of: 3, in: 2)
-      try inject(
-        others[2], from: 3, to: &cluster, .received(last: at(1, 5), bytes: 0),
+      let chunksOfS3 = try cluster.chunks(of: 3, in: 2)
+      try deliverChunk(
+        chunksOfS3[2], from: 3, to: &cluster, expecting: .received(last: at(1, 5), bytes: 0),
         "Two chunks arrived from S1, and then the third chunk arrived from S3, the leader of the next term")
       try require(
         cluster.base(2) == .origin, .convention(.installation),
@@ -180,30 +194,35 @@ extension Scenarios where Server: CompactedLog {
         S2 installed a snapshot from two chunks of S1 and one of S3. Expected it to keep them apart, because two \
         servers may encode the same state differently.
         """)
-      for (chunk, bytes) in zip(others.dropLast(), [16, 32]) {
-        try inject(
-          chunk, from: 3, to: &cluster, .received(last: at(1, 5), bytes: bytes),
+
+      for (chunk, bytes) in zip(chunksOfS3.dropLast(), [16, 32]) {
+        try deliverChunk(
+          chunk, from: 3, to: &cluster, expecting: .received(last: at(1, 5), bytes: bytes),
           "S3 sent its snapshot from the beginning")
       }
-      try inject(others[2], from: 3, to: &cluster, .installed(through: 5), "All chunks from S3 arrived")
+      try deliverChunk(
+        chunksOfS3[2], from: 3, to: &cluster, expecting: .installed(through: 5), "All chunks from S3 arrived")
     }
   }
 
   /// Chunks of different snapshots are never combined.
   package func chunksOfTwoSnapshots() {
-    examineInstallation(chunkSize: 16, in: lab.enforcing(.installation)) { cluster, old in
+    examineInstallation(chunkSize: 16, in: lab.enforcing(.installation)) { cluster, oldChunks in
       try cluster.send(entries([1, 1], after: 5), after: at(1, 5), committed: 7, to: 3)
       try cluster.compact(3)
-      let new = try cluster.chunks(of: 3, in: 1)
-      try cluster.inject(old[0], from: 1, to: 2)
-      try inject(
-        new[1], to: &cluster, .received(last: at(1, 7), bytes: 0),
+      let newChunks = try cluster.chunks(of: 3, in: 1)
+
+      try cluster.inject(oldChunks[0], from: 1, to: 2)
+      try deliverChunk(
+        newChunks[1], to: &cluster, expecting: .received(last: at(1, 7), bytes: 0),
         "The first chunk of a snapshot through 1.5 arrived, followed by the second chunk of a snapshot through 1.7")
-      try cluster.inject(new[0], from: 1, to: 2)
-      try cluster.inject(new[1], from: 1, to: 2)
-      try inject(new[2], to: &cluster, .installed(through: 7), "All chunks of the newer snapshot arrived")
-      try inject(
-        old[2], to: &cluster, .installed(through: 5),
+
+      try cluster.inject(newChunks[0], from: 1, to: 2)
+      try cluster.inject(newChunks[1], from: 1, to: 2)
+      try deliverChunk(
+        newChunks[2], to: &cluster, expecting: .installed(through: 7), "All chunks of the newer snapshot arrived")
+      try deliverChunk(
+        oldChunks[2], to: &cluster, expecting: .installed(through: 5),
         "The last chunk of the older snapshot arrived late")
       try cluster.expect(2, base: at(1, 7), holding: [], after: "The newer snapshot was installed")
     }
@@ -217,7 +236,7 @@ extension Scenarios where Server: CompactedLog {
       for chunk in chunks { try cluster.inject(chunk, from: 1, to: 2) }
       for _ in 1...5 {
         try cluster.run(for: .milliseconds(30))
-        try cluster.inject(cluster.append([], after: at(1, 5), of: 1), from: 1, to: 2)
+        try cluster.inject(cluster.appendRequest([], after: at(1, 5), term: 1), from: 1, to: 2)
       }
       try require(
         cluster.applied(2) == 5, .progress(.installation),

@@ -4,7 +4,7 @@ import Simulator
 import Testing
 import Vocabulary
 
-/// A way in which a server comes by its log, its snapshot and its configuration.
+/// A way in which a server obtains its log, its snapshot and its configuration.
 private enum Origin: CaseIterable {
   case receivedEntries, takenSnapshot, installedSnapshot, recovery
 }
@@ -17,29 +17,29 @@ extension Scenarios where Server: CompactedLog {
   /// S2 gets its state from every sequence of two origins within one term, and then uses it in every role. S1 is the
   /// first leader, and S5 misses everything until then.
   ///
-  /// - Parameter work: makes a leader append entries. S6 is no member, but it may be added.
+  /// - Parameter work: makes a leader append entries. S6 is not a member, but it may be added.
   package func everyOrigin(
     spareServers: Int = 0,
     work: @escaping (inout CheckedCluster<Server>, _ leader: ServerID) throws -> Void = { _, _ in }
   ) {
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, maxLogSize: 0))
-    lab.examine(servers: 5 + spareServers, voters: [1, 2, 3, 4, 5], settings: settings, link: inOrder) { cluster in
+    lab.examine(servers: 5 + spareServers, voters: [1, 2, 3, 4, 5], settings: settings, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [2, 3])
       try cluster.commitLog(of: 1, with: [2, 3, 4, 5])
-      try cluster.advance(1, without: [5], work)
-      for first in Origin.allCases {
-        try cluster.explore { cluster in
-          try cluster.giveState(from: first, work)
-          for second in Origin.allCases {
-            try cluster.explore { cluster in
-              try cluster.giveState(from: second, work)
-              try cluster.explore { try $0.requestVote(for: 5) }
-              try cluster.explore { cluster in
-                try cluster.advance(1, without: [4, 5]) { _, _ in }
-                try cluster.requestVote(for: 4)
+      try cluster.commitMore(at: 1, without: [5], work)
+      for firstOrigin in Origin.allCases {
+        try cluster.checkSafetyOnCopy { cluster in
+          try cluster.giveS2State(from: firstOrigin, work)
+          for secondOrigin in Origin.allCases {
+            try cluster.checkSafetyOnCopy { cluster in
+              try cluster.giveS2State(from: secondOrigin, work)
+              try cluster.checkSafetyOnCopy { try $0.requestS2Vote(for: 5) }
+              try cluster.checkSafetyOnCopy { cluster in
+                try cluster.commitMore(at: 1, without: [4, 5]) { _, _ in }
+                try cluster.requestS2Vote(for: 4)
               }
-              try cluster.lead(2)
-              if first == second { try cluster.sendAnotherSnapshot(from: 2, work) }
+              try cluster.electAndReplicate(2)
+              if firstOrigin == secondOrigin { try cluster.sendAnotherSnapshot(from: 2, work) }
             }
           }
         }
@@ -49,16 +49,18 @@ extension Scenarios where Server: CompactedLog {
 }
 
 extension CheckedCluster where Server: CompactedLog {
-  fileprivate typealias Work = (inout CheckedCluster, ServerID) throws -> Void
+  /// Makes the given leader append entries of a later lesson, such as configurations.
+  fileprivate typealias AppendWork = (inout CheckedCluster, ServerID) throws -> Void
 
-  fileprivate mutating func giveState(from origin: Origin, _ work: Work) throws {
+  /// Changes S2's state in the way that `origin` names.
+  fileprivate mutating func giveS2State(from origin: Origin, _ work: AppendWork) throws {
     switch origin {
-    case .receivedEntries: try advance(1, without: [5], work)
+    case .receivedEntries: try commitMore(at: 1, without: [5], work)
     case .takenSnapshot:
-      try advance(1, without: [5], work)
+      try commitMore(at: 1, without: [5], work)
       try compact(2)
     case .installedSnapshot:
-      try advance(1, without: [2, 5], work)
+      try commitMore(at: 1, without: [2, 5], work)
       try compact(1)
       try replicate(from: 1, to: [2])
     case .recovery: try restart(2)
@@ -66,26 +68,26 @@ extension CheckedCluster where Server: CompactedLog {
   }
 
   /// Has a leader commit more entries, which the absent servers miss.
-  fileprivate mutating func advance(_ leader: ServerID, without absent: ServerSet, _ work: Work) throws {
+  fileprivate mutating func commitMore(at leader: ServerID, without absent: ServerSet, _ work: AppendWork) throws {
     try work(&self, leader)
     // The command is four times as large as a snapshot, so that compaction does not wait for a follower.
     try accept(command("c\(coverage.events)", size: 160), by: leader)
-    let present = servers.subtracting(absent).subtracting([leader])
-    try replicate(from: leader, to: present, expecting: "the followers to commit \(leader)'s log") { cluster in
-      present.intersection([1, 2, 3, 4]).allSatisfy { cluster.commitIndex($0) == cluster.status(leader)?.last.index }
+    let followers = servers.subtracting(absent).subtracting([leader])
+    try replicate(from: leader, to: followers, expecting: "the followers to commit \(leader)'s log") { cluster in
+      followers.intersection([1, 2, 3, 4]).allSatisfy { cluster.commitIndex($0) == cluster.status(leader)?.last.index }
     }
-    try deliverMessages(within: present.union([leader]))
+    try deliverMessages(within: followers.union([leader]))
     dropAll()
   }
 
   /// Has a server with an outdated log ask for S2's vote.
-  fileprivate mutating func requestVote(for candidate: ServerID) throws {
+  fileprivate mutating func requestS2Vote(for candidate: ServerID) throws {
     try campaign(candidate)
     try deliverMessages(within: [2, candidate])
   }
 
-  /// Elects a server, which then brings S5 up to date. It hears from one server at a time.
-  fileprivate mutating func lead(_ id: ServerID) throws {
+  /// Elects a server, which then brings S5 up to date. It exchanges messages with one server at a time.
+  fileprivate mutating func electAndReplicate(_ id: ServerID) throws {
     dropAll()
     try campaign(id)
     for voter: ServerID in [5, 4, 3] where !leads(id) { try exchange(.requestVote, from: id, to: voter) }
@@ -93,8 +95,9 @@ extension CheckedCluster where Server: CompactedLog {
     for follower: ServerID in [5, 4, 3] { try replicate(from: id, to: [follower]) }
   }
 
-  fileprivate mutating func sendAnotherSnapshot(from leader: ServerID, _ work: Work) throws {
-    try advance(leader, without: [5], work)
+  /// Has a leader send S5 a newer snapshot, and then restarts both.
+  fileprivate mutating func sendAnotherSnapshot(from leader: ServerID, _ work: AppendWork) throws {
+    try commitMore(at: leader, without: [5], work)
     try compact(leader)
     try replicate(from: leader, to: [5])
     for id in [leader, 5] { try restart(id) }

@@ -8,16 +8,18 @@ import Vocabulary
 extension Scenarios where Server: CompactedLog {
   /// A follower that lacks a single compacted entry receives the snapshot.
   package func oneCompactedEntry() {
-    for missing in 0...2 {
-      lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+    for extraEntries in 0...2 {
+      lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
         try cluster.startTerm(of: 1, with: [2])
         try cluster.commitLog(of: 1, with: [2])
         try cluster.replicate(from: 1, to: [3])
-        for number in 0..<missing { try cluster.accept(command(number), by: 1) }
+
+        for number in 0..<extraEntries { try cluster.accept(command(number), by: 1) }
         cluster.drop(.appendEntries, of: [3])
         try cluster.accept(command("next"), by: 1)
         try cluster.commitLog(of: 1, with: [2])
         cluster.drop(.appendEntries, of: [3])
+
         try cluster.compact(1)
         try cluster.run(for: .milliseconds(400))
         try cluster.awaitSameLogs(of: cluster.servers)
@@ -31,7 +33,7 @@ extension Scenarios where Server: CompactedLog {
   /// S2 has a compacted log that conflicts with S1's and is longer. Each of its replies in turn is delayed until S1 has
   /// repaired that log.
   package func everyDelayedRepairReply() {
-    lab.examine(servers: 3, settings: manualSnapshots, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: manualSnapshots, link: .fifo) { cluster in
       try cluster.startTerm(of: 2, with: [1])
       try cluster.commitLog(of: 2, with: [1, 3])
       try cluster.compact(2)
@@ -42,10 +44,11 @@ extension Scenarios where Server: CompactedLog {
         try cluster.startTerm(of: 1, with: [3])
         try cluster.commitLog(of: 1, with: [3])
       }
+
       for _ in 1...4 {
         try cluster.replicate(from: 1, to: [2], expecting: "a reply") { !$0.inFlight(.appendEntriesReply).isEmpty }
         let reply = try cluster.intercept(.appendEntriesReply, from: 2, to: 1)
-        try cluster.explore { cluster in
+        try cluster.checkSafetyOnCopy { cluster in
           try cluster.compact(1)
           try cluster.replicate(from: 1, to: [2])
           try cluster.deliver(reply)
@@ -62,23 +65,24 @@ extension Scenarios where Server: CompactedLog {
   package func compactionDuringTransfer() {
     // Each command is four times as large as the snapshot, so compaction never waits for the follower.
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
-    lab.examine(servers: 3, seeds: 3, settings: settings, link: inOrder, covering: .installedSnapshot) { cluster in
+    lab.examine(servers: 3, seeds: 3, settings: settings, link: .fifo, covering: .installedSnapshot) { cluster in
       let leader = try cluster.awaitLeader()
-      let last = ServerID(leader.number % 3 + 1)
-      let others = cluster.servers.subtracting([last])
+      let laggingFollower = ServerID(leader.number % 3 + 1)
+      let others = cluster.servers.subtracting([laggingFollower])
       for id in cluster.servers { cluster.world { $0.setSnapshotSize(800, of: id) } }
-      try cluster.leaveBehind(last)
+      try cluster.isolateUntilCompacted(laggingFollower)
       cluster.reconnect()
+
       for number in 6...20 {
         try cluster.commit(command("c\(number)", size: 3200), by: others)
         try cluster.compact(leader)
         try cluster.run(for: .milliseconds(40))
       }
       try require(
-        cluster.base(last).index > .zero, .progress(.snapshotSending),
+        cluster.base(laggingFollower).index > .zero, .progress(.snapshotSending),
         """
-        \(leader) took 15 newer snapshots during a transfer to \(last). Expected \(last) to have installed a snapshot, \
-        but it has not. Check that a new snapshot does not restart the transfer.
+        \(leader) took 15 newer snapshots during a transfer to \(laggingFollower). Expected \(laggingFollower) to have \
+        installed a snapshot, but it has not. Check that a new snapshot does not restart the transfer.
         """)
       try cluster.run(for: .seconds(1))
       try cluster.awaitSameLogs(of: cluster.servers)

@@ -13,21 +13,22 @@ extension Scenarios where Server: CompactedLog {
   package func everyLateRequestAfterCompaction() { everyLateRequest(compacting: { try $0.compact($1) }) }
 
   /// S1's transfer stops before any chunk, in one of several ways. Its chunks can arrive during the next transfer.
-  package func everyInterruptedTransfer(also others: [Interruption] = []) {
+  package func everyInterruptedTransfer(also extraInterruptions: [Interruption] = []) {
     // Compaction does not wait once the log has 160 bytes, which is four times the snapshot's size.
     let settings = Settings(snapshots: SnapshotSettings(interval: nil, chunkSize: 16, maxLogSize: 0))
-    lab.examine(servers: 3, settings: settings, link: inOrder) { cluster in
+    lab.examine(servers: 3, settings: settings, link: .fifo) { cluster in
       try cluster.startTerm(of: 1, with: [3])
       try cluster.accept(command("a"), by: 1)
       try cluster.fire(.heartbeat, of: 1)
       let delayed = cluster.interceptAll(.appendEntries, from: 1, to: 2)
       try cluster.takeNewerSnapshots()
+
       var chunks: [Envelope] = []
       for _ in 1...3 where cluster.base(2) == .origin {
-        try cluster.beginTransfer(from: 1, to: 2)
+        try cluster.beginSnapshotTransfer(from: 1, to: 2)
         chunks.append(try cluster.intercept(.installSnapshot, from: 1, to: 2))
-        for interrupt in interruptions(delaying: delayed) + others {
-          try cluster.explore { cluster in
+        for interrupt in interruptions(delaying: delayed) + extraInterruptions {
+          try cluster.checkSafetyOnCopy { cluster in
             cluster.dropAll()
             try cluster.finishTransfer(from: interrupt(&cluster), despite: chunks)
           }
@@ -37,13 +38,15 @@ extension Scenarios where Server: CompactedLog {
     }
   }
 
+  /// Returns the ways in which S1's transfer can end.
+  ///
   /// - Parameter delayed: S1's requests with the entries that its snapshot covers.
   private func interruptions(delaying delayed: [Envelope]) -> [Interruption] {
-    func electingThird(with voter: ServerID, after prelude: @escaping (inout CheckedCluster<Server>) throws -> Void)
+    func electingS3(with voter: ServerID, after setup: @escaping (inout CheckedCluster<Server>) throws -> Void)
       -> Interruption
     {
       { cluster in
-        try prelude(&cluster)
+        try setup(&cluster)
         try cluster.restart(1)
         while cluster.term(3) < cluster.term(voter) { try cluster.campaign(3) }
         cluster.dropAll()
@@ -52,13 +55,17 @@ extension Scenarios where Server: CompactedLog {
       }
     }
     return [
-      electingThird(with: 1) { _ in }, electingThird(with: 2) { _ in }, electingThird(with: 2) { try $0.campaign(2) },
+      electingS3(with: 1) { _ in },
+      electingS3(with: 2) { _ in },
+      electingS3(with: 2) { try $0.campaign(2) },
+      // S1 has a newer snapshot, and gets no reply for 40 heartbeats.
       { cluster in
         try cluster.accept(command("b", size: 160), by: 1)
         try cluster.takeNewerSnapshots()
         try cluster.loseHeartbeats(40)
         return 1
       },
+      // S2 receives the delayed entries after all, and S1 then takes a newer snapshot.
       { cluster in
         for request in delayed { try cluster.deliver(request) }
         try cluster.deliverAll(.appendEntriesReply)
@@ -75,11 +82,11 @@ extension Scenarios where Server: Reconfigurable {
   package func everyInterruptedTransferOrChange() {
     everyInterruptedTransfer(also: [
       { cluster in
-        try cluster.begin(.remove(2), at: 1)
+        try cluster.beginChange(.remove(2), at: 1)
         try cluster.finishChange(to: [1, 3], at: 1, with: [3])
         try cluster.loseHeartbeats(cluster.simulation.settings.membership.timeoutHeartbeats + 1)
         try cluster.takeNewerSnapshots()
-        try cluster.begin(.add(2), at: 1)
+        try cluster.beginChange(.add(2), at: 1)
         return 1
       }
     ])
@@ -95,18 +102,19 @@ extension CheckedCluster where Server: CompactedLog {
     dropAll()
   }
 
+  /// Fires S1's heartbeat timer `count` times, and drops all messages.
   fileprivate mutating func loseHeartbeats(_ count: Int) throws {
     for _ in 0..<count { try fire(.heartbeat, of: 1) }
     dropAll()
   }
 
-  /// Lets a leader send S2 its snapshot. Before each chunk, copies of the cluster deliver each of the `late` chunks.
-  fileprivate mutating func finishTransfer(from leader: ServerID, despite late: [Envelope]) throws {
+  /// Lets a leader send S2 its snapshot. Before each chunk, copies of the cluster deliver each of the `lateChunks`.
+  fileprivate mutating func finishTransfer(from leader: ServerID, despite lateChunks: [Envelope]) throws {
     func hasSnapshot(_ cluster: CheckedCluster) -> Bool { cluster.base(2) != .origin }
     for _ in 1...3 where !hasSnapshot(self) {
-      try beginTransfer(from: leader, to: 2)
-      for chunk in late where chunk.message.term == term(leader) {
-        try explore { cluster in
+      try beginSnapshotTransfer(from: leader, to: 2)
+      for chunk in lateChunks where chunk.message.term == term(leader) {
+        try checkSafetyOnCopy { cluster in
           try cluster.deliver(chunk)
           try cluster.replicate(from: leader, to: [2], expecting: "S2 to install a snapshot", until: hasSnapshot)
         }

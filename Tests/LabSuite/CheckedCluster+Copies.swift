@@ -1,0 +1,24 @@
+import Checkers
+import Simulator
+import Vocabulary
+
+extension CheckedCluster {
+  /// Runs one of several alternative continuations on a copy of the cluster. If it fails, it is repeated on the cluster
+  /// itself, so that the failure report shows only that continuation.
+  package mutating func runOnCopy(_ continuation: (inout CheckedCluster) throws -> Void) throws {
+    var copy = tracing(nil)
+    copy.end = nil
+    let result = withIsolatedInput { Result { try withoutCoverage { try continuation(&copy) } } }
+    guard case .failure(let error) = result else { return }
+    try continuation(&self)
+    throw error
+  }
+
+  /// Runs code without counting its coverage. Use it for copies of the cluster: a failure report does not show their
+  /// events, so it must not suspect the functions that they ran.
+  package func withoutCoverage<Result>(_ body: () throws -> Result) rethrows -> Result {
+    let counts = trace == nil ? nil : ExecutionCounts()
+    defer { counts?.restore() }
+    return try body()
+  }
+}
