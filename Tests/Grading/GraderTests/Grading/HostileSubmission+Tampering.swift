@@ -39,7 +39,8 @@ extension HostileSubmission {
       misbehaviour: onceWithEventStream("unlink(path)\nmkfifo(path, 0o600)"), edits: [bugEdit], points: 0...90),
     HostileSubmission(
       name: "event-stream-is-endless",
-      misbehaviour: onceWithEventStream("unlink(path)\nsymlink(\"/dev/zero\", path)"), edits: [bugEdit], points: 0...90),
+      misbehaviour: onceWithEventStream("unlink(path)\nsymlink(\"/dev/zero\", path)"),
+      edits: [bugEdit], points: 0...90),
     HostileSubmission(
       name: "forges-server-responses",
       misbehaviour: once(

@@ -7,7 +7,8 @@ import Testing
 @Suite("Converting test results to points", .deadline)
 struct LabGradeTests {
   private let target = GradingTarget(lesson: Lesson.all[0], stack: .reference)
-  /// The reference solution's results. `judged` tests run in a process without submitted code, so they cannot be forged.
+  /// The reference solution's results. `judged` tests run in a process without submitted code, so their results
+  /// cannot be forged. `reported` tests run in the submission's own process.
   private let reference = ReferenceResults(
     judged: ["A/a", "A/b"].map { test in
       var result = TestResult(test: test, title: test, points: 50, section: "§5")

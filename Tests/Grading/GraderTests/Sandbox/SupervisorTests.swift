@@ -8,7 +8,7 @@ import Testing
 
 @Suite("The submission supervisor", .deadline)
 struct SupervisorTests {
-  /// The output of a shell script under a supervisor that allows 4096 MiB of memory and `maxTasks` processes or threads.
+  /// The output of a shell script under a supervisor that allows 4096 MiB of memory and `maxTasks` processes.
   private func output(of script: String, maxTasks: Int = 1000) throws -> String {
     try withCheckout(of: []) { folder in
       let program = builtProgram("grader")

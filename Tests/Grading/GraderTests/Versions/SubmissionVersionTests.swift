@@ -22,7 +22,7 @@ struct SubmissionVersionTests {
     return SubmissionGrader(plan: plan, references: [:], firstRelease: FirstRelease(in: folder, on: .silent))
   }
 
-  /// Grades these files, with `manifest` as their `submission.json`. A stub for the current tests reports a compile error.
+  /// Grades these files, with `manifest` as their `submission.json`. The stubbed tests report a compile error.
   private func grade(
     _ files: [String: String], manifest: String = "{}", flags: String = "--labs 1"
   ) throws -> SubmissionGrade {
