@@ -26,7 +26,8 @@ package struct RemoteClient<Client: ServiceClient>: ServiceClient {
 
   private mutating func handle(_ event: ClientCall.Event) -> [ClientEffect] {
     let isShared = !isKnownUniquelyReferenced(&remote)
-    let (process, origin) = (remote.process, remote)
+    let process = remote.process
+    let origin = remote
     let shouldReplay = process.isDueForReplay
     if isShared || shouldReplay { remote = RemoteHandle(in: process) }
     let call = ClientCall.handle(event, by: origin.number, as: remote.number)

@@ -80,7 +80,8 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteServerMarker 
   private mutating func handle(_ event: ServerCall.Event) -> (reply: Outcome.Reply, effects: [Effect]) {
     // The process may mutate its server in place unless another copy still needs the current state.
     let isShared = !isKnownUniquelyReferenced(&remote)
-    let (process, origin) = (remote.process, remote)
+    let process = remote.process
+    let origin = remote
     let shouldReplay = process.isDueForReplay
     if isShared || shouldReplay { remote = RemoteHandle(in: process) }
     let call = ServerCall.handle(event, by: origin.number, as: remote.number)
@@ -99,7 +100,9 @@ package struct RemoteServer<Server: RaftServer>: RaftServer, RemoteServerMarker 
       remote.process.fail(.malformedResponse(error))
       return []
     }
-    (status, base, membership) = (outcome.status, outcome.base, outcome.membership)
+    status = outcome.status
+    base = outcome.base
+    membership = outcome.membership
     return outcome.effects
   }
 }

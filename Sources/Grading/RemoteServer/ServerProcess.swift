@@ -50,7 +50,8 @@ package final class ServerProcess: Sendable {
   package init(_ command: [String], hosting typeName: String) throws {
     // Otherwise the child could kill the judge by closing its end of the pipe.
     signal(SIGPIPE, SIG_IGN)
-    let (calls, responses) = (Pipe(), Pipe())
+    let calls = Pipe()
+    let responses = Pipe()
     output = try Self.makeAnonymousFile()
     process.executableURL = URL(filePath: command[0])
     process.arguments = command.dropFirst() + [typeName]
@@ -91,7 +92,12 @@ package final class ServerProcess: Sendable {
   package var failure: SubmissionFailure? { state.withLock(\.failure) }
 
   /// Sets the limits for subsequent calls, and restarts the clock.
-  package func setLimits(_ limits: Limits) { state.withLock { ($0.limits, $0.clock) = (limits, ActivityClock()) } }
+  package func setLimits(_ limits: Limits) {
+    state.withLock { state in
+      state.limits = limits
+      state.clock = ActivityClock()
+    }
+  }
 
   /// Records a failure, unless there is an earlier one, and kills the process.
   package func fail(_ failure: SubmissionFailure) {
@@ -111,7 +117,7 @@ package final class ServerProcess: Sendable {
   }
 
   private func exchange(_ fill: (inout [UInt8]) -> Void) -> [UInt8]? {
-    let failure = state.withLock { state -> Result<[UInt8], SubmissionFailure> in
+    let result = state.withLock { state -> Result<[UInt8], SubmissionFailure> in
       if let failure = state.failure { return .failure(failure) }
       var waitFailure: SubmissionFailure?
       let limits = state.limits
@@ -128,7 +134,7 @@ package final class ServerProcess: Sendable {
         return .failure(.malformedResponse(error))
       }
     }
-    switch failure {
+    switch result {
     case .success(let response): return response
     case .failure(let failure):
       fail(failure)

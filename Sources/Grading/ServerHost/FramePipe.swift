@@ -23,7 +23,8 @@ package struct FramePipe {
 
   /// Creates a connection from the file descriptors to read from and write to.
   package init(input: Int32, output: Int32) {
-    (self.input, self.output) = (input, output)
+    self.input = input
+    self.output = output
   }
 
   /// Sends the frame that `fill` writes, and blocks while the pipe is full. Returns false if the write fails, as it

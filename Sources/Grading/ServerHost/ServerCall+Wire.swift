@@ -32,8 +32,10 @@ extension ServerCall: WireValue {
   package init(from reader: inout ByteReader) throws(Undecodable) {
     switch try reader.byte() {
     case 0:
-      let (id, configuration): (ServerID, Configuration) = (try reader.value(), try reader.value())
-      let (settings, disk): (Settings, DiskImage) = (try reader.value(), try reader.value())
+      let id: ServerID = try reader.value()
+      let configuration: Configuration = try reader.value()
+      let settings: Settings = try reader.value()
+      let disk: DiskImage = try reader.value()
       self = .boot(id, in: configuration, settings: settings, from: disk, as: try reader.handleNumber())
     case 1: self = .handle(try reader.value(), by: try reader.handleNumber(), as: try reader.handleNumber())
     case 2: self = .compare(try reader.handleNumber(), with: try reader.handleNumber())
@@ -162,8 +164,10 @@ extension StateChange: WireValue {
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    (term, vote) = (try reader.value(), try reader.value())
-    (snapshot, kept) = (try reader.value(), try reader.size())
+    term = try reader.value()
+    vote = try reader.value()
+    snapshot = try reader.value()
+    kept = try reader.size()
     added = try reader.list()
   }
 }

@@ -9,7 +9,7 @@
 // nothing. The judge also links this module, for `FramePipe`, the response decoders and `Outcome.hasNumbersInRange`.
 // There they handle untrusted input, and must reject it without trapping.
 //
-// Start with ServerCall.swift for the protocol, then read this file.
+// Start with ServerCall.swift and Outcome.swift for the protocol, then read this file.
 
 import Bytes
 import Vocabulary
@@ -82,7 +82,8 @@ package struct ServerHost<Server: RaftServer> {
   private mutating func store(
     _ slot: ServerSlot<Server>, as number: Int, _ reply: Outcome.Reply, _ effects: [Effect]
   ) -> Outcome {
-    let (server, state) = (slot.server, slot.server.persistent)
+    let server = slot.server
+    let state = slot.server.persistent
     while servers.count <= number { servers.append(nil) }
     servers[number] = ServerSlot(server: server, lastReported: state)
     return Outcome(

@@ -30,7 +30,8 @@ struct BitReader {
 
   /// Skips to the next byte boundary, and reads whole bytes.
   mutating func alignedBytes(_ count: Int) throws(Unreadable) -> ArraySlice<UInt8> {
-    (bitBuffer, bitCount) = (0, 0)
+    bitBuffer = 0
+    bitCount = 0
     guard count <= bytes.endIndex - offset else { throw .damaged("unexpected end of data") }
     defer { offset += count }
     return bytes[offset..<offset + count]

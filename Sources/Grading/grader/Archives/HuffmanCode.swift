@@ -20,7 +20,8 @@ struct HuffmanCode {
       symbols[next[length]] = symbol
       next[length] += 1
     }
-    (self.counts, self.symbols) = (counts, symbols)
+    self.counts = counts
+    self.symbols = symbols
   }
 
   /// Whether the code is valid. An oversubscribed code would be ambiguous, and an incomplete one is allowed only if it
@@ -32,7 +33,9 @@ struct HuffmanCode {
 
   /// Decodes the next symbol. Codes are stored most significant bit first.
   func next(from input: inout BitReader) throws(Unreadable) -> Int {
-    var (code, first, symbolOffset) = (0, 0, 0)
+    var code = 0
+    var first = 0
+    var symbolOffset = 0
     for length in 1...Self.maxCodeLength {
       code |= try input.bits(1)
       let count = counts[length]
@@ -47,7 +50,15 @@ struct HuffmanCode {
 
 extension HuffmanCode {
   /// The fixed Huffman codes (section 3.2.6).
-  static let fixedLiterals = HuffmanCode(
-    lengths: (0..<288).map { $0 < 144 ? 8 : $0 < 256 ? 9 : $0 < 280 ? 7 : 8 }[...])
+  static let fixedLiterals = HuffmanCode(lengths: (0..<288).map(fixedCodeLength)[...])
   static let fixedDistances = HuffmanCode(lengths: [Int](repeating: 5, count: 32)[...])
+
+  private static func fixedCodeLength(of symbol: Int) -> Int {
+    switch symbol {
+    case ..<144: 8
+    case ..<256: 9
+    case ..<280: 7
+    default: 8
+    }
+  }
 }

@@ -10,7 +10,8 @@ struct TarReader {
 
   func entries() throws(Unreadable) -> [Archive.Entry] {
     var entries: [Archive.Entry] = []
-    var (offset, listed) = (0, 0)
+    var offset = 0
+    var listed = 0
     var extended = TarExtendedHeader()
     while let header = try TarHeader(in: bytes, at: offset) {
       listed += 1

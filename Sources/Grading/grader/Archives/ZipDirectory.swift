@@ -16,9 +16,9 @@ struct ZipDirectory {
   init(in bytes: [UInt8]) throws(Unreadable) {
     guard let end = Self.endRecord(in: bytes) else { throw .damaged("missing central directory") }
     let record = try bytes.slice(at: end, count: Self.recordLength)
-    var (count, size, offset) = (
-      record.number(at: 10, bytes: 2), record.number(at: 12, bytes: 4), record.number(at: 16, bytes: 4)
-    )
+    var count = record.number(at: 10, bytes: 2)
+    var size = record.number(at: 12, bytes: 4)
+    var offset = record.number(at: 16, bytes: 4)
     var limit = end
     // A value that overflows its field is stored in the zip64 record (4.4.1.4).
     if count == 0xFFFF || size == 0xFFFF_FFFF || offset == 0xFFFF_FFFF {
@@ -27,7 +27,9 @@ struct ZipDirectory {
       guard let zip64 = try? bytes.slice(at: limit, count: 56), zip64.number(at: 0, bytes: 4) == 0x0606_4B50 else {
         throw .damaged("missing zip64 directory")
       }
-      (count, size, offset) = (zip64.size(at: 32), zip64.size(at: 40), zip64.size(at: 48))
+      count = zip64.size(at: 32)
+      size = zip64.size(at: 40)
+      offset = zip64.size(at: 48)
     } else if record.number(at: 4, bytes: 4) != 0 {
       throw Unreadable("it is one part of a split archive")
     }

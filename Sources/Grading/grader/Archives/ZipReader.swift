@@ -114,7 +114,8 @@ private struct Zip64ExtraField {
   init(in extra: ArraySlice<UInt8>) {
     var extra = extra
     while extra.count >= 4 {
-      let (kind, length) = (extra.number(at: 0, bytes: 2), extra.number(at: 2, bytes: 2))
+      let kind = extra.number(at: 0, bytes: 2)
+      let length = extra.number(at: 2, bytes: 2)
       if kind == 1 { rest = extra.dropFirst(4).prefix(length) }
       extra = extra.dropFirst(4 + length)
     }

@@ -42,7 +42,8 @@ struct CourseCopy: Sendable {
       for (path, text) in try LabFiles(lesson: lesson, checkout: checkout).starterFiles() { files[path] = text }
     }
     files["Package.swift"] = EditedLab.setting(nil, in: try checkout.text(of: "Package.swift"))
-    (self.files, digest) = (files, Self.digest(of: files))
+    self.files = files
+    digest = Self.digest(of: files)
   }
 
   /// The student's files of a lesson, untouched, as far as they belong to the form in which these files solve it.
@@ -92,6 +93,11 @@ struct CourseCopy: Sendable {
       text.matches(of: /renamed: "(\w+)"\)\s+public (?:static let|typealias) (\w+)/)
         .filter { submittedFiles[path]?.contains($0.1) == false }
     }
-    return lab.mapValues { text in renames.reduce(text) { $0.replacing($1.1, with: $1.2) } }
+    return lab.mapValues { text in
+      renames.reduce(text) { text, rename in
+        let (_, currentName, formerName) = rename.output
+        return text.replacing(currentName, with: formerName)
+      }
+    }
   }
 }

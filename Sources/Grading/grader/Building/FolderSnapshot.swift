@@ -32,9 +32,11 @@ extension FolderSnapshot.Stamp {
     inode = UInt64(status.st_ino)
     size = Int64(status.st_size)
     #if canImport(Darwin)
-      (seconds, nanoseconds) = (status.st_ctimespec.tv_sec, status.st_ctimespec.tv_nsec)
+      seconds = status.st_ctimespec.tv_sec
+      nanoseconds = status.st_ctimespec.tv_nsec
     #else
-      (seconds, nanoseconds) = (status.st_ctim.tv_sec, status.st_ctim.tv_nsec)
+      seconds = status.st_ctim.tv_sec
+      nanoseconds = status.st_ctim.tv_nsec
     #endif
   }
 }

@@ -11,9 +11,11 @@ struct ModuleInterface {
   /// one only adds functions and properties whose names occur in neither the other interface nor that code.
   func canReplace(_ other: ModuleInterface, for clientCode: @autoclosure () throws -> String) rethrows -> Bool {
     if lines == other.lines { return true }
-    let (known, code) = (Set(other.lines), try other.lines.joined(separator: "\n") + clientCode())
+    let known = Set(other.lines)
+    let code = try other.lines.joined(separator: "\n") + clientCode()
     let member = /( *)(?:public|package) (?:static |mutating )*(?:func|var|let) (\w+)/
-    var (rest, kept) = (lines[...], [Substring]())
+    var rest = lines[...]
+    var kept = [Substring]()
     while let line = rest.popFirst() {
       if !known.contains(line), let added = line.prefixMatch(of: member), !code.containsBytes(String(added.2)) {
         if line.hasSuffix("{") { rest = rest.drop { $0 != added.1 + "}" }.dropFirst() }

@@ -34,7 +34,8 @@ struct SystemReferences {
 
   /// Classifies C symbols and demangled Swift symbols.
   init(cSymbols: [String], swiftSymbols: [String]) {
-    let (harmless, swift) = (Self.harmless, swiftSymbols.joined(separator: "\n").replacing("__allocating_", with: ""))
+    let harmless = Self.harmless
+    let swift = swiftSymbols.joined(separator: "\n").replacing("__allocating_", with: "")
     let found = Set(
       cSymbols.filter { $0.wholeMatch(of: harmless) == nil } + Self.swiftNames.filter(swift.containsBytes))
     // Reading the environment is a common way to enable debugging output, and changes no result by itself.
@@ -53,7 +54,8 @@ struct SystemReferences {
       try objectFiles.flatMap { try output(of: "llvm-nm", ["--extern-only", "--just-symbol-name", kind, $0.path]) }
         .map { String($0.dropFirst(Self.prefixLength)) }
     }
-    let (used, defined) = (try symbols("--undefined-only"), try symbols("--defined-only"))
+    let used = try symbols("--undefined-only")
+    let defined = try symbols("--defined-only")
     let mangled = used.filter { $0.hasPrefix("$s") && Self.modules.contains(where: $0.containsBytes) }
     let demangled = try stride(from: 0, to: mangled.count, by: 200).flatMap {
       try output(of: "swift-demangle", ["--compact"] + mangled[$0...].prefix(200))

@@ -4,12 +4,17 @@ extension Gradebook {
   /// Determines the authors again, from the roster and the names of the whole class. The run that stored a grade may
   /// have seen only one late submission, or have been a release that did not know the learning system.
   static func identifyingAuthors(of entries: [Entry], in roster: Roster?) -> [Entry] {
-    let authors = entries.map(\.author).map { $0.account == nil && $0.number == 0 ? $0.renamed($0.student) : $0 }
-    let stems = zip(entries, authors).map { $1.blackboardStem(in: $0.name) }
-    let matcher = stems.contains { $0 != nil } ? roster.map { RosterMatcher($0, authors: []) } : nil
+    let authors = entries.map(\.author).map { author in
+      let hasOnlyName = author.account == nil && author.number == 0
+      return hasOnlyName ? author.renamed(author.student) : author
+    }
+    let stems = zip(entries, authors).map { entry, author in author.blackboardStem(in: entry.name) }
+    let hasBlackboardNames = stems.contains { $0 != nil }
+    let matcher = hasBlackboardNames ? roster.map { RosterMatcher($0, authors: []) } : nil
     let names = BlackboardNames(stems: stems.compactMap(\.self)) { matcher?.lists(username: $0) == true }
     return entries.indices.map { index in
-      var (author, grade) = (authors[index], entries[index].grade)
+      var author = authors[index]
+      var grade = entries[index].grade
       author.student = stems[index].flatMap { names.usernames[$0] } ?? author.student
       if author != entries[index].author { grade?.attempt = author }
       return Entry(

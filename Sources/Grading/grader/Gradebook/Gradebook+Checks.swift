@@ -54,7 +54,8 @@ extension Gradebook {
       let versions = Set(entries.compactMap(\.grade?.digest)).count
       guard team.count > Self.maxTeamSize && authors < team.count || authors > 2 && versions > 2 else { continue }
       guard team.allSatisfy({ arrangements(of: $0).team == nil }) else { continue }
-      let (heading, group) = (roster.file.headings[column], roster.students[team.min() ?? 0].groups[0])
+      let heading = roster.file.headings[column]
+      let group = roster.students[team.min() ?? 0].groups[0]
       throw CommandError.usage(
         "\(roster.file.name): \(group.quoted) has \(team.count) members, \(authors) of whom submitted, so it may not be"
           + " a team. Set \"columns\": { \"group\": \(heading.quoted) } to give all members the same mark, or"

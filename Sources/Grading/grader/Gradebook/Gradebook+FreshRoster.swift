@@ -33,7 +33,8 @@ extension Gradebook {
     let heading = previous.file.headings[column]
     let isTeam = column == teamColumn
     // The heading states the unit of the lateness.
-    let destination = isTeam ? "\"team\"" : Lateness.isHeading(heading) ? heading.quoted : "\"days late\", as days,"
+    let latenessColumn = Lateness.isHeading(heading) ? heading.quoted : "\"days late\", as days,"
+    let destination = isTeam ? "\"team\"" : latenessColumn
     throw CommandError.usage(
       "\(roster.file.name) lacks the column \(heading.quoted), which the last roster had, with values for"
         + " \(shortList(students)). Copy them from \(path) to a column \(destination) in \(ManualFile.name), where they"

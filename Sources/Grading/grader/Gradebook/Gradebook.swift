@@ -169,9 +169,11 @@ struct Gradebook {
     let inconclusive = rule == .latest ? choice.conflict : graded.first(where: \.isInconclusive)?.reviewReason
     let ungraded = entries.first { $0.grade == nil }.map { "\($0.name) is not graded yet" }
     let isPending = manual.isPending && selected.contains { $0.result != nil }
-    if let reason = ungraded ?? inconclusive ?? (isPending ? "the answers have no points in \(ManualFile.name)" : nil) {
+    let pending = isPending ? "the answers have no points in \(ManualFile.name)" : nil
+    if let reason = ungraded ?? inconclusive ?? pending {
       for index in selected.indices where selected[index].result != nil {
-        (selected[index].result, selected[index].noResultReason) = (nil, reason)
+        selected[index].result = nil
+        selected[index].noResultReason = reason
         selected[index].remarks.append(reason)
       }
       rows += selected.isEmpty ? [Row(student: student, noResultReason: reason, manual: manual)] : selected
@@ -196,9 +198,11 @@ struct Gradebook {
     let grace = settings.late?.graceMinutes ?? 0
     let overdue = lateness.days(graceMinutes: grace) ?? (isLate ? 1 : 0)
     let days = max(0, overdue - (arrangements.extensionDays ?? 0))
+    let daysWithoutGrace = lateness.days(graceMinutes: 0) ?? 0
+    let lateRemark = days == 1 ? "late" : "\(days) days late"
     let remarks = [
-      days == 0 ? nil : days == 1 ? "late" : "\(days) days late",
-      lateness.days(graceMinutes: 0) ?? 0 > overdue ? "the grace period was applied" : nil,
+      days == 0 ? nil : lateRemark,
+      daysWithoutGrace > overdue ? "the grace period was applied" : nil,
       days < overdue ? arrangements.extensionDays.map { "an extension of \(counted($0, "day")) was applied" } : nil,
     ]
     let result = manual.adjusting(settings.result(of: grade, with: manual, daysLate: days))

@@ -20,7 +20,9 @@ struct GradebookWriter {
   init(_ options: GradebookOptions, labs: [Lesson], reports: GradeReports, parts: [GradeReports] = [], course: Checkout)
     throws
   {
-    (self.options, self.reports, self.parts) = (options, reports, parts)
+    self.options = options
+    self.reports = reports
+    self.parts = parts
     let settings = try GradeSettings(options, labs: labs.map(\.number))
     self.settings = settings
     questions = Dictionary(uniqueKeysWithValues: labs.map { ($0.number, WrittenQuestions(of: $0, in: course)) })

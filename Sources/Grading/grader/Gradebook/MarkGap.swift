@@ -60,8 +60,8 @@ extension LabGrade {
     guard shown?.result.compiled != false else { return nil }
     let mark = shown?.result.mark.map { "`lab submit` showed \($0), but it " } ?? ""
     let isEdited = shown?.result.mark != nil && shown?.result.compiled == nil
-    let cause =
-      shown?.otherCompiler.map { " with \($0)" } ?? (isEdited ? ", and was edited after its last test run" : "")
+    let editNote = isEdited ? ", and was edited after its last test run" : ""
+    let cause = shown?.otherCompiler.map { " with \($0)" } ?? editNote
     return MarkGap(text: "\(mark)does not compile\(cause): \(output.firstError)")
   }
 
@@ -94,8 +94,10 @@ extension LabGrade {
   /// Names a test whose result differs, and a compiler that could explain it.
   private func details(ofGapFrom shown: ShownMark) -> String {
     let differing = tests(differingFrom: shown)
-    let example = (differing.first { $0.wasRun && !$0.passed } ?? differing.first(where: \.passed)).map { test in
-      "\(test.test) \(test.passed ? "passes" : "fails") only here\(test.rule.map { " (\($0))" } ?? "")"
+    let exampleTest = differing.first { $0.wasRun && !$0.passed } ?? differing.first(where: \.passed)
+    let example = exampleTest.map { test in
+      let ruleNote = test.rule.map { " (\($0))" } ?? ""
+      return "\(test.test) \(test.passed ? "passes" : "fails") only here\(ruleNote)"
     }
     let compiler = cause(ofGapFrom: shown) == nil ? shown.otherCompiler.map { "graded with \($0)" } : nil
     return [example, compiler].compactMap(\.self).map { "; \($0)" }.joined()

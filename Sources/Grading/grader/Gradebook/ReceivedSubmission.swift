@@ -33,8 +33,9 @@ extension ReceivedSubmission {
 extension [ReceivedSubmission] {
   /// Each submission once. If a file was given several times, its last modification time counts.
   var latestOfEach: [ReceivedSubmission] {
-    Dictionary(map { ("\($0.submission) \($0.attempt.number)", $0) }) { $0.attempt.isBefore($1.attempt) ? $1 : $0 }
-      .sorted { $0.key < $1.key }.map(\.value)
+    let keyed = map { ("\($0.submission) \($0.attempt.number)", $0) }
+    let latest = Dictionary(keyed) { first, second in first.attempt.isBefore(second.attempt) ? second : first }
+    return latest.sorted { $0.key < $1.key }.map(\.value)
   }
 }
 

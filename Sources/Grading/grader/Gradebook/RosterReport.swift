@@ -58,7 +58,9 @@ struct RosterReport {
   }
 
   private func summary(of roster: Roster) -> String {
-    let (file, columns, result) = (roster.file, roster.columns, roster.result)
+    let file = roster.file
+    let columns = roster.columns
+    let result = roster.result
     func headings(_ columns: [Int]) -> String { columns.map { file.headings[$0].quoted }.joined(separator: ", ") }
     let prefix = gradebook.matcher?.repositoryPrefix.map { "; repository names start with \($0.quoted)" } ?? ""
     let sharing = columns.groupsAreTeams ? "members share a submission" : "only for submissions named after a group"
@@ -68,8 +70,9 @@ struct RosterReport {
       entered.contains { $0.team != nil } ? "teams in \(ManualFile.name)" : nil,
       columns.group.map { "\(headings([$0])); \(sharing)" },
     ].compactMap(\.self)
+    let hasManualLateness = entered.contains { $0.lateness != .blank || $0.extensionDays != nil }
     let sources =
-      (entered.contains { $0.lateness != .blank || $0.extensionDays != nil } ? [ManualFile.name] : [])
+      (hasManualLateness ? [ManualFile.name] : [])
       + columns.lateness.map { file.headings[$0].quoted } + (hasMarkers ? ["LATE in Canvas's file names"] : [])
     let source = sources.isEmpty ? "no column" : sources.joined(separator: ", ")
     let rule = gradebook.settings.late.map {

@@ -18,7 +18,7 @@ struct AssignmentCheck {
 
   /// - Parameter contents: reads a submission. It is called only until the class is known to fit.
   func check(_ entries: [SubmissionList.Entry], contents: (SubmissionList.Entry) throws -> Contents) throws {
-    // A few late submissions say nothing about the assignment.
+    // A few late submissions are no evidence about the assignment.
     let classSize = max(entries.count, Set(earlier.map(\.author.student)).count)
     guard Set(entries.map(\.attempt.student)).count > 1, 2 * entries.count > classSize else { return }
     var read: [Contents] = []
@@ -64,7 +64,8 @@ struct AssignmentCheck {
   }
 
   private static func phrase(_ labs: [Int]) -> String {
-    labs.isEmpty ? "no work on any lab" : "\(labs.count == 1 ? "lab" : "labs") \(listed(labs))"
+    guard !labs.isEmpty else { return "no work on any lab" }
+    return "\(labs.count == 1 ? "lab" : "labs") \(listed(labs))"
   }
 }
 

@@ -118,7 +118,8 @@ final class Batch: Sendable {
     }
     // With several submissions, progress is reported as one line per submission.
     var grade = try submissionGrader.grade(submission, at: entry, on: entries.count == 1 ? terminal : .silent)
-    (grade.visibility, grade.assignmentPoints) = (options.visibility, options.gradebook.points)
+    grade.visibility = options.visibility
+    grade.assignmentPoints = options.gradebook.points
     try reports.write(grade)
     record(grade.abridged, number, isNew: true)
     if let previous = earlier[entry.name], previous.digest != digest {

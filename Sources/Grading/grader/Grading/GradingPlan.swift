@@ -46,27 +46,12 @@ struct GradingPlan: Codable, Equatable {
 
   /// Each lab, with each set of earlier lessons that it is graded on.
   var targets: [GradingTarget] {
-    let cumulative = isCumulative ? lessons.dropFirst(lessons.first?.number == 1 ? 1 : 0) : []
+    // Lab 1 has no earlier lessons.
+    let laterLessons = lessons.dropFirst(lessons.first?.number == 1 ? 1 : 0)
+    let cumulative = isCumulative ? laterLessons : []
     return lessons.map { GradingTarget(lesson: $0, stack: .reference) }
       + cumulative.map { GradingTarget(lesson: $0, stack: .own) }
   }
-}
-
-/// A lab, and the implementation of the earlier lessons that it is built on.
-struct GradingTarget: Hashable {
-  let lesson: Lesson
-  let stack: LabGrade.Stack
-
-  /// A short name, for a folder.
-  var name: String { "\(lesson.number)-\(stack.rawValue)" }
-
-  /// A name for progress messages.
-  var title: String { "lab \(lesson.number)\(stack == .own ? " (cumulative)" : "")" }
-
-  var source: CodeSource { stack == .own ? .ownStack : .labs }
-
-  /// The lessons whose files come from the submission.
-  var submittedLessons: [Lesson] { source.ownLessons(for: lesson) }
 }
 
 extension GradingPlan {
@@ -110,7 +95,7 @@ extension GradingPlan {
 
   /// The first difference between two plans, as a noun that follows "a different"; nil if they are equal.
   func difference(from other: GradingPlan) -> String? {
-    let parts: [(String, Bool)] = [
+    let parts: [(name: String, isEqual: Bool)] = [
       ("version of the course (\(other.testsVersion), not \(testsVersion))", testsVersion == other.testsVersion),
       ("version of the course", course == other.course), ("compiler", tools.compiler == other.tools.compiler),
       ("rubric", agrees(with: other.rubric)), ("sandbox", tools.sandbox == other.tools.sandbox),
@@ -120,7 +105,7 @@ extension GradingPlan {
       ("--cumulative", isCumulative == other.isCumulative), ("--time-limit", limits.seconds == other.limits.seconds),
       ("--memory-limit", limits.mebibytes == other.limits.mebibytes), ("set of limits", limits == other.limits),
     ]
-    return parts.first { !$0.1 }?.0
+    return parts.first { !$0.isEqual }?.name
   }
 
   /// The first seed for a student's submission.

@@ -9,7 +9,8 @@ extension LabGrade {
     let of: Int
 
     init(_ tests: [TestGrade]) {
-      (points, of) = (tests.reduce(0) { $0 + $1.points }, tests.reduce(0) { $0 + $1.of })
+      points = tests.reduce(0) { $0 + $1.points }
+      of = tests.reduce(0) { $0 + $1.of }
     }
   }
 

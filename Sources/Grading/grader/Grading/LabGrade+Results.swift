@@ -99,7 +99,8 @@ extension TestGrade {
     headline = (result.death.map { "the run \($0.words)" } ?? result.headline ?? Self.incomplete).truncatedWithSize(
       to: 500)
     report = result.shownFailure.map { ($0.report.isEmpty ? $0.headline : $0.report).truncatedWithSize(to: 20_000) }
-    failedRuns = result.failures.compactMap(\.run) + (result.death == nil ? [] : result.lastRun.map { [$0] } ?? [])
+    failedRuns = result.failures.compactMap(\.run)
+    if result.death != nil, let terminatedRun = result.lastRun { failedRuns.append(terminatedRun) }
     rule = (result.death?.property ?? result.shownFailure?.property)?.truncatedWithSize(to: 100)
     let reached = inconclusive == .hole && category != .safety ? result.limitingHoles : result.shownFailure?.holes
     holes = reached?.prefix(100).map { $0.truncatedWithSize(to: 10) } ?? []

@@ -48,7 +48,8 @@ extension LabTester {
     let all = try requirePassing(.servers, among: nil)
     try suite.requireMatch(all, expecting: suite.names, of: target.lesson)
     // Component tests start no simulation in the judge, so they record no cluster sizes.
-    let (judged, others) = (all.filter { !$0.sizes.isEmpty }, all.filter(\.sizes.isEmpty).map(\.test))
+    let judged = all.filter { !$0.sizes.isEmpty }
+    let others = all.filter(\.sizes.isEmpty).map(\.test)
     let unlabeled = others.first { suite.traits[$0]?.isForgeable == false }
     if let unlabeled, plan.rubric?.onlyUnforgeable == true {
       throw CommandError.environment("\(unlabeled) calls the student's code; label it `direct` in its points.txt")
@@ -60,7 +61,8 @@ extension LabTester {
 
   /// Runs tests against the reference solution, and throws unless it passes all of them.
   private func requirePassing(_ program: LabBuild.Program, among tests: [String]?) throws -> [TestResult] {
-    let (outcome, lesson) = (try run(program, of: referenceBuild, among: tests, from: plan.seedBase), target.lesson)
+    let outcome = try run(program, of: referenceBuild, among: tests, from: plan.seedBase)
+    let lesson = target.lesson
     guard outcome.stopReason == nil else {
       throw CommandError.usage(
         "the tests of lesson \(lesson.number) take longer than \(limits.seconds) s with the reference solution;"

@@ -26,7 +26,10 @@ struct LabTester: Sendable {
   var hasReferenceBuild = true
 
   init(of target: GradingTarget, in workspace: Workspace, plan: GradingPlan, limits: Limits) throws {
-    (self.target, self.workspace, self.plan, self.limits) = (target, workspace, plan, limits)
+    self.target = target
+    self.workspace = workspace
+    self.plan = plan
+    self.limits = limits
     suite = try workspace.package.pointsTable(of: target.lesson)
     modules = try LabModules(of: target, in: workspace.shared)
   }
@@ -103,14 +106,18 @@ struct LabTester: Sendable {
     _ program: LabBuild.Program, of build: LabBuild, among tests: [String]?, from seedBase: UInt64
   ) throws -> SuiteRunner.Outcome {
     var choice = SuiteRunner.RunRequest(seeds: plan.seeds, seedBase: seedBase)
-    (choice.included, choice.maxHangs, choice.timeBudget) = (tests, 3, .seconds(limits.seconds))
+    choice.included = tests
+    choice.maxHangs = 3
+    choice.timeBudget = .seconds(limits.seconds)
     // Tests in the sandbox cannot read the package.
-    (choice.options.points, choice.options.hiddenTests) = (suite.points, suite.hidden)
+    choice.options.points = suite.points
+    choice.options.hiddenTests = suite.hidden
     choice.options.sourceOption = target.source.option
     // A run normally takes less than a second. The limit keeps one hanging run from using up the time for all tests.
     choice.options.timeLimit = min(20, max(2, plan.limits.seconds / 8))
 
-    let (isJudged, url) = (program == .servers, build.url(of: program))
+    let isJudged = program == .servers
+    let url = build.url(of: program)
     let executable = isJudged ? workspace.judge.program(target.lesson.testTarget) : url
     return try workspace.withTemporaryFolder { folder in
       let suite = try SuiteBuild(

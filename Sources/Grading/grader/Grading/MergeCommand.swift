@@ -96,11 +96,13 @@ struct MergeCommand {
         grade.submission = options.rule.name(for: name, grade.digest, grade.author, beside: merged)
         // Another machine may have had the release that this submission needs.
         if grade.isWithheld, merged[grade.submission]?.digest == grade.digest { continue }
-        (merged[grade.submission], origins[grade.submission]) = (grade, (part, name))
+        merged[grade.submission] = grade
+        origins[grade.submission] = (part, name)
       }
     }
     for name in merged.keys { merged[name]?.assignmentPoints = options.points }
-    return merged.map { (GradeReports.folder(of: $0), $1) }.sorted { $0.0 < $1.0 }.map { _, grade in
+    let gradesByFolder = merged.map { name, grade in (folder: GradeReports.folder(of: name), grade: grade) }
+    return gradesByFolder.sorted { $0.folder < $1.folder }.map { _, grade in
       let origin = origins[grade.submission] ?? (folder: reports, name: grade.submission)
       return (grade, origin.folder, origin.name)
     }

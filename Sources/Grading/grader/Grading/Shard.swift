@@ -13,7 +13,8 @@ struct Shard: Equatable, Sendable {
     guard parts.count == 2, let number = parts[0], let count = parts[1], (1...10_000).contains(count),
       (1...count).contains(number)
     else { throw CommandError.usage("--shard requires a shard number and a count, such as 2/8, not \"\(text)\"") }
-    (self.number, self.count) = (number, count)
+    self.number = number
+    self.count = count
   }
 
   /// Returns this shard's elements. Every element belongs to exactly one shard.

@@ -35,7 +35,9 @@ extension SubmissionGrade {
     var grade = self
     grade.labs = labs.map { full in
       var lab = full
-      (lab.storedTotals, lab.tests, lab.answers) = (full.totals, [], nil)
+      lab.storedTotals = full.totals
+      lab.tests = []
+      lab.answers = nil
       if lab.compilerOutput != nil { lab.state = .notCompiled("") }
       return lab
     }

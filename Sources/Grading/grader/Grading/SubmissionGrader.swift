@@ -17,7 +17,8 @@ struct SubmissionGrader: Sendable {
     let labs = try gradeByVersion(submission, from: seedBase, on: terminal) { target in
       terminal.printStatus("Grading \(target.title) …")
       var lab = try grade(target, of: submission, from: seedBase)
-      (lab.rubric, lab.answers) = (plan.rubric, lab.counts ? submission.answers[lab.lesson] : nil)
+      lab.rubric = plan.rubric
+      lab.answers = lab.counts ? submission.answers[lab.lesson] : nil
       return lab
     }
     var result = SubmissionGrade(
@@ -83,7 +84,8 @@ struct SubmissionGrader: Sendable {
 extension SubmissionGrader {
   /// Prepares each lab of the plan with its reference solution, whose results define the tests.
   init(plan: GradingPlan, in workspace: Workspace, limits: Limits, context: Context) throws {
-    var (testers, references) = ([GradingTarget: LabTester](), [Lesson: ReferenceResults]())
+    var testers = [GradingTarget: LabTester]()
+    var references = [Lesson: ReferenceResults]()
     for target in plan.targets {
       let tester = try LabTester(of: target, in: workspace, plan: plan, limits: limits)
       try tester.buildReference(on: context.terminal)

@@ -167,7 +167,10 @@ extension SubmissionList.Entry {
     remarks + ["\(SubmissionList.skippedAttempt) \(pathSuffix(2).printable)"]
   }
 
-  fileprivate mutating func rename(_ new: String) { (name, attempt) = (new, attempt.renamed(new)) }
+  fileprivate mutating func rename(_ new: String) {
+    name = new
+    attempt = attempt.renamed(new)
+  }
 
   /// The last components of the path.
   func pathSuffix(_ count: Int) -> String { url.pathComponents.suffix(count).joined(separator: "/") }

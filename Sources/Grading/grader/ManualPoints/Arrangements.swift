@@ -20,7 +20,7 @@ struct Arrangements: Equatable {
 }
 
 extension Gradebook {
-  /// What `manual.csv` says about a student on the roster, with the roster's lateness if it has none.
+  /// The entries in `manual.csv` for a student on the roster, with the roster's lateness if it has none.
   func arrangements(of student: Int) -> Arrangements {
     var arrangements = entered(for: student)
     if arrangements.lateness == .blank, let roster {

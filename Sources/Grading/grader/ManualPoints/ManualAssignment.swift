@@ -45,7 +45,8 @@ struct ManualAssignment {
   /// A student can have several rows, such as the team's answers and their own adjustment, unless they overlap.
   private mutating func add(_ row: ManualFile.Row, to owner: Owner) throws(Unreadable) {
     for other in rows[owner, default: []] {
-      let (old, new) = (other.points, row.points)
+      let old = other.points
+      let new = row.points
       guard old.answers == nil || new.answers == nil, old.adjustment == nil || new.adjustment == nil else {
         throw Unreadable("already has points on line \(other.line); combine the rows")
       }

@@ -42,25 +42,35 @@ struct ManualColumns {
       guard let role = roles[index] else {
         throw Unreadable("expected the headings \(Self.example), found \(heading.quoted); name other columns \"notes\"")
       }
-      guard role == .notes || role == .lateness || roles.firstIndex(of: role) == index else {
+      let mayRepeat = role == .notes || role == .lateness
+      guard mayRepeat || roles.firstIndex(of: role) == index else {
         throw Unreadable("\(heading.quoted) is a second \(role.rawValue) column; remove one, or name it \"notes\"")
       }
       guard role == .answers, heading.key != Self.unsetAnswers.key else { continue }
-      guard let text = ResultHeading(heading).maximum, !text.mayGroupThousands, let max = text.number, max > 0 else {
-        throw Unreadable("\(heading.quoted) must state its maximum, as in \"answers (max 10)\"")
-      }
-      maxAnswers = max
+      maxAnswers = try Self.maximum(in: heading)
     }
   }
 
+  private static func maximum(in heading: String) throws(Unreadable) -> Double {
+    guard let text = ResultHeading(heading).maximum, !text.mayGroupThousands,
+      let maximum = text.number, maximum > 0
+    else {
+      throw Unreadable("\(heading.quoted) must state its maximum, as in \"answers (max 10)\"")
+    }
+    return maximum
+  }
+
   func cell(_ role: Role, in row: [String]) -> String {
-    roles.firstIndex(of: role).flatMap { $0 < row.count ? row[$0].trimmed : nil } ?? ""
+    guard let column = roles.firstIndex(of: role), column < row.count else { return "" }
+    return row[column].trimmed
   }
 
   func points(in row: [String], separator: Unicode.Scalar) throws(Unreadable) -> ManualPoints {
     if separator == "," { try checkDecimalCommas(in: row) }
-    for (index, cell) in row.enumerated() where (index >= roles.count || roles[index] == nil) && !cell.trimmed.isEmpty {
-      throw Unreadable("\(cell.quoted) has no heading; put quotes around a cell that contains the separator")
+    for (index, cell) in row.enumerated() where !cell.trimmed.isEmpty {
+      guard index < roles.count, roles[index] != nil else {
+        throw Unreadable("\(cell.quoted) has no heading; put quotes around a cell that contains the separator")
+      }
     }
     let points = ManualPoints(
       answers: try number(.answers, in: row), maxAnswers: maxAnswers, adjustment: try number(.adjustment, in: row),
@@ -79,29 +89,43 @@ struct ManualColumns {
 
   func arrangements(in row: [String]) throws(Unreadable) -> Arrangements {
     var arrangements = Arrangements()
-    for (column, text) in zip(roles.indices, row) where roles[column] == .lateness && !text.isBlank {
-      guard arrangements.lateness == .blank else { throw Unreadable("the lateness is in two columns; keep one") }
-      arrangements.lateness = Lateness(text, heading: headings[column])
-      if case .unknown(let reason) = arrangements.lateness { throw Unreadable("the lateness \(text.quoted) \(reason)") }
-    }
-    let days = cell(.extension, in: row)
-    if !days.isBlank {
-      guard case .days(let count) = Lateness(days, heading: "days"), count > 0 || days.number == 0 else {
-        throw Unreadable("expected a whole number of days, or an empty cell, for the extension; found \(days.quoted)")
-      }
-      arrangements.extensionDays = count > 0 ? count : nil
-    }
+    arrangements.lateness = try lateness(in: row)
+    arrangements.extensionDays = try extensionDays(in: row)
     let team = cell(.team, in: row)
     arrangements.team = team.isEmpty ? nil : team
     return arrangements
   }
 
+  private func lateness(in row: [String]) throws(Unreadable) -> Lateness {
+    var lateness = Lateness.blank
+    for (column, text) in zip(roles.indices, row) {
+      guard roles[column] == .lateness, !text.isBlank else { continue }
+      guard lateness == .blank else { throw Unreadable("the lateness is in two columns; keep one") }
+
+      lateness = Lateness(text, heading: headings[column])
+      if case .unknown(let reason) = lateness {
+        throw Unreadable("the lateness \(text.quoted) \(reason)")
+      }
+    }
+    return lateness
+  }
+
+  /// Nil if the cell is blank or 0.
+  private func extensionDays(in row: [String]) throws(Unreadable) -> Int? {
+    let text = cell(.extension, in: row)
+    guard !text.isBlank else { return nil }
+    guard case .days(let days) = Lateness(text, heading: "days"), days > 0 || text.number == 0 else {
+      throw Unreadable("expected a whole number of days, or an empty cell, for the extension; found \(text.quoted)")
+    }
+    return days > 0 ? days : nil
+  }
+
   private func number(_ role: Role, in row: [String]) throws(Unreadable) -> Double? {
     let text = String(cell(role, in: row).map { $0 == "−" ? "-" : $0 })
     guard !text.isEmpty else { return nil }
-    guard text.allSatisfy({ $0.isASCII && !$0.isWhitespace }), text.count(where: ".,".contains) <= 1,
-      let number = text.number
-    else {
+    let isPlainASCII = text.allSatisfy { $0.isASCII && !$0.isWhitespace }
+    let separatorCount = text.count(where: ".,".contains)
+    guard isPlainASCII, separatorCount <= 1, let number = text.number else {
       throw Unreadable("expected a number such as 7.5, or an empty cell, for \(role.rawValue); found \(text.quoted)")
     }
     guard text.count < 5 || !text.drop(while: "+-".contains).mayGroupThousands else {
@@ -113,11 +137,12 @@ struct ManualColumns {
   /// An unquoted `7,5` is two cells. It shows in the length of the row, or as a number in a column for text.
   private func checkDecimalCommas(in row: [String]) throws(Unreadable) {
     for index in roles.indices where Self.numeric.contains(roles[index]) && index + 1 < row.count {
-      guard row[index].trimmed.drop(while: "+-−".contains).isDigits, row[index + 1].isDigits,
-        row.count != roles.count || roles[index + 1] == .comment
-      else { continue }
-      throw Unreadable(
-        "\("\(row[index]),\(row[index + 1])".quoted) may be one number; use a decimal point, and one cell per heading")
+      let wholePart = row[index]
+      let fraction = row[index + 1]
+      guard wholePart.trimmed.drop(while: "+-−".contains).isDigits, fraction.isDigits else { continue }
+      guard row.count != roles.count || roles[index + 1] == .comment else { continue }
+      let number = "\(wholePart),\(fraction)"
+      throw Unreadable("\(number.quoted) may be one number; use a decimal point, and one cell per heading")
     }
   }
 }

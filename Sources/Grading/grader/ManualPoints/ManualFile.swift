@@ -25,7 +25,8 @@ struct ManualFile {
   private(set) var isTemplate = false
 
   init(_ bytes: [UInt8], at path: String, encoding: String? = nil) throws {
-    (self.path, self.bytes) = (path, bytes)
+    self.path = path
+    self.bytes = bytes
     var line: Int?
     do throws(Unreadable) {
       guard !ZipReader.recognizes(bytes) else { throw Unreadable("it is a workbook; save it as CSV") }

@@ -21,7 +21,8 @@ struct FeedbackUpload: Encodable {
       service = .moodle
       path = "\(student.drop(while: ".~".contains))_\(account)_assignsubmission_file_feedback.html"
     } else if author.number > 1, author.system == .canvas || UploadName.isAnonymous(student) {
-      let owner = author.account.map { "\(student)\(author.isLate ? "_LATE" : "")_\($0)" } ?? student
+      let lateMarker = author.isLate ? "_LATE" : ""
+      let owner = author.account.map { "\(student)\(lateMarker)_\($0)" } ?? student
       let prefix = "\(owner)_\(author.number)_"
       // Canvas takes a name that ends in "link" for a URL submission, and ignores it.
       let isUsable = name.hasPrefix(prefix) && !name.contains(where: "/\\".contains) && !name.contains("_link")

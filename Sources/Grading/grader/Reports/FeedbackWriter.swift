@@ -47,11 +47,13 @@ struct FeedbackWriter {
 
   /// Returns the written answers, by submission and lab.
   func write() throws -> [String: [Int: WrittenAnswers]] {
-    let (rows, uploads) = (Dictionary(grouping: gradebook.rows, by: \.grade?.submission), gradebook.uploads)
+    let rows = Dictionary(grouping: gradebook.rows, by: \.grade?.submission)
+    let uploads = gradebook.uploads
     var members: [FeedbackUpload.Service: [Member]] = [:]
     var answers: [String: [Int: WrittenAnswers]] = [:]
     for grade in gradebook.entries.compactMap(\.grade) {
-      let (folder, upload) = (GradeReports.folder(of: grade.submission), uploads[grade.submission])
+      let folder = GradeReports.folder(of: grade.submission)
+      let upload = uploads[grade.submission]
       let entry = try update(grade, rows[grade.submission] ?? [], upload, in: folder)
       answers[grade.submission] = entry.answers
       guard let upload else { continue }

@@ -32,7 +32,8 @@ extension LabGrade {
 
   /// Names the student's earlier labs, if the lab had to be built on them.
   var ownLabsPhrase: String? {
-    ownLabs.isEmpty ? nil : "built on the submission's own \(ownLabs.count == 1 ? "lab" : "labs") \(listed(ownLabs))"
+    guard !ownLabs.isEmpty else { return nil }
+    return "built on the submission's own \(ownLabs.count == 1 ? "lab" : "labs") \(listed(ownLabs))"
   }
 
   /// Whether any of its tests was run.
@@ -88,7 +89,10 @@ extension TestGrade {
   /// The number of seeds, as text; nil if the test runs no simulation.
   var seedCount: String? { seeds > 0 ? counted(seeds, "seed") : nil }
 
-  var verdict: String { passed ? "ok" : wasRun ? "FAIL" : "not run" }
+  var verdict: String {
+    if passed { return "ok" }
+    return wasRun ? "FAIL" : "not run"
+  }
 
   /// Lists the first few runs that failed.
   var failedRunsList: String? {

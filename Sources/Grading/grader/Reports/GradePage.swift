@@ -125,7 +125,10 @@ private struct LabTable {
   let lab: LabGrade
   private let blocked: [String]
 
-  init(lab: LabGrade) { (self.lab, blocked) = (lab, lab.blockedTests.map(\.test)) }
+  init(lab: LabGrade) {
+    self.lab = lab
+    blocked = lab.blockedTests.map(\.test)
+  }
 
   var markup: Markup {
     """
@@ -140,13 +143,15 @@ private struct LabTable {
   }
 
   private func row(_ test: TestGrade) -> Markup {
-    """
-    <tr><td class="verdict \(test.passed ? "good" : test.wasRun ? "bad" : "faint")">\(test.verdict)</td>\
-    <td class="number">\(test.points) of \(test.of)</td><td class="number">\(test.seeds)</td>\
-    <td class="number">\(test.seconds.twoDecimals) s</td><td>\(name(of: test))</td>\
-    <td>\(test.title) <span class="faint">\(test.section)\(test.isReported ? ", self-reported" : "")\
-    \(test.traits.contains(.hidden) ? ", hidden" : "")\(lab.isWithdrawn(test) ? ", withdrawn" : "")</span></td></tr>
-    """
+    let failureStyle = test.wasRun ? "bad" : "faint"
+    let style = test.passed ? "good" : failureStyle
+    return """
+      <tr><td class="verdict \(style)">\(test.verdict)</td>\
+      <td class="number">\(test.points) of \(test.of)</td><td class="number">\(test.seeds)</td>\
+      <td class="number">\(test.seconds.twoDecimals) s</td><td>\(name(of: test))</td>\
+      <td>\(test.title) <span class="faint">\(test.section)\(test.isReported ? ", self-reported" : "")\
+      \(test.traits.contains(.hidden) ? ", hidden" : "")\(lab.isWithdrawn(test) ? ", withdrawn" : "")</span></td></tr>
+      """
   }
 
   /// The test's name, linked to its failure report if it has one.

@@ -16,7 +16,10 @@ struct GradeStatistics {
   /// The grades that need no review. The others have no mark yet, and must not count as 0.
   private let marked: [SubmissionGrade]
 
-  init(of grades: [SubmissionGrade]) { (self.grades, marked) = (grades, grades.filter { $0.reviewReason == nil }) }
+  init(of grades: [SubmissionGrade]) {
+    self.grades = grades
+    marked = grades.filter { $0.reviewReason == nil }
+  }
 
   private static let maxShown = 5
 

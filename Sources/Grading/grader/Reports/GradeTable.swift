@@ -41,8 +41,11 @@ struct GradeTable {
   private func row(_ row: Gradebook.Row) -> [String] {
     var cells = [row.student]
     for column in columns {
-      let lab = row.grade.flatMap(column.lab(of:))
-      cells += lab.map { [$0.isWithheld ? "" : "\($0.points)", "\($0.of)"] } ?? ["", ""]
+      if let lab = row.grade.flatMap(column.lab(of:)) {
+        cells += [lab.isWithheld ? "" : "\(lab.points)", "\(lab.of)"]
+      } else {
+        cells += ["", ""]
+      }
     }
     guard let grade = row.grade else {
       cells += ["", "", "", row.noResultReason, "", row.remarks.joined(separator: "; ")]

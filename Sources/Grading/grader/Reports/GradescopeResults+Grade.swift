@@ -5,7 +5,8 @@ extension GradescopeResults {
     let visibility = grade.visibility ?? .visible
     let hasScore = grade.assignmentPoints == nil ? !grade.isWithheld : !grade.isInconclusive
     let maximum = Double(max(1, grade.of)) + (manual.maxAnswers ?? 0)
-    let scale = hasScore && !manual.isPending ? grade.assignmentPoints.map { $0 / maximum } ?? 1 : nil
+    let assignmentScale = grade.assignmentPoints.map { $0 / maximum } ?? 1
+    let scale = hasScore && !manual.isPending ? assignmentScale : nil
     let earned = grade.exactPoints + (manual.answers ?? 0)
     let total = manual.adjustment == nil ? earned : manual.adjusting(100 * earned / maximum) * maximum / 100
     score = scale.map(total.scaled)
@@ -18,11 +19,13 @@ extension GradescopeResults {
       // A mark is not a sum of points, so one entry carries it, and the tests only pass or fail.
       let mark = lab.rubric != nil && lab.wasRun ? [Test(markOf: lab, scale: scale, visibility: visibility)] : []
       // A lab that was not run is listed as one test, which is on the lab's scale already.
-      let testScale = mark.isEmpty ? scale.map { $0 * (lab.wasRun ? lab.scale : 1) } : nil
-      return mark
-        + zip((lab.wasRun ? 1 : 0)..., lab.listedTests).map {
-          Test($1, of: lab, position: $0, scale: testScale, visibility: visibility)
-        }
+      let labScale = lab.wasRun ? lab.scale : 1
+      let testScale = mark.isEmpty ? scale.map { $0 * labScale } : nil
+      let firstPosition = lab.wasRun ? 1 : 0
+      let listedTests = zip(firstPosition..., lab.listedTests).map { position, test in
+        Test(test, of: lab, position: position, scale: testScale, visibility: visibility)
+      }
+      return mark + listedTests
     }
     tests = automatic + Test.entries(for: manual, adjustment: total - earned, scale: scale, visibility: visibility)
   }
@@ -30,10 +33,9 @@ extension GradescopeResults {
   /// One line per lab, the compiler's output, and the remarks. Students see this text immediately, so it omits the
   /// results if those are published later.
   private static func output(of grade: SubmissionGrade, maximum: Double, _ visibility: Visibility) -> String {
-    let labs = grade.labs.map {
-      visibility == .visible
-        ? "\($0.name): \($0.total)\($0.uncountedSuffix), \($0.outcome)"
-        : "\($0.name): \($0.wasRun ? "compiled and tested" : $0.outcome)"
+    let labs = grade.labs.map { lab in
+      if visibility == .visible { return "\(lab.name): \(lab.total)\(lab.uncountedSuffix), \(lab.outcome)" }
+      return "\(lab.name): \(lab.wasRun ? "compiled and tested" : lab.outcome)"
     }
     // The compiler's output follows in full.
     let gaps = grade.gaps(in: grade.labs.filter { $0.compilerOutput == nil || $0.isHeld })

@@ -44,7 +44,8 @@ struct MarkSummary {
 
   /// The steps from the labs' mark to the student's.
   private func steps(for row: Gradebook.Row) -> [String] {
-    let (manual, who) = (row.manual, recipient(row))
+    let manual = row.manual
+    let who = recipient(row)
     let answers = manual.answersText.map { "Written answers\(who): \($0)." }
     guard let result = row.result else { return answers.map { [$0] } ?? [] }
     let earned = settings.result(of: grade, with: manual, daysLate: 0)
@@ -68,7 +69,8 @@ struct MarkSummary {
 
   private func reasons(for lab: LabGrade) -> Markup {
     let isOnly = grade.labs.count(where: \.counts) == 1
-    let (causes, blocked) = (lab.causes, lab.blockedTests.count)
+    let causes = lab.causes
+    let blocked = lab.blockedTests.count
     let shown = causes.prefix(isOnly ? 5 : 2)
     let notices =
       (lab.state == .graded ? [] : ["This lab: \(lab.outcome.excerpt(of: 400))."]) + lab.markNotices

@@ -14,10 +14,11 @@ extension TestGrade {
   fileprivate func withoutHiddenDetails(openHoles: [String]) -> TestGrade {
     guard traits.contains(.hidden), wasRun, !passed else { return self }
     var test = self
-    (test.headline, test.report, test.failedRuns) = (
-      "This test is hidden, so only the course staff have its report.", nil, []
-    )
-    (test.rule, test.holes) = ("Hidden tests", openHoles.filter(holes.contains))
+    test.headline = "This test is hidden, so only the course staff have its report."
+    test.report = nil
+    test.failedRuns = []
+    test.rule = "Hidden tests"
+    test.holes = openHoles.filter(holes.contains)
     return test
   }
 }

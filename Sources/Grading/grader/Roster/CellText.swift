@@ -46,7 +46,10 @@ extension StringProtocol {
 
   /// The key of a group's name. Groups 1.1 and 11 are different.
   var groupKey: String {
-    words.reduce("") { $0 + ($0.last?.isNumber == true && $1.first?.isNumber == true ? "." : "") + $1 }
+    words.reduce("") { key, word in
+      let joinsNumbers = key.last?.isNumber == true && word.first?.isNumber == true
+      return key + (joinsNumbers ? "." : "") + word
+    }
   }
 
 }
@@ -55,6 +58,7 @@ extension Double {
   /// The number with at most two decimals, and none if it is whole.
   var compact: String {
     let text = twoDecimals
-    return String(text.dropLast(text.hasSuffix(".00") ? 3 : text.hasSuffix("0") ? 1 : 0))
+    if text.hasSuffix(".00") { return String(text.dropLast(3)) }
+    return text.hasSuffix("0") ? String(text.dropLast()) : text
   }
 }

@@ -33,7 +33,8 @@ struct ResultColumn {
     if let stated, let points, stated != points {
       throw CommandError.usage("--points is \(points.compact), but the maximum in \(file.name) is \(stated.compact)")
     }
-    guard stated ?? points != nil || !parsedHeading.needsMaximum || isNew || columns.layout == .canvas else {
+    let hasMaximum = stated != nil || points != nil
+    guard hasMaximum || !parsedHeading.needsMaximum || isNew || columns.layout == .canvas else {
       throw CommandError.usage("\(file.name) does not state the maximum of \(heading.quoted); specify it with --points")
     }
     isMaximumAssumed = stated == nil && points == nil
@@ -108,7 +109,8 @@ struct ResultColumn {
   private static func maximumColumns(
     of index: Int, _ heading: String, in file: RosterFile, _ columns: RosterColumns
   ) -> [Int] {
-    let (keys, terms) = (file.headings.map(\.key), RosterTerms.outOf.union(RosterTerms.maxGrade))
+    let keys = file.headings.map(\.key)
+    let terms = RosterTerms.outOf.union(RosterTerms.maxGrade)
     if index + 1 < keys.count, terms.contains(keys[index + 1]) { return [index + 1] }
     if let own = keys.firstIndex(where: terms.map { heading.key + $0 }.contains) { return [own] }
     let general = keys.indices.filter { (columns.assignment == nil ? RosterTerms.maxGrade : terms).contains(keys[$0]) }

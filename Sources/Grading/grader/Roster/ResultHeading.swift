@@ -17,7 +17,8 @@ struct ResultHeading {
       maximum = Self.maximum(in: String(brightspace.3 ?? ""))
       takesPoints = brightspace.2.key == "pointsgrade" && !heading.contains(/(?i)<(Pass|Select|Formula|Calculated)/)
     } else if let blackboard = heading.wholeMatch(of: /(?i)(.+?) ?\[Total Pts: ?(?:up to )?(\d(?:[\d., ]*\d)?)?(.*)/) {
-      (title, maximum) = (String(blackboard.1), blackboard.2.map(String.init))
+      title = String(blackboard.1)
+      maximum = blackboard.2.map(String.init)
       takesPoints = blackboard.3.words.first != "text"
     } else if let moodle = heading.wholeMatch(of: /[^:]+: (.+) \((Real|Letter)\)/) {
       takesPoints = moodle.2 == "Real"

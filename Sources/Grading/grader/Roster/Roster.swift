@@ -72,13 +72,17 @@ struct Roster {
   }
 
   private func student(in row: Int) -> Student {
-    var (first, last, full) = (values(in: [row], .firstName), values(in: [row], .lastName), values(in: [row], .name))
+    var first = values(in: [row], .firstName)
+    var last = values(in: [row], .lastName)
+    var full = values(in: [row], .name)
     // Beside "Vorname", "Name" is the last name; beside "Cognome", "Nome" is the first name.
     if first.isEmpty != last.isEmpty, let other = full.first, !other.words.contains((first + last)[0].key) {
       if first.isEmpty { first = [full.removeFirst()] } else { last = [full.removeFirst()] }
     }
     let joined = (first + last).joined(separator: " ")
-    let names = full + (joined.isEmpty || !full.isEmpty && (first.isEmpty || last.isEmpty) ? [] : [joined])
+    let hasBothParts = !first.isEmpty && !last.isEmpty
+    let usesJoinedName = !joined.isEmpty && (full.isEmpty || hasBothParts)
+    let names = usesJoinedName ? full + [joined] : full
     let identifiers = columns.identities.map { cell(row, $0.column) }.filter { !$0.isEmpty }
     let group = columns.group.map { cell(row, $0) } ?? ""
     let groups = columns.groupsAreTeams ? [group] : group.split(separator: ",").map(\.trimmed)
@@ -127,7 +131,7 @@ struct Roster {
     "\(rows.count == 1 ? "line" : "lines") \(listed(rows.map { file.table.lines[$0] }))"
   }
 
-  // MARK: What the roster says about a submission
+  // MARK: The roster's data about a submission
 
   /// The lateness of a student's submission. The reason for `unknown` is a complete message.
   func lateness(of student: Student) -> Lateness {

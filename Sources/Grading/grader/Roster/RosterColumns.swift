@@ -38,7 +38,8 @@ struct RosterColumns {
   private(set) var assignment: Int?
 
   init(of file: RosterFile, settings: GradeSettings) throws {
-    let (rows, keys) = (file.table.rows[...], file.headings.map(\.key))
+    let rows = file.table.rows[...]
+    let keys = file.headings.map(\.key)
     let known = Self.identities(in: rows)
     pointsRow = rows.dropFirst().prefix(3).firstIndex { $0.contains { $0.key == "pointspossible" } }
     if known.first?.kind == .participant {
@@ -49,8 +50,10 @@ struct RosterColumns {
       layout = .canvas
     } else if keys.contains("endoflineindicator") {
       layout = .brightspace
+    } else if keys.contains("sid"), keys.contains(where: { $0.hasSuffix("maxpoints") }) {
+      layout = .gradescope
     } else {
-      layout = keys.contains("sid") && keys.contains { $0.hasSuffix("maxpoints") } ? .gradescope : .list
+      layout = .list
     }
     identities = known
     detectedNames = known.filter(\.kind.isName).map(\.column)
@@ -69,12 +72,17 @@ struct RosterColumns {
       (column, known.first { $0.column == column && !$0.kind.isName }?.kind ?? .account)
     }
     let names = try settings.nameColumns.map(file.column)
-    identities = ids + names.map { ($0, names.count == 1 ? .name : $0 == names[0] ? .firstName : .lastName) }
+    let nameIdentities = names.map { column -> (Int, Identity) in
+      guard names.count > 1 else { return (column, .name) }
+      return (column, column == names[0] ? .firstName : .lastName)
+    }
+    identities = ids + nameIdentities
   }
 
   /// Leaves out headers, which joined exports repeat, totals, and Canvas's rows for points and posting policies.
   private mutating func findRows(in file: RosterFile) {
-    let (rows, headings) = (file.table.rows, file.headings)
+    let rows = file.table.rows
+    let headings = file.headings
     if layout == .canvas, pointsRow == nil, let id = identities.first(where: { $0.kind == .account })?.column {
       // Its label may be translated, but it is at the top, has no ID, and has a number for an assignment.
       pointsRow = rows.prefix(3).firstIndex { row in
@@ -93,7 +101,8 @@ struct RosterColumns {
       let isLabel =
         cells.allSatisfy { $0.key == $0.heading }
         || RosterTerms.summary.contains(cells[0].key) && cells.dropFirst().allSatisfy(\.key.isDigits)
-      return row != pointsRow && !isLabel && (layout != .moodle || rows[row].contains { $0.participant != nil })
+      guard row != pointsRow, !isLabel else { return false }
+      return layout != .moodle || rows[row].contains { $0.participant != nil }
     }
   }
 
@@ -116,7 +125,8 @@ struct RosterColumns {
   }
 
   private func assignmentColumn(in file: RosterFile, isExpected: Bool) -> Int? {
-    let (rows, keys) = (studentRows.map { file.table.rows[$0] }, file.headings.map(\.key))
+    let rows = studentRows.map { file.table.rows[$0] }
+    let keys = file.headings.map(\.key)
     let students = Dictionary(grouping: rows) { row in identities.map { row[$0.column].trimmed } }.values
     let candidates = [RosterTerms.assignment, RosterTerms.possibleAssignment].flatMap { terms in
       keys.indices.filter { terms.contains(keys[$0]) }
@@ -130,7 +140,10 @@ struct RosterColumns {
   }
 
   private mutating func findGroup(in file: RosterFile, _ settings: GradeSettings) throws {
-    if let named = settings.groupColumn { return group = try named.map(file.column) }
+    if let named = settings.groupColumn {
+      group = try named.map(file.column)
+      return
+    }
     group = try file.onlyColumn(for: "group") { RosterTerms.team.contains($0.key) }
     guard group == nil else { return }
     group = file.headings.firstIndex { RosterTerms.courseGroups.contains($0.key) }
@@ -138,7 +151,10 @@ struct RosterColumns {
   }
 
   private mutating func findLateness(in file: RosterFile, _ settings: GradeSettings) throws {
-    if let named = settings.lateColumn { return lateness = try named.map { [try file.column($0)] } ?? [] }
+    if let named = settings.lateColumn {
+      lateness = try named.map { [try file.column($0)] } ?? []
+      return
+    }
     // Gradescope's export of a whole course has one lateness column per assignment.
     let assignmentKey = settings.column.map { $0.key + "latenesshms" }
     let explicit = try file.onlyColumn(for: "late") { Lateness.isHeading($0) || $0.key == assignmentKey }
@@ -163,24 +179,30 @@ struct RosterColumns {
   }
 
   private static func identities(in rows: ArraySlice<[String]>) -> [(column: Int, kind: Identity)] {
-    let terms: [(Set<String>, Identity)] = [
+    let terms: [(headings: Set<String>, kind: Identity)] = [
       (RosterTerms.account, .account), (RosterTerms.studentNumber, .studentNumber), (RosterTerms.login, .login),
       (RosterTerms.email, .email), (RosterTerms.name, .name), (RosterTerms.firstName, .firstName),
       (RosterTerms.lastName, .lastName), (RosterTerms.submission, .submission),
     ]
     let participant = participantColumn(in: rows)
-    let others = (rows.first ?? []).enumerated().compactMap { column, heading in
+    let others = (rows.first ?? []).enumerated().compactMap { column, heading -> (column: Int, kind: Identity)? in
       let key = heading.key
-      return column == participant ? nil : terms.first { $0.0.contains(key) }.map { (column, $0.1) }
+      guard column != participant, let term = terms.first(where: { $0.headings.contains(key) }) else { return nil }
+      return (column, term.kind)
     }
     guard let participant else { return others }
     // In an unknown language, the name is in the next column. With blind marking, that holds a repeated status instead.
-    let next = rows.dropFirst().compactMap { $0.dropFirst(participant + 1).first }
-    let isNextName =
-      !others.contains { $0.1.isName } && participant + 1 < rows.first?.count ?? 0
-      && !RosterTerms.status.contains(rows[rows.startIndex][participant + 1].key) && Set(next).count * 2 > next.count
-      && next.allSatisfy { $0.words.count > 1 && !$0.contains { $0.isNumber || $0 == "@" } }
+    let isNextName = !others.contains(where: \.kind.isName) && containsNames(column: participant + 1, in: rows)
     return [(participant, .participant)] + (isNextName ? [(participant + 1, .name)] : []) + others
+  }
+
+  /// Whether a column appears to contain full names: mostly distinct cells of several words, without digits or `@`.
+  private static func containsNames(column: Int, in rows: ArraySlice<[String]>) -> Bool {
+    guard let headings = rows.first, column < headings.count else { return false }
+    guard !RosterTerms.status.contains(headings[column].key) else { return false }
+    let cells = rows.dropFirst().compactMap { $0.dropFirst(column).first }
+    guard Set(cells).count * 2 > cells.count else { return false }
+    return cells.allSatisfy { cell in cell.words.count > 1 && !cell.contains { $0.isNumber || $0 == "@" } }
   }
 
   /// Whether a row starts like a header.
@@ -209,9 +231,14 @@ struct RosterColumns {
   static func maxGradeColumn(in rows: ArraySlice<[String]>) -> Int? {
     guard let headings = rows.first, let first = rows.dropFirst().first else { return nil }
     return first.indices.dropFirst(2).last { column in
-      column < headings.count && first[column].trimmed.wholeMatch(of: /[1-9]\d*[.,]\d\d/) != nil
-        && rows.allSatisfy { $0 == headings || column < $0.count && $0[column] == first[column] }
-        && rows.allSatisfy { $0 == headings || $0[column - 1].isBlank || $0[column - 1].number != nil }
+      let maximum = first[column]
+      guard column < headings.count, maximum.trimmed.wholeMatch(of: /[1-9]\d*[.,]\d\d/) != nil else { return false }
+      return rows.allSatisfy { row in
+        guard row != headings else { return true }
+        guard column < row.count, row[column] == maximum else { return false }
+        let grade = row[column - 1]
+        return grade.isBlank || grade.number != nil
+      }
     }
   }
 }

@@ -118,14 +118,17 @@ struct RosterFile {
 
     init?(_ table: ValueTable, _ settings: GradeSettings) {
       let headers = table.rows.indices.prefix(maxTitleRows + 1).compactMap { index -> (index: Int, rank: [Int])? in
-        let (headings, rows) = (table.rows[index], table.rows[index...])
+        let headings = table.rows[index]
+        let rows = table.rows[index...]
         let known = RosterColumns.knownHeadingCount(in: rows, settings)
         guard known > 0 else { return nil }
         let fits = rows.allSatisfy { $0.count <= headings.count }
         return (index, [known, fits ? 1 : 0, headings.count { !$0.isEmpty }])
       }
       guard let header = headers.max(by: { $0.rank.lexicographicallyPrecedes($1.rank) }) else { return nil }
-      (fullTable, self.header, rank) = (table, header.index, header.rank)
+      fullTable = table
+      self.header = header.index
+      rank = header.rank
     }
 
     /// The table from its header on. A second, different header means that the columns change their meaning.

@@ -89,8 +89,10 @@ struct RosterMatcher {
       if excludesOne, case .students = match(author) { return assigned[name] }
       return assigned[name] ?? assigned[author.student]
     }
-    let matches = zip(entries, decisions).map { entry, decision in
-      decision.map { $0.map { match(name: $0) } ?? .ignored } ?? match(entry.author)
+    let matches = zip(entries, decisions).map { entry, decision -> Match in
+      guard let decision else { return match(entry.author) }
+      guard let assignedName = decision else { return .ignored }
+      return match(name: assignedName)
     }
     var authors: [Set<Int>: [Attempt]] = [:]
     for case (let entry, .students(let students)) in zip(entries, matches) where students.count == 1 {
@@ -190,9 +192,9 @@ struct RosterMatcher {
 
   /// Punctuation is significant in a username: `a_one` and `aone` are two accounts.
   private func students(withUsername name: String) -> Set<Int> {
-    let found = exact[name.lowercased()] ?? emailLocalParts[name.lowercased()]
-    let named = names[name.key]?.filter { roster.values(of: roster.students[$0], .login).isEmpty }
-    return found ?? (name.isDigits ? loose[name.identifierKey] : named) ?? []
+    if let students = exact[name.lowercased()] ?? emailLocalParts[name.lowercased()] { return students }
+    if name.isDigits { return loose[name.identifierKey] ?? [] }
+    return names[name.key]?.filter { roster.values(of: roster.students[$0], .login).isEmpty } ?? []
   }
 
   private func owner(ofRepository suffix: Substring) -> Match? {
@@ -228,7 +230,8 @@ struct RosterMatcher {
 extension String {
   /// Whether a name in a file name can be this name. Either may lack a middle name, initials or accented letters.
   func resembles(_ other: String) -> Bool {
-    let (key, parts) = (other.key, words.filter { $0.utf8.count >= 3 })
+    let key = other.key
+    let parts = words.filter { $0.utf8.count >= 3 }
     return keysInAnyOrder.contains(key) || !parts.isEmpty && parts.allSatisfy(key.contains)
       || other.words.count > 1 && other.words.allSatisfy(words.contains)
       || filter(\.isASCII).keysInAnyOrder.contains(other.filter(\.isASCII).key)

@@ -23,7 +23,8 @@ enum FolderAccess {
 
   /// Describes the first folder on the path that the calling thread may not enter.
   static func accessError(onPath path: URL) -> CommandError? {
-    var (folder, status) = ("", stat())
+    var folder = ""
+    var status = stat()
     for name in path.pathComponents.dropFirst() {
       folder += "/\(name)"
       guard stat("\(folder)/.", &status) != 0, errno == EACCES else { continue }

@@ -27,8 +27,14 @@ import Foundation
 
     /// All file access rights that an ABI version can restrict.
     private static func allRights(_ version: Int) -> UInt64 {
-      let rights = version >= 5 ? 16 : version >= 3 ? 15 : version >= 2 ? 14 : 13
-      return 1 << rights - 1
+      let rightCount =
+        switch version {
+        case 5...: 16
+        case 3...: 15
+        case 2: 14
+        default: 13
+        }
+      return (1 << rightCount) - 1
     }
 
     /// Restricts the calling thread and the programs that it executes. Call `Kernel.dropPrivileges` first, and only if
@@ -50,8 +56,10 @@ import Foundation
       // The fields of `landlock_ruleset_attr` select what is denied unless a rule allows it: file access, TCP bind and
       // connect (from version 4), and signals and abstract UNIX sockets that cross the sandbox's boundary (from version
       // 6). The rules allow only file access.
-      var rights: [UInt64] = [allRights(version), version >= 4 ? 0b11 : 0, version >= 6 ? 0b11 : 0]
-      let size = version >= 6 ? 24 : version >= 4 ? 16 : 8
+      var rights = [allRights(version)]
+      if version >= 4 { rights.append(0b11) }
+      if version >= 6 { rights.append(0b11) }
+      let size = rights.count * MemoryLayout<UInt64>.size
       let ruleset = rights.withUnsafeMutableBytes {
         Kernel.syscall(createRuleset, Int(bitPattern: $0.baseAddress), size, 0)
       }

@@ -26,7 +26,8 @@ struct Sandbox: TestSandbox {
   init(in parent: URL, servers: URL?, limits: Limits) throws {
     folder = parent.appending(path: "sandbox-\(UUID().uuidString)")
     output = parent.appending(path: "tests.txt")
-    (self.limits, self.servers) = (limits, servers)
+    self.limits = limits
+    self.servers = servers
     toolchain = try Toolchain.find()
     try FolderAccess.require(toReach: servers ?? parent)
     do {

@@ -23,7 +23,8 @@ struct Supervisor {
     guard arguments.count > 3, let mebibytes = Int(arguments[1]), let tasks = Int(arguments[2]) else {
       throw CommandError.usage("supervise needs two limits and a program")
     }
-    (self.mebibytes, self.tasks) = (mebibytes, tasks)
+    self.mebibytes = mebibytes
+    self.tasks = tasks
     command = Array(arguments.dropFirst(3))
   }
 

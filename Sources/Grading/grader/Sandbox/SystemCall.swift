@@ -8,7 +8,9 @@
 
     /// The name only documents the numbers.
     private init(_: StaticString, _ x86: UInt32?, _ arm: UInt32?, allowsZeroPID: Bool = false) {
-      (self.x86, self.arm, self.allowsZeroPID) = (x86, arm, allowsZeroPID)
+      self.x86 = x86
+      self.arm = arm
+      self.allowsZeroPID = allowsZeroPID
     }
 
     /// The call's number on the current architecture.

@@ -29,7 +29,8 @@
     }
 
     /// `PR_SET_SECCOMP`, and `SECCOMP_MODE_FILTER`.
-    private static let (setSeccomp, filterMode): (Int32, Int) = (22, 2)
+    private static let setSeccomp: Int32 = 22
+    private static let filterMode: Int = 2
 
     /// Whether the kernel supports filters. If it does, it reports a null filter as a bad address.
     static var isAvailable: Bool {
@@ -62,7 +63,9 @@
     /// the original process, but not its own PID.
     private static func instructions(on architecture: UInt32) -> [Instruction] {
       // Offsets in `seccomp_data`. Only the low 32 bits of an argument are loaded, which is the size of a PID.
-      let (numberOffset, architectureOffset, firstArgumentOffset): (UInt32, UInt32, UInt32) = (0, 4, 16)
+      let numberOffset: UInt32 = 0
+      let architectureOffset: UInt32 = 4
+      let firstArgumentOffset: UInt32 = 16
       // The x32 ABI shares x86-64's architecture value, but sets this bit in its call numbers. Deny all of them.
       let x32Bit: UInt32 = 0x4000_0000
       return [load(architectureOffset), skip(1, ifEqual: architecture), deny, load(numberOffset)]

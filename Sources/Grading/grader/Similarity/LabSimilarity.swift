@@ -51,7 +51,8 @@ struct LabSimilarity {
     // Identical copies count once, so that a large group does not make its code seem usual.
     let counts = Dictionary(Set(hashes).joined().map { ($0, 1) }, uniquingKeysWith: +)
     let maxRareCount = max(3, submissions.count / 10)
-    (lab, self.reference) = (lesson.number, reference)
+    lab = lesson.number
+    self.reference = reference
     solutions = zip(submissions, hashes).map { submission, hashes in
       let original = hashes.subtracting(reference)
       return Solution(

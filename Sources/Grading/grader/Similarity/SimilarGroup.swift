@@ -35,7 +35,8 @@ struct SimilarGroup {
   }
 
   var description: String {
-    let (first, percents) = (pairs[0], pairs.map(\.percent).sorted())
+    let first = pairs[0]
+    let percents = pairs.map(\.percent).sorted()
     let names = Set(pairs.flatMap { $0.isReference ? [$0.one] : [$0.one, $0.other] }).sorted().map(\.singleLine)
     let range = Set([percents[0], percents[percents.count - 1]]).sorted().map(String.init).joined(separator: " to ")
     let size = pairs.count == 1 ? "\(first.shared) of \(first.of) fingerprints" : counted(names.count, "submission")

@@ -20,7 +20,8 @@ struct ValueTable: Equatable {
 
   /// Reads a text with any line ending. A quoted cell may contain separators, line breaks and doubled quotes.
   init(reading text: String, separator: Unicode.Scalar = ",") {
-    (rows, self.separator) = ([], separator)
+    rows = []
+    self.separator = separator
     var rest = text.unicodeScalars[...]
     var line = 1
     while !rest.isEmpty {

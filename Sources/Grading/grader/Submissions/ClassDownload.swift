@@ -15,7 +15,9 @@ struct ClassDownload {
     // What a student uploads is never a download, or it could hold submissions in the names of others.
     guard FileStatus(of: url)?.kind == .file, UploadName(url.lastPathComponent) == nil else { return nil }
     var limits = ArchiveLimits()
-    (limits.fileBytes, limits.entries, limits.pathBytes) = (limits.archiveBytes, 200_000, 4096)
+    limits.fileBytes = limits.archiveBytes
+    limits.entries = 200_000
+    limits.pathBytes = 4096
     guard let bytes = try? readFile(at: url, limit: Self.maxBytes), ZipReader.recognizes(bytes),
       let entries = try? ZipReader(bytes: bytes, limits: limits).entries()
     else { return nil }

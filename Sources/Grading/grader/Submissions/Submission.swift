@@ -35,7 +35,8 @@ extension Submission {
         throw Unreadable("it \(warning)")
       }
       let filter = try SubmissionFilter(archive, of: course, limits: limits)
-      (files, answers) = (filter.files, filter.answers)
+      files = filter.files
+      answers = filter.answers
       remarks = filter.remarks
       origin = filter.origin
     } catch {

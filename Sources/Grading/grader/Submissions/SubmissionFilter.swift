@@ -31,7 +31,8 @@ struct SubmissionFilter {
   private var encodingRemarks: [Int: String] = [:]
 
   init(_ archive: Archive, of course: Checkout, limits: ArchiveLimits) throws(Unreadable) {
-    (self.course, self.limits) = (course, limits)
+    self.course = course
+    self.limits = limits
     var omissions = Omissions()
     let found = Self.regularFiles(among: Self.validEntries(in: archive, &omissions), &omissions)
     origin = SubmissionOrigin(among: found)

@@ -56,8 +56,8 @@ extension SubmissionOrigin {
     let record = try? JSONDecoder().decode(Record.self, from: data)
     // Versions 1 and 2 record only the name of the course. `LabVersion` tells them apart.
     let isCourse = record?.course == "RaftLabs" || text.contains(#"name: "RaftLabs""#)
-    guard let version = CourseVersion(recordedIn: data) ?? CourseVersion(declaredIn: text) ?? (isCourse ? .second : nil)
-    else { return nil }
+    let statedVersion = CourseVersion(recordedIn: data) ?? CourseVersion(declaredIn: text)
+    guard let version = statedVersion ?? (isCourse ? .second : nil) else { return nil }
 
     var hasRubric = record?.hasRubric
     // Only in a whole repository does a missing settings file mean anything.

@@ -15,21 +15,25 @@ struct UploadName {
       attempt = Attempt(
         student: String(brightspace.3), account: String(brightspace.2),
         number: BrightspaceDate(brightspace.4)?.number ?? 0, origin: .brightspace)
-      (upload, file) = (String(brightspace.1), String(brightspace.5 ?? ""))
+      upload = String(brightspace.1)
+      file = String(brightspace.5 ?? "")
     } else if let moodle = name.wholeMatch(of: /(([^_]+)(?:_(\d+))?_assignsubmission_(file|onlinetext))(?:_(.*))?/) {
       // Online text counts as an earlier attempt than the files. The default group has no number.
       attempt = Attempt(
         student: String(moodle.2), account: moodle.3.map(String.init), number: moodle.4 == "onlinetext" ? -1 : 0)
-      (upload, file) = (String(moodle.1), String(moodle.5 ?? ""))
+      upload = String(moodle.1)
+      file = String(moodle.5 ?? "")
     } else if let anonymous = name.wholeMatch(of: /((LATE_)?(anon_[A-Za-z0-9]{5}))_(\d{3,})_(.+)/) {
       attempt = Attempt(student: String(anonymous.3), isLate: anonymous.2 != nil, number: Int(anonymous.4) ?? 0)
-      (upload, file) = (String(anonymous.1), String(anonymous.5))
+      upload = String(anonymous.1)
+      file = String(anonymous.5)
     } else if let canvas = name.wholeMatch(of: Self.canvas), !canvas.6.starts(with: /attempt_\d{4}(-\d\d){5}/) {
       // A later file has a higher number. A text entry or a link has none, and counts as the earliest attempt.
       attempt = Attempt(
         student: String(canvas.2), account: String(canvas.4), isLate: canvas.3 != nil,
         number: canvas.5.flatMap { Int($0) } ?? 1)
-      (upload, file) = (String(canvas.1), String(canvas.6))
+      upload = String(canvas.1)
+      file = String(canvas.6)
     } else if let blackboard = name.wholeMatch(of: /((.+?_.+?)_attempt_(\d{4}-[-\d]+))(?:[_.](.*))?/)
       ?? name.wholeMatch(of: /((.+?_.+?)_attempt_([-\d]+))(?:[_.](.*))?/)
     {
@@ -37,13 +41,17 @@ struct UploadName {
       attempt = Attempt(
         student: String(blackboard.2.split(separator: "_").last ?? ""),
         number: Int(blackboard.3.replacing("-", with: "")) ?? 0)
-      (upload, file) = (String(blackboard.1), String(blackboard.4 ?? ""))
+      upload = String(blackboard.1)
+      file = String(blackboard.4 ?? "")
     } else if let autolab = name.wholeMatch(of: /(([^@\s]+@[^@\s_]+)_(\d+))_(.+)/) {
       attempt = Attempt(student: String(autolab.2), number: Int(autolab.3) ?? 0)
-      (upload, file) = (String(autolab.1), String(autolab.4))
+      upload = String(autolab.1)
+      file = String(autolab.4)
     } else if name.wholeMatch(of: /submission_\d+/) != nil {
       // A folder of a Gradescope export.
-      (attempt, upload, file) = (Attempt(student: name), name, "")
+      attempt = Attempt(student: name)
+      upload = name
+      file = ""
     } else {
       return nil
     }

@@ -33,7 +33,8 @@ extension FirstRelease {
   }
 
   static let patches: [Patch] = {
-    let (cell, build) = ("Sources/lab/Confinement/Cell.swift", "Sources/lab/Children/SuiteBuild.swift")
+    let cell = "Sources/lab/Confinement/Cell.swift"
+    let build = "Sources/lab/Children/SuiteBuild.swift"
     return [
       // A newer toolchain may have more warnings, and another default build system.
       Patch(path: "Package.swift", old: ", .treatAllWarnings(as: .error)", new: ""),

@@ -15,7 +15,10 @@ final class FirstRelease: Sendable {
   /// has one build folder for each lab.
   private let program = Mutex<Result<URL, CommandError>?>(nil)
 
-  init(in checkout: Checkout, on terminal: Terminal) { (self.checkout, self.terminal) = (checkout, terminal) }
+  init(in checkout: Checkout, on terminal: Terminal) {
+    self.checkout = checkout
+    self.terminal = terminal
+  }
 
   private var cache: Folder { checkout.subfolder(".build/lab/grade/version-1") }
   private var package: Folder { cache.subfolder("package") }
@@ -64,7 +67,8 @@ final class FirstRelease: Sendable {
     for lesson in Lesson.all {
       for (path, text) in submission.files(of: lesson) { try work.write(text, to: "submission/\(path)") }
     }
-    let (grades, log) = (work.url("grades"), work.url("log.txt"))
+    let grades = work.url("grades")
+    let log = work.url("log.txt")
     // The program looks for the course in its working directory.
     let shell = ["-c", #"cd "$0" && exec "$@""#, package.root.path, lab.path]
     let child = ChildProcess(

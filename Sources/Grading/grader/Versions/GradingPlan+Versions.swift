@@ -27,10 +27,13 @@ extension GradingPlan {
     rubric = try fields.decodeIfPresent(Rubric.self, forKey: .rubric)
     revision = try fields.decodeIfPresent(CourseRevision.self, forKey: .revision)
     if let first = try? FirstFormat(from: decoder) {
-      (testsVersion, countsParts, hasOwnSeeds) = (.first, true, false)
+      testsVersion = .first
+      countsParts = true
+      hasOwnSeeds = false
       tools = Tools(compiler: first.tools.compiler, sandbox: first.tools.walls)
       var limits = Limits()
-      (limits.seconds, limits.mebibytes) = (first.limits.seconds, first.limits.mebibytes)
+      limits.seconds = first.limits.seconds
+      limits.mebibytes = first.limits.mebibytes
       self.limits = limits
     } else {
       testsVersion = try fields.decodeIfPresent(CourseVersion.self, forKey: .testsVersion) ?? .second

@@ -55,7 +55,8 @@ extension SubmissionGrader {
   }
 
   private func maximum(of lesson: Lesson) -> Int {
-    plan.rubric == nil ? references[lesson]?.all.reduce(0) { $0 + $1.points } ?? 0 : 100
+    guard plan.rubric == nil else { return 100 }
+    return references[lesson]?.all.reduce(0) { $0 + $1.points } ?? 0
   }
 
   private func withhold(_ target: GradingTarget, _ reason: String) -> LabGrade {
