@@ -3,13 +3,15 @@ import Simulator
 import TestTraits
 import Testing
 
-/// A model that answers `canReach` with `false` makes a promise about every sequence of operations. By induction it is
-/// enough that the promise holds for one operation.
+/// Look-ahead prunes the search with two methods of a model. If `canReach` is false, no sequence of operations leads to
+/// that output unless one of them `enables` it. By induction, it is enough to check this for one operation.
 @Suite("Linearizability: look-ahead", .deadline)
 struct LookaheadTests {
-  /// Checks the promise for one state, one answer and one operation. True if `canReach` is false.
-  private func check<Model: SequentialModel>(
-    _ model: Model, from state: Model.State, _ input: Model.Input, _ output: Model.Output, over operation: Model.Input
+  /// Checks that an unreachable output is impossible in `state`, and stays unreachable after an operation that does not
+  /// enable it. Returns false if the output is reachable, so that there is nothing to check.
+  private func checkCanReach<Model: SequentialModel>(
+    _ model: Model, from state: Model.State, _ input: Model.Input, _ output: Model.Output,
+    applying operation: Model.Input
   ) -> Bool {
     guard !model.canReach(output, of: input, from: state) else { return false }
     #expect(
@@ -24,11 +26,12 @@ struct LookaheadTests {
     return true
   }
 
-  /// Checks that an operation that enables an answer and changes two states makes them alike, as far as operations that
-  /// follow lead to the answer. True if it does so.
-  private func check<Model: SequentialModel>(
+  /// Checks that after an enabling operation changes two states, they agree on whether the output is possible, even
+  /// after the `later` operations. Returns false if the operation does not enable the output or leaves a state
+  /// unchanged.
+  private func checkEnables<Model: SequentialModel>(
     _ model: Model, from states: (Model.State, Model.State), _ input: Model.Input, _ output: Model.Output,
-    over operation: Model.Input, _ later: [Model.Input]
+    applying operation: Model.Input, then later: [Model.Input]
   ) -> Bool {
     guard model.enables(operation, output, of: input),
       var first = model.state(after: operation, answering: nil, in: states.0), first != states.0,
@@ -38,8 +41,9 @@ struct LookaheadTests {
       first = model.state(after: next, answering: nil, in: first) ?? first
       second = model.state(after: next, answering: nil, in: second) ?? second
     }
-    let answers = [first, second].map { model.state(after: input, answering: output, in: $0) != nil }
-    #expect(answers[0] == answers[1], "\(states) disagree on \(input) → \(output) after \(operation) and \(later)")
+    let isPossible = [first, second].map { model.state(after: input, answering: output, in: $0) != nil }
+    #expect(
+      isPossible[0] == isPossible[1], "\(states) disagree on \(input) → \(output) after \(operation) and \(later)")
     return true
   }
 
@@ -48,36 +52,41 @@ struct LookaheadTests {
     let model = KeyValueModel()
     let texts = ["", "a", "b", "ab", "e", "é", "e\u{301}", "\u{301}", "ée"].map { KeyValueModel.text(of: $0.utf8) }
     var random = Random(seed: 1)
-    func text() -> String { random.element(of: texts) ?? "" }
-    func input() -> KeyValueModel.Input {
+    func randomText() -> String { random.element(of: texts) ?? "" }
+    func randomInput() -> KeyValueModel.Input {
       let key = random.chance(0.8) ? "x" : "y"
       return switch random.below(5) {
       case 0: .get(key)
-      case 1: .put(key, text())
-      case 2: .append(key, text())
+      case 1: .put(key, randomText())
+      case 2: .append(key, randomText())
       case 3: .delete(key)
-      default: .compareAndSwap(key, random.chance(0.3) ? nil : text(), text())
+      default: .compareAndSwap(key, random.chance(0.3) ? nil : randomText(), randomText())
       }
     }
-    func state() -> KeyValueModel.State {
+    func randomState() -> KeyValueModel.State {
       (0..<random.below(4)).reduce(model.initial) { state, _ in
-        model.state(after: input(), answering: nil, in: state) ?? state
+        model.state(after: randomInput(), answering: nil, in: state) ?? state
       }
     }
-    var (promises, changes) = (0, 0)
+
+    var canReachChecks = 0
+    var enablesChecks = 0
     for _ in 0..<20_000 {
-      let outputs: [KeyValueModel.Output] = [.value(random.chance(0.2) ? nil : text()), .swapped(true)]
+      let outputs: [KeyValueModel.Output] = [.value(random.chance(0.2) ? nil : randomText()), .swapped(true)]
       for output in outputs {
-        let (read, operation) = (input(), input())
-        promises += check(model, from: state(), read, output, over: operation) ? 1 : 0
-        let later = (0..<random.below(3)).map { _ in input() }
-        if model.isDemand(read, output) {
-          changes += check(model, from: (state(), state()), read, output, over: operation, later) ? 1 : 0
+        let read = randomInput()
+        let operation = randomInput()
+        if checkCanReach(model, from: randomState(), read, output, applying: operation) { canReachChecks += 1 }
+        let later = (0..<random.below(3)).map { _ in randomInput() }
+        if model.usesLookahead(read, output) {
+          if checkEnables(model, from: (randomState(), randomState()), read, output, applying: operation, then: later) {
+            enablesChecks += 1
+          }
         }
       }
     }
-    #expect(promises > 1000)
-    #expect(changes > 300)
+    #expect(canReachChecks > 1000)
+    #expect(enablesChecks > 300)
   }
 
   @Test("the register model's look-ahead is sound")
@@ -85,26 +94,29 @@ struct LookaheadTests {
     let model = RegisterModel()
     let inputs = [RegisterModel.Input.read, .write(1), .write(2), .compareAndSwap(1, 2), .compareAndSwap(2, 1)]
     let outputs: [RegisterModel.Output] = [.number(nil), .number(1), .number(2), .done, .failed]
-    var (promises, changes) = (0, 0)
+    var canReachChecks = 0
+    var enablesChecks = 0
     for state in [nil, 1, 2] {
       for input in inputs {
         for output in outputs {
           for operation in inputs {
-            promises += check(model, from: state, input, output, over: operation) ? 1 : 0
-            for other in [nil, 1, 2] where model.isDemand(input, output) {
-              changes +=
-                check(model, from: (state, other), input, output, over: operation, [.compareAndSwap(1, 2)]) ? 1 : 0
+            if checkCanReach(model, from: state, input, output, applying: operation) { canReachChecks += 1 }
+            for other in [nil, 1, 2] where model.usesLookahead(input, output) {
+              let later = [RegisterModel.Input.compareAndSwap(1, 2)]
+              if checkEnables(model, from: (state, other), input, output, applying: operation, then: later) {
+                enablesChecks += 1
+              }
             }
           }
         }
       }
     }
-    #expect(promises > 40)
-    #expect(changes > 10)
+    #expect(canReachChecks > 40)
+    #expect(enablesChecks > 10)
   }
 }
 
 extension SequentialModel {
-  /// Whether look-ahead looks for an answer.
-  fileprivate func isDemand(_ input: Input, _ output: Output) -> Bool { !enables(input, output, of: input) }
+  /// Whether look-ahead applies to this output, which it does unless the operation enables the output itself.
+  fileprivate func usesLookahead(_ input: Input, _ output: Output) -> Bool { !enables(input, output, of: input) }
 }

@@ -1,16 +1,18 @@
 import Linearizability
-import Simulator
 
-/// Decides by trying all orders, one after another: too slow for many operations, and simple enough to be trusted.
+/// A brute-force linearizability checker that tries every order. It is slow, but simple enough to be trusted.
 struct Oracle<Model: SequentialModel> {
   let model: Model
 
-  /// Whether the events have a linearization, or their prefix up to `time`.
+  /// Returns whether the prefix of the events up to `time` is linearizable.
   func isLinearizable(_ events: [Event<Model>], until time: Int = .max) -> Bool {
     let operations = TimedOperations(events).operations.filter { $0.call <= time }.map { operation in
-      var known = operation
-      if operation.end > time { (known.end, known.output) = (.max, nil) }
-      return known
+      var truncated = operation
+      if operation.end > time {
+        truncated.end = .max
+        truncated.output = nil
+      }
+      return truncated
     }
     return isLinearizable(operations[...], after: model.initial)
   }
@@ -21,14 +23,16 @@ struct Oracle<Model: SequentialModel> {
     return ends.first { !isLinearizable(events, until: $0) }
   }
 
-  private func isLinearizable(_ rest: ArraySlice<TimedOperations<Model>.Operation>, after state: Model.State) -> Bool {
-    guard let deadline = rest.map(\.end).min(), deadline < .max else { return true }
-    return rest.indices.contains { index in
+  private func isLinearizable(
+    _ remaining: ArraySlice<TimedOperations<Model>.Operation>, after state: Model.State
+  ) -> Bool {
+    guard let deadline = remaining.map(\.end).min(), deadline < .max else { return true }
+    return remaining.indices.contains { index in
       // An operation that is invoked after another has responded cannot precede it.
-      guard rest[index].call < deadline,
-        let next = model.state(after: rest[index].input, answering: rest[index].output, in: state)
+      guard remaining[index].call < deadline,
+        let next = model.state(after: remaining[index].input, answering: remaining[index].output, in: state)
       else { return false }
-      return isLinearizable(rest[..<index] + rest[(index + 1)...], after: next)
+      return isLinearizable(remaining[..<index] + remaining[(index + 1)...], after: next)
     }
   }
 }
@@ -46,57 +50,25 @@ struct TimedOperations<Model: SequentialModel> {
   private(set) var operations: [Operation] = []
 
   init(_ events: [Event<Model>]) {
-    var (time, open, withdrawn) = (0, [Int: Int](), Set<Int>())
+    var time = 0
+    var pending: [Int: Int] = [:]
+    var withdrawn: Set<Int> = []
     for event in events {
       switch event {
       case .call(let client, let input):
-        open[client] = operations.count
+        pending[client] = operations.count
         operations.append(Operation(input: input, call: time))
         time += 1
       case .end(let client, let output?):
-        guard let index = open[client] else { break }
-        (operations[index].output, operations[index].end) = (output, time)
+        guard let index = pending[client] else { break }
+        operations[index].output = output
+        operations[index].end = time
         time += 1
-      case .end(let client, nil): open[client].map { _ = withdrawn.insert($0) }
+      case .end(let client, nil):
+        if let index = pending[client] { withdrawn.insert(index) }
       case .lose: break
       }
     }
     operations = operations.indices.filter { !withdrawn.contains($0) }.map { operations[$0] }
-  }
-}
-
-/// Draws scripts of a few operations. Most answers are right, so that many histories are nearly linearizable.
-struct ScriptGenerator<Model: SequentialModel> {
-  let model: Model
-  var random: Random
-  let randomInput: (inout Random) -> Model.Input
-  let answer: (Model.Input, Model.State) -> Model.Output
-  /// An answer that does not depend on the state.
-  let randomOutput: (Model.Input, inout Random) -> Model.Output
-
-  mutating func script(operations: Int) -> [Event<Model>] {
-    var (events, invoked, state) = ([Event<Model>](), 0, model.initial)
-    var open: [Int: Model.Input] = [:]
-    var clients = Array(0..<(2 + Int(random.below(3))))
-    while invoked < operations || !open.isEmpty {
-      let index = Int(random.below(UInt64(clients.count)))
-      if let input = open.removeValue(forKey: clients[index]) {
-        events.append(outcome(of: input, for: clients[index], in: &state))
-        if case .lose = events.last { clients[index] += 10 }
-      } else if invoked < operations {
-        let input = randomInput(&random)
-        open[clients[index]] = input
-        events.append(.call(clients[index], input))
-        invoked += 1
-      }
-    }
-    return events
-  }
-
-  private mutating func outcome(of input: Model.Input, for client: Int, in state: inout Model.State) -> Event<Model> {
-    if random.chance(0.05) { return .end(client, nil) }
-    let output = random.chance(0.8) ? answer(input, state) : randomOutput(input, &random)
-    if random.chance(0.85), let next = model.state(after: input, answering: nil, in: state) { state = next }
-    return random.chance(0.15) ? .lose(client) : .end(client, output)
   }
 }

@@ -4,7 +4,8 @@ import Testing
 
 @testable import Linearizability
 
-/// The checker and the oracle agree on thousands of tiny histories.
+/// Compares the checker with `Oracle` on thousands of tiny random histories. A counterexample's `moment` is the logical
+/// time at which the shortest non-linearizable prefix ends.
 @Suite("Linearizability: comparison with a brute-force oracle", .deadline)
 struct OracleTests {
   private func registerScripts(seed: UInt64) -> ScriptGenerator<RegisterModel> {
@@ -32,7 +33,8 @@ struct OracleTests {
     return ScriptGenerator(
       model: model, random: Random(seed: seed),
       randomInput: { random in
-        let (key, value) = (random.chance(0.6) ? "x" : "y", random.chance(0.5) ? "1" : "2")
+        let key = random.chance(0.6) ? "x" : "y"
+        let value = random.chance(0.5) ? "1" : "2"
         return switch random.below(6) {
         case 0, 1: .get(key)
         case 2: .put(key, value)
@@ -53,14 +55,15 @@ struct OracleTests {
   private func counterScripts(seed: UInt64) -> ScriptGenerator<CounterModel> {
     let model = CounterModel()
     return ScriptGenerator(
-      model: model, random: Random(seed: seed), randomInput: { $0.chance(0.7) ? .increase : .read },
+      model: model, random: Random(seed: seed), randomInput: { $0.chance(0.7) ? .increment : .read },
       answer: { model.answer(to: $0, in: $1) }, randomOutput: { Int($1.below(4)) })
   }
 
-  /// Checkers that look ahead late, as they do by default, and from the first step on.
-  private func checkers<Model: SequentialModel>(of model: Model, isSplitting: Bool = true) -> [LinearizabilityChecker<
-    Model
-  >] {
+  /// Returns one checker that enables look-ahead pruning after the default number of steps, and one that uses it from
+  /// the start. `isSplitting` makes them search each partition separately.
+  private func checkers<Model: SequentialModel>(
+    of model: Model, isSplitting: Bool = true
+  ) -> [LinearizabilityChecker<Model>] {
     [nil, 0].map { steps in
       LinearizabilityChecker(
         model, CheckOptions(bounds: Bounds(), isSplitting: isSplitting, stepsBeforeLookahead: steps))
@@ -69,32 +72,33 @@ struct OracleTests {
 
   @Test("the verdict and shortest prefix match the oracle for registers", arguments: [4, 5, 6, 7])
   func agreesOnRegisters(operations: Int) {
-    var maker = registerScripts(seed: UInt64(operations))
+    var generator = registerScripts(seed: UInt64(operations))
     let oracle = Oracle(model: RegisterModel())
     let checkers = checkers(of: RegisterModel())
-    var bad = 0
+    var violations = 0
     for number in 0..<400 {
-      let events = maker.script(operations: operations)
+      let events = generator.script(operations: operations)
       let moment = oracle.firstViolationTime(in: events)
       for checker in checkers {
-        let found = checker.counterexample(in: History(events))
-        #expect(found?.moment == moment, "\(number): \(events)")
-        #expect(found?.isShortest != false)
+        let counterexample = checker.counterexample(in: History(events))
+        #expect(counterexample?.moment == moment, "\(number): \(events)")
+        #expect(counterexample?.isShortest != false)
       }
-      bad += moment == nil ? 0 : 1
+      if moment != nil { violations += 1 }
     }
-    #expect((80...320).contains(bad), "Expected a mix of verdicts, but \(bad) of 400 histories are not linearizable.")
+    #expect(
+      (80...320).contains(violations), "Expected a mix of verdicts, but got \(violations) violations in 400 histories.")
   }
 
   @Test("the verdict and shortest prefix match the oracle for counters")
   func agreesOnCounters() {
-    var maker = counterScripts(seed: 1)
+    var generator = counterScripts(seed: 1)
     let oracle = Oracle(model: CounterModel())
     let checker = LinearizabilityChecker(CounterModel())
     for number in 0..<400 {
-      let events = maker.script(operations: 6)
-      let found = checker.counterexample(in: History(events))
-      #expect(found?.moment == oracle.firstViolationTime(in: events), "\(number): \(events)")
+      let events = generator.script(operations: 6)
+      let counterexample = checker.counterexample(in: History(events))
+      #expect(counterexample?.moment == oracle.firstViolationTime(in: events), "\(number): \(events)")
     }
   }
 
@@ -102,20 +106,21 @@ struct OracleTests {
     "the verdict and shortest prefix match the oracle for stores, with or without partitioning",
     arguments: TestSize.choose(quick: [5], full: [4, 5, 6]))
   func agreesOnStores(operations: Int) {
-    var maker = storeScripts(seed: UInt64(operations))
+    var generator = storeScripts(seed: UInt64(operations))
     let oracle = Oracle(model: KeyValueModel())
-    var bad = 0
+    var violations = 0
     for number in 0..<400 {
-      let events = maker.script(operations: operations)
+      let events = generator.script(operations: operations)
       let moment = oracle.firstViolationTime(in: events)
       for (isSplitting, partitionsByKey) in [(true, true), (false, true), (true, false)] {
         for checker in checkers(of: KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting) {
-          let found = checker.counterexample(in: History(events))
-          #expect(found?.moment == moment, "\(number), \(isSplitting), \(partitionsByKey): \(events)")
+          let counterexample = checker.counterexample(in: History(events))
+          #expect(counterexample?.moment == moment, "\(number), \(isSplitting), \(partitionsByKey): \(events)")
         }
       }
-      bad += moment == nil ? 0 : 1
+      if moment != nil { violations += 1 }
     }
-    #expect((80...320).contains(bad), "Expected a mix of verdicts, but \(bad) of 400 histories are not linearizable.")
+    #expect(
+      (80...320).contains(violations), "Expected a mix of verdicts, but got \(violations) violations in 400 histories.")
   }
 }

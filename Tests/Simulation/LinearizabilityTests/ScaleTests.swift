@@ -4,10 +4,12 @@ import Simulator
 import TestTraits
 import Testing
 
+/// An operation is lost if its client never gets a response, so that it may take effect at any later time, or never.
 @Suite("Linearizability: large histories", .deadline)
 struct ScaleTests {
   private let model = KeyValueModel()
 
+  /// Returns a linearizable history. `losing` is the probability that an operation is lost.
   private func history(
     of operations: Int, clients: Int, keys: UInt64, seed: UInt64, losing: Double = 0
   ) -> History<KeyValueModel> {
@@ -15,7 +17,8 @@ struct ScaleTests {
     var simulation = SimulatedClients(
       of: model, count: clients, seed: seed, losing: losing, answer: { model.answer(to: $0, in: $1) }
     ) { random in
-      let (key, value) = ("\(random.below(keys))", "\(random.below(5))")
+      let key = "\(random.below(keys))"
+      let value = "\(random.below(5))"
       return switch random.below(6) {
       case 0, 1: .get(key)
       case 2, 3: .put(key, value)
@@ -26,7 +29,7 @@ struct ScaleTests {
     return simulation.history(of: operations)
   }
 
-  /// A get that has returned, and not long before the end.
+  /// Returns the index of a completed get among the last 200 operations.
   private func lateGet(in history: History<KeyValueModel>) -> Int? {
     history.operations.indices.suffix(200).first { index in
       if case .get = history.operations[index].input { history.operations[index].response != nil } else { false }
@@ -34,32 +37,33 @@ struct ScaleTests {
   }
 
   @Test("the checker handles 100,000 operations by 50 clients on 100 keys")
-  func judgesManyOperations() {
+  func manyOperations() {
     let history = history(of: 100_000, clients: 50, keys: 100, seed: 1)
     #expect(LinearizabilityChecker(model).isLinearizable(history) == true)
   }
 
   @Test("one wrong response among 10,000 operations is detected", arguments: [0, 0.01])
-  func findsOneWrongAnswer(losing: Double) throws {
-    let right = history(of: 10_000, clients: 20, keys: 50, seed: 2, losing: losing)
-    #expect(LinearizabilityChecker(model).isLinearizable(right) == true)
-    let index = try #require(lateGet(in: right))
-    let wrong = right.answering(.value("never written"), at: index)
-    let found = try #require(LinearizabilityChecker(model).counterexample(in: wrong))
-    #expect(found.moment == right.operations[index].response)
-    #expect(found.isShortest)
+  func findsWrongResponse(losing: Double) throws {
+    let correctHistory = history(of: 10_000, clients: 20, keys: 50, seed: 2, losing: losing)
+    #expect(LinearizabilityChecker(model).isLinearizable(correctHistory) == true)
+    let index = try #require(lateGet(in: correctHistory))
+    let corruptedHistory = correctHistory.replacingOutput(with: .value("never written"), at: index)
+    let counterexample = try #require(LinearizabilityChecker(model).counterexample(in: corruptedHistory))
+    #expect(counterexample.moment == correctHistory.operations[index].response)
+    #expect(counterexample.isShortest)
   }
 
   @Test(
     "the verdict is the same with or without partitioning by key", arguments: 1...12 as ClosedRange<UInt64>)
   func agrees(seed: UInt64) throws {
-    let right = history(of: 60, clients: 4, keys: 3, seed: seed, losing: 0.02)
-    let indices = right.operations.indices.filter { right.operations[$0].output != nil }
+    let correctHistory = history(of: 60, clients: 4, keys: 3, seed: seed, losing: 0.02)
+    let indices = correctHistory.operations.indices.filter { correctHistory.operations[$0].output != nil }
     for index in indices.prefix(20) {
-      let wrong = right.answering(.value("1"), at: index)
+      let corruptedHistory = correctHistory.replacingOutput(with: .value("1"), at: index)
+      // A counterexample's `moment` is the logical time at which it ends.
       let moments = [(true, true), (false, true), (true, false)].map { isSplitting, partitionsByKey in
         LinearizabilityChecker(KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting)
-          .counterexample(in: wrong)?
+          .counterexample(in: corruptedHistory)?
           .moment
       }
       #expect(Set(moments).count == 1, "\(index)")
@@ -69,12 +73,13 @@ struct ScaleTests {
   @Test(
     "a correct register history with lost operations is linearizable",
     arguments: 1...TestSize.choose(quick: 20, full: 100) as ClosedRange<UInt64>)
-  func acceptsWhatIsRight(seed: UInt64) {
+  func acceptsCorrectRegister(seed: UInt64) {
     let model = RegisterModel()
     var simulation = SimulatedClients(
       of: model, count: 6, seed: seed, losing: 0.1, answer: { model.answer(to: $0, in: $1) }
     ) { random in
-      let (old, new) = (Int(random.below(4)), Int(random.below(4)))
+      let old = Int(random.below(4))
+      let new = Int(random.below(4))
       return switch random.below(3) {
       case 0: .read
       case 1: .write(new)
@@ -85,7 +90,7 @@ struct ScaleTests {
   }
 
   @Test("each of many lost writes may take effect much later, but only once")
-  func takesManyLostWrites() {
+  func manyLostWrites() {
     let count = TestSize.choose(quick: 20, full: 70)
     var events = (1...count).flatMap { [Event<RegisterModel>.call($0, .write($0)), .lose($0)] }
     for number in (1...count).reversed() { events += [.call(0, .read), .end(0, .number(number))] }
@@ -96,7 +101,7 @@ struct ScaleTests {
   }
 
   @Test("70 concurrent writes may take effect one at a time")
-  func takesManyOpenWrites() {
+  func manyConcurrentWrites() {
     let count = TestSize.choose(quick: 20, full: 70)
     var events = (1...count).map { Event<RegisterModel>.call($0, .write($0)) }
     for number in (1...count).reversed() { events += [.call(0, .read), .end(0, .number(number))] }
@@ -105,7 +110,7 @@ struct ScaleTests {
   }
 
   @Test("lost compare-and-swaps cannot explain a read of a value that was never written")
-  func takesManyLostExchanges() {
+  func manyLostSwaps() {
     var events: [Event<RegisterModel>] = []
     for number in 0..<30 {
       events += [.call(number + 1, .compareAndSwap(number % 4, (number + 1) % 4)), .lose(number + 1)]

@@ -2,11 +2,14 @@ import Linearizability
 import TestTraits
 import Testing
 
+/// Hand-written histories with known verdicts. In `.call(1, …)`, client 1 invokes an operation, and in `.end(1, …)` the
+/// operation returns. After `.lose(1)`, it may take effect at any later time, or never. `.end(1, nil)` withdraws it,
+/// which means that it has no effect.
 @Suite("Linearizability: small histories", .deadline)
 struct SmallHistoryTests {
-  typealias Register = Event<RegisterModel>
+  typealias RegisterEvent = Event<RegisterModel>
 
-  static let register: [(name: String, events: [Register], isLinearizable: Bool)] = [
+  static let registerCases: [(name: String, events: [RegisterEvent], isLinearizable: Bool)] = [
     ("an empty history", [], true),
     ("a call without a response", [.call(1, .write(1))], true),
     ("an initial read of nil", [.call(1, .read), .end(1, .number(nil))], true),
@@ -59,7 +62,7 @@ struct SmallHistoryTests {
     ("a read that returns no result", [.call(1, .read), .end(1, .done)], false),
   ]
 
-  static let lost: [(name: String, events: [Register], isLinearizable: Bool)] = [
+  static let lostOperationCases: [(name: String, events: [RegisterEvent], isLinearizable: Bool)] = [
     (
       "a lost write never happens",
       [.call(1, .write(1)), .lose(1), .call(2, .read), .end(2, .number(nil)), .call(2, .read), .end(2, .number(nil))],
@@ -137,14 +140,14 @@ struct SmallHistoryTests {
 
   @Test("register histories get the expected verdicts")
   func registers() {
-    for (name, events, isLinearizable) in Self.register + Self.lost {
+    for (name, events, isLinearizable) in Self.registerCases + Self.lostOperationCases {
       #expect(LinearizabilityChecker(RegisterModel()).isLinearizable(History(events)) == isLinearizable, "\(name)")
     }
   }
 
-  typealias Store = Event<KeyValueModel>
+  typealias StoreEvent = Event<KeyValueModel>
 
-  static let store: [(name: String, events: [Store], isLinearizable: Bool)] = [
+  static let storeCases: [(name: String, events: [StoreEvent], isLinearizable: Bool)] = [
     (
       "a lost update",
       [
@@ -194,7 +197,7 @@ struct SmallHistoryTests {
 
   @Test("store histories get the expected verdicts, with or without partitioning")
   func stores() {
-    for (name, events, isLinearizable) in Self.store {
+    for (name, events, isLinearizable) in Self.storeCases {
       for (isSplitting, partitionsByKey) in [(true, true), (false, true), (true, false)] {
         let checker = LinearizabilityChecker(KeyValueModel(partitionsByKey: partitionsByKey), isSplitting: isSplitting)
         #expect(checker.isLinearizable(History(events)) == isLinearizable, "\(name) \(isSplitting) \(partitionsByKey)")
@@ -202,34 +205,34 @@ struct SmallHistoryTests {
     }
   }
 
-  typealias Counter = Event<CounterModel>
+  typealias CounterEvent = Event<CounterModel>
 
-  static let counter: [(name: String, events: [Counter], isLinearizable: Bool)] = [
+  static let counterCases: [(name: String, events: [CounterEvent], isLinearizable: Bool)] = [
     (
       "a lost increment happens before a completed one",
-      [.call(1, .increase), .call(2, .increase), .lose(2), .end(1, 2), .call(1, .read), .end(1, 2)], true
+      [.call(1, .increment), .call(2, .increment), .lose(2), .end(1, 2), .call(1, .read), .end(1, 2)], true
     ),
     (
       "a lost increment happens after a completed one",
-      [.call(1, .increase), .call(2, .increase), .lose(2), .end(1, 1), .call(1, .read), .end(1, 2)], true
+      [.call(1, .increment), .call(2, .increment), .lose(2), .end(1, 1), .call(1, .read), .end(1, 2)], true
     ),
     (
       "a lost increment happens twice",
-      [.call(1, .increase), .call(2, .increase), .lose(2), .end(1, 2), .call(1, .read), .end(1, 3)], false
+      [.call(1, .increment), .call(2, .increment), .lose(2), .end(1, 2), .call(1, .read), .end(1, 3)], false
     ),
     (
       "concurrent increments",
-      [.call(1, .increase), .call(2, .increase), .call(3, .increase), .end(1, 3), .end(2, 2), .end(3, 1)], true
+      [.call(1, .increment), .call(2, .increment), .call(3, .increment), .end(1, 3), .end(2, 2), .end(3, 1)], true
     ),
     (
       "increments that contradict real-time order",
-      [.call(1, .increase), .call(2, .increase), .end(1, 2), .call(3, .increase), .end(2, 3), .end(3, 1)], false
+      [.call(1, .increment), .call(2, .increment), .end(1, 2), .call(3, .increment), .end(2, 3), .end(3, 1)], false
     ),
   ]
 
   @Test("counter histories get the expected verdicts")
   func counters() {
-    for (name, events, isLinearizable) in Self.counter {
+    for (name, events, isLinearizable) in Self.counterCases {
       #expect(LinearizabilityChecker(CounterModel()).isLinearizable(History(events)) == isLinearizable, "\(name)")
     }
   }

@@ -6,7 +6,7 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// The end of a run as a report shows it.
+/// Tests the sequence chart with which a failure report shows the last events of a run.
 @Suite("Charts", .deadline)
 struct ChartTests {
   private func cluster(_ servers: Int) -> CheckedCluster<ElectingServer> {
@@ -39,7 +39,7 @@ struct ChartTests {
   }
 
   @Test("a chart of seven servers fits in 80 columns without truncating text")
-  func fits() throws {
+  func fitsWidth() throws {
     var cluster = cluster(7)
     try cluster.startAll()
     _ = try cluster.awaitLeader()
@@ -50,7 +50,7 @@ struct ChartTests {
   }
 
   @Test("a chart is never empty, and can end at an earlier time than the run")
-  func ends() throws {
+  func endsEarly() throws {
     var cluster = cluster(3)
     #expect(cluster.trace?.chart(last: 9).contains("nothing has happened yet") == true)
     try cluster.startAll()

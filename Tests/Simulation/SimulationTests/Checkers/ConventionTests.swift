@@ -7,12 +7,13 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// The classroom server is correct, but breaks conventions: it has no request numbers, no no-op and no pipelining.
+/// A convention is a requirement of this course that neither safety nor progress needs. `ClassroomServer` is a minimal,
+/// correct Raft server that breaks several: it has no request numbers, no no-op entry and no pipelining.
 @Suite("Conventions", .deadline)
 struct ConventionTests {
-  private func cluster(_ conventions: Conventions?, servers: Int = 3, seed: UInt64 = 1) throws -> CheckedCluster<
-    ClassroomServer
-  > {
+  private func startedCluster(
+    enforcing conventions: Conventions?, servers: Int = 3, seed: UInt64 = 1
+  ) throws -> CheckedCluster<ClassroomServer> {
     var cluster = CheckedCluster<ClassroomServer>(of: servers, seed: seed)
     if let conventions { cluster.conventions = conventions }
     try cluster.startAll()
@@ -23,7 +24,7 @@ struct ConventionTests {
     "a convention ends the run by default, and when its rule is selected",
     arguments: [nil, Conventions.only([.requestNumbers])])
   func enforced(conventions: Conventions?) throws {
-    var cluster = try cluster(conventions)
+    var cluster = try startedCluster(enforcing: conventions)
     let violation = #expect(throws: Violation.self) { try cluster.commit(command(1)) }
     #expect(violation?.check == .convention(.requestNumbers))
   }
@@ -31,7 +32,7 @@ struct ConventionTests {
   @Test("the classroom server is safe under random faults, and recovers from them", arguments: 1...5)
   func classroom(servers: Int) throws {
     for seed: UInt64 in 1...10 {
-      var cluster = try cluster(.only([.electionTimer]), servers: servers, seed: seed)
+      var cluster = try startedCluster(enforcing: .only([.electionTimer]), servers: servers, seed: seed)
       try cluster.proposeUnderFaults()
       try cluster.recover()
       #expect(cluster.committed.last?.content == .command(command("end")))
@@ -40,28 +41,31 @@ struct ConventionTests {
 
   @Test("a script fires heartbeats until it reaches its goal, and otherwise reports a lack of progress")
   func goals() throws {
-    var cluster = try cluster(.ignored)
+    var cluster = try startedCluster(enforcing: .ignored)
     try cluster.startTerm(of: 1, with: [2])
     cluster.dropAll()
-    let missing = #expect(throws: Violation.self) { try cluster.deliver(.appendEntries, from: 1, to: 2) }
-    #expect(missing?.category == .progress)
+    let missingMessage = #expect(throws: Violation.self) { try cluster.deliver(.appendEntries, from: 1, to: 2) }
+    #expect(missingMessage?.category == .progress)
+
     try cluster.commitLog(of: 1, with: [2])
     #expect(cluster.commitIndex(1) == 1)
+
     cluster.isolate(3)
     cluster.dropAll()
-    let stalled = #expect(throws: Violation.self) { try cluster.store(1, from: 1, at: 3) }
-    #expect(stalled?.category == .progress)
+    let stalledReplication = #expect(throws: Violation.self) { try cluster.store(1, from: 1, at: 3) }
+    #expect(stalledReplication?.category == .progress)
   }
 
   @Test("a setup that does not occur fails a strict run, and is skipped in any other")
   func setup() throws {
-    #expect(throws: Violation.self) { try cluster(.all).reached(false, "a conflict") }
-    #expect(try cluster(.ignored).reached(false, "a conflict") == false)
+    // `reached` checks that a test has produced the state that it needs. A strict run enforces all conventions.
+    #expect(throws: Violation.self) { try startedCluster(enforcing: .all).reached(false, "a conflict") }
+    #expect(try startedCluster(enforcing: .ignored).reached(false, "a conflict") == false)
   }
 
   @Test("a playground can continue past conventions", arguments: [false, true])
   func playground(ignoresConventions: Bool) throws {
-    var playground = Playground(from: try cluster(nil), abilities: [])
+    var playground = Playground(from: try startedCluster(enforcing: nil), abilities: [])
     if ignoresConventions { playground.ignoreConventions() }
     playground.execute("run 1000")
     #expect(playground.violation?.category == (ignoresConventions ? nil : .convention))

@@ -5,10 +5,12 @@ import Vocabulary
 @testable import Checkers
 @testable import Simulator
 
-/// Rules 8 and 10 of elections, where the configuration can change.
+/// Tests the election rules that depend on membership changes, with hand-written steps of S1. A server is sticky while
+/// it has recently heard from a leader (§6).
 @Suite("Membership rules", .deadline)
 struct MembershipRuleTests {
-  /// What a server shows that is in term 3.
+  /// S1's state as the checkers see it. By default, S1 has been removed from the configuration. A nil configuration
+  /// means that the server does not support membership changes.
   private func view(
     _ role: Role, term: Term = 3, isSticky: Bool = false, in configuration: Configuration? = Configuration(voters: [2])
   ) -> ServerView {
@@ -18,9 +20,10 @@ struct MembershipRuleTests {
       status, membership: configuration.map { MembershipStatus(configuration: $0, index: 1, isSticky: isSticky) })
   }
 
-  private func guilt(_ event: Step.Event, _ before: ServerView, _ after: ServerView, _ effects: [Effect] = [])
-    -> Property?
-  {
+  /// Returns the rule that S1 violates if it handles `event` with this change of state and these effects.
+  private func violatedRule(
+    on event: Step.Event, from before: ServerView, to after: ServerView, effects: [Effect] = []
+  ) -> Property? {
     var rules = ElectionRules(Configuration(voters: [1, 2, 3]))
     do {
       try rules.check(
@@ -31,29 +34,32 @@ struct MembershipRuleTests {
     }
   }
 
-  private func matched(_ term: Term) -> Step.Event {
+  private func acknowledgment(term: Term) -> Step.Event {
     .message(.appendEntriesReply(AppendEntries.Reply(term: term, outcome: .matched(through: 1))), from: 2)
   }
 
   @Test("a leader may step down within its term only if the server supports membership changes")
   func removal() {
     let leader = view(.leader, isSticky: true)
-    #expect(guilt(matched(3), leader, view(.follower(of: nil))) == nil)
-    #expect(guilt(matched(3), leader, view(.candidate(votes: [1]))) == .roles)
-    #expect(guilt(.timer(.heartbeat), leader, view(.follower(of: nil), term: 4)) == .roles)
-    #expect(guilt(.reset([1]), leader, view(.candidate(votes: [1]), term: 5)) == nil)
-    #expect(guilt(matched(3), view(.leader, in: nil), view(.follower(of: nil), in: nil)) == .roles)
+    #expect(violatedRule(on: acknowledgment(term: 3), from: leader, to: view(.follower(of: nil))) == nil)
+    #expect(violatedRule(on: acknowledgment(term: 3), from: leader, to: view(.candidate(votes: [1]))) == .roles)
+    #expect(violatedRule(on: .timer(.heartbeat), from: leader, to: view(.follower(of: nil), term: 4)) == .roles)
+    // An operator forces the configuration {S1}.
+    #expect(violatedRule(on: .reset([1]), from: leader, to: view(.candidate(votes: [1]), term: 5)) == nil)
+    #expect(
+      violatedRule(on: acknowledgment(term: 3), from: view(.leader, in: nil), to: view(.follower(of: nil), in: nil))
+        == .roles)
   }
 
   @Test("a server must ignore RequestVote while it is sticky, and must not ignore it otherwise")
   func stickiness() {
-    let request = Step.Event.message(.request(9), from: 2)
-    let refusal = Effect.send(.vote(false, 9), to: 2)
+    let request = Step.Event.message(.voteRequest(term: 9), from: 2)
+    let refusal = Effect.send(.voteReply(granted: false, term: 9), to: 2)
     let sticky = view(.follower(of: nil), isSticky: true)
-    #expect(guilt(request, sticky, sticky) == nil)
-    #expect(guilt(request, sticky, sticky, [refusal]) == .stickiness)
-    #expect(guilt(request, sticky, view(.follower(of: nil), term: 9)) == .stickiness)
-    let free = view(.follower(of: nil))
-    #expect(guilt(request, free, free) == .termRule)
+    #expect(violatedRule(on: request, from: sticky, to: sticky) == nil)
+    #expect(violatedRule(on: request, from: sticky, to: sticky, effects: [refusal]) == .stickiness)
+    #expect(violatedRule(on: request, from: sticky, to: view(.follower(of: nil), term: 9)) == .stickiness)
+    let nonSticky = view(.follower(of: nil))
+    #expect(violatedRule(on: request, from: nonSticky, to: nonSticky) == .termRule)
   }
 }

@@ -27,7 +27,7 @@ struct RaftGroupTests {
   }
 
   @Test("each group has its own leader and its own log", arguments: 1...10 as ClosedRange<UInt64>)
-  func helpers(seed: UInt64) throws {
+  func independentGroups(seed: UInt64) throws {
     var cluster = try cluster(seed: seed)
     #expect(cluster.leaders == [try cluster.awaitLeader(of: left), try cluster.awaitLeader(of: right)])
     let position = try cluster.commit([1], by: left)
@@ -40,12 +40,12 @@ struct RaftGroupTests {
     try cluster.expectNoElection(for: .seconds(1))
   }
 
-  @Test("a group without a quorum is blamed, and the healthy one is not")
-  func blame() throws {
+  @Test("a liveness violation names the group without a quorum, and not the healthy one")
+  func lostQuorum() throws {
     var cluster = try cluster()
-    for id in right.subtracting([try #require(right.first { $0 != cluster.leader(in: right) })]) {
-      try cluster.crash(id)
-    }
+    let survivor = try #require(right.first { $0 != cluster.leader(in: right) })
+    for id in right.subtracting([survivor]) { try cluster.crash(id) }
+
     try cluster.commit([1], by: left)
     let violation = try #require(throws: Violation.self) { try cluster.awaitLeader() }
     #expect(violation.property == .liveness && !violation.explanation.contains("S1"))
@@ -63,7 +63,7 @@ struct RaftGroupTests {
     #expect(violation.explanation.contains("but the entry committed at that index is"))
   }
 
-  @Test("a method that concerns one log asks which group is meant")
+  @Test("a method that concerns one log fails unless the caller names the group")
   func ambiguous() throws {
     var cluster = try cluster()
     #expect(throws: Violation.self) { try cluster.awaitApplied(.origin) }
@@ -78,7 +78,9 @@ struct RaftGroupTests {
     let follower = try #require(right.first { $0 != cluster.leader(in: right) })
     try cluster.wipe(follower)
     try cluster.start(follower)
+
     var playground = Playground(from: cluster, abilities: [.add, .remove])
+    // `execute` returns the number of commands that it could perform.
     for command in ["start S7", "remove \(follower)", "run 1000", "add S7", "run 1000"] {
       #expect(playground.execute(command) == 1 && playground.violation == nil, "\(command)")
     }
@@ -105,6 +107,7 @@ struct RaftGroupTests {
       cluster.call(command.bytes, by: client)
       try cluster.awaitEnd()
     }
+
     func check(without key: String) throws {
       let isIncluded = { (command: [UInt8]) in (try? StoreCommand(command))?.key != key }
       let history: History<KeyValueModel> = cluster.history(
@@ -113,6 +116,7 @@ struct RaftGroupTests {
     }
     try check(without: "a")
     // The two groups are separate stores, so the second misses the write to "a".
-    #expect(try #require(throws: Violation.self) { try check(without: "b") }.moment == cluster.calls[2].end)
+    let violation = try #require(throws: Violation.self) { try check(without: "b") }
+    #expect(violation.moment == cluster.calls[2].end)
   }
 }

@@ -7,7 +7,8 @@ import Vocabulary
 @testable import Checkers
 @testable import LabSuite
 
-/// `RAFTLABS_TELL=1` regenerates the tables in `Notes/reference/rules.md`.
+/// Checks that `Notes/reference/rules.md` and failure reports describe the rules correctly. Running the suite with the
+/// environment variable `RAFTLABS_TELL=1` regenerates that page's tables.
 @Suite("The rule reference", .deadline)
 struct RuleReferenceTests {
   private static let page = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
@@ -49,7 +50,8 @@ struct RuleReferenceTests {
     #expect(SuiteEvent.Kind.failed.starts(line))
   }
 
-  @Test("an unsafe run names its harm and its scripted peer, unless it reached an open hole", arguments: [[], ["2.4"]])
+  /// A hole is code that the student has yet to write. A run that reaches one is inconclusive.
+  @Test("a safety report states the harm and the injected input, unless a hole is open", arguments: [[], ["2.4"]])
   func reportsHarm(holes: [String]) {
     var violation = Violation(.safety(.commitIndex), "It failed.")
     violation.scriptedInput = "The test wrote S1's AppendEntries."

@@ -5,6 +5,7 @@ import TestTraits
 import Testing
 import Vocabulary
 
+/// A rule set checks the steps of a group of servers, and a cluster can have several.
 @Suite("Rule sets", .deadline)
 struct RuleSetTests {
   private static let groups: [ServerSet] = [[1, 2, 3], [4, 5, 6]]
@@ -16,8 +17,8 @@ struct RuleSetTests {
     static func boot(
       _ id: ServerID, in configuration: Configuration, settings: Settings, from disk: DiskImage
     ) -> (ShardServer, [Effect]) {
-      let own = Configuration(voters: groups[groups[0].contains(id) ? 0 : 1])
-      let (server, effects) = ReplicatingServer.boot(id, in: own, settings: settings, from: disk)
+      let groupConfiguration = Configuration(voters: groups[groups[0].contains(id) ? 0 : 1])
+      let (server, effects) = ReplicatingServer.boot(id, in: groupConfiguration, settings: settings, from: disk)
       return (ShardServer(server: server), effects)
     }
 
@@ -32,15 +33,15 @@ struct RuleSetTests {
 
   /// Fails when its servers have started more often than allowed.
   private struct StartLimit: RuleSet {
-    var left: Int
+    var remainingStarts: Int
 
     mutating func check<Server>(_ step: Step, in simulation: borrowing Simulation<Server>) throws(Violation) {
-      if step.event == .boot { left -= 1 }
-      try require(left >= 0, .cost, "\(step.server) started once too often.")
+      if step.event == .boot { remainingStarts -= 1 }
+      try require(remainingStarts >= 0, .cost, "\(step.server) started once too often.")
     }
   }
 
-  private func sharded() -> CheckedCluster<ShardServer> {
+  private func twoGroupCluster() -> CheckedCluster<ShardServer> {
     let rules = Self.groups.map {
       RuleGroup<ShardServer>(RaftRules(Configuration(voters: $0), servers: 6, compactsLog: false), for: $0)
     }
@@ -49,7 +50,7 @@ struct RuleSetTests {
 
   @Test("two Raft groups commit different entries at the same index, which a single set of rules rejects")
   func shards() throws {
-    func run(_ cluster: inout CheckedCluster<ShardServer>) throws {
+    func commitInEachGroup(_ cluster: inout CheckedCluster<ShardServer>) throws {
       try cluster.startAll()
       try cluster.run(for: .seconds(1))
       for id in cluster.servers where cluster.status(id)?.isLeader == true {
@@ -57,17 +58,19 @@ struct RuleSetTests {
       }
       try cluster.run(for: .seconds(1))
     }
-    var cluster = sharded()
-    try run(&cluster)
+
+    var cluster = twoGroupCluster()
+    try commitInEachGroup(&cluster)
     #expect(cluster.servers.allSatisfy { cluster.status($0)?.commitIndex == 2 })
     #expect(cluster.log(1) == cluster.log(3) && cluster.log(4) == cluster.log(6) && cluster.log(1) != cluster.log(4))
-    var single = CheckedCluster<ShardServer>(of: 6, seed: 1)
-    #expect(throws: Violation.self) { try run(&single) }
+
+    var ungroupedCluster = CheckedCluster<ShardServer>(of: 6, seed: 1)
+    #expect(throws: Violation.self) { try commitInEachGroup(&ungroupedCluster) }
   }
 
   @Test("the helpers treat each group with Raft's rules separately")
   func helpers() throws {
-    var cluster = sharded()
+    var cluster = twoGroupCluster()
     try cluster.startAll()
     for group in Self.groups {
       let position = try cluster.accept([1], by: try cluster.awaitLeader(of: group))
@@ -89,7 +92,7 @@ struct RuleSetTests {
 
   @Test("each group's rules still detect a violation within that group")
   func violationInGroup() throws {
-    var cluster = sharded()
+    var cluster = twoGroupCluster()
     try cluster.startAll()
     try cluster.run(for: .seconds(1))
     try cluster.crash(5)
@@ -101,7 +104,10 @@ struct RuleSetTests {
   @Test("a rule set sees only its own servers, and a copy of the cluster has its own history")
   func copies() throws {
     var cluster = CheckedCluster<ReplicatingServer>(
-      of: 2, rules: [RuleGroup(StartLimit(left: 2), for: [1]), RuleGroup(StartLimit(left: 1), for: [2])], seed: 1)
+      of: 2,
+      rules: [
+        RuleGroup(StartLimit(remainingStarts: 2), for: [1]), RuleGroup(StartLimit(remainingStarts: 1), for: [2]),
+      ], seed: 1)
     try cluster.startAll()
     var copy = cluster
     try copy.restart(1)

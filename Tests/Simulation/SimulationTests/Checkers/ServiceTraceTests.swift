@@ -12,10 +12,13 @@ import TestTraits
 import Testing
 import Vocabulary
 
+/// Tests how traces and reports describe a key-value service's requests and state.
 @Suite("Traces of a service", .deadline)
 struct ServiceTraceTests {
+  /// Decodes requests and snapshots. A `Wording` defines how a trace describes them.
   private static let decoder = Wording().forStore.decoder
 
+  /// A request that appends `text` to the key "a".
   private static func append(_ text: String, as number: UInt64, in session: Index = 1) -> Request {
     Request(number: number, .command(StoreCommand.append("a", Array(text.utf8)).bytes, in: session))
   }
@@ -54,18 +57,18 @@ struct ServiceTraceTests {
       ])
   }
 
-  @Test("the outcomes are those that explain the server's state, not those that the rules ask for")
+  @Test("outcomes are inferred from the server's actual state, even if it is faulty")
   func faultyOutcomes() throws {
-    let copies = [Self.append("x", as: 2), Self.append("x", as: 2)].compactMap(Self.decoder.operation)
-    var twice = try Self.state(after: Self.append("x", as: 2))
-    twice.pairs = [("a", Array("xx".utf8))]
+    let duplicates = [Self.append("x", as: 2), Self.append("x", as: 2)].compactMap(Self.decoder.operation)
+    var faultyState = try Self.state(after: Self.append("x", as: 2))
+    faultyState.pairs = [("a", Array("xx".utf8))]
     #expect(
-      try Self.state().outcomes(of: copies, leadingTo: twice) == [
+      try Self.state().outcomes(of: duplicates, leadingTo: faultyState) == [
         "executed", "executed, although session 1 was at request 2",
       ])
-    #expect(try Self.state().outcomes(of: copies, leadingTo: Self.state()) == ["skipped", "skipped"])
-    twice.pairs = [("a", Array("something else".utf8))]
-    #expect(try Self.state().outcomes(of: copies, leadingTo: twice) == [])
+    #expect(try Self.state().outcomes(of: duplicates, leadingTo: Self.state()) == ["skipped", "skipped"])
+    faultyState.pairs = [("a", Array("something else".utf8))]
+    #expect(try Self.state().outcomes(of: duplicates, leadingTo: faultyState) == [])
   }
 
   @Test("two replicas differ first in a key, and otherwise in a session")
@@ -84,20 +87,20 @@ struct ServiceTraceTests {
       StoreCommand.get("k"), .put("k", [118]), .append("k", [118]), .delete("k"), .compareAndSwap("k", nil, [118]),
       .compareAndSwap("k", [117], [118]),
     ])
-  func oneName(command: StoreCommand) {
+  func consistentNames(command: StoreCommand) {
     let name = Wording().forStore.command(command.bytes)
     #expect(KeyValueModel().describe(.init(command.bytes), answering: nil) == "\(name) → ?")
     #expect(StoreCommand.describe(command.bytes) == name)
   }
 
   @Test("a history shows that a call got the result of another kind of command")
-  func foreignResult() {
+  func mismatchedResult() {
     let model = KeyValueModel()
     #expect(model.describe(.compareAndSwap("k", nil, "v"), answering: .done).hasSuffix("→ a write's result"))
     #expect(model.describe(.put("k", "v"), answering: .value("u")) == #"put k "v" → "u""#)
   }
 
-  @Test("a refusal is blamed only if the refused call explains the result", arguments: ["x", "y"])
+  @Test("a report mentions a refused call only if that call explains the result", arguments: ["x", "y"])
   func refusedCall(read: String) throws {
     var history = History<KeyValueModel>()
     history.withdraw(history.call(.put("a", "x"), by: 1))

@@ -5,6 +5,7 @@ import Simulator
 import TestTraits
 import Testing
 
+/// `branch` runs part of a scenario on a copy of the cluster.
 @Suite("Branches of a scenario", .deadline)
 struct BranchTests {
   @Test("a traced run can branch in a build without coverage counters, and is not changed by the branch")

@@ -4,19 +4,21 @@ import Testing
 
 @testable import LabSuite
 
+/// A component test calls one of a server's types directly. Its `checkSetup` calls verify preconditions, and fail the
+/// test only in a strict run, which is used for the reference solution.
 @Suite("The messages of component tests", .deadline)
 struct ComponentMessageTests {
   @Test("a later failure keeps its category, but describes the first setup that went wrong", arguments: [true, false])
-  func describesSetup(holds: Bool) {
+  func describesSetup(isSetupValid: Bool) {
     let violation = #expect(throws: Violation.self) {
       try SetupCheck().run(isStrict: false) {
-        checkSetup(holds, "First.")
-        checkSetup(holds, "Second.")
+        checkSetup(isSetupValid, "First.")
+        checkSetup(isSetupValid, "Second.")
         try require(false, .safety(.oneVote), "Later.")
       }
     }
     #expect(violation?.category == .safety)
-    #expect(violation?.explanation.hasSuffix(holds ? "Later." : "First.") == true)
+    #expect(violation?.explanation.hasSuffix(isSetupValid ? "Later." : "First.") == true)
   }
 
   @Test("a setup check alone fails only the reference solution")

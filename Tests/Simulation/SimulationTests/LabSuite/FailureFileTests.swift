@@ -8,18 +8,18 @@ import Testing
 struct FailureFileTests {
   @Test("a later scenario does not overwrite the trace or page of a failed scenario")
   func laterScenarios() throws {
-    let test = UUID().uuidString
-    let folder = FileManager.default.temporaryDirectory.appending(path: test)
+    let testName = UUID().uuidString
+    let folder = FileManager.default.temporaryDirectory.appending(path: testName)
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
     let trace = folder.appending(path: "trace")
     for (scenario, suffix) in [("first", ""), ("second", "-2")] {
-      #expect(FailureFiles.suffix(for: test) == suffix)
+      #expect(FailureFiles.suffix(for: testName) == suffix)
       try Data(scenario.utf8).write(to: trace)
-      FailureFiles.save(trace.path, of: test)
+      FailureFiles.save(trace.path, of: testName)
     }
     try Data("passes".utf8).write(to: trace)
-    let kept = try (0...1).map { try String(contentsOfFile: "\(trace.path).\($0)", encoding: .utf8) }
-    #expect(kept == ["first", "second"])
+    let savedTraces = try (0...1).map { try String(contentsOfFile: "\(trace.path).\($0)", encoding: .utf8) }
+    #expect(savedTraces == ["first", "second"])
   }
 }

@@ -8,11 +8,13 @@ import Vocabulary
 
 @testable import LabSuite
 
+/// A test can inject messages. A message is foreign if a cluster of the student's own servers might never send it. A
+/// failure after such a message counts as a broken course convention, not as a safety or progress violation.
 @Suite("Input that a test writes", .deadline)
 struct ForeignInputTests {
   private typealias Cluster = CheckedCluster<ClassroomServer>
 
-  /// Runs a script that ends with a failed check. S2 has the entries 1.1 and 1.2.
+  /// Gives S2 two entries from term 1, runs `script`, and then fails `check`. Returns the violation as it is reported.
   private func violation(
     _ check: Check = .safety(.logMatching), allowingForeign: Bool = true,
     after script: @escaping (inout Cluster) throws -> Void
@@ -38,23 +40,24 @@ struct ForeignInputTests {
     return .appendEntries(AppendEntries(term: term, previous: previous, entries: entries, commitIndex: commit))
   }
 
+  /// An AppendEntries with several entries, which is foreign. `at(1, 2)` is the position with term 1 and index 2.
   private static let batch = request([1, 1], after: at(1, 2), in: 1, commit: 0)
 
   @Test(
-    "a verdict stands after a message that the servers can send",
+    "a failure keeps its category after a message that the servers can send",
     arguments: [
       request([2], after: at(1, 2), in: 2, commit: 3), request([2], after: at(1, 1), in: 2, commit: 0),
       request([], after: at(1, 2), in: 1, commit: 2), .requestVote(RequestVote(term: 2, last: at(1, 9))),
       .appendEntriesReply(AppendEntries.Reply(term: 2, outcome: .refused)),
     ])
-  func ownMessage(message: Message) {
-    let found = violation { try $0.inject(message, from: 1, to: 2) }
-    #expect(found?.category == .safety)
-    #expect(found?.scriptedInput?.hasPrefix("The test wrote S1's \(message.kind)") == true)
+  func ordinaryMessage(message: Message) {
+    let reported = violation { try $0.inject(message, from: 1, to: 2) }
+    #expect(reported?.category == .safety)
+    #expect(reported?.scriptedInput?.hasPrefix("The test wrote S1's \(message.kind)") == true)
   }
 
   @Test(
-    "every failure after a foreign message is a convention, and says why",
+    "every failure after a foreign message is a convention, and the report explains why",
     arguments: [
       (batch, "several entries"), (request([], after: at(1, 1), in: 1, commit: 2), "before its commit index"),
       (request([], after: at(1, 2), in: 2, commit: 0), "before the entries of its term"),
@@ -62,34 +65,34 @@ struct ForeignInputTests {
       (.appendEntriesReply(AppendEntries.Reply(term: 1, outcome: .matched(through: 1))), "none of your requests"),
     ], [Check.safety(.logMatching), .progress(.replication)])
   func foreignMessage(input: (message: Message, reason: String), check: Check) {
-    let found = violation(check) { cluster in
+    let reported = violation(check) { cluster in
       try cluster.inject(input.message, from: 1, to: 2)
       try cluster.inject(cluster.request(of: 9, last: .origin), from: 3, to: 2)
     }
-    #expect(found?.check == .convention(check.property))
-    #expect(found?.scriptedInput?.contains(input.reason) == true)
+    #expect(reported?.check == .convention(check.property))
+    #expect(reported?.scriptedInput?.contains(input.reason) == true)
   }
 
   @Test("a message from a non-member is foreign")
   func nonMember() {
-    let found = violation { try $0.inject($0.request(of: 2, last: .origin), from: 4, to: 2) }
-    #expect(found?.category == .convention)
+    let reported = violation { try $0.inject($0.request(of: 2, last: .origin), from: 4, to: 2) }
+    #expect(reported?.category == .convention)
   }
 
   @Test("foreign input in a branch affects only a failure in that branch", arguments: [false, true])
   func branch(failsInBranch: Bool) {
-    let found = violation { cluster in
+    let reported = violation { cluster in
       try cluster.branch { cluster in
         try cluster.inject(Self.batch, from: 1, to: 2)
         try require(!failsInBranch, .safety(.logMatching), "The branch failed.")
       }
     }
-    #expect(found?.category == (failsInBranch ? .convention : .safety))
+    #expect(reported?.category == (failsInBranch ? .convention : .safety))
   }
 
   @Test("a scenario that checks only safety ends before a foreign message")
   func safetyOnly() {
-    let found = violation(allowingForeign: false) { try $0.inject(Self.batch, from: 1, to: 2) }
-    #expect(found?.check == .convention(.coverage))
+    let reported = violation(allowingForeign: false) { try $0.inject(Self.batch, from: 1, to: 2) }
+    #expect(reported?.check == .convention(.coverage))
   }
 }

@@ -10,7 +10,7 @@ import Vocabulary
 
 @testable import LabSuite
 
-/// A person plays with the run of a test, line by line.
+/// Tests the player with which a user steps through a failed run and takes control of its cluster.
 @Suite("Interactive playback of a test run", .deadline)
 struct RunPlayerTests {
   /// The player of a run that fails after a leader has committed a command.
@@ -20,45 +20,48 @@ struct RunPlayerTests {
     ) { cluster in
       try cluster.awaitLeader()
       try cluster.commit(command("x"))
-      throw Violation(.coverage, "This story fails.")
+      throw Violation(.coverage, "This scenario fails.")
     }
     return RunPlayer(scenario, Run(servers: 3, seed: 1), customCommands: [.propose])
   }
 
   @Test("playback runs to the end and shows why the test failed")
-  func ending() {
+  func playsToEnd() {
     var player = player()
-    let end = player.execute("")
-    #expect(end.contains("This story fails."))
-    #expect(end.contains("S1 ") && end.contains(" leader "))
+    let output = player.execute("")
+    #expect(output.contains("This scenario fails."))
+    #expect(output.contains("S1 ") && output.contains(" leader "))
     #expect(player.prompt.contains("event"))
   }
 
   @Test("the demo player plays to the failure, and keys switch to manual control and back")
   func keys() {
     var player = player()
-    func picture() -> String { player.render(at: Pace(), in: .standard).map(\.text).joined(separator: "\n") }
+    func screen() -> String { player.render(at: Pace(), in: .standard).map(\.text).joined(separator: "\n") }
     for _ in 1...2 { player.press(.nextScene) }
-    #expect(picture().contains("event 1 of"))
+    #expect(screen().contains("event 1 of"))
     player.play(for: .seconds(60))
-    #expect(picture().contains("This story fails.") && !picture().contains("?"))
+    #expect(screen().contains("This scenario fails.") && !screen().contains("?"))
     #expect(player.render(at: Pace(), in: .standard).count == 24)
+
     player.press(.back)
-    let before = picture()
+    let screenBeforeCrash = screen()
     player.press(.server(2))
-    #expect(picture().contains("manual control") && picture().contains("S2 crashes"))
-    let crashed = player.prompt
+    #expect(screen().contains("manual control") && screen().contains("S2 crashes"))
+    let promptAfterCrash = player.prompt
     player.play(for: .milliseconds(100))
-    #expect(player.prompt != crashed)
+    #expect(player.prompt != promptAfterCrash)
     player.press(.back)
-    #expect(picture() == before)
+    #expect(screen() == screenBeforeCrash)
   }
 
   @Test("the user can take control after any event and then return to the test's run")
-  func taking() throws {
+  func manualControl() throws {
     var player = player()
-    let beginning = player.execute("to 7")
-    #expect(!beginning.contains("This story fails."))
+    let outputAtEvent7 = player.execute("to 7")
+    #expect(!outputAtEvent7.contains("This scenario fails."))
+
+    // A digit crashes or restarts that server, and each letter is a shortcut for one action.
     #expect(player.execute("2").contains("S2 crashes"))
     #expect(player.prompt.contains("manual control"))
     #expect(player.execute("2").contains("S2 starts"))
@@ -67,8 +70,9 @@ struct RunPlayerTests {
     #expect(player.execute("c").contains("the network is partitioned"))
     #expect(player.execute("c").contains("all faults are healed"))
     #expect(player.execute("w").contains("is paused"))
-    #expect(player.execute("dance") == "That command is unknown, or not possible in the current state.")
+
+    #expect(player.execute("no-such-command") == "That command is unknown, or not possible in the current state.")
     #expect(player.execute("to 0").contains("an event from 1 to"))
-    #expect(player.execute("to 7") == beginning)
+    #expect(player.execute("to 7") == outputAtEvent7)
   }
 }

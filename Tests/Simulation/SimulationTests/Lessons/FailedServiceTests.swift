@@ -8,7 +8,7 @@ import Vocabulary
 @Suite("Failed services", .deadline)
 struct FailedServiceTests {
   @Test("a server whose state machine cannot read a snapshot ignores a leadership transfer")
-  func takesNothingOver() throws {
+  func ignoresTransfer() throws {
     let voters = Configuration(voters: [1, 2])
     var (server, _) = try ReadingServer<Store, AvailableServer>.boot(
       1, in: voters, settings: Settings(), from: DiskImage())

@@ -10,7 +10,7 @@ import Vocabulary
 
 /// Records its commands. The command `[0]` is a read, `[13]` is a fatal error, and `[14]` is a fatal error that breaks
 /// the contract of `apply` by returning a result for every command.
-private struct Fragile: ReadableMachine {
+private struct FailingMachine: ReadableMachine {
   private(set) var serialized: [UInt8] = []
   private(set) var fatalErrorMessage: String?
   private(set) var events: [ServerEvent] = []
@@ -24,7 +24,7 @@ private struct Fragile: ReadableMachine {
   mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {
     for (offset, command) in commands.enumerated() {
       if command == [13] || command == [14] {
-        fatalErrorMessage = "bad luck"
+        fatalErrorMessage = "injected error"
         return command == [13] ? Array(commands[..<offset]) : commands
       }
       serialized += command
@@ -35,8 +35,8 @@ private struct Fragile: ReadableMachine {
 
 @Suite("Fatal errors of a state machine", .deadline)
 struct FatalErrorTests {
-  private typealias Service = ServiceServer<Fragile, AvailableServer>
-  private typealias Reading = ReadingServer<Fragile, AvailableServer>
+  private typealias Service = ServiceServer<FailingMachine, AvailableServer>
+  private typealias ReadServer = ReadingServer<FailingMachine, AvailableServer>
 
   private let voters = Configuration(voters: [1, 2, 3])
 
@@ -57,7 +57,7 @@ struct FatalErrorTests {
   @Test("a replica stops before the failed entry, however the entries are grouped", arguments: 1...10)
   func replica(groupSize: Int) {
     let entries = log(fatal: 13).enumerated().map { CommittedEntry($1, at: Index(UInt64($0 + 1))) }
-    var replica = Replica<Fragile>()
+    var replica = Replica<FailingMachine>()
     let answers = stride(from: 0, to: entries.count, by: groupSize).flatMap { start in
       replica.apply(Array(entries[start...].prefix(groupSize)))
     }
@@ -66,8 +66,8 @@ struct FatalErrorTests {
   }
 
   @Test("no result of a batch is trusted if the state machine does not show which command failed")
-  func unclearBatch() {
-    var replica = Replica<Fragile>()
+  func ambiguousBatch() {
+    var replica = Replica<FailingMachine>()
     let answers = replica.apply(log(fatal: 14).enumerated().map { CommittedEntry($1, at: Index(UInt64($0 + 1))) })
     #expect(answers.compactMap { $0 } == [.opened(1), .opened(2), .opened(3)])
     #expect(replica.applied == 3)
@@ -78,14 +78,14 @@ struct FatalErrorTests {
     var (server, _) = try Service.boot(1, in: voters, settings: Settings(), from: DiskImage())
     let request = AppendEntries(term: 1, previous: .origin, entries: log(fatal: 13), commitIndex: 10)
     _ = server.receive(.appendEntries(request), from: 2)
-    let reason = "the state machine failed at index 5: bad luck"
+    let reason = "the state machine failed at index 5: injected error"
     #expect(server.stateMachineFailure == reason)
     #expect(server.machine.events == [.followingStarted(FollowedLeader(2, in: 1)), .failed(reason)])
     #expect(server.stateMachineSnapshot == nil)
     #expect(server.compact(through: 4, []).0 == .outdated(by: .origin))
 
     let metadata = SnapshotMetadata(last: LogPosition(term: 1, index: 20), configuration: voters)
-    let data = Replica<Fragile>().serialized
+    let data = Replica<FailingMachine>().serialized
     _ = server.receive(
       .installSnapshot(InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: data, isLast: true)), from: 2)
     #expect(server.base.index == 20)
@@ -94,27 +94,27 @@ struct FatalErrorTests {
 
   @Test("a failed leader serves neither reads nor read indexes", arguments: [7, 13] as [UInt8])
   func reads(command: UInt8) throws {
-    var (server, _) = try Reading.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: DiskImage())
+    var (server, _) = try ReadServer.boot(1, in: Configuration(voters: [1]), settings: Settings(), from: DiskImage())
     _ = server.receive(Request(number: 1, .open), from: 1)
     let session = server.status.last.index
     var effects = server.receive(Request(number: 2, .command([command], in: session)), from: 1)
     effects += server.receive(Request(number: 3, .command([0], in: session), consistency: .stale), from: 1)
-    let question = ReadIndex(term: server.status.term, read: ReadID(client: 2, number: 1))
-    effects += server.receive(.readIndex(question), from: 2)
-    let served = effects.count { effect in
+    let readIndexRequest = ReadIndex(term: server.status.term, read: ReadID(client: 2, number: 1))
+    effects += server.receive(.readIndex(readIndexRequest), from: 2)
+    let servedCount = effects.count { effect in
       switch effect {
       case .respond(let response, _): response.answer == .done([command])
       case .send(.readIndexReply, _): true
       default: false
       }
     }
-    #expect(served == (command == 13 ? 0 : 3))
+    #expect(servedCount == (command == 13 ? 0 : 3))
   }
 
   @Test("the simulator stops each server at the failed entry, also after a restart", arguments: [false, true])
   func simulator(groupCommit: Bool) throws {
     try expectStops(of: Durable<Service>.self, Client(of: [1, 2, 3]), groupCommit: groupCommit)
-    try expectStops(of: Durable<Reading>.self, ReadingClient(of: [1, 2, 3]), groupCommit: groupCommit)
+    try expectStops(of: Durable<ReadServer>.self, ReadingClient(of: [1, 2, 3]), groupCommit: groupCommit)
   }
 
   private func expectStops<Server: Vocabulary.Service>(
@@ -131,7 +131,7 @@ struct FatalErrorTests {
     for _ in 1...4 {
       let violation = try #require(throws: Violation.self) { try cluster.run(for: .seconds(5)) }
       let stopped = try #require(cluster.servers.subtracting(cluster.running).min())
-      #expect(violation.explanation == "\(stopped) stopped: the state machine failed at index \(index): bad luck")
+      #expect(violation.explanation == "\(stopped) stopped: the state machine failed at index \(index): injected error")
       try cluster.start(stopped)
     }
     #expect(cluster.calls.map(\.outcome) == [.done([7]), nil])
@@ -139,7 +139,7 @@ struct FatalErrorTests {
 
   @Test("the simulator stops a server that cannot restore a snapshot, and the server does not restart")
   func snapshot() throws {
-    var simulation = Simulation<Durable<Reading>>(servers: 3, seed: 1)
+    var simulation = Simulation<Durable<ReadServer>>(servers: 3, seed: 1)
     _ = try simulation.boot(1)
     let metadata = SnapshotMetadata(last: LogPosition(term: 1, index: 5), configuration: voters)
     let chunk = InstallSnapshot(term: 1, snapshot: metadata, offset: 0, data: [1], isLast: true)

@@ -6,6 +6,7 @@ import TestTraits
 import Testing
 import Vocabulary
 
+/// Code that was written for earlier releases uses these names, which are aliases of the current ones.
 @Suite("Former names of public API", .deadline)
 struct FormerNameTests {
   /// CI treats warnings as errors, so this also checks that these names cause none.

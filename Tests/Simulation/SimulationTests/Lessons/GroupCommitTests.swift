@@ -8,7 +8,7 @@ import Vocabulary
 
 @Suite("Group commit", .deadline)
 struct GroupCommitTests {
-  /// Thirty clients call a service without a break. A sync takes 10 ms.
+  /// Thirty clients call a service continuously. A sync takes 10 ms.
   private func simulation(groupCommit: Bool, seed: UInt64) throws -> Simulation<KeyValueServer> {
     var simulation = Simulation<KeyValueServer>(servers: 3, seed: seed)
     simulation.world.groupCommit = groupCommit
@@ -26,7 +26,7 @@ struct GroupCommitTests {
   }
 
   @Test("requests that arrive during a sync share the next sync", arguments: [1, 2])
-  func shares(seed: UInt64) throws {
+  func sharesSyncs(seed: UInt64) throws {
     let syncsPerCall = try [false, true].map { groupCommit in
       var simulation = try simulation(groupCommit: groupCommit, seed: seed)
       while simulation.step(until: .start + .seconds(1)) != nil {}
@@ -39,30 +39,30 @@ struct GroupCommitTests {
   @Test("a server acknowledges entries and grants votes only after they are durable", arguments: [1, 2])
   func acknowledges(seed: UInt64) throws {
     var simulation = try simulation(groupCommit: true, seed: seed)
-    var acknowledged = 0
+    var acknowledgmentCount = 0
     while let step = simulation.step(until: .start + .milliseconds(500)) {
       guard !step.sent.isEmpty else { continue }
-      // What the server would find if it crashed now.
+      // Recover the state that the server would have after a crash at this point.
       var crashed = simulation
       _ = crashed.crash(step.server)
-      let found = try Recovery(of: crashed.world.disk(of: step.server).files()[Journal.file]).state
+      let recovered = try Recovery(of: crashed.world.disk(of: step.server).files()[Journal.file]).state
       for (message, _) in step.sent {
-        #expect(found.term >= message.term)
-        if case .requestVoteReply(let reply) = message, reply.granted { #expect(found.vote != nil) }
+        #expect(recovered.term >= message.term)
+        if case .requestVoteReply(let reply) = message, reply.granted { #expect(recovered.vote != nil) }
         guard case .appendEntriesReply(let reply) = message, case .matched(let index) = reply.outcome else { continue }
-        #expect(found.base.index.advanced(by: found.entries.count) >= index)
-        acknowledged += 1
+        #expect(recovered.base.index.advanced(by: recovered.entries.count) >= index)
+        acknowledgmentCount += 1
       }
     }
-    #expect(acknowledged > 20)
+    #expect(acknowledgmentCount > 20)
   }
 
   @Test("all servers reach the same state despite crashes", arguments: [1, 2])
-  func agree(seed: UInt64) throws {
+  func converges(seed: UInt64) throws {
     var simulation = try simulation(groupCommit: true, seed: seed)
     for id in simulation.world.servers {
-      let crash = simulation.world.now + .milliseconds(500)
-      while simulation.step(until: crash) != nil {}
+      let crashTime = simulation.world.now + .milliseconds(500)
+      while simulation.step(until: crashTime) != nil {}
       _ = simulation.crash(id)
       _ = try simulation.boot(id)
     }
@@ -72,16 +72,16 @@ struct GroupCommitTests {
     #expect(states[0] != nil && Set(states).count == 1 && simulation.clients.ended > 0)
   }
 
-  /// Four timers expire at the same instant. The first saves something, cancels the second and restarts the third.
+  /// Four timers expire at the same instant. The first writes and syncs, cancels the second and restarts the third.
   private struct SimultaneousTimers: ProbeScript {
     static let timers = (1...4).map { Timer("\($0)") }
     static var writesToDisk: Bool { true }
 
     static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect] {
-      let second = Duration.seconds(1) ... .seconds(1)
-      if case .boot = event { return timers.map { .arm($0, second) } }
+      let oneSecond = Duration.seconds(1) ... .seconds(1)
+      if case .boot = event { return timers.map { .arm($0, oneSecond) } }
       guard event == .timer(timers[0]) else { return [] }
-      return [.write(.bytes([1], of: "f", at: 0)), .sync, .disarm(timers[1]), .arm(timers[2], second)]
+      return [.write(.bytes([1], of: "f", at: 0)), .sync, .disarm(timers[1]), .arm(timers[2], oneSecond)]
     }
   }
 
@@ -98,13 +98,13 @@ struct GroupCommitTests {
   }
 
   @Test("contiguous writes are merged, and all other effects wait for their sync")
-  func joins() {
+  func mergesWrites() {
     var group = GroupCommit()
-    let answers = (1...3).map { Effect.arm(Timer("\($0)"), .zero ... .zero) }
-    group.add([.write(.bytes([1, 2], of: "f", at: 5)), .sync, answers[0]])
-    group.add([answers[1]])
-    group.add([.write(.bytes([3], of: "f", at: 7)), .sync, answers[2]])
-    #expect(group.effects == [.write(.bytes([1, 2, 3], of: "f", at: 5)), .sync] + answers)
+    let otherEffects = (1...3).map { Effect.arm(Timer("\($0)"), .zero ... .zero) }
+    group.add([.write(.bytes([1, 2], of: "f", at: 5)), .sync, otherEffects[0]])
+    group.add([otherEffects[1]])
+    group.add([.write(.bytes([3], of: "f", at: 7)), .sync, otherEffects[2]])
+    #expect(group.effects == [.write(.bytes([1, 2, 3], of: "f", at: 5)), .sync] + otherEffects)
   }
 
   @Test("a write is never reordered before an unrelated write")

@@ -5,8 +5,8 @@ import Vocabulary
 
 @testable import Persistence
 
-/// The journal's bytes, as `Notes/reference/journal-format.md` shows them: a format that drifts cannot be read any
-/// more.
+/// Checks the journal's bytes against `Notes/reference/journal-format.md`, because a change of format would make
+/// existing journals unreadable.
 @Suite("Journal encoding", .deadline)
 struct JournalTests {
   @Test("checksums match CRC-32C for inputs of any length")
@@ -23,11 +23,11 @@ struct JournalTests {
     #expect(checksum([]) == 0)
     for length in 0...40 {
       let bytes = (0..<length).map { UInt8(truncatingIfNeeded: $0 * 7) }
-      for cut in 0...length {
-        var inTwo = Checksum()
-        inTwo.add(bytes[..<cut])
-        inTwo.add(bytes[cut...])
-        #expect(inTwo.value == checksum(bytes))
+      for splitPoint in 0...length {
+        var incremental = Checksum()
+        incremental.add(bytes[..<splitPoint])
+        incremental.add(bytes[splitPoint...])
+        #expect(incremental.value == checksum(bytes))
       }
     }
   }
@@ -63,25 +63,27 @@ struct JournalTests {
     #expect(recovery.state == PersistentState(term: 3, vote: 2, entries: [Entry(term: 3, .noop)]))
   }
 
+  /// `TermRuns` is a run-length encoding of a log's terms.
   @Test("TermRuns gives the same results as a scan of all entries", arguments: 1...50 as ClosedRange<UInt64>)
   func termRuns(seed: UInt64) {
     var random = Random(seed: seed)
-    func draw(_ random: inout Random, after terms: [Term]) -> [Term] {
+    func appendRandomTerms(_ random: inout Random, after terms: [Term]) -> [Term] {
       (0..<random.below(12)).reduce(into: terms) { terms, _ in
-        terms.append(Term((terms.last ?? 1).number + (random.chance(0.3) ? 1 + random.below(2) : 0)))
+        let increase = random.chance(0.3) ? 1 + random.below(2) : 0
+        terms.append(Term((terms.last ?? 1).number + increase))
       }
     }
     func entries(_ terms: [Term]) -> [Entry] { terms.map { Entry(term: $0, .noop) } }
     for _ in 1...40 {
-      let shared = draw(&random, after: [])
-      // The two logs go on with terms that the other does not have: even and odd ones.
-      let left = shared + draw(&random, after: [Term(100)]).dropFirst().map { Term($0.number * 2) }
-      let right = shared + draw(&random, after: [Term(100)]).dropFirst().map { Term($0.number * 2 + 1) }
+      let shared = appendRandomTerms(&random, after: [])
+      // After the shared prefix, one log has only even terms and the other only odd ones.
+      let left = shared + appendRandomTerms(&random, after: [Term(100)]).dropFirst().map { Term($0.number * 2) }
+      let right = shared + appendRandomTerms(&random, after: [Term(100)]).dropFirst().map { Term($0.number * 2 + 1) }
       let runs = TermRuns(of: entries(left))
       #expect(runs.agreement(with: entries(right)) == Index(UInt64(shared.count)))
-      var cut = runs
-      cut.truncate(after: Index(UInt64(shared.count)))
-      #expect(cut == TermRuns(of: entries(shared)))
+      var truncated = runs
+      truncated.truncate(after: Index(UInt64(shared.count)))
+      #expect(truncated == TermRuns(of: entries(shared)))
       for offset in left.indices { #expect(runs.term(at: Index(UInt64(offset + 1))) == left[offset]) }
     }
   }

@@ -11,10 +11,11 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// Tests the given code and the tooling of lesson 9. Its known bugs test the rules.
+/// Tests the provided code and the tooling of lesson 9, a journal that one writer replicates to a quorum of nodes, as
+/// in HDFS. An epoch is like a Raft term, and a segment is a range of edits (log entries).
 @Suite("The quorum journal's support", .deadline)
 struct QuorumJournalTests {
-  private static let copy = Segment(first: 3, epoch: 2, state: .accepted, edits: [[], [0, 255]])
+  private static let segment = Segment(first: 3, epoch: 2, state: .accepted, edits: [[], [0, 255]])
 
   private func expectRoundTrip<Value: JournalValue & Equatable>(_ values: Value...) throws {
     for value in values {
@@ -27,19 +28,20 @@ struct QuorumJournalTests {
 
   @Test("every message decodes to itself, and a truncated or extended one is rejected")
   func encodings() throws {
-    let (copy, edits) = (Self.copy, Self.copy.edits)
+    let segment = Self.segment
+    let edits = Self.segment.edits
     try expectRoundTrip(JournalRequest.lastPromise, .newEpoch(4), .read, .segment(3, .start, in: 4))
     try expectRoundTrip(SegmentOperation.append(edits, at: 5), .finalize(end: 7), .prepare, .accept(edits))
     try expectRoundTrip(
-      JournalReply.promise(2), .granted(lastSegment: nil), .granted(lastSegment: 3), .prepared(nil), .prepared(copy),
-      .segments([copy, copy]), .done, .fenced(by: 9), .outOfSync)
+      JournalReply.promise(2), .granted(lastSegment: nil), .granted(lastSegment: 3), .prepared(nil), .prepared(segment),
+      .segments([segment, segment]), .done, .fenced(by: 9), .outOfSync)
     try expectRoundTrip(JournalCommand.takeOver, .write(edits), .roll, .read)
-    try expectRoundTrip(JournalResult.started(3, in: 2), .written(at: 4), .log([copy]))
+    try expectRoundTrip(JournalResult.started(3, in: 2), .written(at: 4), .log([segment]))
     #expect(JournalRequest(Request(number: 1, journal: .newEpoch(Epoch(.max)))) == nil)
   }
 
-  @Test("a node refuses foreign requests, and does not start from a Raft server's disk")
-  func foreignInput() throws {
+  @Test("a node refuses other services' requests, and does not start from a Raft server's disk")
+  func otherServices() throws {
     var cluster = CheckedCluster<JournalNode>(journalOf: 1, seed: 1)
     try cluster.startAll()
     let answer = try cluster.send(Request(number: 1, .open), from: 1, to: 1).responses.first?.response.answer
@@ -65,11 +67,11 @@ struct QuorumJournalTests {
     for envelope in cluster.simulation.world.inFlightOfClients {
       cluster.world { $0.withhold(envelope) }
       if envelope.server != 1 { cluster.world { $0.crash(envelope.server, afterEffects: 0) } }
-      var unharmed = cluster
-      unharmed.world { $0.heal() }
+      var clusterWithoutCrash = cluster
+      clusterWithoutCrash.world { $0.heal() }
       try cluster.deliver(envelope)
-      try unharmed.deliver(envelope)
-      if let reply = unharmed.simulation.world.inFlightOfClients.last, envelope.server == 2 {
+      try clusterWithoutCrash.deliver(envelope)
+      if let reply = clusterWithoutCrash.simulation.world.inFlightOfClients.last, envelope.server == 2 {
         try cluster.deliver(reply)
       }
     }

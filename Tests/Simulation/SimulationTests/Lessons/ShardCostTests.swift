@@ -8,13 +8,15 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// Measures what sharding gains and what a move costs. The suite is serialized because both tests rewrite the note.
+/// Measures what sharding gains and what moving a shard costs, for the tables in `Notes/10-shards.md`. The suite is
+/// serialized because both tests can rewrite that file.
 @Suite("Shard costs", .deadline, .serialized)
 struct ShardCostTests {
   private typealias Cluster = CheckedCluster<ShardServer>
   private let note = MeasuredNote("Notes/10-shards.md")
 
-  /// Returns a directory and `count` joined groups, each of three servers, on links of 1 ms and 1 Gbit/s.
+  /// Returns a cluster with a directory group, which stores the shard map, and `count` groups that serve shards. Each
+  /// group has three servers, and links have 1 ms of latency and 1 Gbit/s.
   private func cluster(groups count: Int, clients: Int) throws -> Cluster {
     var link = Link(latency: .milliseconds(1) ... .milliseconds(1))
     link.bytesPerSecond = 125_000_000
@@ -33,7 +35,7 @@ struct ShardCostTests {
   }
 
   /// Has each of 12 clients make `count` more calls, half of them puts of 100 bytes, on 1,200 random keys.
-  private func run(_ count: Int, callsIn cluster: inout Cluster) throws {
+  private func makeRandomCalls(perClient count: Int, in cluster: inout Cluster) throws {
     for _ in 0..<count {
       for client in cluster.clients {
         let key = "key\(cluster.number(in: 1...1200))"
@@ -55,20 +57,20 @@ struct ShardCostTests {
     return (links.reduce(0) { $0 + $1.messages }, links.reduce(0) { $0 + $1.bytes })
   }
 
-  @Test("the busiest server's load falls with the number of groups, as the note's table says")
+  @Test("the busiest server's load falls with the number of groups, as documented")
   func load() throws {
     let loads = try [1, 2, 4, 6].map { count in
       var cluster = try cluster(groups: count, clients: 12)
       // Let the clients find the leaders and open their sessions first.
-      try run(20, callsIn: &cluster)
-      let before = cluster
-      try run(100, callsIn: &cluster)
-      func busiest(_ measure: (ServerID, Cluster) -> Int) -> Int {
-        cluster.servers.map { measure($0, cluster) - measure($0, before) }.max() ?? 0
+      try makeRandomCalls(perClient: 20, in: &cluster)
+      let baseline = cluster
+      try makeRandomCalls(perClient: 100, in: &cluster)
+      func maxIncrease(_ measure: (ServerID, Cluster) -> Int) -> Int {
+        cluster.servers.map { measure($0, cluster) - measure($0, baseline) }.max() ?? 0
       }
       return (
-        groups: count, messages: busiest { traffic(of: $0, in: $1).messages },
-        bytes: busiest { traffic(of: $0, in: $1).bytes }, entries: busiest { $1.log($0).count }
+        groups: count, messages: maxIncrease { traffic(of: $0, in: $1).messages },
+        bytes: maxIncrease { traffic(of: $0, in: $1).bytes }, entries: maxIncrease { $1.log($0).count }
       )
     }
     for load in loads { #expect(load.bytes * load.groups < loads[0].bytes * 3 / 2) }
@@ -79,7 +81,7 @@ struct ShardCostTests {
       })
   }
 
-  @Test("a move interrupts only its own shard, as the note's table says")
+  @Test("a move interrupts only its own shard, as documented")
   func move() throws {
     let rows = try [0, 100, 2000].map { kilobytes in
       var cluster = try cluster(groups: 2, clients: 13)
@@ -92,33 +94,35 @@ struct ShardCostTests {
         client == 1 ? nil : ShardCommand.store(StoreCommand.put(keys[client.number - 2], [1]).bytes).bytes
       }
       try cluster.run(for: .milliseconds(40))
-      let first = cluster.call(ShardCommand.admin(.move(shard: 1, to: 2)).bytes, by: 1)
+      let moveCallIndex = cluster.call(ShardCommand.admin(.move(shard: 1, to: 2)).bytes, by: 1)
       let outage = try outage(in: &cluster)
       try cluster.run(for: .milliseconds(20))
       cluster.setWorkload(nil)
       try cluster.awaitEnd()
-      func longest(_ isIncluded: (ClientID) -> Bool) -> Duration {
-        cluster.calls[first...].filter { isIncluded($0.client) }.compactMap { $0.end?.duration(since: $0.start) }.max()
-          ?? .zero
+      func maxLatency(_ isIncluded: (ClientID) -> Bool) -> Duration {
+        let calls = cluster.calls[moveCallIndex...].filter { isIncluded($0.client) }
+        return calls.compactMap { $0.end?.duration(since: $0.start) }.max() ?? .zero
       }
-      let (moving, others) = (longest { $0 == 2 }, longest { $0.number > 2 })
-      #expect(others < moving && outage < moving)
-      return "| \(kilobytes) | \(outage.inMilliseconds) | \(moving.inMilliseconds) | \(others.inMilliseconds) |"
+      let movedShardLatency = maxLatency { $0 == 2 }
+      let otherShardsLatency = maxLatency { $0.number > 2 }
+      #expect(otherShardsLatency < movedShardLatency && outage < movedShardLatency)
+      let durations = [outage, movedShardLatency, otherShardsLatency].map(\.inMilliseconds)
+      return "| \(kilobytes) | \(durations.joined(separator: " | ")) |"
     }
     try note.checkTable(
       header: "| Kilobytes in the shard | No group serves it | Its slowest put | Other shards' slowest put |",
       rows: rows)
   }
 
-  /// Runs until a move's install is applied, and returns the time since its freeze was.
+  /// Runs until the new group has installed the moving shard, and returns the time since the old group froze it.
   private func outage(in cluster: inout Cluster) throws -> Duration {
-    var frozen: Instant?
+    var freezeTime: Instant?
     let end = cluster.now + .seconds(5)
     while let step = try cluster.step(until: end) {
       for case (let response, 1) in step.responses {
         guard case .done(let bytes) = response.answer, let reply = ShardReply(bytes: bytes) else { continue }
-        if case .contents = reply { frozen = step.time }
-        if reply == .ok, let frozen { return step.time.duration(since: frozen) }
+        if case .contents = reply { freezeTime = step.time }
+        if reply == .ok, let freezeTime { return step.time.duration(since: freezeTime) }
       }
     }
     throw Violation(.progress(.callsComplete), "The shard did not move.")

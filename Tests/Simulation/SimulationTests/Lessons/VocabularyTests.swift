@@ -4,11 +4,12 @@ import TestTraits
 import Testing
 import Vocabulary
 
+/// Tests the `Vocabulary` module, which defines the basic types that all lessons share.
 @Suite("Vocabulary", .deadline)
 struct VocabularyTests {
   @Test("ServerSet operations match those of Set", arguments: 1...50)
-  func setAlgebra(round: UInt64) {
-    var state = round
+  func setAlgebra(seed: UInt64) {
+    var state = seed
     func randomSet() -> ServerSet {
       ServerSet(
         (1...64).compactMap { number in
@@ -16,8 +17,10 @@ struct VocabularyTests {
           return state >> 62 == 0 ? ServerID(number) : nil
         })
     }
-    let (a, b) = (randomSet(), randomSet())
-    let (modelA, modelB) = (Set(a), Set(b))
+    let a = randomSet()
+    let b = randomSet()
+    let modelA = Set(a)
+    let modelB = Set(b)
     #expect(Set(a.union(b)) == modelA.union(modelB))
     #expect(Set(a.intersection(b)) == modelA.intersection(modelB))
     #expect(Set(a.subtracting(b)) == modelA.subtracting(modelB))
@@ -79,7 +82,8 @@ struct VocabularyTests {
     #expect(server.propose([1], expecting: 1).0 == .accepted(at: LogPosition(term: 1, index: last.index.next)))
   }
 
-  // In a process of its own: the lab suites of this one must not take these holes for theirs.
+  // A hole is code that the student has yet to write. The record of reached holes is global, so this test runs in a
+  // separate process, where it cannot affect the lab suites.
   @Test("a hole returns its placeholder value and is recorded until Holes.forget is called", .exitTest)
   func holes() async {
     await #expect(processExitsWith: .success) {

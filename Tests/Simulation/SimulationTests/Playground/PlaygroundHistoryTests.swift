@@ -7,16 +7,20 @@ import TestTraits
 import Testing
 import Vocabulary
 
+/// A playground is a simulated cluster that the user controls with text commands. It checks that its clients' history
+/// is linearizable. `read` is a linearizable read, and `peek` is a read that may be stale.
 @Suite("The playgrounds' history check", .deadline)
 struct PlaygroundHistoryTests {
   /// Leaves S1 with a lease and the value "old", while S2 leads the others.
-  private static let deposed = """
+  private static let deposeS1 = """
     set reads lease;start all;fire S1 election;deliver all;put S1 old;run 120;isolate S1;fire S2 stickiness;\
     fire S3 stickiness;fire S2 election;deliver all
     """
-  private static let write = "put S2 new;lose C1 S1;fire C1 retry"
+  /// Sends a write of "new" to S2, after the client's first attempt at S1 is lost.
+  private static let writeNewValue = "put S2 new;lose C1 S1;fire C1 retry"
 
-  private func conflict(after script: String, lesson: Int = 8) throws -> [String]? {
+  /// Runs commands that are separated by semicolons, and returns the calls that violate linearizability, if any.
+  private func conflictingCalls(after script: String, lesson: Int = 8) throws -> [String]? {
     var playground = try LessonServers(lesson: lesson).playground(servers: 3)
     for command in script.split(separator: ";") { #expect(playground.execute(String(command)) == 1, "\(command)") }
     return playground.violation?.calls.filter(\.isInConflict).map(\.text)
@@ -26,22 +30,24 @@ struct PlaygroundHistoryTests {
     "a stale read is reported, however its response arrives",
     arguments: ["deliver all", "run 20", "deliver C2 S1;copy S1 C2", "deliver C2 S1;crash S1;crash S2;crash S3;step"])
   func staleRead(ending: String) throws {
-    let found = try conflict(after: "\(Self.deposed);\(Self.write);deliver all;read S1;\(ending)")
-    #expect(found == [#"put a "new""#, #"get a → "old""#])
+    let calls = try conflictingCalls(after: "\(Self.deposeS1);\(Self.writeNewValue);deliver all;read S1;\(ending)")
+    #expect(calls == [#"put a "new""#, #"get a → "old""#])
   }
 
   @Test("an old value is allowed if the read may be stale, or overlaps the write")
   func allowedReads() throws {
-    #expect(try conflict(after: "\(Self.deposed);\(Self.write);deliver all;peek S1;deliver all") == nil)
+    #expect(
+      try conflictingCalls(after: "\(Self.deposeS1);\(Self.writeNewValue);deliver all;peek S1;deliver all") == nil)
     let commit = "deliver C1 S2;deliver S2 S3;deliver S3 S2;deliver S2 C1"
-    #expect(try conflict(after: "\(Self.deposed);read S1;\(Self.write);\(commit);deliver all") == nil)
+    #expect(try conflictingCalls(after: "\(Self.deposeS1);read S1;\(Self.writeNewValue);\(commit);deliver all") == nil)
   }
 
   @Test("if the write is still pending, the conflict includes the read that has seen it")
   func pendingWrite() throws {
     let commit = "deliver C1 S2;deliver S2 S3;deliver S3 S2;lose S2 C1"
-    let found = try conflict(after: "\(Self.deposed);\(Self.write);\(commit);read S2;deliver all;read S1;deliver all")
-    #expect(found == [#"put a "new" → ?"#, #"get a → "new""#, #"get a → "old""#])
+    let calls = try conflictingCalls(
+      after: "\(Self.deposeS1);\(Self.writeNewValue);\(commit);read S2;deliver all;read S1;deliver all")
+    #expect(calls == [#"put a "new" → ?"#, #"get a → "new""#, #"get a → "old""#])
   }
 
   @Test("lesson 6 checks its client's results")
@@ -64,7 +70,8 @@ struct PlaygroundHistoryTests {
       var random = Random(seed: seed)
       playground.execute(lesson == 10 ? "bootstrap S1" : "start all")
       for value in 1...120 {
-        let (server, client) = ("S\(1 + random.below(3))", "C\(1 + random.below(2))")
+        let server = "S\(1 + random.below(3))"
+        let client = "C\(1 + random.below(2))"
         let target = lesson == 10 ? "\(client) a" : server
         let commands = [
           "put \(target) \(value)", "append \(target) \(value)", "get \(target)", "read \(server)", "peek \(server)",

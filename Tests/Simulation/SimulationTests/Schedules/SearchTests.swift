@@ -8,6 +8,7 @@ import Vocabulary
 
 @testable import ScheduleSearch
 
+/// Tests the model checker, which explores every schedule of deliveries, timeouts and faults within given bounds.
 @Suite("Schedule search", .deadline)
 struct SearchTests {
   private func search<Server: ReplicatedLog>(
@@ -23,7 +24,7 @@ struct SearchTests {
   }
 
   @Test("a bug is found with the fewest faults that it needs, and its schedule reproduces it")
-  func finds() throws {
+  func findsBug() throws {
     let search = try search(ForgetfulServer.self, SearchBounds(.crash, faults: 3, term: 1, maxStates: 100_000))
     let (violation, schedule) = try #require(search.finding)
     #expect(violation.property == .oneVote)
@@ -34,9 +35,9 @@ struct SearchTests {
   }
 
   @Test(
-    "each kind of fault adds states, and none accuses correct servers",
+    "each kind of fault adds states, and none produces a violation with correct servers",
     arguments: [SearchBounds.Fault.loss, .delay, .duplicate, .race, .crash])
-  func covers(fault: SearchBounds.Fault) throws {
+  func coversFault(fault: SearchBounds.Fault) throws {
     let searches = try (0...1).map {
       try search(ReplicatingServer.self, SearchBounds(fault, faults: $0, term: 2, maxStates: 100_000))
     }
@@ -46,7 +47,7 @@ struct SearchTests {
   }
 
   @Test("without faults, one election has one schedule for each candidate")
-  func counts() throws {
+  func countsStates() throws {
     // A timeout, and two each of RequestVote, its reply, AppendEntries and its reply.
     let coverage = try search(ReplicatingServer.self, SearchBounds(.loss, faults: 0, term: 1, maxStates: 1_000))
       .coverage
@@ -57,26 +58,28 @@ struct SearchTests {
   func isCutOff() throws {
     let coverage = try search(ReplicatingServer.self, SearchBounds(.loss, faults: 9, term: 1, maxStates: 40)).coverage
     #expect(coverage.cutOff == .states && coverage.faults == 0 && coverage.states < 50)
-    let idle = try search(ReplicatingServer.self, SearchBounds(.loss, faults: 1, term: 0, maxStates: 40)).coverage
-    #expect(!idle.hasLeader && !idle.hasCommit)
+
+    let noElections = SearchBounds(.loss, faults: 1, term: 0, maxStates: 40)
+    let coverageWithoutElections = try search(ReplicatingServer.self, noElections).coverage
+    #expect(!coverageWithoutElections.hasLeader && !coverageWithoutElections.hasCommit)
   }
 
   @Test("servers that multiply messages stop the search before they exhaust the memory")
   func stopsFloods() throws {
-    struct Doubling: StubBehaviour {
-      static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] {
+    struct DoublesMessages: StubBehavior {
+      static func boot(_ id: ServerID, _ status: inout Status) -> [Effect] {
         [.arm(.election, ElectionSettings().timeout)]
       }
-      static func fired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] {
+      static func timerFired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] {
         [.send(.emptyHeartbeat(), to: 2)]
       }
-      static func receives(_ message: Message, from sender: ServerID, _ id: ServerID, _ status: inout Status)
+      static func receive(_ message: Message, from sender: ServerID, _ id: ServerID, _ status: inout Status)
         -> [Effect]
       {
         [.send(message, to: 1), .send(message, to: 2)]
       }
     }
-    var start = ScheduleRunner(CheckedCluster<StubServer<Doubling>>(of: 2, seed: 1), requests: RequestHandlers())
+    var start = ScheduleRunner(CheckedCluster<StubServer<DoublesMessages>>(of: 2, seed: 1), requests: RequestHandlers())
     for id in start.cluster.servers {
       try start.execute(ScheduledCommand(id: id.number, time: .start, .handle(.boot, id)))
     }
@@ -87,26 +90,47 @@ struct SearchTests {
     #expect(search.coverage.cutOff == .messages && search.coverage.faults == nil)
   }
 
-  @Test("the history notices a second leader, a leader without a committed entry, and a conflicting commit")
+  @Test("the history detects a second leader, a leader without a committed entry, and a conflicting commit")
   func tracksHistory() {
-    func contradicts(_ states: (id: ServerID, term: Term, leads: Bool, log: [Term], committed: Int)...) -> Bool {
-      var (histories, facts, history) = (Histories(), Numbering<SafetyState>(), Number?.some(0))
-      for (id, term, leads, log, committed) in states {
-        let number = facts.number(
-          of: SafetyState(id: id, term: term, isLeader: leads, base: 0, terms: log, commitIndex: committed))
-        history = history.flatMap { histories.adding(number, from: facts, to: $0) }
+    func state(_ id: ServerID, term: Term, isLeader: Bool, log: [Term], committed: Int) -> SafetyState {
+      SafetyState(id: id, term: term, isLeader: isLeader, base: 0, terms: log, commitIndex: committed)
+    }
+    func violatesSafety(_ states: SafetyState...) -> Bool {
+      // The search stores each state and history once, and refers to it by number. 0 is the empty history.
+      var histories = Histories()
+      var numbering = Numbering<SafetyState>()
+      var history: Number? = 0
+      for state in states {
+        let number = numbering.number(of: state)
+        history = history.flatMap { histories.adding(number, from: numbering, to: $0) }
       }
       return history == nil
     }
-    #expect(contradicts((1, 1, true, [], 0), (1, 2, false, [], 0), (2, 1, true, [], 0)))
-    #expect(contradicts((1, 1, true, [1], 1), (1, 1, false, [1], 0), (2, 2, true, [2], 0)))
-    #expect(contradicts((1, 1, false, [1], 1), (2, 2, false, [2], 1)))
+
+    #expect(
+      violatesSafety(
+        state(1, term: 1, isLeader: true, log: [], committed: 0),
+        state(1, term: 2, isLeader: false, log: [], committed: 0),
+        state(2, term: 1, isLeader: true, log: [], committed: 0)))
+    #expect(
+      violatesSafety(
+        state(1, term: 1, isLeader: true, log: [1], committed: 1),
+        state(1, term: 1, isLeader: false, log: [1], committed: 0),
+        state(2, term: 2, isLeader: true, log: [2], committed: 0)))
+    #expect(
+      violatesSafety(
+        state(1, term: 1, isLeader: false, log: [1], committed: 1),
+        state(2, term: 2, isLeader: false, log: [2], committed: 1)))
     // The leader of an earlier term may be elected late.
-    #expect(!contradicts((1, 3, true, [3], 1), (2, 2, true, [2], 0)))
+    #expect(
+      !violatesSafety(
+        state(1, term: 3, isLeader: true, log: [3], committed: 1),
+        state(2, term: 2, isLeader: true, log: [2], committed: 0)))
   }
 
   @Test("equal queues have equal numbers, however they were built")
   func numbersQueues() {
+    // Each distinct queue is stored once and identified by a number. 0 is the empty queue.
     var queues = Queues()
     let long = (0..<2_000 as Range<Number>).reduce(0) { queues.appending($1, to: $0) }
     let short = (1..<2_000 as Range<Number>).reduce(0) { queues.appending($1, to: $0) }

@@ -16,6 +16,8 @@ import Vocabulary
 
 @testable import LabSuite
 
+/// A schedule is a run as a list of deliveries, timeouts, requests and crashes. Shrinking removes events from a failing
+/// run for as long as it still violates the same rule.
 @Suite("Schedules and shrinking", .deadline)
 struct ShrinkingTests {
   private typealias StoreServer = Durable<ReadingServer<Store, AvailableServer>>
@@ -32,7 +34,7 @@ struct ShrinkingTests {
   }
 
   /// S2 votes and crashes. The leader commits many entries, and then S2 restarts.
-  private let forgetting = Scenario<ForgetfulServer>(
+  private let forgottenVote = Scenario<ForgetfulServer>(
     test: "Tests/forgetting", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
   ) { cluster in
     try cluster.elect(1, with: [2, 3])
@@ -54,10 +56,11 @@ struct ShrinkingTests {
     arguments: 1...8 as ClosedRange<UInt64>)
   func reproduces(seed: UInt64) throws {
     let settings = Settings(snapshots: SnapshotSettings(interval: 200, chunkSize: 16))
-    let blank = CheckedCluster<Durable<CompactingServer>>(of: 3, settings: settings, seed: seed)
-    var original = blank.tracing(Trace(schedulingServers: 3))
+    let initialCluster = CheckedCluster<Durable<CompactingServer>>(of: 3, settings: settings, seed: seed)
+    var original = initialCluster.tracing(Trace(schedulingServers: 3))
     var faults = MemoryDisk.Faults()
-    (faults.tearsWrites, faults.forgetsAnyWrite) = (true, true)
+    faults.tearsWrites = true
+    faults.forgetsAnyWrite = true
     for number in 1...40 {
       try original.startAll()
       let victim = ServerID(1 + number % 3)
@@ -68,7 +71,7 @@ struct ShrinkingTests {
     }
     #expect(original.coverage[.crash] > 5 && original.coverage[.compaction] > 0)
 
-    var runner = ScheduleRunner(blank, requests: .compacting)
+    var runner = ScheduleRunner(initialCluster, requests: .compacting)
     for command in try #require(original.trace).schedule { try runner.execute(command) }
     for id in original.servers {
       #expect(runner.cluster.simulation.server(id) == original.simulation.server(id))
@@ -77,23 +80,23 @@ struct ShrinkingTests {
   }
 
   @Test(
-    "no part of a mixed run makes correct servers violate a rule, even with leases",
+    "omitting events from a random run never makes correct servers violate a rule, even with leases",
     arguments: 1...12 as ClosedRange<UInt64>)
   func isSound(seed: UInt64) throws {
     let setup = MixSetup(servers: 5, scope: [.service, .availability, .reads], seed: seed)
-    var blank = CheckedCluster<StoreServer>(of: 5, voters: setup.voters, settings: setup.settings, seed: seed)
-    blank.startAudit([.service, .availability, .reads])
-    var original = blank.tracing(Trace(schedulingServers: 5))
+    var initialCluster = CheckedCluster<StoreServer>(of: 5, voters: setup.voters, settings: setup.settings, seed: seed)
+    initialCluster.startAudit([.service, .availability, .reads])
+    var original = initialCluster.tracing(Trace(schedulingServers: 5))
     try original.startAll()
     original.add((1...3).map { _ in StoreServer.Client(of: original.servers, setup.settings.service) })
     try original.run(for: .seconds(2), mixing: [.calls(Self.readsAndWrites), .compact, .change, .transfer])
     let schedule = try #require(original.trace).schedule
-    blank.simulation.adoptSetup(of: original.simulation)
+    initialCluster.simulation.adoptSetup(of: original.simulation)
 
     var random = Random(seed: seed)
-    for share in [0, 0.002, 0.01, 0.05] {
-      var runner = ScheduleRunner(blank, requests: .transferring)
-      for command in schedule where !random.chance(share) { try runner.execute(command) }
+    for omissionRate in [0, 0.002, 0.01, 0.05] {
+      var runner = ScheduleRunner(initialCluster, requests: .transferring)
+      for command in schedule where !random.chance(omissionRate) { try runner.execute(command) }
       try Self.checkHistory(runner.cluster)
     }
   }
@@ -101,23 +104,23 @@ struct ShrinkingTests {
   @Test("a lease expires on time even if the schedule omits the timers", arguments: [(10, 1), (200, 0)])
   func expiresLeases(milliseconds: Int, answers: Int) throws {
     let settings = Settings(reads: ReadSettings(mode: .lease))
-    var blank = CheckedCluster<StoreServer>(of: 3, settings: settings, seed: 1)
-    var original = blank.tracing(Trace(schedulingServers: 3))
+    var initialCluster = CheckedCluster<StoreServer>(of: 3, settings: settings, seed: 1)
+    var original = initialCluster.tracing(Trace(schedulingServers: 3))
     try original.startAll()
     let leader = try original.awaitLeader()
     try original.run(for: .milliseconds(100))
     original.isolate(leader)
-    let isolation = original.now
+    let isolationTime = original.now
     try original.run(for: .milliseconds(milliseconds))
     try original.send(
       Request(number: 1, .command(StoreCommand.get("k").bytes, in: .zero), consistency: .linearizable), from: 1,
       to: leader)
 
-    blank.startAudit([.service, .availability, .reads])
-    var runner = ScheduleRunner(blank, requests: .transferring)
+    initialCluster.startAudit([.service, .availability, .reads])
+    var runner = ScheduleRunner(initialCluster, requests: .transferring)
     for command in try #require(original.trace).schedule {
       // A heartbeat would also end a lease, by starting the next one.
-      if case .handle(.timer, leader) = command.action, command.time > isolation { continue }
+      if case .handle(.timer, leader) = command.action, command.time > isolationTime { continue }
       try runner.execute(command)
     }
     #expect(runner.cluster.leads(leader) && runner.cluster.coverage[.immediateAnswer] == answers)
@@ -126,24 +129,27 @@ struct ShrinkingTests {
   @Test("a long run shrinks to the events that the violation needs, and its causes are marked")
   func shrinks() throws {
     let run = Run(servers: 5, seed: 3)
-    let (short, violation) = try shrunk(forgetting, run, ScheduleSupport(requests: .replicating))
-    let lengths = try #require(short.shrinking)
+    let (shortScenario, violation) = try shrunk(forgottenVote, run, ScheduleSupport(requests: .replicating))
+    let lengths = try #require(shortScenario.shrinking)
     #expect(lengths.from > 400 && lengths.to == 6)
     #expect(violation.property == .oneVote)
 
-    let events = short.replay(run, violation, recordedIn: nil).1.timeline
+    let (_, evidence) = shortScenario.replay(run, violation, recordedIn: nil)
+    let events = evidence.timeline
     #expect(events.map(\.role) == [.other, .other, .other, .cause, .cause, .violation])
     #expect(events[3].text.contains("RequestVote") && events[4].text.hasSuffix("crashes"))
-    let again = try shrunk(forgetting, run, ScheduleSupport(requests: .replicating))
-    #expect(again.scenario.replay(run, again.violation, recordedIn: nil).1.timeline == events)
+
+    let repetition = try shrunk(forgottenVote, run, ScheduleSupport(requests: .replicating))
+    let (_, repeatedEvidence) = repetition.scenario.replay(run, repetition.violation, recordedIn: nil)
+    #expect(repeatedEvidence.timeline == events)
   }
 
   @Test("a shorter run that the caller rejects is not used")
   func rejects() throws {
     let run = Run(servers: 3, seed: 1)
-    let violation = try #require(forgetting.record(of: run).violation)
+    let violation = try #require(forgottenVote.record(of: run).violation)
     var replays = 0
-    let result = forgetting.shrunk(run, violation, ScheduleSupport(requests: .replicating)) {
+    let result = forgottenVote.shrunk(run, violation, ScheduleSupport(requests: .replicating)) {
       replays += 1
       return replays == 1
     }
@@ -154,8 +160,8 @@ struct ShrinkingTests {
   @Test("the user can take over a shrunk run, and the cluster then continues normally")
   func continues() throws {
     let run = Run(servers: 3, seed: 1)
-    let short = try shrunk(forgetting, run, ScheduleSupport(requests: .replicating)).scenario
-    var cluster = short.record(of: run, until: 3).cluster
+    let shortScenario = try shrunk(forgottenVote, run, ScheduleSupport(requests: .replicating)).scenario
+    var cluster = shortScenario.record(of: run, until: 3).cluster
     cluster.end = nil
     #expect(cluster.inFlight(.requestVote).count == 1)
     try cluster.awaitLeader()
@@ -163,7 +169,7 @@ struct ShrinkingTests {
 
   @Test("a history that is not linearizable shrinks to a few calls, whichever key is affected")
   func shrinksHistories() throws {
-    let stale = Scenario<StoreServer>(
+    let staleReads = Scenario<StoreServer>(
       test: "Tests/stale", absent: [], makeCluster: { CheckedCluster(of: $0.servers, seed: $0.seed, trace: $1) }
     ) { cluster in
       cluster.add((1...3).map { _ in StoreServer.Client(of: cluster.servers, ServiceSettings(), consistency: .stale) })
@@ -172,21 +178,23 @@ struct ShrinkingTests {
       try Self.checkHistory(cluster)
     }
     let run = Run(servers: 3, seed: 1)
-    let (short, violation) = try shrunk(
-      stale, run, ScheduleSupport(requests: .transferring, checkHistory: Self.checkHistory))
+    let (shortScenario, violation) = try shrunk(
+      staleReads, run, ScheduleSupport(requests: .transferring, checkHistory: Self.checkHistory))
     #expect(violation.property == .linearizability)
-    #expect(short.record(of: run).cluster.calls.count <= 3)
+    #expect(shortScenario.record(of: run).cluster.calls.count <= 3)
   }
 
   @Test("a failure that no single event causes, such as a missed deadline, is not shrunk")
   func keepsLivenessFailures() throws {
-    let split = Scenario<ForgetfulServer>(test: "Tests/split", absent: [2, 3], makeCluster: forgetting.makeCluster) {
+    let noQuorum = Scenario<ForgetfulServer>(
+      test: "Tests/split", absent: [2, 3], makeCluster: forgottenVote.makeCluster
+    ) {
       try $0.awaitLeader()
     }
     let run = Run(servers: 3, seed: 1)
-    let violation = try #require(split.record(of: run).violation)
+    let violation = try #require(noQuorum.record(of: run).violation)
     #expect(violation.property == .liveness)
-    #expect(split.shrunk(run, violation, ScheduleSupport(requests: .replicating)) == nil)
+    #expect(noQuorum.shrunk(run, violation, ScheduleSupport(requests: .replicating)) == nil)
   }
 
   @Test("output is attached to the event during which it was printed")

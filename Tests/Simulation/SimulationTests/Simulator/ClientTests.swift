@@ -3,37 +3,37 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// Responds to every request with its own number as the result, twice if the number is even.
-private enum Echo: StubBehaviour {
-  typealias Client = Caller
+/// Responds to every request with the server's number as the result, twice if the request's number is even.
+private enum Echo: StubBehavior {
+  typealias Client = RetryingClient
 
-  static func receives(_ request: Request, from client: ClientID, _ id: ServerID) -> [Effect] {
+  static func receive(_ request: Request, from client: ClientID, _ id: ServerID) -> [Effect] {
     let response = Response(to: request.number, .done([UInt8(id.number)]), members: [1, 2, 3], asOf: .zero)
     return Array(repeating: .respond(response, to: client), count: request.number % 2 == 0 ? 2 : 1)
   }
 }
 
-/// Sends every call to S1, again and again until there is a response.
-private struct Caller: ServiceClient {
-  private var open: [Request] = []
+/// Sends every call to S1, and retries until there is a response. Its request numbers are odd.
+private struct RetryingClient: ServiceClient {
+  private var pending: [Request] = []
   private var number: UInt64 = 1
 
   mutating func call(_ command: [UInt8]) -> [ClientEffect] {
-    open.append(Request(number: number, .command(command, in: 1)))
+    pending.append(Request(number: number, .command(command, in: 1)))
     number += 2
     return send()
   }
 
   mutating func receive(_ response: Response, from server: ServerID) -> [ClientEffect] {
-    guard case .done(let result) = response.answer, response.number == open.first?.number else { return [] }
-    open.removeFirst()
-    return [.disarmRetry, .report(.done(result))] + (open.isEmpty ? [] : send())
+    guard case .done(let result) = response.answer, response.number == pending.first?.number else { return [] }
+    pending.removeFirst()
+    return [.disarmRetry, .report(.done(result))] + (pending.isEmpty ? [] : send())
   }
 
   mutating func retryTimerFired() -> [ClientEffect] { send() }
 
   private func send() -> [ClientEffect] {
-    [.send(open[0], to: 1), .armRetry(.milliseconds(50) ... .milliseconds(100))]
+    [.send(pending[0], to: 1), .armRetry(.milliseconds(50) ... .milliseconds(100))]
   }
 }
 
@@ -43,7 +43,7 @@ struct ClientTests {
 
   private func cluster(clients: Int, link: Link = Link(), seed: UInt64 = 1) throws -> Cluster {
     var cluster = Cluster(servers: 3, link: link, seed: seed)
-    cluster.add((0..<clients).map { _ in Caller() })
+    cluster.add((0..<clients).map { _ in RetryingClient() })
     for id in cluster.world.servers { _ = try cluster.boot(id) }
     return cluster
   }
@@ -99,33 +99,33 @@ struct ClientTests {
     #expect(cluster.clients.ended == 1)
   }
 
-  @Test("each client makes the calls in its plan sequentially")
-  func plans() throws {
+  @Test("each client makes the calls in its workload sequentially")
+  func workload() throws {
     var cluster = try cluster(clients: 4)
     cluster.setWorkload { client, count, _ in count < 3 ? [UInt8(client.number), UInt8(count)] : nil }
     run(&cluster, for: .seconds(2))
     #expect(cluster.clients.ended == 12)
-    let first = cluster.clients.calls.filter { $0.client == 1 }
-    #expect(first.map(\.command) == [[1, 0], [1, 1], [1, 2]])
-    for (call, next) in zip(first, first.dropFirst()) { #expect(call.end == next.start) }
+    let callsOfC1 = cluster.clients.calls.filter { $0.client == 1 }
+    #expect(callsOfC1.map(\.command) == [[1, 0], [1, 1], [1, 2]])
+    for (call, next) in zip(callsOfC1, callsOfC1.dropFirst()) { #expect(call.end == next.start) }
   }
 
   @Test("a script can send requests as any client and read the responses")
   func script() throws {
     var cluster = try cluster(clients: 1)
-    let sent = cluster.send(Request(number: 4, .open), from: 70, to: 2)
-    let step = try #require(sent)
+    let deliveredStep = cluster.send(Request(number: 4, .open), from: 70, to: 2)
+    let step = try #require(deliveredStep)
     #expect(step.event == .request(Request(number: 4, .open), from: 70) && step.responses.count == 2)
     run(&cluster, for: .milliseconds(20))
     #expect(cluster.clients.responses(to: 70).map(\.server) == [2, 2])
     #expect(cluster.clients.responses(to: 70).map(\.response.number) == [4, 4])
     #expect(cluster.clients.responses(to: 69).isEmpty && cluster.clients.ids == [1])
-    cluster.add([Caller()])
+    cluster.add([RetryingClient()])
     #expect(cluster.clients.ids == [1, 71])
   }
 
   @Test("the simulator supports 10,000 clients")
-  func many() throws {
+  func manyClients() throws {
     var cluster = try cluster(clients: 10_000)
     for client in cluster.clients.ids { cluster.call([1], by: client) }
     run(&cluster, for: .seconds(1))
@@ -137,11 +137,11 @@ struct ClientTests {
   func chart() throws {
     var cluster = Cluster(servers: 1, link: Link(latency: .milliseconds(2) ... .milliseconds(2)), seed: 1)
     cluster.world.trace = Trace(servers: 1)
-    cluster.add([Caller(), Caller()])
+    cluster.add([RetryingClient(), RetryingClient()])
     _ = try cluster.boot(1)
     cluster.call(Array("x".utf8), by: 2)
     run(&cluster, for: .milliseconds(10))
-    cluster.add((0..<20).map { _ in Caller() })
+    cluster.add((0..<20).map { _ in RetryingClient() })
     #expect(
       cluster.world.trace?.chart(last: 100) == """
                 ms  S1    C1–C22

@@ -17,7 +17,7 @@ struct DeterminismTests {
   ]
   private static let isUpdating = ProcessInfo.processInfo.environment["RAFTLABS_TELL"] == "1"
 
-  /// Plays five seconds under faults and two without, with everything that the simulator can do.
+  /// Runs five seconds with every kind of fault and two without, and returns the hash of the trace.
   private static func digest(seed: UInt64) throws -> String {
     var cluster = CheckedCluster<ElectingServer>(of: 5, seed: seed, trace: Trace(servers: 5))
     try cluster.startAll()
@@ -33,7 +33,7 @@ struct DeterminismTests {
   }
 
   @Test("runs match their recorded digests")
-  func likeRecorded() throws {
+  func matchesRecordedDigests() throws {
     for (seed, recorded) in Self.recorded.sorted(by: <) {
       let digest = try Self.digest(seed: seed)
       if Self.isUpdating {
@@ -48,7 +48,7 @@ struct DeterminismTests {
   @Test(
     "a seed produces the same run in another process", .exitTest,
     .disabled(if: isUpdating, "the digests are being rewritten"))
-  func likeInAnotherProcess() async {
+  func matchesInAnotherProcess() async {
     await #expect(processExitsWith: .success) {
       for seed in DeterminismTests.recorded.keys.sorted() {
         let digest = try DeterminismTests.digest(seed: seed)
@@ -58,7 +58,7 @@ struct DeterminismTests {
   }
 
   @Test("the same seed produces the same run, and different seeds produce different runs")
-  func likeBefore() throws {
+  func isRepeatable() throws {
     let digests = try (10...29).map { try Self.digest(seed: $0) }
     #expect(Set(digests).count == 20)
     #expect(try digests == (10...29).map { try Self.digest(seed: $0) })

@@ -6,51 +6,51 @@ import Vocabulary
 
 @Suite("Simulated disks", .deadline)
 struct DiskTests {
-  /// What may be found after a crash, with many seeds. One write is synced, two or three come after it.
-  private func leftovers(_ change: (inout MemoryDisk.Faults) -> Void = { _ in }) throws -> Set<[UInt8]> {
-    var found: Set<[UInt8]> = []
+  /// Makes one synced and two unsynced writes, and crashes. Returns every file content that occurs with 200 seeds.
+  private func contentsAfterCrash(_ configure: (inout MemoryDisk.Faults) -> Void = { _ in }) throws -> Set<[UInt8]> {
+    var contents: Set<[UInt8]> = []
     for seed in 1...200 as ClosedRange<UInt64> {
       var random = Random(seed: seed)
       var disk = MemoryDisk()
-      change(&disk.faults)
+      configure(&disk.faults)
       try disk.perform(.bytes([1, 1], of: "f", at: 0))
       try disk.sync()
       try disk.perform(.bytes([2, 2], of: "f", at: 2))
       try disk.perform(.bytes([3, 3], of: "f", at: 4))
       disk.crash(keeping: PersistentState(), &random)
-      found.insert(disk.files()["f"] ?? [])
+      contents.insert(disk.files()["f"] ?? [])
     }
-    return found
+    return contents
   }
 
   @Test("a crash preserves a prefix of the unsynced writes")
   func prefix() throws {
-    let found = try leftovers()
-    #expect(found == [[1, 1], [1, 1, 2, 2], [1, 1, 2, 2, 3, 3]])
+    let contents = try contentsAfterCrash()
+    #expect(contents == [[1, 1], [1, 1, 2, 2], [1, 1, 2, 2, 3, 3]])
   }
 
   @Test("with forgetsAnyWrite, a crash can lose any unsynced write")
   func anyWrite() throws {
-    let found = try leftovers { $0.forgetsAnyWrite = true }
-    #expect(found == [[1, 1], [1, 1, 2, 2], [1, 1, 2, 2, 3, 3], [1, 1, 0, 0, 3, 3]])
+    let contents = try contentsAfterCrash { $0.forgetsAnyWrite = true }
+    #expect(contents == [[1, 1], [1, 1, 2, 2], [1, 1, 2, 2, 3, 3], [1, 1, 0, 0, 3, 3]])
   }
 
   @Test("the last write may be torn")
   func torn() throws {
-    let found = try leftovers { $0.tearsWrites = true }
-    #expect(found.contains([1, 1, 2]) && found.contains([1, 1, 2, 2, 3]))
-    #expect(found.allSatisfy { $0.starts(with: [1, 1]) })
+    let contents = try contentsAfterCrash { $0.tearsWrites = true }
+    #expect(contents.contains([1, 1, 2]) && contents.contains([1, 1, 2, 2, 3]))
+    #expect(contents.allSatisfy { $0.starts(with: [1, 1]) })
   }
 
   @Test("bit flips affect only unsynced data")
   func bitFlip() throws {
-    let found = try leftovers { $0.bitFlip = 1 }
-    #expect(found.contains { $0.count == 4 && $0 != [1, 1, 2, 2] })
-    #expect(found.allSatisfy { $0.starts(with: [1, 1]) })
+    let contents = try contentsAfterCrash { $0.bitFlip = 1 }
+    #expect(contents.contains { $0.count == 4 && $0 != [1, 1, 2, 2] })
+    #expect(contents.allSatisfy { $0.starts(with: [1, 1]) })
   }
 
   @Test("data that survives one crash also survives the next")
-  func settled() throws {
+  func secondCrash() throws {
     var random = Random(seed: 1)
     var disk = MemoryDisk()
     try disk.perform(.bytes([7], of: "f", at: 1))

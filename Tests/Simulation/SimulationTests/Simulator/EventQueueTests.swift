@@ -22,14 +22,14 @@ struct EventQueueTests {
       if random.chance(0.3) {
         let next = model.enumerated().min { ($0.1.time, $0.0) < ($1.1.time, $1.0) }
         #expect(queue.nextTime?.nanoseconds == next?.element.time)
-        let taken = queue.takeNext()
-        #expect(taken == next.map { .arrival(envelope($0.element.number)) })
+        let event = queue.takeNext()
+        #expect(event == next.map { .arrival(envelope($0.element.number)) })
         if let next { model.remove(at: next.offset) }
       }
     }
     for (_, number) in model.sorted(by: { ($0.time, $0.number) < ($1.time, $1.number) }) {
-      let taken = queue.takeNext()
-      #expect(taken == .arrival(envelope(number)))
+      let event = queue.takeNext()
+      #expect(event == .arrival(envelope(number)))
     }
     #expect(queue.nextTime == nil)
   }
@@ -38,8 +38,8 @@ struct EventQueueTests {
   func cancel() {
     var queue = EventQueue()
     for number in 0..<5 { queue.schedule(.arrival(envelope(number)), at: Instant(nanoseconds: Int64(number))) }
-    let answers = (queue.cancel(.arrival(envelope(2))), queue.cancel(.arrival(envelope(2))))
-    #expect(answers == (true, false))
+    let wasCanceled = (queue.cancel(.arrival(envelope(2))), queue.cancel(.arrival(envelope(2))))
+    #expect(wasCanceled == (true, false))
     queue.schedule(.timer(0, of: 1), at: Instant(nanoseconds: 9))
     #expect(queue.envelopes.map(\.number) == [0, 1, 3, 4])
     let events = (0..<6).map { _ in queue.takeNext() }
@@ -59,11 +59,11 @@ struct EventQueueTests {
     var random = Random(seed: 5)
     let draws = Set((0..<1000).map { _ in random.number(in: -2...3) })
     #expect(draws == Set(-2...3))
-    let single = Set((0..<100).map { _ in random.below(1) })
-    #expect(single == [0])
+    let drawsBelowOne = Set((0..<100).map { _ in random.below(1) })
+    #expect(drawsBelowOne == [0])
     let chances = (random.chance(0), random.chance(1))
     #expect(chances == (false, true))
-    let nothing = random.element(of: [Int]())
-    #expect(nothing == nil)
+    let elementOfEmptyArray = random.element(of: [Int]())
+    #expect(elementOfEmptyArray == nil)
   }
 }

@@ -20,7 +20,7 @@ private struct SimulatedHost<Server: RaftServer>: RunningHost {
   }
 }
 
-private struct Simulations: HostUnderTest {
+private struct SimulatedHostFactory: HostUnderTest {
   func make<Server: RaftServer>(servers count: Int, of type: Server.Type) throws -> any RunningHost<Server> {
     SimulatedHost<Server>(simulation: Simulation(servers: count, seed: 1))
   }
@@ -28,7 +28,7 @@ private struct Simulations: HostUnderTest {
 
 @Suite("Host conformance of the simulator", .deadline)
 struct HostConformanceTests {
-  @Test("the simulator satisfies the host contract", arguments: HostConformance.rules(for: Simulations()))
+  @Test("the simulator satisfies the host contract", arguments: HostConformance.rules(for: SimulatedHostFactory()))
   func conforms(to rule: HostConformance) throws {
     try rule.check()
   }

@@ -3,26 +3,26 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// S1 sends a beat to S2 every 10 ms, a hundred times, and one to a server that does not exist. It counts in terms.
-private enum Drummer: StubBehaviour {
-  static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] {
+/// Every 10 ms, 100 times in all, S1 sends one heartbeat to S2 and one to the nonexistent S9. Its term is the counter.
+private enum PeriodicSender: StubBehavior {
+  static func boot(_ id: ServerID, _ status: inout Status) -> [Effect] {
     id == 1 ? [.arm(.heartbeat, for: .milliseconds(10))] : []
   }
 
-  static func fired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] {
+  static func timerFired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] {
     status.term = status.term.next
-    let again: [Effect] = status.term < 100 ? [.arm(.heartbeat, for: .milliseconds(10))] : []
-    return again + [.send(.emptyHeartbeat(), to: 2), .send(.emptyHeartbeat(), to: 9)]
+    let rearm: [Effect] = status.term < 100 ? [.arm(.heartbeat, for: .milliseconds(10))] : []
+    return rearm + [.send(.emptyHeartbeat(), to: 2), .send(.emptyHeartbeat(), to: 9)]
   }
 }
 
 @Suite("The simulated network", .deadline)
 struct NetworkTests {
-  /// Says when the hundred messages arrive.
+  /// Runs the simulation, and returns the times at which messages arrive and the counts of network events.
   private func arrivals(
     link: Link = Link(), seed: UInt64 = 1, _ prepare: (inout World) -> Void = { _ in }
   ) throws -> (times: [Instant], coverage: Coverage) {
-    var simulation = Simulation<StubServer<Drummer>>(servers: 2, link: link, seed: seed)
+    var simulation = Simulation<StubServer<PeriodicSender>>(servers: 2, link: link, seed: seed)
     prepare(&simulation.world)
     for id in simulation.world.servers { _ = try simulation.boot(id) }
     var times: [Instant] = []
@@ -37,15 +37,15 @@ struct NetworkTests {
     let times = try arrivals(link: Link(latency: .milliseconds(3) ... .milliseconds(4))).times
     #expect(times.count == 100)
     for (number, time) in times.enumerated() {
-      let travel = time.duration(since: .start + .milliseconds(10 * (number + 1)))
-      #expect(travel >= .milliseconds(3) && travel <= .milliseconds(4))
+      let latency = time.duration(since: .start + .milliseconds(10 * (number + 1)))
+      #expect(latency >= .milliseconds(3) && latency <= .milliseconds(4))
     }
   }
 
   @Test("a lossy link drops some messages, and a cut link drops all of them")
   func loss() throws {
-    let lossy = try arrivals { $0.network[1, 2].loss = 0.5 }.times.count
-    #expect(30...70 ~= lossy)
+    let deliveredCount = try arrivals { $0.network[1, 2].loss = 0.5 }.times.count
+    #expect(30...70 ~= deliveredCount)
     #expect(try arrivals { $0.network[1, 2].loss = 1 }.times.isEmpty)
     #expect(try arrivals { $0.cut(from: [1], to: [2]) }.times.isEmpty)
   }
@@ -53,11 +53,11 @@ struct NetworkTests {
   @Test("a link can be cut in one direction and healed")
   func oneWay() throws {
     #expect(try arrivals { $0.cut(from: [2], to: [1]) }.times.count == 100)
-    let mended = try arrivals {
+    let reconnected = try arrivals {
       $0.partition([1], from: [2])
       $0.reconnect(from: [1], to: [2])
     }
-    #expect(mended.times.count == 100)
+    #expect(reconnected.times.count == 100)
     let healed = try arrivals {
       $0.isolate(2)
       $0.heal()
@@ -71,16 +71,17 @@ struct NetworkTests {
     let times = try arrivals { $0.network[1, 2].flapping = .milliseconds(100) }.times
     #expect(40...60 ~= times.count)
     for time in times {
-      let sent = (time.nanoseconds - 1_000_000) / 10_000_000 * 10_000_000
-      #expect(sent / 100_000_000 % 2 == 0)
+      // Messages are sent at multiples of 10 ms, and the link works in every other period of 100 ms.
+      let sendTime = (time.nanoseconds - 1_000_000) / 10_000_000 * 10_000_000
+      #expect(sendTime / 100_000_000 % 2 == 0)
     }
   }
 
   @Test("duplicated and reordered messages are delivered and counted")
   func duplicates() throws {
-    let doubled = try arrivals { $0.network[1, 2].duplication = 1 }
-    #expect(doubled.times.count == 200)
-    #expect(doubled.coverage[.duplicateMessage] == 100)
+    let duplicated = try arrivals { $0.network[1, 2].duplication = 1 }
+    #expect(duplicated.times.count == 200)
+    #expect(duplicated.coverage[.duplicateMessage] == 100)
     let delayed = try arrivals { $0.network[1, 2].delay = 0.5 }
     #expect(delayed.times.count == 100)
     #expect(delayed.coverage[.reorderedMessage] > 10)
@@ -89,11 +90,12 @@ struct NetworkTests {
 
   @Test("a message to a crashed or nonexistent server is lost")
   func unknownReceiver() throws {
-    var simulation = Simulation<StubServer<Drummer>>(servers: 2, seed: 1)
+    var simulation = Simulation<StubServer<PeriodicSender>>(servers: 2, seed: 1)
     _ = try simulation.boot(1)
     while simulation.step(until: .start + .milliseconds(105)) != nil {}
     #expect(simulation.world.coverage[.message] == 20)
     #expect(simulation.world.coverage[.lostMessage] == 20)
-    #expect(simulation.world.coverage.bytes == 20 * 49)
+    let heartbeatSize = 49
+    #expect(simulation.world.coverage.bytes == 20 * heartbeatSize)
   }
 }

@@ -5,6 +5,7 @@ import TestTraits
 import Testing
 import Vocabulary
 
+/// Tests the methods with which a test controls a cluster's messages and timers directly.
 @Suite("Scripts", .deadline)
 struct ScriptTests {
   private func startedCluster() throws -> CheckedCluster<ElectingServer> {
@@ -30,7 +31,7 @@ struct ScriptTests {
   }
 
   @Test("a scripted run can continue under the seeded scheduler")
-  func goesOn() throws {
+  func continuesUnscripted() throws {
     var cluster = try startedCluster()
     try cluster.fire(.election, of: 3)
     cluster.dropAll()
@@ -41,14 +42,14 @@ struct ScriptTests {
   @Test("a script fails if it refers to a message that is not in flight or a timer that is not armed")
   func missing() throws {
     var cluster = try startedCluster()
-    let missing = #expect(throws: Violation.self) { try cluster.deliver(.requestVote, from: 1, to: 2) }
-    #expect(missing?.explanation == "Expected a RequestVote from S1 to S2 to be in flight, but there is none.")
-    let stopped = #expect(throws: Violation.self) { try cluster.fire(.heartbeat, of: 1) }
-    #expect(stopped?.explanation == "Expected S1's heartbeat timer to be armed, but it is not.")
+    let missingMessage = #expect(throws: Violation.self) { try cluster.deliver(.requestVote, from: 1, to: 2) }
+    #expect(missingMessage?.explanation == "Expected a RequestVote from S1 to S2 to be in flight, but there is none.")
+    let unarmedTimer = #expect(throws: Violation.self) { try cluster.fire(.heartbeat, of: 1) }
+    #expect(unarmedTimer?.explanation == "Expected S1's heartbeat timer to be armed, but it is not.")
   }
 
   @Test("a checked cluster reports its leader, agreement between servers and unmet expectations")
-  func questions() throws {
+  func queries() throws {
     var cluster = try startedCluster()
     #expect(cluster.leader == nil && !cluster.agree([1, 2, 3]))
     #expect(throws: Violation.self) { try cluster.awaitLeader(within: .milliseconds(1)) }

@@ -1,7 +1,8 @@
 import Foundation
 import Testing
 
-/// A document whose tables come from the simulator. `RAFTLABS_TELL=1` regenerates them.
+/// A page in `Notes` whose tables hold measurements from the simulator. Running the tests with the environment variable
+/// `RAFTLABS_TELL=1` regenerates the tables.
 struct MeasuredNote {
   private let url: URL
 
@@ -11,7 +12,7 @@ struct MeasuredNote {
       .standardizedFileURL
   }
 
-  /// Compares a table with the one in the note that has the same header, or replaces that one.
+  /// Expects the page to contain this table. When regenerating, replaces the table that has the same header instead.
   func checkTable(header: String, rows: [String]) throws {
     let separator = "|" + String(repeating: " --- |", count: header.split(separator: "|").count)
     let table = ([header, separator] + rows).joined(separator: "\n")
@@ -29,6 +30,7 @@ struct MeasuredNote {
 }
 
 extension Duration {
+  /// The duration as text with one decimal place, such as "2.5 ms".
   var inMilliseconds: String {
     let tenths = (components.seconds * 10_000) + components.attoseconds / 100_000_000_000_000
     return "\(tenths / 10).\(tenths % 10) ms"

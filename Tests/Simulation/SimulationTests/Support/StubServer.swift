@@ -1,27 +1,27 @@
 import Vocabulary
 
-/// The event handlers of a `StubServer`.
-protocol StubBehaviour: Hashable, Sendable {
-  static func starts(_ id: ServerID, _ status: inout Status) -> [Effect]
-  static func receives(_ message: Message, from sender: ServerID, _ id: ServerID, _ status: inout Status) -> [Effect]
-  static func fired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect]
-  static func receives(_ request: Request, from client: ClientID, _ id: ServerID) -> [Effect]
-  /// The client of the service that it offers, if it offers one.
+/// The event handlers of a `StubServer`. Each does nothing by default.
+protocol StubBehavior: Hashable, Sendable {
+  static func boot(_ id: ServerID, _ status: inout Status) -> [Effect]
+  static func receive(_ message: Message, from sender: ServerID, _ id: ServerID, _ status: inout Status) -> [Effect]
+  static func timerFired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect]
+  static func receive(_ request: Request, from client: ClientID, _ id: ServerID) -> [Effect]
+  /// The client type, if the server handles clients' requests.
   associatedtype Client: ServiceClient = NoClient
 }
 
-extension StubBehaviour {
-  static func starts(_ id: ServerID, _ status: inout Status) -> [Effect] { [] }
-  static func receives(_ message: Message, from sender: ServerID, _ id: ServerID, _ status: inout Status) -> [Effect] {
+extension StubBehavior {
+  static func boot(_ id: ServerID, _ status: inout Status) -> [Effect] { [] }
+  static func receive(_ message: Message, from sender: ServerID, _ id: ServerID, _ status: inout Status) -> [Effect] {
     []
   }
-  static func fired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] { [] }
-  static func receives(_ request: Request, from client: ClientID, _ id: ServerID) -> [Effect] { [] }
+  static func timerFired(_ timer: Timer, _ id: ServerID, _ status: inout Status) -> [Effect] { [] }
+  static func receive(_ request: Request, from client: ClientID, _ id: ServerID) -> [Effect] { [] }
 }
 
-/// A server that does what a test wants, to see what its host or the checkers make of it.
-struct StubServer<Acts: StubBehaviour>: RaftServer {
-  typealias Client = Acts.Client
+/// A server whose handlers are written by a test, in order to test the simulator or the checkers.
+struct StubServer<Behavior: StubBehavior>: RaftServer {
+  typealias Client = Behavior.Client
 
   let id: ServerID
   var status: Status
@@ -34,20 +34,20 @@ struct StubServer<Acts: StubBehaviour>: RaftServer {
     var status = Status(
       term: disk.savedState.term, vote: disk.savedState.vote, role: .follower(of: nil), last: .origin,
       commitIndex: .zero)
-    let effects = Acts.starts(id, &status)
+    let effects = Behavior.boot(id, &status)
     return (StubServer(id: id, status: status, disk: disk), effects)
   }
 
   mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
-    Acts.receives(message, from: sender, id, &status)
+    Behavior.receive(message, from: sender, id, &status)
   }
 
   mutating func receive(_ request: Request, from client: ClientID) -> [Effect] {
-    Acts.receives(request, from: client, id)
+    Behavior.receive(request, from: client, id)
   }
 
   mutating func timerFired(_ timer: Timer) -> [Effect] {
-    Acts.fired(timer, id, &status)
+    Behavior.timerFired(timer, id, &status)
   }
 }
 
@@ -57,14 +57,15 @@ extension Effect {
 }
 
 extension Message {
-  /// A heartbeat of this term: a message whose content does not matter.
-  static func emptyHeartbeat(_ term: Term = 0) -> Message {
+  /// A heartbeat, for tests in which the content of a message does not matter.
+  static func emptyHeartbeat(term: Term = 0) -> Message {
     .appendEntries(AppendEntries(term: term, previous: .origin, commitIndex: .zero))
   }
 
-  static func request(_ term: Term) -> Message { .requestVote(RequestVote(term: term, last: .origin)) }
+  /// A RequestVote from a candidate with an empty log.
+  static func voteRequest(term: Term) -> Message { .requestVote(RequestVote(term: term, last: .origin)) }
 
-  static func vote(_ granted: Bool, _ term: Term) -> Message {
+  static func voteReply(granted: Bool, term: Term) -> Message {
     .requestVoteReply(RequestVote.Reply(term: term, granted: granted))
   }
 }

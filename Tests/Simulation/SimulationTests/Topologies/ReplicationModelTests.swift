@@ -42,11 +42,11 @@ struct ReplicationModelTests {
 
   @Test("any slow server stalls a chain, only the primary stalls the tree, and none stalls the fan-out")
   func oneSlowServer() throws {
-    let each: [ServerSet] = [[1], [2], [3]]
-    #expect(try each.filter(Basic.isStalled) == each)
-    #expect(try each.filter(Pipelined.isStalled) == each)
-    #expect(try each.filter(Primary.isStalled) == [[1]])
-    #expect(try each.filter(Direct.isStalled) == [])
+    let singleServers: [ServerSet] = [[1], [2], [3]]
+    #expect(try singleServers.filter(Basic.isStalled) == singleServers)
+    #expect(try singleServers.filter(Pipelined.isStalled) == singleServers)
+    #expect(try singleServers.filter(Primary.isStalled) == [[1]])
+    #expect(try singleServers.filter(Direct.isStalled) == [])
   }
 
   @Test("two slow servers stall the tree and the fan-out", arguments: [[1, 2], [1, 3], [2, 3]] as [ServerSet])
@@ -61,7 +61,8 @@ struct ReplicationModelTests {
       var cluster = try ModelCluster<Model>()
       try cluster.write([1])
       _ = try cluster.read()
-      let (servers, world) = (cluster.servers, cluster.simulation.world)
+      let servers = cluster.servers
+      let world = cluster.simulation.world
       return servers.flatMap { sender in servers.map { world.traffic(from: sender, to: $0).messages } }.reduce(0, +)
     }
     #expect(try [messages(Basic.self), messages(Pipelined.self), messages(Primary.self)] == [2, 4, 4])
@@ -71,8 +72,9 @@ struct ReplicationModelTests {
   // MARK: Reads
 
   @Test("a completed write is visible on any server of a chain, on the tree's primary, and on any majority")
-  func serversToAsk() throws {
-    let (singles, pairs): ([ServerSet], [ServerSet]) = ([[1], [2], [3]], [[1, 2], [1, 3], [2, 3]])
+  func writeVisibility() throws {
+    let singles: [ServerSet] = [[1], [2], [3]]
+    let pairs: [ServerSet] = [[1, 2], [1, 3], [2, 3]]
     #expect(try (singles + pairs).filter(Basic.alwaysFindsWrite) == singles + pairs)
     #expect(try (singles + pairs).filter(Pipelined.alwaysFindsWrite) == singles + pairs)
     #expect(try (singles + pairs).filter(Primary.alwaysFindsWrite) == [[1]] + pairs)
@@ -109,8 +111,8 @@ struct ReplicationModelTests {
   func fanOutReadLatency(slow: Int) throws {
     var cluster = try Direct(slow: [ServerID(slow)])
     try cluster.write([1])
-    let chosen = try #require(cluster.simulation.client(cluster.writer)?.lastQuorum.min())
-    let directed = try cluster.read(with: QuorumClient(asking: [chosen]))
+    let upToDateServer = try #require(cluster.simulation.client(cluster.writer)?.lastQuorum.min())
+    let directed = try cluster.read(with: QuorumClient(asking: [upToDateServer]))
     let majority = try cluster.read(with: QuorumClient(asking: cluster.servers, waitingFor: 2))
     let all = try cluster.read()
     #expect([directed.data, majority.data, all.data] == [[1], [1], [1]])
@@ -131,10 +133,10 @@ struct ReplicationModelTests {
   @Test("two fan-out writers make the servers diverge, and a majority read misses a completed write")
   func twoFanOutWriters() throws {
     var cluster = try Direct()
-    let rival = cluster.add(ClientFanOut.writer(among: cluster.servers))
-    // The rival reaches S1 first, and the writer reaches S2 and S3 first.
-    for id: ServerID in [2, 3] { cluster.simulation.world.network[requestsOf: rival, to: id] = .congested }
-    cluster.simulation.call([2], by: rival)
+    let secondWriter = cluster.add(ClientFanOut.writer(among: cluster.servers))
+    // The second writer reaches S1 first, and the original writer reaches S2 and S3 first.
+    for id: ServerID in [2, 3] { cluster.simulation.world.network[requestsOf: secondWriter, to: id] = .congested }
+    cluster.simulation.call([2], by: secondWriter)
     try cluster.write([1])
     cluster.run(for: .seconds(1))
     #expect(cluster.contents == [[2], [1], [1]])
@@ -156,13 +158,13 @@ extension ModelCluster {
   fileprivate static func isStalled(by slow: ServerSet) throws -> Bool { try writeLatency(slow: slow) > writeLatency() }
 
   /// Returns whether a read of these servers finds a write that has just completed, whichever server receives it last.
-  fileprivate static func alwaysFindsWrite(at asked: ServerSet) throws -> Bool {
-    try ServerSet(first: 3).allSatisfy { late in
+  fileprivate static func alwaysFindsWrite(at servers: ServerSet) throws -> Bool {
+    try ServerSet(first: 3).allSatisfy { slowReceiver in
       var cluster = try Self()
-      cluster.simulation.world.network[requestsOf: cluster.writer, to: late] = .congested
-      for sender in cluster.servers { cluster.simulation.world.network[sender, late] = .congested }
+      cluster.simulation.world.network[requestsOf: cluster.writer, to: slowReceiver] = .congested
+      for sender in cluster.servers { cluster.simulation.world.network[sender, slowReceiver] = .congested }
       try cluster.write([1])
-      return try cluster.read(with: QuorumClient(asking: asked, waitingFor: asked.count)).data == [1]
+      return try cluster.read(with: QuorumClient(asking: servers, waitingFor: servers.count)).data == [1]
     }
   }
 
@@ -172,7 +174,10 @@ extension ModelCluster {
     var cluster = try Self(seed: seed)
     for _ in 1..<writers { _ = cluster.add(Model.writer(among: cluster.servers)) }
     for _ in 0..<2 { _ = cluster.add(Model.reader(among: cluster.servers)) }
-    cluster.simulation.world.network.changeAll { ($0.delay, $0.maxDelay) = (0.3, .milliseconds(100)) }
+    cluster.simulation.world.network.changeAll { link in
+      link.delay = 0.3
+      link.maxDelay = .milliseconds(100)
+    }
     // Each write appends one unique byte.
     cluster.simulation.setWorkload { client, count, _ in
       guard count < callsPerClient else { return nil }
@@ -198,7 +203,8 @@ extension ModelCluster {
       switch moment {
       case .began(let position): lengthAtStart[position] = length
       case .ended(let position):
-        let (call, minimum) = (clients.calls[position], try #require(lengthAtStart[position]))
+        let call = clients.calls[position]
+        let minimum = try #require(lengthAtStart[position])
         if let byte = call.command.first {
           let offset = try #require(file.firstIndex(of: byte))
           #expect(offset >= minimum, "\(Model.self) ordered a write before an earlier call")

@@ -21,20 +21,21 @@ struct TopologyTests {
     #expect(cost.latency == .milliseconds(hops))
     // A command has 1024 bytes; headers add less than a tenth.
     #expect((copies * 1024..<copies * 1126).contains(cost.bytesOfBusiest))
-    // Only a majority can do without the slow server, whose two hops take 19 ms longer each.
+    // Only Raft does not wait for the slow server, whose two hops take 19 ms longer each.
     #expect(cost.latencyWithSlowServer - cost.latency == .milliseconds(name == "Raft" ? 0 : 38))
   }
 
   @Test("the table in benchmarks.md matches the measured figures")
   func figures() throws {
-    let head = "| Topology | Commit latency | With one slow server | Sent by the busiest server | Limit at 1 Gbit/s |"
+    let header = "| Topology | Commit latency | With one slow server | Sent by the busiest server | Limit at 1 Gbit/s |"
     let rows = Self.costs.map { cost in
-      let perSecond = 125_000 / max(1, cost.bytesOfBusiest)
+      // 1 Gbit/s is 125,000 kB/s.
+      let thousandsPerSecond = 125_000 / max(1, cost.bytesOfBusiest)
       let name = cost.name == "Raft" ? cost.name : "Wait-for-all \(cost.name)"
       return "| \(name) | \(cost.latency.inMilliseconds) | \(cost.latencyWithSlowServer.inMilliseconds) | "
-        + "\(cost.bytesOfBusiest) bytes | \(perSecond),000 entries/s |"
+        + "\(cost.bytesOfBusiest) bytes | \(thousandsPerSecond),000 entries/s |"
     }
-    try note.checkTable(header: head, rows: rows)
+    try note.checkTable(header: header, rows: rows)
   }
 
   @Test("the table of braft's models in benchmarks.md matches the measured figures")

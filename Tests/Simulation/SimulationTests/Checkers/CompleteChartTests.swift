@@ -5,15 +5,15 @@ import TestTraits
 import Testing
 import Vocabulary
 
-/// Whole conversations, to be read as prose. After a change that is meant to change them, look at what the failing test
-/// prints, and write it down here.
+/// Compares the sequence charts of whole runs with the expected text. After an intended change, review the chart that
+/// the failing test prints, and paste it here.
 @Suite("Charts of complete runs", .deadline)
-struct ConversationTests {
+struct CompleteChartTests {
   @Test("the chart shows an election from the first timeout to the first heartbeat")
   func election() throws {
-    let quick = Settings(election: ElectionSettings(timeout: .milliseconds(100) ... .milliseconds(100)))
+    let settings = Settings(election: ElectionSettings(timeout: .milliseconds(100) ... .milliseconds(100)))
     var cluster = CheckedCluster<ElectingServer>(
-      of: 3, settings: quick, link: Link(latency: .milliseconds(2) ... .milliseconds(2)), seed: 1,
+      of: 3, settings: settings, link: Link(latency: .milliseconds(2) ... .milliseconds(2)), seed: 1,
       trace: Trace(servers: 3))
     for id in cluster.servers {
       try cluster.start(id)
@@ -44,8 +44,9 @@ struct ConversationTests {
            108.000  <─────o     │      t1 AppendEntries matched through 0 S2→S1
         """)
   }
+
   @Test("the chart distinguishes a timer that the test fired from one that expired naturally")
-  func script() throws {
+  func forcedTimer() throws {
     var cluster = CheckedCluster<ElectingServer>(of: 3, seed: 1, trace: Trace(servers: 3))
     try cluster.startAll(except: [2, 3])
     try cluster.fire(.election, of: 1)
