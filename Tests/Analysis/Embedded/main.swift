@@ -20,17 +20,18 @@ guard numbers.count > 2, (1...64).contains(numbers[0]), (1...1_000_000).contains
   print("usage: embedded SERVERS MILLISECONDS SEED… with 1 to 64 servers, for example: embedded 5 10000 1 2 3")
   exit(64)
 }
-let (servers, milliseconds) = (Int(numbers[0]), Int(numbers[1]))
+let servers = Int(numbers[0])
+let milliseconds = Int(numbers[1])
 
 for seed in numbers.dropFirst(2) {
   var run = SeededRun(servers: servers, seed: seed)
   run.run(for: .milliseconds(milliseconds))
 
-  var halves = SeededRun(servers: servers, seed: seed)
-  halves.run(for: .milliseconds(milliseconds / 2))
-  halves.run(for: .milliseconds(milliseconds - milliseconds / 2))
-  guard halves.digest == run.digest else {
-    print("seed \(seed): expected digest \(run.digest) when run in two halves, but got \(halves.digest)")
+  var splitRun = SeededRun(servers: servers, seed: seed)
+  splitRun.run(for: .milliseconds(milliseconds / 2))
+  splitRun.run(for: .milliseconds(milliseconds - milliseconds / 2))
+  guard splitRun.digest == run.digest else {
+    print("seed \(seed): expected digest \(run.digest) when run in two halves, but got \(splitRun.digest)")
     exit(1)
   }
   print(

@@ -6,17 +6,18 @@ import Testing
 
 @testable import history
 
+/// Tests the command that checks Jepsen history files for linearizability.
 @Suite("The history command", .deadline)
 struct CommandTests {
-  private let good = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\tnil\n"
-  private let bad = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\t1\n"
+  private let linearizableLog = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\tnil\n"
+  private let violatingLog = "INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\t1\n"
 
   @Test("options and files may appear in any order")
-  func understands() throws {
-    let words = ["a", "--whole", "--page", "p", "b", "--timeline", "--seconds", "3", "--mebibytes=64"]
+  func parsesOptions() throws {
+    let arguments = ["a", "--whole", "--page", "p", "b", "--timeline", "--seconds", "3", "--mebibytes=64"]
     let options = Options(
       paths: ["a", "b"], isUnpartitioned: true, timeline: true, pageDirectory: "p", seconds: 3, mebibytes: 64)
-    #expect(try Options(parsing: words) == options)
+    #expect(try Options(parsing: arguments) == options)
     #expect(try Options(parsing: ["a", "--seconds", "\(Int.max)"]).seconds == 1_000_000_000)
   }
 
@@ -33,12 +34,12 @@ struct CommandTests {
       ("a --mebibytes 99999999999999999999", "of at least 1"), ("a --mebibytes some", "an integer of at least 1"),
       ("a --format xml", "text or json"), ("a --initial zero", "an EDN scalar"), ("a --initial 1,5", "an EDN scalar"),
     ])
-  func refuses(line: String, message: String) throws {
-    let words = line.split(separator: " ").map(String.init)
-    let problem = try #require(throws: CommandError.self) { try Options(parsing: words) }
-    #expect(problem.kind == .usage)
-    #expect(problem.message.contains(message), "\(problem.message)")
-    #expect(!problem.message.contains("\n"))
+  func usageErrors(line: String, message: String) throws {
+    let arguments = line.split(separator: " ").map(String.init)
+    let error = try #require(throws: CommandError.self) { try Options(parsing: arguments) }
+    #expect(error.kind == .usage)
+    #expect(error.message.contains(message), "\(error.message)")
+    #expect(!error.message.contains("\n"))
   }
 
   @Test("a folder expands to its files, sorted by name")
@@ -55,50 +56,51 @@ struct CommandTests {
     for skipped in names.indices {
       let files = (names[skipped...] + ["results.edn", "rate.png"]).map { ($0, "") }
       try withFolder(of: Dictionary(uniqueKeysWithValues: files)) { folder in
-        let found = try Files.named(by: [folder])
-        #expect(found == ["\(folder)/\(names[skipped])"])
+        let paths = try Files.named(by: [folder])
+        #expect(paths == ["\(folder)/\(names[skipped])"])
       }
     }
     try withFolder(of: ["history.txt": "", "other.txt": ""]) { folder in
-      let found = try Files.named(by: [folder])
-      #expect(found.count == 2)
+      let paths = try Files.named(by: [folder])
+      #expect(paths.count == 2)
     }
   }
 
   @Test("notes are printed below the verdict and included in JSON")
   func printsNotes() throws {
-    try withFolder(of: ["bad": bad]) { folder in
-      #expect(run([folder]).said[1].hasPrefix("  note: this assumes that registers start at nil"))
-      #expect(run([folder, "--format", "json"]).said.joined().contains("with --initial 1 the history is linearizable"))
+    try withFolder(of: ["bad": violatingLog]) { folder in
+      #expect(run([folder]).output[1].hasPrefix("  note: this assumes that registers start at nil"))
+      #expect(
+        run([folder, "--format", "json"]).output.joined().contains("with --initial 1 the history is linearizable"))
       #expect(run([folder, "--initial", "1"]).code == 0)
     }
   }
 
   @Test("missing files, unreadable files and empty folders are reported")
-  func missesFiles() throws {
+  func reportsMissingFiles() throws {
     try withFolder(of: [:]) { folder in
-      let empty = try #require(throws: CommandError.self) { try Files.named(by: [folder]) }
-      #expect(empty.kind == .environment && empty.message.contains("contains no files"))
-      let missing = try #require(throws: CommandError.self) { try Files.named(by: [folder + "/no.log"]) }
-      #expect(missing.kind == .environment && missing.message.contains("no file or folder \(folder)/no.log"))
-      let unreadable = try #require(throws: CommandError.self) { try Files.history(in: folder) }
-      #expect(unreadable.kind == .environment && unreadable.message.contains("cannot be read"))
+      let emptyError = try #require(throws: CommandError.self) { try Files.named(by: [folder]) }
+      #expect(emptyError.kind == .environment && emptyError.message.contains("contains no files"))
+      let missingError = try #require(throws: CommandError.self) { try Files.named(by: [folder + "/no.log"]) }
+      #expect(missingError.kind == .environment && missingError.message.contains("no file or folder \(folder)/no.log"))
+      let unreadableError = try #require(throws: CommandError.self) { try Files.history(in: folder) }
+      #expect(unreadableError.kind == .environment && unreadableError.message.contains("cannot be read"))
     }
   }
 
   @Test("a parse error includes the file and line")
-  func namesPlaces() throws {
-    try withFolder(of: ["a.log": good + "INFO  jepsen.util - 0"]) { folder in
-      let problem = try #require(throws: CommandError.self) { try Files.history(in: folder + "/a.log") }
-      #expect(problem.kind == .environment)
-      #expect(problem.message.hasPrefix("\(folder)/a.log:3: "))
+  func locatesParseError() throws {
+    try withFolder(of: ["a.log": linearizableLog + "INFO  jepsen.util - 0"]) { folder in
+      let error = try #require(throws: CommandError.self) { try Files.history(in: folder + "/a.log") }
+      #expect(error.kind == .environment)
+      #expect(error.message.hasPrefix("\(folder)/a.log:3: "))
     }
   }
 
-  /// The exit code of a command line, and the lines that it prints about verdicts and about problems.
-  private func run(_ words: [String]) -> (code: Int32, said: [String], problems: [String]) {
+  /// Runs the command, and returns its exit code and the lines of its standard output and standard error.
+  private func run(_ arguments: [String]) -> (code: Int32, output: [String], errors: [String]) {
     let printed = CapturedOutput()
-    let code = Program(name: "lab").exitCode(of: words, on: printed.terminal) {
+    let code = Program(name: "lab").exitCode(of: arguments, on: printed.terminal) {
       try HistoryCommand.run($0, on: $1)
     }
     return (code.rawValue, printed.results.lines.map(String.init), printed.notes.lines.map(String.init))
@@ -106,16 +108,16 @@ struct CommandTests {
 
   @Test("--format json prints a single JSON document")
   func writesJSON() throws {
-    try withFolder(of: ["good": good, "bad": bad, "none": ""]) { folder in
+    try withFolder(of: ["good": linearizableLog, "bad": violatingLog, "none": ""]) { folder in
       let result = run(["good", "bad", "none"].map { "\(folder)/\($0)" } + ["--format", "json"])
       #expect(result.code == 70)
-      let value = try JSONSerialization.jsonObject(with: Data(result.said.joined(separator: "\n").utf8))
+      let value = try JSONSerialization.jsonObject(with: Data(result.output.joined(separator: "\n").utf8))
       let document = try #require(value as? [String: Any])
       let histories = try #require(document["histories"] as? [[String: Any]])
       #expect(histories.map { $0["verdict"] as? String } == ["linearizable", "not-linearizable"])
       #expect(histories.map { $0["file"] as? String } == ["\(folder)/good", "\(folder)/bad"])
       #expect(histories[0]["violation"] == nil && histories[1]["violation"] is String)
-      #expect((document["problems"] as? [String])?.map { "history: \($0)" } == result.problems)
+      #expect((document["problems"] as? [String])?.map { "history: \($0)" } == result.errors)
     }
     #expect(run(["a", "--format", "xml"]).code == 64)
   }
@@ -123,39 +125,39 @@ struct CommandTests {
   @Test(
     "the exit code is 0 if all histories are linearizable, 1 if not, and 70 if a file is unreadable",
     arguments: [(["good"], 0), (["good", "bad"], 1), (["bad", "none"], 70), (["none", "good"], 70)])
-  func exits(names: [String], code: Int) throws {
-    try withFolder(of: ["good": good, "bad": bad, "none": ""]) { folder in
+  func exitCodes(names: [String], code: Int) throws {
+    try withFolder(of: ["good": linearizableLog, "bad": violatingLog, "none": ""]) { folder in
       let result = run(names.map { "\(folder)/\($0)" })
       #expect(result.code == Int32(code))
-      #expect(result.problems.count == (code == 70 ? 1 : 0))
+      #expect(result.errors.count == (code == 70 ? 1 : 0))
     }
     #expect(run([]).code == 64)
     #expect(run(["no such file"]).code == 70)
   }
 
   @Test("a timeline is printed for a single history or with --timeline, and a summary for several histories")
-  func draws() throws {
-    try withFolder(of: ["good": good, "bad": bad]) { folder in
-      #expect(run(["\(folder)/good"]).said.count == 1)
-      let one = run(["\(folder)/bad"]).said
-      #expect(one.count > 3 && one.contains { $0.contains("├") })
-      let both = run([folder]).said
-      #expect(both.count == 5 && !both.contains { $0.contains("├") })
-      #expect(both[4].hasPrefix("2 histories: 1 linearizable, 1 not linearizable, 0 unknown; 2 operations in "))
-      #expect(run([folder, "--timeline"]).said.contains { $0.contains("├") })
+  func printsTimeline() throws {
+    try withFolder(of: ["good": linearizableLog, "bad": violatingLog]) { folder in
+      #expect(run(["\(folder)/good"]).output.count == 1)
+      let singleOutput = run(["\(folder)/bad"]).output
+      #expect(singleOutput.count > 3 && singleOutput.contains { $0.contains("├") })
+      let folderOutput = run([folder]).output
+      #expect(folderOutput.count == 5 && !folderOutput.contains { $0.contains("├") })
+      #expect(folderOutput[4].hasPrefix("2 histories: 1 linearizable, 1 not linearizable, 0 unknown; 2 operations in "))
+      #expect(run([folder, "--timeline"]).output.contains { $0.contains("├") })
     }
   }
 
   @Test("--page creates the folder and writes one page per violation")
   func writesPages() throws {
-    try withFolder(of: ["good": good, "bad.log": bad]) { folder in
+    try withFolder(of: ["good": linearizableLog, "bad.log": violatingLog]) { folder in
       let result = run([folder, "--page", folder + "/pages/here"])
       #expect(result.code == 1)
-      #expect(result.said.contains("  \(folder)/pages/here/bad.html"))
+      #expect(result.output.contains("  \(folder)/pages/here/bad.html"))
       let pages = try FileManager.default.contentsOfDirectory(atPath: folder + "/pages/here")
       #expect(pages == ["bad.html"])
-      let refused = run([folder, "--page", folder + "/good"])
-      #expect(refused.code == 70 && refused.problems.first?.contains("cannot write bad.html") == true)
+      let unwritable = run([folder, "--page", folder + "/good"])
+      #expect(unwritable.code == 70 && unwritable.errors.first?.contains("cannot write bad.html") == true)
     }
   }
 
@@ -166,22 +168,24 @@ struct CommandTests {
   }
 
   @Test("a report line shows the name, verdict, operation count and time")
-  func reports() throws {
-    let judgement = HistoryResult(try RecordedHistory(Array(bad.utf8)), Options())
-    let line = Report.line(about: "a.log", judgement, width: 8)
+  func reportLine() throws {
+    let result = HistoryResult(try RecordedHistory(Array(violatingLog.utf8)), Options())
+    let line = Report.line(about: "a.log", result, width: 8)
     #expect(line.hasPrefix("a.log     not-linearizable  1 operation        "))
     #expect(line.hasSuffix("s"))
     #expect(
-      judgement.violation?.explanation.contains(
+      result.violation?.explanation.contains(
         "C0's read → 1 is impossible as the first operation: the register holds nothing.") == true)
   }
 
   @Test("an unknown verdict includes the reason")
-  func knowsItsBounds() throws {
+  func unknownVerdict() throws {
     var options = Options()
     options.mebibytes = 1
     options.isUnpartitioned = true
-    // Twenty puts that nothing orders, of which gets see the first, the second, and again the first.
+
+    // Twenty concurrent puts, of which gets see the first, the second, and the first again. Refuting that means trying
+    // every subset of the other puts.
     func line(_ process: Int, _ type: String, _ function: String, _ value: String) -> String {
       "{:process \(process) :type :\(type) :f :\(function) :key \"x\" :value \(value)}\n"
     }
@@ -189,13 +193,15 @@ struct CommandTests {
     let calls = writers.map { line($0, "invoke", "put", "\"\($0)\"") }
     let gets = [0, 1, 0].flatMap { [line(20, "invoke", "get", "nil"), line(20, "ok", "get", "\"\($0)\"")] }
     let log = (calls + gets + writers.map { line($0, "ok", "put", "\"\($0)\"") }).joined()
-    let judgement = HistoryResult(try RecordedHistory(Array(log.utf8)), options)
-    #expect(judgement.verdict == .unknown)
-    #expect(judgement.reason == "the search reached its memory limit of 1 MiB")
+
+    let result = HistoryResult(try RecordedHistory(Array(log.utf8)), options)
+    #expect(result.verdict == .unknown)
+    #expect(result.reason == "the search reached its memory limit of 1 MiB")
     #expect(
-      Report.line(about: "a", judgement, width: 1).hasSuffix("  the search reached its memory limit of 1 MiB"))
+      Report.line(about: "a", result, width: 1).hasSuffix("  the search reached its memory limit of 1 MiB"))
+
     var tally = Tally()
-    tally.add(judgement)
+    tally.add(result)
     #expect(tally.exitCode == ExitCode(1))
     #expect(
       Report.summary(of: tally).hasPrefix("1 history: 0 linearizable, 0 not linearizable, 1 unknown; 23 operations in"))

@@ -4,10 +4,12 @@ import Testing
 
 @testable import history
 
+/// Tests the parsers for Jepsen's history files: EDN (Clojure's data notation), history.txt and logs. The tests write
+/// an event as "PROCESS TYPE FUNCTION VALUE | ERROR". The nemesis is Jepsen's fault injector.
 @Suite("History formats", .deadline)
 struct FormatTests {
   /// A write times out and takes effect later, during a partition. A swap then replaces its value with 3.
-  private func register(reading value: Int) -> [String] {
+  private func registerEvents(reading value: Int) -> [String] {
     operation("write", "1") + [":nemesis :info :start [:isolated {\"n1\" #{\"n2\"}}]"]
       + operation("write", "2 | :timeout", as: "info", by: "1") + operation("cas", "[2 3]", by: "2")
       + operation("cas", "[3 4] | [:unavailable \"no leader\"]", as: "fail") + operation("read", "\(value)")
@@ -15,9 +17,11 @@ struct FormatTests {
 
   @Test("every format gives the same verdicts for a register", arguments: Format.allCases)
   func readsRegister(format: Format) throws {
-    let good = try judge(format.text(register(reading: 3)))
-    #expect(good.verdict == .linearizable && good.operations == 5 && good.notes.isEmpty)
-    for stale in [1, 2, 4] { #expect(try judge(format.text(register(reading: stale))).verdict == .notLinearizable) }
+    let result = try checkHistory(format.text(registerEvents(reading: 3)))
+    #expect(result.verdict == .linearizable && result.operations == 5 && result.notes.isEmpty)
+    for stale in [1, 2, 4] {
+      #expect(try checkHistory(format.text(registerEvents(reading: stale))).verdict == .notLinearizable)
+    }
   }
 
   @Test("every format gives the same verdicts for keyed registers", arguments: Format.allCases, ["0", ":x", "\"a b\""])
@@ -28,19 +32,19 @@ struct FormatTests {
           + ["1 :invoke :read [8 nil]", "1 :fail :read [8 nil] | [:key-does-not-exist \"not found\"]"]
           + ["1 :invoke :read [\(key) nil]", "1 :ok :read [\(key) \(value)]"])
     }
-    #expect(try judge(text(reading: 2)).verdict == .linearizable)
-    #expect(try judge(text(reading: 2), "--whole").verdict == .linearizable)
-    #expect(try judge(text(reading: 3), "--whole").verdict == .notLinearizable)
-    let sentence = try #require(try judge(text(reading: 3)).violation?.explanation)
-    #expect(sentence.contains("C1's key \(key) read → 3") && sentence.contains("the register holds 2"))
+    #expect(try checkHistory(text(reading: 2)).verdict == .linearizable)
+    #expect(try checkHistory(text(reading: 2), "--whole").verdict == .linearizable)
+    #expect(try checkHistory(text(reading: 3), "--whole").verdict == .notLinearizable)
+    let explanation = try #require(try checkHistory(text(reading: 3)).violation?.explanation)
+    #expect(explanation.contains("C1's key \(key) read → 3") && explanation.contains("the register holds 2"))
   }
 
   @Test("the encoding and line endings don't matter", arguments: Format.allCases, ["\n", "\r\n", "\r"])
   func decodes(format: Format, lineEnding: String) throws {
-    let text = format.text(register(reading: 2)).replacing("\n", with: lineEnding)
+    let text = format.text(registerEvents(reading: 2)).replacing("\n", with: lineEnding)
     for encoding in [String.Encoding.utf8, .utf16LittleEndian, .utf16BigEndian] {
-      for mark in ["", "\u{FEFF}"] {
-        let history = try RecordedHistory(Array(try #require((mark + text).data(using: encoding))))
+      for byteOrderMark in ["", "\u{FEFF}"] {
+        let history = try RecordedHistory(Array(try #require((byteOrderMark + text).data(using: encoding))))
         #expect(history.count == 5 && HistoryResult(history, Options()).verdict == .notLinearizable)
       }
     }
@@ -61,8 +65,8 @@ struct FormatTests {
     for index in 0...2 {
       var lines = ["{:process 0 :type :invoke :f :read}", "{:process 0 :type :ok :f :read :value 1 1 2 \"s\" #{3}}"]
       lines.insert(entry.text, at: index)
-      let judgement = try judge(lines.joined(separator: "\n"))
-      #expect(judgement.operations == 1 && judgement.verdict == .notLinearizable)
+      let result = try checkHistory(lines.joined(separator: "\n"))
+      #expect(result.operations == 1 && result.verdict == .notLinearizable)
     }
   }
 
@@ -96,29 +100,31 @@ struct FormatTests {
       Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻
       """
     for (value, verdict) in [(3, HistoryResult.Verdict.linearizable), (2, .notLinearizable)] {
-      let judgement = try judge(register(reading: value).map { noise + format.text([$0]) }.joined() + analysis)
-      #expect(judgement.operations == 5 && judgement.verdict == verdict)
+      let result = try checkHistory(
+        registerEvents(reading: value).map { noise + format.text([$0]) }.joined() + analysis)
+      #expect(result.operations == 5 && result.verdict == verdict)
     }
   }
 
   @Test("an error in history.txt is free text that may span lines")
   func readsErrors() throws {
     let error = "1 | indeterminate: can't parse \"{\n  at line 3\n2 of 5 nodes replied"
-    let judgement = try judge(Format.columns.text(operation("write", error, as: "info") + operation("read", "1")))
-    #expect(judgement.operations == 2 && judgement.verdict == .linearizable)
+    let result = try checkHistory(Format.columns.text(operation("write", error, as: "info") + operation("read", "1")))
+    #expect(result.operations == 2 && result.verdict == .linearizable)
   }
 
   @Test("an empty collection is linearizable, with a note", arguments: ["[]", "({:process :nemesis :type :info})"])
   func readsEmptyCollection(text: String) throws {
-    let judgement = try judge(text)
-    #expect(judgement.verdict == .linearizable && judgement.notes.first?.contains("no client operations") == true)
+    let result = try checkHistory(text)
+    #expect(result.verdict == .linearizable && result.notes.first?.contains("no client operations") == true)
   }
 
   @Test("signs of truncation or concatenation produce a note")
   func notesDamage() throws {
     let events = operation("write", "12") + operation("read", "12")
-    #expect(try judge(String(Format.columns.text(events).dropLast(2))).notes.first?.contains("line 4 has no") == true)
-    let twice = Format.maps.text(events) + Format.maps.text(events)
-    #expect(try judge(twice).notes == ["line 5 has :index 0 after 3; events were checked in file order"])
+    #expect(
+      try checkHistory(String(Format.columns.text(events).dropLast(2))).notes.first?.contains("line 4 has no") == true)
+    let concatenated = Format.maps.text(events) + Format.maps.text(events)
+    #expect(try checkHistory(concatenated).notes == ["line 5 has :index 0 after 3; events were checked in file order"])
   }
 }

@@ -3,6 +3,8 @@ import Testing
 
 @testable import history
 
+/// Tests how Jepsen histories of a register are interpreted. An operation ends with `:ok`, with `:fail`, or with
+/// `:info` if its outcome is unknown. `:cas` is compare-and-swap, and Knossos is Jepsen's own checker.
 @Suite("Register semantics", .deadline)
 struct RegisterTests {
   @Test("a failed :cas is ignored, unless --strict-cas treats it as an observation", arguments: Format.allCases)
@@ -15,8 +17,8 @@ struct RegisterTests {
     ]
     for (error, strictVerdict) in strictVerdicts {
       let text = format.text(operation("write", "1") + operation("cas", "[1 2]\(error)", as: "fail"))
-      #expect(try judge(text).verdict == .linearizable)
-      #expect(try judge(text, "--strict-cas").verdict == strictVerdict, "\(error)")
+      #expect(try checkHistory(text).verdict == .linearizable)
+      #expect(try checkHistory(text, "--strict-cas").verdict == strictVerdict, "\(error)")
     }
   }
 
@@ -24,14 +26,15 @@ struct RegisterTests {
   func failedCASInColumns() throws {
     let start = operation("write", "1") + ["0 :invoke :cas [1 2]"]
     let refused = Format.columns.text(start + ["0 :fail :cas [1 2] | [:precondition-failed had \"3 (sic]"])
-    #expect(try judge(refused, "--strict-cas").verdict == .notLinearizable)
-    #expect(try judge(Format.oldLog.text(start + ["0 :fail :cas :timed-out"]), "--strict-cas").verdict == .linearizable)
+    #expect(try checkHistory(refused, "--strict-cas").verdict == .notLinearizable)
+    let timedOut = Format.oldLog.text(start + ["0 :fail :cas :timed-out"])
+    #expect(try checkHistory(timedOut, "--strict-cas").verdict == .linearizable)
   }
 
   @Test("a write may take effect later unless it failed", arguments: Format.allCases)
   func incompleteWrites(format: Format) throws {
     func verdict(_ write: [String]) throws -> HistoryResult.Verdict {
-      try judge(format.text(write + operation("read", "nil", by: "1") + operation("read", "1", by: "1"))).verdict
+      try checkHistory(format.text(write + operation("read", "nil", by: "1") + operation("read", "1", by: "1"))).verdict
     }
     #expect(try verdict(operation("write", "1", as: "fail")) == .notLinearizable)
     #expect(try verdict(operation("write", "1", as: "info")) == .linearizable)
@@ -42,28 +45,28 @@ struct RegisterTests {
   @Test("a stale read of nil is a violation, with a note about Knossos", arguments: Format.allCases)
   func nilReads(format: Format) throws {
     let text = format.text(operation("write", "1") + operation("read", "nil"))
-    let judgement = try judge(text)
-    #expect(judgement.verdict == .notLinearizable)
-    #expect(judgement.notes.count == 1 && judgement.notes[0].contains("--ignore-nil-reads"))
-    #expect(try judge(text, "--ignore-nil-reads").verdict == .linearizable)
+    let result = try checkHistory(text)
+    #expect(result.verdict == .notLinearizable)
+    #expect(result.notes.count == 1 && result.notes[0].contains("--ignore-nil-reads"))
+    #expect(try checkHistory(text, "--ignore-nil-reads").verdict == .linearizable)
   }
 
   @Test("a verdict that depends on the initial value includes a note", arguments: Format.allCases, ["0", "5"])
   func initialValue(format: Format, value: String) throws {
     let text = format.text(operation("read", value) + operation("cas", "[\(value) 1]"))
-    let judgement = try judge(text)
+    let result = try checkHistory(text)
     let isKnossosDefault = value == "0" && [.vector, .prettyList].contains(format)
-    #expect(judgement.verdict == (isKnossosDefault ? .linearizable : .notLinearizable))
-    #expect(judgement.notes.first?.contains(isKnossosDefault ? "starts at 0" : "--initial \(value)") == true)
-    #expect(try judge(text, "--initial", value).verdict == .linearizable)
-    #expect(try judge(text, "--initial", "nil").verdict == .notLinearizable)
+    #expect(result.verdict == (isKnossosDefault ? .linearizable : .notLinearizable))
+    #expect(result.notes.first?.contains(isKnossosDefault ? "starts at 0" : "--initial \(value)") == true)
+    #expect(try checkHistory(text, "--initial", value).verdict == .linearizable)
+    #expect(try checkHistory(text, "--initial", "nil").verdict == .notLinearizable)
   }
 
   @Test("a store that returns 0 for a missing key is not linearizable", arguments: Format.allCases)
   func keysStartEmpty(format: Format) throws {
     let text = format.text(["0 :invoke :read [3 nil]", "0 :ok :read [3 0]"])
-    #expect(try judge(text).verdict == .notLinearizable)
-    #expect(try judge(text, "--initial", "0").verdict == .linearizable)
+    #expect(try checkHistory(text).verdict == .notLinearizable)
+    #expect(try checkHistory(text, "--initial", "0").verdict == .linearizable)
   }
 
   @Test(
@@ -78,7 +81,7 @@ struct RegisterTests {
     ], [Format.maps, .columns])
   func comparesValues(values: (written: String, read: String, areEqual: Bool), format: Format) throws {
     let events = operation("write", "7") + operation("write", values.written) + operation("read", values.read)
-    #expect(try judge(format.text(events)).verdict == (values.areEqual ? .linearizable : .notLinearizable))
+    #expect(try checkHistory(format.text(events)).verdict == (values.areEqual ? .linearizable : .notLinearizable))
   }
 
   @Test("a :key field selects a register")
@@ -86,14 +89,14 @@ struct RegisterTests {
     let text = [("write", "x", "1"), ("write", "y", "2"), ("read", "x", "1")].flatMap { function, key, value in
       ["invoke", "ok"].map { "{:process 0 :type :\($0) :f :\(function) :key :\(key) :value \(value)}\n" }
     }
-    #expect(try judge(text.joined()).verdict == .linearizable)
+    #expect(try checkHistory(text.joined()).verdict == .linearizable)
   }
 
   @Test("named processes are clients, and negative ones are skipped with a note", arguments: Format.allCases)
   func processes(format: Format) throws {
-    let named = try judge(format.text(operation("write", "1") + operation("read", "2", by: ":a")))
+    let named = try checkHistory(format.text(operation("write", "1") + operation("read", "2", by: ":a")))
     #expect(named.verdict == .notLinearizable && named.notes.first?.contains(":a (C1)") == true)
-    let negative = try judge(format.text(["-1 :invoke :write 7"] + operation("write", "1")))
+    let negative = try checkHistory(format.text(["-1 :invoke :write 7"] + operation("write", "1")))
     #expect(negative.operations == 1 && negative.notes == ["skipped 1 event with a negative process number"])
   }
 }

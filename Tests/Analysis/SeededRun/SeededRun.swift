@@ -15,8 +15,8 @@ import Vocabulary
 /// A run of a cluster determined by one seed: the servers of all lessons with their journals, a key-value service,
 /// clients, snapshots and membership changes, under faults.
 ///
-/// The same seed gives the same run on every machine and in every build. `digest` is a hash of everything that happens:
-/// two builds that disagree anywhere disagree in it.
+/// The same seed gives the same run on every machine and in every build. `digest` is a hash of every event, so it
+/// reveals any difference between two builds.
 public struct SeededRun: Sendable {
   /// The cluster and its clients, for a host that shows the run.
   public private(set) var simulation: Simulation<KeyValueServer>
@@ -49,7 +49,7 @@ public struct SeededRun: Sendable {
   /// How many events servers and clients have handled.
   public var events: Int { simulation.world.coverage.events }
 
-  /// The highest commit index of a server that runs.
+  /// The highest commit index among the running servers.
   public var commitIndex: Index {
     simulation.world.servers.reduce(.zero) { max($0, simulation.status($1)?.commitIndex ?? .zero) }
   }
@@ -102,9 +102,10 @@ public struct SeededRun: Sendable {
 
   private mutating func callService() {
     for id in simulation.clients.ids where simulation.clients.calls.count - simulation.clients.ended < 8 {
-      let (kind, key) = (simulation.world.random.below(3), "k\(simulation.world.random.below(5))")
+      let isRead = simulation.world.random.below(3) == 0
+      let key = "k\(simulation.world.random.below(5))"
       let bytes = (0..<simulation.world.random.below(40)).map { _ in UInt8(simulation.world.random.below(256)) }
-      let command: StoreCommand = kind == 0 ? .get(key) : .put(key, bytes)
+      let command: StoreCommand = isRead ? .get(key) : .put(key, bytes)
       simulation.call(command.bytes, by: id)
     }
   }

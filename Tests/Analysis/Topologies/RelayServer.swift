@@ -1,19 +1,19 @@
 import Vocabulary
 
-/// A server that stores what another one sends it, and passes it on along a topology.
+/// A server that stores entries and forwards them along a topology.
 ///
-/// The first server decides alone what the log holds. An entry is committed when every server holds it: the servers at
-/// the ends of the topology acknowledge it to the first one. There are no elections and no repairs, so a server that
-/// fails stops everything. It is here to be compared with Raft, on links that lose nothing and keep the order.
+/// S1 is the permanent leader. An entry is committed once every server stores it, which the topology's leaves
+/// acknowledge to S1. There are no elections or retransmissions, so any failure stops all progress. The server exists
+/// only for comparison with Raft, on reliable links that preserve order.
 public struct RelayServer<Shape: Topology>: ReplicatedLog {
   private let id: ServerID
   private let servers: ServerSet
   private var log: [Entry] = []
   private var commitIndex = Index.zero
-  /// The highest index that each leaf of the topology has acknowledged to the first server.
+  /// The highest index that each leaf of the topology has acknowledged to the leader.
   private var matchIndex: [ServerID: Index] = [:]
 
-  private static var first: ServerID { 1 }
+  private static var leader: ServerID { 1 }
   private static var term: Term { 1 }
 
   private var last: LogPosition {
@@ -34,9 +34,9 @@ public struct RelayServer<Shape: Topology>: ReplicatedLog {
     self.servers = servers
   }
 
-  /// Appends a command to the log of the first server.
+  /// Appends a command to the leader's log.
   public mutating func propose(_ command: [UInt8]) -> (Proposal, [Effect]) {
-    guard id == Self.first else { return (.refused(leader: Self.first), []) }
+    guard id == Self.leader else { return (.refused(leader: Self.leader), []) }
     let entry = Entry(term: Self.term, .command(command))
     let request = AppendEntries(term: Self.term, previous: last, entries: [entry], commitIndex: commitIndex)
     var effects = Effects()
@@ -44,7 +44,7 @@ public struct RelayServer<Shape: Topology>: ReplicatedLog {
     return (.accepted(at: last), effects.list)
   }
 
-  /// Stores entries and passes them on, or notes that they were stored.
+  /// Stores and forwards entries, or records an acknowledgement.
   public mutating func receive(_ message: Message, from sender: ServerID) -> [Effect] {
     var effects = Effects()
     switch message {
@@ -59,7 +59,7 @@ public struct RelayServer<Shape: Topology>: ReplicatedLog {
     log += request.entries
     for successor in successors { effects.send(.appendEntries(request), to: successor) }
     if successors.isEmpty {
-      effects.send(.appendEntriesReply(request.reply(.matched(through: last.index), in: Self.term)), to: Self.first)
+      effects.send(.appendEntriesReply(request.reply(.matched(through: last.index), in: Self.term)), to: Self.leader)
     }
   }
 
@@ -67,8 +67,8 @@ public struct RelayServer<Shape: Topology>: ReplicatedLog {
     guard case .matched(let index) = reply.outcome else { return }
     matchIndex[sender] = index
     let leaves = servers.filter { Shape.successors(of: $0, among: servers).isEmpty }
-    let common = leaves.map { matchIndex[$0] ?? .zero }.min() ?? .zero
-    while commitIndex < common {
+    let storedEverywhere = leaves.map { matchIndex[$0] ?? .zero }.min() ?? .zero
+    while commitIndex < storedEverywhere {
       commitIndex = commitIndex.next
       effects.append(.apply(log[commitIndex.intValue - 1], at: commitIndex))
     }
@@ -77,13 +77,13 @@ public struct RelayServer<Shape: Topology>: ReplicatedLog {
   /// There are no timers.
   public mutating func timerFired(_ timer: Timer) -> [Effect] { [] }
 
-  /// The log.
+  /// The persistent state, which is just the log.
   public var persistent: PersistentState { PersistentState(term: Self.term, entries: log) }
 
-  /// The first server leads.
+  /// The status, in which S1 is always the leader.
   public var status: Status {
     Status(
-      term: Self.term, vote: nil, role: id == Self.first ? .leader : .follower(of: Self.first), last: last,
+      term: Self.term, vote: nil, role: id == Self.leader ? .leader : .follower(of: Self.leader), last: last,
       commitIndex: commitIndex, followers: [])
   }
 }

@@ -2,16 +2,15 @@ import LogReplication
 import Simulator
 import Vocabulary
 
-/// What it costs to replicate an entry, as the simulator measures it: seven servers, links of a millisecond, commands
-/// of a kibibyte, one after the other.
+/// The simulated cost of replicating an entry, with seven servers, links of 1 ms, and sequential commands of 1 KiB.
 public struct ReplicationCost: Sendable {
-  /// How the entries travel.
+  /// The name of the protocol or topology.
   public let name: String
   /// The mean time from a proposal to its commitment.
   public let latency: Duration
-  /// The same while the links of one server take twenty times as long.
+  /// The mean latency if one server's links take 20 ms.
   public let latencyWithSlowServer: Duration
-  /// How many bytes the busiest server sends for an entry: it limits how many entries a second there can be.
+  /// The bytes per entry that the busiest server sends, which limit the throughput.
   public let bytesOfBusiest: Int
 
   /// Raft, and three topologies in which an entry is committed when all servers hold it.
@@ -22,7 +21,7 @@ public struct ReplicationCost: Sendable {
     ]
   }
 
-  private static let commands = 100
+  private static let commandCount = 100
 
   private static func cost<Server: ReplicatedLog>(of name: String, by _: Server.Type) -> ReplicationCost {
     let baseline = measure(Server.self, slow: false)
@@ -38,19 +37,23 @@ public struct ReplicationCost: Sendable {
     var simulation = Simulation<Server>(servers: 7, link: link, seed: 1)
     let servers = simulation.world.servers
     for id in servers { _ = try? simulation.boot(id) }
-    // Time for an election, and for the first entry of the leader's term.
+
+    // Wait for an election, and for the leader's first entry to commit.
     while simulation.step(until: .start + .seconds(1)) != nil {}
     guard let leader = servers.first(where: { simulation.status($0)?.isLeader == true }) else { return (.zero, 0) }
-    if slow, let other = servers.first(where: { $0 != leader && $0.number > 3 }) {
-      for id in servers where id != other {
-        simulation.world.network[id, other].latency = .milliseconds(20) ... .milliseconds(20)
-        simulation.world.network[other, id].latency = .milliseconds(20) ... .milliseconds(20)
+
+    if slow, let slowServer = servers.first(where: { $0 != leader && $0.number > 3 }) {
+      for id in servers where id != slowServer {
+        simulation.world.network[id, slowServer].latency = .milliseconds(20) ... .milliseconds(20)
+        simulation.world.network[slowServer, id].latency = .milliseconds(20) ... .milliseconds(20)
       }
     }
-    let (start, before) = (simulation.world.now, servers.map { simulation.bytesSent(by: $0) })
-    for _ in 0..<commands { simulation.commit([UInt8](repeating: 0, count: 1024), by: leader) }
-    let sent = zip(servers, before).map { simulation.bytesSent(by: $0) - $1 }
-    return (simulation.world.now.duration(since: start) / commands, (sent.max() ?? 0) / commands)
+
+    let start = simulation.world.now
+    let bytesAtStart = servers.map { simulation.bytesSent(by: $0) }
+    for _ in 0..<commandCount { simulation.commit([UInt8](repeating: 0, count: 1024), by: leader) }
+    let sent = zip(servers, bytesAtStart).map { simulation.bytesSent(by: $0) - $1 }
+    return (simulation.world.now.duration(since: start) / commandCount, (sent.max() ?? 0) / commandCount)
   }
 }
 

@@ -11,9 +11,9 @@
 
 import Vocabulary
 
-/// Along which links entries travel from the first server to all others.
+/// The links along which entries travel from the first server to all others.
 public protocol Topology: Hashable, Sendable {
-  /// The servers to which a server passes on what it stores.
+  /// The servers to which a server forwards entries.
   static func successors(of id: ServerID, among servers: ServerSet) -> ServerSet
 }
 
@@ -21,7 +21,7 @@ public protocol Topology: Hashable, Sendable {
 public enum FanOut: Topology {
   /// All others for the first server, none for the others.
   public static func successors(of id: ServerID, among servers: ServerSet) -> ServerSet {
-    id == servers.first { _ in true } ? servers.subtracting([id]) : []
+    id == servers.min() ? servers.subtracting([id]) : []
   }
 }
 
@@ -36,7 +36,7 @@ public enum Chain: Topology {
 
 /// Each server sends to two others.
 public enum Tree: Topology {
-  /// The servers with twice its number, and with one more.
+  /// The children of server n in a binary tree: 2n and 2n + 1.
   public static func successors(of id: ServerID, among servers: ServerSet) -> ServerSet {
     ServerSet(servers.filter { $0.number / 2 == id.number })
   }

@@ -2,7 +2,7 @@ import Vocabulary
 
 /// An event that a probe received.
 package enum ProbeEvent: Hashable, Sendable {
-  /// It started, with this on its disk.
+  /// The probe started with this disk image.
   case boot(DiskImage)
   /// A message arrived.
   case message(Message, from: ServerID)
@@ -12,15 +12,15 @@ package enum ProbeEvent: Hashable, Sendable {
   case snapshot(through: Index, [UInt8])
 }
 
-/// What a probe does.
+/// The behavior of a `Probe`.
 package protocol ProbeScript: Hashable, Sendable {
   /// Whether the probe writes to its disk itself.
   static var writesToDisk: Bool { get }
   /// Whether a state machine is part of the probe.
   static var holdsStateMachine: Bool { get }
-  /// What keeps the probe from starting, if there is anything.
+  /// Returns the error with which the probe fails to boot, or nil if it boots.
   static func failure(of id: ServerID, on disk: DiskImage) -> BootFailure?
-  /// The effects with which a probe answers an event.
+  /// Returns the effects that the probe emits for an event.
   static func effects(of event: ProbeEvent, at id: ServerID) -> [Effect]
 }
 
@@ -30,7 +30,7 @@ extension ProbeScript {
   package static func failure(of id: ServerID, on disk: DiskImage) -> BootFailure? { nil }
 }
 
-/// A server that follows a script and remembers every event. Its term counts events across restarts, which shows what
+/// A server that follows a script and records every event. Its term counts events across restarts, which shows what
 /// the host has persisted.
 package struct Probe<Script: ProbeScript>: RaftServer {
   private let id: ServerID

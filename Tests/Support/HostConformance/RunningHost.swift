@@ -1,6 +1,7 @@
 import Vocabulary
 
-/// A host that runs servers, as far as the conformance suite needs it (`Notes/reference/host.md`).
+/// The operations that the conformance rules need from a host, the program that delivers events to servers and performs
+/// their effects (`Notes/reference/host.md`).
 package protocol RunningHost<Server> {
   associatedtype Server: RaftServer
 
@@ -12,15 +13,15 @@ package protocol RunningHost<Server> {
   /// - Throws: what `boot` throws. The server stays down.
   mutating func start(_ id: ServerID) throws
 
-  /// Crashes a server that runs.
+  /// Crashes a running server.
   mutating func crash(_ id: ServerID) throws
 
-  /// Lets the host's time pass, and delivers the events of this time.
+  /// Advances the host's clock, and delivers the events that become due.
   mutating func run(for duration: Duration) throws
 }
 
-/// A kind of host that the suite tests.
+/// A factory for the hosts under test.
 package protocol HostUnderTest: Sendable {
-  /// A new host with servers S1 to S`count`, none of which is started, and empty disks.
+  /// Returns a new host for the servers S1 to S`count`, which are all down and have empty disks.
   func make<Server: RaftServer>(servers count: Int, of type: Server.Type) throws -> any RunningHost<Server>
 }

@@ -64,27 +64,28 @@ struct WireTests {
 
   @Test("a length that exceeds the remaining input is rejected")
   func distrustsLengths() {
-    let head = Message.appendEntries(AppendEntries(term: 1, previous: .origin, commitIndex: 0)).encoded.prefix(33)
-    #expect(throws: Undecodable.self) { try Message(decoding: head + [255, 255, 255, 255]) }
+    // Keep everything before the number of entries.
+    let header = Message.appendEntries(AppendEntries(term: 1, previous: .origin, commitIndex: 0)).encoded.prefix(33)
+    #expect(throws: Undecodable.self) { try Message(decoding: header + [255, 255, 255, 255]) }
   }
 
   @Test("corrupted input is either rejected or re-encodes to the same bytes", arguments: 1...4)
   func arbitraryBytes(seed: UInt64) {
     var random = Random(seed: seed)
-    let seeds = SampleValues.effects.map(\.encoded)
-    var decoded = 0
+    let samples = SampleValues.effects.map(\.encoded)
+    var decodedCount = 0
     for _ in 0..<50_000 {
-      var bytes = seeds[Int(random.below(UInt64(seeds.count)))]
+      var bytes = samples[Int(random.below(UInt64(samples.count)))]
       for _ in 0...random.below(3) {
         bytes[Int(random.below(UInt64(bytes.count)))] = random.chance(0.5) ? UInt8(random.below(12)) : .max
       }
       guard let effect = try? Effect(decoding: bytes) else { continue }
-      decoded += 1
+      decodedCount += 1
       guard effect.encoded == bytes else {
         Issue.record("Expected \(effect) to re-encode as \(bytes), but got \(effect.encoded).")
         return
       }
     }
-    #expect(decoded > 1000)
+    #expect(decodedCount > 1000)
   }
 }

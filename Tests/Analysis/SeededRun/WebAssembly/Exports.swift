@@ -2,12 +2,12 @@ import SeededRun
 import Simulator
 import Vocabulary
 
-// What a page, or any other host of a WebAssembly module, calls. Numbers go in, numbers come out.
+// The functions that the WebAssembly module exports to its host, such as a web page. They take and return only numbers.
 
 /// The current run. A module has one run; a host that wants two of them instantiates the module twice.
 nonisolated(unsafe) private var current: SeededRun?
 
-/// Begins a run with servers S1 to S`servers`. False, and nothing changes, if there cannot be this many.
+/// Starts a run with servers S1 to S`servers`. Returns false, and changes nothing, if that number is out of range.
 @_cdecl("boot")
 public func boot(seed: UInt64, servers: Int32) -> Bool {
   guard ServerID.allowedNumbers.contains(Int(servers)) else { return false }
@@ -15,8 +15,7 @@ public func boot(seed: UInt64, servers: Int32) -> Bool {
   return true
 }
 
-/// Advances the run by this many simulated milliseconds, and returns how many events have been handled since it
-/// began; -1 if none was begun.
+/// Advances the run by this many simulated milliseconds. Returns the total number of events, or -1 if there is no run.
 @_cdecl("run")
 public func run(milliseconds: Int32) -> Int64 {
   current?.run(for: .milliseconds(Int(milliseconds)))
@@ -27,6 +26,6 @@ public func run(milliseconds: Int32) -> Int64 {
 @_cdecl("digest")
 public func digest() -> UInt64 { current?.digest.number ?? 0 }
 
-/// The highest commit index of a server that runs.
+/// The highest commit index among the running servers.
 @_cdecl("commit_index")
 public func commitIndex() -> UInt64 { current?.commitIndex.number ?? 0 }

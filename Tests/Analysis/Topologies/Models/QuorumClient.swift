@@ -45,8 +45,8 @@ struct QuorumClient: ServiceClient {
   }
 
   private var agreedResult: [UInt8] {
-    let all = ServerSet(results.keys).compactMap { results[$0] }
-    let agreed = all.filter { result in all.count { $0.starts(with: result) } >= copies }
+    let responses = ServerSet(results.keys).compactMap { results[$0] }
+    let agreed = responses.filter { result in responses.count { $0.starts(with: result) } >= copies }
     return agreed.max { $0.count < $1.count } ?? []
   }
 }

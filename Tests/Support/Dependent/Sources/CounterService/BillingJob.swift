@@ -28,11 +28,15 @@ public struct BillingJob: Sendable {
       try submit(.command(CounterCommand.bill(amount).bytes, in: session), in: term, with: propose)
       return
     }
-    let (status, replica) = (server.status, server.replica)
+    let status = server.status
+    let replica = server.replica
     // Once the job's own entry is applied, so is every earlier bill, including those of previous leaders.
     guard status.isLeader, status.term != term || replica.applied >= lastIndex else { return }
     if status.term != term || replica.sessions.check(requestNumber + 1, in: session) == .expired {
-      if try submit(.open, in: status.term, with: propose) { (term, session) = (status.term, lastIndex) }
+      if try submit(.open, in: status.term, with: propose) {
+        term = status.term
+        session = lastIndex
+      }
     } else if replica.machine.count > replica.machine.billed {
       draft = replica.machine.count - replica.machine.billed
     }

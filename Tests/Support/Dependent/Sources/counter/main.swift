@@ -45,13 +45,13 @@ func call(_ command: CounterCommand, times: Int, of servers: [ServerID: Address]
 do {
   let list = ProcessInfo.processInfo.environment["COUNTER_SERVERS"]
   let servers = try Address.list(list ?? "1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103")
-  let words = Array(CommandLine.arguments.dropFirst())
-  if words.count == 3, words[0] == "serve", let id = Int(words[1]), (1...64).contains(id) {
-    try serve(ServerID(id), in: words[2], of: servers)
-  } else if words.count == 2, words[0] == "increment", let times = Int(words[1]), times >= 1 {
+  let arguments = Array(CommandLine.arguments.dropFirst())
+  if arguments.count == 3, arguments[0] == "serve", let id = Int(arguments[1]), (1...64).contains(id) {
+    try serve(ServerID(id), in: arguments[2], of: servers)
+  } else if arguments.count == 2, arguments[0] == "increment", let times = Int(arguments[1]), times >= 1 {
     try call(.increment, times: times, of: servers)
-  } else if words == ["increment"] || words == ["get"] {
-    try call(words == ["get"] ? .get : .increment, times: 1, of: servers)
+  } else if arguments == ["increment"] || arguments == ["get"] {
+    try call(arguments == ["get"] ? .get : .increment, times: 1, of: servers)
   } else {
     log(usage)
     exit(64)

@@ -3,7 +3,7 @@ import Foundation
 import RaftCluster
 import Reads
 
-/// The same counters for both APIs.
+/// Named counters: the state machine for the async API, `RaftNode`.
 struct Counters: ReplicatedStateMachine, Codable {
   enum Command: Codable { case add(name: String, amount: Int) }
 
@@ -20,7 +20,8 @@ struct Counters: ReplicatedStateMachine, Codable {
 
 /// `Counters` for the byte-level API. Its commands and results have the same JSON, from Foundation's coders.
 struct ByteCounters: ReadableMachine {
-  private static let (encoder, decoder) = (JSONEncoder(), JSONDecoder())
+  private static let encoder = JSONEncoder()
+  private static let decoder = JSONDecoder()
   private var counters = Counters()
 
   static func encode(_ value: some Encodable) -> [UInt8] { Array((try? encoder.encode(value)) ?? Data()) }
@@ -38,12 +39,17 @@ struct ByteCounters: ReadableMachine {
   var serialized: [UInt8] { (try? counters.snapshot()) ?? [] }
 
   mutating func apply(_ commands: [[UInt8]]) -> [[UInt8]] {
-    commands.map { read($0) ?? Self.decode($0).map { Self.encode(counters.apply($0, at: 0)) } ?? [] }
+    commands.map { bytes in
+      if let result = read(bytes) { return result }
+      guard let command: Counters.Command = Self.decode(bytes) else { return [] }
+      return Self.encode(counters.apply(command, at: 0))
+    }
   }
 
   /// A query is a JSON string.
   func read(_ command: [UInt8]) -> [UInt8]? {
-    command.first == UInt8(ascii: "\"") ? Self.decode(command).map { Self.encode(counters.answer($0)) } : nil
+    guard command.first == UInt8(ascii: "\""), let name: String = Self.decode(command) else { return nil }
+    return Self.encode(counters.answer(name))
   }
 
   static func == (one: Self, other: Self) -> Bool { one.serialized == other.serialized }

@@ -45,9 +45,13 @@ func asyncRate(_ load: Load, _ servers: [ServerID: Address]) async throws -> Dou
     _ = try await load.isQuery ? client.query("a") : client.submit(.add(name: "a", amount: 1))
   }
   try await call()
-  return try await sum(of: load) {
-    var (count, start) = (0.0, ContinuousClock.now)
-    while start.duration(to: .now) < .seconds(1) { (count, _) = (count + 1, try await call()) }
+  return try await totalRate(of: load) {
+    var count = 0.0
+    let start = ContinuousClock.now
+    while start.duration(to: .now) < .seconds(1) {
+      try await call()
+      count += 1
+    }
     return count / (start.duration(to: .now) / .seconds(1))
   }
 }
@@ -62,18 +66,23 @@ func byteRate(_ load: Load, _ servers: [ServerID: Address]) async throws -> Doub
       _ = ByteCounters.decode(try client.execute(request)) as Int?
     }
     try call()
-    var (count, start) = (0.0, ContinuousClock.now)
-    while start.duration(to: .now) < .seconds(1) { (count, _) = (count + 1, try call()) }
+    var count = 0.0
+    let start = ContinuousClock.now
+    while start.duration(to: .now) < .seconds(1) {
+      try call()
+      count += 1
+    }
     return count / (start.duration(to: .now) / .seconds(1))
   }
-  return try await sum(of: load) {
-    try await withCheckedThrowingContinuation { done in
-      Thread.detachNewThread { done.resume(with: Result(catching: measure)) }
+  return try await totalRate(of: load) {
+    try await withCheckedThrowingContinuation { continuation in
+      Thread.detachNewThread { continuation.resume(with: Result(catching: measure)) }
     }
   }
 }
 
-func sum(of load: Load, _ caller: @escaping @Sendable () async throws -> Double) async throws -> Double {
+/// Runs `load.callers` callers concurrently, and adds up their rates.
+func totalRate(of load: Load, _ caller: @escaping @Sendable () async throws -> Double) async throws -> Double {
   try await withThrowingTaskGroup(of: Double.self) { group in
     for _ in 1...load.callers { group.addTask(operation: caller) }
     return try await group.reduce(0, +)
@@ -105,10 +114,10 @@ func compare(runs: Int) async throws {
   }
 }
 
-let words = Array(CommandLine.arguments.dropFirst())
-if words.count == 4, let id = Int(words[1]) {
-  try await serve(words[0], ServerID(id), of: Address.list(words[2]), in: words[3])
-} else if let runs = Int(words.first ?? "7"), runs > 0, words.count <= 1 {
+let arguments = Array(CommandLine.arguments.dropFirst())
+if arguments.count == 4, let id = Int(arguments[1]) {
+  try await serve(arguments[0], ServerID(id), of: Address.list(arguments[2]), in: arguments[3])
+} else if let runs = Int(arguments.first ?? "7"), runs > 0, arguments.count <= 1 {
   try await compare(runs: runs)
 } else {
   print("usage: throughput [RUNS]")

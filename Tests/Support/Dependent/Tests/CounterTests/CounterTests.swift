@@ -20,7 +20,10 @@ func faults(seed: UInt64) throws {
   var cluster = try Cluster.started(seed: seed)
   var jobs = cluster.servers.map { _ in BillingJob(settings) }
   var faults = FaultMix()
-  (faults.loss, faults.duplication, faults.delay) = (0.05, 0.1, 0.05)
+  faults.loss = 0.05
+  faults.duplication = 0.1
+  faults.delay = 0.05
+  // A disturbance that is listed twice is twice as likely. `.mending` heals a partition.
   faults.disturbances = [.crash, .restart, .restart, .partition, .mending, .mending]
   cluster.setWorkload { _, _, _ in CounterCommand.increment.bytes }
   for _ in 1...200 {
@@ -56,7 +59,8 @@ func staleAmount(checksTerm: Bool) throws {
   try cluster.awaitEnd()
   let first = try cluster.awaitLeader()
   let second = ServerID(first.number % 3 + 1)
-  var (slowJob, otherJob) = (BillingJob(settings), BillingJob(settings))
+  var slowJob = BillingJob(settings)
+  var otherJob = BillingJob(settings)
 
   // The first leader opens its session, and then reads that 5 increments are unbilled.
   try cluster.step(&slowJob, on: first)

@@ -3,12 +3,14 @@ import Testing
 
 @testable import history
 
+/// Tests the errors for malformed Jepsen histories. The tests write an event as "PROCESS TYPE FUNCTION VALUE".
 @Suite("Invalid history files", .deadline)
-struct RefusalTests {
-  private static let map = ":process 0 :type :invoke :f :put :key \"x\""
+struct InvalidFileTests {
+  /// The fields of a put's invocation in EDN, without its `:value`.
+  private static let putFields = ":process 0 :type :invoke :f :put :key \"x\""
 
   /// The last event of each history is the wrong one.
-  static let events: [(events: [String], words: String)] = [
+  static let events: [(events: [String], expectedMessage: String)] = [
     (["0 :call :read nil"], "the type is :call"),
     (["0 :invoke :txn [[:r 1 nil]]"], "the function :txn is not supported"),
     (operation("read", "#{}") + ["0 :invoke :add 1"], "the function :add is not supported"),
@@ -29,12 +31,12 @@ struct RefusalTests {
   ]
 
   @Test("an invalid event is reported with its line", arguments: events, [Format.maps, .vector, .columns, .fileLog])
-  func refusesEvent(sample: (events: [String], words: String), format: Format) throws {
-    let unreadable = try parseError(of: format.text(sample.events))
-    #expect(unreadable.line == sample.events.count && unreadable.message.contains(sample.words), "\(unreadable)")
+  func rejectsEvent(sample: (events: [String], expectedMessage: String), format: Format) throws {
+    let error = try parseError(of: format.text(sample.events))
+    #expect(error.line == sample.events.count && error.message.contains(sample.expectedMessage), "\(error)")
   }
 
-  static let texts: [(text: String, line: Int, words: String)] = [
+  static let texts: [(text: String, line: Int, expectedMessage: String)] = [
     ("\n \n\r\n", 1, "the file is empty"),
     ("\n\nhello", 3, "history.edn, history.txt or jepsen.log, found \"hello\""),
     ("{\"@timestamp\":\"2026\"}", 1, "JSON is not supported"),
@@ -42,65 +44,65 @@ struct RefusalTests {
     ("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t1,000", 2, "unexpected \",000\""),
     ("0\t:invoke\t:write\t1 000", 1, "unexpected \"000\""),
     ("[{:process :a :type :invoke :f :acquire}]", 1, ":acquire is not supported"),
-    ("[{\(map) :value \"1\"}\n", 1, "no closing ]"),
+    ("[{\(putFields) :value \"1\"}\n", 1, "no closing ]"),
     ("{:process \"1\" :type :invoke :f :read}", 1, "the process is \"1\""),
     ("[]\n[]", 2, "continues after the closing ]"),
-    ("{\(map) :value \"1\"}\nhello", 2, "found hello"),
-    ("{\(map) :value \"1\"} {}", 1, ":process is missing"),
+    ("{\(putFields) :value \"1\"}\nhello", 2, "found hello"),
+    ("{\(putFields) :value \"1\"} {}", 1, ":process is missing"),
     ("{:process 0 :type :invoke :f :write}", 1, ":value is missing"),
-    ("{\(map)}", 1, "needs a string in :value"),
-    ("{\(map) :value}", 1, "has no value"),
-    ("{\(map) :value \"1\" #", 1, "expected a value after #"),
-    ("{\(map) :value \"1\" :value \"2\"}", 1, ":value occurs twice"),
-    ("{\(map) :value \"1", 1, "no closing quote"),
-    ("{\(map) :value \"1\"", 1, "the closing } is missing"),
-    ("{\(map) :value \"1\"]", 1, "this ] has no matching"),
-    ("{\(map) :value \"\\x\"}", 1, "unknown escape"),
-    ("{\(map) :value \"\\u+123\"}", 1, "four hexadecimal digits"),
-    ("{\(map) :value \"\\uD83D\"}", 1, "unpaired surrogate"),
+    ("{\(putFields)}", 1, "needs a string in :value"),
+    ("{\(putFields) :value}", 1, "has no value"),
+    ("{\(putFields) :value \"1\" #", 1, "expected a value after #"),
+    ("{\(putFields) :value \"1\" :value \"2\"}", 1, ":value occurs twice"),
+    ("{\(putFields) :value \"1", 1, "no closing quote"),
+    ("{\(putFields) :value \"1\"", 1, "the closing } is missing"),
+    ("{\(putFields) :value \"1\"]", 1, "this ] has no matching"),
+    ("{\(putFields) :value \"\\x\"}", 1, "unknown escape"),
+    ("{\(putFields) :value \"\\u+123\"}", 1, "four hexadecimal digits"),
+    ("{\(putFields) :value \"\\uD83D\"}", 1, "unpaired surrogate"),
     ("{:process 0 :type :invoke :f :put :key x :value \"1\"}", 1, "needs a string in :key"),
-    ("{\(map) :value \"1\"}\n{:process 0 :type :ok :f :put :key \"y\" :value \"1\"}", 2, "completes with \"y\""),
-    ("{\(map) :value \"1\"}\n{:process 0 :type :ok :f :put :key \"x\" :value \"2\"}", 2, "completes with \"2\""),
+    ("{\(putFields) :value \"1\"}\n{:process 0 :type :ok :f :put :key \"y\" :value \"1\"}", 2, "completes with \"y\""),
+    ("{\(putFields) :value \"1\"}\n{:process 0 :type :ok :f :put :key \"x\" :value \"2\"}", 2, "completes with \"2\""),
   ]
 
   @Test("invalid syntax is reported with its line", arguments: texts)
-  func refusesText(text: String, line: Int, words: String) throws {
-    let unreadable = try parseError(of: text)
-    #expect(unreadable.line == line && unreadable.message.contains(words), "\(unreadable)")
-    #expect(!unreadable.message.contains("\n"))
+  func rejectsText(text: String, line: Int, expectedMessage: String) throws {
+    let error = try parseError(of: text)
+    #expect(error.line == line && error.message.contains(expectedMessage), "\(error)")
+    #expect(!error.message.contains("\n"))
   }
 
   @Test("deep nesting doesn't overflow the stack", arguments: ["[", "{", "#_", "#a "])
-  func refusesNesting(opening: String) throws {
+  func rejectsNesting(opening: String) throws {
     #expect(try parseError(of: "{:value " + String(repeating: opening, count: 100_000)).line == 1)
   }
 
   @Test("invalid UTF-8 is rejected", arguments: [[0xFF, 0xFE, 0x00], [0x7B, 0xC3, 0x28], [0x7B, 0x80]])
-  func refusesBytes(bytes: [UInt8]) throws {
-    let unreadable = try #require(throws: HistoryParseError.self) { try RecordedHistory(Array("{}\n".utf8) + bytes) }
-    #expect(unreadable.line == 2 && unreadable.message.contains("not UTF-8"))
+  func rejectsBytes(bytes: [UInt8]) throws {
+    let error = try #require(throws: HistoryParseError.self) { try RecordedHistory(Array("{}\n".utf8) + bytes) }
+    #expect(error.line == 2 && error.message.contains("not UTF-8"))
   }
 
   /// Skipping the last completion would leave the read pending and hide the violation.
   @Test("a damaged line never hides a violation", arguments: [Format.maps, .records, .columns] + Format.logs)
-  func refusesDamage(format: Format) throws {
+  func rejectsDamage(format: Format) throws {
     let start = format.text(["1 :invoke :read nil"] + operation("write", "1 | :timeout", as: "info"))
     let line = format.text(["1 :ok :read 2"]).dropLast()
-    #expect(try judge("\(start)\(line)\n").verdict == .notLinearizable)
+    #expect(try checkHistory("\(start)\(line)\n").verdict == .notLinearizable)
     for length in 1..<line.count {
       #expect(try parseError(of: "\(start)\(line.prefix(length))\n").line == 4)
     }
     for length in 1...line.count - "\t:ok\t:read\t2".count {
-      let verdict = try? judge("\(start)\(line.dropFirst(length))\n").verdict
+      let verdict = try? checkHistory("\(start)\(line.dropFirst(length))\n").verdict
       #expect(verdict != .linearizable, "\(line.dropFirst(length))")
     }
     for joined in [start, start + format.text([":nemesis :info :stop nil"])] {
-      #expect((try? judge("\(joined.dropLast())\(line)\n").verdict) != .linearizable)
+      #expect((try? checkHistory("\(joined.dropLast())\(line)\n").verdict) != .linearizable)
     }
   }
 
   @Test("a log that contains several runs is rejected")
-  func refusesSecondRun() throws {
+  func rejectsSecondRun() throws {
     let run = "INFO  jepsen.core - Running test:\n" + Format.oldLog.text(operation("write", "1"))
     #expect(try parseError(of: run + run).message.contains("second run, from line 4"))
   }

@@ -2,7 +2,8 @@ import Testing
 
 @testable import history
 
-/// The ways in which Jepsen, Knossos and Maelstrom write a history.
+/// The formats in which Jepsen, Knossos and Maelstrom write a history. The first four are EDN, Clojure's data notation.
+/// `columns` is Jepsen's history.txt, and the rest are log files.
 enum Format: CaseIterable {
   case maps, vector, prettyList, records, columns, oldLog, maelstromLog, fileLog, consoleLog
 
@@ -23,7 +24,8 @@ enum Format: CaseIterable {
     let columns = parts[0].split(separator: " ", maxSplits: 3) + parts.dropFirst()
     let fields =
       [":index \(index)"] + zip([":process", ":type", ":f", ":value", ":error"], columns).map { "\($0) \($1)" }
-    let (row, thread) = (columns.joined(separator: "\t"), "jepsen worker \(columns[0].drop { $0 == ":" })")
+    let row = columns.joined(separator: "\t")
+    let thread = "jepsen worker \(columns[0].drop { $0 == ":" })"
     return switch self {
     case .maps, .vector: "{\(fields.joined(separator: ", "))}"
     case .prettyList: "{\(fields.reversed().joined(separator: ",\n  "))}"
@@ -43,10 +45,12 @@ func operation(_ function: String, _ value: String, as type: String = "ok", by p
   return ["\(process) :invoke :\(function) \(argument)", "\(process) :\(type) :\(function) \(value)"]
 }
 
-func judge(_ text: String, _ flags: String...) throws -> HistoryResult {
+/// Parses a history file's text, and checks it for linearizability with these command-line flags.
+func checkHistory(_ text: String, _ flags: String...) throws -> HistoryResult {
   HistoryResult(try RecordedHistory(Array(text.utf8)), try Options(parsing: ["file"] + flags))
 }
 
+/// Returns the error from parsing this text, and fails the test if there is none.
 func parseError(of text: String, sourceLocation: SourceLocation = #_sourceLocation) throws -> HistoryParseError {
   try #require(throws: HistoryParseError.self, "\(text)", sourceLocation: sourceLocation) {
     try RecordedHistory(Array(text.utf8))
