@@ -26,7 +26,8 @@ extension Benchmark {
 
   /// Half of the operations are reads. Most of the others are appends, so that all states differ; a few are puts.
   private static func draw(_ random: inout Random, of keys: UInt64) -> KeyValueModel.Input {
-    let (key, value) = ("\(random.below(keys))", "\(random.below(1000)) ")
+    let key = "\(random.below(keys))"
+    let value = "\(random.below(1000)) "
     return switch random.below(20) {
     case 0: .put(key, value)
     case 1...9: .append(key, value)

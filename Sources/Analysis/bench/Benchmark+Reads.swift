@@ -20,7 +20,9 @@ extension Benchmark {
 /// Describes the cost of a read in messages between servers and in log entries.
 func costOfReads(by mode: ReadSettings.Mode) -> String {
   var cluster = InMemoryCluster.reading(by: mode)
-  let (count, messages, last) = (10_000, cluster.messages, cluster.servers[0].status.last.index)
+  let count = 10_000
+  let messages = cluster.messages
+  let last = cluster.servers[0].status.last.index
   cluster.serve(count) { client, _ in .get("k\(client)") }
   let entries = last.distance(to: cluster.servers[0].status.last.index)
   let perRead = { (number: Int) in Double(number * 100 / count) / 100 }

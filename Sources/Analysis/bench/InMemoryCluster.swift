@@ -14,7 +14,8 @@ struct InMemoryCluster<Server: ReplicatedLog> {
   private(set) var servers: [Server] = []
   private var disks = Array(repeating: MemoryDisk(), count: 3)
   /// The messages that are being delivered, and those that were sent meanwhile.
-  private var arriving: [Envelope?] = [], sent: [Envelope?] = []
+  private var arriving: [Envelope?] = []
+  private var sent: [Envelope?] = []
   private var nextEnvelope = 0
   /// The number of entries that S1 has applied.
   private(set) var applied = 0

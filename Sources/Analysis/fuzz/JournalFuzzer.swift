@@ -99,7 +99,8 @@ struct JournalFuzzer {
   private mutating func drawJournal() -> [UInt8] {
     guard var journal = try? Recovery(of: nil).journal else { return [] }
     var disk = MemoryDisk()
-    var (term, last) = (1 as UInt64, 0 as UInt64)
+    var term: UInt64 = 1
+    var last: UInt64 = 0
     for _ in 0..<random.below(8) {
       let record: Record
       switch random.below(5) {

@@ -12,7 +12,8 @@ Program(name: "fuzz", help: help).run { commandLine, terminal in
   try arguments.rejectOperands(after: 0)
   let inputs: UInt64 = try arguments.number("--inputs", atLeast: 1) ?? 1_000_000
   let seed: UInt64 = try arguments.number("--seed", atLeast: 0) ?? 1
-  var (journals, frames) = (JournalFuzzer(seed: seed), FrameFuzzer(seed: seed))
+  var journals = JournalFuzzer(seed: seed)
+  var frames = FrameFuzzer(seed: seed)
   let start = ContinuousClock.now
   for number in 0..<inputs {
     if number % 1_000_000 == 0, number > 0 { try terminal.printLine("\(number) inputs …") }

@@ -70,7 +70,9 @@ struct HistoryResult {
     operations = history.operations.count
     switch outcome {
     case .linearizable: verdict = .linearizable
-    case .unknown(let message): (verdict, reason) = (.unknown, message)
+    case .unknown(let message):
+      verdict = .unknown
+      reason = message
     case .notLinearizable(let counterexample):
       verdict = .notLinearizable
       violation = Violation(

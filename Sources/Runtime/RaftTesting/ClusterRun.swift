@@ -95,7 +95,8 @@ struct ClusterRun<Machine: ReadableMachine> {
     for position in 0...commands.count {
       if position > 0 { latest = model.apply([commands[position - 1]]).first ?? [] }
       for call in calls[position] ?? [] {
-        let (expected, actual) = (model.read(call.command) ?? latest, outcome(of: call)?.result ?? [])
+        let expected = model.read(call.command) ?? latest
+        let actual = outcome(of: call)?.result ?? []
         guard actual != expected else { continue }
         throw divergence(
           "The cluster's result of \(excerpt(of: formatter.call(call.command)))", at: position,

@@ -15,7 +15,8 @@ struct Difference {
     else {
       return whole
     }
-    let (first, second) = (namedParts(of: one), namedParts(of: other))
+    let first = namedParts(of: one)
+    let second = namedParts(of: other)
     let inner = Set(first.keys).union(second.keys).sorted().flatMap { name in
       let step = name.hasPrefix("[") || path.isEmpty ? name : ".\(name)"
       return all(between: first[name], second[name], at: path + step, depth: depth + references(in: one))

@@ -26,7 +26,8 @@ struct MachineFormatter<Machine: ReadableMachine> {
 
   /// Shows two snapshots.
   func differences(snapshots one: [UInt8], _ other: [UInt8], labels: Labels) -> CheckFailure.Evidence {
-    let (one, other) = (Array(one.dropFirst(headerSize)), Array(other.dropFirst(headerSize)))
+    let one = Array(one.dropFirst(headerSize))
+    let other = Array(other.dropFirst(headerSize))
     return Difference(path: "snapshot", values: (text(of: one), text(of: other))).evidence(labels)
   }
 }

@@ -71,7 +71,8 @@ package struct Audit: Auditor {
 
   /// Checks a step that `logs` has already seen.
   package mutating func check(_ step: Step, _ reply: Step.Reply?, logs: LogRules, in world: World) throws(Violation) {
-    let (id, serverIndex) = (step.server, step.server.number - 1)
+    let id = step.server
+    let serverIndex = step.server.number - 1
     stepCount += 1
     let target = transfers.target(of: id)
     // Lab 7's server may also run an earlier lab's tests. It is recognized by its timer.
@@ -120,7 +121,8 @@ package struct Audit: Auditor {
     else { return }
     let log = logs.logs[id.number - 1].prefix(leader.last.index.intValue)
     let bytes = log.dropFirst(leader.commitIndex.intValue).reduce(0) { $0 + $1.size }
-    let (size, limit) = (Entry(term: leader.term, .command(command)).size, settings.availability.uncommittedBytes)
+    let size = Entry(term: leader.term, .command(command)).size
+    let limit = settings.availability.uncommittedBytes
     let isFull = bytes > 0 && bytes + size > limit
     let reasons =
       (target.map { [Postponement.leadershipTransfer(to: $0)] } ?? []) + (isFull ? [.tooMuchUncommitted] : [])

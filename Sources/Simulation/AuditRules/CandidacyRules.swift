@@ -31,7 +31,8 @@ struct CandidacyRules: Sendable {
   mutating func check(_ step: Step) throws(Violation) {
     let serverIndex = step.server.number - 1
     guard let before = step.before, let after = step.after, let configuration = before.configuration else {
-      (rounds[serverIndex], contestedTerms[serverIndex]) = (nil, nil)
+      rounds[serverIndex] = nil
+      contestedTerms[serverIndex] = nil
       return
     }
     let startsElection = after.term > before.term && after.vote == step.server
@@ -68,7 +69,8 @@ struct CandidacyRules: Sendable {
   private mutating func checkTimeout(
     _ step: Step, startsElection: Bool, _ before: ServerView, _ after: ServerView, _ configuration: Configuration
   ) throws(Violation) {
-    let (id, serverIndex) = (step.server, step.server.number - 1)
+    let id = step.server
+    let serverIndex = step.server.number - 1
     guard !startsElection else {
       return try conventions.require(
         configuration.isQuorum([id]) || contestedTerms[serverIndex] == before.term, .convention(.preVote),

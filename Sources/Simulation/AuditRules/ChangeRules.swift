@@ -43,7 +43,8 @@ struct ChangeRules: Sendable {
   mutating func check(
     _ step: Step, _ reply: Step.Reply?, logs: LogRules, active: ServerSet?, isTransferring: Bool
   ) throws(Violation) {
-    let (id, serverIndex) = (step.server, step.server.number - 1)
+    let id = step.server
+    let serverIndex = step.server.number - 1
     guard let before = step.before, let after = step.after else { return changes[serverIndex] = nil }
     if case .change(let request) = step.event, case .change(let answer) = reply {
       let reasons = (isTransferring ? [.leadershipTransfer] : []) + refusals(of: request, at: id, before, logs)

@@ -132,10 +132,9 @@ struct ClientRules: Sendable {
         "\(id) is \(after.role). Expected it to name no other server as the leader, but it redirected to \(hint).")
     }
     guard case .done = response.answer, record.consistency != .stale else { return record }
+    let readCheck: Check = after.isLeader ? .safety(.readIndex) : .safety(.followerReads)
     try require(
-      after.commitIndex.intValue >= record.committed,
-      record.consistency == nil
-        ? .safety(.linearizability) : after.isLeader ? .safety(.readIndex) : .safety(.followerReads),
+      after.commitIndex.intValue >= record.committed, record.consistency == nil ? .safety(.linearizability) : readCheck,
       """
       Index \(record.committed) was committed before \(key) reached any server. Expected the result to include that \
       entry, but \(id) answered with a commit index of \(after.commitIndex), so the result may be stale.

@@ -69,8 +69,8 @@ package enum Feature: String, CaseIterable, Sendable {
     switch (answer, consistency) {
     case (.done, nil): [.result]
     case (.done, .stale): [.staleRead]
-    case (.done, .linearizable):
-      [!server.isLeader ? .forwardedRead : immediately && !server.isOnlyVoter ? .leaseRead : .confirmedRead]
+    case (.done, .linearizable) where !server.isLeader: [.forwardedRead]
+    case (.done, .linearizable): [immediately && !server.isOnlyVoter ? .leaseRead : .confirmedRead]
     case (.redirected, _): [.redirect]
     case (.busy, _): [.busy]
     case (.expired, _): [.expiry]

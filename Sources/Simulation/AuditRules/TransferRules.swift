@@ -26,7 +26,8 @@ struct TransferRules: Sendable {
   /// Checks a step. `active` is the set of servers that have replied to this server recently, and `isChanging` is true
   /// if it was in the middle of a membership change when the step began.
   mutating func check(_ step: Step, _ reply: Step.Reply?, active: ServerSet, isChanging: Bool) throws(Violation) {
-    let (id, serverIndex) = (step.server, step.server.number - 1)
+    let id = step.server
+    let serverIndex = step.server.number - 1
     guard let before = step.before, let after = step.after else { return transfers[serverIndex] = nil }
     if case .transfer(let target) = step.event, case .transfer(let answer) = reply {
       try check(answer, to: target, at: id, before, active: active, isChanging: isChanging)

@@ -60,7 +60,8 @@ struct AvailabilityRules: Sendable {
   /// Rule 2.
   private mutating func checkQuorum(of leader: ServerView, in step: Step) throws(Violation) {
     let serverIndex = step.server.number - 1
-    let (id, others) = (step.server, active[serverIndex])
+    let id = step.server
+    let others = active[serverIndex]
     active[serverIndex] = []
     let hasQuorum = leader.configuration?.isQuorum(others.union([id])) ?? true
     try conventions.require(

@@ -33,7 +33,11 @@ extension Check {
   /// Infers the category of a check that names only its rule.
   init(inferredFrom property: Property) {
     let isProgress = [.liveness, .replication, .changesComplete, .callsComplete, .coverage].contains(property)
-    self.init(property: property, category: property.kind == .safety ? .safety : isProgress ? .progress : .convention)
+    if property.kind == .safety {
+      self.init(property: property, category: .safety)
+    } else {
+      self.init(property: property, category: isProgress ? .progress : .convention)
+    }
   }
 }
 

@@ -5,7 +5,10 @@ package struct CheckSite: Hashable, Sendable {
   /// The return addresses of the calls that led to the check, innermost first, if the test harness records them.
   package private(set) var callers: [UInt] = []
 
-  package init(path: String, line: Int) { (self.path, self.line) = (path, line) }
+  package init(path: String, line: Int) {
+    self.path = path
+    self.line = line
+  }
 
   /// Creates the site of a check that is failing now.
   init(file: StaticString, line: Int) {

@@ -123,7 +123,8 @@ extension CheckedCluster {
 
   /// Runs for `duration`, and throws if a server starts an election or a leader changes.
   public mutating func expectNoElection(for duration: Duration) throws(Violation) {
-    let (before, leadersBefore) = (coverage[.election], leaders)
+    let before = coverage[.election]
+    let leadersBefore = leaders
     try run(for: duration)
     let elections = coverage[.election] - before
     try require(

@@ -169,7 +169,8 @@ extension CheckedCluster where Server: ReplicatedLog {
 
   /// Returns the entry that a group committed at this position's index, if it is from another term.
   private func entry(replacing position: LogPosition, in group: ServerSet) -> Entry? {
-    let (committed, offset) = (committed(in: group), position.index.intValue - 1)
+    let committed = committed(in: group)
+    let offset = position.index.intValue - 1
     return committed.indices.contains(offset) && committed[offset].term != position.term ? committed[offset] : nil
   }
 }

@@ -75,7 +75,9 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
     raft = groups.map { group in
       CheckedGroup(group: group, rules: RaftRules(group.configuration, servers: count, compactsLog: Server.compactsLog))
     }
-    (ruleSets, hasRuleSets, self.wording) = (rules, !rules.isEmpty, wording)
+    ruleSets = rules
+    hasRuleSets = !rules.isEmpty
+    self.wording = wording
     setTrace(trace)
   }
 
@@ -97,13 +99,15 @@ public struct CheckedCluster<Server: RaftServer>: Sendable {
       group.raft.map { CheckedGroup(group: RaftGroup(group.servers, configuration: $0.configuration), rules: $0) }
     }
     ruleSets = rules.filter { $0.raft == nil }
-    (hasRuleSets, self.wording) = (!ruleSets.isEmpty, wording)
+    hasRuleSets = !ruleSets.isEmpty
+    self.wording = wording
     setTrace(trace)
   }
 
   /// Replaces the trace, and tells the new one how to describe the cluster.
   package mutating func setTrace(_ trace: Trace?) {
-    let (wording, groups) = (wording, groups)
+    let wording = wording
+    let groups = groups
     simulation.decodeState = wording.decoder.state
     simulation.world.trace = trace
     simulation.world.trace?.use(wording, groups: groups)
@@ -269,7 +273,8 @@ extension Coverage {
   /// Counts the notable events in a step.
   fileprivate mutating func record(_ step: Step) {
     if case .boot = step.event, self[.crash] > 0 { self[.restart] += 1 }
-    var (sendsPreVote, sendsConfirmation) = (false, false)
+    var sendsPreVote = false
+    var sendsConfirmation = false
     for effect in step.effects {
       switch effect {
       case .send(.requestVoteReply(let reply), _): if !reply.granted { self[.refusedVote] += 1 }

@@ -334,12 +334,12 @@ struct ElectionRules: Sendable {
     try require(
       !configuration.groups.isEmpty, .safety(.electionSafety), "\(id) became the leader, but it has no configuration.")
     for group in configuration.groups {
-      let (count, needed) = (group.intersection(voters).count, group.count / 2 + 1)
+      let supporters = group.intersection(voters)
       try require(
-        count >= needed, .safety(.electionSafety),
+        supporters.count > group.count / 2, .safety(.electionSafety),
         """
-        \(id) became the leader of term \(term). Expected it to have votes from at least \(needed) of \(group), but it \
-        has only \(count), from \(group.intersection(voters)).\(otherVotes(for: id, in: term))
+        \(id) became the leader of term \(term). Expected it to have votes from at least \(group.count / 2 + 1) of \
+        \(group), but it has only \(supporters.count), from \(supporters).\(otherVotes(for: id, in: term))
         """)
     }
   }

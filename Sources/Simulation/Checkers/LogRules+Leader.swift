@@ -81,7 +81,9 @@ extension LogRules {
   private func checkMatchIndex(
     of follower: Status.Follower, from earlier: Index, isNew: Bool, in step: Step
   ) throws(Violation) {
-    let (leader, id, match) = (step.server, follower.id, follower.matchIndex)
+    let leader = step.server
+    let id = follower.id
+    let match = follower.matchIndex
     try conventions.require(
       !isNew || match == .zero, check(forUnproven: match, in: step),
       """
@@ -99,7 +101,9 @@ extension LogRules {
     _ follower: Status.Follower, _ view: ServerView, in step: Step
   ) throws(Violation) {
     let leader = step.server
-    let (id, match, next) = (follower.id, follower.matchIndex, follower.nextIndex)
+    let id = follower.id
+    let match = follower.matchIndex
+    let next = follower.nextIndex
     try conventions.require(
       match < next && next <= view.last.index.next,
       match > view.last.index ? .safety(.followerProgress) : .convention(.followerProgress),

@@ -39,7 +39,8 @@ extension LogRules {
   /// Rule 12: a leader appends configurations in the order C_old, C_old,new, C_new, one change at a time.
   private func checkSuccession(_ change: LogChange, in step: Step) throws(Violation) {
     guard let after = step.after, let before = step.before?.configuration else { return }
-    var (previous, previousIndex) = (before, indexOfConfiguration(in: change, of: step.server))
+    var previous = before
+    var previousIndex = indexOfConfiguration(in: change, of: step.server)
     for (offset, entry) in zip(change.kept..., change.added) {
       guard case .configuration(let configuration) = entry.content else { continue }
       let index = Index(UInt64(offset + 1))
@@ -75,7 +76,8 @@ extension LogRules {
         Expected configurations in the order C_old, C_old,new, C_new, but \(step.server) appended \(configuration) \
         after \(previous).
         """)
-      (previous, previousIndex) = (configuration, index)
+      previous = configuration
+      previousIndex = index
     }
   }
 

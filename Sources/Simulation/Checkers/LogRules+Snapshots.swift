@@ -29,7 +29,8 @@ extension LogRules {
   /// Rule 10: a log begins right after its snapshot's last entry, and that entry is committed.
   func checkBase(of state: PersistentState, in step: Step) throws(Violation) {
     guard let after = step.after else { return }
-    let (id, base) = (step.server, state.base)
+    let id = step.server
+    let base = state.base
     try require(
       state.snapshot != nil || after.base == .origin, .safety(.compaction),
       """
@@ -156,7 +157,9 @@ extension LogRules {
   /// Checks the follower's log, its reply, and its commit index.
   mutating func checkInstallation(of chunk: InstallSnapshot, _ change: LogChange, in step: Step) throws(Violation) {
     guard let before = step.before, let after = step.after else { return }
-    let (id, last, serverIndex) = (step.server, chunk.snapshot.last, step.server.number - 1)
+    let id = step.server
+    let last = chunk.snapshot.last
+    let serverIndex = step.server.number - 1
     let isCurrent = chunk.term == after.term
     let isNeeded = isCurrent && last.index > before.commitIndex && !logs[serverIndex].holds(last)
     if isNeeded { incoming[serverIndex].receive(chunk) }
@@ -228,7 +231,8 @@ extension LogRules {
 
   /// A snapshot has only committed entries, so `checkLeader` judges whether a wrong reply does harm.
   private func checkReply(to chunk: InstallSnapshot, isDone: Bool, in step: Step) throws(Violation) {
-    let (id, last) = (step.server, chunk.snapshot.last)
+    let id = step.server
+    let last = chunk.snapshot.last
     let count = incoming[id.number - 1].count
     for case .send(.installSnapshotReply(let reply), _) in step.effects {
       switch reply.outcome {

@@ -99,7 +99,9 @@ package struct LogRules: Sendable {
     guard let after = step.after else { return recordInterrupted(step) }
     let serverIndex = step.server.number - 1
     if step.event == .boot {
-      (applied[serverIndex], checked[serverIndex], incoming[serverIndex]) = (.zero, .zero, IncomingSnapshot())
+      applied[serverIndex] = .zero
+      checked[serverIndex] = .zero
+      incoming[serverIndex] = IncomingSnapshot()
     }
     terms[serverIndex] = after.term
     if let state {

@@ -64,7 +64,8 @@ public struct Violation: Error, Hashable {
   /// Returns a copy of the violation that is attributed to the given step.
   func caused(by step: Step) -> Violation {
     var copy = self
-    (copy.origin, copy.moment) = (origin ?? step.activityDescription, step.time)
+    copy.origin = origin ?? step.activityDescription
+    copy.moment = step.time
     return copy
   }
 

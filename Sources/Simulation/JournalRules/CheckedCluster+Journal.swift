@@ -58,7 +58,9 @@ extension Presentation {
       (.uncommitted, "not finalized"), (.replicated, "on a majority, not finalized here"), (.committed, "finalized"),
       (.commitIndex, "final"),
     ]
-    (presentation.hasPeerLinks, presentation.hasTimers, presentation.persistsCommitIndex) = (false, false, true)
+    presentation.hasPeerLinks = false
+    presentation.hasTimers = false
+    presentation.persistsCommitIndex = true
     presentation.subjects = []
     presentation.clientRole = { outcome in
       if case .started(_, let epoch)? = JournalResult(outcome) { return ("writer", epoch) }

@@ -105,7 +105,8 @@ public struct JournalRules: RuleSet {
   /// - Returns: whether the node sent a binding reply.
   private mutating func checkEffects(of step: Step) throws(Violation) -> Bool {
     let node = step.server
-    var (hasReplied, isBinding) = (false, false)
+    var hasReplied = false
+    var isBinding = false
     for effect in step.effects {
       switch effect {
       case .write:

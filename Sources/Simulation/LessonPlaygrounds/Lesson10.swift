@@ -35,7 +35,8 @@ extension Playground where Server == Lesson10Server {
       command: { if case .store(let command)? = ShardCommand(bytes: $0) { command } else { nil } },
       result: { if case .result(let result)? = ShardReply(bytes: $0) { result } else { [] } })
     cluster.add(RuleGroup(history, for: cluster.servers))
-    let (cells, decoder) = (cluster.simulation.marks, cluster.wording.decoder)
+    let cells = cluster.simulation.marks
+    let decoder = cluster.wording.decoder
     cluster.simulation.marks = { server, id, world in
       (cells?(server, id, world) ?? [])
         + (id == directory ? [] : Holes.ignoring { server.marks(ofShard: keyShard, decoder: decoder) })

@@ -41,7 +41,8 @@ extension Ability where Server == Lesson8Server {
   fileprivate static var leases: Ability {
     Ability(setting: "reads") { cluster, value in
       guard value == "lease" else { return nil }
-      var (cluster, settings) = (cluster, cluster.simulation.settings)
+      var cluster = cluster
+      var settings = cluster.simulation.settings
       settings.reads.mode = .lease
       cluster.setUp(cluster.simulation.configuration, settings: settings)
       cluster.simulation.marks = { server, id, world in
@@ -65,7 +66,8 @@ extension Service {
   ///
   /// It lets the timers of a copy expire, so it works for any design.
   fileprivate func leaseEnd(_ id: ServerID, in world: World) -> Instant {
-    var (copy, end) = (self, Instant.start)
+    var copy = self
+    var end = Instant.start
     var deadlines = world.armedTimers(of: id).map { (timer: $0, time: world.deadline(of: $0, at: id) ?? .start) }
     // The bound is for a faulty server whose lease never ends.
     for _ in 0..<32 {

@@ -66,7 +66,8 @@ extension Array {
     prefix { $0.invocation <= time }.map { operation in
       guard let response = operation.response, response > time else { return operation }
       var pending = operation
-      (pending.output, pending.response) = (nil, nil)
+      pending.output = nil
+      pending.response = nil
       return pending
     }
   }

@@ -44,7 +44,8 @@ extension KeyValueModel {
 
     /// Returns the index of a key, or its insertion point if it is missing.
     private func index(of key: String) -> Int {
-      var (low, high) = (0, pairs.count)
+      var low = 0
+      var high = pairs.count
       while low < high {
         let middle = (low + high) / 2
         if pairs[middle].key < key { low = middle + 1 } else { high = middle }

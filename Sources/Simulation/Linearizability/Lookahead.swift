@@ -40,16 +40,19 @@ struct Lookahead {
     self.successors = successors
     latestEnabler = Array(repeating: nil, count: points.all.count)
     var next: [Int32: Int] = [:]
-    var (constraints, later) = (Array(repeating: Self.none, count: points.all.count), [Int]())
+    var constraints = Array(repeating: Self.none, count: points.all.count)
+    var later: [Int] = []
     for point in points.all.indices.reversed() {
       let operation = points.all[point].operation
-      let (kind, partition) = (numbered.kind(of: operation), numbered.operations[Int(operation)].partition)
+      let kind = numbered.kind(of: operation)
+      let partition = numbered.operations[Int(operation)].partition
       later.append(next[partition] ?? Self.none)
       // An output that its own operation enables, such as that of a write, does not depend on the state.
       if !transitions.enables(kind, kind) { next[partition] = point }
       constraints[point] = next[partition] ?? Self.none
     }
-    (nextConstraint, constraintAfter) = (constraints, later.reversed())
+    nextConstraint = constraints
+    constraintAfter = later.reversed()
     var count = 0
     invoked = points.all.map { point in
       while count < numbered.operations.count, numbered.operations[count].invocation < point.time { count += 1 }
@@ -60,7 +63,8 @@ struct Lookahead {
   /// Returns the point of the first unreachable output among the next few constraints, if any. `node` contains the set
   /// of linearized operations.
   mutating func firstUnreachablePoint(from point: Int, in state: Int32, _ node: [UInt64]) -> Int? {
-    var (constraint, count) = (nextConstraint[point], 0)
+    var constraint = nextConstraint[point]
+    var count = 0
     while constraint != Self.none, count < Self.maxConstraints {
       let operation = points.all[constraint].operation
       if !isLinearized(operation, at: point, node) {

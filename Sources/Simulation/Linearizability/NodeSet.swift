@@ -90,7 +90,8 @@ struct NodeSet {
   }
 
   private mutating func unlinkDominated(by node: [UInt64], at slot: Int) {
-    var (known, last) = (slots[slot], Self.none)
+    var known = slots[slot]
+    var last = Self.none
     while known != Self.none {
       let next = links[Int(known)]
       if (exactWidth..<width).allSatisfy({ node[$0] & ~words[Int(known) * width + $0] == 0 }) {

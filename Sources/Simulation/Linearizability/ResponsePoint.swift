@@ -58,7 +58,8 @@ struct ResponsePoints {
   }
 
   private mutating func addPoint(_ index: Int, _ operation: NumberedOperations.Operation, _ open: OpenOperations) {
-    let (firstRead, firstWrite) = (reads.count, writes.count)
+    let firstRead = reads.count
+    let firstWrite = writes.count
     let partition = Int(operation.partition)
     reads += open.reads[partition]
     writes += open.writes[partition]

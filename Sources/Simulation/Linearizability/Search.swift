@@ -291,7 +291,8 @@ extension Search {
       path.append(operation)
       (number, operation) = parents[Int(number)]
     }
-    (point, state) = (0, 0)
+    point = 0
+    state = 0
     for word in node.indices { node[word] = 0 }
     trail = []
     _ = advance()

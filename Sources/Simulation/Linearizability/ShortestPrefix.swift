@@ -56,11 +56,15 @@ struct ShortestPrefix<Model: SequentialModel> {
     through end: Int, _ deadEnd: Search.DeadEnd, _ state: Model.State, isShortest: Bool
   ) -> Counterexample<Model> {
     let operations = prefix(through: end)
-    var (deadEnd, state) = (deadEnd, state)
+    var deadEnd = deadEnd
+    var state = state
     if deadEnd.wasPruned {
       var search = PartitionSearch(operations, of: model, options.withoutLookahead)
       let farther = search.deadEnd(through: 4 * operations.count)
-      if farther.order.count > deadEnd.order.count { (deadEnd, state) = (farther, search.state(at: farther)) }
+      if farther.order.count > deadEnd.order.count {
+        deadEnd = farther
+        state = search.state(at: farther)
+      }
     }
     return Counterexample(
       operations, responding: responses[end], deadEnd, in: state, isShortest: isShortest, model)

@@ -34,7 +34,8 @@ struct Timeline<Model: SequentialModel> {
   private func bar(of index: Int) -> String {
     let (start, end) = excerpt.span(of: index)
     let scale = { $0 * (Self.barWidth - 1) / max(1, excerpt.eventCount - 1) }
-    let (first, last) = (scale(start), scale(end))
+    let first = scale(start)
+    let last = scale(end)
     let responds = counterexample.operations[index].response != nil
     return (0..<Self.barWidth).map { column in
       switch column {

@@ -62,7 +62,8 @@ public struct Ability<Server: RaftServer>: Sendable {
   ///   arguments.
   public func presented(as sentence: String, _ buttons: [Presentation.Action]) -> Ability {
     var ability = self
-    (ability.sentence, ability.buttons) = (sentence, buttons)
+    ability.sentence = sentence
+    ability.buttons = buttons
     return ability
   }
 

@@ -87,7 +87,11 @@ package enum PlaygroundCommand: Hashable, Sendable {
       self = .run(.milliseconds(time))
     case "deliver", "copy", "lose":
       guard let messages = Messages(arguments) else { return nil }
-      self = verb == "deliver" ? .deliver(messages) : verb == "copy" ? .copy(messages) : .lose(messages)
+      switch verb {
+      case "deliver": self = .deliver(messages)
+      case "copy": self = .copy(messages)
+      default: self = .lose(messages)
+      }
     default:
       if let client = arguments.first.flatMap({ ClientID(named: $0) }) {
         let values = Array(arguments.dropFirst())

@@ -25,7 +25,9 @@ struct Explorer {
   private var hasContradiction = false
 
   init(_ bounds: SearchBounds, servers: [NodeSummary], transitions: Transitions) {
-    (self.bounds, self.transitions, serverCount) = (bounds, transitions, servers.count)
+    self.bounds = bounds
+    self.transitions = transitions
+    serverCount = servers.count
     initialCommitIndex = servers.map(\.safetyState.commitIndex).max() ?? 0
     // The limit is checked between states, so their successors can exceed it slightly.
     states = StateSet(capacity: bounds.maxStates + 1_000)
@@ -70,7 +72,9 @@ struct Explorer {
         next += 1
       } else {
         completedFaults = faults
-        (faults, unfaulted, firstOfLevel) = (faults + 1, firstOfLevel..<states.count, states.count)
+        faults += 1
+        unfaulted = firstOfLevel..<states.count
+        firstOfLevel = states.count
         return faults <= bounds.faults
       }
     }

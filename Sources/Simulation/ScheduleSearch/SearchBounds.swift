@@ -42,8 +42,13 @@ package struct SearchBounds: Sendable {
     maxStates: Int
   ) {
     precondition(requests.count <= 16 && max(timeouts, elections ?? 0) < 255, "the bounds must fit into `Budget`")
-    (self.fault, self.faults, self.term, self.elections) = (fault, faults, term, elections)
-    (self.timeouts, self.requests, self.maxStates) = (timeouts, requests, maxStates)
+    self.fault = fault
+    self.faults = faults
+    self.term = term
+    self.elections = elections
+    self.timeouts = timeouts
+    self.requests = requests
+    self.maxStates = maxStates
   }
 
   /// The search stops if more messages than this are in flight, because servers that multiply messages never finish.

@@ -15,7 +15,9 @@ final class ServerModel<Server: RaftServer> {
   private(set) var initialNodes: [NodeSummary] = []
 
   init(_ start: ScheduleRunner<Server>, requests: RequestHandlers<Server>) {
-    (self.start, self.requests, scratch) = (start, requests, start.cluster.simulation)
+    self.start = start
+    self.requests = requests
+    scratch = start.cluster.simulation
     precondition(start.cluster.running == start.cluster.servers, "a search starts with all servers running")
     precondition(start.cluster.servers.count <= 4, "a search supports at most four servers")
     initialNodes = start.cluster.servers.compactMap(summary(of:))
@@ -31,7 +33,8 @@ final class ServerModel<Server: RaftServer> {
     let handler = requests.handler(for: input.event)
     let result = handler.map { $0(&scratch, input.event, id) } ?? scratch.perform(input.event, at: id).map { ($0, nil) }
     guard let (step, reply) = result else { return nil }
-    var (steps, messages) = ([step], [AnyMessage]())
+    var steps = [step]
+    var messages: [AnyMessage] = []
     var snapshots = takeOutput(into: &messages)
     if !scratch.world.isUp(id) {
       guard let restart = try? scratch.boot(id) else { return nil }

@@ -50,7 +50,8 @@ struct StateSet {
   /// Adds a state unless it is already known.
   mutating func insert(_ state: State, via edge: Edge) {
     if count * 4 > slots.count * 3 { grow() }
-    let (hash, mask) = (state.hash, slots.count - 1)
+    let hash = state.hash
+    let mask = slots.count - 1
     var index = Int(hash) & mask
     while slots[index].state != .max {
       if slots[index].hash == hash, states[Int(slots[index].state)] == state { return }
@@ -63,7 +64,8 @@ struct StateSet {
 
   /// Returns the inputs that lead from the initial state through this edge.
   func path(through edge: Edge) -> [Number] {
-    var (inputs, edge) = ([Number](), edge)
+    var inputs: [Number] = []
+    var edge = edge
     while true {
       if edge.input != .max { inputs.append(edge.input) }
       guard edge.state != 0 else { return inputs.reversed() }

@@ -20,7 +20,9 @@ struct Numbering<Value: Hashable> {
 /// state, and `Dictionary` would spend most of that time on hashing.
 struct PairTable {
   private struct Slot {
-    var first = Number.max, second = Number.max, value: Number = 0
+    var first = Number.max
+    var second = Number.max
+    var value: Number = 0
 
     var isEmpty: Bool { first == .max }
   }

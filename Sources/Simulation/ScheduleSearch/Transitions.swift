@@ -68,7 +68,8 @@ struct Transitions {
   private let computeTransition: (Number, Input) -> ServerTransition?
 
   init(_ bounds: SearchBounds, computeTransition: @escaping (Number, Input) -> ServerTransition?) {
-    (self.bounds, self.computeTransition) = (bounds, computeTransition)
+    self.bounds = bounds
+    self.computeTransition = computeTransition
   }
 
   /// Returns the outcome of an input, or nil if it has not been computed yet.
@@ -106,9 +107,11 @@ struct Transitions {
   /// Registers a node, unless it is already known. Nodes must be added in the order of their numbers.
   mutating func add(_ node: NodeSummary) {
     guard Int(node.number) == nodes.count else { return }
-    let (id, first) = (node.safetyState.id, choices.count)
+    let id = node.safetyState.id
+    let first = choices.count
     for timer in node.timers where timer != .stickiness && (timer != .election || node.safetyState.term < bounds.term) {
-      let cost = timer == .election ? Budget(elections: bounds.elections == nil ? 0 : 1) : Budget(timeouts: 1)
+      let electionCost = Budget(elections: bounds.elections == nil ? 0 : 1)
+      let cost = timer == .election ? electionCost : Budget(timeouts: 1)
       choices.append(Choice(input: number(of: Input(server: id, event: .timer(timer))), cost: cost))
     }
     for (index, request) in bounds.requests.enumerated() where node.safetyState.isLeader {

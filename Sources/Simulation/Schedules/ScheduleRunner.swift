@@ -25,7 +25,8 @@ package struct ScheduleRunner<Server: RaftServer> {
   private var snapshots: [ServerID: [Step.Event]] = [:]
 
   package init(_ cluster: CheckedCluster<Server>, requests: RequestHandlers<Server>) {
-    (self.cluster, self.requests) = (cluster, requests)
+    self.cluster = cluster
+    self.requests = requests
   }
 
   /// Executes a command, or skips it if it is impossible in the current state.
@@ -35,7 +36,8 @@ package struct ScheduleRunner<Server: RaftServer> {
     if case .deliver(let route, let origin) = command.action {
       guard command.server.map(cluster.simulation.world.isUp) != false, let sent = messages.take(route, origin)
       else { return }
-      (message, command.action) = (sent.message, .deliver(route, sent.origin))
+      message = sent.message
+      command.action = .deliver(route, sent.origin)
     }
     cluster.simulation.world.skip(to: command.time)
     executed.append(command)

@@ -59,7 +59,8 @@ package struct Shrinker<Server: RaftServer> {
 
   /// Tries to remove each range of `size` commands. The commands before a range are executed only once.
   private mutating func removeRanges(of size: Int, stride: Int) {
-    var (runner, offset) = (start, 0)
+    var runner = start
+    var offset = 0
     while offset + size <= best.count, !isExhausted {
       if attempt(best[(offset + size)...], after: runner) { continue }
       do throws(Violation) {
@@ -86,7 +87,8 @@ package struct Shrinker<Server: RaftServer> {
   /// Executes more commands on a copy of `runner`. If that violates the rule, the executed commands become `best`.
   private mutating func attempt(_ commands: ArraySlice<ScheduledCommand>, after runner: ScheduleRunner<Server>) -> Bool
   {
-    var (copy, isViolated) = (runner, false)
+    var copy = runner
+    var isViolated = false
     let isUsable = supervise { [finalCheck, check] in
       do {
         for command in commands { try copy.execute(command) }

@@ -12,7 +12,8 @@ extension CheckedCluster {
     shardGroups sizes: [Int], wording: Wording, settings: Settings = Settings(), link: Link = Link(), seed: UInt64,
     trace: Trace? = nil
   ) {
-    var (groups, all): ([RaftGroup], ServerSet) = ([], [])
+    var groups: [RaftGroup] = []
+    var all: ServerSet = []
     for size in sizes {
       let servers = ServerSet(first: all.count + size).subtracting(all)
       groups.append(RaftGroup(servers, name: groups.isEmpty ? "Directory" : "Group \(groups.count)"))

@@ -130,7 +130,8 @@ struct MoveRules {
 
   /// Returns a shard's owners before and in a version, and whether they differ.
   private func owners(of shard: Int, in version: Int) -> (old: ShardGroup?, new: ShardGroup?, isMoving: Bool) {
-    let (old, new) = (maps[version - 1]?.owner(of: shard), maps[version]?.owner(of: shard))
+    let old = maps[version - 1]?.owner(of: shard)
+    let new = maps[version]?.owner(of: shard)
     return (old, new, new != nil && old?.id != new?.id)
   }
 }

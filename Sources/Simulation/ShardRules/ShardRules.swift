@@ -38,7 +38,8 @@ public struct ShardRules: RuleSet {
 
   /// Sets the conventions to enforce.
   public mutating func enforce(_ conventions: Conventions) {
-    (owners.conventions, moves.conventions) = (conventions, conventions)
+    owners.conventions = conventions
+    moves.conventions = conventions
   }
 
   /// Checks a server's event.

@@ -7,7 +7,8 @@ import Vocabulary
 extension ShardWording {
   /// Returns the state in a server's snapshot, or nil if it has another format.
   func state(in snapshot: [UInt8]) -> ReplicaState? {
-    var (state, reader) = (ReplicaState(), ByteReader(snapshot[...]))
+    var state = ReplicaState()
+    var reader = ByteReader(snapshot[...])
     do throws(Undecodable) {
       try state.readSessions(from: &reader) { ShardReply(bytes: $0).map { describe($0) } ?? $0.sizeInWords }
       let maps = try DirectoryMaps(from: &reader)
@@ -50,7 +51,8 @@ extension ShardWording {
     let owner = shard.map { "shard \($0)" } ?? "the directory"
     state.others.append(Presentation.Field("the floor of \(owner)'s duplicate table", "\(try reader.integer())"))
     for _ in 0..<(try reader.integer()) {
-      let (call, reply) = try (CallID(from: &reader), ShardReply(from: &reader))
+      let call = try CallID(from: &reader)
+      let reply = try ShardReply(from: &reader)
       let id = ReplicaState.Client.ID.caller(call.caller, shard: shard)
       let result: [UInt8]? = if case .result(let bytes) = reply { bytes } else { nil }
       state.clients.append(ReplicaState.Client(id, lastRequest: UInt64(call.sequence), result: result))

@@ -68,7 +68,8 @@ struct Applier: Hashable, Sendable {
   /// Discards all queued tasks and resets the state machine.
   mutating func restart() {
     var fresh = Applier(machine.reset)
-    (fresh.time, fresh.tracksIndexOnly) = (time, tracksIndexOnly)
+    fresh.time = time
+    fresh.tracksIndexOnly = tracksIndexOnly
     self = fresh
   }
 }

@@ -163,7 +163,8 @@ struct Chart: Sendable {
   /// Draws an arrow between two columns. The `end` character shows whether the message arrived.
   private func arrow(_ sender: Int, _ receiver: Int, _ end: Character) -> String {
     var cells = Array(lanes(at: nil, ""))
-    let (start, target) = (sender * columnWidth, receiver * columnWidth)
+    let start = sender * columnWidth
+    let target = receiver * columnWidth
     guard cells.indices.contains(start), cells.indices.contains(target) else { return String(cells) }
     for cell in min(start, target)...max(start, target) { cells[cell] = cells[cell] == "│" ? "┼" : "─" }
     cells[start] = "o"

@@ -77,7 +77,8 @@ public struct DigestMachine: Hashable, Sendable {
       snapshot[(8 * word)..<(8 * word + 8)].reversed().reduce(0) { $0 << 8 | UInt64($1) }
     }
     var restored = self
-    (restored.applied, restored.digest) = (Index(header[0]), header[1])
+    restored.applied = Index(header[0])
+    restored.digest = header[1]
     guard snapshot[...].hasSameBytes(as: restored.bytes(by: header[2], size: snapshot.count)[...]) else { return false }
     self = restored
     return true

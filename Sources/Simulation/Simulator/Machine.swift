@@ -27,7 +27,9 @@ struct Machine: Sendable {
     disk.crash(keeping: savedState, &random)
     applier.restart()
     var successor = Machine(applier: applier)
-    (successor.disk, successor.clockRate, successor.timers) = (disk, clockRate, timers)
+    successor.disk = disk
+    successor.clockRate = clockRate
+    successor.timers = timers
     successor.timers.cancelAll()
     self = successor
   }

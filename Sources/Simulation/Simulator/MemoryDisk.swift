@@ -103,7 +103,9 @@ public struct MemoryDisk: Disk, Hashable, Sendable {
   /// omitted too.
   func contents(isRunning: Bool) -> MemoryDisk {
     var disk = self
-    (disk.writes, disk.syncs, disk.savedState) = (0, 0, isRunning ? PersistentState() : savedState)
+    disk.writes = 0
+    disk.syncs = 0
+    disk.savedState = isRunning ? PersistentState() : savedState
     return disk
   }
 

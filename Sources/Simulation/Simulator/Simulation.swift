@@ -71,7 +71,9 @@ public struct Simulation<Server: RaftServer>: Sendable {
 
   /// Replaces the only group and the settings. No server may have started yet.
   package mutating func setUp(_ group: RaftGroup, settings: Settings) {
-    (groups, configuration, self.settings) = ([group], group.configuration, settings)
+    groups = [group]
+    configuration = group.configuration
+    self.settings = settings
   }
 
   /// Returns a server, or nil if it is down.

@@ -20,7 +20,8 @@ extension Trace {
   package func timeline(until end: Instant?) -> [Line] {
     var lines: [Line] = []
     // The line of the latest event, and the subject of its latest effect.
-    var (current, name): (Int?, String) = (nil, " ")
+    var current: Int?
+    var name = " "
     for (index, (record, isIdle)) in Self.markingIdle(records).enumerated() where record.time <= end ?? record.time {
       let activity = record.activity
       if let event = current, !activity.isEvent { lines[event].records = lines[event].records.lowerBound..<index + 1 }
@@ -36,7 +37,10 @@ extension Trace {
         let text = chart.text(for: activity) + activity.configurations
         lines.append(
           Line(time: record.time, text: text, records: index..<index + 1, isEvent: activity.isEvent, isIdle: isIdle))
-        if activity.isEvent { (current, name) = (lines.count - 1, " ") }
+        if activity.isEvent {
+          current = lines.count - 1
+          name = " "
+        }
       }
     }
     return lines

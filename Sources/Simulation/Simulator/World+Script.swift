@@ -65,7 +65,8 @@ extension World {
       machines[id.position].unperformed = []
       machines[id.position].group = GroupCommit()
     }
-    let (group, durable) = (machines[id.position].group, machines[id.position].durable)
+    let group = machines[id.position].group
+    let durable = machines[id.position].durable
     return machines[id.position].unperformed + (groupSchedule?(group, durable) ?? group.effects)
   }
 

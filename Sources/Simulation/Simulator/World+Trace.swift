@@ -64,7 +64,8 @@ extension World {
   mutating func note(_ text: @autoclosure () -> String, _ data: @autoclosure () -> RecordData?) {
     guard trace != nil else { return }
     trace?.add(.noted(text()), noteData: data(), at: now)
-    let (network, servers) = (network, servers)
+    let network = network
+    let servers = servers
     trace?.recording?.add(network, of: servers)
   }
 

@@ -25,7 +25,8 @@ package enum CRCFolding {
       buffer.initialize(repeating: .zero)
       guard let ring = buffer.baseAddress else { return }
       @inline(__always) func store(_ block: Block, at position: Int) {
-        (ring[position & 255], ring[position & 255 + 256]) = (block, block)
+        ring[position & 255] = block
+        ring[position & 255 + 256] = block
       }
       @inline(__always) func fold(into bytes: UnsafeRawPointer, at position: Int) -> Block {
         let here = ring + (position & 255 + 256)

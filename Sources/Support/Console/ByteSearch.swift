@@ -6,7 +6,8 @@ import Foundation
 extension String {
   /// The ranges at which a text occurs, without overlaps.
   package func byteRanges(of text: String) -> [Range<Index>] {
-    var (haystack, needle) = (self, text)
+    var haystack = self
+    var needle = text
     var offsets: [Int] = []
     haystack.withUTF8 { haystack in
       needle.withUTF8 { needle in

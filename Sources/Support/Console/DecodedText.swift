@@ -45,7 +45,8 @@ package struct DecodedText {
     var scalars = text.unicodeScalars.filter { $0 != "\u{FEFF}" }[...]
     while scalars.last == "\u{1A}" || scalars.last == "\0" { scalars.removeLast() }
     guard !scalars.contains("\0") else { throw Unreadable("it is not a text file") }
-    (self.text, self.encoding) = (String(scalars), encoding)
+    self.text = String(scalars)
+    self.encoding = encoding
   }
 
   /// Recognizes UTF-16 and UTF-32 by their byte order mark, or by the null bytes of ASCII characters.

@@ -23,7 +23,8 @@ package enum Spelling {
 
   /// The edit distance, counting insertions, deletions, substitutions and transpositions of adjacent letters.
   static func distance(from one: String, to other: String) -> Int {
-    let (one, other) = (Array(one), Array(other))
+    let one = Array(one)
+    let other = Array(other)
     var rows = [Array(0...other.count)]
     for (line, letter) in one.enumerated() {
       var row = [line + 1]

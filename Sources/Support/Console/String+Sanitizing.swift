@@ -16,7 +16,8 @@ extension String {
   /// Truncates text that exceeds the limit to its beginning and end, and notes how much was omitted in between.
   package func excerpt(of limit: Int) -> String {
     guard unicodeScalars.count > limit else { return self }
-    let (beginning, end) = (unicodeScalars.prefix(limit * 3 / 4), unicodeScalars.suffix(limit / 4))
+    let beginning = unicodeScalars.prefix(limit * 3 / 4)
+    let end = unicodeScalars.suffix(limit / 4)
     let omitted = unicodeScalars.count - beginning.count - end.count
     return "\(String(beginning))\n\n… \(omitted) characters omitted …\n\n\(String(end))"
   }

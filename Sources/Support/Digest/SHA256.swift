@@ -39,14 +39,27 @@ package struct SHA256 {
 
   /// Mixes a block of 64 bytes into the state (§6.2.2).
   private mutating func compress(_ block: ArraySlice<UInt8>) {
-    var (a, b, c, d) = (state[0], state[1], state[2], state[3])
-    var (e, f, g, h) = (state[4], state[5], state[6], state[7])
+    var a = state[0]
+    var b = state[1]
+    var c = state[2]
+    var d = state[3]
+    var e = state[4]
+    var f = state[5]
+    var g = state[6]
+    var h = state[7]
     for (constant, word) in zip(Self.roundConstants, Self.schedule(of: block)) {
       let choice = (e & f) ^ (~e & g)
       let majority = (a & b) ^ (a & c) ^ (b & c)
       let temp1 = h &+ (e.rotatedRight(6) ^ e.rotatedRight(11) ^ e.rotatedRight(25)) &+ choice &+ constant &+ word
       let temp2 = (a.rotatedRight(2) ^ a.rotatedRight(13) ^ a.rotatedRight(22)) &+ majority
-      (h, g, f, e, d, c, b, a) = (g, f, e, d &+ temp1, c, b, a, temp1 &+ temp2)
+      h = g
+      g = f
+      f = e
+      e = d &+ temp1
+      d = c
+      c = b
+      b = a
+      a = temp1 &+ temp2
     }
     state = zip(state, [a, b, c, d, e, f, g, h]).map { $0 &+ $1 }
   }
@@ -57,7 +70,8 @@ package struct SHA256 {
       (0..<4).reduce(UInt32(0)) { $0 << 8 | UInt32(block[block.startIndex + 4 * word + $1]) }
     }
     for index in 16..<64 {
-      let (w2, w15) = (words[index - 2], words[index - 15])
+      let w2 = words[index - 2]
+      let w15 = words[index - 15]
       let sigma1 = w2.rotatedRight(17) ^ w2.rotatedRight(19) ^ w2 >> 10
       let sigma0 = w15.rotatedRight(7) ^ w15.rotatedRight(18) ^ w15 >> 3
       words.append(sigma1 &+ words[index - 7] &+ sigma0 &+ words[index - 16])

@@ -8,8 +8,10 @@ import Vocabulary
 package enum Format1Record {
   /// The record and entry kinds needed to locate configurations during conversion.
   private enum Kind {
-    static let append: UInt8 = 2, snapshot: UInt8 = 4
-    static let command: UInt8 = 1, configuration: UInt8 = 2
+    static let append: UInt8 = 2
+    static let snapshot: UInt8 = 4
+    static let command: UInt8 = 1
+    static let configuration: UInt8 = 2
   }
 
   /// Converts a record to the current format. Decoding it validates the result.

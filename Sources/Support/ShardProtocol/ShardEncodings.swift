@@ -195,7 +195,8 @@ extension ShardMap: ShardValue {
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    let (version, groups): (Int, [ShardGroup]) = (try reader.integer(), try reader.list())
+    let version: Int = try reader.integer()
+    let groups: [ShardGroup] = try reader.list()
     var owners: [Int] = []
     for _ in 0..<(try reader.integer()) { owners.append(try reader.integer()) }
     self.init(version: version, groups: groups, owners: owners)
@@ -214,7 +215,8 @@ extension ShardGroup: ShardValue {
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    let (id, servers) = (try reader.integer(), ServerSet(bits: try reader.number()))
+    let id = try reader.integer()
+    let servers = ServerSet(bits: try reader.number())
     var addresses: [String] = []
     for _ in 0..<(try reader.integer()) {
       guard let address = String(utf8: try reader.block()[...]) else { throw Undecodable("an address is not UTF-8") }

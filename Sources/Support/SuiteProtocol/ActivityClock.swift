@@ -38,6 +38,7 @@ package struct ActivityClock: Sendable {
     let state = used > step / 2 ? .runnable : state()
     elapsed += state == .sleeping ? step : used
     stalled = state == .stalled ? stalled + step : .zero
-    (lastSample, lastProcessorTime) = (now, processorTime)
+    lastSample = now
+    lastProcessorTime = processorTime
   }
 }

@@ -20,7 +20,11 @@ package struct Diagnosis: Codable, Equatable, Sendable {
     package let role: Role
 
     package init(number: Int, time: String, text: String, printed: [String] = [], role: Role = .other) {
-      (self.number, self.time, self.text, self.printed, self.role) = (number, time, text, printed, role)
+      self.number = number
+      self.time = time
+      self.text = text
+      self.printed = printed
+      self.role = role
     }
   }
 
@@ -59,5 +63,8 @@ package struct Shrinking: Codable, Equatable, Sendable {
   package let from: Int
   package let to: Int
 
-  package init(from: Int, to: Int) { (self.from, self.to) = (from, to) }
+  package init(from: Int, to: Int) {
+    self.from = from
+    self.to = to
+  }
 }

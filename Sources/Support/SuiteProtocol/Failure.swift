@@ -57,8 +57,16 @@ package struct Failure: Codable, Equatable, Sendable {
     holes: [String] = [],
     headline: String, report: String, recording: String? = nil, events: Int = 0
   ) {
-    (self.run, self.failing, self.played, self.property, self.section) = (run, failing, played, property, section)
-    (self.holes, self.headline, self.report) = (holes, headline, report)
-    (self.category, self.recording, self.events) = (category, recording, events)
+    self.run = run
+    self.failing = failing
+    self.played = played
+    self.property = property
+    self.section = section
+    self.holes = holes
+    self.headline = headline
+    self.report = report
+    self.category = category
+    self.recording = recording
+    self.events = events
   }
 }

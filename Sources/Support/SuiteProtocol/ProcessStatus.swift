@@ -31,7 +31,8 @@ package struct ProcessStatus: Sendable {
       var scale = mach_timebase_info()
       mach_timebase_info(&scale)
       processorTime = .nanoseconds(task.pti_total_user + task.pti_total_system) * Int(scale.numer) / Int(scale.denom)
-      (residentBytes, threads) = (Int(task.pti_resident_size), Int(task.pti_threadnum))
+      residentBytes = Int(task.pti_resident_size)
+      threads = Int(task.pti_threadnum)
     }
 
     /// Reads the current state.
@@ -60,7 +61,8 @@ package struct ProcessStatus: Sendable {
       // The numbers are those of proc_pid_stat(5).
       func field(_ number: Int) -> Int { number - 3 < fields.count ? Int(fields[number - 3]) ?? 0 : 0 }
       processorTime = .seconds(field(14) + field(15) + field(16) + field(17)) / sysconf(Int32(_SC_CLK_TCK))
-      (threads, residentBytes) = (field(20), field(24) * Int(getpagesize()))
+      threads = field(20)
+      residentBytes = field(24) * Int(getpagesize())
     }
 
     /// Reads the current state.

@@ -55,7 +55,10 @@ package struct SuiteEvent: Equatable {
   package let test: String
   package let payload: Payload
 
-  package init(_ payload: Payload, of test: String) { (self.test, self.payload) = (test, payload) }
+  package init(_ payload: Payload, of test: String) {
+    self.test = test
+    self.payload = payload
+  }
 
   package init(line: some StringProtocol) throws { self = try JSONDecoder().decode(Self.self, from: Data(line.utf8)) }
 

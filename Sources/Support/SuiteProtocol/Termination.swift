@@ -13,5 +13,8 @@ package struct Termination: Codable, Equatable, Sendable {
   /// A phrase that completes "The run …", such as `called exit`.
   package let words: String
 
-  package init(kind: Kind, words: String) { (self.kind, self.words) = (kind, words) }
+  package init(kind: Kind, words: String) {
+    self.kind = kind
+    self.words = words
+  }
 }

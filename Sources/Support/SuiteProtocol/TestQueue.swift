@@ -14,7 +14,8 @@ package struct TestQueue: Codable, Equatable, Sendable {
 
   /// Creates an empty queue.
   package init(at file: URL, excluding excluded: [String] = []) throws {
-    (path, self.excluded) = (file.path, excluded)
+    path = file.path
+    self.excluded = excluded
     try Data().write(to: file)
   }
 

@@ -104,7 +104,8 @@ extension AppendEntries.Reply: WireValue {
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    let (term, number): (Term, RequestNumber) = (try reader.value(), try reader.value())
+    let term: Term = try reader.value()
+    let number: RequestNumber = try reader.value()
     let outcome: Outcome =
       switch try reader.byte() {
       case 0: .matched(through: try reader.value())
@@ -147,7 +148,8 @@ extension InstallSnapshot.Reply: WireValue {
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    let (term, number): (Term, RequestNumber) = (try reader.value(), try reader.value())
+    let term: Term = try reader.value()
+    let number: RequestNumber = try reader.value()
     let outcome: Outcome =
       switch try reader.byte() {
       case 0: .received(last: try reader.value(), bytes: try reader.size())

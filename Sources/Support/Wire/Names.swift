@@ -67,7 +67,8 @@ extension Duration: WireValue {
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    let (seconds, attoseconds): (Int64, Int64) = (try reader.number(), try reader.number())
+    let seconds: Int64 = try reader.number()
+    let attoseconds: Int64 = try reader.number()
     guard 0...1 << 35 ~= seconds, 0..<1_000_000_000_000_000_000 ~= attoseconds else {
       throw Undecodable("a duration is negative or too long")
     }
@@ -82,7 +83,8 @@ extension ClosedRange: WireValue where Bound == Duration {
   }
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
-    let (lower, upper): (Duration, Duration) = (try reader.value(), try reader.value())
+    let lower: Duration = try reader.value()
+    let upper: Duration = try reader.value()
     guard lower <= upper else { throw Undecodable("a duration range has a lower bound above its upper bound") }
     self = lower...upper
   }

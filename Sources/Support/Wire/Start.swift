@@ -125,7 +125,8 @@ extension SessionLimits: WireValue {
 
   package init(from reader: inout ByteReader) throws(Undecodable) {
     let lifetime: Duration = try reader.value()
-    let (count, resultSize) = (try reader.size(), try reader.size())
+    let count = try reader.size()
+    let resultSize = try reader.size()
     guard Self.allowedLifetimes.contains(lifetime), count >= 1 else {
       throw Undecodable("the session limits are out of range")
     }

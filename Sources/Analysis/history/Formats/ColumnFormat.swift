@@ -27,10 +27,12 @@ enum ColumnFormat {
     var reader = EDNReader(columns)
     var fields = Event.Fields(process: try reader.next())
     if fields.process?.isProcessNumber == true, columns.first != UInt8(ascii: "-") {
-      (fields.type, fields.function) = (try reader.next(), try reader.next())
+      fields.type = try reader.next()
+      fields.function = try reader.next()
     } else {
       // Other processes can log anything, so their columns need not be valid EDN.
-      (fields.type, fields.function) = (try? reader.next(), try? reader.next())
+      fields.type = try? reader.next()
+      fields.function = try? reader.next()
       if fields.process != nil, try Event(fields, line: line) == nil {
         try refuseOperation(in: reader.unread)
         return nil

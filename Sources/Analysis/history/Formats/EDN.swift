@@ -47,7 +47,10 @@ indirect enum EDN: Hashable {
       var exponent = Int32(power ?? "0").map({ Int($0) - fraction.count })
     else { return nil }
     var digits = (whole + fraction).drop { $0 == "0" }
-    while digits.last == "0" { (digits, exponent) = (digits.dropLast(), exponent + 1) }
+    while digits.last == "0" {
+      digits = digits.dropLast()
+      exponent += 1
+    }
     guard !digits.isEmpty else { return .literal("0M") }
     guard abs(exponent) <= 20 else { return .literal("\(sign)\(digits)E\(exponent)M") }
     guard exponent < 0 else { return .literal("\(sign)\(digits)\(String(repeating: "0", count: exponent))M") }

@@ -32,7 +32,12 @@ struct EDNFormat {
   }
 
   private mutating func readEntries() throws(LineError) {
-    let closer: Unicode.Scalar? = try reader.consume("[") ? "]" : try reader.consume("(") ? ")" : nil
+    var closer: Unicode.Scalar?
+    if try reader.consume("[") {
+      closer = "]"
+    } else if try reader.consume("(") {
+      closer = ")"
+    }
     log.isCollection = closer != nil
     while try advance() {
       if let closer, try reader.consume(closer) {

@@ -41,7 +41,7 @@ struct Event {
   init?(_ fields: Fields, line: Int) throws(LineError) {
     guard fields.isFromClient else { return nil }
     guard let process = fields.process, let type = fields.type, let name = fields.function else {
-      let missing = fields.process == nil ? ":process" : fields.type == nil ? ":type" : ":f"
+      let missing = if fields.process == nil { ":process" } else if fields.type == nil { ":type" } else { ":f" }
       throw LineError("\(missing) is missing; an operation needs :process, :type and :f")
     }
     guard process.isProcessNumber || process.isProcessName else {

@@ -12,7 +12,8 @@ enum KeyValueWorkload {
     var inputs: [Model.Input] = []
     var outcomes: [Schedule.Outcome<Model.Output>] = []
     for operation in schedule.operations {
-      let (start, end) = (operation.invocation.line, operation.completion?.line)
+      let start = operation.invocation.line
+      let end = operation.completion?.line
       inputs.append(try atLine(start) { () throws(LineError) in try input(of: operation.invocation) })
       outcomes.append(try atLine(end ?? start) { () throws(LineError) in try outcome(of: operation) })
     }

@@ -9,7 +9,10 @@ extension String {
 
   /// The text, escaped for a JSON string.
   var jsonEscaped: String {
-    replacingScalars { $0 == "\"" || $0 == "\\" ? "\\\($0)" : $0.value < 0x20 ? "\\u00" + hex(UInt8($0.value)) : nil }
+    replacingScalars { scalar in
+      if scalar == "\"" || scalar == "\\" { return "\\\(scalar)" }
+      return scalar.value < 0x20 ? "\\u00" + hex(UInt8(scalar.value)) : nil
+    }
   }
 
   /// The text, escaped for a Prometheus label value.

@@ -150,10 +150,12 @@ final class PeerRegistry {
   /// Throws if a server without a log has a different number of groups than a server with one. Two servers with logs
   /// may differ, because groups are added by restarting one server at a time.
   private func compareGroups(with greeting: Greeting, mayStop: Bool) throws(Undecodable) {
-    let (isEmpty, isPeerEmpty) = (logs.allSatisfy(\.isEmpty), greeting.logs.allSatisfy(\.isEmpty))
+    let isEmpty = logs.allSatisfy(\.isEmpty)
+    let isPeerEmpty = greeting.logs.allSatisfy(\.isEmpty)
     guard greeting.logs.count != logs.count, isEmpty != isPeerEmpty else { return }
-    let (newcomer, wrong, right) =
-      isEmpty ? (configuration.id, logs.count, greeting.logs.count) : (greeting.sender, greeting.logs.count, logs.count)
+    let newcomer = isEmpty ? configuration.id : greeting.sender
+    let wrong = isEmpty ? logs.count : greeting.logs.count
+    let right = isEmpty ? greeting.logs.count : logs.count
     let reason =
       "\(newcomer) was started with \(configuration.optionNames.groups(wrong)), which does not match its cluster: "
       + "restart \(newcomer) with \(configuration.optionNames.groups(right))"

@@ -19,7 +19,8 @@ struct ServiceRecord: Equatable {
 
   /// The format of a file, or nil if it does not begin with the signature.
   static func format(of bytes: [UInt8]) -> Int? {
-    let (found, expected) = (words(in: bytes), words(in: Array(signature.utf8)))
+    let found = words(in: bytes)
+    let expected = words(in: Array(signature.utf8))
     return found.starts(with: expected) ? found.dropFirst(expected.count).first.flatMap { Int($0) } : nil
   }
 

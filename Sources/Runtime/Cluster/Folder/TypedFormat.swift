@@ -2,10 +2,14 @@ import Bytes
 
 /// The parts of a `RaftNode`'s storage format that the host needs without having the service's types.
 package enum TypedFormat {
-  /// The beginning of a snapshot in any version of the format, and of an entry that no client submitted.
-  package static let snapshotSignature = "RaftApp", controlSignature = "RaftCtl1"
+  /// The beginning of a snapshot in any version of the format.
+  package static let snapshotSignature = "RaftApp"
+  /// The beginning of an entry that no client submitted.
+  package static let controlSignature = "RaftCtl1"
   /// The first byte of each kind of command.
-  package static let commandsTag: UInt8 = 0xC1, queriesTag: UInt8 = 0xD1, minPositionTag: UInt8 = 0xC2
+  package static let commandsTag: UInt8 = 0xC1
+  package static let queriesTag: UInt8 = 0xD1
+  package static let minPositionTag: UInt8 = 0xC2
 
   /// The command after which no command has a lower position than `position`.
   static func command(minPosition position: Int) -> [UInt8] {

@@ -71,7 +71,8 @@ package final class Socket: Sendable {
   package static func pair() -> (Socket, Socket)? {
     var numbers: [Int32] = [0, 0]
     guard socketpair(AF_UNIX, stream, 0, &numbers) == 0 else { return nil }
-    let (one, other) = (Socket(numbers[0]), Socket(numbers[1]))
+    let one = Socket(numbers[0])
+    let other = Socket(numbers[1])
     return one.configured() == nil || other.configured() == nil ? nil : (one, other)
   }
 
@@ -163,7 +164,8 @@ package final class Socket: Sendable {
   func read(into buffer: UnsafeMutableRawBufferPointer) -> ReadResult {
     let count = recv(descriptor, buffer.baseAddress, buffer.count, 0)
     if count > 0 { return .bytes(count) }
-    return count == 0 ? .end : Self.isErrorTransient ? .bytes(0) : .failure
+    if count == 0 { return .end }
+    return Self.isErrorTransient ? .bytes(0) : .failure
   }
 
   /// Writes without blocking. Returns the number of bytes written, or nil if the connection is broken.

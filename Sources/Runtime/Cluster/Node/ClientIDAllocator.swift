@@ -8,7 +8,8 @@ import Vocabulary
 struct ClientIDAllocator: Hashable, Sendable {
   private var next: Int
 
-  private static let serverShift = 57, countBits = 25
+  private static let serverShift = 57
+  private static let countBits = 25
 
   /// Creates the generator for a process with the given start time.
   init(at server: ServerID, startedAt nanoseconds: Int) {

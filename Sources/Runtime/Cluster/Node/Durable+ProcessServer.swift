@@ -88,7 +88,8 @@ import Vocabulary
       }
       let metadata = frame.dropFirst(8).dropLast(4)
       let recordLength = metadata.count + snapshot.data.count
-      var (head, tail) = ([UInt8](), [UInt8]())
+      var head: [UInt8] = []
+      var tail: [UInt8] = []
       head.append(number: UInt32(recordLength))
       head.append(number: checksum { $0.add(UInt64(recordLength)) })
       head += metadata

@@ -23,10 +23,9 @@ struct OptionNames {
 
   /// How to replace a server whose folder cannot be used.
   func replacementAdvice(_ server: ServerID) -> String {
-    let (remove, add) =
-      service == .typed
-      ? ("call `changeMembership(.remove(\(server.number)))`", "`changeMembership(.add(id))`")
-      : ("run `raft remove \(server.number)`", "`raft add`")
+    let remove =
+      service == .typed ? "call `changeMembership(.remove(\(server.number)))`" : "run `raft remove \(server.number)`"
+    let add = service == .typed ? "`changeMembership(.add(id))`" : "`raft add`"
     return "To replace \(server), \(remove), start a new server with \(join), an unused \(id) and an empty folder, and "
       + "add it with \(add) (see Notes/guides/operations.md)"
   }

@@ -63,7 +63,8 @@ final class Peer {
   private var unansweredProbes = 0
   private var maxUnansweredProbes = 5
 
-  private static let minBackoff = Duration.milliseconds(20), maxBackoff = Duration.seconds(1)
+  private static let minBackoff = Duration.milliseconds(20)
+  private static let maxBackoff = Duration.seconds(1)
   static let connectTimeout = Duration.seconds(1)
   /// The timeout for the exchange of greetings.
   static let greetingTimeout = Duration.seconds(10)

@@ -56,8 +56,10 @@ extension Message {
 extension PeerFrame {
   /// The maximum payload length, in bytes.
   static let maxLength = 1 << 26
-  /// The maximum payload length before the sender is admitted, and for a client's frames.
-  static let maxGreetingLength = 1 << 18, maxRequestLength = 1 << 22
+  /// The maximum payload length before the sender is admitted.
+  static let maxGreetingLength = 1 << 18
+  /// The maximum payload length of a client's frames.
+  static let maxRequestLength = 1 << 22
   private static let headerLength = 12
   /// The backlog at which further frames are dropped.
   private static let maxBacklogBytes = 1 << 26

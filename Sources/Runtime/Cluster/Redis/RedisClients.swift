@@ -45,8 +45,11 @@ final class RedisClients {
 
   /// The timeout for an admin command.
   private static let commandTimeout = Duration.seconds(60)
-  /// The time slice of `serve`, and the maximum numbers of admin commands and new connections in a round.
-  private static let timeSlice = Duration.milliseconds(5), adminCommandsPerRound = 4, connectionsPerRound = 256
+  /// The time slice of `serve`.
+  private static let timeSlice = Duration.milliseconds(5)
+  /// The maximum numbers of admin commands and new connections in a round.
+  private static let adminCommandsPerRound = 4
+  private static let connectionsPerRound = 256
   /// A client that has sent nothing for this long is idle, and its next command is not part of the same pipeline.
   private static let idleTime = Duration.milliseconds(50)
   /// Above the soft limit, clients that have stalled for a second are closed; above the hard limit, any are.

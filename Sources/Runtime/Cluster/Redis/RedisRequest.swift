@@ -25,7 +25,9 @@ package struct RedisRequest: Hashable, Sendable {
 struct RedisParser {
   typealias Failure = RedisRequest.ProtocolError
 
-  static let maxArguments = 1 << 16, maxArgumentLength = 1 << 21, maxRequestSize = 1 << 22
+  static let maxArguments = 1 << 16
+  static let maxArgumentLength = 1 << 21
+  static let maxRequestSize = 1 << 22
   private static let maxLineLength = 1 << 16
 
   /// Before a client has authenticated, its requests must be small.

@@ -2,7 +2,9 @@
 ///
 /// `EXEC` combines them into a single store command, so they take effect atomically.
 struct RedisTransaction {
-  static let maxSize = 1 << 22, maxWeight = 1 << 16, maxWatchedKeys = 1 << 10
+  static let maxSize = 1 << 22
+  static let maxWeight = 1 << 16
+  static let maxWatchedKeys = 1 << 10
 
   /// Whether `MULTI` has been received.
   var isOpen = false

@@ -23,9 +23,11 @@ struct BatchedRequest: Hashable {
   let pipelines: [Pipeline]
 
   /// The first byte of a call, which indicates whether the call is read-only.
-  static let readTag: UInt8 = 0xFC, writeTag: UInt8 = 0xFD
+  static let readTag: UInt8 = 0xFC
+  static let writeTag: UInt8 = 0xFD
   /// The cost (`CommandBudget`) beyond which only cheap commands start, per call and per pipeline.
-  private static let callBudget = 1 << 20, pipelineBudget = 1 << 18
+  private static let callBudget = 1 << 20
+  private static let pipelineBudget = 1 << 18
 
   private var isRead: Bool { pipelines.allSatisfy { $0.commands.allSatisfy(\.isRead) } }
 

@@ -9,7 +9,8 @@ struct Glob {
     // As in Redis, `*` is the only pattern with a wildcard that matches the empty key.
     if pattern.count == 1, pattern[0] == Self.star { return true }
     if key.isEmpty { return pattern.isEmpty }
-    var (index, matched) = (0, 0)
+    var index = 0
+    var matched = 0
     // Only the most recent star ever needs to backtrack, so no recursion is needed.
     var retry: (index: Int, matched: Int)?
     while matched < key.count, steps >= 0 {
@@ -18,9 +19,11 @@ struct Glob {
         index += 1
         retry = (index, matched)
       } else if index < pattern.count, let next = element(at: index, matches: key[matched], steps: &steps) {
-        (index, matched) = (next, matched + 1)
+        index = next
+        matched += 1
       } else if let star = retry {
-        (index, matched) = (star.index, star.matched + 1)
+        index = star.index
+        matched = star.matched + 1
         retry = (index, matched)
       } else {
         return false
@@ -49,11 +52,16 @@ struct Glob {
     var index = isNegated ? start + 1 : start
     var isMember = false
     while index < pattern.count, pattern[index] != UInt8(ascii: "]") {
-      var (low, high, length) = (pattern[index], pattern[index], 1)
+      var low = pattern[index]
+      var high = pattern[index]
+      var length = 1
       if low == Self.backslash, index + 1 < pattern.count {
-        (low, high, length) = (pattern[index + 1], pattern[index + 1], 2)
+        low = pattern[index + 1]
+        high = pattern[index + 1]
+        length = 2
       } else if index + 2 < pattern.count, pattern[index + 1] == UInt8(ascii: "-") {
-        (high, length) = (pattern[index + 2], 3)
+        high = pattern[index + 2]
+        length = 3
       }
       isMember = isMember || (min(low, high) <= byte && byte <= max(low, high))
       index += length

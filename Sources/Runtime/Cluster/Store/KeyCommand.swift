@@ -30,7 +30,8 @@ struct KeyCommand: Hashable, Sendable {
   struct SetOptions: OptionSet {
     let rawValue: Int64
 
-    static let ifAbsent = SetOptions(rawValue: 1), ifPresent = SetOptions(rawValue: 2)
+    static let ifAbsent = SetOptions(rawValue: 1)
+    static let ifPresent = SetOptions(rawValue: 2)
     /// The reply is the old value, as with `GET`.
     static let returnsOldValue = SetOptions(rawValue: 4)
     /// The reply is 1 or 0, as with `SETNX`.

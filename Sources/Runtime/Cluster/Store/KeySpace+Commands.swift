@@ -4,7 +4,8 @@ import KeyValue
 struct CommandBudget {
   static let maxReplySize = 1 << 24
   /// A step is one comparison of a key's byte with a pattern. Visiting a key counts as `stepsPerKey`.
-  static let maxSteps = 1 << 23, stepsPerKey = 70
+  static let maxSteps = 1 << 23
+  static let stepsPerKey = 70
 
   /// Bytes of keys and values in the reply.
   var bytes = maxReplySize

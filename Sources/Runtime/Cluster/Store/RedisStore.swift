@@ -12,7 +12,8 @@ import Vocabulary
 /// same keys. Redis keys can be arbitrary bytes.
 public struct RedisStore: ReadableMachine {
   /// The opcodes of two commands that earlier releases wrote to the log. `StoreCommand` uses only low opcodes.
-  private static let legacyAdd: UInt8 = 0xFF, legacyLength: UInt8 = 0xFE
+  private static let legacyAdd: UInt8 = 0xFF
+  private static let legacyLength: UInt8 = 0xFE
 
   private(set) var keys = KeySpace()
 

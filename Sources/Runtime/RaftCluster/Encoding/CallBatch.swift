@@ -14,8 +14,12 @@ package struct CallBatch: Hashable, Sendable {
   /// The calls as JSON. An empty call has been withdrawn, and is skipped.
   package let calls: [[UInt8]]
 
-  /// The maximum size of one call or one result, and the size at which a batch is full.
-  package static let maxCallSize = 1 << 20, maxResultSize = 1 << 24, fullSize = 1 << 20
+  /// The maximum size of one call.
+  package static let maxCallSize = 1 << 20
+  /// The maximum size of one result.
+  package static let maxResultSize = 1 << 24
+  /// The size at which a batch is full.
+  package static let fullSize = 1 << 20
 
   package init(_ kind: Kind, _ calls: [[UInt8]]) {
     self.kind = kind

@@ -6,7 +6,8 @@ struct CodingFailure: Error, Hashable, Comparable, CustomStringConvertible {
   private var path: [String]
 
   /// The numbers of path components, and of characters in each, that a description shows.
-  private static let maxComponents = 12, maxComponentLength = 40
+  private static let maxComponents = 12
+  private static let maxComponentLength = 40
 
   init(_ cause: String, at path: [any CodingKey]) {
     self.cause = cause.hasSuffix(".") ? String(cause.dropLast()) : cause

@@ -4,7 +4,8 @@ import Foundation
 struct EncodingContext {
   var audit: EncodingAudit
   /// The numbers of enclosing JSON containers and of enclosing values. A wrapper adds a value but no container.
-  private var containers: Int32 = 0, values: Int16 = 0
+  private var containers: Int32 = 0
+  private var values: Int16 = 0
   /// Whether a null here would be mistaken for the nil of an enclosing optional.
   private(set) var isInsideOptional = false
 

@@ -55,7 +55,8 @@ package struct SnapshotCheck<Machine: ReplicatedStateMachine> {
   /// Whether the restored state's snapshot differs in a way that neither hash order nor a timestamp explains.
   private func differsReproducibly(_ second: [UInt8], from original: Machine, isJSON: Bool) throws(Undecodable) -> Bool
   {
-    let (before, after) = (histogram(of: bytes), histogram(of: second))
+    let before = histogram(of: bytes)
+    let after = histogram(of: second)
     if before == after {
       guard isJSON, isSmall, trimmingZeros(bytes) != trimmingZeros(second) else { return false }
       return try allRestoredSnapshots { $0 == second }

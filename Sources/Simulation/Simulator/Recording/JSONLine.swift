@@ -189,10 +189,12 @@ struct JSONLine {
       bytes.append(UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10))
       rest /= 10
     } while rest > 0
-    var (first, last) = (start, bytes.count - 1)
+    var first = start
+    var last = bytes.count - 1
     while first < last {
       bytes.swapAt(first, last)
-      (first, last) = (first + 1, last - 1)
+      first += 1
+      last -= 1
     }
   }
 

@@ -78,7 +78,8 @@ extension RecordData {
       case .opened, .done, .resultNotKept: false
       case .redirected, .refused, .busy, .expired: true
       }
-    let (text, prefix) = (wording.response(response), "#\(response.number) ")
+    let text = wording.response(response)
+    let prefix = "#\(response.number) "
     let answer = text.utf8.starts(with: prefix.utf8) ? String(text.dropFirst(prefix.count)) : text
     self = wording.decoder.response(response) ?? RecordData("Response", isRefusal: isRefusal)
     fields = [.number("request", response.number), .text("answer", answer)] + fields

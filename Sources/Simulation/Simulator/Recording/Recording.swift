@@ -63,7 +63,10 @@ public struct Recording: Sendable {
   ///
   /// - Parameter noteData: the data of a note, which the activity has only as text.
   mutating func add(_ activity: Trace.Activity, noteData: RecordData?, at time: Instant, in chart: Chart) {
-    if case .crashed(let id) = activity { (states[id.position], marks[id.position]) = (nil, nil) }
+    if case .crashed(let id) = activity {
+      states[id.position] = nil
+      marks[id.position] = nil
+    }
     if let (line, text, data) = activity.sending(chart.wording) {
       let isRepeated = lastSent?.text == text && lastSent?.data == data
       add(isRepeated ? line : line.with("text", text).with(data), at: time)

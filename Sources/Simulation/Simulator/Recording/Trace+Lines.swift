@@ -38,7 +38,8 @@ extension Trace.Activity {
   func sending(_ wording: Wording) -> (line: JSONLine, text: String, data: RecordData)? {
     switch self {
     case .sent(let envelope):
-      let (message, receiver) = (envelope.message, envelope.receiver)
+      let message = envelope.message
+      let receiver = envelope.receiver
       let line = JSONLine("send", by: envelope.sender).with("to", receiver).with("n", envelope.number)
       return (line.with("term", message.term.number), message.description, RecordData(message))
     case .clientMessageSent(let envelope):

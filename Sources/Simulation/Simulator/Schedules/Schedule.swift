@@ -30,7 +30,10 @@ package struct ScheduledCommand: Sendable {
     package let command: Int
     package let ordinal: Int
 
-    package init(command: Int, ordinal: Int) { (self.command, self.ordinal) = (command, ordinal) }
+    package init(command: Int, ordinal: Int) {
+      self.command = command
+      self.ordinal = ordinal
+    }
   }
 
   /// The details of a crash.
@@ -56,7 +59,10 @@ package struct ScheduledCommand: Sendable {
   package var crash: Crash?
 
   package init(id: Int, time: Instant, _ action: Action, crash: Crash? = nil) {
-    (self.id, self.time, self.action, self.crash) = (id, time, action, crash)
+    self.id = id
+    self.time = time
+    self.action = action
+    self.crash = crash
   }
 
   /// The server that handles the command, or nil if a client does.

@@ -52,12 +52,14 @@ extension Simulation {
   /// Replaces a server and its machine, and discards all queued events.
   package mutating func install(_ node: Node<Server>) {
     var machine = Machine(applier: node.applier)
-    (machine.isUp, machine.disk) = (node.server != nil, node.disk)
+    machine.isUp = node.server != nil
+    machine.disk = node.disk
     for timer in node.timers {
       let slot = machine.timers.slot(for: timer)
       machine.timers[slot].deadline = world.now
     }
-    (world.machines[node.id.position], world.queue) = (machine, EventQueue())
+    world.machines[node.id.position] = machine
+    world.queue = EventQueue()
     servers[node.id.position] = node.server
     views[node.id.position] = view(of: node.id)
   }

@@ -71,7 +71,8 @@ extension World {
   mutating func crashAsCommanded(_ id: ServerID, keeping savedState: PersistentState) {
     var random = random
     if let parameters = manual?.crash?.disk {
-      (machines[id.position].disk.faults, random) = (parameters.faults, parameters.random)
+      machines[id.position].disk.faults = parameters.faults
+      random = parameters.random
     } else {
       machines[id.position].disk.discardUnsynced()
     }

@@ -20,7 +20,10 @@ package struct ReplicaObserver: Sendable {
     var before = isBoot ? ReplicaState() : states[id]
     var applied: [(index: Index, operation: ReplicaState.Operation?)] = []
     for effect in effects {
-      if case .restore(let snapshot) = effect { (before, applied) = (decoder.state(snapshot.data), []) }
+      if case .restore(let snapshot) = effect {
+        before = decoder.state(snapshot.data)
+        applied = []
+      }
       guard case .apply(let entry, let index) = effect else { continue }
       applied.append((index, decoder.loggedRequest(entry).flatMap(decoder.operation)))
     }

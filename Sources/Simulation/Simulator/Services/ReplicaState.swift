@@ -49,7 +49,8 @@ package struct ReplicaState: Sendable {
     if let key = (pairs + other.pairs).first(where: { value(of: $0.key) != other.value(of: $0.key) })?.key {
       return ("key \(key)", value(of: key)?.valueInWords ?? "missing", other.value(of: key)?.valueInWords ?? "missing")
     }
-    let (own, others) = (fields, other.fields)
+    let own = fields
+    let others = other.fields
     func text(of label: String, in fields: [Presentation.Field]) -> String {
       fields.first { $0.label == label }?.text ?? "missing"
     }
@@ -79,7 +80,9 @@ extension ReplicaState {
       others.append(Presentation.Field(label, "\(try reader.number() as UInt64)\(unit)"))
     }
     for _ in 0..<(try reader.number() as UInt64) {
-      let (id, request, lastUse): (UInt64, UInt64, UInt64) = try (reader.number(), reader.number(), reader.number())
+      let id: UInt64 = try reader.number()
+      let request: UInt64 = try reader.number()
+      let lastUse: UInt64 = try reader.number()
       let result = try reader.byte() == 0 ? nil : try reader.bytes(Int(clamping: try reader.number() as UInt64))
       clients.append(Client(.session(Index(id)), lastRequest: request, result: result))
       others.append(Presentation.Field("the cached result of session \(id)", result.map(describe) ?? "missing"))

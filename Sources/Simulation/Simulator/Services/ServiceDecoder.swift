@@ -24,7 +24,9 @@ extension Request {
     guard case .command(let bytes) = entry.content else { return nil }
     var reader = ByteReader(bytes[...])
     do throws(Undecodable) {
-      let (_, number, kind): (UInt64, UInt64, UInt8) = try (reader.number(), reader.number(), reader.byte())
+      _ = try reader.number() as UInt64
+      let number: UInt64 = try reader.number()
+      let kind: UInt8 = try reader.byte()
       switch kind {
       case 1 where bytes.count == 17 + 3 * 8: self.init(number: number, .open)
       case 2:
