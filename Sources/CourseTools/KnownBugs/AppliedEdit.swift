@@ -37,9 +37,9 @@ struct AppliedEdit {
     // The match is widened to whole lines.
     let first = code.lineIndex(at: match.lowerBound)
     let old = Array(code.lines[first...].prefix("\(code.text[match])\n".lines.count))
-    let before = String(code.text[..<match.lowerBound].reversed().prefix { $0 != "\n" }.reversed())
-    let after = code.text[match.upperBound...].prefix { $0 != "\n" }
-    let new = "\(before)\(replacement)\(after)\n".lines
+    let linePrefix = String(code.text[..<match.lowerBound].reversed().prefix { $0 != "\n" }.reversed())
+    let lineSuffix = code.text[match.upperBound...].prefix { $0 != "\n" }
+    let new = "\(linePrefix)\(replacement)\(lineSuffix)\n".lines
 
     let commented = Self.restoringComments(of: old, in: new)
     let head = code.source[..<old[0].leadingComments.startIndex]

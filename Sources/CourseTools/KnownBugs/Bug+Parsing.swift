@@ -25,7 +25,7 @@ extension Bug {
     }
 
     private var part = Part.title
-    private var title = ("", "")
+    private var title = (id: "", name: "")
     private var fields: [String: String] = [:]
     private var lastField = ""
     private var find: [String] = []
@@ -86,7 +86,8 @@ extension Bug {
       let file = fields["file"] ?? ""
       edits.append(
         Edit(file: file, find: find.joined(separator: "\n"), replacement: replacement.joined(separator: "\n")))
-      (find, replacement) = ([], [])
+      find = []
+      replacement = []
     }
 
     mutating func bug() throws -> Bug {
@@ -106,7 +107,7 @@ extension Bug {
         return category
       }
       return Bug(
-        id: title.0, name: title.1, properties: properties, category: category, explanation: explanation,
+        id: title.id, name: title.name, properties: properties, category: category, explanation: explanation,
         componentOnlyReason: fields["inside"],
         equivalence: equivalence, test: fields["test"], edits: edits)
     }

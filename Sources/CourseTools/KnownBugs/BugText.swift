@@ -22,7 +22,7 @@ struct BugText {
     let grouped = try checkout.files(in: folder, endingIn: ".bugs").flatMap { name in
       split(try checkout.text(of: "\(folder)/\(name)"), at: "\(folder)/\(name)")
     }
-    return (single + grouped).map { ($0.id, $0) }.sorted { $0.0 < $1.0 }.map(\.1)
+    return (single + grouped).map { (id: $0.id, text: $0) }.sorted { $0.id < $1.id }.map(\.text)
   }
 
   private static func split(_ text: String, at path: String) -> [BugText] {

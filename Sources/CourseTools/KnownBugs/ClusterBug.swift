@@ -18,7 +18,8 @@ package struct ClusterBug: Sendable {
 
   private init(_ bug: Bug, in checkout: Checkout) throws {
     guard let test = bug.test else { throw CommandError.failed("the test: line is missing") }
-    (self.bug, self.test) = (bug, test)
+    self.bug = bug
+    self.test = test
     texts = try bug.edits.reduce(into: [:]) { texts, edit in
       guard let path = Layout.path(of: edit.file) else {
         throw CommandError.failed("\(edit.file) does not belong to any module")

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Parsing the authors' commands", .deadline)
 struct AuthorCommandLineTests {
-  private static let first = Lesson.all[0]
+  private static let firstLesson = Lesson.all[0]
 
   @Test(
     "`lab cut` is parsed",
@@ -17,8 +17,8 @@ struct AuthorCommandLineTests {
       ("--force", CutCommand(force: true)),
       ("--check --format json", CutCommand(check: true, format: .json)),
     ])
-  func cut(line: String, wanted: CutCommand) throws {
-    #expect(try CutCommand(parsing: words(line)) == wanted)
+  func cut(line: String, expected: CutCommand) throws {
+    #expect(try CutCommand(parsing: arguments(in: line)) == expected)
   }
 
   @Test(
@@ -28,33 +28,33 @@ struct AuthorCommandLineTests {
       ("--through 2 ../raft --format json", HandoutCommand(folder: "../raft", through: 2, format: .json)),
       ("../raft --through=0", HandoutCommand(folder: "../raft")),
     ])
-  func handout(line: String, wanted: HandoutCommand) throws {
-    #expect(try HandoutCommand(parsing: words(line)) == wanted)
+  func handout(line: String, expected: HandoutCommand) throws {
+    #expect(try HandoutCommand(parsing: arguments(in: line)) == expected)
   }
 
   @Test(
     "`lab bugs` is parsed",
     arguments: [
-      ("1", BugsRequest(lessons: [first])),
-      ("1 E01 E02 --format json", BugsRequest(lessons: [first], only: ["E01", "E02"], format: .json)),
-      ("1 --sample 10", BugsRequest(lessons: [first], sample: Sample(every: 10))),
-      ("1 --sample 10:9", BugsRequest(lessons: [first], sample: Sample(every: 10, from: 9))),
+      ("1", BugsRequest(lessons: [firstLesson])),
+      ("1 E01 E02 --format json", BugsRequest(lessons: [firstLesson], only: ["E01", "E02"], format: .json)),
+      ("1 --sample 10", BugsRequest(lessons: [firstLesson], sample: Sample(every: 10))),
+      ("1 --sample 10:9", BugsRequest(lessons: [firstLesson], sample: Sample(every: 10, from: 9))),
       ("--check", BugsRequest(lessons: Lesson.all, isCheck: true)),
       ("--write", BugsRequest(lessons: Lesson.all, writes: true)),
-      ("1 --check --jobs 3", BugsRequest(lessons: [first], isCheck: true, jobs: 3)),
+      ("1 --check --jobs 3", BugsRequest(lessons: [firstLesson], isCheck: true, jobs: 3)),
     ])
-  func bugs(line: String, wanted: BugsRequest) throws {
-    #expect(try BugsRequest(parsing: words(line)) == wanted)
+  func bugs(line: String, expected: BugsRequest) throws {
+    #expect(try BugsRequest(parsing: arguments(in: line)) == expected)
   }
 
   @Test(
     "`lab mutate` is parsed",
     arguments: [
-      ("1 A.swift --jobs 2", MutateRequest(lesson: first, files: ["A.swift"], jobs: 2)),
-      ("1 --list --sample 10:3", MutateRequest(lesson: first, sample: Sample(every: 10, from: 3), isList: true)),
+      ("1 A.swift --jobs 2", MutateRequest(lesson: firstLesson, files: ["A.swift"], jobs: 2)),
+      ("1 --list --sample 10:3", MutateRequest(lesson: firstLesson, sample: Sample(every: 10, from: 3), isList: true)),
     ])
-  func mutate(line: String, wanted: MutateRequest) throws {
-    #expect(try MutateRequest(parsing: words(line)) == wanted)
+  func mutate(line: String, expected: MutateRequest) throws {
+    #expect(try MutateRequest(parsing: arguments(in: line)) == expected)
   }
 
   @Test(
@@ -82,20 +82,20 @@ struct AuthorCommandLineTests {
       ("cut --check --force", "cannot be combined with"),
       ("cut --format xml", "text or json"),
     ])
-  func refuses(line: String, accepted: String) throws {
-    let rest = words(line).dropFirst()
-    let problem = try #require(throws: CommandError.self) {
-      switch words(line).first {
-      case "cut": _ = try CutCommand(parsing: rest)
-      case "handout": _ = try HandoutCommand(parsing: rest)
-      case "bugs": _ = try BugsRequest(parsing: rest)
-      default: _ = try MutateRequest(parsing: rest)
+  func rejectsInvalidArguments(line: String, expectedMessage: String) throws {
+    let options = arguments(in: line).dropFirst()
+    let error = try #require(throws: CommandError.self) {
+      switch arguments(in: line).first {
+      case "cut": _ = try CutCommand(parsing: options)
+      case "handout": _ = try HandoutCommand(parsing: options)
+      case "bugs": _ = try BugsRequest(parsing: options)
+      default: _ = try MutateRequest(parsing: options)
       }
     }
-    #expect(problem.kind.rawValue == 64)
-    #expect(problem.message.contains(accepted), "\(problem.message)")
-    #expect(!problem.message.contains("\n"))
+    #expect(error.kind.rawValue == 64, "the exit code must be EX_USAGE")
+    #expect(error.message.contains(expectedMessage), "\(error.message)")
+    #expect(!error.message.contains("\n"))
   }
 
-  private func words(_ line: String) -> ArraySlice<String> { line.split(separator: " ").map(String.init)[...] }
+  private func arguments(in line: String) -> ArraySlice<String> { line.split(separator: " ").map(String.init)[...] }
 }

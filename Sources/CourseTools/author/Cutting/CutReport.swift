@@ -25,10 +25,9 @@ struct CutReport: Encodable, Equatable {
     guard faults.isEmpty else {
       return faults.map { "\($0.file):\($0.line): \($0.message)" }.joined(separator: "\n")
     }
-    let files = differences.map { difference in
-      isCheck
-        ? difference.message
-        : difference.isWritten ? "wrote \(difference.path)" : "skipped \(difference.message)"
+    let files = differences.map { difference -> String in
+      guard !isCheck else { return difference.message }
+      return difference.isWritten ? "wrote \(difference.path)" : "skipped \(difference.message)"
     }
     return (files + [verdict].compactMap(\.self)).joined(separator: "\n")
   }

@@ -34,7 +34,8 @@ extension LabFiles {
 
   /// Describes the first line in which two texts differ.
   private static func describe(_ path: String, _ actual: String, _ expected: String) -> String {
-    let (actual, expected) = (actual.lines, expected.lines)
+    let actual = actual.lines
+    let expected = expected.lines
     let line = zip(actual, expected).prefix { $0 == $1 }.count
     let actualLine = line < actual.count ? "\"\(actual[line].trimmed)\"" : "the end of the file"
     let expectedLine = line < expected.count ? "\"\(expected[line].trimmed)\"" : "the end of the file"

@@ -11,7 +11,8 @@ struct LabStep {
 
   init(filling hole: String, from before: [TestResult], to after: [TestResult], in handout: String) {
     self.hole = hole
-    let (passed, expected) = (before.filter(\.passed).map(\.test), Self.tests(for: hole, in: handout))
+    let passed = before.filter(\.passed).map(\.test)
+    let expected = Self.tests(for: hole, in: handout)
     newlyPassing = after.filter { $0.passed && !passed.contains($0.test) }.map(\.test)
     stillFailing = after.filter { !$0.passed && expected.contains($0.test) }.map(\.test)
   }

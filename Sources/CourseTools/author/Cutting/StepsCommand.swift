@@ -28,8 +28,10 @@ struct StepsCommand {
   private func runSteps(
     _ lesson: Lesson, in context: Context
   ) throws -> (steps: [LabStep], marks: MarkProgression?, firstRun: FirstRunCheck?) {
-    let (checkout, terminal) = (context.checkout, context.terminal)
-    let (table, rubric) = try (checkout.pointsTable(of: lesson), checkout.settings(for: [lesson]).rubric)
+    let checkout = context.checkout
+    let terminal = context.terminal
+    let table = try checkout.pointsTable(of: lesson)
+    let rubric = try checkout.settings(for: [lesson]).rubric
     terminal.printStatus("Building the package for lesson \(lesson.number) …")
     let baseline = try BaselineBuild(Zoo(lesson: lesson, checkout: checkout), on: terminal)
     let runners = try baseline.runners(BugsRequest.processors, terminal)

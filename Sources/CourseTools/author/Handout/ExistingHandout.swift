@@ -61,7 +61,8 @@ struct ExistingHandout {
           - make a new handout with `swift run lab handout NEW-DIR`, and have students move their code into its holes
         """)
     }
-    let (checkout, path) = version == .second ? (course, Handout.legacyRecord) : (repository, HandoutRecord.file)
+    let checkout = version == .second ? course : repository
+    let path = version == .second ? Handout.legacyRecord : HandoutRecord.file
     guard let record = try HandoutRecord(in: checkout, at: path) else {
       throw CommandError.environment(
         "\(checkout.url(path).path) is missing, so edited files cannot be recognized; restore it from git")

@@ -45,9 +45,9 @@ extension Handout {
     }
 
     private func isWithheld(_ path: String, of lesson: Lesson) -> Bool {
-      lesson.isHiddenTest(path) || settings.withholdHints && path == lesson.hints
-        || (settings.withholdNotes && path == lesson.note || lesson.isChallengeFile(path))
-          && !selection.solutions.contains(lesson)
+      if lesson.isHiddenTest(path) || (settings.withholdHints && path == lesson.hints) { return true }
+      let revealsSolution = (settings.withholdNotes && path == lesson.note) || lesson.isChallengeFile(path)
+      return revealsSolution && !selection.solutions.contains(lesson)
     }
 
     /// Whether all the code that a scenario can execute is handed out. Its code file outlines that code.

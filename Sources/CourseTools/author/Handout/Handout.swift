@@ -40,7 +40,9 @@ struct Handout: Equatable {
     files.append(File(path: ClassroomWorkflow.path, text: ClassroomWorkflow.text))
     files += selection.lessons.map { File(path: $0.answers, text: WrittenQuestions(of: $0, in: course).template) }
     if settings != CourseSettings() { files.append(File(path: CourseSettings.file, text: try settings.json() + "\n")) }
-    (self.selection, self.starterFiles, self.settings) = (selection, starterFiles, settings)
+    self.selection = selection
+    self.starterFiles = starterFiles
+    self.settings = settings
     self.files = Self.unlinkingWithheldFiles(in: files).sorted { $0.path < $1.path }
     for lesson in selection.lessons { try requireListedTests(of: lesson, in: course) }
   }

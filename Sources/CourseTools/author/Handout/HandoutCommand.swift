@@ -138,7 +138,8 @@ extension HandoutCommand {
     settings = arguments.text("--settings").map { URL(filePath: $0).absoluteURL }
     guard isUpdate || !force else { throw CommandError.usage("--force applies only to --update") }
     if let list = arguments.text("--labs") {
-      (labs, isRange) = (try Lesson.list(list), !list.contains(","))
+      labs = try Lesson.list(list)
+      isRange = !list.contains(",")
       guard isUpdate || arguments.text("--through") == nil else {
         throw CommandError.usage(
           "--labs already includes the solutions that its labs need, so it cannot be combined with --through")

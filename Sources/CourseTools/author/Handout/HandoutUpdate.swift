@@ -84,9 +84,13 @@ struct HandoutUpdate: Encodable {
   /// One line for each folder that moved, and for each file that moved by itself.
   private var movedFolders: [String] {
     let lines = moved.map { old, new in
-      var (old, new) = (old.split(separator: "/"), new.split(separator: "/"))
-      while min(old.count, new.count) > 2, old.last == new.last { (old, new) = (old.dropLast(), new.dropLast()) }
-      return "\(old.joined(separator: "/")) -> \(new.joined(separator: "/"))"
+      var oldParts = old.split(separator: "/")
+      var newParts = new.split(separator: "/")
+      while min(oldParts.count, newParts.count) > 2, oldParts.last == newParts.last {
+        oldParts.removeLast()
+        newParts.removeLast()
+      }
+      return "\(oldParts.joined(separator: "/")) -> \(newParts.joined(separator: "/"))"
     }
     return Set(lines).sorted()
   }

@@ -18,8 +18,10 @@ struct LeakCheck {
     var message: String { "\(path):\(line): reveals the solution to hole \(hole): \(quotation)" }
   }
 
-  /// The maximum number of characters that a single line, and a sequence of lines, may quote from a solution.
-  private static let (maxLineLength, maxTotalLength) = (59, 39)
+  /// The maximum number of characters that a single line may quote from a solution.
+  private static let maxLineLength = 59
+  /// The maximum number of characters that consecutive lines may quote together.
+  private static let maxTotalLength = 39
 
   /// The solutions, hole by hole.
   private let solutions: [(hole: String, lines: [String])]
@@ -101,7 +103,9 @@ private struct Quotation {
   /// Splits a text at line ends and backticks. It makes a single pass, because every file of a handout is checked.
   static func all(in text: String) -> [Quotation] {
     var quotations: [Quotation] = []
-    var (line, code, word) = (1, "", "")
+    var line = 1
+    var code = ""
+    var word = ""
     var isComment: Bool?
     for scalar in (text + "\n").unicodeScalars {
       let endsPart = scalar == "\n" || scalar == "`"
@@ -116,7 +120,8 @@ private struct Quotation {
       }
       guard endsPart else { continue }
       if !code.isEmpty { quotations.append(Quotation(line: line, code: code, isComment: isComment == true)) }
-      (code, isComment) = ("", nil)
+      code = ""
+      isComment = nil
       if scalar == "\n" { line += 1 }
     }
     return quotations

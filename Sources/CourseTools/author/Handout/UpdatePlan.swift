@@ -14,7 +14,9 @@ struct UpdatePlan {
 
   init(from existing: ExistingHandout, to handout: Handout) throws {
     let repository = existing.repository
-    (self.existing, self.handout, record) = (existing, handout, handout.record)
+    self.existing = existing
+    self.handout = handout
+    record = handout.record
     texts = Dictionary(uniqueKeysWithValues: handout.files.map { ($0.path, $0.text) })
     report = HandoutUpdate(
       folder: repository.root.path, backups: repository.newBackupFolder(named: "update"),
@@ -47,7 +49,8 @@ struct UpdatePlan {
 
 extension UpdatePlan {
   private mutating func update(_ path: String) {
-    let (found, new) = (existing.text(of: path), texts[path].map { withSettings($0, at: path) })
+    let found = existing.text(of: path)
+    let new = texts[path].map { withSettings($0, at: path) }
     let isKnown = existing.checksums[path] != nil
     // The settings are either the repository's own, or those that the instructor asked for.
     if path == CourseSettings.file {

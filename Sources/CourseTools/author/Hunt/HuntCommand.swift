@@ -30,7 +30,7 @@ struct HuntCommand: Equatable {
 
       One of the files in \(folder) has a bug. Which line is it on? You have \(Self.maxGuesses) guesses.
       """)
-    guard try ask(about: hunt, on: context.terminal, answer: { readLine() }) else { return true }
+    guard try readGuesses(for: hunt, on: context.terminal, answer: { readLine() }) else { return true }
     let found = context.checkout.exists(foundBugsPath) ? try context.checkout.text(of: foundBugsPath) : ""
     try context.checkout.write(found + hunt.bug.id + "\n", to: foundBugsPath)
     return true
@@ -78,7 +78,7 @@ struct HuntCommand: Equatable {
   }
 
   /// Reads guesses until one is correct or none are left, then explains the bug. Returns whether it was found.
-  func ask(about hunt: Hunt, on terminal: Terminal, answer: () -> String?) throws -> Bool {
+  func readGuesses(for hunt: Hunt, on terminal: Terminal, answer: () -> String?) throws -> Bool {
     var remaining = Self.maxGuesses
     while remaining > 0 {
       try terminal.write("\nFILE:LINE> ")

@@ -58,7 +58,8 @@ struct BugRunner: Sendable {
     let deterministic = tests.keys.filter { tests[$0] != .random }
     if scope == .allRandom {
       var runRequest = SuiteRunner.RunRequest()
-      (runRequest.included, runRequest.maxHangs) = (tests.keys.filter { tests[$0] == .random }, 1)
+      runRequest.included = tests.keys.filter { tests[$0] == .random }
+      runRequest.maxHangs = 1
       return .completed(try runner.run(runRequest).results)
     }
     for group in scope == .allScripts ? [deterministic, nil] : [likely, quickTests, nil] {

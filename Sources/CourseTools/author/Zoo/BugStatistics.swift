@@ -33,7 +33,7 @@ struct BugStatistics: Equatable {
   init(in text: String) throws {
     rows = try String(Self.section(of: text)).lines.compactMap { line in
       let numbers = line.split(separator: "|").map { Int($0.trimmed) }
-      guard numbers.count == 5, case let (lesson?, bugs?, caught?) = (numbers[0], numbers[1], numbers[2]),
+      guard numbers.count == 5, let lesson = numbers[0], let bugs = numbers[1], let caught = numbers[2],
         let rare = numbers[3], let equivalent = numbers[4]
       else { return nil }
       return Row(lesson: lesson, bugs: bugs, caught: caught, rare: rare, equivalent: equivalent)

@@ -89,9 +89,11 @@ struct BugSurvey {
   private static func shrink(_ results: [TestResult], with runner: SuiteRunner) throws -> Observation {
     let candidates = results.filter { $0.death == nil && $0.shownFailure?.diagnosis?.canShrink == true }
       .sorted { $0.shownFailure?.events ?? 0 < $1.shownFailure?.events ?? 0 }
-    var (observation, parts) = (Observation(), [String]())
+    var observation = Observation()
+    var parts = [String]()
     for result in candidates.prefix(1) + candidates.dropFirst().suffix(1) {
-      let (events, start) = (result.shownFailure?.events ?? 0, ContinuousClock.now)
+      let events = result.shownFailure?.events ?? 0
+      let start = ContinuousClock.now
       let lengths = try runner.shrinking(result)?.shownFailure?.diagnosis?.shrinking
       let seconds = (ContinuousClock.now - start) / .seconds(1)
       observation.lengths.append(lengths ?? Shrinking(from: events, to: events))

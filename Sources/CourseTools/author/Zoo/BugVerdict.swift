@@ -2,51 +2,6 @@ import Console
 import Course
 import KnownBugs
 
-/// The test that catches a bug most reliably: it reports an expected rule on the largest share of its seeds.
-struct KillingTest: Equatable, Sendable {
-  let test: String
-  /// The reported rule, with its section in the paper.
-  let property: String
-  /// The test fails on `failing` of `seedCount` seeds. A scripted test counts as one seed.
-  let failing: Int
-  let seedCount: Int
-
-  /// Whether the test fails on at least half of its seeds.
-  var isReliable: Bool { 2 * failing >= seedCount }
-
-  /// Finds the most reliable test in the results; nil if no test reports one of the bug's rules.
-  init?(of bug: Bug, in results: [TestResult]) {
-    let candidates = results.flatMap { Self.all(of: bug, in: $0) }
-    guard var best = candidates.first else { return nil }
-    for candidate in candidates where candidate.failing * best.seedCount > best.failing * candidate.seedCount {
-      best = candidate
-    }
-    self = best
-  }
-
-  private init(test: String, property: String, failing: Int, seedCount: Int) {
-    (self.test, self.property, self.failing, self.seedCount) = (test, property, failing, seedCount)
-  }
-
-  private static func all(of bug: Bug, in result: TestResult) -> [KillingTest] {
-    let failures = result.failures.filter { bug.isNamed(by: [$0.property]) }.map { failure in
-      let section = failure.section.isEmpty ? "" : " (\(failure.section))"
-      return KillingTest(
-        test: result.test, property: failure.property + section, failing: failure.failing, seedCount: failure.played)
-    }
-    guard let termination = result.death, bug.isNamed(by: [termination.property]) else { return failures }
-    // The process terminates on the first failing seed. Seeds start at 1.
-    let seedCount = result.lastRun.map { Int(clamping: max(1, $0.seed)) } ?? 1
-    return failures + [KillingTest(test: result.test, property: termination.property, failing: 1, seedCount: seedCount)]
-  }
-
-  /// A description such as `Votes/late: Election Safety (§5.2), on 3 of 7 seeds`.
-  var text: String {
-    let seeds = failing < seedCount ? ", on \(failing) of \(seedCount) seeds" : ""
-    return "\(test): \(property)\(seeds)"
-  }
-}
-
 /// The outcome of running the suite on a bug.
 enum BugVerdict: Equatable, Sendable {
   /// A test reported an expected rule. If all tests ran, `tests` is the number that failed.
@@ -140,46 +95,5 @@ extension Bug {
   func agrees(with found: [Failure.Category]) -> Bool {
     guard let category else { return true }
     return found.contains(.safety) == (category == .safety) && (category == .convention || found.contains(category))
-  }
-}
-
-/// The JSON output of `lab bugs` for one lesson.
-struct BugsDocument: Encodable {
-  struct Entry: Encodable {
-    let id: String
-    let name: String
-    let category: Failure.Category?
-    let right: Bool
-    let verdict: String
-    /// The test that catches the bug. It fails on `failing` of `played` seeds.
-    let test: String?
-    let failing: Int?
-    let played: Int?
-
-    init(_ bug: Bug, _ verdict: BugVerdict) {
-      (id, name, right, self.verdict) = (bug.id, bug.name, verdict.isExpected, verdict.text)
-      category = bug.category
-      if case .caught(let best, _) = verdict {
-        (test, failing, played) = (best.test, best.failing, best.seedCount)
-      } else {
-        (test, failing, played) = (nil, nil, nil)
-      }
-    }
-  }
-
-  let lesson: Int
-  let bugs: [Entry]
-  let caught: Int
-  let of: Int
-  /// The bugs that are caught on fewer than half of the seeds. Safety bugs are caught on a fixed one.
-  let rare: [String]
-
-  init(_ lesson: Lesson, _ verdicts: [(bug: Bug, verdict: BugVerdict)]) {
-    self.lesson = lesson.number
-    bugs = verdicts.map { Entry($0.bug, $0.verdict) }
-    let nonEquivalent = verdicts.filter { $0.bug.equivalence == nil }
-    caught = nonEquivalent.filter { $0.verdict.isExpected }.count
-    of = nonEquivalent.count
-    rare = verdicts.filter { $0.verdict.isRare && $0.bug.category != .safety }.map(\.bug.id)
   }
 }

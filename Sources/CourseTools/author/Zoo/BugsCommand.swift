@@ -24,7 +24,9 @@ struct BugsCommand {
     init(_ bug: Bug, _ outcome: BugRunner.Outcome, isExhaustive: Bool) {
       self.bug = bug
       switch outcome {
-      case .doesNotCompile(let output): (verdict, failing) = (.doesNotCompile(output), nil)
+      case .doesNotCompile(let output):
+        verdict = .doesNotCompile(output)
+        failing = nil
       case .completed(let results):
         verdict = BugVerdict(of: bug, from: results, isExhaustive: isExhaustive)
         failing = results.first { $0.shownFailure?.recording != nil } ?? results.first { !$0.passed }
@@ -48,7 +50,7 @@ struct BugsCommand {
       if request.runsAll, request.writes { try saveRuns(of: evaluations, in: lesson) }
     }
     if request.format == .json { try terminal.printLine(documents.json()) }
-    return documents.allSatisfy { $0.bugs.allSatisfy(\.right) }
+    return documents.allSatisfy { $0.bugs.allSatisfy(\.isExpected) }
   }
 
   private func runBugs(_ lesson: Lesson) throws -> [Evaluation] {

@@ -1,4 +1,3 @@
-import CompilerDriver
 import Console
 import Course
 import Foundation
@@ -14,7 +13,8 @@ struct ClusterBugsCommand {
   }
 
   func run(in context: Context) throws -> Bool {
-    let (checkout, terminal) = (context.checkout, context.terminal)
+    let checkout = context.checkout
+    let terminal = context.terminal
     let bugs = try selected(from: try ClusterBug.all(in: checkout))
     let interrupts = Interrupts.block()
     defer { interrupts.unblock() }
@@ -26,10 +26,11 @@ struct ClusterBugsCommand {
         let targets = ClusterTests.targets.joined(separator: ", ")
         throw CommandError.failed("\(failing) does not exist, or fails even without a bug (searched: \(targets))")
       }
-      return try bugs.count { known in
-        let isCaught = try !tests.passes(known.test, with: known.texts)
-        let id = terminal.styled(known.bug.id.padded(to: 4), isCaught ? .green : .red)
-        try terminal.printLine("\(id)  \(known.bug.name)\n      \(isCaught ? "caught" : "NOT caught") by \(known.test)")
+      return try bugs.count { clusterBug in
+        let isCaught = try !tests.passes(clusterBug.test, with: clusterBug.texts)
+        let id = terminal.styled(clusterBug.bug.id.padded(to: 4), isCaught ? .green : .red)
+        try terminal.printLine(
+          "\(id)  \(clusterBug.bug.name)\n      \(isCaught ? "caught" : "NOT caught") by \(clusterBug.test)")
         return isCaught
       }
     }
@@ -44,44 +45,5 @@ struct ClusterBugsCommand {
       throw CommandError.usage("the cluster has no bug \"\(id)\"; the bugs are \(names.joined(separator: ", "))")
     }
     return all.filter { only.isEmpty || only.contains($0.bug.id) }
-  }
-}
-
-/// The test executables that catch the cluster's bugs. The package's own files are not modified.
-private struct ClusterTests {
-  static let targets = ["ClusterTests", "FileDiskTests", "WireTests", "PersistenceLab"]
-
-  private let build: ModuleBuild
-  private var compiler: ModuleCompiler
-
-  init(of package: Checkout, in folder: Folder, on terminal: Terminal) throws {
-    let environment = PackageBuild.inheritedEnvironment.merging(["RAFTLABS_MINE": ""]) { $1 }
-    build = try ModuleBuild(Self.targets, of: package, environment: environment, in: folder.subfolder("modules"))
-    try build.update(on: terminal) { .failed("the tests do not compile:\n\($0)") }
-    compiler = ModuleCompiler(above: build, of: package, in: folder)
-  }
-
-  /// Runs a test, such as `DiskTests/durability`, with the given contents in place of the package's files.
-  mutating func passes(_ test: String, with texts: [String: String] = [:]) throws -> Bool {
-    guard let main = try module(of: test) else { return false }
-    let program = texts.isEmpty ? build.program(main.name) : compiler.folder.url("tests")
-    do {
-      if !texts.isEmpty { try compiler.build(main, with: texts, to: program) }
-    } catch BuildFailure.errors(let errors) {
-      throw CommandError.failed("a bug does not compile:\n\(errors)")
-    }
-    let arguments = ["--testing-library", "swift-testing", "--filter", "\\.\(test)\\("]
-    let output = compiler.folder.url("output.txt")
-    // Run the tests at full size, because a sample may miss the case that exposes the bug.
-    let environment = ProcessInfo.processInfo.environment.merging(["RAFTLABS_FULL_SIZE": "1"]) { $1 }
-    let child = ChildProcess(program: program, arguments: arguments, environment: environment, output: .file(output))
-    return try child.run() == .exited(0)
-  }
-
-  private func module(of test: String) throws -> Module? {
-    let suite = "struct \(test.prefix { $0 != "/" }) "
-    return try Self.targets.map(build.module).first { module in
-      try module.sources.contains { try String(contentsOfFile: $0, encoding: .utf8).containsBytes(suite) }
-    }
   }
 }

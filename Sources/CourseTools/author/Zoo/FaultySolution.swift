@@ -6,7 +6,7 @@ import KnownBugs
 struct FaultySolution: Sendable {
   /// What the `Hint:` line of a report points at.
   enum Hint: String, CaseIterable {
-    case right = "the cause of the failure"
+    case cause = "the cause of the failure"
     case otherBug = "another bug"
     case correctCode = "correct code"
     case none = "no hole"
@@ -62,14 +62,22 @@ struct FaultySolution: Sendable {
   /// Fixes the cause of the reported failure until all tests pass, and rates the hint of each report.
   func repair(with runner: inout BugRunner) throws -> [Step] {
     runner.compiler.allowsWarnings = true
-    var (remaining, steps) = (bugs, [Step]())
+    var remaining = bugs
+    var steps = [Step]()
     while !remaining.isEmpty {
       let results = try results(with: remaining, &runner)
       guard let shown = try ShownFailure(of: remaining, in: zoo, from: results, runner: runner) else { break }
       let causes = try remaining.count == 1 ? remaining : causes(of: shown.result, among: remaining, &runner)
       let hinted = shown.hint.flatMap { hole in remaining.first { holes[$0.id]?.contains(hole) == true } }
       let fixed = causes.first { $0 == hinted } ?? causes[0]
-      let hint: Hint = shown.hint == nil ? .none : hinted == nil ? .correctCode : hinted == fixed ? .right : .otherBug
+      let hint: Hint =
+        if shown.hint == nil {
+          .none
+        } else if hinted == nil {
+          .correctCode
+        } else {
+          hinted == fixed ? .cause : .otherBug
+        }
       let cause = "\(fixed.id) in \(listed(holes[fixed.id, default: []].sorted()))"
       let target = (shown.hint.map { "\($0), " } ?? "") + hint.rawValue
       steps.append(Step(hint: hint, text: "\(shown.result.test) (\(cause)): \(target)"))

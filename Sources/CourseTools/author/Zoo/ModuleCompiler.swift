@@ -96,8 +96,8 @@ extension ModuleCompiler {
     }
   }
 
-  /// Compiles one file of a module with the compiler's frontend, and returns its interface: bytes that change whenever a
-  /// declaration that other files depend on changes. With optimization, they would change with every edit.
+  /// Compiles one file of a module with the compiler's frontend, and returns its interface: bytes that change whenever
+  /// a declaration that other files depend on changes. With optimization, they would change with every edit.
   private mutating func compile(_ source: String, of module: Module, into output: Folder) throws -> [UInt8] {
     let command = baseline.command(for: module).filter { $0 != "-Xfrontend" }
     let inputs = module.sources.flatMap { $0 == source ? ["-primary-file", $0] : [$0] }

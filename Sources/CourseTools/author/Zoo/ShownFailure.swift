@@ -14,7 +14,9 @@ struct ShownFailure: Sendable {
   /// Diagnoses the tests that the runner has just run. Nil if none failed.
   init?(of bugs: [Bug], in zoo: Zoo, from results: [TestResult], runner: BugRunner) throws {
     guard let first = results.reportedFailure else { return nil }
-    (result, self.zoo, lessons) = (first, zoo, bugs.allSatisfy(zoo.isInLesson) ? [zoo.lesson] : zoo.lesson.stack)
+    result = first
+    self.zoo = zoo
+    lessons = bugs.allSatisfy(zoo.isInLesson) ? [zoo.lesson] : zoo.lesson.stack
     guard let map = try runner.counterMap() else { return }
     let locator = FaultLocator(results, isWholeSuite: true, map: map, origin: origin)
     guard result.death != nil else {
@@ -22,7 +24,8 @@ struct ShownFailure: Sendable {
       return
     }
     // Only a traced run prints a backtrace. Its files are in the copy of the package and in the worker's folder.
-    let (trace, folder) = (runner.compiler.folder.url("trace.txt"), zoo.checkout.root)
+    let trace = runner.compiler.folder.url("trace.txt")
+    let folder = zoo.checkout.root
     let process = try runner.suiteRunner().runProcess(.init(only: result.test, run: result.lastRun, trace: trace))
     suspects = locator.suspects(ofTerminated: result, stack: CallStack(in: process.output, of: folder), in: folder)
   }

@@ -66,21 +66,23 @@ struct CutterTests {
       ("// hole 1.0\nx\n// end of hole 1.0\n", 1, "not a valid number in this lesson"),
       ("// hole 1.2\nx\n// end of hole 1.2\n", 1, "no hole 1.1"),
     ])
-  func namesFault(text: String, line: Int, words: String) {
-    let faults = cutter.diagnostics(in: [("A.swift", text)])
-    #expect(faults.contains { $0.file == "A.swift" && $0.line == line && $0.message.contains(words) }, "\(faults)")
+  func reportsInvalidMarker(text: String, line: Int, message: String) {
+    let diagnostics = cutter.diagnostics(in: [("A.swift", text)])
+    #expect(
+      diagnostics.contains { $0.file == "A.swift" && $0.line == line && $0.message.contains(message) }, "\(diagnostics)"
+    )
   }
 
   @Test("hole numbers are unique across a lesson's files")
   func findsDuplicates() {
     let text = "// hole 1.1\nx\n// end of hole 1.1\n"
-    let faults = cutter.diagnostics(in: [("A.swift", text), ("B.swift", text)])
-    #expect(faults.map(\.file) == ["B.swift"])
-    #expect(faults.first?.message == "hole 1.1 is already at A.swift:1; hole numbers must be unique")
+    let diagnostics = cutter.diagnostics(in: [("A.swift", text), ("B.swift", text)])
+    #expect(diagnostics.map(\.file) == ["B.swift"])
+    #expect(diagnostics.first?.message == "hole 1.1 is already at A.swift:1; hole numbers must be unique")
   }
 
   @Test("comments that mention holes are not markers")
-  func leavesProseAlone() {
+  func ignoresOrdinaryComments() {
     #expect(
       HoleMarkers(in: "// hole in the log\n/// A hole is 1.2 lines long\n// the end of hole\n") == HoleMarkers(in: ""))
   }
@@ -89,23 +91,5 @@ struct CutterTests {
   func acceptsAnyOrder() {
     let text = "// hole 1.2\nx\n// end of hole 1.2\n// hole 1.1\nx\n// end of hole 1.1\n"
     #expect(cutter.diagnostics(in: [("A.swift", text)]) == [])
-  }
-}
-
-@Suite("Open holes", .deadline)
-struct OpenHoleTests {
-  @Test("a call to hole counts as an open hole, but a mention in a comment does not")
-  func findsCalls() {
-    let text = "/// See hole(\"1.1\").\nreturn hole(\"1.10\", false)\n  hole(\"1.2\")\nmyhole(\"1.3\")\n"
-    let holes = OpenHole.holes(in: text, of: "A.swift")
-    #expect(holes.map(\.number) == ["1.10", "1.2"])
-    #expect(holes.map(\.location) == ["A.swift:2", "A.swift:3"])
-  }
-
-  @Test("hole 1.9 comes before hole 1.10")
-  func comparesNumbers() {
-    #expect(OpenHole.precedes("1.9", "1.10"))
-    #expect(!OpenHole.precedes("1.10", "1.9"))
-    #expect(!OpenHole.precedes("1.9", "1.9"))
   }
 }

@@ -5,6 +5,7 @@ import Testing
 
 @Suite("The check of a lesson's first run", .deadline)
 struct FirstRunCheckTests {
+  /// `passes` has the outcomes of the trials: with both holes filled, without 1.1, and without 1.3.
   private func problems(_ passes: [Bool], holeCount: Int = 4) -> [String] {
     FirstRunCheck(test: "A/a", holes: ["1.1", "1.3"], holeCount: holeCount, passes: passes).problems
   }

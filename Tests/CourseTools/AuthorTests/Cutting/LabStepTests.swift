@@ -6,15 +6,17 @@ import Testing
 
 @Suite("The effect of filling a hole", .deadline)
 struct LabStepTests {
-  private func step(from before: Set<String>, to after: Set<String>) -> LabStep {
+  /// The step that fills hole 2.1, for which the handout lists the tests `a` and `b`.
+  private func step(from passingBefore: Set<String>, to passingAfter: Set<String>) -> LabStep {
     func results(_ passing: Set<String>) -> [TestResult] {
       ["a", "b", "c"].map { name in
+        // `death` records how a test's process terminated.
         let termination = passing.contains(name) ? nil : Termination(kind: .trapped, words: "")
         return TestResult(test: "Logs/\(name)", title: "", points: 1, section: "", death: termination)
       }
     }
     let handout = "| 2.10 | `Log` | `Logs/c` |\r\n| 2.1 | `Log` | `Logs/a`, `b` |\r\n"
-    return LabStep(filling: "2.1", from: results(before), to: results(after), in: handout)
+    return LabStep(filling: "2.1", from: results(passingBefore), to: results(passingAfter), in: handout)
   }
 
   @Test("filling a hole must make at least one test pass, including those that the handout lists")
@@ -29,12 +31,13 @@ struct LabStepTests {
   @Test(
     "the mark starts at 0, never falls, and gives partial credit",
     arguments: [([0, 17, 34, 100], 0), ([1, 17, 34, 100], 1), ([0, 16, 34, 100], 1), ([0, 70, 60, 100], 1)])
-  func progression(marks: [Int], faults: Int) {
+  func progression(marks: [Int], problemCount: Int) {
     #expect(
-      MarkProgression(holes: ["1.1", "1.2", "1.3"], marks: marks, marksWithTrap: [0, 0, 0]).problems.count == faults)
+      MarkProgression(holes: ["1.1", "1.2", "1.3"], marks: marks, marksWithTrap: [0, 0, 0]).problems.count
+        == problemCount)
   }
 
-  @Test("a trap must not raise the mark, and correct code must not be accused")
+  @Test("a trap must not raise the mark, and no test may report a violation in correct code")
   func unfairVerdicts() {
     let marks = MarkProgression(
       holes: ["3.1", "3.2"], marks: [0, 60, 100], marksWithTrap: [0, 92], falsePositives: ["A/a"])

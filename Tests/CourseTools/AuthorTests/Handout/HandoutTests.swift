@@ -16,15 +16,15 @@ struct HandoutTests {
   /// Generating a repository is slow, so the tests share one.
   private static let handout = Result { try Handout(of: course, selection: LabSelection(through: 2)) }
 
-  private func handout() throws -> Handout { try Self.handout.get() }
+  private func sharedHandout() throws -> Handout { try Self.handout.get() }
 
   private func text(_ path: String, of handout: Handout) throws -> String {
     try #require(handout.files.first { $0.path == path }, "\(path) is not handed out").text
   }
 
   @Test("a student repository contains the labs, their tests, and their dependencies")
-  func gives() throws {
-    let paths = Set(try handout().files.map(\.path))
+  func includedFiles() throws {
+    let paths = Set(try sharedHandout().files.map(\.path))
     for path in [
       "Package.swift", "README.md", ".gitignore", ".swift-format", "Labs/1-LeaderElection/Election.swift",
       "Labs/6-KeyValue/README.md", "Notes/6-key-value-service.md", "Tests/LabSuite/Lab.swift",
@@ -35,11 +35,11 @@ struct HandoutTests {
     ] {
       #expect(paths.contains(path), "\(path)")
     }
-    #expect(paths.count == (try handout().files.count), "a file occurs twice")
+    #expect(paths.count == (try sharedHandout().files.count), "a file occurs twice")
   }
 
   @Test("a student repository contains no withheld solution, grader or author tool")
-  func withholds() throws {
+  func withheldFiles() throws {
     let folders = [
       "Sources/3-Persistence/", "Sources/4-Snapshots/", "Sources/5-Membership/", "Sources/6-KeyValue/",
       "Sources/Analysis/bench/",
@@ -51,20 +51,20 @@ struct HandoutTests {
       ".github/workflows/ci.yml",
       ".progress.json", "Notes/Answers/",
     ]
-    for file in try handout().files {
+    for file in try sharedHandout().files {
       #expect(!folders.contains { file.path.hasPrefix($0) }, "\(file.path)")
     }
   }
 
   @Test("a student repository has each lab's questions, and none of their answers", arguments: Lesson.all)
   func questions(lesson: Lesson) throws {
-    #expect(try text(lesson.answers, of: handout()).contains("## Question 3\n\n> "))
+    #expect(try text(lesson.answers, of: sharedHandout()).contains("## Question 3\n\n> "))
     let title = String(try Self.course.text(of: lesson.answerKey).lines[0])
-    #expect(try handout().files.filter { $0.text.containsBytes(title) }.map(\.path) == [])
+    #expect(try sharedHandout().files.filter { $0.text.containsBytes(title) }.map(\.path) == [])
   }
 
   @Test("labs are generated from the solutions, regardless of the contents of Labs/")
-  func cutsLabs() throws {
+  func generatesLabs() throws {
     try withCourse { course in
       try course.write("my work", to: "Labs/1-LeaderElection/Code.swift")
       try course.write("my notes", to: "Labs/1-LeaderElection/Extra.swift")
@@ -75,7 +75,7 @@ struct HandoutTests {
   }
 
   @Test("untracked files are omitted")
-  func leavesUnkept() throws {
+  func omitsUntrackedFiles() throws {
     try withCourse { course in
       let git = try #require(Git(of: course))
       _ = try git.fields(of: ["init", "--quiet"])
@@ -87,7 +87,7 @@ struct HandoutTests {
   }
 
   @Test("outside a git repository, files that match .gitignore are omitted")
-  func leavesIgnored() throws {
+  func omitsIgnoredFiles() throws {
     try withCourse { course in
       try course.write(".build/\nsubmission*.zip\n", to: ".gitignore")
       for path in ["submission-1.zip", ".build/a.swift", "Notes/.build/a.md"] { try course.write("", to: path) }
@@ -113,42 +113,43 @@ struct HandoutTests {
   @Test(
     "no document or help text mentions an unavailable command, option or path",
     arguments: TestSize.choose(quick: [8], full: [2, 8]))
-  func textsAreTrue(last: Int) throws {
+  func mentionsOnlyAvailableFeatures(lastLesson: Int) throws {
     let files = try Handout(
-      of: Self.course, selection: LabSelection(assigning: Array(Lesson.all.prefix(last))),
+      of: Self.course, selection: LabSelection(assigning: Array(Lesson.all.prefix(lastLesson))),
       settings: Self.course.settings
     ).files
     try withCheckout(of: []) { checkout in
       for file in files { try checkout.write(file.text, to: file.path) }
       let commands = Commands(in: checkout)
       var texts = files.filter { $0.path.hasSuffix(".md") }
-      for words in [["help"]] + commands.all.map({ ["help", $0.name] }) {
-        guard case .help(let text) = try commands.invocation(of: words) else { continue }
-        texts.append(Handout.File(path: "\(words)", text: text))
+      for arguments in [["help"]] + commands.all.map({ ["help", $0.name] }) {
+        guard case .help(let text) = try commands.invocation(of: arguments) else { continue }
+        texts.append(Handout.File(path: "\(arguments)", text: text))
       }
-      let absent = Set(Commands(in: Self.course).all.map(\.name)).subtracting(commands.all.map(\.name))
+      let unavailableCommands = Set(Commands(in: Self.course).all.map(\.name)).subtracting(commands.all.map(\.name))
+      // These assume files that a student repository lacks.
       let phrases = ["--reference", "--compare", "--mine", "if it is here", "if you have it", "your checkout has"]
       for file in texts {
         // One command starts the student's cluster in every kind of repository.
         let text = file.text.replacing("cluster --mine", with: "").replacing("trial --mine", with: "")
-        let named = (phrases + absent.map { "lab \($0)" }).filter { text.contains($0) }
+        let unavailableMentions = (phrases + unavailableCommands.map { "lab \($0)" }).filter { text.contains($0) }
         let quoted: [String] = file.text.split(separator: "`").flatMap { [String($0), "Notes/\($0)"] }
         let paths: [String] = quoted.filter { $0.contains("/") && $0.count < 80 && !$0.hasPrefix(".") }
-        let missing: [String] = paths.filter { Self.course.exists($0) && !checkout.exists($0) }
-        #expect(named == [], "\(file.path)")
-        #expect(missing == [], "\(file.path)")
+        let missingPaths: [String] = paths.filter { Self.course.exists($0) && !checkout.exists($0) }
+        #expect(unavailableMentions == [], "\(file.path)")
+        #expect(missingPaths == [], "\(file.path)")
       }
     }
   }
 
   @Test("the README lists the included solutions and the first lesson to solve")
-  func readmeSaysWhere() throws {
+  func readmeStartingPoint() throws {
     func readme(_ through: Int) -> String { HandoutReadme(selection: LabSelection(through: through)).text }
-    let last = Lesson.all.count
+    let lastLesson = Lesson.all.count
     #expect(readme(0).contains("Start with lesson 1:"))
     #expect(readme(1).contains("solutions for lesson 1 are in `Sources/`.\nStart with lesson 2"))
-    #expect(readme(last - 2).contains("solutions for lessons 1 to \(last - 2) are in"))
-    #expect(readme(last).contains("solutions for all lessons are in"))
+    #expect(readme(lastLesson - 2).contains("solutions for lessons 1 to \(lastLesson - 2) are in"))
+    #expect(readme(lastLesson).contains("solutions for all lessons are in"))
   }
 
   @Test("links to withheld files are marked as such, and other links stay")
@@ -164,10 +165,10 @@ struct HandoutTests {
   // MARK: The folder
 
   @Test("the repository is written to a new folder, and its contents are reported")
-  func writes() throws {
+  func writesNewFolder() throws {
     try withCourse { course in
       let folder = course.root.appending(path: ".build/out").path
-      let report = try course.handOut(to: folder)
+      let report = try course.generateHandout(to: folder)
       #expect(report.text.contains("  1  Leader election    assigned in Labs/1-LeaderElection\n"))
       #expect(report.text.contains("the solutions to \(Lesson.all.count) holes, and found no leaks"))
       #expect(report.text.contains("cd \(report.folder)\n"))
@@ -178,13 +179,15 @@ struct HandoutTests {
   }
 
   @Test("existing files are never overwritten")
-  func refusesFolders() throws {
+  func rejectsExistingFolders() throws {
     try withCourse { course in
       try course.write("mine", to: ".build/full/file")
       for suffix in ["", "/Notes", "/Package.swift", "/new", "/.build/full"] {
-        let problem = try #require(throws: CommandError.self) { try course.handOut(to: course.root.path + suffix) }
-        #expect(problem.kind == .usage, "\(problem.message)")
-        #expect(!problem.message.contains("\n"))
+        let error = try #require(throws: CommandError.self) {
+          try course.generateHandout(to: course.root.path + suffix)
+        }
+        #expect(error.kind == .usage, "\(error.message)")
+        #expect(!error.message.contains("\n"))
       }
       #expect(!course.exists("new"))
     }
@@ -196,26 +199,26 @@ struct HandoutTests {
       let solution = try course.text(of: "Sources/1-LeaderElection/Code.swift").lines[2].trimmed
       try course.write("```swift\n\(solution)\n```\n", to: "Notes/1-leader-election.md")
       let folder = course.root.appending(path: ".build/out").path
-      let report = try course.handOut(to: folder)
+      let report = try course.generateHandout(to: folder)
       #expect(report.text.hasPrefix("Notes/1-leader-election.md:2: reveals the solution to hole 1.1: \(solution)\n"))
       #expect(report.text.contains("so nothing was written"))
       #expect(!course.exists(".build/out"))
-      let leaks = try course.handOut(to: folder, through: 1).leaks
+      let leaks = try course.generateHandout(to: folder, through: 1).leaks
       #expect(leaks.isEmpty, "the solution is handed out, so it may be shown")
     }
   }
 
   @Test("invalid markers and missing solutions are reported before anything is written")
-  func refusesFaults() throws {
+  func rejectsInvalidSources() throws {
     try withCourse { course in
-      let out = course.root.appending(path: ".build/out").path
+      let folder = course.root.appending(path: ".build/out").path
       try course.write("// hole 2.1\nlet a = 1\n", to: "Sources/2-LogReplication/Code.swift")
-      let fault = try #require(throws: CommandError.self) { try course.handOut(to: out) }
-      #expect(fault.message.contains("Sources/2-LogReplication/Code.swift:1: hole 2.1 has no"))
+      let markerError = try #require(throws: CommandError.self) { try course.generateHandout(to: folder) }
+      #expect(markerError.message.contains("Sources/2-LogReplication/Code.swift:1: hole 2.1 has no"))
       try FileManager.default.removeItem(at: course.url("Sources/2-LogReplication"))
-      let missing = try #require(throws: CommandError.self) { try course.handOut(to: out) }
-      #expect(missing.kind == .environment)
-      #expect(missing.message.contains("Sources/2-LogReplication is not in this checkout"))
+      let missingSolutionError = try #require(throws: CommandError.self) { try course.generateHandout(to: folder) }
+      #expect(missingSolutionError.kind == .environment)
+      #expect(missingSolutionError.message.contains("Sources/2-LogReplication is not in this checkout"))
     }
   }
 
@@ -223,15 +226,15 @@ struct HandoutTests {
 
   @Test("a lab's handout has a row for each of its holes", arguments: Lesson.all)
   func countsHoles(lesson: Lesson) throws {
-    let marks = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { HoleMarkers(in: $0.text).holes }
-    #expect(try Self.course.holeCount(of: lesson) == marks.count)
+    let holes = try Checkout.own.sources(in: lesson.sourceFolder).flatMap { HoleMarkers(in: $0.text).holes }
+    #expect(try Self.course.holeCount(of: lesson) == holes.count)
   }
 
   @Test("students begin with the first lesson whose solution they are not given")
-  func beginsLater() throws {
+  func firstAssignedLesson() throws {
     try withCourse { course in
       let folder = course.root.appending(path: ".build/out")
-      _ = try course.handOut(to: folder.path, through: 2)
+      _ = try course.generateHandout(to: folder.path, through: 2)
       let map = try CourseMap(of: Checkout(root: folder))
       #expect(map.missingFolders.isEmpty)
       #expect(map.next == "start lesson 3 with `swift run lab start 3`")
@@ -241,12 +244,15 @@ struct HandoutTests {
   @Test("the workflow needs no secret, and can parse the output of `lab test --format json`")
   func workflow() throws {
     #expect(!ClassroomWorkflow.text.contains("secrets"))
+
+    // The workflow recognizes a placeholder by its first line.
     let pattern = try #require(ClassroomWorkflow.text.firstMatch(of: /grep -qs '\^(.*?)'/)).1
-    #expect(try text("Labs/4-Snapshots/CompactingServer.swift", of: handout()).hasPrefix(pattern))
+    #expect(try text("Labs/4-Snapshots/CompactingServer.swift", of: sharedHandout()).hasPrefix(pattern))
+
     let result = TestResult(test: "A/b", title: "", points: 3, section: "")
-    let lines = try GradeDocument(Grade(lesson: Lesson.all[0], source: .labs, results: [result]), compiler: "").json()
+    let json = try GradeDocument(Grade(lesson: Lesson.all[0], source: .labs, results: [result]), compiler: "").json()
     for line in ["  \"points\" : 3,", "  \"of\" : 3,", "  \"compiler\" : \"\","] {
-      #expect(lines.lines.contains { $0 == line }, "\(line)")
+      #expect(json.lines.contains { $0 == line }, "\(line)")
     }
   }
 }
@@ -272,7 +278,7 @@ private func withCourse(_ body: (Checkout) throws -> Void) throws {
 
 extension Checkout {
   /// Generates a student repository and returns the report.
-  fileprivate func handOut(to folder: String, through: Int = 0) throws -> HandoutReport {
+  fileprivate func generateHandout(to folder: String, through: Int = 0) throws -> HandoutReport {
     try HandoutCommand(folder: folder, through: through).make(from: self)
   }
 }

@@ -8,6 +8,7 @@ import Testing
 @testable import author
 @testable import lab
 
+/// Sets of lessons are written as for `--labs`, such as "1-3,9". `asOption` produces that notation.
 @Suite("A student repository is a set of labs", .deadline)
 struct LabSelectionTests {
   @Test(
@@ -24,9 +25,9 @@ struct LabSelectionTests {
   @Test(
     "a needed solution that contains answers to an assigned lab is refused, with a list that works",
     arguments: [("1,3", "1-3"), ("2,9", "2-3,9"), ("5,8", "5-8")])
-  func refuses(labs: String, suggestion: String) throws {
-    let problem = #expect(throws: CommandError.self) { try LabSelection(assigning: Lesson.list(labs)) }
-    #expect(problem?.message.hasSuffix("use --labs \(suggestion)") == true)
+  func rejectsRevealingSolution(labs: String, suggestion: String) throws {
+    let error = #expect(throws: CommandError.self) { try LabSelection(assigning: Lesson.list(labs)) }
+    #expect(error?.message.hasSuffix("use --labs \(suggestion)") == true)
     #expect(try LabSelection(assigning: Lesson.list(suggestion)).assigned.asOption == suggestion)
   }
 
@@ -40,12 +41,13 @@ struct LabSelectionTests {
     ])
   func updates(labs: String, options: String, lessons: String, solutions: String) throws {
     try UpdateTests().withHandout(labs: labs) { course, handout in
-      let words = [handout.root.path, "--update"] + options.split(separator: " ").map(String.init)
-      _ = try HandoutCommand(parsing: words[...]).update(from: course)
-      let (held, given) = (Lesson.all.filter(handout.hasLab), Lesson.all.filter { handout.exists($0.sourceFolder) })
-      #expect(held.asOption == lessons && given.asOption == solutions)
-      let line = "= (solutions: \(given.map(\.number)), labs: \(held.map(\.number)))\n"
-      #expect(try handout.text(of: "Package.swift").contains(line))
+      let arguments = [handout.root.path, "--update"] + options.split(separator: " ").map(String.init)
+      _ = try HandoutCommand(parsing: arguments[...]).update(from: course)
+      let labLessons = Lesson.all.filter(handout.hasLab)
+      let solvedLessons = Lesson.all.filter { handout.exists($0.sourceFolder) }
+      #expect(labLessons.asOption == lessons && solvedLessons.asOption == solutions)
+      let manifestLine = "= (solutions: \(solvedLessons.map(\.number)), labs: \(labLessons.map(\.number)))\n"
+      #expect(try handout.text(of: "Package.swift").contains(manifestLine))
     }
   }
 
@@ -62,12 +64,13 @@ struct LabSelectionTests {
       let map = try CourseMap(of: handout)
       #expect(map.entries.filter(map.isAssigned).map(\.lesson).asOption == "3,9")
       let context = Context(checkout: handout, terminal: CapturedOutput().terminal)
-      let problem = #expect(throws: CommandError.self) { try StartCommand(lesson: omitted[0]).run(in: context) }
-      #expect(problem?.message == "lesson 4 has not been handed out; this repository has lessons 1 to 3 and 9")
-      let next = NextSteps(lesson: try Lesson.named("3"), checkout: handout, isFullSuite: true, usesCustomSeeds: true)
-        .text
+      let error = #expect(throws: CommandError.self) { try StartCommand(lesson: omitted[0]).run(in: context) }
+      #expect(error?.message == "lesson 4 has not been handed out; this repository has lessons 1 to 3 and 9")
+      let nextSteps = NextSteps(
+        lesson: try Lesson.named("3"), checkout: handout, isFullSuite: true, usesCustomSeeds: true
+      ).text
       #expect(
-        next.matches(of: /Start lesson .*/).map(\.0) == ["Start lesson 9 (quorum journal): swift run lab start 9"])
+        nextSteps.matches(of: /Start lesson .*/).map(\.0) == ["Start lesson 9 (quorum journal): swift run lab start 9"])
     }
   }
 }

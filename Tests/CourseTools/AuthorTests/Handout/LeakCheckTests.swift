@@ -20,8 +20,8 @@ struct LeakCheckTests {
     }
     """
 
-  private func leaks(in text: String, given labs: String = "") -> [LeakCheck.Leak] {
-    LeakCheck(of: [solution], given: [Handout.File(path: "Lab.swift", text: labs)])
+  private func leaks(in text: String, given starterCode: String = "") -> [LeakCheck.Leak] {
+    LeakCheck(of: [solution], given: [Handout.File(path: "Lab.swift", text: starterCode)])
       .leaks(in: Handout.File(path: "Note.md", text: text))
   }
 
@@ -50,7 +50,7 @@ struct LeakCheckTests {
   func findsLines(text: String) { #expect(leaks(in: text).map(\.hole) == ["1.1"]) }
 
   @Test("a solution that is copied in full is reported once")
-  func findsWhole() { #expect(leaks(in: solution).count == 1) }
+  func findsWholeSolution() { #expect(leaks(in: solution).count == 1) }
 
   @Test(
     "short lines are not leaks",
@@ -58,10 +58,10 @@ struct LeakCheckTests {
       "let isFree = vote == nil", "vote = candidate\nlet isFree = vote == nil", "return []", "// A vote is given once.",
       "`let isFree = vote == nil` is one line, `return []` another.", "",
     ])
-  func leavesAlone(text: String) { #expect(leaks(in: text).isEmpty) }
+  func ignoresShortLines(text: String) { #expect(leaks(in: text).isEmpty) }
 
   @Test("lines from the starter files are not leaks")
-  func leavesGiven() {
+  func ignoresStarterLines() {
     let line = "let hasMoreThanHalfOfAllTheVotesThatThereAre = 2 * votes > members"
     #expect(leaks(in: line, given: "func other() {\n  \(line)\n}").isEmpty)
     let lines = "let isFree = vote == nil\nvote = candidate"

@@ -9,8 +9,9 @@ import Console
 /// comparison, because a solution that only calls an API resembles every other caller. This is a heuristic, so it
 /// checks the course's own files and never makes `lab handout` refuse an instructor's.
 struct NearCopyCheck {
-  /// A near copy covers three quarters of a solution, clamped to this range of token counts.
-  private static let (minLength, sufficientLength) = (7, 24)
+  /// A near copy covers three quarters of a solution's tokens, clamped to `minLength...sufficientLength`.
+  private static let minLength = 7
+  private static let sufficientLength = 24
   /// A single comparison of at most this many tokens, such as `term(at: index) == term`, is a common idiom.
   private static let maxIdiomLength = 8
 
@@ -21,13 +22,13 @@ struct NearCopyCheck {
   init(of sources: [String]) {
     for source in sources {
       let lines = source.lines
-      for mark in HoleMarkers(in: source).holes {
-        let solution = Token.all(in: lines[mark.lines].joined(separator: "\n"))
+      for markedHole in HoleMarkers(in: source).holes {
+        let solution = Token.all(in: lines[markedHole.lines].joined(separator: "\n"))
         guard solution.count > Self.maxIdiomLength || solution.count(where: { $0.kind == .comparison }) > 1 else {
           continue
         }
         for (key, index) in Self.comparisons(in: solution) {
-          comparisons[key, default: []].append((mark.hole, solution, index))
+          comparisons[key, default: []].append((markedHole.hole, solution, index))
         }
       }
     }
@@ -52,20 +53,23 @@ struct NearCopyCheck {
   /// Returns each comparison twice: keyed by its operator with the token before it, and with the token after it.
   private static func comparisons(in tokens: [Token]) -> [(key: String, index: Int)] {
     tokens.indices.dropFirst().dropLast().filter { tokens[$0].kind == .comparison }.flatMap { index in
-      let before: String = tokens[index - 1].text + tokens[index].text
-      let after: String = tokens[index].text + tokens[index + 1].text
-      return [(key: before, index: index), (key: after, index: index)]
+      let leftKey: String = tokens[index - 1].text + tokens[index].text
+      let rightKey: String = tokens[index].text + tokens[index + 1].text
+      return [(key: leftKey, index: index), (key: rightKey, index: index)]
     }
   }
 
   /// Aligns two comparisons and extends the match in both directions.
   private static func isCopy(_ tokens: [Token], at index: Int, of solution: [Token], at solutionIndex: Int) -> Bool {
-    let before = zip(tokens[..<index].reversed(), solution[..<solutionIndex].reversed()).prefix { $0.resembles($1) }
-    let after = zip(tokens[index...], solution[solutionIndex...]).prefix { $0.resembles($1) }
-    guard before.count + after.count >= max(minLength, min(solution.count * 3 / 4, sufficientLength)) else {
+    let matchesBefore = zip(tokens[..<index].reversed(), solution[..<solutionIndex].reversed()).prefix {
+      $0.resembles($1)
+    }
+    let matchesAfter = zip(tokens[index...], solution[solutionIndex...]).prefix { $0.resembles($1) }
+    guard matchesBefore.count + matchesAfter.count >= max(minLength, min(solution.count * 3 / 4, sufficientLength))
+    else {
       return false
     }
-    let names = (before + after).filter { $0.0.kind == .name }
+    let names = (matchesBefore + matchesAfter).filter { $0.0.kind == .name }
     return 2 * names.count { $0.text == $1.text } > names.count
   }
 }
@@ -92,12 +96,16 @@ private struct Token {
 
   /// Splits a text into tokens and skips line comments. It scans bytes, because every file of a handout is checked.
   static func all(in text: String) -> [Token] {
-    let (newline, slash, dot) = (UInt8(ascii: "\n"), UInt8(ascii: "/"), UInt8(ascii: "."))
+    let newline = UInt8(ascii: "\n")
+    let slash = UInt8(ascii: "/")
+    let dot = UInt8(ascii: ".")
     return (Array(text.utf8) + [newline]).withUnsafeBufferPointer { [kinds] bytes in
       var tokens: [Token] = []
-      var (end, line) = (0, 1)
+      var end = 0
+      var line = 1
       while end < bytes.count {
-        let (start, kind) = (end, kinds[Int(bytes[end])])
+        let start = end
+        let kind = kinds[Int(bytes[end])]
         end += 1
         switch kind {
         case .space:

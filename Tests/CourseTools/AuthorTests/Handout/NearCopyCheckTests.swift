@@ -27,5 +27,5 @@ struct NearCopyCheckTests {
   @Test(
     "a fragment, or the same idiom for another purpose, is not a copy",
     arguments: ["items.filter { $0.index <= index }", "frames.first { $0.end <= index }?.title ?? name", "<=", ""])
-  func leavesAlone(text: String) { #expect(holes(in: text).isEmpty) }
+  func ignoresIdioms(text: String) { #expect(holes(in: text).isEmpty) }
 }

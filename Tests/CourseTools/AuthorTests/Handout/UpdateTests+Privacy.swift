@@ -12,7 +12,8 @@ import Testing
 extension UpdateTests {
   private var lesson: Lesson { Lesson.all[0] }
 
-  private func track(_ course: Checkout) throws {
+  /// Creates a git repository that tracks all files of the course.
+  private func addToGit(_ course: Checkout) throws {
     let git = try #require(Git(of: course))
     for command in [["init"], ["add", "--all"]] { _ = try git.requiredOutput(of: command) }
   }
@@ -39,7 +40,7 @@ extension UpdateTests {
   }
 
   @Test("a partial settings file keeps the repository's other settings, and reveals no hidden test")
-  func keepsOmittedRules() throws {
+  func keepsOmittedSettings() throws {
     try withHandout { course, handout in
       try course.write("struct Votes { func late() {} }", to: "\(lesson.testFolder)/Votes.swift")
       try course.write("Votes/late 5", to: "\(lesson.testFolder)/points.txt")
@@ -61,26 +62,26 @@ extension UpdateTests {
       let code = "struct Exam { @Test func nine() {} }"
       try course.write(code, to: "\(lesson.testFolder)/Hidden/Exam.swift")
       try course.write("Exam/nine 5", to: "\(lesson.testFolder)/Hidden/points.txt")
-      try track(course)
+      try addToGit(course)
       #expect(try update(handout, from: course).added.isEmpty)
 
       try course.write(code.replacing("Exam", with: "Quiz"), to: "\(lesson.testFolder)/Quiz.swift")
       #expect(try update(handout, from: course).added.isEmpty)
       try course.write("Quiz/nine 5", to: "\(lesson.testFolder)/points.txt")
-      let problem = #expect(throws: CommandError.self) { try update(handout, from: course) }
-      #expect(problem?.message.contains("would list Quiz/nine") == true)
+      let error = #expect(throws: CommandError.self) { try update(handout, from: course) }
+      #expect(error?.message.contains("would list Quiz/nine") == true)
     }
   }
 
   @Test("a failure of git never publishes untracked files", .requires("git"), arguments: ["index", "HEAD", "config"])
-  func distrustsGit(damaged: String) throws {
+  func gitFailure(damaged: String) throws {
     try withHandout { course, handout in
-      try track(course)
+      try addToGit(course)
       try course.write("private", to: "Notes/exam.md")
       #expect(try update(handout, from: course).added.isEmpty)
       try course.write("[damaged", to: ".git/\(damaged)")
-      let problem = #expect(throws: CommandError.self) { try update(handout, from: course) }
-      #expect(problem?.message.contains("`git ls-files` failed") == true && !handout.exists("Notes/exam.md"))
+      let error = #expect(throws: CommandError.self) { try update(handout, from: course) }
+      #expect(error?.message.contains("`git ls-files` failed") == true && !handout.exists("Notes/exam.md"))
     }
   }
 }

@@ -12,9 +12,10 @@ import Testing
 struct UpdateTests {
   private let first = Lesson.all[0]
   private let second = Lesson.all[1]
-  private let tool = "\(Layout.folder(of: "lab"))/main.swift"
-  private let test = "Tests/1-LeaderElection/Tests.swift"
+  private let toolPath = "\(Layout.folder(of: "lab"))/main.swift"
+  private let testPath = "Tests/1-LeaderElection/Tests.swift"
 
+  /// A solution file with one hole. `given` is a line outside the hole, so it appears in the lab too.
   private static func code(_ hole: String, given: String = "// given") -> String {
     "\(given)\nfunc f() {\n  // hole \(hole)\n  solve()\n  // end of hole \(hole)\n}\n"
   }
@@ -22,7 +23,8 @@ struct UpdateTests {
   /// Runs the body with a small course, and with a student repository of these labs.
   func withHandout(labs: String = "1-2", _ body: (_ course: Checkout, _ handout: Checkout) throws -> Void) throws {
     try withCheckout(of: []) { scratch in
-      let (course, handout) = (Checkout(root: scratch.url("course")), Checkout(root: scratch.url("handout")))
+      let course = Checkout(root: scratch.url("course"))
+      let handout = Checkout(root: scratch.url("handout"))
       for lesson in Lesson.all {
         try course.write(Self.code("\(lesson.number).1"), to: "\(lesson.sourceFolder)/A.swift")
         try course.write(Self.code("\(lesson.number).2"), to: "\(lesson.sourceFolder)/Server.swift")
@@ -34,7 +36,7 @@ struct UpdateTests {
       for path in ["Package.swift", ".gitignore", Handout.legacyRecord] {
         try course.write(Checkout.own.text(of: path), to: path)
       }
-      try course.write("// tool\n", to: tool)
+      try course.write("// tool\n", to: toolPath)
       try course.write("// obsolete\n", to: "\(Layout.folder(of: "lab"))/Old/Old.swift")
       try course.write("guide\n", to: "Notes/guide.md")
       _ = try HandoutCommand(parsing: [handout.root.path, "--labs", labs]).make(from: course)
@@ -42,9 +44,10 @@ struct UpdateTests {
     }
   }
 
-  func update(_ handout: Checkout, from course: Checkout, _ words: String...) throws -> HandoutUpdate {
-    let labs = words.contains("--labs") ? [] : ["--labs", "1-2"]
-    return try HandoutCommand(parsing: [handout.root.path, "--update"] + labs + words).update(from: course)
+  /// Runs `lab handout --update`, for labs 1 and 2 unless the options select others.
+  func update(_ handout: Checkout, from course: Checkout, _ options: String...) throws -> HandoutUpdate {
+    let labs = options.contains("--labs") ? [] : ["--labs", "1-2"]
+    return try HandoutCommand(parsing: [handout.root.path, "--update"] + labs + options).update(from: course)
   }
 
   /// Every file and folder, with its contents.
@@ -62,10 +65,10 @@ struct UpdateTests {
   }
 
   @Test("updating an unedited repository gives the same files as a new one, and lists every change")
-  func corrects() throws {
+  func matchesNewRepository() throws {
     try withHandout { course, handout in
       #expect(try update(handout, from: course).text.hasSuffix("is up to date."))
-      try course.write("// corrected\n", to: test)
+      try course.write("// corrected\n", to: testPath)
       try course.write(Self.code("1.1", given: "// corrected"), to: "\(first.sourceFolder)/A.swift")
       try course.write(Self.code("2.2", given: "// corrected"), to: "\(second.sourceFolder)/Server.swift")
       let obsolete = "\(Layout.folder(of: "lab"))/Old/Old.swift"
@@ -75,12 +78,12 @@ struct UpdateTests {
       #expect(report.lessons == [3] && report.removed == [obsolete])
       #expect(
         Set(report.replaced) == [
-          test, "Package.swift", "\(first.labFolder)/A.swift", "\(second.hiddenFolder)/Server.swift.base64",
+          testPath, "Package.swift", "\(first.labFolder)/A.swift", "\(second.hiddenFolder)/Server.swift.base64",
         ])
       #expect(report.text.contains("Removed:\n  \(obsolete)\n"))
-      let fresh = Checkout(root: course.url("../fresh").standardized)
-      _ = try HandoutCommand(parsing: [fresh.root.path, "--labs", "1-3"]).make(from: course)
-      #expect(contents(of: handout) == contents(of: fresh))
+      let newRepository = Checkout(root: course.url("../fresh").standardized)
+      _ = try HandoutCommand(parsing: [newRepository.root.path, "--labs", "1-3"]).make(from: course)
+      #expect(contents(of: handout) == contents(of: newRepository))
     }
   }
 
@@ -107,7 +110,7 @@ struct UpdateTests {
   }
 
   @Test("a lab's corrections are withheld together if one affects work, until `lab reset` installs them")
-  func withholds() throws {
+  func withholdsCorrections() throws {
     try withHandout { course, handout in
       let paths = ["A", "Server"].map { "\(first.labFolder)/\($0).swift" }
       try handout.write("my work", to: paths[0])
@@ -128,21 +131,21 @@ struct UpdateTests {
   }
 
   @Test("a hidden server and a renamed file are withheld together with their lab's other corrections")
-  func withholdsAll() throws {
+  func withholdsHiddenAndRenamedFiles() throws {
     try withHandout { course, handout in
       try handout.write("my work", to: "\(second.labFolder)/A.swift")
-      let hidden = try handout.hiddenServerFiles(of: second)
+      let hiddenFiles = try handout.hiddenServerFiles(of: second)
       try FileManager.default.moveItem(
         at: course.url("\(second.sourceFolder)/A.swift"), to: course.url("\(second.sourceFolder)/B.swift"))
       try course.write(Self.code("2.2", given: "// corrected"), to: "\(second.sourceFolder)/Server.swift")
       #expect(try update(handout, from: course).withheld == ["A", "B"].map { "\(second.labFolder)/\($0).swift" })
-      #expect(try handout.hiddenServerFiles(of: second) == hidden)
+      #expect(try handout.hiddenServerFiles(of: second) == hiddenFiles)
       #expect(!handout.exists("\(second.labFolder)/B.swift"))
     }
   }
 
   @Test("an instructor's file in a solution's folder does not publish the solution")
-  func keepsSolutionsBack() throws {
+  func doesNotPublishSolution() throws {
     try withHandout { course, handout throws in
       try handout.write("after the deadline", to: "\(first.sourceFolder)/README.md")
       #expect(try update(handout, from: course).added == [])
@@ -156,8 +159,8 @@ struct UpdateTests {
       try FileManager.default.createSymbolicLink(
         at: handout.url(first.hints), withDestinationURL: handout.url("hints.md"))
       try course.write("corrected\n", to: first.hints)
-      let problem = try #require(throws: CommandError.self) { try update(handout, from: course) }
-      #expect(problem.message.contains("because \(first.hints) in ") && problem.message.contains("is a symbolic link"))
+      let error = try #require(throws: CommandError.self) { try update(handout, from: course) }
+      #expect(error.message.contains("because \(first.hints) in ") && error.message.contains("is a symbolic link"))
     }
   }
 
@@ -182,49 +185,56 @@ struct UpdateTests {
   func keepsEdits() throws {
     try withHandout { course, handout in
       let guide = "Notes/guide.md"
-      for path in [test, tool, guide] { try handout.write("edited", to: path) }
+      for path in [testPath, toolPath, guide] { try handout.write("edited", to: path) }
       try FileManager.default.removeItem(at: handout.url(first.hints))
       try course.write("corrected\n", to: guide)
       let report = try update(handout, from: course)
-      #expect(Set(report.kept) == [test, tool, guide, first.hints] && report.outdated == [guide])
-      #expect(try [test, tool, guide].map(handout.text) == ["edited", "edited", "edited"])
+      #expect(Set(report.kept) == [testPath, toolPath, guide, first.hints] && report.outdated == [guide])
+      #expect(try [testPath, toolPath, guide].map(handout.text) == ["edited", "edited", "edited"])
       #expect(try handout.text(of: "\(report.backups)/course/\(guide)").contains("corrected"))
       #expect(!handout.exists(first.hints))
 
-      try course.write("// corrected\n", to: test)
-      let before = contents(of: handout)
-      let problem = try #require(throws: CommandError.self) { try update(handout, from: course, "--labs", "3") }
-      #expect(problem.message.contains("\n  \(test)\nWith --force"))
-      #expect(contents(of: handout) == before)
+      try course.write("// corrected\n", to: testPath)
+      let originalContents = contents(of: handout)
+      let error = try #require(throws: CommandError.self) { try update(handout, from: course, "--labs", "3") }
+      #expect(error.message.contains("\n  \(testPath)\nWith --force"))
+      #expect(contents(of: handout) == originalContents)
 
       let forced = try update(handout, from: course, "--force")
-      #expect(try handout.text(of: test) == "// corrected\n")
-      #expect(try handout.text(of: tool) == "edited")
-      #expect(try handout.text(of: "\(forced.backups)/edited/\(test)") == "edited")
+      #expect(try handout.text(of: testPath) == "// corrected\n")
+      #expect(try handout.text(of: toolPath) == "edited")
+      #expect(try handout.text(of: "\(forced.backups)/edited/\(testPath)") == "edited")
     }
   }
 
-  @Test("an update that fails or is killed halfway changes nothing")
+  @Test("an update that fails halfway changes nothing")
   func isAtomic() throws {
     try withHandout { course, handout in
-      try course.write("// corrected\n", to: test)
+      try course.write("// corrected\n", to: testPath)
       try handout.write("in the way of a folder", to: Lesson.all[2].testFolder)
-      let before = contents(of: handout)
-      let problem = try #require(throws: CommandError.self) { try update(handout, from: course, "--labs", "3") }
-      #expect(problem.message.hasPrefix("nothing was changed"))
-      #expect(contents(of: handout) == before)
+      let originalContents = contents(of: handout)
+      let error = try #require(throws: CommandError.self) { try update(handout, from: course, "--labs", "3") }
+      #expect(error.message.hasPrefix("nothing was changed"))
+      #expect(contents(of: handout) == originalContents)
+    }
+  }
 
+  @Test("an update that is killed halfway is undone, and later edits are backed up")
+  func undoesInterruptedUpdate() throws {
+    try withHandout { _, handout in
+      let originalContents = contents(of: handout)
       let changes: [String: FileTransaction.Change] = [
-        test: .write("half"), tool: .remove, "New/file": .write("half"), "README.md": .write("never installed"),
+        testPath: .write("half"), toolPath: .remove, "New/file": .write("half"), "README.md": .write("never installed"),
       ]
-      let killed = FileTransaction(in: handout)
-      try killed.stage(changes)
-      for (path, change) in changes where path != "README.md" { try killed.install(change, at: path) }
-      try handout.writeIfChanged("edited after the crash", to: test)
+      let interrupted = FileTransaction(in: handout)
+      try interrupted.stage(changes)
+      for (path, change) in changes where path != "README.md" { try interrupted.install(change, at: path) }
+      try handout.writeIfChanged("edited after the crash", to: testPath)
+
       let backups = try FileTransaction.undoInterrupted(in: handout)
       #expect(try backups.map(handout.text) == ["edited after the crash"])
       try FileManager.default.removeItem(at: handout.url(".replaced"))
-      #expect(contents(of: handout) == before)
+      #expect(contents(of: handout) == originalContents)
     }
   }
 
@@ -245,7 +255,7 @@ struct UpdateTests {
       let report = try update(handout, from: course, "--force")
       #expect(report.overwritten == ["Package.swift"] && report.lessons == [2])
       #expect(report.removed == ["Sources/Course/CRC32.swift"])
-      #expect(try handout.text(of: tool) == "// tool\n")
+      #expect(try handout.text(of: toolPath) == "// tool\n")
       #expect(try handout.text(of: "\(Layout.folder(of: "lab"))/Extra.swift") == "// the instructor's")
       #expect(try handout.text(of: "\(first.labFolder)/Election.swift") == "my work")
       #expect(handout.files(below: "Sources").allSatisfy { Layout.module(containing: $0) != nil })
@@ -256,31 +266,31 @@ struct UpdateTests {
   @Test("the recordings of a version 3 repository move next to their scenarios")
   func movesRecordings() throws {
     try withHandout { course, handout in
-      let old = "Sources/CourseTools/Generated"
-      try handout.write("the instructor's", to: "\(old)/stories/1-extra.txt")
+      let oldFolder = "Sources/CourseTools/Generated"
+      try handout.write("the instructor's", to: "\(oldFolder)/stories/1-extra.txt")
       let report = try update(handout, from: course)
       #expect(try handout.text(of: StoryFile.recordingPath(of: "Notes/stories/1-extra.md")) == "the instructor's")
-      #expect(!handout.exists(old))
-      #expect(report.text.contains("  \(old)/stories -> Notes/stories/recordings\n"))
+      #expect(!handout.exists(oldFolder))
+      #expect(report.text.contains("  \(oldFolder)/stories -> Notes/stories/recordings\n"))
     }
   }
 
   @Test("a repository from version 1 or a newer version is rejected with a reason, and left unchanged")
   func refusesVersions() throws {
     try withHandout { course, handout in
-      func refusal() throws -> String {
-        let before = contents(of: handout)
-        let problem = try #require(throws: CommandError.self) { try update(handout, from: course, "--labs", "3") }
-        #expect(contents(of: handout) == before)
-        return problem.message
+      func rejectionMessage() throws -> String {
+        let originalContents = contents(of: handout)
+        let error = try #require(throws: CommandError.self) { try update(handout, from: course, "--labs", "3") }
+        #expect(contents(of: handout) == originalContents)
+        return error.message
       }
       try handout.write(#"{"courseVersion": 99, "files": 7}"#, to: HandoutRecord.file)
-      #expect(try refusal().contains("from a newer version of RaftLabs (99;"))
+      #expect(try rejectionMessage().contains("from a newer version of RaftLabs (99;"))
       try handout.write("let courseVersion = 100\n", to: "Package.swift")
-      #expect(try refusal().contains("from a newer version of RaftLabs (100;"))
+      #expect(try rejectionMessage().contains("from a newer version of RaftLabs (100;"))
       try handout.write("let lessons = 1...6\n", to: "Package.swift")
       try handout.write("", to: "Sources/Seal/main.swift")
-      #expect(try refusal().contains("make a new handout"))
+      #expect(try rejectionMessage().contains("make a new handout"))
     }
   }
 
@@ -294,21 +304,23 @@ struct UpdateTests {
   }
 
   @Test("an update names the labs that were already assigned, and are now marked differently")
-  func namesChangedMarking() throws {
+  func reportsChangedMarking() throws {
     try withHandout { course, handout throws in
-      func labs(after text: String, in path: String) throws -> [Int] {
+      func labsMarkedDifferently(after text: String, in path: String) throws -> [Int] {
         try course.write(text, to: path)
         return try update(handout, from: course, "--labs", "1-3", "--settings", course.url(CourseSettings.file).path)
           .markedDifferently.map(\.lesson)
       }
-      #expect(try labs(after: "{ rubric: {} }", in: CourseSettings.file) == [1, 2])
-      #expect(try labs(after: "// only a comment", in: test) == [])
-      #expect(try labs(after: "let other = 1", in: tool) == [])
-      #expect(try labs(after: "let limit = 1", in: "Tests/LabSuite/Lab.swift") == [1, 2, 3])
+      #expect(try labsMarkedDifferently(after: "{ rubric: {} }", in: CourseSettings.file) == [1, 2])
+      #expect(try labsMarkedDifferently(after: "// only a comment", in: testPath) == [])
+      #expect(try labsMarkedDifferently(after: "let other = 1", in: toolPath) == [])
+      #expect(try labsMarkedDifferently(after: "let limit = 1", in: "Tests/LabSuite/Lab.swift") == [1, 2, 3])
       try course.write("struct A { func a() {} }", to: "\(second.testFolder)/Tests.swift")
-      #expect(try labs(after: "A/a 5", in: "\(second.testFolder)/points.txt") == [2])
-      #expect(try labs(after: #"{ rubric: { testWeights: { "2": { A: 2 } } } }"#, in: CourseSettings.file) == [2])
-      try course.write("let seeds = 9", to: test)
+      #expect(try labsMarkedDifferently(after: "A/a 5", in: "\(second.testFolder)/points.txt") == [2])
+      #expect(
+        try labsMarkedDifferently(after: #"{ rubric: { testWeights: { "2": { A: 2 } } } }"#, in: CourseSettings.file)
+          == [2])
+      try course.write("let seeds = 9", to: testPath)
       #expect(try update(handout, from: course).text.contains("test them again:\n  Lab 1: its tests changed.\n\n"))
     }
   }

@@ -22,6 +22,7 @@ struct HuntTests {
 
     """
 
+  /// A bug that consists of one edit to `original`.
   private func bug(_ find: String, _ replacement: String) -> KnownBugs.Bug {
     KnownBugs.Bug(
       id: "X1", name: "A candidate has no vote", properties: ["Votes"], explanation: "It is not set.", equivalence: nil,
@@ -29,7 +30,7 @@ struct HuntTests {
   }
 
   @Test("a hunt records the faulty lines and their function")
-  func lines() throws {
+  func faultyLines() throws {
     let changed = try #require(
       Hunt(bug("    term = term.next\n    vote = id\n", "    term = term.next\n    vote = nil\n"), in: original))
     #expect(changed.lines == 4...4 && changed.function == "start")
@@ -40,7 +41,7 @@ struct HuntTests {
   }
 
   @Test("a guess is evaluated by file, function and line")
-  func judges() throws {
+  func evaluatesGuess() throws {
     let hunt = try #require(Hunt(bug("    vote == nil\n", "    true\n"), in: original))
     #expect(hunt.lines == 8...8)
     #expect(hunt.judge("Election.swift:8") == .found)
@@ -52,25 +53,25 @@ struct HuntTests {
   }
 
   @Test("the bug is explained after three wrong guesses or one correct guess")
-  func asks() throws {
+  func limitsGuesses() throws {
     let hunt = try #require(Hunt(bug("    vote == nil\n", "    true\n"), in: original))
     let command = HuntCommand(lesson: Lesson.all[0])
-    func play(_ answers: [String]) throws -> (isFound: Bool, text: String) {
-      let printed = CapturedOutput()
-      var rest = answers[...]
-      let isFound = try command.ask(about: hunt, on: printed.terminal) { rest.popFirst() }
-      return (isFound, printed.results)
+    func guess(_ answers: [String]) throws -> (isFound: Bool, text: String) {
+      let output = CapturedOutput()
+      var remainingAnswers = answers[...]
+      let isFound = try command.readGuesses(for: hunt, on: output.terminal) { remainingAnswers.popFirst() }
+      return (isFound, output.results)
     }
-    let good = try play(["?", "Quorum.swift:1", "Election.swift:8"])
-    #expect(good.isFound && good.text.contains("That is the wrong file. Look at Election.swift."))
-    #expect(good.text.contains("Election.swift:8: A candidate has no vote.\nIt is not set."))
-    let bad = try play(["Election.swift:1", "Election.swift:2", "Election.swift:3", "Election.swift:8"])
-    #expect(!bad.isFound && bad.text.contains("A candidate has no vote"))
-    #expect(try !play([]).isFound)
+    let successful = try guess(["?", "Quorum.swift:1", "Election.swift:8"])
+    #expect(successful.isFound && successful.text.contains("That is the wrong file. Look at Election.swift."))
+    #expect(successful.text.contains("Election.swift:8: A candidate has no vote.\nIt is not set."))
+    let unsuccessful = try guess(["Election.swift:1", "Election.swift:2", "Election.swift:3", "Election.swift:8"])
+    #expect(!unsuccessful.isFound && unsuccessful.text.contains("A candidate has no vote"))
+    #expect(try !guess([]).isFound)
   }
 
   @Test("most known bugs can be hunted", arguments: TestSize.choose(quick: Lesson.all.suffix(2), full: Lesson.all[...]))
-  func hunts(lesson: Lesson) throws {
+  func mostBugsAreHuntable(lesson: Lesson) throws {
     let bugs = try Zoo(lesson: lesson, checkout: .own).bugs()
     let hunts = try bugs.compactMap { bug in
       let path = "\(lesson.sourceFolder)/\(bug.edits[0].file)"

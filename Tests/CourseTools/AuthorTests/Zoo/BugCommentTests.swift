@@ -25,7 +25,7 @@ struct BugCommentTests {
   }
 
   @Test("an edit matches across comments, and keeps them", arguments: ["a()\nb()\nc", "a()\n// Old.\nb()  // Old.\nc"])
-  func matches(find: String) throws {
+  func matchesAcrossComments(find: String) throws {
     let edit = try apply(find, find.replacing("b()", with: "d()"))
     #expect(edit.text == Self.source.replacing("b()", with: "d()"))
     #expect(edit.originalLine == 5)
@@ -38,14 +38,14 @@ struct BugCommentTests {
   }
 
   @Test("a deleted line takes its comments with it")
-  func deletes() throws {
+  func deletesCommentsWithLine() throws {
     let edit = try apply("b()\n", "")
     #expect(edit.text.lines == [0, 1, 5, 6].map { Self.source.lines[$0] })
     #expect(edit.changedLines == 3...3)
   }
 
   @Test("string literals and hole markers must match", arguments: [#"c("\"//other")"#, "// hole 1.2\na()"])
-  func code(find: String) {
+  func matchesLiteralsAndMarkers(find: String) {
     #expect(throws: CommandError.self) { try apply(find, "") }
   }
 
@@ -55,7 +55,7 @@ struct BugCommentTests {
   }
 
   @Test("every known bug applies to sources without comments")
-  func zoo() throws {
+  func appliesWithoutComments() throws {
     try withCheckout(of: []) { copy in
       for (path, text) in try Checkout.own.sources(in: "Sources") {
         try copy.write(UncommentedCode(text).text, to: path)

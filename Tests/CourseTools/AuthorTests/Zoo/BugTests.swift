@@ -1,12 +1,10 @@
 import Console
 import CourseTestSupport
-import Foundation
 import TestTraits
 import Testing
 
 @testable import Course
 @testable import KnownBugs
-@testable import author
 
 @Suite("Known bugs", .deadline)
 struct BugTests {
@@ -29,7 +27,7 @@ struct BugTests {
     """
 
   @Test("a bug file is parsed with all its edits")
-  func reads() throws {
+  func parsesBugFile() throws {
     let bug = try Bug(parsing: text)
     #expect(bug.id == "E01")
     #expect(bug.properties == ["Election Safety", "Liveness"])
@@ -43,29 +41,29 @@ struct BugTests {
   }
 
   @Test("every bug applies to the current sources", arguments: Lesson.all)
-  func fits(lesson: Lesson) throws {
+  func appliesToSources(lesson: Lesson) throws {
     let zoo = Zoo(lesson: lesson, checkout: Checkout.own)
     #expect(try zoo.bugs().count >= 50)
   }
 
   @Test("every bug lists only rules that the tests can report", arguments: Lesson.all)
-  func names(lesson: Lesson) throws {
+  func namesKnownRules(lesson: Lesson) throws {
     let checkout = Checkout.own
-    var known: Set = ["Trap", "Exit", "Termination"]
+    var knownRules: Set = ["Trap", "Exit", "Termination"]
     for folder in ["Sources/Simulation/Checkers", "Tests/LabSuite"] {
       for file in checkout.files(in: folder, endingIn: ".swift") {
-        known.formUnion(
+        knownRules.formUnion(
           try checkout.text(of: "\(folder)/\(file)").matches(of: /Property\(\s*"([^"]+)"/).map { String($0.1) })
       }
     }
     for bug in try Zoo(lesson: lesson, checkout: checkout).bugs() where bug.equivalence == nil {
-      let unknown = Set(bug.properties).subtracting(known)
-      #expect(unknown.isEmpty, "\(bug.id) names \(unknown.sorted())")
+      let unknownRules = Set(bug.properties).subtracting(knownRules)
+      #expect(unknownRules.isEmpty, "\(bug.id) names \(unknownRules.sorted())")
     }
   }
 
   @Test("a bug that does not apply, and a duplicate ID, are errors in their files")
-  func entries() throws {
+  func invalidEntries() throws {
     let lesson = Lesson.all[0]
     try withCheckout(of: []) { checkout in
       try checkout.write("let a = 1\n", to: "\(lesson.sourceFolder)/A.swift")
@@ -85,7 +83,7 @@ struct BugTests {
     }
   }
 
-  @Test("a file can have several bugs, and an error in one of them names it and spares the others")
+  @Test("a file can have several bugs, and an error in one of them names it and does not affect the others")
   func severalInOneFile() throws {
     let lesson = Lesson.all[0]
     try withCheckout(of: []) { checkout in
@@ -97,13 +95,13 @@ struct BugTests {
       let entries = try Zoo(lesson: lesson, checkout: checkout).entries()
       #expect(entries.map(\.id) == ["E1", "E2", "E3", "E4"])
       #expect(entries.map { try? $0.bug.get().edits.map(\.replacement) } == [["var"], nil, ["var"], ["var"]])
-      let problem = #expect(throws: CommandError.self) { try entries[1].bug.get() }
-      #expect(problem?.message.hasPrefix("\(file): E2: line 10: expected property:") == true)
+      let error = #expect(throws: CommandError.self) { try entries[1].bug.get() }
+      #expect(error?.message.hasPrefix("\(file): E2: line 10: expected property:") == true)
     }
   }
 
   @Test("an edit can be marked as equivalent to correct code")
-  func readsEquivalence() throws {
+  func parsesEquivalence() throws {
     let text = "E02: A\nproperty: P\nfile: A.swift\nwhy: equivalent: because\n---- find\na\n---- replace\nb"
     #expect(try Bug(parsing: text).equivalence == "because")
   }
@@ -120,38 +118,16 @@ struct BugTests {
       ("E01: A\nproperty: P\nfile: A.swift\n---- find\n---- replace\nb", "a ---- find section is empty"),
       ("E01: A\nproprety: P\n", "expected property:, category:, file:"),
     ])
-  func refuses(text: String, words: String) throws {
-    let problem = try #require(throws: CommandError.self) { try Bug(parsing: text) }
-    #expect(problem.message.contains(words), "\(problem.message)")
+  func rejectsMalformedFile(text: String, message: String) throws {
+    let error = try #require(throws: CommandError.self) { try Bug(parsing: text) }
+    #expect(error.message.contains(message), "\(error.message)")
   }
 
   @Test("an edit must match exactly once", arguments: [("x", 0), ("a a", 2)])
-  func refusesManyPlaces(text: String, count: Int) throws {
+  func rejectsAmbiguousEdit(text: String, count: Int) throws {
     let edit = Bug.Edit(file: "A.swift", find: "a", replacement: "b")
-    let problem = try #require(throws: CommandError.self) { try edit.applied(to: text) }
-    #expect(problem.message.contains("occurs \(count) times in A.swift"))
+    let error = try #require(throws: CommandError.self) { try edit.applied(to: text) }
+    #expect(error.message.contains("occurs \(count) times in A.swift"))
     #expect(try edit.applied(to: "c a c") == "c b c")
-  }
-
-  @Test("the samples partition the list", arguments: [1, 2, 3, 10, 20])
-  func samples(every: Int) {
-    let list = Array(0..<12)
-    let parts = (0..<every).map { Sample(every: every, from: $0).select(list) }
-    #expect(parts.flatMap { $0 }.sorted() == list)
-    #expect(Sample(every: 5, from: 1).select(list) == [1, 6, 11])
-  }
-
-  @Test("a copy's file is rewritten only if its text has changed")
-  func writesOnlyChanges() throws {
-    try withCheckout(of: ["A.swift"]) { checkout in
-      func inode() throws -> Int? {
-        try FileManager.default.attributesOfItem(atPath: checkout.url("A.swift").path)[.systemFileNumber] as? Int
-      }
-      let created = try #require(try inode())
-      try checkout.writeIfChanged("", to: "A.swift")
-      #expect(try inode() == created)
-      try checkout.writeIfChanged("edited", to: "A.swift")
-      #expect(try checkout.text(of: "A.swift") == "edited")
-    }
   }
 }

@@ -9,47 +9,50 @@ import Testing
 struct BugVerdictTests {
   private let bug = Bug(id: "E01", name: "A", properties: ["Election Safety", "Liveness"], edits: [])
 
+  /// The result of a test that reports a violation of a rule on `failingSeeds` of its `seedCount` seeds.
   private func failing(
-    _ property: String, test: String = "A/a", on failing: Int = 1, of played: Int = 1
+    _ property: String, test: String = "A/a", on failingSeeds: Int = 1, of seedCount: Int = 1
   ) -> TestResult {
     let failure = Failure(
-      failing: failing, played: played, property: property, section: "§5.2", headline: "", report: "")
+      failing: failingSeeds, played: seedCount, property: property, section: "§5.2", headline: "", report: "")
     return TestResult(test: test, title: "", points: 1, section: "§5.2", failures: [failure])
   }
 
   private let passing = TestResult(test: "A/b", title: "", points: 1, section: "")
 
   @Test("a bug is caught when a failing test reports one of its rules")
-  func judges() throws {
+  func caughtByExpectedRule() throws {
     #expect(BugVerdict(of: bug, from: [passing], isExhaustive: true) == .notCaught)
     let caught = BugVerdict(of: bug, from: [passing, failing("liveness (bounded)")], isExhaustive: false)
     #expect(caught.isExpected)
     #expect(caught.text == "caught by A/a: liveness (bounded) (§5.2)")
     #expect(caught.killingTest == "A/a")
-    let misnamed = BugVerdict(of: bug, from: [failing("Pace")], isExhaustive: false)
-    #expect(misnamed == .wrongRule(tests: 1, first: "A/a", properties: ["Pace"]))
-    #expect(!misnamed.isExpected)
+    let wrongRule = BugVerdict(of: bug, from: [failing("Pace")], isExhaustive: false)
+    #expect(wrongRule == .wrongRule(tests: 1, first: "A/a", properties: ["Pace"]))
+    #expect(!wrongRule.isExpected)
   }
 
   @Test("a bug must be caught in its category, and only a safety bug may be reported as unsafe")
   func categories() throws {
-    func accepted(for category: String) throws -> [Failure.Category] {
+    func acceptedCategories(for category: String) throws -> [Failure.Category] {
       let bug = try Bug(
         parsing: "E01: A\nproperty: Votes\ncategory: \(category)\nfile: A.swift\n---- find\na\n---- replace\nb")
-      return Failure.Category.allCases.filter { found in
+      return Failure.Category.allCases.filter { reportedCategory in
         var result = passing
-        result.failures = [Failure(property: "Votes", section: "", category: found, headline: "", report: "")]
+        result.failures = [
+          Failure(property: "Votes", section: "", category: reportedCategory, headline: "", report: "")
+        ]
         return BugVerdict(of: bug, from: [result], isExhaustive: false).isExpected
       }
     }
-    #expect(try accepted(for: "safety") == [.safety])
-    #expect(try accepted(for: "progress") == [.progress])
-    #expect(try accepted(for: "convention") == [.progress, .convention])
-    #expect(throws: (any Error).self) { try accepted(for: "liveness") }
+    #expect(try acceptedCategories(for: "safety") == [.safety])
+    #expect(try acceptedCategories(for: "progress") == [.progress])
+    #expect(try acceptedCategories(for: "convention") == [.progress, .convention])
+    #expect(throws: (any Error).self) { try acceptedCategories(for: "liveness") }
   }
 
   @Test("the test that fails on the largest share of its seeds is chosen")
-  func shares() throws {
+  func choosesMostReliableTest() throws {
     let results = [
       failing("Liveness", on: 1, of: 20), failing("Pace", test: "B/a"),
       failing("Election Safety", test: "C/a", on: 3, of: 7),
@@ -61,17 +64,18 @@ struct BugVerdictTests {
   }
 
   @Test("a test that crashes on its fourth seed counts as failing on one of four seeds")
-  func deaths() throws {
+  func crashedTest() throws {
     let bug = Bug(id: "E01", name: "A", properties: ["Trap"], edits: [])
     var result = passing
+    // `death` records how the test's process terminated.
     result.death = Termination(kind: .trapped, words: "trapped")
     result.lastRun = Run(servers: 3, seed: 4)
-    let best = try #require(KillingTest(of: bug, in: [result]))
-    #expect((best.failing, best.seedCount) == (1, 4))
+    let killingTest = try #require(KillingTest(of: bug, in: [result]))
+    #expect((killingTest.failing, killingTest.seedCount) == (1, 4))
   }
 
   @Test("the verdict is settled once a test reports the bug on half of its seeds")
-  func settles() {
+  func settledVerdict() {
     #expect(bug.isSettled(by: failing("Liveness")))
     #expect(bug.isSettled(by: failing("Liveness", on: 3, of: 6)))
     #expect(!bug.isSettled(by: failing("Liveness", on: 3, of: 7)))
@@ -79,28 +83,28 @@ struct BugVerdictTests {
   }
 
   @Test("a safety bug that only a varying seed exposes is rejected, and the verdict names that seed")
-  func elusive() {
+  func seedDependentSafetyBug() {
     var bug = bug
     bug.category = .safety
-    var unsafe = Failure(property: "Election Safety", section: "", category: .safety, headline: "", report: "")
-    unsafe.run = Run(servers: 5, seed: 7)
-    let random = TestResult(test: "B/b", title: "", points: 1, section: "", failures: [unsafe])
-    let verdict = BugVerdict(ofUnsettled: bug, from: [failing("Liveness"), random])
+    var safetyFailure = Failure(property: "Election Safety", section: "", category: .safety, headline: "", report: "")
+    safetyFailure.run = Run(servers: 5, seed: 7)
+    let randomizedResult = TestResult(test: "B/b", title: "", points: 1, section: "", failures: [safetyFailure])
+    let verdict = BugVerdict(ofUnsettled: bug, from: [failing("Liveness"), randomizedResult])
     #expect(!verdict.isExpected)
     #expect(verdict.text.contains("B/b, with 5 servers and seed 7"))
     #expect(BugVerdict(ofUnsettled: bug, from: [passing]) == .notCaught)
   }
 
   @Test("a passing test never stops the suite early")
-  func passingIsNeverEnough() {
-    let choice = SuiteRunner.RunRequest(shouldStop: { _ in true })
-    #expect(!choice.isSettled(with: [passing]))
-    #expect(choice.isSettled(with: [passing, failing("Pace")]))
+  func passingTestDoesNotStopSuite() {
+    let request = SuiteRunner.RunRequest(shouldStop: { _ in true })
+    #expect(!request.isSettled(with: [passing]))
+    #expect(request.isSettled(with: [passing, failing("Pace")]))
     #expect(!SuiteRunner.RunRequest().isSettled(with: [failing("Pace")]))
   }
 
   @Test("an equivalent edit is accepted unless a test fails")
-  func judgesEquivalents() throws {
+  func equivalentEdit() throws {
     let bug = Bug(id: "E", name: "", properties: ["P"], equivalence: "because", edits: [])
     #expect(BugVerdict(of: bug, from: [passing], isExhaustive: true) == .equivalent("because"))
     #expect(!BugVerdict(of: bug, from: [failing("P")], isExhaustive: false).isExpected)

@@ -11,9 +11,11 @@ struct BugsCheckTests {
   @Test("each lesson is checked once, against a build that includes it")
   func coversAllLessons() {
     let builds = BugsCheck.builds(for: Lesson.all)
-    let leaves = Lesson.all.filter { lesson in !Lesson.all.contains { $0.prerequisites.contains(lesson) } }
-    #expect(Set(builds.map(\.built)) == Set(leaves))
+    // No other lesson depends on these.
+    let finalLessons = Lesson.all.filter { lesson in !Lesson.all.contains { $0.prerequisites.contains(lesson) } }
+    #expect(Set(builds.map(\.built)) == Set(finalLessons))
     #expect(builds.flatMap(\.lessons).map(\.number).sorted() == Lesson.all.map(\.number))
+    // A lesson's `stack` is the lesson and its dependencies.
     for (built, lessons) in builds { #expect(lessons.allSatisfy(built.stack.contains)) }
   }
 

@@ -10,11 +10,11 @@ import Testing
 
 @Suite("Building a package and its edits without a build system", .deadline)
 struct ModuleCompilerTests {
-  private static let path = "Sources/A/A.swift"
+  private static let editedPath = "Sources/A/A.swift"
   private static let original = "public struct A {\n  public init() {}\n  public func a() -> Int { 1 }\n}\n"
 
   /// A program that prints a number from module B, which imports A. Nothing depends on C.
-  private static let files = [
+  private static let packageFiles = [
     "Package.swift": """
     // swift-tools-version: 6.2
     import PackageDescription
@@ -27,7 +27,7 @@ struct ModuleCompilerTests {
       .executableTarget(name: "print-b", dependencies: ["B"], path: "Sources/Main"),
     ])
     """,
-    path: original,
+    editedPath: original,
     "Sources/A/Ten.swift": "package func ten() -> Int { 10 }",
     "Sources/A/Draft.swift": "struct {",
     "Sources/B/B.swift": "import A\n#if WANTED && !UNWANTED\npublic func b() -> Int { A().a() + ten() }\n#endif",
@@ -38,7 +38,7 @@ struct ModuleCompilerTests {
 
   private func withPackage(_ body: (Checkout) throws -> Void) throws {
     try withCheckout(of: []) { package in
-      for (path, text) in Self.files { try package.write(text, to: path) }
+      for (path, text) in Self.packageFiles { try package.write(text, to: path) }
       try body(package)
     }
   }
@@ -57,16 +57,20 @@ struct ModuleCompilerTests {
     try withPackage { package in
       let build = try build(package)
       var compiler = ModuleCompiler(above: build, of: package, in: package.subfolder("worker"))
-      func expect(_ old: String, _ new: String, prints expected: String, compiling objects: [String]) throws {
+      func expectEdit(
+        replacing old: String, with new: String, prints expected: String, compiling objects: [String]
+      ) throws {
         let program = package.url("worker/program")
         try compiler.build(
-          build.module("print-b"), with: [Self.path: Self.original.replacing(old, with: new)], to: program)
+          build.module("print-b"), with: [Self.editedPath: Self.original.replacing(old, with: new)], to: program)
         #expect(try output(of: program) == expected)
         #expect(package.files(in: "worker/products", endingIn: ".o") == objects)
       }
-      try expect("{ 1 }", "{ 2 }", prints: "12", compiling: ["A/A.o"])
-      try expect("{ 1 }", "{ i }\n  var i = 3", prints: "13", compiling: ["A/A.o", "B/B.o", "print-b/print-b.o"])
-      try expect("{ 1 }", "{ 4 }", prints: "14", compiling: ["A/A.o"])
+      try expectEdit(replacing: "{ 1 }", with: "{ 2 }", prints: "12", compiling: ["A/A.o"])
+      try expectEdit(
+        replacing: "{ 1 }", with: "{ i }\n  var i = 3", prints: "13",
+        compiling: ["A/A.o", "B/B.o", "print-b/print-b.o"])
+      try expectEdit(replacing: "{ 1 }", with: "{ 4 }", prints: "14", compiling: ["A/A.o"])
       #expect(try output(of: build.program("print-b")) == "11")
     }
   }
@@ -75,10 +79,10 @@ struct ModuleCompilerTests {
   func macro() throws {
     try withPackage { package in
       let original = Self.original + "enum Context { @TaskLocal static var depth = 0 }\n"
-      try package.write(original, to: Self.path)
+      try package.write(original, to: Self.editedPath)
       let build = try build(package)
       var compiler = ModuleCompiler(above: build, of: package, in: package.subfolder("worker"))
-      let texts = [Self.path: original.replacing("{ 1 }", with: "{ 2 + Context.depth }")]
+      let texts = [Self.editedPath: original.replacing("{ 1 }", with: "{ 2 + Context.depth }")]
       try compiler.build(build.module("print-b"), with: texts, to: package.url("program"))
       #expect(try output(of: package.url("program")) == "12")
     }
@@ -90,11 +94,11 @@ struct ModuleCompilerTests {
       let build = try build(package)
       var compiler = ModuleCompiler(above: build, of: package, in: package.subfolder("worker"))
       for (text, expected) in [
-        (Self.original.replacing("1", with: "true"), "\(Self.path):3:"),
+        (Self.original.replacing("1", with: "true"), "\(Self.editedPath):3:"),
         (Self.original.replacing("a()", with: "c()"), "has no member 'a'"), ("import C", "no such module 'C'"),
       ] {
         let failure = #expect(throws: BuildFailure.self) {
-          try compiler.build(build.module("print-b"), with: [Self.path: text], to: package.url("program"))
+          try compiler.build(build.module("print-b"), with: [Self.editedPath: text], to: package.url("program"))
         }
         if case .errors(let errors) = failure { #expect(errors.contains(expected)) }
       }
@@ -105,20 +109,21 @@ struct ModuleCompilerTests {
   @Test("only a module whose text has changed is rebuilt, with its dependents, whatever the modification times")
   func staleness() throws {
     try withPackage { package in
-      let files = FileManager.default
+      let fileManager = FileManager.default
       _ = try build(package)
+      // A rebuild empties the module's folder, which removes the marker.
       for name in ["A", "B"] { try package.write("", to: "built/\(name)/marker") }
       let edited = "import A\npublic func b() -> Int { 7 }"
       try package.write(edited, to: "Sources/B/B.swift")
-      try files.setAttributes(
+      try fileManager.setAttributes(
         [.modificationDate: Date(timeIntervalSince1970: 1)], ofItemAtPath: package.url("Sources/B/B.swift").path)
-      try package.write(Self.original, to: Self.path)
+      try package.write(Self.original, to: Self.editedPath)
       #expect(try output(of: build(package).program("print-b")) == "7")
       #expect(package.exists("built/A/marker") && !package.exists("built/B/marker"))
 
-      try package.write("struct {", to: Self.path)
+      try package.write("struct {", to: Self.editedPath)
       let error = #expect(throws: CommandError.self) { try build(package) }
-      #expect(error?.message.hasPrefix("\(Self.path):1:") == true)
+      #expect(error?.message.hasPrefix("\(Self.editedPath):1:") == true)
     }
   }
 

@@ -7,8 +7,8 @@ import Testing
 
 @Suite("Mutations", .deadline)
 struct MutationTests {
-  /// The lines that take the place of others, as all mutations of a kind leave them.
-  private func edits(_ kind: String, of code: String) -> [String] {
+  /// Returns the mutated code for each mutation of one kind.
+  private func mutatedLines(_ kind: String, of code: String) -> [String] {
     Mutator(code).mutations.filter { $0.kind == kind }.map { $0.after.joined(separator: " ") }
   }
 
@@ -41,7 +41,7 @@ struct MutationTests {
       ("let a: Set<Int>", []),
     ])
   func bounds(code: String, expected: [String]) {
-    #expect(edits("bound", of: code) == expected)
+    #expect(mutatedLines("bound", of: code) == expected)
   }
 
   @Test(
@@ -60,30 +60,32 @@ struct MutationTests {
       ("a = b == c", ["a = b != c"]),
     ])
   func conditions(code: String, expected: [String]) {
-    #expect(edits("condition", of: code) == expected)
+    #expect(mutatedLines("condition", of: code) == expected)
   }
 
   @Test("operators are replaced and arguments are swapped")
   func operators() {
-    #expect(edits("operator", of: "a = b && c") == ["a = b || c"])
-    #expect(edits("arguments", of: "a.b(c: d.e(), f: g)") == ["a.b(c: g, f: d.e())"])
-    #expect(edits("arguments", of: "func a(b: C, d: E) {}") == [])
-    #expect(edits("arguments", of: "a = max(b, c)") == [])
+    #expect(mutatedLines("operator", of: "a = b && c") == ["a = b || c"])
+    #expect(mutatedLines("arguments", of: "a.b(c: d.e(), f: g)") == ["a.b(c: g, f: d.e())"])
+    #expect(mutatedLines("arguments", of: "func a(b: C, d: E) {}") == [])
+    #expect(mutatedLines("arguments", of: "a = max(b, c)") == [])
     #expect(
-      edits("name", of: "a = b.voters.first") == ["a = b.members.first", "a = b.learners.first", "a = b.voters.last"])
+      mutatedLines("name", of: "a = b.voters.first") == [
+        "a = b.members.first", "a = b.learners.first", "a = b.voters.last",
+      ])
   }
 
   @Test("a returned Boolean or array is replaced with a constant")
   func constants() {
-    #expect(edits("constant", of: "a = true") == ["a = false"])
-    #expect(edits("constant", of: "var a: Bool { b.c }") == ["var a: Bool { true }", "var a: Bool { false }"])
-    #expect(edits("constant", of: "func a() -> [B] { c() }") == ["func a() -> [B] { [] }"])
+    #expect(mutatedLines("constant", of: "a = true") == ["a = false"])
+    #expect(mutatedLines("constant", of: "var a: Bool { b.c }") == ["var a: Bool { true }", "var a: Bool { false }"])
+    #expect(mutatedLines("constant", of: "func a() -> [B] { c() }") == ["func a() -> [B] { [] }"])
     let code = "func a() -> Bool {\n  guard b else { return c }\n  return d\n}"
-    #expect(edits("constant", of: code).contains("return true"))
-    #expect(edits("constant", of: code).contains("guard b else { return false }"))
+    #expect(mutatedLines("constant", of: code).contains("return true"))
+    #expect(mutatedLines("constant", of: code).contains("guard b else { return false }"))
   }
 
-  private let function = """
+  private let sampleCode = """
     struct A {
       var b = 1
       func c() {
@@ -107,23 +109,23 @@ struct MutationTests {
 
   @Test("each statement is deleted in full, and declarations are kept")
   func statements() {
-    let dropped = Mutator(function).mutations.filter { $0.kind == "statement" }
+    let deletions = Mutator(sampleCode).mutations.filter { $0.kind == "statement" }
     #expect(
-      dropped.map { $0.before.joined(separator: " ") } == [
+      deletions.map { $0.before.joined(separator: " ") } == [
         "f( g, h)", "if i { j() } else { k() }", "j()", "k()", "case .m: n()", "p .q()",
       ])
-    #expect(dropped.map(\.line) == [5, 7, 8, 10, 13, 15])
-    #expect(dropped[4].after == ["case .m: break"])
+    #expect(deletions.map(\.line) == [5, 7, 8, 10, 13, 15])
+    #expect(deletions[4].after == ["case .m: break"])
   }
 
   @Test("each mutation changes the line that it reports, and no mutation is repeated")
-  func isWhole() throws {
-    let mutations = Mutator(function).mutations
+  func mutationsAreDistinct() throws {
+    let mutations = Mutator(sampleCode).mutations
     #expect(Set(mutations.map(\.text)).count == mutations.count)
     for mutation in mutations {
-      let first = try #require(mutation.before.first)
-      #expect(function.lines[mutation.line - 1].contains(first))
-      #expect(mutation.text != function)
+      let firstLine = try #require(mutation.before.first)
+      #expect(sampleCode.lines[mutation.line - 1].contains(firstLine))
+      #expect(mutation.text != sampleCode)
     }
   }
 

@@ -5,6 +5,7 @@ import Testing
 @testable import Course
 @testable import author
 
+/// A survivor is a mutation of a solution that no test catches. Each needs an explanation in `survivors.txt`.
 @Suite("Explained survivors", .deadline)
 struct SurvivorTests {
   private let code = "func a() {\n  b(c < d)\n}\n"
@@ -27,7 +28,7 @@ struct SurvivorTests {
     """
 
   @Test("an entry has a file, an edit and an explanation")
-  func reads() throws {
+  func parsesEntries() throws {
     let survivors = try Survivors(parsing: text)
     #expect(
       survivors.entries == [
@@ -37,7 +38,7 @@ struct SurvivorTests {
   }
 
   @Test("an entry with no explanation or with an unknown line is rejected")
-  func refuses() {
+  func rejectsInvalidEntries() {
     #expect(throws: CommandError.self) { try Survivors(parsing: "file: A.swift\n- a\n+ b\n") }
     #expect(throws: CommandError.self) { try Survivors(parsing: "file: A.swift\n- a\n* b\nwhy: c\n") }
   }
@@ -51,23 +52,26 @@ struct SurvivorTests {
   }
 
   @Test("the run succeeds only if every survivor is explained and no explanation is stale")
-  func compares() throws {
+  func reportSuccess() throws {
     let survivors = try Survivors(parsing: text)
-    func report(_ fates: [MutantOutcome], areAll: Bool = true) -> MutationReport {
+    func report(_ outcomes: [MutantOutcome], isExhaustive: Bool = true) -> MutationReport {
       MutationReport(
-        lesson: Lesson.all[0], mutants: mutants, outcomes: fates, survivors: survivors, isExhaustive: areAll)
+        lesson: Lesson.all[0], mutants: mutants, outcomes: outcomes, survivors: survivors, isExhaustive: isExhaustive)
     }
     try #require(mutants.count == 2)
-    let good = report([.survived, .survived])
-    #expect(good.isSuccess)
-    #expect(good.text.contains("0 of 2 edits caught, 2 survivors, 2 explained"))
+
+    let explained = report([.survived, .survived])
+    #expect(explained.isSuccess)
+    #expect(explained.text.contains("0 of 2 edits caught, 2 survivors, 2 explained"))
+
     let stale = report([.killed(by: "A/a"), .survived])
     #expect(!stale.isSuccess)
     #expect(stale.document.stale == ["A.swift: b(c < d)"])
-    let nothing = MutationReport(
+
+    let unexplained = MutationReport(
       lesson: Lesson.all[0], mutants: mutants, outcomes: [.survived, .doesNotCompile],
       survivors: Survivors(entries: []), isExhaustive: true)
-    #expect(!nothing.isSuccess)
-    #expect(nothing.document.played == 1)
+    #expect(!unexplained.isSuccess)
+    #expect(unexplained.document.testedCount == 1)
   }
 }

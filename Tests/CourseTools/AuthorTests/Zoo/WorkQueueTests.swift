@@ -10,14 +10,14 @@ import Testing
 struct WorkQueueTests {
   @Test("results are reported in list order, regardless of which worker finishes first", arguments: [1, 2, 7])
   func order(workers: Int) throws {
-    let told = Mutex<[Int]>([])
-    let queue = WorkQueue<Int, Int>(Array(0..<40)) { thing, result in
-      #expect(result == thing * 2)
-      told.withLock { $0.append(thing) }
+    let reportedItems = Mutex<[Int]>([])
+    let queue = WorkQueue<Int, Int>(Array(0..<40)) { item, result in
+      #expect(result == item * 2)
+      reportedItems.withLock { $0.append(item) }
     }
-    let results = try queue.run(with: Array(1...workers)) { _, thing in thing * 2 }
+    let results = try queue.run(with: Array(1...workers)) { _, item in item * 2 }
     #expect(results == (0..<40).map { $0 * 2 })
-    #expect(told.withLock { $0 } == Array(0..<40))
+    #expect(reportedItems.withLock { $0 } == Array(0..<40))
   }
 
   @Test("each worker keeps its state between jobs")
@@ -31,12 +31,12 @@ struct WorkQueueTests {
   }
 
   @Test("an error stops the queue and is rethrown")
-  func problem() throws {
+  func rethrowsError() throws {
     let queue = WorkQueue<Int, Int>(Array(0..<10)) { _, _ in }
     #expect(throws: CommandError.failed("no")) {
-      try queue.run(with: [1, 2]) { _, thing in
-        if thing == 3 { throw CommandError.failed("no") }
-        return thing
+      try queue.run(with: [1, 2]) { _, item in
+        if item == 3 { throw CommandError.failed("no") }
+        return item
       }
     }
   }

@@ -8,6 +8,7 @@ import Testing
 
 @Suite("The copy of the package in which bugs are tested", .deadline)
 struct ZooCopyTests {
+  /// Creates text files and binary files at these paths, and returns the paths that the copy contains.
   private func copiedFiles(text: [String], binary: [String]) throws -> [String] {
     try withCheckout(of: []) { checkout in
       for path in ["Package.swift"] + text + binary { try checkout.write("// Café\n", to: path) }
@@ -30,5 +31,19 @@ struct ZooCopyTests {
   func unreadableSource() {
     let error = #expect(throws: CommandError.self) { try copiedFiles(text: [], binary: ["Sources/A/A.swift"]) }
     #expect(String(describing: error).contains("cannot read Sources/A/A.swift"))
+  }
+
+  @Test("a copy's file is rewritten only if its text has changed")
+  func writesOnlyChanges() throws {
+    try withCheckout(of: ["A.swift"]) { checkout in
+      func inode() throws -> Int? {
+        try FileManager.default.attributesOfItem(atPath: checkout.url("A.swift").path)[.systemFileNumber] as? Int
+      }
+      let originalInode = try #require(try inode())
+      try checkout.writeIfChanged("", to: "A.swift")
+      #expect(try inode() == originalInode)
+      try checkout.writeIfChanged("edited", to: "A.swift")
+      #expect(try checkout.text(of: "A.swift") == "edited")
+    }
   }
 }

@@ -49,7 +49,7 @@ struct MutateCommand {
     let files = request.files.isEmpty ? all : request.files
     let mutants = try files.flatMap { file in
       let text = try context.checkout.text(of: zoo.path(of: file))
-      let mutations = Mutator(text).mutations.filter { request.kind ?? $0.kind == $0.kind }
+      let mutations = Mutator(text).mutations.filter { request.kind == nil || $0.kind == request.kind }
       return mutations.map { Mutant(file: file, mutation: $0) }
     }
     return request.sample?.select(mutants) ?? mutants
@@ -73,7 +73,8 @@ struct MutateCommand {
   private func runMutant(
     _ mutant: Mutant, with runner: inout BugRunner, _ killingTests: KillingTestCache
   ) throws -> MutantOutcome {
-    let (file, edit) = (mutant.file, "\(mutant.file):\n\(mutant.mutation.edit)")
+    let file = mutant.file
+    let edit = "\(mutant.file):\n\(mutant.mutation.edit)"
     let texts = [zoo.path(of: file): mutant.mutation.text]
     let likely = killingTests.likelyTests(for: edit, in: file)
     switch try runner.runTests(texts, likely: likely, until: { _ in true }) {

@@ -17,11 +17,18 @@ struct MutationReport {
   /// The JSON output.
   struct Document: Equatable, Encodable {
     let lesson: Int
-    let played: Int
+    /// The number of mutations that compiled, and were therefore tested.
+    let testedCount: Int
     let killed: Int
     let survivors: [Survivor]
     /// Explained edits that do not survive.
     let stale: [String]
+
+    private enum CodingKeys: String, CodingKey {
+      case lesson
+      case testedCount = "played"
+      case killed, survivors, stale
+    }
   }
 
   let document: Document
@@ -44,7 +51,7 @@ struct MutationReport {
     }
     let tested = pairs.count { $0.1 != .doesNotCompile }
     document = Document(
-      lesson: lesson.number, played: tested, killed: tested - surviving.count,
+      lesson: lesson.number, testedCount: tested, killed: tested - surviving.count,
       survivors: surviving.map { mutant in
         Survivor(
           file: mutant.file, line: mutant.mutation.line, kind: mutant.mutation.kind, before: mutant.mutation.before,
@@ -58,7 +65,7 @@ struct MutationReport {
     let explained = document.survivors.count { $0.why != nil }
     let count = counted(document.survivors.count, "survivor")
     var lines = [
-      "\n\(document.killed) of \(counted(document.played, "edit")) caught, \(count), \(explained) explained in"
+      "\n\(document.killed) of \(counted(document.testedCount, "edit")) caught, \(count), \(explained) explained in"
         + " \(lesson.survivors)"
     ]
     lines += document.stale.map { "stale explanation (the edit no longer survives): \($0)" }

@@ -17,7 +17,8 @@ struct Mutator {
     for (index, token) in tokens.enumerated() where token.kind == .punctuation {
       if "([{".contains(token.text) { open.append(index) }
       if ")]}".contains(token.text), let start = open.popLast() {
-        (matchingBracket[start], matchingBracket[index]) = (index, start)
+        matchingBracket[start] = index
+        matchingBracket[index] = start
       }
     }
     self.matchingBracket = matchingBracket
@@ -119,7 +120,10 @@ extension Mutator {
       guard index + 1 < tokens.count, tokens[index + 1] == "(" else { return [] }
       return [mutation("bound", token.range, token == "min" ? "max" : "min")]
     case let name:
-      let others = Self.confusableNames.flatMap { $0 == name ? [$1] : $1 == name ? [$0] : [] }
+      let others = Self.confusableNames.compactMap { one, other -> String? in
+        if one == name { return other }
+        return other == name ? one : nil
+      }
       return others.map { mutation("name", token.range, $0) }
     }
   }

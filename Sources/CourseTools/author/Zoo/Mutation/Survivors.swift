@@ -46,8 +46,10 @@ struct Survivors: Equatable {
   }
 
   private static func entry(_ block: [(number: Int, line: Substring)]) throws -> Entry {
-    var (file, why) = ("", "")
-    var (before, after): ([String], [String]) = ([], [])
+    var file = ""
+    var why = ""
+    var before: [String] = []
+    var after: [String] = []
     for (number, line) in block {
       if let match = line.wholeMatch(of: /file: *(\S+)/) {
         file = String(match.1)
