@@ -25,7 +25,9 @@ package struct ServerTable<Server: RaftServer> {
     of cluster: CheckedCluster<Server>, _ servers: ServerSet? = nil, lastSeen: [ServerView?] = [],
     newcomers: ServerSet? = nil, columns: Int
   ) {
-    (self.cluster, self.lastSeen, self.columns) = (cluster, lastSeen, columns)
+    self.cluster = cluster
+    self.lastSeen = lastSeen
+    self.columns = columns
     self.servers = servers ?? cluster.servers
     self.newcomers = newcomers ?? cluster.groups.reduce(cluster.servers) { $0.subtracting($1.configuration.voters) }
     sides = PartitionSides(of: self.servers, in: cluster.simulation.world.network)

@@ -22,7 +22,7 @@ struct AnnotatedFile {
     /// The declarations that begin in the code, except for extensions and for those in a hole's solution.
     var declarations: [Declaration] = []
 
-    /// The lines that the code occupies in the file, including the marks of its holes.
+    /// The lines that the code occupies in the file, including its hole markers.
     var lines: Range<Int> { line..<(line + code.count + 2 * holes.count) }
     /// The name of the first declaration in the code.
     var declaration: String? { declarations.first?.name }
@@ -37,14 +37,14 @@ struct AnnotatedFile {
 
   init(path: String, text: String) {
     self.path = path
-    let marks = HoleMarkers(in: text).holes
+    let markedHoles = HoleMarkers(in: text).holes
     let lines = text.lines.map { String($0) }
     let declarations = Declaration.cached(in: text).filter { $0.keyword != "extension" }
     let declarationsByLine = Dictionary(grouping: declarations, by: \.lines.lowerBound)
     for (number, line) in lines.enumerated() {
-      if let mark = marks.first(where: { $0.lines.lowerBound == number }) {
-        passages[passages.count - 1].add(lines[mark.lines].dropFirst().dropLast(), asSolutionOf: mark.hole)
-      } else if !marks.contains(where: { $0.lines.contains(number) }) {
+      if let markedHole = markedHoles.first(where: { $0.lines.lowerBound == number }) {
+        passages[passages.count - 1].add(lines[markedHole.lines].dropFirst().dropLast(), asSolutionOf: markedHole.hole)
+      } else if !markedHoles.contains(where: { $0.lines.contains(number) }) {
         read(line, at: number + 1, declaring: declarationsByLine[number + 1] ?? [])
       }
     }

@@ -24,7 +24,7 @@ struct Book {
   private let repository: Repository?
 
   /// The modules other than the lessons that get a page, with the pages' titles.
-  private static let supportingModules = [
+  private static let supportingModules: [(module: String, title: String)] = [
     ("Classroom", "Figure 2 in one file"),
     ("Vocabulary", "Core types"), ("Simulator", "The simulator"), ("Checkers", "The rule checkers"),
     ("Linearizability", "The linearizability checker"), ("FileDisk", "File storage"), ("Wire", "The wire format"),
@@ -49,11 +49,11 @@ struct Book {
         name: $0.testPage, title: title, folder: $0.testFolder, lesson: $0, isTestSuite: true, in: checkout)
     }
     bugIndexes = try lessons.map { try KnownBugIndex(of: $0, in: checkout) }
-    supportingPages = try Self.supportingModules.filter { checkout.exists(Layout.folder(of: $0.0)) }.map {
-      folder, title in
-      try SourcePage(name: "code-\(folder).html", title: title, folder: Layout.folder(of: folder), in: checkout)
+    let presentModules = Self.supportingModules.filter { checkout.exists(Layout.folder(of: $0.module)) }
+    supportingPages = try presentModules.map { module, title in
+      try SourcePage(name: "code-\(module).html", title: title, folder: Layout.folder(of: module), in: checkout)
     }
-    // Hints and answer keys are not published, and stories and challenges have pages of their own.
+    // Hints and answer keys are not published, and scenarios and challenges have pages of their own.
     let paths = checkout.files(in: "Notes", endingIn: ".md")
       .filter { $0 != "README.md" && !$0.hasPrefix("Hints/") && !$0.hasPrefix("stories/") }
       .map { "Notes/\($0)" }.filter {
@@ -71,12 +71,13 @@ struct Book {
     for (lesson, handout) in zip(lessons, handouts) {
       documents[handout.path] = References.Document(page: lesson.handoutPage, anchors: handout.anchors(files: []))
     }
-    let scenarios = try RunPages.readStories(in: checkout).map(\.note)
+    let scenarios = try RunPages.readScenarios(in: checkout).map(\.note)
     for note in scenarios {
       documents[note.path] = References.Document(page: note.runPage, anchors: note.stepAnchors)
     }
     figures = try checkout.files(in: Lesson.figureFolder, endingIn: ".svg").map { name in
-      let (path, page) = ("\(Lesson.figureFolder)/\(name)", "figure-\(name.replacing("/", with: "-"))")
+      let path = "\(Lesson.figureFolder)/\(name)"
+      let page = "figure-\(name.replacing("/", with: "-"))"
       documents[path] = References.Document(page: page)
       return SitePage(name: page, html: try checkout.text(of: path))
     }
@@ -147,13 +148,14 @@ struct Book {
   /// A lesson's page, its handout and its tests.
   private func chapter(at index: Int, bugIndex: KnownBugIndex, runs: RunPages, challenges: ChallengesPage) -> [Article]
   {
-    let (lesson, handout) = (lessons[index], handouts[index])
+    let lesson = lessons[index]
+    let handout = handouts[index]
     let code = SourcePageMarkup(
       source: solutions[index], markdown: markdown.about(lesson).at(lesson.note), level: 3, bugIndex: bugIndex,
       scenarioCode: scenarioCode)
     let page = LessonPage(
       lesson: lesson, lessons: lessons, note: notes.first { $0.path == lesson.note }, handout: handout, code: code,
-      stories: runs.stories(of: lesson), isLive: challenges.liveLessons.contains(lesson.number),
+      scenarios: runs.scenarios(of: lesson), isLive: challenges.liveLessons.contains(lesson.number),
       challenges: challenges.invitation(for: lesson), checkout: checkout, repository: repository)
     return [page.article, article(of: handout, named: lesson.handoutPage), article(of: tests[index])]
   }

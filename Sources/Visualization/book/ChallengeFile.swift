@@ -42,9 +42,12 @@ struct ChallengeFile {
       Lesson.all.first { $0.number == Int(settings.1) && $0.isChallengeFile(path) },
       "a file name that begins with its lesson's number")
     challenge = Playgrounds.Challenge(name: note.name, title: note.title, lesson: lesson.number)
-    (challenge.count, challenge.seed) = (Int(settings.2) ?? 0, String(settings.3))
+    challenge.count = Int(settings.2) ?? 0
+    challenge.seed = String(settings.3)
     challenge.controls = try field("Controls").split(separator: ",").map(\.trimmed)
-    let (level, ruleName, code) = try (field("Difficulty"), field("Rule"), field("Code"))
+    let level = try field("Difficulty")
+    let ruleName = try field("Rule")
+    let code = try field("Code")
     difficulty = try required(Difficulty.allCases.first { "\($0)" == level }, "the difficulty easy, medium or hard")
 
     for heading in Self.headings {

@@ -36,7 +36,7 @@ struct Excerpt {
   /// The hole in which the excerpt begins, if any.
   var hole: AnnotatedFile.Hole? { passage.holes.first { $0.lines.contains(runs[0][0]) } }
 
-  /// The number of the first line in its file, which also has the marks of the holes.
+  /// The number of the first line in its file, which also has the hole markers.
   var line: Int {
     let markers = passage.holes.flatMap { [$0.lines.lowerBound, $0.lines.upperBound] }
     return passage.line + runs[0][0] + markers.count { $0 <= runs[0][0] }

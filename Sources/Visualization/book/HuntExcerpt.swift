@@ -6,7 +6,7 @@ import Course
 /// The file is cut between declarations, at places that do not depend on the bug. An excerpt that was centered on the
 /// bug would give it away.
 struct HuntExcerpt {
-  /// The lines, without the marks of holes.
+  /// The lines, without hole markers.
   let lines: [String]
   /// The faulty lines, counted from 1 within the excerpt.
   let faulty: ClosedRange<Int>
@@ -19,7 +19,8 @@ struct HuntExcerpt {
     let all = text.linesWithoutMarkers
     let original = text.lines
     func index(ofLine line: Int) -> Int { original.prefix(line - 1).count { !HoleMarkers.isMarker($0) } }
-    let (first, last) = (index(ofLine: bug.lowerBound), index(ofLine: bug.upperBound))
+    let first = index(ofLine: bug.lowerBound)
+    let last = index(ofLine: bug.upperBound)
     var boundaries = [0]
     for index in all.indices.dropLast(Self.minLines) where index >= boundaries[boundaries.count - 1] + Self.minLines {
       if all[index - 1].isEmpty, all[index].indentation.count <= 2 { boundaries.append(index) }

@@ -22,7 +22,7 @@ struct HuntPage {
     self.bugIndex = bugIndex
     let recordings = Dictionary(bugIndex.runs.map { ($0.bug.id, $0.recording) }) { first, _ in first }
     self.recordings = recordings
-    func difficulty(_ hunt: Hunt) -> (Int, Int, String) {
+    func difficulty(_ hunt: Hunt) -> (recordingRank: Int, lineCount: Int, id: String) {
       (recordings[hunt.bug.id] == nil ? 1 : 0, hunt.lines.count, hunt.bug.id)
     }
     let all = try Zoo(lesson: lesson, checkout: checkout).hunts().filter { $0.function != nil }
@@ -35,8 +35,10 @@ struct HuntPage {
       countsByFile[hunt.file, default: 0] += 1
       return (rank: countsByFile[hunt.file, default: 0], hunt: hunt)
     }
-    hunts = ranked.sorted { (difficulty($0.hunt).0, $0.rank) < (difficulty($1.hunt).0, $1.rank) }
-      .prefix(Self.maxHunts).map(\.hunt)
+    let sorted = ranked.sorted {
+      (difficulty($0.hunt).recordingRank, $0.rank) < (difficulty($1.hunt).recordingRank, $1.rank)
+    }
+    hunts = sorted.prefix(Self.maxHunts).map(\.hunt)
   }
 
   var article: Article {

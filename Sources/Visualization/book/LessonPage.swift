@@ -11,7 +11,7 @@ struct LessonPage {
   let note: Note?
   let handout: Note
   let code: SourcePageMarkup
-  let stories: [RunPages.StoryPage]
+  let scenarios: [RunPages.ScenarioPage]
   /// Whether the playground has the lesson's servers.
   let isLive: Bool
   /// The links to the challenges.
@@ -37,7 +37,7 @@ struct LessonPage {
       \(header(title))
       \(markdown.markup(of: note?.introduction ?? ""))
       \(explanation.map(section))
-      \(scenarios)
+      \(scenariosSection)
       <h2 id="lab">Start the lab</h2>
       \(LayerDiagram(lessons: lessons, highlighted: lesson).markup(beside: setup.markup))
       \(parts.dropFirst(explanation.count).map(section))
@@ -65,13 +65,13 @@ struct LessonPage {
   // MARK: Scenarios
 
   /// Only the first scenario is unfolded, because each frame fills a screen.
-  private var scenarios: Markup {
+  private var scenariosSection: Markup {
     let fallback: Markup = """
        This copy of the site lacks those servers, but <code>swift run lab play \(lesson.number)</code> runs your own.
       """
     return """
       <h2 id="watch">Scenarios</h2>
-      \(stories.enumerated().map { markup(of: $1, isOpen: $0 == 0) })
+      \(scenarios.enumerated().map { markup(of: $1, isOpen: $0 == 0) })
       <p>To inject your own faults, open
       <a href="\(SiteBar.playground.address)#lesson=\(lesson.number)">free play with this lesson’s servers</a>.\
       \(isLive ? "" : fallback)</p>
@@ -79,17 +79,17 @@ struct LessonPage {
       """
   }
 
-  private func markup(of story: RunPages.StoryPage, isOpen: Bool) -> Markup {
-    let title = story.text.lines.first?.title ?? ""
-    // A story's headings are not sections of this page.
-    let transcript = story.text.lines.dropFirst().map { $0.hasPrefix("## ") ? "**\($0.title)**" : String($0) }
+  private func markup(of scenario: RunPages.ScenarioPage, isOpen: Bool) -> Markup {
+    let title = scenario.text.lines.first?.title ?? ""
+    // A scenario's headings are not sections of this page.
+    let transcript = scenario.text.lines.dropFirst().map { $0.hasPrefix("## ") ? "**\($0.title)**" : String($0) }
     let content: Markup = """
-      <iframe src="\(story.page.name)" title="\(title)" loading="lazy"></iframe>
-      <p><a href="\(story.page.name)">Open this scenario in its own page</a></p>
+      <iframe src="\(scenario.page.name)" title="\(title)" loading="lazy"></iframe>
+      <p><a href="\(scenario.page.name)">Open this scenario in its own page</a></p>
       <details><summary>Annotated transcript</summary>
       <p>Lines that begin with &gt; are commands. The prefix t2 marks a message from term 2, and 2.5 is the entry with
       term 2 at index 5. In a log, a vertical bar follows the last committed entry.</p>
-      \(markdown.at(story.path).markup(of: transcript[...]))</details>
+      \(markdown.at(scenario.path).markup(of: transcript[...]))</details>
       """
     return Fold.section(
       "<h3 id=\"scenario-\(title.anchor)\">\(markdown.inlineMarkup(title))</h3>", content, isOpen: isOpen)

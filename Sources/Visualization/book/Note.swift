@@ -1,7 +1,7 @@
 import Console
 import Course
 
-/// A Markdown document: a note, a story or a handout.
+/// A Markdown document: a note, a scenario or a handout.
 struct Note {
   /// A section of the document.
   struct Part {
@@ -20,7 +20,7 @@ struct Note {
   var lesson: Lesson? { Lesson.all.first { $0.note == path } }
   /// The page that shows the note. Its name does not depend on the note's folder, so links survive a move.
   var page: String { lesson?.page ?? "note-\(name).html" }
-  /// The page that shows a story's run.
+  /// The page that shows a scenario's run.
   var runPage: String { "run-\(name).html" }
   /// The text before the first section.
   var introduction: String { Self.split(text, at: "## ").introduction }
@@ -50,7 +50,7 @@ struct Note {
     return anchors
   }
 
-  /// Maps the Markdown anchor of each heading in a story to the viewer's address for the step that follows it.
+  /// Maps the Markdown anchor of each heading in a scenario to the viewer's address for the step that follows it.
   var stepAnchors: [String: String] {
     var anchors: [String: String] = [:]
     var step = 1

@@ -20,7 +20,7 @@ struct Prose {
     var isSpoiler = false
   }
 
-  /// The article's HTML, in which every paragraph now has an ID, so that a search result can link to it.
+  /// The article's HTML, in which every paragraph has an ID, so that a search result can link to it.
   private(set) var html = ""
   /// The first section is the text under the page's title. Its ID and title are empty.
   private(set) var sections = [Section(id: "")]
@@ -35,7 +35,7 @@ struct Prose {
   private static let inline: Set = ["a", "b", "code", "em", "i", "img", "kbd", "span", "strong", "td", "th"]
 
   /// The tag that began the text that is being read.
-  private var block: Tag?
+  private var block: HTMLTag?
   private var paragraph = Paragraph(suffix: "")
   /// Whether text goes to the paragraph's `opening`.
   private var isInOpening = false
@@ -55,7 +55,7 @@ struct Prose {
   }
 
   init(of source: String) {
-    var tags = Tag.all(in: source)[...]
+    var tags = HTMLTag.all(in: source)[...]
     var copied = source.startIndex
     while let tag = tags.popFirst() {
       if Self.omitted.contains(where: { tag.content.utf8.starts(with: $0.utf8) }) {
@@ -72,22 +72,26 @@ struct Prose {
   }
 
   /// Ends the current block and begins the next. Returns the ID to give to the tag, if it needs one.
-  private mutating func beginBlock(at tag: Tag) -> String? {
+  private mutating func beginBlock(at tag: HTMLTag) -> String? {
     endBlock()
     if tag.name == "table" { columns = [] }
     if tag.content == "p class=\"warning\">" { section.isSpoiler = true }
     if tag.name == "summary", tag.following == "Answers" {
-      (questions, section.paragraphs) = (section.paragraphs[...], [])
+      questions = section.paragraphs[...]
+      section.paragraphs = []
     }
     guard !tag.isClosing, tag.isHeading || ["p", "li", "tr"].contains(tag.name) else { return nil }
-    (block, paragraph, hasOwnWords, cells) = (tag, Paragraph(suffix: ""), false, [])
+    block = tag
+    paragraph = Paragraph(suffix: "")
+    hasOwnWords = false
+    cells = []
     guard !tag.isHeading, tag.id == nil else { return nil }
     paragraphCounts[section.id, default: 0] += 1
     paragraph = Paragraph(suffix: "\(section.id.isEmpty ? "" : "-")p\(paragraphCounts[section.id, default: 0])")
     return section.id + paragraph.suffix
   }
 
-  private mutating func readText(after tag: Tag) {
+  private mutating func readText(after tag: HTMLTag) {
     switch (tag.name, tag.isClosing) {
     case ("strong", false): isInOpening = block?.name != "tr" && paragraph.opening.isEmpty && paragraph.text.isEmpty
     case ("strong", true): isInOpening = false
@@ -109,7 +113,8 @@ struct Prose {
       endRow(id: tag.id)
     } else if !tag.isHeading, hasOwnWords {
       if let question = questions.popFirst() {
-        (paragraph.opening, paragraph.text) = (question.opening + question.text, paragraph.opening + paragraph.text)
+        paragraph.text = paragraph.opening + paragraph.text
+        paragraph.opening = question.opening + question.text
       }
       section.paragraphs.append(paragraph)
     }
@@ -125,47 +130,6 @@ struct Prose {
     } else if hasOwnWords {
       let labeled = zip(columns, cells).filter { !$1.isEmpty }.map { $0.isEmpty ? $1 : "\($0): \($1)" }
       section.paragraphs.append(Paragraph(suffix: paragraph.suffix, text: labeled.joined(separator: " · ")))
-    }
-  }
-}
-
-/// An opening or closing tag. The site's HTML escapes every other `<`, so finding tags needs no parser.
-private struct Tag {
-  /// The text after the `<`, up to and including the `>`.
-  let content: Substring
-  /// The position of the `>`.
-  let end: String.Index
-  /// The text up to the next tag.
-  let following: Substring
-
-  var isClosing: Bool { content.utf8.first == UInt8(ascii: "/") }
-  var name: String { String(content.dropFirst(isClosing ? 1 : 0).prefix { $0 != " " && $0 != ">" }) }
-  var isHeading: Bool { ["h2", "h3", "h4"].contains(name) }
-  var id: String? {
-    let text = String(content)
-    return text.byteRanges(of: " id=\"").first.map { String(text[$0.upperBound...].prefix { $0 != "\"" }) }
-  }
-
-  static func all(in html: String) -> [Tag] {
-    let starts = html.byteRanges(of: "<")
-    return zip(starts, starts.dropFirst().map(\.lowerBound) + [html.endIndex]).compactMap { start, next in
-      html.utf8[start.upperBound..<next].firstIndex(of: UInt8(ascii: ">")).map { end in
-        let after = html.utf8.index(after: end)
-        return Tag(content: html[start.upperBound..<after], end: end, following: html[after..<next])
-      }
-    }
-  }
-}
-
-extension ArraySlice<Tag> {
-  /// Removes the tags inside an element whose opening tag has just been removed.
-  fileprivate mutating func removeContent(of element: Tag) {
-    let name = element.name
-    var depth = 1
-    while let tag = first {
-      if tag.name == name { depth += tag.isClosing ? -1 : 1 }
-      if depth == 0 { return }
-      removeFirst()
     }
   }
 }

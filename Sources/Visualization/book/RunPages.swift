@@ -1,20 +1,20 @@
 import Console
 import Course
 
-/// The viewer pages in the book: the tour, the playground, each story in `Notes/stories`, and the recorded runs in
+/// The viewer pages in the book: the tour, the playground, each scenario in `Notes/stories`, and the recorded runs in
 /// which a known bug violates a rule.
 struct RunPages {
-  struct StoryPage {
-    /// The lesson on whose page the story appears.
+  struct ScenarioPage {
+    /// The lesson on whose page the scenario appears.
     let lesson: Int
     let path: String
     let text: String
     let page: SitePage
   }
 
-  /// The stories that make up the tour.
+  /// The scenarios that make up the tour.
   let tour: [StoryFile]
-  private let stories: [StoryPage]
+  private let scenarios: [ScenarioPage]
   private let others: [SitePage]
 
   init(
@@ -26,16 +26,16 @@ struct RunPages {
       let page = ViewerPage(title: title, content: content, banner: banner)
       return SitePage(name: name, html: try page.html(in: checkout, viewer: .external))
     }
-    let files = try Self.readStories(in: checkout)
-    stories = try files.map { note, story in
-      var story = story
-      if let listing = code.listings[story.path] { story.recording = try listing.annotatedRecording() }
-      var scenario = Playgrounds(.story, stories: [story])
-      if story.recording == nil, let servers { scenario.add(servers.module, for: servers.lessons) }
-      let lesson = lessons.first { $0.number == story.topic } ?? lessons.first { $0.number == story.lesson }
-      scenario.article = Self.article(about: note, among: notes, in: lesson)
-      let html = try page(note.runPage, note.title, scenario.content)
-      return StoryPage(lesson: lesson?.number ?? story.lesson, path: note.path, text: note.text, page: html)
+    let files = try Self.readScenarios(in: checkout)
+    scenarios = try files.map { note, file in
+      var file = file
+      if let listing = code.listings[file.path] { file.recording = try listing.annotatedRecording() }
+      var playgrounds = Playgrounds(.story, stories: [file])
+      if file.recording == nil, let servers { playgrounds.add(servers.module, for: servers.lessons) }
+      let lesson = lessons.first { $0.number == file.topic } ?? lessons.first { $0.number == file.lesson }
+      playgrounds.article = Self.article(about: note, among: notes, in: lesson)
+      let html = try page(note.runPage, note.title, playgrounds.content)
+      return ScenarioPage(lesson: lesson?.number ?? file.lesson, path: note.path, text: note.text, page: html)
     }
     let bugPages = try bugIndexes.flatMap { lesson in
       try lesson.runs.compactMap { bug, recording in
@@ -44,9 +44,9 @@ struct RunPages {
       }
     }
     let introductions = try StoryFile.all(in: StoryFile.tourFolder, of: checkout)
-    let isOverview = { (story: StoryFile) in story.path.hasSuffix("/overview.md") }
+    let isOverview = { (file: StoryFile) in file.path.hasSuffix("/overview.md") }
     tour = introductions.filter { !isOverview($0) }
-    var playground = Playgrounds(.playground, stories: files.map(\.story), lessons: lessons)
+    var playground = Playgrounds(.playground, stories: files.map(\.file), lessons: lessons)
     // With the tour's seed, the first election has a single candidate.
     playground.seed = "10"
     playground.challenges = challenges
@@ -59,21 +59,21 @@ struct RunPages {
       ] + bugPages + ViewerPage.files(in: checkout).map { SitePage(name: $0.name, html: $0.text) }
   }
 
-  /// The link from a story back to the note that embeds its steps, or else to its lesson.
-  private static func article(about story: Note, among notes: [Note], in lesson: Lesson?) -> Playgrounds.Link? {
+  /// The link from a scenario back to the note that embeds its steps, or else to its lesson.
+  private static func article(about scenario: Note, among notes: [Note], in lesson: Lesson?) -> Playgrounds.Link? {
     let note = notes.first {
-      $0.text.containsBytes(ReaderMode.directive) && $0.text.containsBytes("/\(story.name).md#")
+      $0.text.containsBytes(ReaderMode.directive) && $0.text.containsBytes("/\(scenario.name).md#")
     }
     if let note { return Playgrounds.Link(title: "Read the walkthrough", address: note.page) }
     return lesson.map { Playgrounds.Link(title: "Lesson \($0.number)", address: "\($0.page)#watch") }
   }
 
-  /// Reads the stories in `Notes/stories`, in teaching order.
-  static func readStories(in checkout: Checkout) throws -> [(note: Note, story: StoryFile)] {
+  /// Reads the scenarios in `Notes/stories`, in teaching order.
+  static func readScenarios(in checkout: Checkout) throws -> [(note: Note, file: StoryFile)] {
     try StoryFile.all(of: checkout).map { (Note(path: $0.path, text: $0.readableText), $0) }
   }
 
-  var pages: [SitePage] { stories.map(\.page) + others }
+  var pages: [SitePage] { scenarios.map(\.page) + others }
 
-  func stories(of lesson: Lesson) -> [StoryPage] { stories.filter { $0.lesson == lesson.number } }
+  func scenarios(of lesson: Lesson) -> [ScenarioPage] { scenarios.filter { $0.lesson == lesson.number } }
 }

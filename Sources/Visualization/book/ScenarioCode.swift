@@ -8,55 +8,55 @@ struct ScenarioCode {
     let name: String
     /// The line on which the function starts.
     let line: Int
-    let story: StoryFile
+    let scenario: StoryFile
     /// Lower for a better example.
     fileprivate let rank: (Int, Int)
   }
 
-  /// The listings, by the story's path.
+  /// The listings, by the scenario's path.
   private(set) var listings: [String: CodeListing] = [:]
-  /// The stories whose code file no longer matches their recording or the solutions.
+  /// The scenarios whose code file no longer matches their recording or the solutions.
   private(set) var outdated: [String] = []
   /// The best appearance of each function, by its file's path and its line.
   private var appearances: [String: [Int: Appearance]] = [:]
 
   init() {}
 
-  /// Reads the code of the stories whose solutions are all in the checkout.
+  /// Reads the code of the scenarios whose solutions are all in the checkout.
   init(in checkout: Checkout, references: References) throws {
     let sources = TokenizedFiles(in: checkout)
-    for story in try StoryFile.all(of: checkout) where checkout.exists(StoryFile.codePath(of: story.path)) {
-      guard var listing = story.code(in: checkout, sources) else {
-        outdated.append(story.path)
+    for scenario in try StoryFile.all(of: checkout) where checkout.exists(StoryFile.codePath(of: scenario.path)) {
+      guard var listing = scenario.code(in: checkout, sources) else {
+        outdated.append(scenario.path)
         continue
       }
       for index in listing.functions.indices {
         let function = listing.functions[index]
         listing.functions[index].address = references.address(ofLine: function.line, in: function.path)
-        add(function, of: story)
+        add(function, of: scenario)
       }
-      let earlier = story.lesson > 1 ? " and earlier labs" : ""
-      listing.warning = "Spoilers: the code solves lab \(story.lesson)\(earlier)."
-      listings[story.path] = listing
+      let earlier = scenario.lesson > 1 ? " and earlier labs" : ""
+      listing.warning = "Spoilers: the code solves lab \(scenario.lesson)\(earlier)."
+      listings[scenario.path] = listing
     }
   }
 
-  /// Prefers a scenario of the function's own lesson, which reveals no later solution, and then one that names it often.
-  private mutating func add(_ function: CodeListing.Function, of story: StoryFile) {
-    let rank = (story.lesson, -story.text.byteRanges(of: "<!-- code: \(function.name) -->").count)
+  /// Prefers a scenario of the function's own lesson, which reveals no later solution, then one that names it often.
+  private mutating func add(_ function: CodeListing.Function, of scenario: StoryFile) {
+    let rank = (scenario.lesson, -scenario.text.byteRanges(of: "<!-- code: \(function.name) -->").count)
     if let best = appearances[function.path]?[function.line], best.rank <= rank { return }
     appearances[function.path, default: [:]][function.line] = Appearance(
-      name: function.name, line: function.line, story: story, rank: rank)
+      name: function.name, line: function.line, scenario: scenario, rank: rank)
   }
 
   /// Returns a link to a step that executes a passage's function, if there is one.
   func link(to passage: AnnotatedFile.Passage, in file: AnnotatedFile, of lesson: Lesson?) -> Markup? {
     guard let appearance = passage.lines.lazy.compactMap({ appearances[file.path]?[$0] }).first else { return nil }
-    let note = Note(path: appearance.story.path, text: appearance.story.text)
+    let note = Note(path: appearance.scenario.path, text: appearance.scenario.text)
     // In a query, a plus stands for a space.
     let location = "\(file.name.replacing("+", with: "%2B")):\(appearance.line)"
     let address = "\(note.runPage)#scenario=\(note.name)&code=\(location)"
-    let later = appearance.story.lesson == lesson?.number ? "" : " (reveals lab \(appearance.story.lesson))"
+    let later = appearance.scenario.lesson == lesson?.number ? "" : " (reveals lab \(appearance.scenario.lesson))"
     return "<a href=\"\(address)\" title=\"\(note.title)\">Watch <code>\(appearance.name)</code> run\(later)</a>"
   }
 }

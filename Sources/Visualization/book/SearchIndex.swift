@@ -71,7 +71,8 @@ struct SearchIndex {
 
   /// A paragraph's opening is its title if it is a whole sentence, or a name that the sentence goes on to explain.
   private static func item(of paragraph: Prose.Paragraph) -> [String] {
-    let (text, opening) = (paragraph.text, paragraph.opening)
+    let text = paragraph.text
+    let opening = paragraph.opening
     let title = opening.trimmingCharacters(in: [".", ":"])
     if opening.hasSuffix(".") || opening.hasSuffix("?") { return [paragraph.suffix, text.trimmed, title] }
     let isName = (1...3).contains(title.split(separator: " ").count)

@@ -149,7 +149,7 @@ struct SourcePageMarkup {
 }
 
 extension String {
-  /// The lines without the marks of holes.
+  /// The lines without hole markers.
   var linesWithoutMarkers: [String] { lines.filter { !HoleMarkers.isMarker($0) }.map { String($0) } }
 }
 

@@ -29,9 +29,10 @@ Program(name: "lab", help: help).run { commandLine, terminal in
   }
   let folder = arguments.operands.first ?? ".build/lab/book"
   let book = try Book(of: context.checkout, repository: Repository(in: ProcessInfo.processInfo.environment))
-  for story in try StoryFile.all(of: context.checkout, skip: { terminal.printStatus($0) }) where story.recording == nil
-  {
-    terminal.printStatus("\(story.path) has no up-to-date recording. Notes/reference/pages.md explains how to add one.")
+  let scenarios = try StoryFile.all(of: context.checkout, skip: { terminal.printStatus($0) })
+  for scenario in scenarios where scenario.recording == nil {
+    terminal.printStatus(
+      "\(scenario.path) has no up-to-date recording. Notes/reference/pages.md explains how to add one.")
   }
   if !book.scenarioCode.outdated.isEmpty {
     terminal.printStatus(

@@ -30,7 +30,7 @@ struct Demo: Sendable {
     self.seed = seed
     self.scenes = scenes
     demoCluster = try DemoCluster(DemoServers(servers: servers), of: lesson, seed: seed, trace: trace)
-    try begin()
+    try beginScene()
   }
 
   var scene: Scene { isUserControlled ? .interactive : scenes[sceneIndex] }
@@ -72,7 +72,7 @@ struct Demo: Sendable {
     while !demoCluster.cluster.agree(demoCluster.members), demoCluster.cluster.now < end {
       _ = try demoCluster.step(until: end)
     }
-    try beginNext()
+    try beginNextScene()
   }
 
   /// Processes the next event if it is due by `end`. Returns false if it is not.
@@ -87,7 +87,7 @@ struct Demo: Sendable {
         "Expected the scene \"\(scene.title)\" to end within \(Scene.timeout) of simulated time, but it did not.")
     }
     if !scene.isInteractive, demoCluster.cluster.now >= sceneStart + scene.minDuration, scene.isFinished(demoCluster) {
-      try beginNext()
+      try beginNextScene()
     }
     return true
   }
@@ -101,16 +101,16 @@ struct Demo: Sendable {
 
   private var sceneDeadline: Instant { sceneStart + Scene.timeout }
 
-  private mutating func beginNext() throws {
+  private mutating func beginNextScene() throws {
     guard sceneIndex + 1 < scenes.count else {
       isFinished = true
       return
     }
     sceneIndex += 1
-    try begin()
+    try beginScene()
   }
 
-  private mutating func begin() throws {
+  private mutating func beginScene() throws {
     sceneStart = demoCluster.cluster.now
     demoCluster.note(.scene, "\(scene.title) (\(scene.section))")
     caption = try scene.action(&demoCluster)

@@ -3,7 +3,7 @@
 // A `Demo` steps through a list of `Scene`s, each of which acts on a `DemoCluster`, for example by crashing the leader.
 // `Reporter` describes notable events as `Note`s. `DemoRunner` either draws the run as full-screen `Frame`s or prints
 // the notes as text or JSON, and then prints the linearizability checker's verdict. With `--script`, `ScriptRunner`
-// executes the commands in a story file instead.
+// executes the commands in a scenario file instead.
 //
 // Start with Demo.swift.
 

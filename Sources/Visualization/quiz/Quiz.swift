@@ -17,12 +17,13 @@ struct Quiz {
 
   /// Selects varied questions, favoring the topics that the lesson introduces.
   private static func selection(of all: [Question], for lesson: Lesson) -> [Question] {
-    var asked: [String: Int] = [:]
+    var countsByKind: [String: Int] = [:]
     let ranked = all.enumerated().map { index, question in
       let answer = question.answers.firstIndex(of: question.correct) ?? 0
       let kind = "\(question.topic) \(answer)"
-      asked[kind, default: 0] += 1
-      return (rank: asked[kind, default: 0] - (question.topic.lesson == lesson.name ? ownTopicBonus : 0), index: index)
+      countsByKind[kind, default: 0] += 1
+      let bonus = question.topic.lesson == lesson.name ? ownTopicBonus : 0
+      return (rank: countsByKind[kind, default: 0] - bonus, index: index)
     }
     return ranked.sorted { ($0.rank, $0.index) < ($1.rank, $1.index) }.prefix(size).map(\.index).sorted().map {
       all[$0]
@@ -57,42 +58,5 @@ struct Quiz {
       if let choice = Int(input.trimmed), (1...count).contains(choice) { return choice }
       try terminal.printLine("Enter a number from 1 to \(count).")
     }
-  }
-}
-
-/// The rounds that the user has completed.
-struct ScoreHistory {
-  struct Round {
-    let seed: UInt64
-    let score: Int
-    let of: Int
-  }
-
-  private let path: String
-  private let checkout: Checkout
-  private let rounds: [Round]
-
-  init(of lesson: Lesson, in checkout: Checkout) {
-    path = ".build/lab/quiz-\(lesson.number).txt"
-    self.checkout = checkout
-    let lines = (try? checkout.text(of: path))?.lines ?? []
-    rounds = lines.compactMap { line in
-      let numbers = line.split(separator: " ").compactMap { UInt64($0) }
-      return numbers.count == 3 ? Round(seed: numbers[0], score: Int(numbers[1]), of: Int(numbers[2])) : nil
-    }
-  }
-
-  /// The seed of the next round.
-  var nextSeed: UInt64 { (rounds.map(\.seed).filter { $0 < .max }.max() ?? 0) + 1 }
-
-  var summary: String {
-    guard !rounds.isEmpty else { return "Enter the number of your answer." }
-    let (score, all) = rounds.reduce((0, 0)) { ($0.0 + $1.score, $0.1 + $1.of) }
-    return "Your score so far is \(score) of \(all)."
-  }
-
-  func add(_ round: Round) throws {
-    let lines = (rounds + [round]).map { "\($0.seed) \($0.score) \($0.of)\n" }
-    try checkout.write(lines.joined(), to: path)
   }
 }

@@ -18,8 +18,9 @@ struct QuizEvent {
   let state: [String]
 
   private static let servers = 5
+  private static let runs = 6
   /// Runs are short so that the logs stay readable.
-  private static let (runs, events) = (6, 500)
+  private static let eventsPerRun = 500
   /// The number of events between injected actions.
   private static let injectionInterval = 12
 
@@ -38,7 +39,7 @@ struct QuizEvent {
     var views: [ServerID: ServerView] = [:]
     var recorded: [QuizEvent] = []
     playground.execute("start all")
-    for number in 0..<events {
+    for number in 0..<eventsPerRun {
       if number % injectionInterval == 0 {
         let earlier = playground.cluster
         injectAction(into: &playground, number, &random)

@@ -15,6 +15,10 @@ struct BookTests {
   static let challenges = Result { try Book(of: .own).challengeFiles.map(\.challenge) }
   private static let pages = Result { try Book(of: .own).pages() }
 
+  private func html(of name: String) throws -> String {
+    try #require(try Self.pages.get().first { $0.name == name }).html
+  }
+
   @Test("every link points to an existing page, anchor or declaration, and every quotation matches the source")
   func links() throws {
     let pages = try Self.pages.get()
@@ -24,18 +28,19 @@ struct BookTests {
   }
 
   @Test(
-    "each rule of Figure 2 has its lines, function, test and bug, and each step of the walkthrough its lines and moment",
+    "each section of Figure 2 and of the walkthrough quotes code, and has the expected links",
     arguments: [
       ("figure-2", ["code-Classroom.html#", #"lesson-\d.html\?reader#sources"#, "tests-\\d.html#", "lesson.*#bug-"]),
       ("walkthrough", ["run-8-write-and-read.html#scenario=8-write-and-read&amp;step=\\d+&amp;code=[A-Z]"]),
     ])
-  func readersPages(name: String, links: [String]) throws {
+  func annotatedNotes(name: String, linkPatterns: [String]) throws {
     let sections = try html(of: "note-\(name).html").components(separatedBy: "<h3").dropFirst()
     #expect(sections.count > 10)
     for section in sections {
-      #expect(try links.filter { try !section.contains(Regex("href=\"" + $0)) } == [], "\(section.prefix(60))")
-      let counts = ["<pre>", "class=\"excerpt\""].map { section.byteRanges(of: $0).count }
-      #expect(counts[0] > 0 && counts[0] == counts[1], "\(section.prefix(60))")
+      #expect(try linkPatterns.filter { try !section.contains(Regex("href=\"" + $0)) } == [], "\(section.prefix(60))")
+      let codeBlockCount = section.byteRanges(of: "<pre>").count
+      let excerptCount = section.byteRanges(of: "class=\"excerpt\"").count
+      #expect(codeBlockCount > 0 && codeBlockCount == excerptCount, "\(section.prefix(60))")
     }
   }
 
@@ -74,7 +79,7 @@ struct BookTests {
     #expect(Set(names).count == names.count)
   }
 
-  @Test("a handout links to the book's pages for notes, stories and other handouts")
+  @Test("a handout links to the book's pages for notes, scenarios and other handouts")
   func handoutLinks() throws {
     let handouts = try Self.pages.get().filter { $0.name.hasPrefix("handout-") }.map(\.html).joined()
     for address in ["note-swift.html", "run-1-split-vote.html", "handout-1.html#debugging"] {
@@ -95,10 +100,6 @@ struct BookTests {
     let target = try html(of: "lesson-5.html").components(separatedBy: "id=\"\(link)\"")[1]
     #expect(target.firstMatch(of: /func<\/b> (\w+)/)?.1 == "mayStartElection")
     #expect(try html(of: "tests-2.html").containsBytes(">.upToDateCandidate</a>"))
-  }
-
-  private func html(of name: String) throws -> String {
-    try #require(try Self.pages.get().first { $0.name == name }).html
   }
 
   @Test("the next links lead from the foundations through every article, and the previous links lead back")
@@ -126,6 +127,7 @@ struct BookTests {
     let json = try html(of: SearchIndex.file).drop { $0 != "[" }.dropLast(" }));\n".count)
     let pages = try JSONDecoder().decode([SearchIndex.Page].self, from: Data(json.utf8))
     let sections = pages.flatMap(\.sections)
+    // An item is an array of an anchor suffix, a text and an optional title.
     let names = sections.flatMap(\.items).compactMap { $0.dropFirst(2).first }
     let titles = Set(pages.map(\.title) + sections.map(\.title) + names)
     let expected = [
@@ -133,6 +135,7 @@ struct BookTests {
     ]
     #expect(expected.filter { !titles.contains($0) } == [])
     #expect(Set(SearchIndex.introductions + SearchIndex.learnersNotes).subtracting(pages.map(\.address)) == [])
+
     var links = ""
     for page in pages {
       for section in page.sections {
@@ -144,24 +147,23 @@ struct BookTests {
     #expect(SiteLinks(of: try Self.pages.get() + [SitePage(name: "links.html", html: links)]).broken == [])
   }
 
-  @Test("a story that motivates a lesson opens that lesson's page, if the site has it")
-  func motivations() throws {
-    func stories(of number: Int, among lessons: [Lesson]) throws -> [String] {
-      try RunPages(in: .own, lessons: lessons, bugIndexes: [], servers: nil).stories(of: Lesson.all[number - 1])
+  @Test("a scenario that motivates a lesson opens that lesson's page, if the site has it")
+  func motivatingScenarios() throws {
+    func scenarioPages(of number: Int, among lessons: [Lesson]) throws -> [String] {
+      try RunPages(in: .own, lessons: lessons, bugIndexes: [], servers: nil).scenarios(of: Lesson.all[number - 1])
         .map(\.page.name)
     }
-    #expect(try stories(of: 4, among: Lesson.all) == ["run-3-growing-log.html", "run-4-slow-snapshot.html"])
-    #expect(try stories(of: 3, among: Lesson.all) == ["run-3-torn-write.html"])
-    #expect(try stories(of: 3, among: Array(Lesson.all.prefix(3))).contains("run-3-growing-log.html"))
+    #expect(try scenarioPages(of: 4, among: Lesson.all) == ["run-3-growing-log.html", "run-4-slow-snapshot.html"])
+    #expect(try scenarioPages(of: 3, among: Lesson.all) == ["run-3-torn-write.html"])
+    #expect(try scenarioPages(of: 3, among: Array(Lesson.all.prefix(3))).contains("run-3-growing-log.html"))
   }
 
-  @Test("the playground gets the live servers, and so does a story that has no recording")
+  @Test("the playground gets the live servers, and so does a scenario that has no recording")
   func liveServers() throws {
     try withCheckout(of: []) { checkout in
-      let recorded = "\(StoryFile.folder)/1-split-vote.md"
-      for file in Checkout.own.files(below: Layout.folder(of: "Viewer")) + [
-        recorded, StoryFile.recordingPath(of: recorded),
-      ] {
+      let recordedScenario = "\(StoryFile.folder)/1-split-vote.md"
+      let viewerFiles = Checkout.own.files(below: Layout.folder(of: "Viewer"))
+      for file in viewerFiles + [recordedScenario, StoryFile.recordingPath(of: recordedScenario)] {
         try checkout.write(Checkout.own.text(of: file), to: file)
       }
       try checkout.write("# Mine\n\nLesson 1, 3 servers, seed 1.\n", to: "\(StoryFile.folder)/1-mine.md")
@@ -178,21 +180,21 @@ struct BookTests {
   }
 
   @Test("a lesson's page has its code, rules, known bugs and runs, and the solution comes last", arguments: Lesson.all)
-  func lessons(lesson: Lesson) throws {
+  func lessonPage(lesson: Lesson) throws {
     let page = try #require(try Self.pages.get().first { $0.name == lesson.page }).html
-    for word in [
+    for expectedText in [
       "class=\"passage\"", "Enforces:", "<summary>Show ", "<iframe src=\"run-\(lesson.number)-",
       "View a failing run",
     ] {
-      #expect(page.contains(word))
+      #expect(page.contains(expectedText))
     }
-    #expect(!page.contains("// hole \(lesson.number)."), "marks are not for readers")
-    let landmarks = [
+    #expect(!page.contains("// hole \(lesson.number)."), "hole markers must be omitted")
+    let expectedOrder = [
       "id=\"the-problem\"", "id=\"the-idea\"", "id=\"watch\"", "playground.html#lesson=\(lesson.number)",
       "lab start \(lesson.number)", "id=\"common-mistakes\"", "id=\"questions\"", "class=\"warning\"",
       "The \(lesson.name) module", "Known limits:", "class=\"passage\"", "class=\"solution\"",
     ]
-    let offsets = try landmarks.map { text in try #require(page.byteRanges(of: text).first, "\(text)").lowerBound }
+    let offsets = try expectedOrder.map { text in try #require(page.byteRanges(of: text).first, "\(text)").lowerBound }
     #expect(offsets == offsets.sorted())
   }
 
@@ -200,14 +202,14 @@ struct BookTests {
     "each lesson has bugs to find in several files, and runs whose titles do not name them",
     arguments: TestSize.choose(quick: Lesson.all.suffix(2), full: Lesson.all[...]))
   func hunts(lesson: Lesson) throws {
-    let breakages = try KnownBugIndex(of: lesson, in: .own)
+    let bugIndex = try KnownBugIndex(of: lesson, in: .own)
     let markdown = Markdown(references: References())
-    let hunts = try HuntPage(lesson: lesson, bugIndex: breakages, markdown: markdown, in: .own).hunts
+    let hunts = try HuntPage(lesson: lesson, bugIndex: bugIndex, markdown: markdown, in: .own).hunts
     #expect(hunts.count >= 8)
     #expect(Set(hunts.map(\.file)).count > 2)
     #expect(hunts.allSatisfy { $0.text.lines.indices.contains($0.lines.lowerBound - 1) })
-    let run = try #require(breakages.page(of: hunts[0].bug))
-    #expect(try html(of: lesson.huntPage).contains(run) && !html(of: run).contains(hunts[0].bug.name))
+    let runPage = try #require(bugIndex.page(of: hunts[0].bug))
+    #expect(try html(of: lesson.huntPage).contains(runPage) && !html(of: runPage).contains(hunts[0].bug.name))
   }
 
   @Test("a module's page starts with its overview and the files that it names, and the other files are folded")
@@ -215,8 +217,8 @@ struct BookTests {
     let page = try html(of: "code-Linearizability.html")
     let files = page.split(separator: "<details class=\"section\"")
     #expect(files[0].contains("The Linearizability module"))
-    let open = files.compactMap { $0.prefixMatch(of: /\sopen><summary><h2[^>]*>(\w+)/).map { String($0.1) } }
-    #expect(open == ["SequentialModel", "LinearizabilityChecker", "Search"])
+    let unfoldedFiles = files.compactMap { $0.prefixMatch(of: /\sopen><summary><h2[^>]*>(\w+)/).map { String($0.1) } }
+    #expect(unfoldedFiles == ["SequentialModel", "LinearizabilityChecker", "Search"])
   }
 
   @Test("the front page groups the notes as the documentation's index does")
@@ -232,53 +234,18 @@ struct BookTests {
   }
 
   @Test("every known bug names an existing rule", arguments: Lesson.all)
-  func bugs(lesson: Lesson) throws {
-    let known = Property.all.map(\.name) + ["Trap"]
+  func bugsNameRules(lesson: Lesson) throws {
+    let ruleNames = Property.all.map(\.name) + ["Trap"]
     let bugs = try Zoo(lesson: lesson, checkout: .own).bugs().filter { $0.equivalence == nil }
-    #expect(bugs.filter { !$0.isNamed(by: known) }.map(\.id) == [])
+    #expect(bugs.filter { !$0.isNamed(by: ruleNames) }.map(\.id) == [])
   }
 
   @Test("every recorded run shows a known bug violating a rule", arguments: Lesson.all)
-  func runs(lesson: Lesson) throws {
+  func recordedRuns(lesson: Lesson) throws {
     let bugs = try Zoo(lesson: lesson, checkout: .own).bugs().map(\.id)
     let runs = try BrokenRun.all(of: lesson, in: .own)
     #expect(runs.count >= 5)
     #expect(runs.filter { !bugs.contains($0.bug) || !$0.recording.contains("\"is\":\"violation\"") }.map(\.bug) == [])
     #expect(BrokenRun.all(parsing: BrokenRun.text(of: runs)) == runs)
-  }
-}
-
-@Suite("Annotated files", .deadline)
-struct AnnotatedFileTests {
-  private let file = AnnotatedFile(
-    path: "Sources/Votes/Vote.swift",
-    text: """
-      import Vocabulary
-
-      /// A vote.
-      struct Vote {
-        /// Whether it counts.
-        var counts: Bool {
-          // hole 1.1: return false
-          /// Once.
-          true
-          // end of hole 1.1
-        }
-
-        // MARK: Counting
-
-        /// Counts it.
-        func count() {}
-      }
-      """)
-
-  @Test("a comment is paired with the code below it, unless it is in a hole, and hole marks are omitted")
-  func passages() {
-    #expect(file.passages.map(\.comment) == [["A vote."], ["Whether it counts."], ["Counts it."]])
-    #expect(file.passages.map(\.title) == [nil, nil, "Counting"])
-    #expect(file.passages[1].code == ["  var counts: Bool {", "    /// Once.", "    true", "  }"])
-    #expect(file.passages[1].holes == [AnnotatedFile.Hole(number: "1.1", lines: 1..<3)])
-    #expect(file.passages[1].lines == 6..<12)
-    #expect(file.passages.map(\.declaration) == ["Vote", "counts", "count"])
   }
 }

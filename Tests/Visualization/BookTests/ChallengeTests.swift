@@ -10,7 +10,8 @@ import Testing
 
 @testable import book
 
-/// `ChallengePageTests` plays the challenges in a browser.
+/// In a challenge, the reader wins by making servers with a deliberate flaw violate a safety rule. A move is a
+/// playground command. `ChallengePageTests` runs the challenges in a browser.
 @Suite("Challenges", .deadline, .serialized)
 struct ChallengeTests {
   private static let names = Flaw.all.map(\.name)
@@ -19,9 +20,12 @@ struct ChallengeTests {
     try #require(BookTests.challenges.get().first { $0.name == name })
   }
 
-  /// Runs the setup and then the moves, all of which must be possible.
-  private func play(_ name: String, _ moves: [String] = [], isFaulty: Bool = true) throws -> Playground<AnyServer> {
-    let (challenge, flaw) = try (challenge(name), #require(Flaw.named(name)))
+  /// Runs the setup and then the moves, all of which must be possible. `execute` returns how often a command ran.
+  private func runChallenge(
+    _ name: String, _ moves: [String] = [], isFaulty: Bool = true
+  ) throws -> Playground<AnyServer> {
+    let challenge = try challenge(name)
+    let flaw = try #require(Flaw.named(name))
     let seed = try #require(UInt64(challenge.seed))
     var playground = flaw.playground(isFaulty: isFaulty, servers: challenge.count, seed: seed, trace: nil)
     for command in challenge.setup + moves { try #require(playground.execute(command) == 1, "\(name): \(command)") }
@@ -35,17 +39,17 @@ struct ChallengeTests {
   func solution(name: String) throws {
     let solution = try challenge(name).solution
     #expect((5...20).contains(solution.count))
-    #expect(try play(name, solution).violation?.category == .safety)
-    var correct = try play(name, isFaulty: false)
+    #expect(try runChallenge(name, solution).violation?.category == .safety)
+    var correct = try runChallenge(name, isFaulty: false)
     for command in solution + ["heal", "run 1000"] { correct.execute(command) }
     #expect(correct.violation == nil)
   }
 
   @Test("letting time pass does not win, and neither does delivering everything", arguments: names)
   func waiting(name: String) throws {
-    for first in ["run 1", "deliver all"] {
-      var playground = try play(name)
-      for command in [first, "run 2000", "get C1", "read S1", "run 500"] { playground.execute(command) }
+    for firstCommand in ["run 1", "deliver all"] {
+      var playground = try runChallenge(name)
+      for command in [firstCommand, "run 2000", "get C1", "read S1", "run 500"] { playground.execute(command) }
       #expect(playground.violation == nil)
     }
   }
@@ -53,20 +57,24 @@ struct ChallengeTests {
   @Test("a leader without a committed entry is not yet a win, but either way of losing the entry is")
   func lostEntry() throws {
     let name = "3-early-reply"
-    let elected = try challenge(name).solution.dropLast() + ["deliver S2 S3", "deliver S3 S2"]
-    let playground = try play(name, Array(elected))
+    let electionMoves = try challenge(name).solution.dropLast() + ["deliver S2 S3", "deliver S3 S2"]
+    let playground = try runChallenge(name, Array(electionMoves))
     #expect(playground.cluster.status(2)?.isLeader == true && playground.violation == nil)
-    #expect(try play(name, elected + ["lose S2 S1", "deliver S2 S1"]).violation?.property == .leaderCompleteness)
-    #expect(try play(name, elected + ["crash S1", "deliver all"]).violation?.property == .stateMachineSafety)
+
+    let afterDelivery = try runChallenge(name, electionMoves + ["lose S2 S1", "deliver S2 S1"])
+    #expect(afterDelivery.violation?.property == .leaderCompleteness)
+    let afterCrash = try runChallenge(name, electionMoves + ["crash S1", "deliver all"])
+    #expect(afterCrash.violation?.property == .stateMachineSafety)
   }
 
   @Test("losing an entry that was never committed is not a win, and neither is a read that overlaps the write")
   func harmless() throws {
-    let overwritten = try play("2-figure-8", ["lose all", "fire S2 election", "deliver all"])
+    let overwritten = try runChallenge("2-figure-8", ["lose all", "fire S2 election", "deliver all"])
     #expect(overwritten.cluster.log(1).map(\.term) == [1, 2] && overwritten.violation == nil)
     let election = ["isolate S1", "fire S2 election", "deliver all"]
     #expect(
-      try play("8-local-read", election + ["put C1 x", "read S1", "fire C1 retry", "deliver all"]).violation == nil)
+      try runChallenge("8-local-read", election + ["put C1 x", "read S1", "fire C1 retry", "deliver all"]).violation
+        == nil)
   }
 
   @Test("random moves never win against the correct servers, and never make a faulty one trap", arguments: names)
@@ -82,12 +90,14 @@ struct ChallengeTests {
       }
     }
     for isFaulty in [false, true] {
-      let start = try play(name, isFaulty: isFaulty)
+      let initialState = try runChallenge(name, isFaulty: isFaulty)
       for seed in 0..<20 {
-        var (playground, random) = (start, Random(seed: UInt64(seed)))
+        var playground = initialState
+        var random = Random(seed: UInt64(seed))
         for command in solution.prefix(seed % solution.count) { playground.execute(command) }
         for _ in 0..<150 { playground.execute(commands[Int(random.below(UInt64(commands.count)))]) }
-        #expect(playground.violation.map { isFaulty && $0.category == .safety } ?? true, "seed \(seed)")
+        guard let violation = playground.violation else { continue }
+        #expect(isFaulty && violation.category == .safety, "seed \(seed)")
       }
     }
   }
@@ -99,7 +109,7 @@ struct ChallengeTests {
     #expect(links.count == 12)
     for link in links {
       let moves = link.2.split(separator: ".").map { String($0).replacing("-", with: " ") }
-      #expect(try play(String(link.1), moves).violation?.category == .safety)
+      #expect(try runChallenge(String(link.1), moves).violation?.category == .safety)
     }
   }
 

@@ -7,6 +7,7 @@ import Testing
 @testable import author
 @testable import book
 
+/// The repository assigns lab 2, and includes the solution of lesson 1.
 @Suite("The site of a student repository", .deadline)
 struct HandoutSiteTests {
   @Test(
@@ -28,6 +29,16 @@ struct HandoutSiteTests {
       return try Book(of: checkout).pages()
     }
 
+    // The site is slow to generate, so all checks share it.
+    expectOnlyReleasedPages(in: pages)
+    expectLabStartsAtLesson2(in: pages)
+    expectScenarioCodeOnlyForLesson1(in: pages, of: handout)
+    expectChallengesOnlyForLesson1(in: pages, of: handout)
+    for privateType in ["StudentsOwn", "HiddenExam"] { #expect(pages.names(containing: privateType).isEmpty) }
+    expectNoLeaks(of: solution.map(\.text), in: pages, of: handout)
+  }
+
+  private func expectOnlyReleasedPages(in pages: [SitePage]) {
     let links = SiteLinks(of: pages)
     #expect(links.broken + links.warnings == [])
     let names = pages.map(\.name)
@@ -36,30 +47,44 @@ struct HandoutSiteTests {
     let unwanted: [String] = names.filter { $0.contains(/^(hunt|bug)-|-3\b|Classroom|walkthrough|note-figure-2/) }
     #expect(missing == [])
     #expect(unwanted == [])
-    func pageNames(containing text: String) -> [String] { pages.filter { $0.html.containsBytes(text) }.map(\.name) }
-    let illustrated: [Substring] = names.compactMap { $0.prefixMatch(of: /figure-(\d+)-/)?.1 }
-    #expect(Set(illustrated) == ["0", "1", "2"])
-    #expect(pageNames(containing: "<img src=\"figure-2-").contains("handout-2.html"))
-    #expect(pageNames(containing: "Solution to hole 1.1").contains("lesson-1.html"))
-    let starts = pages.filter { $0.html.containsBytes("<pre>swift run lab start") }
-    #expect(starts.map(\.name) == ["index.html", "lesson-2.html"])
-    #expect(starts.allSatisfy { $0.html.containsBytes("lab start 2") })
-    for secret in ["StudentsOwn", "HiddenExam"] { #expect(pageNames(containing: secret).isEmpty) }
+
+    let lessonsWithFigures: [Substring] = names.compactMap { $0.prefixMatch(of: /figure-(\d+)-/)?.1 }
+    #expect(Set(lessonsWithFigures) == ["0", "1", "2"])
+    #expect(pages.names(containing: "<img src=\"figure-2-").contains("handout-2.html"))
+    #expect(pages.names(containing: "Solution to hole 1.1").contains("lesson-1.html"))
+  }
+
+  private func expectLabStartsAtLesson2(in pages: [SitePage]) {
+    let setupPages = pages.filter { $0.html.containsBytes("<pre>swift run lab start") }
+    #expect(setupPages.map(\.name) == ["index.html", "lesson-2.html"])
+    #expect(setupPages.allSatisfy { $0.html.containsBytes("lab start 2") })
+  }
+
+  private func expectScenarioCodeOnlyForLesson1(in pages: [SitePage], of handout: Handout) {
     #expect(!handout.files.contains { $0.path.hasPrefix("\(StoryFile.recordingFolder)/3-") })
-    let code = handout.files.map(\.path).filter { $0.hasPrefix(StoryFile.codeFolder) }
-    #expect(code == ["1-even-partition", "1-split-vote"].map { "\(StoryFile.codeFolder)/\($0).json" })
-    #expect(pageNames(containing: #"{\"is\":\"source\""#) == ["run-1-split-vote.html", "run-1-even-partition.html"])
+    let codeFiles = handout.files.map(\.path).filter { $0.hasPrefix(StoryFile.codeFolder) }
+    #expect(codeFiles == ["1-even-partition", "1-split-vote"].map { "\(StoryFile.codeFolder)/\($0).json" })
+    #expect(pages.names(containing: #"{\"is\":\"source\""#) == ["run-1-split-vote.html", "run-1-even-partition.html"])
+  }
+
+  private func expectChallengesOnlyForLesson1(in pages: [SitePage], of handout: Handout) {
     let challenges = handout.files.compactMap { $0.path.firstMatch(of: /hallenges\/((?:Lesson)?\d.*)/)?.1 }
     #expect(challenges == ["1-forgotten-vote.md", "1-old-vote.md", "Lesson1.swift"])
-    #expect(pageNames(containing: "The forgotten vote").contains("challenges.html"))
-    #expect(names.contains("note-extra-credit.html"), "a note without a lesson's number is not a challenge")
-    #expect(pageNames(containing: "The longest log wins").isEmpty)
+    #expect(pages.names(containing: "The forgotten vote").contains("challenges.html"))
+    #expect(pages.map(\.name).contains("note-extra-credit.html"), "a note without a lesson's number is not a challenge")
+    #expect(pages.names(containing: "The longest log wins").isEmpty)
+  }
 
+  private func expectNoLeaks(of solutions: [String], in pages: [SitePage], of handout: Handout) {
     // Supporting code is large, and `HandoutTests` checks the files that its pages show.
-    let check = LeakCheck(of: solution.map(\.text), given: handout.labs)
+    let check = LeakCheck(of: solutions, given: handout.labs)
     let texts = pages.filter { $0.name.hasPrefix("lesson-") }
       .map { Handout.File(path: $0.name, text: $0.html[...].plainText) }
     let leaks: [String] = texts.flatMap(check.leaks).map(\.message)
     #expect(leaks == [])
   }
+}
+
+extension [SitePage] {
+  fileprivate func names(containing text: String) -> [String] { filter { $0.html.containsBytes(text) }.map(\.name) }
 }

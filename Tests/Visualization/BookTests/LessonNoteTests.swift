@@ -6,6 +6,7 @@ import Testing
 
 @testable import book
 
+/// A fold is a `<details>` element, which hides its content until the reader opens it.
 @Suite("A lesson's note", .deadline)
 struct LessonNoteTests {
   private func note(of lesson: Lesson) throws -> Note {
@@ -26,9 +27,11 @@ struct LessonNoteTests {
     let titles = note.parts.map(\.title)
     #expect(note.introduction.lines.joined().isEmpty)
     #expect(titles.prefix(2) == ["The problem", "The idea"])
-    let mistakes = try #require(titles.firstIndex(of: "Common mistakes"))
-    let closing = titles.filter { $0.contains(/^(Other|Departures|Differences|Rule by|Questions|Further|The code)/) }
-    #expect(Array(titles[(mistakes + 1)...]) == closing)
+    let mistakesIndex = try #require(titles.firstIndex(of: "Common mistakes"))
+    let closingTitles = titles.filter {
+      $0.contains(/^(Other|Departures|Differences|Rule by|Questions|Further|The code)/)
+    }
+    #expect(Array(titles[(mistakesIndex + 1)...]) == closingTitles)
     #expect(!titles.dropLast().contains(Note.codeTitle))
   }
 
@@ -42,8 +45,8 @@ struct LessonNoteTests {
   func definitions(number: Int, term: String) throws {
     // A paragraph's bold opening may announce the term that the paragraph defines.
     let text = try html(ofLesson: number).visible.replacing(/<strong>[^<]*/, with: "")
-    let first = try #require(text.firstRange(of: term))
-    #expect(text[..<first.lowerBound].suffix(4) == "<em>")
+    let firstUse = try #require(text.firstRange(of: term))
+    #expect(text[..<firstUse.lowerBound].suffix(4) == "<em>")
   }
 
   @Test(
@@ -55,7 +58,8 @@ struct LessonNoteTests {
     ])
   func spoilers(number: Int, answer: String) throws {
     let (visible, folded) = try html(ofLesson: number)
-    let (isVisible, isFolded) = (visible.contains(answer), folded.contains(answer))
+    let isVisible = visible.contains(answer)
+    let isFolded = folded.contains(answer)
     #expect(isFolded && !isVisible)
   }
 

@@ -17,7 +17,7 @@ struct LessonPageTests {
     let code = SourcePageMarkup(source: source, markdown: Markdown(references: References()), level: 3)
     let page = LessonPage(
       lesson: lesson, lessons: Lesson.all, note: note.map { Note(path: lesson.note, text: $0) },
-      handout: Note(path: lesson.handout, text: handout), code: code, stories: [], isLive: false, challenges: "",
+      handout: Note(path: lesson.handout, text: handout), code: code, scenarios: [], isLive: false, challenges: "",
       checkout: .own,
       repository: repository)
     return page.article.content.text

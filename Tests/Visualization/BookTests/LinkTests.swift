@@ -51,15 +51,15 @@ struct LinkTests {
     #expect(SiteLinks(of: [page]).warnings == ["Notes/a.md: the link to <b>.md leads to no file"])
   }
 
-  @Test("a heading in a story leads to the next step, and a block without commands is no step")
-  func storySteps() {
+  @Test("a heading in a scenario leads to the next step, and a block without commands is no step")
+  func scenarioSteps() {
     let text = "# S\n## One\n```\n> a\n```\n```\n> b\n```\n```\ntext\n```\n## Step three\n```\n> c\n```\n"
     let expected = ["one": "scenario=s&step=1", "step-three": "scenario=s&step=3"]
     #expect(Note(path: "Notes/stories/s.md", text: text).stepAnchors == expected)
   }
 
   @Test("links are not nested")
-  func renders() {
+  func nestedLinks() {
     let markdown = Markdown(references: references).at("Notes/reference/pages.md")
     #expect(markdown.inlineMarkup("[`host.md`](host.md)").text == "<a href=\"note-host.html\"><code>host.md</code></a>")
   }

@@ -16,6 +16,7 @@ struct PictureTests {
 
   @Test("vote requests travel together, and the replies leave when they arrive")
   func schedule() throws {
+    // A flight is a message in transit. The first eight are four vote requests and their replies.
     let flights = try ClusterPicture(in: .own).timeline.flights.prefix(8)
     let departures = flights.map { $0.departure - flights[0].departure }
     #expect(departures == [0, 0, 0, 0] + Array(repeating: Timeline.flightTime, count: 4))

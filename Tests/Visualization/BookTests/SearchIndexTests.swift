@@ -6,6 +6,7 @@ import Testing
 
 @testable import book
 
+/// An item of the index is an array: an anchor suffix, a text, an optional title, and a declaration's keyword.
 @Suite("The search index", .deadline)
 struct SearchIndexTests {
   private func sections(
@@ -35,11 +36,11 @@ struct SearchIndexTests {
       | split vote | A tie. |
       """
     let content = Markdown(references: References()).markup(of: text)
-    let found = sections(of: content)
-    #expect(found.map(\.id) == ["", "votes", "term-split-vote"])
-    #expect(found.map(\.title) == ["", "Votes", "split vote"])
+    let indexedSections = sections(of: content)
+    #expect(indexedSections.map(\.id) == ["", "votes", "term-split-vote"])
+    #expect(indexedSections.map(\.title) == ["", "Votes", "split vote"])
     #expect(
-      found.flatMap(\.items) == [
+      indexedSections.flatMap(\.items) == [
         ["-p1", "If a < b, refuse.", "One per term"], ["-p2", "Twice is wrong.", "Twice"],
         ["-p4", "Role: leader · Duty: sends"], ["", "A tie."],
       ])
@@ -78,9 +79,9 @@ struct SearchIndexTests {
     let content: Markup = """
       <p>Lesson 2, 1 server, seed 1.</p><h2 id="a">A</h2><p>One.</p><h2 id="b">B</h2><p>Two.</p>
       """
-    let found = sections(of: content, in: SiteBar.tour.address)
-    #expect(found.map(\.id) == ["", "scenario=tour&step=1", "scenario=tour&step=2"])
-    #expect(found.flatMap(\.items) == [["", "One."], ["", "Two."]])
+    let indexedSections = sections(of: content, in: SiteBar.tour.address)
+    #expect(indexedSections.map(\.id) == ["", "scenario=tour&step=1", "scenario=tour&step=2"])
+    #expect(indexedSections.flatMap(\.items) == [["", "One."], ["", "Two."]])
   }
 
   @Test("a function is indexed with its comment, and without anything from inside its hole")

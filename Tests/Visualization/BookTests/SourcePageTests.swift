@@ -42,6 +42,7 @@ struct SourcePageTests {
 
   private func warnings(in html: String) -> [String] { SiteLinks(of: [SitePage(name: "a", html: html)]).warnings }
 
+  /// The HTML of a note that quotes these lines of `Vote.count`.
   private func excerpt(_ quote: String) -> String {
     markdown.markup(of: "[`Vote.count`](V/Vote.swift)\n```swift\n\(quote)\n```\nAfter.").text
   }
@@ -67,8 +68,8 @@ struct SourcePageTests {
       // Last.
       """
     let html = SwiftMarkup(references: References()).rows(of: code).text
-    let remarks = html.matches(of: /(?s)class="remark".*?>(.*?)\n<\/span>/).map(\.1.plainText)
-    #expect(remarks == ["// One x, continued.\n// - An <item>.", "// Last."])
+    let comments = html.matches(of: /(?s)class="remark".*?>(.*?)\n<\/span>/).map(\.1.plainText)
+    #expect(comments == ["// One x, continued.\n// - An <item>.", "// Last."])
     #expect(html.contains("<code>x</code>"))
     #expect(html[...].plainText == code.replacing("`x`,\n//  ", with: "x,") + "\n")
   }

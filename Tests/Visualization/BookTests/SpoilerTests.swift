@@ -25,11 +25,12 @@ struct SpoilerTests {
 
   @Test("a hunt's excerpt has whole declarations, and is the same wherever in it the bug is")
   func excerpt() {
-    // Nine functions of ten lines each, not counting the marks.
+    // Nine functions of ten lines each, not counting the hole markers.
     let body = ["  // hole 1.1"] + Array(repeating: "  run()", count: 7) + ["  // end of hole 1.1"]
     let functions = (1...9).map { number -> [String] in ["func f\(number)() {"] + body + ["}", ""] }
     let text = functions.joined().joined(separator: "\n")
-    let (early, late) = (HuntExcerpt(of: text, around: 39...39), HuntExcerpt(of: text, around: 63...64))
+    let early = HuntExcerpt(of: text, around: 39...39)
+    let late = HuntExcerpt(of: text, around: 63...64)
     #expect(early.lines == late.lines)
     #expect(early.lines.first == "func f4() {")
     #expect(early.faulty == 2...2)

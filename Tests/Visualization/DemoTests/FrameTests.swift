@@ -16,48 +16,49 @@ struct FrameTests {
     arguments: TestSize.choose(quick: [7], full: [3, 5, 7]))
   func fits(servers: Int) throws {
     var demo = try Demo(.all, servers: servers, seed: 4)
-    var scenes: Set<Int> = []
+    var visitedScenes: Set<Int> = []
     var limit = LoopLimit(10_000)
     while !demo.isFinished {
       try limit.check()
-      scenes.insert(demo.sceneIndex)
+      visitedScenes.insert(demo.sceneIndex)
       let frame = Frame(of: demo, at: Pace(isPaused: demo.sceneIndex % 2 == 0))
       let lines = frame.lines
       expectFits(lines, .standard)
-      #expect(demo.caption.wrapped(to: 78).lines.count <= 3)
+      #expect(demo.caption.wrapped(to: 78).lines.count <= 3, "a caption must fit in three lines")
       for id in frame.servers { expectShows(id, frame) }
       let names = demo.demoCluster.cluster.clients.map(\.description) + frame.servers.map(\.description)
       #expect(names.allSatisfy { name in lines.contains { $0.text.hasPrefix(" " + name) } })
       try demo.play(for: .milliseconds(120))
     }
-    #expect(scenes.count == demo.scenes.count)
+    #expect(visitedScenes.count == demo.scenes.count)
   }
 
   private func expectFits(_ lines: [Line], _ size: Size) {
     #expect(lines.count == size.lines)
-    let misfits = lines.filter {
+    let invalidLines = lines.filter {
       $0.width != $0.text.count || $0.width > size.columns || !$0.text.allSatisfy(\.isTerminalSafe)
     }
-    #expect(misfits.isEmpty)
+    #expect(invalidLines.isEmpty)
   }
 
+  /// A server's row in the table, which follows the header with the log's legend.
   private func line(of id: ServerID, in frame: Frame) -> String {
     let table = frame.lines.map(\.text).drop { !$0.contains("committed  # compacted") }
     return table.first { $0.hasPrefix(" \(id)") } ?? ""
   }
 
   private func expectShows(_ id: ServerID, _ frame: Frame) {
-    let words = line(of: id, in: frame).split(separator: " ").map(String.init)
+    let fields = line(of: id, in: frame).split(separator: " ").map(String.init)
     let status = frame.cluster.status(id)
-    #expect(words.first?.hasPrefix("\(id)") == true)
-    #expect(words.last == status.map { "\($0.commitIndex)" } ?? "-")
-    #expect(words.contains { ["leader", "candidate", "follower", "joining", "removed", "down"].contains($0) })
-    #expect((words.contains("leader")) == (status?.isLeader == true))
-    #expect(words.contains("down") == (status == nil))
-    if let status { #expect(words.contains("\(status.term)") && words.contains("\(status.last)")) }
+    #expect(fields.first?.hasPrefix("\(id)") == true)
+    #expect(fields.last == status.map { "\($0.commitIndex)" } ?? "-")
+    #expect(fields.contains { ["leader", "candidate", "follower", "joining", "removed", "down"].contains($0) })
+    #expect((fields.contains("leader")) == (status?.isLeader == true))
+    #expect(fields.contains("down") == (status == nil))
+    if let status { #expect(fields.contains("\(status.term)") && fields.contains("\(status.last)")) }
   }
 
-  private func someDemo(at time: Duration) throws -> Demo {
+  private func partitionDemo(at time: Duration) throws -> Demo {
     var demo = try Demo(.partition, servers: 5, seed: 4)
     try demo.play(for: time)
     return demo
@@ -68,33 +69,34 @@ struct FrameTests {
     arguments: [(120, 40), (80, 30), (200, 24), (40, 24), (79, 23), (20, 5), (1, 1)])
   func sizes(columns: Int, lines: Int) throws {
     let size = Size(columns: columns, lines: lines)
-    let frame = Frame(of: try someDemo(at: .milliseconds(1500)), at: Pace(), in: size)
+    let frame = Frame(of: try partitionDemo(at: .milliseconds(1500)), at: Pace(), in: size)
     expectFits(frame.lines, size)
     #expect(frame.lines.last?.text.hasPrefix(" ") == true)
   }
 
   @Test("during a partition, each server and client is marked with its side")
   func sides() throws {
-    let demo = try someDemo(at: .milliseconds(1700))
+    let demo = try partitionDemo(at: .milliseconds(1700))
     let frame = Frame(of: demo, at: Pace())
     #expect(demo.scene.title == "The network is partitioned")
-    let marks = frame.servers.map { line(of: $0, in: frame).prefix(4).suffix(1) }
-    #expect(marks.count { $0 == "a" } == 2 || marks.count { $0 == "b" } == 2)
-    #expect(marks.allSatisfy { $0 == "a" || $0 == "b" })
+    // A row's fourth character is the letter of its side, as in " S1a".
+    let sideLabels = frame.servers.map { line(of: $0, in: frame).prefix(4).suffix(1) }
+    #expect(sideLabels.count { $0 == "a" } == 2 || sideLabels.count { $0 == "b" } == 2)
+    #expect(sideLabels.allSatisfy { $0 == "a" || $0 == "b" })
     #expect(
       frame.line(for: 1 as ClientID).text.prefix(4).last != frame.line(for: 4 as ClientID).text.prefix(4).last)
   }
 
   @Test("with colors disabled, the output contains no color escape sequences")
-  func colourless() throws {
-    let lines = Frame(of: try someDemo(at: .milliseconds(900)), at: Pace()).lines
-    var plain = Screen(hasColours: false)
-    var coloured = Screen(hasColours: true)
-    let text = plain.update(to: lines, in: .standard)
-    #expect(text.replacing(/\u{1B}\[[0-9;]*[HJK]/, with: "").allSatisfy { $0.isTerminalSafe })
-    let other = coloured.update(to: lines, in: .standard)
-    #expect(other.contains("\u{1B}[1;32m"))
-    #expect(other.replacing(/\u{1B}\[[0-9;]*m/, with: "") == text)
+  func withoutColors() throws {
+    let lines = Frame(of: try partitionDemo(at: .milliseconds(900)), at: Pace()).lines
+    var plainScreen = Screen(hasColours: false)
+    var coloredScreen = Screen(hasColours: true)
+    let plainText = plainScreen.update(to: lines, in: .standard)
+    #expect(plainText.replacing(/\u{1B}\[[0-9;]*[HJK]/, with: "").allSatisfy { $0.isTerminalSafe })
+    let coloredText = coloredScreen.update(to: lines, in: .standard)
+    #expect(coloredText.contains("\u{1B}[1;32m"))
+    #expect(coloredText.replacing(/\u{1B}\[[0-9;]*m/, with: "") == plainText)
   }
 
   @Test("only changed lines are redrawn, unless the terminal was resized")

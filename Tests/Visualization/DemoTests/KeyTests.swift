@@ -6,7 +6,8 @@ import Testing
 
 @Suite("Keys", .deadline)
 struct KeyTests {
-  private static let typed: [([[UInt8]], [Key])] = [
+  /// The bytes of each read, and the expected keys. 0x1B starts an escape sequence; 3 and 4 are Ctrl-C and Ctrl-D.
+  private static let inputs: [([[UInt8]], [Key])] = [
     ([Array(" n+=-sq".utf8)], [.pause, .step, .faster, .faster, .slower, .nextScene, .quit]),
     ([Array("19cwp0".utf8)], [.server(1), .server(9), .partition, .pauseLeader, .propose]),
     ([Array("\u{1B}[C".utf8)], [.step]),
@@ -26,19 +27,19 @@ struct KeyTests {
     ([], []),
   ]
 
-  @Test("keys are parsed regardless of how their bytes are split across reads", arguments: typed)
-  func parses(pieces: [[UInt8]], keys: [Key]) {
+  @Test("keys are parsed regardless of how their bytes are split across reads", arguments: inputs)
+  func parses(reads: [[UInt8]], keys: [Key]) {
     var parser = KeyParser()
-    #expect(pieces.flatMap { parser.parse($0) } == keys)
+    #expect(reads.flatMap { parser.parse($0) } == keys)
   }
 
   @Test("the parser recovers from arbitrary input")
   func recovers() {
-    let lost = (UInt16.min...UInt16.max).filter { number in
+    let unrecoveredInputs = (UInt16.min...UInt16.max).filter { number in
       var parser = KeyParser()
       _ = parser.parse([0x1B, UInt8(number >> 8), UInt8(number & 0xFF)])
       return parser.parse(Array("~s".utf8)) != [.nextScene]
     }
-    #expect(lost.isEmpty)
+    #expect(unrecoveredInputs.isEmpty)
   }
 }

@@ -34,47 +34,51 @@ struct LessonTests {
     #expect(Verdict(on: cluster).passed)
     #expect(cluster.coverage[.electedLeader] > 2)
     #expect(cluster.log(1).isEmpty == (lesson == 1))
-    let long = demo.demoCluster.notes.filter { $0.text.count > Size.standard.columns - 13 }
-    #expect(long.map(\.text) == [])
+    // The first 13 columns show the time.
+    let overlongNotes = demo.demoCluster.notes.filter { $0.text.count > Size.standard.columns - 13 }
+    #expect(overlongNotes.map(\.text) == [])
   }
 
   @Test("a rejoining server deposes the leader unless it uses PreVote", arguments: lessons)
-  func comeback(lesson: Int) throws {
+  func rejoiningServer(lesson: Int) throws {
     var demo = try tour(of: lesson)
     try demo.skip { $0.scene.title == "The follower rejoins" }
     let leader = try #require(demo.demoCluster.cluster.leader)
     let term = try #require(demo.demoCluster.cluster.status(leader)).term
     try demo.skip()
-    let after = try #require(demo.demoCluster.cluster.leader.flatMap { demo.demoCluster.cluster.status($0) })
-    #expect((after.term == term) == (try LessonServers(lesson: lesson).features.contains(.preVote)))
+    let newLeaderStatus = try #require(demo.demoCluster.cluster.leader.flatMap { demo.demoCluster.cluster.status($0) })
+    let hasPreVote = try LessonServers(lesson: lesson).features.contains(.preVote)
+    #expect((newLeaderStatus.term == term) == hasPreVote)
   }
 
   @Test("lesson 7's tour transfers leadership to the chosen server")
   func transfer() throws {
     var demo = try tour(of: 7)
     try demo.skip { $0.scene.title == "Leadership is transferred" }
-    let target = demo.demoCluster.cluster.servers.intersection(demo.demoCluster.members).subtracting([
-      demo.demoCluster.cluster.leader!
-    ])
+    let oldLeader = try #require(demo.demoCluster.cluster.leader)
+    let followers = demo.demoCluster.cluster.servers.intersection(demo.demoCluster.members).subtracting([oldLeader])
     try demo.skip()
-    #expect(demo.demoCluster.cluster.leader == target.max())
+    #expect(demo.demoCluster.cluster.leader == followers.max())
   }
 
   @Test("clients that reach only the old leader read nothing until the network heals")
   func staleRead() throws {
     var demo = try tour(of: 8)
     try demo.skip { $0.scene.title.contains("readers") }
-    let cut = demo.demoCluster.cluster.now
+    let partitionTime = demo.demoCluster.cluster.now
     try demo.skip()
-    let healed = demo.demoCluster.cluster.now
+    let healTime = demo.demoCluster.cluster.now
     try demo.skip(until: \.isFinished)
-    let late = demo.demoCluster.cluster.calls.filter { $0.client.number <= 2 && $0.start > cut && $0.start < healed }
-    #expect(!late.isEmpty)
-    #expect(late.allSatisfy { $0.end.map { $0 > healed } ?? true })
+    // C1 and C2 are on the old leader's side.
+    let minorityCalls = demo.demoCluster.cluster.calls.filter {
+      $0.client.number <= 2 && $0.start > partitionTime && $0.start < healTime
+    }
+    #expect(!minorityCalls.isEmpty)
+    #expect(minorityCalls.allSatisfy { $0.end.map { $0 > healTime } ?? true })
   }
 
   @Test("a key interrupts the script, which resumes at the next scene")
-  func improvises() throws {
+  func userInterruptsScript() throws {
     var demo = try Demo(.crash, servers: 5, seed: 3)
     try demo.skip()
     let leader = try #require(demo.demoCluster.cluster.leader)
@@ -91,7 +95,7 @@ struct LessonTests {
     #expect(Verdict(on: demo.demoCluster.cluster).passed)
   }
 
-  @Test("the key for an unknown server is ignored, and w requires a leader")
+  @Test("the key for an unknown server is ignored, and the key that pauses the leader requires one")
   func keysWithoutEffect() throws {
     var player = Player(try Demo(.crash, servers: 5, seed: 3), at: Pace(), hasColours: false)
     try player.press(.server(9))
@@ -104,14 +108,14 @@ struct LessonTests {
   func scenesAfterCrashes() throws {
     var demo = try Demo(.crash, servers: 5, seed: 3)
     try demo.skip { $0.sceneIndex == 2 }
-    for (title, words) in [
+    for (title, expectedCaption) in [
       ("The leader crashes", "the leader, is down"), ("The server restarts", "nothing to restart"),
     ] {
       let leader = try #require(demo.demoCluster.cluster.leader)
       try demo.performUserAction { try $0.press(.server(leader.number)) }
       try demo.skip()
       #expect(demo.scene.title == title)
-      #expect(demo.caption.contains(words), "\(demo.caption)")
+      #expect(demo.caption.contains(expectedCaption), "\(demo.caption)")
       var limit = LoopLimit(100_000)
       while demo.demoCluster.cluster.leader == nil {
         try limit.check()
@@ -120,7 +124,7 @@ struct LessonTests {
     }
   }
 
-  @Test("p starts a call if a client is idle")
+  @Test("the p key starts a call if a client is idle")
   func calls() throws {
     var demo = try Demo([.interactive], of: 6, servers: 5, seed: 1)
     #expect(Frame(of: demo, at: Pace()).lines.last?.text.contains("p call") == true)
@@ -134,7 +138,7 @@ struct LessonTests {
 
   @Test(
     "random keys violate no rule, and the cluster recovers", arguments: lessons, 1...TestSize.choose(quick: 1, full: 4))
-  func anything(lesson: Int, seed: Int) throws {
+  func randomKeys(lesson: Int, seed: Int) throws {
     var demo = try Demo([.interactive], of: lesson, servers: 5, seed: UInt64(seed))
     var random = Random(seed: UInt64(seed))
     try demo.performUserAction { try $0.start($0.servers.initialMembers) }
@@ -151,10 +155,10 @@ struct LessonTests {
 
   @Test("the recorded run matches the demo's output")
   func recordedRun() throws {
-    let printed = CapturedOutput()
-    _ = try DemoRunner(Options(), on: printed.terminal).run(as: .plain)
+    let output = CapturedOutput()
+    _ = try DemoRunner(Options(), on: output.terminal).run(as: .plain)
     let file = Checkout.own.url("Notes/stories/demo-run.txt")
-    let isSame = try String(contentsOf: file, encoding: .utf8) == printed.results
-    #expect(isSame, "regenerate it: swift run lab demo --plain > Notes/stories/demo-run.txt")
+    let isCurrent = try String(contentsOf: file, encoding: .utf8) == output.results
+    #expect(isCurrent, "regenerate it: swift run lab demo --plain > Notes/stories/demo-run.txt")
   }
 }

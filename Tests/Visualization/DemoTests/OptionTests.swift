@@ -12,20 +12,20 @@ struct OptionTests {
   }
 
   @Test("the default is the full demo with five servers")
-  func usual() throws {
+  func defaults() throws {
     let options = try parse("")
     #expect(options == Options())
-    #expect(options.story == .all && options.servers == 5 && options.speed == nil && !options.isPlain)
+    #expect(options.scenario == .all && options.servers == 5 && options.speed == nil && !options.isPlain)
   }
 
   @Test("every option is parsed")
-  func understands() throws {
+  func parsesOptions() throws {
     let options = try parse("--seed 18446744073709551615 --servers 7 --plain --story storm --speed 1/4")
-    #expect(options.seed == .max && options.servers == 7 && options.isPlain && options.story == .storm)
+    #expect(options.seed == .max && options.servers == 7 && options.isPlain && options.scenario == .storm)
     #expect(options.speed?.factor == 0.25)
     #expect(options.command == "swift run lab demo --story storm --servers 7 --seed 18446744073709551615")
-    let lesson = try parse("3 --servers 4")
-    #expect(lesson.lesson == 3 && lesson.command == "swift run lab demo 3 --servers 4 --seed 1")
+    let lessonOptions = try parse("3 --servers 4")
+    #expect(lessonOptions.lesson == 3 && lessonOptions.command == "swift run lab demo 3 --servers 4 --seed 1")
   }
 
   @Test(
@@ -44,23 +44,23 @@ struct OptionTests {
       ("--seed -1", "an integer"), ("--plian", "; did you mean --plain?"), ("--format xml", "text or json"),
       ("--story strom", "all, crash, partition, change, storm, not \"strom\"; did you mean storm?"),
     ])
-  func refuses(line: String, accepted: String) throws {
-    let problem = try #require(throws: CommandError.self) { try parse(line) }
-    #expect(problem.kind == .usage)
-    #expect(problem.message.contains(accepted), "\(problem.message)")
-    #expect(!problem.message.contains("\n"))
+  func rejectsInvalidOption(line: String, expectedMessage: String) throws {
+    let error = try #require(throws: CommandError.self) { try parse(line) }
+    #expect(error.kind == .usage)
+    #expect(error.message.contains(expectedMessage), "\(error.message)")
+    #expect(!error.message.contains("\n"))
   }
 
   @Test("the full-screen display needs a capable terminal, and NO_COLOR disables colors")
-  func manners() throws {
-    func manner(_ line: String, _ environment: [String: String], isTerminal: Bool = true) throws -> OutputMode {
+  func outputModes() throws {
+    func outputMode(_ line: String, _ environment: [String: String], isTerminal: Bool = true) throws -> OutputMode {
       OutputMode(try parse(line), environment: environment, isTerminal: isTerminal)
     }
-    #expect(try manner("", ["TERM": "xterm"]) == .fullScreen(hasColours: true))
-    #expect(try manner("", ["NO_COLOR": ""]) == .fullScreen(hasColours: true))
-    #expect(try manner("", ["NO_COLOR": "1"]) == .fullScreen(hasColours: false))
-    #expect(try manner("", ["TERM": "dumb"]) == .plain)
-    #expect(try manner("--plain", ["TERM": "xterm"]) == .plain)
-    #expect(try manner("", ["TERM": "xterm"], isTerminal: false) == .plain)
+    #expect(try outputMode("", ["TERM": "xterm"]) == .fullScreen(hasColours: true))
+    #expect(try outputMode("", ["NO_COLOR": ""]) == .fullScreen(hasColours: true))
+    #expect(try outputMode("", ["NO_COLOR": "1"]) == .fullScreen(hasColours: false))
+    #expect(try outputMode("", ["TERM": "dumb"]) == .plain)
+    #expect(try outputMode("--plain", ["TERM": "xterm"]) == .plain)
+    #expect(try outputMode("", ["TERM": "xterm"], isTerminal: false) == .plain)
   }
 }

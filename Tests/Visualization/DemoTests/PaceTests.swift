@@ -36,13 +36,13 @@ struct PaceTests {
     #expect(pace.advance(to: .seconds(3599) + .milliseconds(20)) == .milliseconds(20))
   }
 
-  private static let written: [(text: String, factor: Double, description: String)] = [
+  private static let speedFormats: [(text: String, factor: Double, description: String)] = [
     ("1/10", 0.1, "1/10"), ("0.1", 0.1, "1/10"), ("2", 2, "2"), ("1", 1, "1"), ("1/3", 1.0 / 3, "1/3"),
     ("1.5", 1.5, "1.5"),
     ("3/10", 0.3, "0.3"), ("1000", 1000, "1000"), ("1/10000", 0.0001, "1/10000"),
   ]
 
-  @Test("speeds are parsed, and formatted as fractions or multiples", arguments: written)
+  @Test("speeds are parsed, and formatted as fractions or multiples", arguments: speedFormats)
   func speeds(text: String, factor: Double, description: String) throws {
     let speed = try #require(Speed(parsing: text))
     #expect(abs(speed.factor - factor) < 1e-9)
@@ -52,7 +52,7 @@ struct PaceTests {
   @Test(
     "invalid speeds are rejected",
     arguments: ["", "fast", "0", "-1", "1/0", "1/2/3", "/", "1/", "nan", "inf", "1001", "0.00001", "1/-2"])
-  func noSpeeds(text: String) {
+  func rejectsInvalidSpeed(text: String) {
     #expect(Speed(parsing: text) == nil)
   }
 

@@ -12,8 +12,8 @@ struct ScriptTests {
   private let header = "Lesson 1, 3 servers, seed 1.\n\n"
 
   private func run(_ path: String, lesson: Int) throws -> (succeeded: Bool, output: String) {
-    let printed = CapturedOutput()
-    return (try ScriptRunner(path: path, lesson: lesson).run(on: printed.terminal), printed.results)
+    let output = CapturedOutput()
+    return (try ScriptRunner(path: path, lesson: lesson).run(on: output.terminal), output.results)
   }
 
   private func run(text: String, lesson: Int = 1) throws -> (succeeded: Bool, output: String) {
@@ -27,8 +27,8 @@ struct ScriptTests {
   func selectsServers(lesson: Int, role: String) throws {
     let result = try run(Checkout.own.url("Notes/stories/5-disruptive-server.md").path, lesson: lesson)
     #expect(result.succeeded)
-    let last = try #require(result.output.lines.last { $0.hasPrefix("  S1 ") })
-    #expect(last.hasPrefix("  S1 \(role)"))
+    let finalState = try #require(result.output.lines.last { $0.hasPrefix("  S1 ") })
+    #expect(finalState.hasPrefix("  S1 \(role)"))
   }
 
   @Test("Windows line endings, a byte order mark and a fence with a language are accepted")
@@ -61,7 +61,7 @@ struct ScriptTests {
     "--script requires a lesson, and rejects options that would have no effect",
     arguments: ["", "1 --seed 2", "1 --story all"])
   func options(line: String) {
-    let words = (line + " --script a.md").split(separator: " ").map(String.init)
-    #expect(throws: CommandError.self) { try Options(parsing: words) }
+    let arguments = (line + " --script a.md").split(separator: " ").map(String.init)
+    #expect(throws: CommandError.self) { try Options(parsing: arguments) }
   }
 }

@@ -6,6 +6,7 @@ import TestTraits
 import Testing
 import Vocabulary
 
+/// `execute` returns how many times a command ran, which is 0 if it was refused.
 @Suite("Lesson 10's playground", .deadline)
 struct ShardPlaygroundTests {
   private func makePlayground(servers count: Int) -> Playground<Lesson10Server> {
@@ -15,17 +16,19 @@ struct ShardPlaygroundTests {
   @Test(
     "free play moves shard 1 to group 2 whenever there are two data groups",
     arguments: [[1, 1, 1], [1, 1, 1, 1], [1, 3, 1], [1, 3, 3], [1, 3, 3, 2]])
-  func freePlay(sizes: [Int]) throws {
-    var playground = makePlayground(servers: sizes.reduce(0, +))
-    #expect(playground.cluster.groups.map(\.servers.count) == sizes)
+  func freePlay(groupSizes: [Int]) throws {
+    var playground = makePlayground(servers: groupSizes.reduce(0, +))
+    #expect(playground.cluster.groups.map(\.servers.count) == groupSizes)
     for command in try #require(playground.cluster.wording.presentation).setup + ["run 500"] {
       #expect(playground.execute(command) == 1, "\(command)")
     }
     #expect(playground.violation == nil)
-    #expect(playground.cluster.line(of: ServerID(sizes[1] + 2)).hasSuffix("Group 2: serving 1 6 7 8 9 10 11"))
+    // S1 is the directory, and the servers of group 1 follow it.
+    let firstServerOfGroup2 = ServerID(groupSizes[1] + 2)
+    #expect(playground.cluster.line(of: firstServerOfGroup2).hasSuffix("Group 2: serving 1 6 7 8 9 10 11"))
   }
 
-  @Test("with fewer than two data groups, the invitation asks for more servers", arguments: [1, 2])
+  @Test("with fewer than two data groups, the introduction asks for more servers", arguments: [1, 2])
   func tooFewServers(count: Int) {
     var playground = makePlayground(servers: count)
     #expect(playground.execute("bootstrap S1") == 1 && playground.violation == nil)

@@ -14,29 +14,30 @@ import Vocabulary
 @Suite("Keys in the demo and in a replay", .deadline)
 struct SharedKeyTests {
   /// What keys did to a cluster of five. The two runs may elect different leaders, so it names no server.
-  struct Effect: Equatable {
+  struct Outcome: Equatable {
     var running = 5
     /// How many servers the leader can reach, including itself.
     var reachable = 5
     var pauses = 0
+    /// How many entries the leader appended to its log.
     var appended = 0
   }
 
-  private static let cases: [(keys: [Key], effect: Effect)] = [
-    ([.server(2)], Effect(running: 4)),
-    ([.server(2), .server(2)], Effect()),
-    ([.server(9)], Effect()),
-    ([.partition], Effect(reachable: 2)),
-    ([.partition, .partition], Effect()),
-    ([.pauseLeader], Effect(pauses: 1)),
-    ([.propose], Effect(appended: 1)),
+  private static let cases: [(keys: [Key], outcome: Outcome)] = [
+    ([.server(2)], Outcome(running: 4)),
+    ([.server(2), .server(2)], Outcome()),
+    ([.server(9)], Outcome()),
+    ([.partition], Outcome(reachable: 2)),
+    ([.partition, .partition], Outcome()),
+    ([.pauseLeader], Outcome(pauses: 1)),
+    ([.propose], Outcome(appended: 1)),
   ]
 
   @Test("a key has the same effect in both", arguments: cases)
-  func sameEffect(keys: [Key], expected: Effect) throws {
+  func sameEffect(keys: [Key], expected: Outcome) throws {
     var demo = try Demo(Scene.tour(of: 2), of: 2, servers: 5, seed: 1)
     try demo.skip()
-    let inDemo = try effect(of: keys, on: demo) {
+    let inDemo = try outcome(of: keys, on: demo) {
       try #require($0.demoCluster.cluster as? Playground<Lesson2Server>).cluster
     }
 
@@ -45,7 +46,7 @@ struct SharedKeyTests {
     ) { try $0.awaitLeader() }
     var replay = RunPlayer(scenario, Run(servers: 5, seed: 1), customCommands: [.propose])
     replay.press(.nextScene)
-    let inReplay = try effect(of: keys, on: replay) { $0.cluster }
+    let inReplay = try outcome(of: keys, on: replay) { $0.cluster }
 
     #expect(inDemo == expected)
     #expect(inReplay == expected)
@@ -56,18 +57,19 @@ struct SharedKeyTests {
     #expect(String(decoding: PackageResources.help_txt, as: UTF8.self).contains(Key.help))
   }
 
-  private func effect<Subject: Playable>(
+  private func outcome<Subject: Playable>(
     of keys: [Key], on subject: Subject, cluster: (Subject) throws -> CheckedCluster<Lesson2Server>
-  ) throws -> Effect {
+  ) throws -> Outcome {
     var subject = subject
-    let before = try cluster(subject)
-    let leader = try #require(before.leader)
+    let initialCluster = try cluster(subject)
+    let leader = try #require(initialCluster.leader)
     for key in keys { try subject.press(key) }
-    let after = try cluster(subject)
-    let network = after.simulation.world.network
-    return Effect(
-      running: after.running.count,
-      reachable: before.running.count { $0 == leader || !network[leader, $0].isCut },
-      pauses: after.coverage[.pause], appended: after.log(leader).count - before.log(leader).count)
+    let finalCluster = try cluster(subject)
+    let network = finalCluster.simulation.world.network
+    return Outcome(
+      running: finalCluster.running.count,
+      reachable: initialCluster.running.count { $0 == leader || !network[leader, $0].isCut },
+      pauses: finalCluster.coverage[.pause], appended: finalCluster.log(leader).count - initialCluster.log(leader).count
+    )
   }
 }

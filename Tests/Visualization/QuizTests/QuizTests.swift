@@ -31,27 +31,28 @@ struct QuizTests {
   }
 
   @Test("correct answers are counted, and invalid input repeats the prompt")
-  func play() throws {
+  func scoresAnswers() throws {
     let quiz = try Quiz(lesson: Lesson.all[0], seed: 1)
-    let printed = CapturedOutput()
+    let output = CapturedOutput()
+    // Each correct answer follows two invalid inputs.
     var answers = quiz.questions.flatMap { question in
       ["9", "yes"] + [question.answers.firstIndex(of: question.correct).map { "\($0 + 1)" } ?? ""]
     }
-    #expect(try quiz.run(on: printed.terminal) { answers.removeFirst() } == Quiz.size)
-    #expect(printed.results.contains("You answered 8 of 8 correctly."))
-    #expect(printed.results.contains("Enter a number from 1 to 2."))
-    #expect(try quiz.run(on: printed.terminal) { nil } == nil)
+    #expect(try quiz.run(on: output.terminal) { answers.removeFirst() } == Quiz.size)
+    #expect(output.results.contains("You answered 8 of 8 correctly."))
+    #expect(output.results.contains("Enter a number from 1 to 2."))
+    #expect(try quiz.run(on: output.terminal) { nil } == nil)
   }
 
   @Test("the next round uses a new seed, and the score is saved")
   func rounds() throws {
     try withCheckout(of: []) { checkout in
-      let first = ScoreHistory(of: Lesson.all[0], in: checkout)
-      #expect(first.nextSeed == 1)
-      try first.add(ScoreHistory.Round(seed: 1, score: 6, of: 8))
-      let second = ScoreHistory(of: Lesson.all[0], in: checkout)
-      #expect(second.nextSeed == 2)
-      #expect(second.summary == "Your score so far is 6 of 8.")
+      let emptyHistory = ScoreHistory(of: Lesson.all[0], in: checkout)
+      #expect(emptyHistory.nextSeed == 1)
+      try emptyHistory.add(ScoreHistory.Round(seed: 1, score: 6, of: 8))
+      let reloadedHistory = ScoreHistory(of: Lesson.all[0], in: checkout)
+      #expect(reloadedHistory.nextSeed == 2)
+      #expect(reloadedHistory.summary == "Your score so far is 6 of 8.")
     }
   }
 }

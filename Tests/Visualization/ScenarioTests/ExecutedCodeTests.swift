@@ -5,6 +5,7 @@ import Foundation
 import TestTraits
 import Testing
 
+/// A scenario's code file records which code each of its events executed. Its *marks* are the ranges that were skipped.
 @Suite("The code that a run executed", .deadline)
 struct ExecutedCodeTests {
   private static let recording = """
@@ -24,9 +25,9 @@ struct ExecutedCodeTests {
     }
     """
 
-  private func scenario(_ name: String) throws -> PageCode {
-    let story = try #require(try StoryFile(at: "\(StoryFile.folder)/\(name).md", in: .own))
-    return try PageCode(#require(story.code(in: .own, TokenizedFiles(in: .own))))
+  private func executedCode(_ name: String) throws -> PageCode {
+    let file = try #require(try StoryFile(at: "\(StoryFile.folder)/\(name).md", in: .own))
+    return try PageCode(#require(file.code(in: .own, TokenizedFiles(in: .own))))
   }
 
   /// Reads the fixture of format 1 for a version of its source file, after editing the fixture.
@@ -45,16 +46,16 @@ struct ExecutedCodeTests {
   @Test("each committed code file belongs to its scenario's recording and to the solutions")
   func committedFiles() throws {
     let sources = TokenizedFiles(in: .own)
-    let current = try StoryFile.all(of: .own).filter { $0.code(in: .own, sources) != nil }
+    let upToDateScenarios = try StoryFile.all(of: .own).filter { $0.code(in: .own, sources) != nil }
     let outdated = Set(Checkout.own.files(below: StoryFile.codeFolder))
-      .subtracting(current.map { StoryFile.codePath(of: $0.path) })
+      .subtracting(upToDateScenarios.map { StoryFile.codePath(of: $0.path) })
     #expect(
       outdated.isEmpty, "Delete those of removed scenarios. Regenerate the others with `\(StoryFile.codeCommand)`.")
   }
 
   @Test("a granted vote passes every guard, and a second vote in the term stops at the second one")
   func oneVotePerTerm() throws {
-    let requests = try scenario("1-split-vote").events.compactMap { $0.skipped["Election.receiveRequestVote"] }
+    let requests = try executedCode("1-split-vote").events.compactMap { $0.skipped["Election.receiveRequestVote"] }
     let refusal = "{ return refusal }"
     #expect(requests[0] == [refusal, "vote == candidate", refusal, refusal])
     #expect(requests[2].count == 2 && requests[2][0] == refusal)
@@ -63,14 +64,14 @@ struct ExecutedCodeTests {
 
   @Test("in Figure 8, S2 and S3 refuse S5 because of its log, and S4 does not")
   func outdatedCandidate() throws {
-    let requests = try scenario("2-figure-8").events.compactMap { $0.skipped["Election.receiveRequestVote"] }
+    let requests = try executedCode("2-figure-8").events.compactMap { $0.skipped["Election.receiveRequestVote"] }
     #expect(requests.suffix(3).map { $0.last?.hasPrefix("vote = candidate") } == [true, true, false])
     #expect(requests.suffix(3).map { $0.count { $0 == "{ return refusal }" } } == [2, 2, 3])
   }
 
   @Test("a nested function has its own marks: an entry from an earlier term fails the commit rule's guard")
   func commitRule() throws {
-    let events = try scenario("2-figure-8").events
+    let events = try executedCode("2-figure-8").events
     let skipped = try #require(events.last { $0.command == "deliver S2 S1" }?.skipped["Replication.commitIndex"])
     #expect(skipped == ["{ highest = log.last.index }", "{ highest = progress.matchIndex }"])
     let proposal = try #require(events.first { $0.command == "propose S1 pay" }?.skipped["Replication.commitIndex"])
@@ -79,15 +80,15 @@ struct ExecutedCodeTests {
 
   @Test("a skipped statement is skipped as a whole, including its operators")
   func skippedOperators() throws {
-    let skipped = try scenario("4-slow-snapshot").events.compactMap { $0.skipped["Log.term"] }.joined()
+    let skipped = try executedCode("4-slow-snapshot").events.compactMap { $0.skipped["Log.term"] }.joined()
     #expect(skipped.contains { $0.hasPrefix("return") && $0.contains(" ? ") && $0.contains(" : ") })
   }
 
   @Test("an event has only its own handler's code, and none of the getters that observe the servers")
   func onlyHandlers() throws {
-    let election = try scenario("1-split-vote")
+    let election = try executedCode("1-split-vote")
     #expect(!election.functions.contains { ["ElectingServer.status", "ElectingServer.persistent"].contains($0.name) })
-    let response = try #require(scenario("8-write-and-read").events.first { $0.command == "deliver S1 C1" })
+    let response = try #require(executedCode("8-write-and-read").events.first { $0.command == "deliver S1 C1" })
     #expect(response.skipped["Client.receive"] != nil)
     #expect(response.skipped.keys.allSatisfy { $0.contains("Client.") || $0.hasPrefix("RouteTable.") })
   }

@@ -21,27 +21,27 @@ extension StoryTests {
       let program = try InstrumentedProgram(#require(Self.testProgram), profile: profile, toolchain: .find())
       // Otherwise, a lazy global's initializer would count for whichever scenario happens to run first.
       for path in Self.paths { _ = try Self.run(path) }
-      for story in try StoryFile.all(of: .own) {
-        let run = try Self.run(story.path, counters: CounterReadings { Array(counters) })
-        let recording = CounterRecording(StoryFile.heading(for: story.text) + run.recording)
-        let evaluation = CoverageEvaluation(of: program, in: .own) { Self.origin(of: $0, in: story) }
-        try check(evaluation.executedCode(in: recording), at: StoryFile.codePath(of: story.path))
+      for scenario in try StoryFile.all(of: .own) {
+        let run = try Self.run(scenario.path, counters: CounterReadings { Array(counters) })
+        let recording = CounterRecording(StoryFile.heading(for: scenario.text) + run.recording)
+        let evaluation = CoverageEvaluation(of: program, in: .own) { Self.origin(of: $0, in: scenario) }
+        try expectCurrent(evaluation.executedCode(in: recording), at: StoryFile.codePath(of: scenario.path))
       }
     }
   }
 
   @Test("a recording has one record of counters for each event that a server or a client handles")
   func counterRecords() throws {
-    let reads = Atomic<UInt64>(0)
-    let counters = CounterReadings { [7, reads.add(1, ordering: .relaxed).newValue] }
+    let readCount = Atomic<UInt64>(0)
+    let counters = CounterReadings { [7, readCount.add(1, ordering: .relaxed).newValue] }
     let path = "\(StoryFile.folder)/6-lost-response.md"
     let recording = try Self.run(path, counters: counters).recording
-    let handled = recording.lines.count { $0.contains(/^\{"is":"(start|receive|timeout|event|call)"/) }
-    #expect(recording.lines.count { $0 == #"{"is":"counters","increments":[1,1]}"# } == handled)
+    let handledEventCount = recording.lines.count { $0.contains(/^\{"is":"(start|receive|timeout|event|call)"/) }
+    #expect(recording.lines.count { $0 == #"{"is":"counters","increments":[1,1]}"# } == handledEventCount)
     #expect(try CounterRecording(recording).text == Self.run(path).recording)
   }
 
-  private func check(_ code: ExecutedCode, at path: String) throws {
+  private func expectCurrent(_ code: ExecutedCode, at path: String) throws {
     let json = try code.jsonLine() + "\n"
     if Self.isUpdating { try Checkout.own.write(json, to: path) }
     let isCurrent = (try? Checkout.own.text(of: path)) == json
@@ -49,13 +49,13 @@ extension StoryTests {
   }
 
   /// Classifies a function as for a student who has filled in the holes. A deliberate flaw counts as the lesson's.
-  private static func origin(of function: SourceFunction, in story: StoryFile) -> FaultLocator.Origin {
+  private static func origin(of function: SourceFunction, in scenario: StoryFile) -> FaultLocator.Origin {
     let path = function.path(in: Checkout.own.root)
     guard let lesson = Lesson.all.first(where: { path.hasPrefix($0.sourceFolder + "/") }) else {
-      return path.hasSuffix("/Lesson\(story.lesson).swift") ? .lesson : .given
+      return path.hasSuffix("/Lesson\(scenario.lesson).swift") ? .lesson : .given
     }
     guard function.text.lines.contains(where: HoleMarkers.isMarker) else { return .given }
-    return lesson.number == story.lesson ? .lesson : .earlierLesson
+    return lesson.number == scenario.lesson ? .lesson : .earlierLesson
   }
 
   /// The file that contains these tests and the lessons.

@@ -5,6 +5,9 @@ import Foundation
 import Testing
 
 /// A headless browser that runs test scripts in a page.
+///
+/// A test's *steps* are JavaScript. They can use the helpers in `harness`, such as `expect(actual, expected, label)`,
+/// `click`, `count` and `text`, which take a CSS selector, and `ready`, which waits for a condition.
 struct Browser {
   private let program: URL
 
@@ -26,11 +29,11 @@ struct Browser {
   }()
 
   /// Opens a page with a test script appended, and returns its outcome: `passed`, or what went wrong.
-  func run(_ steps: String, in page: URL, link: String = "", options extra: [String] = []) throws -> String {
+  func run(_ steps: String, in page: URL, link: String = "", options extraOptions: [String] = []) throws -> String {
     let folder = FileManager.default.temporaryDirectory.appending(path: "page-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
-    let testPage = folder.appending(path: "tried.html")
+    let testPage = folder.appending(path: "test.html")
     let text = try String(contentsOf: page, encoding: .utf8)
       .replacing("<body>", with: "<body><script>\(Self.animationFrames)</script>", maxReplacements: 1)
     try (text + "<script>\(Self.harness.replacing("STEPS", with: steps))</script>")
@@ -47,15 +50,15 @@ struct Browser {
       "--no-first-run", "--disable-extensions", "--disable-component-extensions-with-background-pages",
       "--disable-component-update", "--disable-background-networking", "--disable-sync",
     ]
-    let arguments = options + extra + [testPage.absoluteString + link]
-    let end = SuspendingClock.now + Self.timeLimit
+    let arguments = options + extraOptions + [testPage.absoluteString + link]
+    let deadline = SuspendingClock.now + Self.timeLimit
     // Chrome on macOS may keep running after it has printed the page.
     _ = try ChildProcess(program: program, arguments: arguments, output: .stdoutFile(output)).run(while: { _ in
-      .now < end && (try? String(contentsOf: output, encoding: .utf8))?.hasSuffix("</html>\n") != true
+      .now < deadline && (try? String(contentsOf: output, encoding: .utf8))?.hasSuffix("</html>\n") != true
     })
-    guard .now < end else { return "the browser did not finish within \(Self.timeLimit)" }
+    guard .now < deadline else { return "the browser did not finish within \(Self.timeLimit)" }
     let document = try String(contentsOf: output, encoding: .utf8)
-    return document.firstMatch(of: /<title>([^<]*)<\/title>/).map { String($0.1) } ?? "the browser shows no page"
+    return document.firstMatch(of: /<title>([^<]*)<\/title>/).map { String($0.1) } ?? "the browser printed no page"
   }
 
   /// Opens a viewer page with this content, and returns the outcome of the steps.
@@ -74,12 +77,14 @@ struct Browser {
 
   /// Runs the steps, and writes their outcome into the page's title. An error anywhere in the page fails them.
   private static let harness = """
-    const expect = (found, wanted, what) => {
-      if (found !== wanted) throw new Error(`${what}: expected ${wanted}, found ${found}`);
+    const expect = (actual, expected, label) => {
+      if (actual !== expected) throw new Error(`${label}: expected ${expected}, found ${actual}`);
     };
-    const click = selector => document.querySelector(selector).dispatchEvent(new MouseEvent("click", { bubbles: true }));
+    const click = selector =>
+      document.querySelector(selector).dispatchEvent(new MouseEvent("click", { bubbles: true }));
     const count = selector => document.querySelectorAll(selector).length;
     const wait = time => new Promise(done => setTimeout(done, time));
+    // Waits until the animation has ended.
     const finished = async () => { do await wait(500); while (count(".playing")); };
     // The logs, such as "1* 2+ 3 / 1". An entry with a plus is committed, and with a star its server knows that.
     const mark = cell => cell.matches(".committed") ? "*" : cell.matches(".elsewhere") ? "+" : "";
@@ -87,12 +92,12 @@ struct Browser {
       .map(cell => cell.firstChild.textContent + mark(cell)).join(" ")).join(" / ");
     const text = selector => document.querySelector(selector).textContent;
     const press = key => document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
-    // The browser's time is simulated, and jumps to the next timer. So this waits for messages to itself, which take
-    // real time, as a module does that is compiled.
+    // The browser's time is simulated, and jumps to the next timer. `ready` polls with messages instead, so that work
+    // that takes real time, such as compiling a WebAssembly module, can finish.
     const { port1, port2 } = new MessageChannel();
     const ready = async condition => {
       for (let turn = 0; !condition(); turn += 1) {
-        if (turn === 1e7) throw new Error(`waited in vain: ${condition}`);
+        if (turn === 1e7) throw new Error(`timed out waiting for: ${condition}`);
         await new Promise(done => { port1.onmessage = done; port2.postMessage(0); });
       }
     };

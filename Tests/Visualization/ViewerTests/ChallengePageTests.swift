@@ -9,19 +9,21 @@ import Testing
   .enabled(if: GeneratedSite.folder != nil, "RAFTLABS_SITE names no site"))
 struct ChallengePageTests {
   private static let names = Checkout.own.files(in: Lesson.challengeFolder, endingIn: ".md").map {
-    String($0.dropLast(3))
+    String($0.dropLast(".md".count))
   }
 
-  private func play(_ steps: String, _ name: String = "1-forgotten-vote", window: String = "1280,800") throws {
+  /// Opens a challenge, and expects the steps to pass. `tap` clicks a button, `follow` opens a link to the challenge,
+  /// `stored` returns the saved winning link, and `link` encodes the moves of the solution.
+  private func runSteps(_ steps: String, _ name: String = "1-forgotten-vote", window: String = "1280,800") throws {
     let script = """
       const isShown = selector => document.querySelector(selector).checkVisibility();
-      const changing = async (selector, action) => {
-        const before = text(selector);
+      const awaitChange = async (selector, action) => {
+        const oldText = text(selector);
         action();
-        await ready(() => text(selector) !== before);
+        await ready(() => text(selector) !== oldText);
       };
       // Clicks whatever is on the screen at a button's center.
-      const tap = (selector, changed = ".progress") => changing(changed, () => {
+      const tap = (selector, changed = ".progress") => awaitChange(changed, () => {
         const button = document.querySelector(selector);
         button.scrollIntoView({ block: "center" });
         const { x, y, width, height } = button.getBoundingClientRect();
@@ -29,7 +31,7 @@ struct ChallengePageTests {
         button.focus();
         button.click();
       });
-      const follow = fields => changing(".challenge-panel", () => location.hash = `challenge=\(name)&${fields}`);
+      const follow = fields => awaitChange(".challenge-panel", () => location.hash = `challenge=\(name)&${fields}`);
       const stored = () => localStorage.getItem("raftlabs.challenge.\(name)");
       await ready(() => !count(".loading"));
       const { module, challenges } = JSON.parse(text("#servers"));
@@ -44,9 +46,10 @@ struct ChallengePageTests {
       script, link: "#challenge=\(name)", options: ["--window-size=\(window)", "--force-prefers-reduced-motion"])
   }
 
-  @Test("clicking the solution wins, and the replay stops before the harm", arguments: names, ["1280,800", "390,664"])
+  @Test(
+    "clicking the solution wins, and the replay stops before the violation", arguments: names, ["1280,800", "390,664"])
   func clicking(name: String, window: String) throws {
-    try play(
+    try runSteps(
       """
       for (const command of solution.commands) {
         expect(isShown(".win"), false, `won before ${command}`);
@@ -61,15 +64,15 @@ struct ChallengePageTests {
       expect(isShown(".win") && !text(".win").includes("cannot print"), true, "won");
       expect(stored(), `challenge=${challenge.name}&v=1&moves=${link}`, "the stored link");
       const events = () => Number(document.querySelector("[name=time]").max);
-      const harm = events() - 1;
+      const eventsBeforeViolation = events() - 1;
       await tap("[data-action=replay]", ".whose-run");
-      expect(events() < harm, true, "the replay is shorter");
+      expect(events() < eventsBeforeViolation, true, "the replay is shorter");
       """, name, window: window)
   }
 
   @Test("a link shows its verdict and the first difference, and can be stepped through without solving the challenge")
   func link() throws {
-    try play(
+    try runSteps(
       """
       await follow(`v=1&moves=${link}.`);
       expect(text(".harm"), "Election Safety is violated. S1 and S3 were both elected in term 1.", "the verdict");
@@ -100,7 +103,7 @@ struct ChallengePageTests {
       ("8-local-read", "fire-S2-election.deliver-S2-S1", "S1 ignores the PreVote, because it is the leader"),
     ])
   func nearMiss(name: String, moves: String, reason: String) throws {
-    try play(
+    try runSteps(
       """
       expect(text(".near-miss"), "", "the start");
       await follow("v=1&moves=\(moves)");
@@ -111,7 +114,7 @@ struct ChallengePageTests {
 
   @Test("dropping several messages in a row is not a difference")
   func drops() throws {
-    try play(
+    try runSteps(
       """
       await follow(`v=1&moves=lose-13.lose-15.${link}`);
       expect(text(".difference").includes("move 7,"), true, text(".difference"));
@@ -121,7 +124,7 @@ struct ChallengePageTests {
 
   @Test("a link cannot use moves that the challenge does not offer, and its text stays text")
   func forgedLink() throws {
-    try play(
+    try runSteps(
       """
       for (const move of ["start-S2-1-1", "fire-S1-election", "run-100", "deliver-99", "<img>"]) {
         await follow(`v=1&moves=crash-S2.${move}.start-S2.${link}`);
@@ -136,7 +139,7 @@ struct ChallengePageTests {
 
   @Test("the solution comes after two hints, and Redo plays it")
   func hints() throws {
-    try play(
+    try runSteps(
       """
       await tap("[data-move='crash S1']");
       for (const summary of document.querySelectorAll(".hints summary")) {

@@ -6,22 +6,24 @@ import Testing
 
 @Suite("The code pane", .deadline, .browser)
 struct CodePaneTests {
+  /// `visibleTexts` joins the texts of the matching elements, and `firstFunction` selects the function at the top.
   private static let helpers = """
-    const all = query => [...document.querySelectorAll(query)].filter(node => node.checkVisibility())
+    const visibleTexts = query => [...document.querySelectorAll(query)].filter(node => node.checkVisibility())
       .map(node => node.textContent).join(" | ");
-    const first = ".functions > .function:first-child";
+    const firstFunction = ".functions > .function:first-child";
     const box = query => document.querySelector(query).getBoundingClientRect();
     const step = number => ready(() => text(".count").startsWith(`Step ${number} `));
     await ready(() => text(".count"));
 
     """
 
+  /// Reads a scenario file, and annotates its recording with the code that each event executed.
   private func scenario(_ name: String, warning: String? = "Spoilers.") throws -> StoryFile {
-    var story = try #require(try StoryFile(at: "\(StoryFile.folder)/\(name).md", in: .own))
-    var listing = try #require(story.code(in: .own, TokenizedFiles(in: .own)))
+    var file = try #require(try StoryFile(at: "\(StoryFile.folder)/\(name).md", in: .own))
+    var listing = try #require(file.code(in: .own, TokenizedFiles(in: .own)))
     listing.warning = warning
-    story.recording = try listing.annotatedRecording()
-    return story
+    file.recording = try listing.annotatedRecording()
+    return file
   }
 
   private func run(_ steps: String, link: String, window: String = "1366,900") throws -> String {
@@ -33,12 +35,16 @@ struct CodePaneTests {
   @Test("the code is hidden behind its warning, and then follows the steps and their events")
   func stepping() throws {
     let steps = """
-      expect(`${count(".line")} ${all(".code-toggle *")}`, "0 Spoilers. | Show the code", "before the reader asks");
+      expect(`${count(".line")} ${visibleTexts(".code-toggle *")}`,
+        "0 Spoilers. | Show the code", "before the reader asks");
       click(".code-toggle button");
       expect(text(".code h2"), "On S3 S5 → S3: RequestVote, log ends at 3.2, term 5 ⇒ vote refused", "the main event");
-      expect(all(`${first} .line.failed`), "↩guard request.last >= last else { return refusal } guard failed", "guard");
-      expect(all(`${first} .remark.failed`).includes("may lack a committed entry, and would"), true, "its comment");
-      expect(all(`${first} .line.skipped code`).split(" | ")[0], "vote = candidate", "the line after it");
+      expect(visibleTexts(`${firstFunction} .line.failed`),
+        "↩guard request.last >= last else { return refusal } guard failed", "guard");
+      expect(visibleTexts(`${firstFunction} .remark.failed`).includes("may lack a committed entry, and would"),
+        true, "its comment");
+      expect(visibleTexts(`${firstFunction} .line.skipped code`).split(" | ")[0],
+        "vote = candidate", "the line after it");
       expect(box(".code").left >= box(".stage").right, true, "the code is beside the picture");
       click("[name=later]");
       expect(text(".caption"), "S5 → S4: RequestVote, log ends at 3.2, term 5", "the picture's event");
@@ -48,11 +54,12 @@ struct CodePaneTests {
         press("ArrowLeft");
         await step(number);
       }
-      expect(text(`${first} code`), "Replication.commitIndex", "the function that the step names");
-      expect(all(`${first} .line.failed strong`), "guard ran several times: it both failed and passed", "a guard that also passed");
-      expect(all(".others .line"), "", "the plumbing is folded");
+      expect(text(`${firstFunction} code`), "Replication.commitIndex", "the function that the step names");
+      expect(visibleTexts(`${firstFunction} .line.failed strong`),
+        "guard ran several times: it both failed and passed", "a guard that also passed");
+      expect(visibleTexts(".others .line"), "", "the other functions are folded");
       click(".code-toggle button");
-      expect(`${all(".line")} ${location.hash}`, " #scenario=2-figure-8&step=4", "after hiding the code");
+      expect(`${visibleTexts(".line")} ${location.hash}`, " #scenario=2-figure-8&step=4", "after hiding the code");
       """
     #expect(try run(steps, link: "#scenario=2-figure-8&step=7") == "passed")
   }
@@ -60,7 +67,7 @@ struct CodePaneTests {
   @Test("a link to a function opens a step that executes it, with the code below the picture on a phone")
   func links() throws {
     let steps = """
-      expect(`${text(".count")} ${text(`${first} code`)}`, "Step 4 of 8 Replication.commitIndex", "the step");
+      expect(`${text(".count")} ${text(`${firstFunction} code`)}`, "Step 4 of 8 Replication.commitIndex", "the step");
       expect(box(".code").top >= box(".stage").bottom, true, "the code is below the picture");
       expect(document.documentElement.scrollWidth <= innerWidth, true, "the page fits");
       location.hash = "#scenario=2-figure-8&code=Log.gone";
@@ -73,26 +80,27 @@ struct CodePaneTests {
   @Test("each function that a scenario's step names is executed")
   func namedFunctions() throws {
     let steps = """
-      const stories = JSON.parse(text("#servers")).stories.map(file => new Story(file));
-      for (const { name, steps } of stories) {
-        for (const [place, { functionName }] of steps.entries()) {
+      const scenarios = JSON.parse(text("#servers")).stories.map(file => new Story(file));
+      for (const { name, steps } of scenarios) {
+        for (const [index, { functionName }] of steps.entries()) {
           if (!functionName) continue;
-          location.hash = `#scenario=${name}&step=${place + 1}&code=on`;
+          location.hash = `#scenario=${name}&step=${index + 1}&code=on`;
           await ready(() => !location.hash.endsWith("code=on"));
-          expect(text(`${first} code`), functionName, `${name}, step ${place + 1}`);
+          expect(text(`${firstFunction} code`), functionName, `${name}, step ${index + 1}`);
         }
       }
       """
-    let stories = try Checkout.own.files(in: StoryFile.codeFolder, endingIn: ".json")
+    let scenarios = try Checkout.own.files(in: StoryFile.codeFolder, endingIn: ".json")
       .map { try scenario(String($0.dropLast(".json".count))) }
     let outcome = try #require(Browser.installed)
       .run(
-        Self.helpers + steps, Playgrounds(.story, stories: stories).content, options: ["--force-prefers-reduced-motion"]
+        Self.helpers + steps, Playgrounds(.story, stories: scenarios).content,
+        options: ["--force-prefers-reduced-motion"]
       )
     #expect(outcome == "passed")
   }
 
-  @Test("a failing run opens with the code of the offending event, and says when a handler did not return")
+  @Test("a failing run opens with the code of the offending event, and reports when a handler did not return")
   func failure() throws {
     let lines = try #require(scenario("2-lying-server", warning: nil).recording).lines.filter { $0.hasPrefix("{") }
     let browser = try #require(Browser.installed)
@@ -108,8 +116,8 @@ struct CodePaneTests {
       expect(text(".code h2").includes(text(".caption")), true, "an earlier event");
       """
     #expect(try run(steps, lines) == "passed")
-    let end = try #require(lines.lastIndex { $0.hasPrefix("{\"is\":\"executed\"") })
-    let trap = "expect(text('.functions').startsWith('The code did not return'), true, text('.functions'));"
-    #expect(try run(trap, lines[..<end], link: "#event=9999") == "passed")
+    let lastExecutedRecord = try #require(lines.lastIndex { $0.hasPrefix("{\"is\":\"executed\"") })
+    let trapSteps = "expect(text('.functions').startsWith('The code did not return'), true, text('.functions'));"
+    #expect(try run(trapSteps, lines[..<lastExecutedRecord], link: "#event=9999") == "passed")
   }
 }

@@ -6,6 +6,7 @@ import Testing
 
 @testable import book
 
+/// A fold is a `<details>` element. Reader's mode is the setting that unfolds all solutions.
 @Suite("The folds of a page", .deadline, .browser)
 struct FoldPageTests {
   private static let heading: Markup = "<!doctype html><title></title><div class=\"panel\"><h2>Folds</h2></div>"
@@ -16,8 +17,9 @@ struct FoldPageTests {
     \(Fold.solution("Two", "2", id: "two"))
     """
 
-  private static let steps = """
+  private static let linkSteps = """
     const folds = [...document.querySelectorAll("details")];
+    // One digit per fold, which is 1 if the fold is open.
     const state = () => folds.map(fold => Number(fold.open)).join("");
     await ready(() => document.readyState === "complete");
     expect(state(), "110", "after loading");
@@ -63,7 +65,7 @@ struct FoldPageTests {
 
   @Test("a link opens the folds around its target, and a button opens and closes all solutions")
   func links() throws {
-    #expect(try run(Self.steps, in: Self.page, script: "folds.js", link: "#one") == "passed")
+    #expect(try run(Self.linkSteps, in: Self.page, script: "folds.js", link: "#one") == "passed")
   }
 
   private func run(_ steps: String, in page: Markup, script: String, link: String) throws -> String {

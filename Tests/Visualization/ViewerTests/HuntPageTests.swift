@@ -17,12 +17,13 @@ struct HuntPageTests {
   func keyboard() throws {
     let steps = """
       const lines = document.querySelectorAll(".lines li");
-      const hit = key => document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+      const pressKey = key =>
+        document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
       lines[0].focus();
-      ["ArrowUp", "Enter", "Enter", "Enter"].forEach(hit);
+      ["ArrowUp", "Enter", "Enter", "Enter"].forEach(pressKey);
       expect(text(".verdict"), "The bug is below that line. You have 2 tries left.", "after a wrong line");
       expect(text("li:nth-child(1) .feedback"), text(".verdict"), "in the wrong line");
-      ["End", "ArrowUp", "ArrowUp", "ArrowUp", "ArrowDown", "Enter"].forEach(hit);
+      ["End", "ArrowUp", "ArrowUp", "ArrowUp", "ArrowDown", "Enter"].forEach(pressKey);
       expect(count("[tabindex='0']"), 1, "the number of tab stops");
       expect(text("#score"), "Found 1 of 1.", "the score");
       expect(text("li:nth-child(4) .feedback"), "Correct.", "in the right line");
@@ -37,7 +38,7 @@ struct HuntPageTests {
     let steps = """
       const lines = [...document.querySelectorAll(".lines li")];
       lines[2].style.height = lines[4].style.height = "3000px";
-      for (const place of [5, 1, 0]) lines[place].click();
+      for (const index of [5, 1, 0]) lines[index].click();
       const { top, bottom } = lines[3].getBoundingClientRect();
       expect(top > -1 && bottom < innerHeight, true, "whether the faulty line is on the screen");
       expect(document.activeElement, lines[3], "the focus");

@@ -3,7 +3,7 @@ import CourseTestSupport
 import TestTraits
 import Testing
 
-/// What a lecturer needs from a scenario.
+/// What a lecturer needs from a scenario. ScenarioSteps.swift defines `openStep` and `shown`.
 @Suite("Scenarios on a projector", .deadline, .browser)
 struct LecturePageTests {
   /// The browser's bars take about 140 px of the height, which leaves the page less than it has below a site's bar.
@@ -35,12 +35,12 @@ struct LecturePageTests {
   func focus() throws {
     try runScenarioSteps(
       """
-      await at("1-split-vote", 2);
+      await openStep("1-split-vote", 2);
       expect(shown(".legend li"), "election timer | vote request", "the legend during an election");
       press("PageUp");
       await ready(() => text(".count").startsWith("Step 1 "));
       expect(shown(".legend li, .highlighted"), "election timer", "the legend before it");
-      await at("6-lost-response", 7);
+      await openStep("6-lost-response", 7);
       expect(shown(".highlighted"), '1 #3 append a "y" | 2 #3 append a "y" | xy', "the highlights");
       expect(shown(".controls button"), "Play | Expert", "the controls");
       click("[name=expert]");
@@ -59,10 +59,10 @@ struct LecturePageTests {
       await ready(() => count(".playing"));
       """
     try withCheckout(of: []) { checkout in
-      let story = try #require(try StoryFile(at: "\(StoryFile.folder)/10-move.md", in: .own))
-      #expect(!story.readableText.contains("<!--"))
-      try checkout.write(story.text.replacing("highlight:", with: "highlight: S9:<b>,\n"), to: story.path)
-      try checkout.write(story.recording ?? "", to: StoryFile.recordingPath(of: story.path))
+      let file = try #require(try StoryFile(at: "\(StoryFile.folder)/10-move.md", in: .own))
+      #expect(!file.readableText.contains("<!--"))
+      try checkout.write(file.text.replacing("highlight:", with: "highlight: S9:<b>,\n"), to: file.path)
+      try checkout.write(file.recording ?? "", to: StoryFile.recordingPath(of: file.path))
       let content = try Playgrounds(.story, stories: StoryFile.all(of: checkout)).content
       #expect(try #require(Browser.installed).run(steps, content) == "passed")
     }

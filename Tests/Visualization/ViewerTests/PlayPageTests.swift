@@ -8,29 +8,30 @@ import Synchronization
 import TestTraits
 import Testing
 
-/// The page that `lab play 6 --reference` makes. It takes a minute to build, so RAFTLABS_PLAY_PAGE has to name it.
-private let madePage = ProcessInfo.processInfo.environment["RAFTLABS_PLAY_PAGE"].map { URL(fileURLWithPath: $0) }
+/// The page that `lab play 6 --reference` generates. It takes a minute to build, so RAFTLABS_PLAY_PAGE has to name it.
+private let generatedPage = ProcessInfo.processInfo.environment["RAFTLABS_PLAY_PAGE"].map { URL(fileURLWithPath: $0) }
 
 /// A page in which servers run.
 @Suite(
   "The browser playground", .deadline,
   .browser,
-  .enabled(if: madePage != nil, "RAFTLABS_PLAY_PAGE names no page of lesson 6"))
+  .enabled(if: generatedPage != nil, "RAFTLABS_PLAY_PAGE names no page of lesson 6"))
 struct PlayPageTests {
-  /// `act` chooses an action from the menu of a server or message, and `command` presses one of the expert's buttons.
+  /// `runCommand` clicks a button and waits for its playground command, which the page keeps in `data-order`. `action`
+  /// finds a button in the menu of a server or message, and `act` clicks it.
   private static let helpers = """
-    const order = async selector => {
-      const before = location.hash;
+    const runCommand = async selector => {
+      const oldHash = location.hash;
       click(selector);
-      await ready(() => location.hash !== before);
+      await ready(() => location.hash !== oldHash);
       await finished();
     };
     const action = (target, label) => {
       click(target.startsWith("S") ? `[data-server=${target}]` : `[data-message="${target}"]`);
       return [...document.querySelectorAll(".inspector button")].find(button => button.textContent === label);
     };
-    const act = (target, label) => order(`.inspector [data-order="${action(target, label).dataset.order}"]`);
-    const deliverAll = () => order("[data-order='deliver all']");
+    const act = (target, label) => runCommand(`.inspector [data-order="${action(target, label).dataset.order}"]`);
+    const deliverAll = () => runCommand("[data-order='deliver all']");
     const open = async name => {
       const menu = document.querySelector("[name=scene]");
       menu.value = `scenario=${name}`;
@@ -41,35 +42,38 @@ struct PlayPageTests {
     """
 
   /// The link to five servers that have just started. A link opens paused.
-  private static let started = "#run=6.5.1;start%20all"
+  private static let startedLink = "#run=6.5.1;start%20all"
 
   /// Opens the page, and expects that the steps pass.
-  private func play(_ steps: String, link: String = started) throws {
-    let outcome = try #require(Browser.installed).run(Self.helpers + steps, in: #require(madePage), link: link)
+  private func runSteps(_ steps: String, link: String = startedLink) throws {
+    let outcome = try #require(Browser.installed).run(Self.helpers + steps, in: #require(generatedPage), link: link)
     #expect(outcome == "passed")
   }
 
   @Test("a run in the browser is identical to the native run")
   func sameRun() throws {
     let commands = [("start all", 1), ("step", 3000), ("put S1 x", 1), ("crash S1", 1), ("step", 3000)]
-    let lines = Lines()
-    let recording = Recording(servers: 5) { line in lines.bytes.withLock { $0 += line } }
+    let buffer = RecordingBuffer()
+    let recording = Recording(servers: 5) { line in buffer.bytes.withLock { $0 += line } }
     var playground = Playground<KeyValueServer>.ofLesson(
       servers: 5, seed: 7, trace: Trace(recording, servers: 5))
     for (command, times) in commands { playground.execute(command, times: times) }
-    let bytes = lines.bytes.withLock { $0 }
+    let bytes = buffer.bytes.withLock { $0 }
     let digest = bytes.reduce(0) { (digest: UInt32, byte) in digest &* 31 &+ UInt32(byte) }
 
     let steps = """
       const { module } = JSON.parse(text("script[type='application/json']"));
       const servers = await Servers.load(module);
       let run = await servers.begin(7, 5, 6);
-      for (const [order, times] of \(commands.map { [$0.0, "\($0.1)"] })) run += servers.obey(order, Number(times))[1];
+      for (const [command, times] of \(commands.map { [$0.0, "\($0.1)"] })) {
+        // `obey` executes a command, and returns how often it ran and the new lines of the recording.
+        run += servers.obey(command, Number(times))[1];
+      }
       const bytes = new TextEncoder().encode(run);
       expect(bytes.length, \(bytes.count), "bytes of the recording");
       expect(bytes.reduce((digest, byte) => (Math.imul(digest, 31) + byte) >>> 0, 0), \(digest), "its digest");
       """
-    try play("await inRealTime(async () => { \(steps) });")
+    try runSteps("await inRealTime(async () => { \(steps) });")
   }
 
   @Test("the cluster runs by itself, and replaces a leader that the user crashes")
@@ -88,7 +92,7 @@ struct PlayPageTests {
       expect(await leader() !== first, true, "another leader");
       expect(count("[name=branch] option"), 1, "branches");
       """
-    try play(steps, link: "")
+    try runSteps(steps, link: "")
   }
 
   @Test("a user crashes a leader, goes back and starts another branch")
@@ -97,31 +101,31 @@ struct PlayPageTests {
       await act("S1", "Time out");
       await deliverAll();
       expect(count("[data-server=S1].leader"), 1, "S1 leads");
-      const place = () => JSON.stringify(action("S1", "Isolate").getBoundingClientRect());
-      const before = place();
+      const buttonBounds = () => JSON.stringify(action("S1", "Isolate").getBoundingClientRect());
+      const oldBounds = buttonBounds();
       click(".inspector .close");
       await act("S1", "Crash");
-      expect(place(), before, "the position of a button");
+      expect(buttonBounds(), oldBounds, "the position of a button");
       press("ArrowLeft");
       await act("S1", "Isolate");
       expect(`${count(".server.down")} ${count(".broken.link:not(.legend *)")}`, "0 4", "crashes and cut links");
       expect(count("[name=branch] option"), 2, "branches");
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("an action does not undo the previous one, even if that has not appeared yet")
   func quickActions() throws {
     let steps = """
       for (const name of ["S1", "S2"]) {
-        const before = location.hash;
+        const oldHash = location.hash;
         action(name, "Crash").click();
-        await ready(() => location.hash !== before);
+        await ready(() => location.hash !== oldHash);
       }
       await finished();
       expect(count(".server.down"), 2, "crashed servers");
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("the tap that opens a menu does not choose the action under it")
@@ -138,7 +142,7 @@ struct PlayPageTests {
       await finished();
       expect(count(".server.down"), 1, "crashed servers");
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("the browser's Back and Forward buttons undo and redo an action")
@@ -152,11 +156,11 @@ struct PlayPageTests {
       history.forward();
       await ready(() => count(".server.down") === 1);
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("a user can act between the events of one command")
-  func middle() throws {
+  func actsBetweenEvents() throws {
     let steps = """
       await act("S1", "Time out");
       await deliverAll();
@@ -168,7 +172,7 @@ struct PlayPageTests {
       press("ArrowLeft");
       expect(text(".panel h2"), event, "the event before the crash");
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("going back from a checkpoint gives the same run as replaying from the start")
@@ -179,6 +183,7 @@ struct PlayPageTests {
       for (const keepsCheckpoints of [true, false]) {
         const play = new Play(servers, { lesson: 6, count: 3, seed: "18446744073709551615" });
         await play.begin([{ order: "start all", times: 1 }]);
+        // `give` executes a command.
         for (let step = 0; step < 700; step += 1) play.give(step === 300 ? "put S1 x" : "step");
         expect(play.checkpoints.length, 3, "checkpoints");
         if (!keepsCheckpoints) play.checkpoints = [];
@@ -189,27 +194,27 @@ struct PlayPageTests {
       expect(outcomes[0] === outcomes[1], true, "the runs are the same");
       expect(Play.parse(outcomes[0]).seed, "18446744073709551615", "the seed in the link");
       """
-    try play("await inRealTime(async () => { \(steps) });")
+    try runSteps("await inRealTime(async () => { \(steps) });")
   }
 
   @Test("a reader can take over in a scenario, return to it, and follow it to its end")
-  func story() throws {
+  func takeOverScenario() throws {
     let steps = """
       await open("6-lost-response");
       await finished();
       await act("S2", "Crash");
       expect(text(".text p").startsWith("You have taken over"), true, "the narration");
-      await order("[name=again]");
+      await runCommand("[name=again]");
       expect(count(".server.down"), 0, "crashed servers after the return");
-      for (const step of [2, 3, 4, 5, 6, 7]) await order("[name=goOn]");
+      for (const step of [2, 3, 4, 5, 6, 7]) await runCommand("[name=goOn]");
       expect(`${count("[data-server=S1].down")} ${count("[data-server=S2].leader")}`, "1 1", "the end");
       expect(text(".notice"), "", "problems");
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("several servers can be isolated in succession")
-  func links() throws {
+  func isolatesServers() throws {
     let steps = """
       await act("S1", "Isolate");
       await act("S2", "Isolate");
@@ -218,7 +223,7 @@ struct PlayPageTests {
       await act("S1", "Reconnect");
       expect(count(".broken.link:not(.legend *)"), 3, "cut links");
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("a duplicated message stays in flight, and a dropped one does not arrive")
@@ -234,26 +239,26 @@ struct PlayPageTests {
       expect(text(".caption"), "S1’s message to S3 (RequestVote, log ends at 0.0, term 1) is dropped", "the caption");
       expect(terms, "11000", "the terms");
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("time can be advanced repeatedly, and playback stops when all servers are down")
   func time() throws {
     let steps = """
-      for (const time of [1, 2, 3, 4]) await order("[data-order='run 100']");
+      for (const time of [1, 2, 3, 4]) await runCommand("[data-order='run 100']");
       expect(`${text(".clock")}, ${count("[name=branch] option")}`, "400 ms, 1", "the time and the branches");
       for (const name of ["S1", "S2", "S3", "S4", "S5"]) await act(name, "Crash");
       press(" ");
       await wait(30_000);
       expect(count(".playing"), 0, "playback after the end");
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("a link to a run of another lesson is reported")
-  func otherLink() throws {
+  func otherLessonLink() throws {
     let steps = #"expect(text(".notice").includes("lesson 1") && count(".server"), 5, "servers")"#
-    try play(steps, link: "#run=1.3.1;start%20all")
+    try runSteps(steps, link: "#run=1.3.1;start%20all")
   }
 
   @Test("pasting a link into an open page loads its run")
@@ -262,7 +267,7 @@ struct PlayPageTests {
       location.hash = "#run=6.3.9;start%20all";
       await ready(() => count(".server") === 3);
       """
-    try play(steps)
+    try runSteps(steps)
   }
 
   @Test("a link restores the run that it encodes")
@@ -272,8 +277,8 @@ struct PlayPageTests {
       expect(text(".role.down"), "down", "the state of S2");
       expect(text(".notice").endsWith("not possible: crash S9."), true, "the skipped command");
       """
-    try play(steps, link: "#run=6.3.9;start%20all;40;crash%20S2;crash%20S9")
+    try runSteps(steps, link: "#run=6.3.9;start%20all;40;crash%20S2;crash%20S9")
   }
 
-  private final class Lines: Sendable { let bytes = Mutex<[UInt8]>([]) }
+  private final class RecordingBuffer: Sendable { let bytes = Mutex<[UInt8]>([]) }
 }

@@ -7,9 +7,9 @@ import Testing
 /// The viewer draws a recording's data, and parses descriptions only if an old recording has nothing else.
 @Suite("The data in recordings", .deadline, .browser)
 struct RecordedDataTests {
-  /// `drawn` returns what the viewer derives from a recording, after `edit` has changed each of its lines.
+  /// `viewModel` returns what the viewer derives from a recording, after `edit` has changed each of its lines.
   private static let helpers = #"""
-    const drawn = (recording, edit) => {
+    const viewModel = (recording, edit) => {
       const lines = recording.split("> rewind")[0].split("\n").filter(line => line.startsWith("{")).map(JSON.parse);
       lines.forEach(edit);
       const run = new Run(lines.map(line => JSON.stringify(line)).join("\n"));
@@ -31,13 +31,14 @@ struct RecordedDataTests {
   func ignoresText() throws {
     try runScenarioSteps(
       Self.helpers + """
-        const garble = line => {
+        const rewordDescriptions = line => {
           for (const name of ["text", "configuration"]) if (name in line) line[name] = "refused, conflict";
           for (const entry of line.added ?? []) entry[1] = `configuration and ${entry[1]}`;
         };
-        const withoutGarble = json => json.replaceAll("configuration and ", "");
+        const withoutPrefix = json => json.replaceAll("configuration and ", "");
         for (const { path, recording } of stories) {
-          expect(withoutGarble(drawn(recording, garble)) === drawn(recording, () => {}), true, path);
+          const reworded = withoutPrefix(viewModel(recording, rewordDescriptions));
+          expect(reworded === viewModel(recording, () => {}), true, path);
         }
         """)
   }
@@ -49,7 +50,7 @@ struct RecordedDataTests {
         const names = ["structured", "kind", "fields", "label", "refusal", "contents", "voters", "learners"];
         const strip = line => names.forEach(name => delete line[name]);
         for (const { path, recording } of stories.filter(story => !story.recording.includes('"is":"call"'))) {
-          expect(drawn(recording, strip) === drawn(recording, () => {}), true, path);
+          expect(viewModel(recording, strip) === viewModel(recording, () => {}), true, path);
         }
         """)
   }
@@ -62,9 +63,9 @@ struct RecordedDataTests {
     let lines = try #require(Story(script)).run().recording.split(separator: "\n").filter { $0.hasPrefix("{") }
     let steps = """
       const run = new Run(text("#run"));
-      const looks = [...run.messages.values()].map(message => lookOf(message, run));
-      expect(looks.some(look => look.label === '"conflict"'), true, "the value on a response");
-      expect(looks.some(look => look.isRefusal), false, "a refusal");
+      const appearances = [...run.messages.values()].map(message => lookOf(message, run));
+      expect(appearances.some(appearance => appearance.label === '"conflict"'), true, "the value on a response");
+      expect(appearances.some(appearance => appearance.isRefusal), false, "a refusal");
       press("End");
       expect(count(".requests .answered"), 3, "answered calls");
       """

@@ -11,7 +11,7 @@ import Vocabulary
 
 @testable import lab
 
-/// Pages of runs, in a browser that is installed here.
+/// The page that shows a recorded run. `Browser` defines the helpers that the steps use.
 @Suite("The run viewer", .deadline, .browser)
 struct RunPageTests {
   /// A run in which a leader crashes, as a recording.
@@ -34,11 +34,11 @@ struct RunPageTests {
   }
 
   /// Opens the page of a run, and expects that the steps pass.
-  private func play(_ steps: String, _ recording: String, link: String = "") throws {
-    try play(steps, .run(recording), link: link)
+  private func runSteps(_ steps: String, _ recording: String, link: String = "") throws {
+    try runSteps(steps, .run(recording), link: link)
   }
 
-  private func play(_ steps: String, _ content: ViewerPage.Content, link: String = "") throws {
+  private func runSteps(_ steps: String, _ content: ViewerPage.Content, link: String = "") throws {
     let outcome = try #require(Browser.installed).run(steps, content, link: link)
     #expect(outcome == "passed")
   }
@@ -47,7 +47,8 @@ struct RunPageTests {
   func presentation() throws {
     let lines = Mutex<[UInt8]>([])
     let trace = Trace(Recording(servers: 5) { line in lines.withLock { $0 += line } }, servers: 5)
-    var (wording, presentation) = (Wording(), Presentation())
+    var wording = Wording()
+    var presentation = Presentation()
     presentation.legend = [(.timer, "<b>orders</b>"), (.cutLink, "not in this run")]
     presentation.entryLabel = { $0.content == .noop ? nil : "sale" }
     wording.presentation = presentation
@@ -67,7 +68,7 @@ struct RunPageTests {
       expect(text(".log-table .details:last-child"), "S5 stock 2 <sold>", "a server's details");
       expect(text(".legend"), "<b>orders</b>", "the legend");
       """
-    try play(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
+    try runSteps(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
   }
 
   @Test(
@@ -90,19 +91,19 @@ struct RunPageTests {
       expect(actions.some(action => action.command.includes("{")), false, "a placeholder");
       expect(Words.command("\(command)", recorded.presentation).endsWith("\(sentence)"), true, "the description");
       """
-    try play(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
+    try runSteps(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
   }
 
-  @Test("a recording of another protocol that has no presentation still opens, without Raft's words")
+  @Test("a recording of another protocol that has no presentation still opens, without Raft's terminology")
   func withoutPresentation() throws {
     let recording = try Checkout.own.text(of: "Tests/Visualization/ViewerTests/Fixtures/quorum-journal-3.jsonl")
     let steps = """
       await finished();
       expect(document.querySelector("[data-server]").getAttribute("aria-label"), "S1 epoch 2 journal node", "a node");
       expect(logs(), "1 / 1 1 / 1 1 1", "the logs");
-      expect(/follower|term|vote request/.test(text(".legend") + text(".logs caption")), false, "Raft's words");
+      expect(/follower|term|vote request/.test(text(".legend") + text(".logs caption")), false, "Raft's terminology");
       """
-    try play(steps, recording)
+    try runSteps(steps, recording)
   }
 
   @Test("the cluster view starts by itself, and the sequence diagram shows the same event")
@@ -117,7 +118,8 @@ struct RunPageTests {
       while (!count(".server.candidate")) await wait(100);
       const sent = positions();
       await wait(200);
-      expect(`${sent.length} ${positions().filter(place => sent.includes(place)).length}`, "2 0", "requests, at rest");
+      const unmoved = positions().filter(position => sent.includes(position));
+      expect(`${sent.length} ${unmoved.length}`, "2 0", "requests in flight, and those that have not moved");
       click("[data-message]");
       expect(text(".inspector").includes("RequestVote") && count(".playing") === 0, true, "the inspected message");
       click(".inspector .close");
@@ -129,7 +131,7 @@ struct RunPageTests {
       click("[name=sequence]");
       expect(text(".event.path:last-child .words"), text(".caption"), "the event in the diagram");
       """
-    try play(steps, Self.recording())
+    try runSteps(steps, Self.recording())
   }
 
   @Test("a reader can step through the events and see each server")
@@ -145,7 +147,7 @@ struct RunPageTests {
       expect(logs().slice(0, 5), "1+ 1+", "the crashed server’s log");
       expect(document.querySelectorAll(".followers tr:last-child td").length, 2, "followers of the leader");
       """
-    try play(steps, Self.recording())
+    try runSteps(steps, Self.recording())
   }
 
   @Test("a reader can trace an effect back to its cause")
@@ -164,15 +166,15 @@ struct RunPageTests {
       history.back();
       await ready(() => text(".panel h2").includes("RequestVote"));
       """
-    try play(steps, Self.recording())
+    try runSteps(steps, Self.recording())
   }
 
   @Test("the quiz asks for a prediction and explains the answer")
   func quiz() throws {
     let steps = """
       press("End");
-      const place = () => ["value", "max"].map(name => document.querySelector("[name=time]")[name]).join();
-      const events = place();
+      const position = () => ["value", "max"].map(name => document.querySelector("[name=time]")[name]).join();
+      const initialPosition = position();
       click("[name=sequence]");
       click("[name=quiz]");
       expect(/for its vote in term 1. What does S. reply/.test(text(".story p")), true, "the first question");
@@ -189,9 +191,9 @@ struct RunPageTests {
       }
       click("[data-answer=end]");
       expect(document.querySelector(".story"), null, "the quiz");
-      expect(place(), events, "the selected event and the length of the run");
+      expect(position(), initialPosition, "the selected event and the length of the run");
       """
-    try play(steps, Self.recording())
+    try runSteps(steps, Self.recording())
   }
 
   @Test("an older recording's accepted proposal is shown as appended, and is answered after its commit")
@@ -204,7 +206,7 @@ struct RunPageTests {
       press("End");
       expect(count(".requests .answered"), 1, "the answer");
       """
-    try play(steps, recording)
+    try runSteps(steps, recording)
   }
 
   @Test("an entry that a sole voter loses before its sync is never shown as committed")
@@ -216,19 +218,19 @@ struct RunPageTests {
     let steps = """
       const recorded = new Run(text("#run"));
       const server = recorded.latest.servers.get("S1");
-      const committed = server.entries.map((_, place) => recorded.commitment.includes(server, place + 1, 1000));
+      const committed = server.entries.map((_, i) => recorded.commitment.includes(server, i + 1, 1000));
       expect(committed.join(), "true,false", "which entries are committed");
       """
-    try play(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
+    try runSteps(steps, String(decoding: lines.withLock { $0 }, as: UTF8.self))
   }
 
   @Test("there is no quiz about servers that break a rule")
   func quizOfFailure() throws {
     let steps = #"expect(count("[name=quiz][hidden]"), 1, "the hidden button");"#
-    try play(steps, Self.recording(violation: true))
+    try runSteps(steps, Self.recording(violation: true))
   }
 
-  @Test("a story's next command is described in plain English")
+  @Test("a scenario's next command is described in plain English")
   func commands() throws {
     let steps = """
       expect(Words.command("fire S1 quorum check"), "S1’s quorum check timer expires", "a timer");
@@ -236,7 +238,7 @@ struct RunPageTests {
       expect(Words.command("lose S1 S2"), "S1’s message to S2 is lost", "one message");
       expect(Words.command("dance S1"), "dance S1", "an unknown command");
       """
-    try play(steps, Self.recording())
+    try runSteps(steps, Self.recording())
   }
 
   @Test("the filter selects the events that are shown")
@@ -244,25 +246,25 @@ struct RunPageTests {
     let steps = """
       click("[name=sequence]");
       const menu = document.querySelector("[name=shown]");
-      const othersThan = (choice, words) => {
+      const countNonMatching = (choice, phrase) => {
         menu.value = choice;
         menu.dispatchEvent(new Event("change"));
         const events = [...document.querySelectorAll(".event .words")];
         expect(events.length > 0, true, `events for ${choice}`);
-        return events.filter(event => !event.textContent.includes(words)).length;
+        return events.filter(event => !event.textContent.includes(phrase)).length;
       };
-      expect(othersThan("S2", "S2"), 0, "events of other servers");
-      expect(othersThan("messages RequestVote", "RequestVote"), 0, "other messages");
-      expect(othersThan("no heartbeats", "heartbeat") > 0, true, "other events than heartbeats");
+      expect(countNonMatching("S2", "S2"), 0, "events of other servers");
+      expect(countNonMatching("messages RequestVote", "RequestVote"), 0, "other messages");
+      expect(countNonMatching("no heartbeats", "heartbeat") > 0, true, "other events than heartbeats");
       expect(text(".diagram").includes("heartbeat"), false, "heartbeats");
       expect(text(".diagram").includes("AppendEntries matched"), true, "replies with which a leader commits");
       """
-    try play(steps, Self.recording())
+    try runSteps(steps, Self.recording())
   }
 
   @Test("a link opens the page at an event")
   func links() throws {
-    try play(
+    try runSteps(
       #"expect(text(".panel h2"), "0.000 ms S3 starts", "the event")"#, Self.recording(), link: "#event=2")
   }
 
@@ -277,27 +279,27 @@ struct RunPageTests {
       expect(document.querySelector(".departure").dataset.event, document.querySelector("[name=time]").value,
         "the event that broke the rule");
       """
-    try play(steps, Self.recording(violation: true))
+    try runSteps(steps, Self.recording(violation: true))
   }
 
   @Test("when two runs are compared, the first differing effect is highlighted")
   func comparison() throws {
     let lines = try Self.recording()
-    let other = lines.replacing("vote granted", with: "vote refused", maxReplacements: 1)
+    let divergent = lines.replacing("vote granted", with: "vote refused", maxReplacements: 1)
     let runs = [
-      ["title": "Your servers", "lines": other],
+      ["title": "Your servers", "lines": divergent],
       ["title": "The solution", "lines": lines],
     ]
     let steps = """
       const marked = [...document.querySelectorAll(".remarkable")].map(item => item.textContent.split(": ")[1]);
       expect(marked.join(" | "), "vote refused, term 1 | vote granted, term 1", "effects of one run only");
-      expect(text("header p").includes("handles the same event differently"), true, "what the page says");
+      expect(text("header p").includes("handles the same event differently"), true, "the heading");
       const difference = location.hash;
       press("End");
       click("header a");
       await ready(() => location.hash === difference && document.querySelector(".remarkable"));
       """
-    try play(steps, .comparison(runs.json()))
+    try runSteps(steps, .comparison(runs.json()))
   }
 
   @Test("a history without servers can be viewed")
@@ -317,7 +319,7 @@ struct RunPageTests {
       expect(text(".panel h2"), "1. C1 calls: read → ?", "its call");
       expect(document.querySelectorAll(".calling.lane").length, 2, "clients that wait for a result");
       """
-    try play(steps, recording)
+    try runSteps(steps, recording)
   }
 
   @Test("with many clients, only the latest get a line, and labels stay visible")
@@ -328,27 +330,28 @@ struct RunPageTests {
       const names = [...document.querySelectorAll(".names span")].map(name => name.textContent);
       expect(`${names[0]} to ${names.at(-1)}`, "C7 to C30", "clients with a line");
       const { scrollWidth, clientWidth } = document.querySelector(".diagram");
-      const words = Number(document.querySelector(".event .words").getAttribute("x"));
-      expect(scrollWidth > clientWidth && scrollWidth > words + 200, true, "place for the words");
+      const labelX = Number(document.querySelector(".event .words").getAttribute("x"));
+      expect(scrollWidth > clientWidth && scrollWidth > labelX + 200, true, "room for the labels");
       """
-    try play(steps, recording)
+    try runSteps(steps, recording)
   }
 
   @Test("the link to a run that traps includes the steps needed to reproduce the trap")
   func trap() throws {
     let steps = """
+      // The module's `obey` executes a command. This stub traps instead.
       const obey = () => { throw new Error("unreachable"); };
       const instance = { obey, memory: new WebAssembly.Memory({ initial: 1 }), fuel: { value: 1 } };
       for (const name of ["order", "recorded", "recorded_length"]) instance[name] = () => 0;
       const [times] = Object.assign(new Servers(), { instance }).obey("step", 40);
       expect(times, 40, "steps that the link asks for");
       """
-    try play(steps, Self.recording())
+    try runSteps(steps, Self.recording())
   }
 
   @Test("an infinite loop in a WebAssembly module is terminated")
   func fuel() throws {
-    // A module whose function `run` loops forever.
+    // A module whose function `run` loops forever. `withFuel` adds a counter that traps when it reaches zero.
     let steps = """
       const endless = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0, 1, 4, 1, 0x60, 0, 0, 3, 2, 1, 0, 6, 6, 1, 0x7f,
         1, 0x41, 0, 0x0b, 7, 7, 1, 3, 0x72, 0x75, 0x6e, 0, 0, 10, 9, 1, 7, 0, 3, 0x40, 0x0c, 0, 0x0b, 0x0b]);
@@ -359,6 +362,6 @@ struct RunPageTests {
       expect(ending, "RuntimeError", "how the loop ends");
       expect(fuel.value, 0, "the fuel that is left");
       """
-    try play(steps, Self.recording())
+    try runSteps(steps, Self.recording())
   }
 }

@@ -3,10 +3,10 @@ import CourseTestSupport
 import TestTraits
 import Testing
 
-/// The pages that play stories from their recordings, without WebAssembly.
+/// The pages that play scenarios from their recordings, without WebAssembly.
 @Suite("Scenarios and the tour", .deadline, .browser)
 struct ScenarioPageTests {
-  /// `next` goes to the next step and waits until its animation is over.
+  /// `next` goes to the next step and waits until its animation is over. `Browser` explains the notation of `logs`.
   private static let helpers = """
     const next = async () => { click("[name=goOn]"); await finished(); };
     const isOver = () => count("[name=goOn][aria-disabled=true]") === 1;
@@ -15,16 +15,16 @@ struct ScenarioPageTests {
 
     """
 
-  private func play(
-    _ steps: String, _ presentation: Playgrounds.Presentation, _ stories: [StoryFile], link: String = "",
+  private func runSteps(
+    _ steps: String, _ presentation: Playgrounds.Presentation, _ scenarios: [StoryFile], link: String = "",
     options: [String] = []
   ) throws {
-    let content = try Playgrounds(presentation, stories: stories, lessons: Lesson.all).content
+    let content = try Playgrounds(presentation, stories: scenarios, lessons: Lesson.all).content
     let outcome = try #require(Browser.installed).run(Self.helpers + steps, content, link: link, options: options)
     #expect(outcome == "passed")
   }
 
-  private func stories(_ names: String...) throws -> [StoryFile] {
+  private func scenarioFiles(_ names: String...) throws -> [StoryFile] {
     try names.map { try #require(try StoryFile(at: "\(StoryFile.folder)/\($0).md", in: .own)) }
   }
 
@@ -35,13 +35,13 @@ struct ScenarioPageTests {
         "1 2 2 / 1 2 2 / 1 / 1 / 1", "1 2 2 / 1 2 2 / 1 / 1 / 1 3", "1 2 2 4 / 1 2 2 / 1 2 2 / 1 / 1 3",
         Array(5).fill("1* 3* 5*").join(" / "), "1* 2* 2* 4* / 1+ 2+ 2+ 4+ / 1+ 2+ 2+ 4+ / 1+ / 1+ 3",
       ];
-      const place = () => JSON.stringify([...document.querySelectorAll("[name=goOn], [name=play], .logs")]
+      const positions = () => JSON.stringify([...document.querySelectorAll("[name=goOn], [name=play], .logs")]
         .map(control => control.getBoundingClientRect().top));
-      const start = place();
+      const start = positions();
       for (const [number, panel] of panels.entries()) {
         await next();
         expect(text(".text p").slice(0, 3) + logs(), `(${"abcde"[number]})${panel}`, "the panel");
-        expect(place(), start, "the position of the controls");
+        expect(positions(), start, "the position of the controls");
       }
       expect(/^event \\d+$/.test(text(".clock")) && !text(".diagram").includes("0.000"), true, "numbers, not times");
       history.back();
@@ -50,9 +50,9 @@ struct ScenarioPageTests {
       await ready(() => text(".text p").startsWith("(e)"));
       await next();
       await next();
-      expect(isOver() && text(".text p").startsWith("A leader therefore"), true, "the point");
+      expect(isOver() && text(".text p").startsWith("A leader therefore"), true, "the conclusion");
       """
-    try play(steps, .story, stories("2-figure-8"))
+    try runSteps(steps, .story, scenarioFiles("2-figure-8"))
   }
 
   @Test("the quorum journal's scenario shows journal nodes and epochs instead of followers and terms")
@@ -64,9 +64,9 @@ struct ScenarioPageTests {
       expect(labels.slice(1).join(), "S2 epoch 2 promised epoch 2,S3 epoch 1 promised epoch 1", "the nodes");
       for (let step = 0; step < 3; step += 1) await next();
       expect(logs(), "2* 2* / 2* 2* / 2* 2*", "the copies after the recovery");
-      expect(/follower|term|vote request/.test(text(".legend") + text(".logs caption")), false, "Raft's words");
+      expect(/follower|term|vote request/.test(text(".legend") + text(".logs caption")), false, "Raft's terminology");
       """
-    try play(steps, .story, stories("9-takeover"))
+    try runSteps(steps, .story, scenarioFiles("9-takeover"))
   }
 
   @Test("a journal node's finalized edits stay finalized while it is down")
@@ -75,16 +75,17 @@ struct ScenarioPageTests {
       for (let step = 0; step < 3; step += 1) await next();
       expect(text("[data-server=S1] .label") + " " + logs(), "crashed 2* / 2+ / 1+ 1", "the copies");
       """
-    try play(steps, .story, stories("9-two-recoveries"))
+    try runSteps(steps, .story, scenarioFiles("9-two-recoveries"))
   }
 
-  @Test("every story plays to its end, finds what it highlights, and has a violation only if it is about one")
-  func allStories() throws {
-    let stories = try StoryFile.all(of: .own)
+  @Test("every scenario plays to its end, finds what it highlights, and has a violation only if it is about one")
+  func allScenarios() throws {
+    let scenarios = try StoryFile.all(of: .own)
     let steps = """
       expect(document.querySelector(".without-servers").checkVisibility(), true, "the remark about live play");
-      const [menu, violations] = [document.querySelector("[name=scene]"), []];
-      expect(menu.options.length, \(stories.count), "stories");
+      const menu = document.querySelector("[name=scene]");
+      const violations = [];
+      expect(menu.options.length, \(scenarios.count), "scenarios");
       for (const { value } of menu.options) {
         menu.value = value;
         menu.dispatchEvent(new Event("change"));
@@ -101,9 +102,9 @@ struct ScenarioPageTests {
         if (document.querySelector(".verdict").checkVisibility()) violations.push(value.split("=")[1]);
       }
       const unsafe = "2-figure-8-without-the-rule,2-lying-server,8-unequal-clocks,10-copy-and-switch";
-      expect(violations.join(), unsafe, "stories with a violation");
+      expect(violations.join(), unsafe, "scenarios with a violation");
       """
-    try play(steps, .playground, stories)
+    try runSteps(steps, .playground, scenarios)
   }
 
   @Test("links from release cd285d9e open their run, and a link that cannot be opened is explained")
@@ -112,18 +113,18 @@ struct ScenarioPageTests {
       expect(text(".caption"), "S1 → S2: RequestVote, log ends at 0.0, term 1", "the linked event");
       const open = async hash => { location.hash = hash; await wait(100); await finished(); };
       await open("#run=1.4.1%3Bstart%20all%3Bfire%20S1%20election");
-      expect(`${count(".server.candidate")}, ${text(".count")}`, "1, Step 2 of 7", "a run within the story");
+      expect(`${count(".server.candidate")}, ${text(".count")}`, "1, Step 2 of 7", "a run within the scenario");
       await open("#run=1.4.1;start all;crash S1");
       expect(text(".notice").includes("needs live servers for lesson 1"), true, "a run without a recording");
       await open("#run=one");
       expect(text(".notice").includes("damaged") && count(".server") === 4, true, "a damaged link");
       """
-    try play(steps, .playground, stories("1-split-vote"), link: "#event=6")
+    try runSteps(steps, .playground, scenarioFiles("1-split-vote"), link: "#event=6")
   }
 
-  @Test("a story's page passes a run that it has not recorded to the playground")
+  @Test("a scenario's page passes a run that it has not recorded to the playground")
   func forwardedLink() throws {
-    let content = try Playgrounds(.story, stories: stories("1-split-vote")).content
+    let content = try Playgrounds(.story, stories: scenarioFiles("1-split-vote")).content
     // There is no playground next to the test's page, so the browser shows the address as the title of an error page.
     let title = try #require(Browser.installed).run("", content, link: "#run=1.4.1;start%20all;crash%20S1")
     #expect(title.hasSuffix("/playground.html#run=1.4.1%3Bstart+all%3Bcrash+S1"))
@@ -148,7 +149,7 @@ struct ScenarioPageTests {
       click("[data-answer=end]");
       expect(isVisible(".text") && text(".text p").slice(0, 3), "(d)", "the narration afterward");
       """
-    try play(steps, .story, stories("2-figure-8"), link: "#scenario=2-figure-8&step=5")
+    try runSteps(steps, .story, scenarioFiles("2-figure-8"), link: "#scenario=2-figure-8&step=5")
   }
 
   @Test("every step of the tour fits on a laptop's screen, below the site's bar")
@@ -161,26 +162,29 @@ struct ScenarioPageTests {
       }
       """
     let options = ["--window-size=1366,860", "--force-prefers-reduced-motion"]
-    try play(steps, .tour, stories("tour/1-one-server", "tour/2-cluster"), options: options)
+    try runSteps(steps, .tour, scenarioFiles("tour/1-one-server", "tour/2-cluster"), options: options)
   }
 
   @Test("the tour shows only commands, and with reduced motion it jumps to the end of each step")
   func tour() throws {
     let steps = """
-      const [seen, answers] = [[], []];
+      const states = [];
+      const answers = [];
       for (; !isOver(); await wait(1)) {
         expect(count(".playing"), 0, "animations");
-        seen.push(`${count(".group")} groups, ${count(".server.leader")} leaders: ${logs()}`);
+        states.push(`${count(".group")} groups, ${count(".server.leader")} leaders: ${logs()}`);
         answers.push(document.querySelector(".requests td:last-child")?.className);
         press("ArrowRight");
       }
-      const [won, lost] = ["x=1* y=2* z=4*", "x=1* y=2* z=3"];
-      expect(seen.slice(9, 12).map(step => step.split(": ")[1]).join(),
+      const majorityLog = "x=1* y=2* z=4*";
+      const minorityLog = "x=1* y=2* z=3";
+      const partitionedLogs = [majorityLog, majorityLog, majorityLog, minorityLog, minorityLog];
+      expect(states.slice(9, 12).map(step => step.split(": ")[1]).join(),
         "x=1 /  /  /  / ,x=1+ / x=1+ / x=1+ / x=1+ / x=1+,x=1* / x=1+ / x=1+ / x=1+ / x=1+", "a write");
       expect(answers.slice(9, 12).join(), "waiting,waiting,answered", "its client");
-      expect(seen[1], "0 groups, 0 leaders: x=1*", "the single server");
-      expect(seen.at(-2), `2 groups, 2 leaders: ${[won, won, won, lost, lost].join(" / ")}`, "the partition");
-      expect(logs(), Array(5).fill(won).join(" / "), "the logs at the end");
+      expect(states[1], "0 groups, 0 leaders: x=1*", "the single server");
+      expect(states.at(-2), `2 groups, 2 leaders: ${partitionedLogs.join(" / ")}`, "the partition");
+      expect(logs(), Array(5).fill(majorityLog).join(" / "), "the logs at the end");
       const choose = async (name, value) => {
         const control = Object.assign(document.querySelector(`[name=${name}]`), { value });
         control.dispatchEvent(new Event("change"));
@@ -190,10 +194,11 @@ struct ScenarioPageTests {
       expect(await choose("chapter", "9"), "Step 10 of 24: A write", "a chapter from the menu");
       expect(await choose("step", "14"), "Step 15 of 24: A crashed leader", "a step from the progress bar");
       """
-    try play(steps, .tour, stories("tour/1-one-server", "tour/2-cluster"), options: ["--force-prefers-reduced-motion"])
+    try runSteps(
+      steps, .tour, scenarioFiles("tour/1-one-server", "tour/2-cluster"), options: ["--force-prefers-reduced-motion"])
   }
 
-  @Test("the front page's cluster repeats by itself, and a story's text stays text")
+  @Test("the front page's cluster repeats by itself, and a scenario's text stays text")
   func loop() throws {
     let steps = """
       expect(text(".text p").startsWith("<\\/script><b>{{title}} s") && count(".text b"), 0, "markup");
@@ -205,10 +210,10 @@ struct ScenarioPageTests {
       }
       """
     try withCheckout(of: []) { checkout in
-      let story = try stories("tour/overview")[0]
-      try checkout.write(story.text.replacing("Five", with: "</script><b>{{title}}"), to: story.path)
-      try checkout.write(story.recording ?? "", to: StoryFile.recordingPath(of: story.path))
-      try play(steps, .loop, StoryFile.all(in: StoryFile.tourFolder, of: checkout))
+      let file = try scenarioFiles("tour/overview")[0]
+      try checkout.write(file.text.replacing("Five", with: "</script><b>{{title}}"), to: file.path)
+      try checkout.write(file.recording ?? "", to: StoryFile.recordingPath(of: file.path))
+      try runSteps(steps, .loop, StoryFile.all(in: StoryFile.tourFolder, of: checkout))
     }
   }
 }

@@ -2,9 +2,9 @@ import Course
 import CourseTestSupport
 import Testing
 
-/// `at` opens a step of a scenario. `shown` returns the visible texts that match a selector.
+/// `openStep` opens a step of a scenario. `shown` returns the visible texts that match a selector.
 private let helpers = """
-  const at = async (name, step) => {
+  const openStep = async (name, step) => {
     location.hash = `#scenario=${name}&step=${step}`;
     await ready(() => text(".count").startsWith(`Step ${step} `)
       && document.querySelector("[name=scene]").value.endsWith(name));

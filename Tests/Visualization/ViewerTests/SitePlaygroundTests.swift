@@ -14,12 +14,14 @@ struct SitePlaygroundTests {
       await inRealTime(async () => {
         const { module, stories } = JSON.parse(text("#servers"));
         const servers = await Servers.load(module);
-        for (const story of stories.map(file => new Story(file)).filter(story => !story.isOnlyRecorded)) {
-          await servers.begin(story.settings.seed, story.settings.count, story.settings.lesson);
+        for (const scenario of stories.map(file => new Story(file)).filter(scenario => !scenario.isOnlyRecorded)) {
+          await servers.begin(scenario.settings.seed, scenario.settings.count, scenario.settings.lesson);
           const path = [];
-          for (const command of story.steps.at(-1).before) {
+          for (const command of scenario.steps.at(-1).before) {
             path.push(command);
-            expect(servers.obey(command, 1)[1] === story.recording.get(path.join(";")), true, `${story.name}: ${path}`);
+            // `obey` executes a command. Its second result is the new lines of the recording.
+            const lines = servers.obey(command, 1)[1];
+            expect(lines === scenario.recording.get(path.join(";")), true, `${scenario.name}: ${path}`);
           }
         }
       });
@@ -34,6 +36,7 @@ struct SitePlaygroundTests {
         const servers = await Servers.load(JSON.parse(text("#servers")).module);
         const play = new Play(servers, { lesson: 10, count: 3, seed: 1 });
         await play.begin([{ order: "bootstrap S1", times: 1 }]);
+        // `give` executes a command.
         for (let call = 0; call < 120; call += 1) play.give(call % 3 ? `append C${call % 3} a x${call}` : "get C1 a");
         play.give("deliver all");
         expect(play.run.violation?.text ?? play.run.requests.open.size, 0, "pending calls");
@@ -46,7 +49,7 @@ struct SitePlaygroundTests {
   }
 
   @Test(
-    "a link to a run opens with a legend, and the caption says why a PreVote is ignored",
+    "a link to a run opens with a legend, and the caption explains why a PreVote is ignored",
     arguments: [("S1", "it is the leader"), ("S2", "it may still have a leader")])
   func ignoredPreVote(receiver: String, reason: String) throws {
     let run = "7.3.1;start all;fire S1 election;deliver all;fire S3 election;deliver S3 \(receiver)"

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// The README's animation: a story as an SVG that moves with CSS, because GitHub does not run scripts in images.
+/// The README's animation: a scenario as an SVG that moves with CSS, because GitHub runs no scripts in images.
 ///
 /// Every shape is drawn once, and is visible only during its part of the loop. Without animation, the shapes of one
 /// frame are visible. The picture has its own background, so it is readable on any page.
@@ -15,7 +15,7 @@ struct ClusterPicture {
     var frames: Range<Int>
   }
 
-  private static let story = "\(StoryFile.tourFolder)/overview.md"
+  private static let scenarioPath = "\(StoryFile.tourFolder)/overview.md"
   private static let serverRadius = 42
   /// The colors of terms. They come from Okabe and Ito's palette, which color-blind readers can tell apart.
   private static let termColors = ["#cc79a7", "#56b4e9", "#e69f00", "#2fbf91", "#f0e442"]
@@ -23,10 +23,10 @@ struct ClusterPicture {
   let timeline: Timeline
 
   init(in checkout: Checkout) throws {
-    guard let story = try StoryFile(at: Self.story, in: checkout) else {
-      throw CommandError.failed("\(Self.story) is not a scenario")
+    guard let scenario = try StoryFile(at: Self.scenarioPath, in: checkout) else {
+      throw CommandError.failed("\(Self.scenarioPath) is not a scenario")
     }
-    timeline = try Timeline(of: story)
+    timeline = try Timeline(of: scenario)
   }
 
   var svg: String {
@@ -138,8 +138,10 @@ extension ClusterPicture {
 
   /// A message that travels between the edges of two servers.
   private func message(_ flight: Timeline.Flight) -> Markup {
-    let (from, to) = (center(of: flight.sender), center(of: flight.receiver))
-    let (x, y) = (Double(to.x - from.x), Double(to.y - from.y))
+    let from = center(of: flight.sender)
+    let to = center(of: flight.receiver)
+    let x = Double(to.x - from.x)
+    let y = Double(to.y - from.y)
     let fraction = Double(Self.serverRadius) / hypot(x, y)
     let inset: Point = (Int((x * fraction).rounded()), Int((y * fraction).rounded()))
     return """

@@ -2,7 +2,7 @@ import Console
 import Course
 import Foundation
 
-/// A story's recording, rescheduled for an animation. Times are in milliseconds from the start of the animation.
+/// A scenario's recording, rescheduled for an animation. Times are in milliseconds from the start of the animation.
 ///
 /// An event happens no earlier than the previous one, and a message arrives no earlier than `flightTime` after it was
 /// sent. Messages that are sent together therefore travel together.
@@ -52,11 +52,11 @@ struct Timeline {
 
   var duration: Int { now.time }
 
-  init(of story: StoryFile) throws {
-    guard let recording = story.recording else {
-      throw CommandError.failed("\(story.path) has no current recording; see Notes/reference/pages.md")
+  init(of scenario: StoryFile) throws {
+    guard let recording = scenario.recording else {
+      throw CommandError.failed("\(scenario.path) has no current recording; see Notes/reference/pages.md")
     }
-    var captions = Self.captions(in: story.text)[...]
+    var captions = Self.captions(in: scenario.text)[...]
     for line in recording.lines where !line.hasPrefix("#") {
       if !line.hasPrefix(">") {
         apply(try JSONDecoder().decode(Record.self, from: Data(line.utf8)))
@@ -68,7 +68,7 @@ struct Timeline {
     advance(to: now.time + 2 * Self.stepPause)
   }
 
-  /// The caption for each command of a story, which is the paragraph before the command's block.
+  /// The caption for each command of a scenario, which is the paragraph before the command's block.
   private static func captions(in text: String) -> [String] {
     let parts = text.lines.split(omittingEmptySubsequences: false) { $0.hasPrefix("```") }
     return stride(from: 1, to: parts.count, by: 2).flatMap { block in
@@ -117,8 +117,16 @@ struct Timeline {
 /// The fields of a record that the picture uses. `Notes/development/recording-format.md` describes the format.
 private struct Record: Decodable {
   let `is`: String
-  let by, to, kind, role: String?
-  let servers, n, term, commit, kept: Int?
+  let by: String?
+  let to: String?
+  let kind: String?
+  let role: String?
+  let servers: Int?
+  /// The number of a message.
+  let n: Int?
+  let term: Int?
+  let commit: Int?
+  let kept: Int?
   let added: [Timeline.Entry]?
 }
 

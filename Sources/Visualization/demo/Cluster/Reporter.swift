@@ -98,7 +98,8 @@ struct Reporter: Sendable {
     defer { seenEntries = committed.count }
     return (seenEntries..<committed.count).compactMap { index in
       guard case .configuration(let configuration) = committed[index].content else { return nil }
-      let name = configuration.isJoint ? "C_old,new" : index == 0 ? "the initial configuration" : "C_new"
+      let nonJointName = index == 0 ? "the initial configuration" : "C_new"
+      let name = configuration.isJoint ? "C_old,new" : nonJointName
       return "\(name) is committed: \(configuration.voterSummary)"
     }
   }

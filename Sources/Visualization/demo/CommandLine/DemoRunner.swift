@@ -3,7 +3,6 @@ import Console
 import Foundation
 import ServerTable
 import Simulator
-import Synchronization
 import TerminalPlayer
 
 /// Runs a demo in the requested output format and prints the verdict.
@@ -47,7 +46,7 @@ struct DemoRunner {
   /// Creates the selected scenario or a lesson's tour. With a keyboard, a tour ends with an interactive scene.
   private func makeDemo(as mode: OutputMode) throws -> Demo {
     guard let lesson = options.lesson else {
-      return try Demo(options.story, servers: options.servers, seed: options.seed, trace: trace)
+      return try Demo(options.scenario, servers: options.servers, seed: options.seed, trace: trace)
     }
     let scenes = try Scene.tour(of: lesson) + (mode.hasKeyboard ? [.interactive] : [])
     return try Demo(scenes, of: lesson, servers: options.servers, seed: options.seed, trace: trace)
@@ -122,30 +121,5 @@ struct DemoRunner {
 
       To reproduce this run: \(options.command)
       """)
-  }
-}
-
-/// The file that `--record` writes.
-private final class RecordingFile: Sendable {
-  private let path: String
-  private let file: FileHandle
-  private let isComplete = Mutex(true)
-
-  init(at path: String) throws {
-    guard FileManager.default.createFile(atPath: path, contents: nil), let file = FileHandle(forWritingAtPath: path)
-    else { throw CommandError.environment("cannot record the run: \(path) is not writable") }
-    (self.path, self.file) = (path, file)
-  }
-
-  /// Writes a line. The run continues if the write fails, for example because the disk is full.
-  func write(_ line: [UInt8]) {
-    do { try file.write(contentsOf: Data(line)) } catch { isComplete.withLock { $0 = false } }
-  }
-
-  /// Throws if any write failed.
-  func requireComplete() throws {
-    guard isComplete.withLock(\.self) else {
-      throw CommandError.environment("the recording in \(path) is incomplete because a write failed")
-    }
   }
 }

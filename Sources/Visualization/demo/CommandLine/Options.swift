@@ -6,7 +6,8 @@ import TerminalPlayer
 struct Options: Equatable {
   /// The lesson to tour, or nil for the full demo with clients.
   var lesson: Int?
-  var story = DemoScript.all
+  /// The scenario that `--story` selects.
+  var scenario = DemoScript.all
   /// The initial number of servers.
   var servers = 5
   var seed: UInt64 = 1
@@ -18,7 +19,7 @@ struct Options: Equatable {
   /// The file to record the run in.
   var recording: String?
   var format = OutputFormat.text
-  /// The path of a story file to run instead of the demo.
+  /// The path of a scenario file to run instead of the demo.
   var script: String?
 }
 
@@ -36,7 +37,7 @@ extension Options {
         throw CommandError.usage(
           "--story cannot be combined with a lesson number; omit either --story or \(lesson ?? 0)")
       }
-      story = chosen
+      scenario = chosen
     }
     servers =
       try arguments.number("--servers", atLeast: DemoServers.sizes.lowerBound, atMost: DemoServers.sizes.upperBound)
@@ -77,33 +78,7 @@ extension Options {
 
   /// The command that reproduces the run.
   var command: String {
-    let selection = lesson.map { "\($0)" } ?? "--story \(story.rawValue)"
+    let selection = lesson.map { "\($0)" } ?? "--story \(scenario.rawValue)"
     return "swift run lab demo \(selection) --servers \(servers) --seed \(seed)\(source)"
-  }
-}
-
-/// The demo's output mode.
-enum OutputMode: Equatable {
-  /// Lines of text.
-  case plain
-  /// One JSON document per line.
-  case json
-  /// A full-screen terminal display.
-  case fullScreen(hasColours: Bool)
-
-  /// Whether the demo reads keys.
-  var hasKeyboard: Bool { if case .fullScreen = self { true } else { false } }
-
-  /// Selects the mode. The full-screen display requires an interactive terminal with cursor addressing.
-  init(_ options: Options, environment: [String: String], isTerminal: Bool) {
-    guard options.format == .text else {
-      self = .json
-      return
-    }
-    guard isTerminal, !options.isPlain, environment["TERM"] != "dumb" else {
-      self = .plain
-      return
-    }
-    self = .fullScreen(hasColours: environment["NO_COLOR", default: ""].isEmpty)
   }
 }

@@ -2,7 +2,7 @@ import Console
 import Foundation
 import LessonPlaygrounds
 
-/// `lab demo N --script FILE`: runs the commands of a story on lesson N's servers and prints the events.
+/// `lab demo N --script FILE`: runs the commands of a scenario on lesson N's servers and prints the events.
 struct ScriptRunner {
   let path: String
   let lesson: Int
@@ -11,9 +11,9 @@ struct ScriptRunner {
 
   /// Returns whether every command could be executed and no rule was violated.
   func run(on terminal: Terminal) throws -> Bool {
-    var story = try read()
-    story.lesson = lesson
-    let run = try story.run()
+    var scenario = try read()
+    scenario.lesson = lesson
+    let run = try scenario.run()
     guard !run.blocks.isEmpty else {
       throw CommandError.failed(
         "\(path) has no commands; write them in a fenced code block, one per line, as in \"> start all\"")
@@ -29,12 +29,12 @@ struct ScriptRunner {
     guard let text = String(data: data, encoding: .utf8), !data.contains(0) else {
       throw CommandError.failed("\(path) is not UTF-8 text")
     }
-    guard let story = Story(text) else {
+    guard let scenario = Story(text) else {
       throw CommandError.failed("\(path) needs a line such as \"Lesson \(lesson), 3 servers, seed 1.\"")
     }
-    guard Self.clusterSizes.contains(story.servers) else {
-      throw CommandError.failed("\(path) asks for \(story.servers) servers; a script supports 1 to 9")
+    guard Self.clusterSizes.contains(scenario.servers) else {
+      throw CommandError.failed("\(path) asks for \(scenario.servers) servers; a script supports 1 to 9")
     }
-    return story
+    return scenario
   }
 }

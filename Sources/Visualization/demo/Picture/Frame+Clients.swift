@@ -60,16 +60,17 @@ extension Frame {
   private var inFlight: [(sender: String, label: String, receiver: String)] {
     let world = cluster.world
     var messages = world.inFlight.map { envelope in
-      (envelope.number, ("\(envelope.sender)", envelope.message.shortLabel, "\(envelope.receiver)"))
+      (number: envelope.number, summary: ("\(envelope.sender)", envelope.message.shortLabel, "\(envelope.receiver)"))
     }
     messages += world.inFlightOfClients.map { envelope in
-      let (client, server) = ("\(envelope.client)", "\(envelope.server)")
+      let client = "\(envelope.client)"
+      let server = "\(envelope.server)"
       return switch envelope.content {
       case .request: (envelope.number, (client, "request", server))
       case .response: (envelope.number, (server, "response", client))
       }
     }
-    return messages.sorted { $0.0 < $1.0 }.map { $0.1 }
+    return messages.sorted { $0.number < $1.number }.map(\.summary)
   }
 }
 

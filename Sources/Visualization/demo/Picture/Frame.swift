@@ -68,9 +68,8 @@ struct Frame {
     line.add("  \(demoCluster.servers.initialMembers.count) servers, seed \(demo.seed)", in: width - 51)
     line.add("\(cluster.now) ms", .bold, rightAlignedIn: 17)
     line.add("speed \(pace.speed)", rightAlignedIn: 18)
-    line.add(
-      demo.isFinished ? "finished" : pace.isPaused ? "paused" : "running", pace.isPaused ? .warning : .plain,
-      rightAlignedIn: 10)
+    let playbackState = pace.isPaused ? "paused" : "running"
+    line.add(demo.isFinished ? "finished" : playbackState, pace.isPaused ? .warning : .plain, rightAlignedIn: 10)
     return line
   }
 

@@ -1,28 +1,3 @@
-/// An action that the user can trigger with a key during playback.
-package enum Key: Hashable, Sendable {
-  case pause, step, faster, slower, nextScene, quit
-  /// Crashes or restarts a server.
-  case server(Int)
-  /// Partitions or heals the network.
-  case partition
-  /// Pauses the leader.
-  case pauseLeader
-  case propose
-  /// Goes back one event. Available only in a replay.
-  case back
-  /// Switches to typed commands. Available only in a replay.
-  case commandPrompt
-}
-
-extension Key {
-  /// Parses a typed line: a server's number or a single character.
-  package init?(typed line: String) {
-    let character = line.utf8.count == 1 ? line.utf8.first : nil
-    guard let key = Int(line).map(Key.server) ?? character.flatMap(KeyParser.key) else { return nil }
-    self = key
-  }
-}
-
 /// Parses terminal input into keys. An arrow key sends three bytes, which may arrive in separate reads.
 struct KeyParser: Hashable, Sendable {
   private enum State: Hashable {
@@ -44,7 +19,7 @@ struct KeyParser: Hashable, Sendable {
     case (.escape, UInt8(ascii: "[")), (.escape, UInt8(ascii: "O")): state = .sequence
     case (.sequence, 0x40...0x7E):
       state = .text
-      return byte == UInt8(ascii: "C") ? .step : byte == UInt8(ascii: "D") ? .back : nil
+      return Self.arrowKey(endingIn: byte)
     case (.sequence, _): break
     case (.text, _), (.escape, _):
       state = .text
@@ -53,7 +28,16 @@ struct KeyParser: Hashable, Sendable {
     return nil
   }
 
-  fileprivate static func key(_ byte: UInt8) -> Key? {
+  /// The right arrow steps forward, and the left arrow steps back.
+  private static func arrowKey(endingIn byte: UInt8) -> Key? {
+    switch byte {
+    case UInt8(ascii: "C"): .step
+    case UInt8(ascii: "D"): .back
+    default: nil
+    }
+  }
+
+  static func key(_ byte: UInt8) -> Key? {
     switch byte {
     case UInt8(ascii: " "): .pause
     case UInt8(ascii: "n"): .step
